@@ -43,7 +43,6 @@ impl Digests {
         }
     }
 
-    /// The number of objects.
     pub(crate) fn objects(&self) -> u64 {
         self.buckets.values().map(|sum| sum.objects).sum()
     }

@@ -30,7 +30,6 @@ pub(crate) enum LayoutEvent {
     Whole(Epoch),
 }
 
-/// The identity of this replica.
 #[derive(Clone, Debug)]
 pub(crate) struct Identity {
     pub(crate) name: ReplicaName,

@@ -21,9 +21,6 @@ pub struct CartLoader {
 
 impl CartLoader {
     /// Opens the data of the replica at `config`.
-    ///
-    /// # Errors
-    /// If it can't be opened.
     pub fn start(config: &ReplicaConfig) -> Result<Self, Fatal> {
         let me = Identity { name: config.member.name.clone(), birth: Uuid::new_v4().to_string() };
         let actor = shop_actor(Uuid::new_v4().as_u128());
@@ -36,9 +33,6 @@ impl CartLoader {
 
     /// Stores objects of a backup. Returns the number of those that have no usable state: one object that was damaged before the
     /// backup must not cost the whole shop.
-    ///
-    /// # Errors
-    /// If they can't be written.
     pub fn load_rows(&self, rows: &[Row]) -> Result<usize, Fatal> {
         let merge = |row: &Row| Some(Merge::new(row.key.parse().ok()?, serde_json::from_str(&row.value).ok()?));
         let (keys, merges): (Vec<&str>, Vec<Merge>) =
@@ -62,9 +56,6 @@ impl CartLoader {
 
     /// Stores a first layout of the `loaded` replicas, and its change to all `members`. So the others count towards no quorum
     /// until they have their objects. Otherwise two empty replicas would answer that an account does not exist.
-    ///
-    /// # Errors
-    /// If it can't be written.
     pub fn found_layout(loaded: &[Self], members: &[Member]) -> Result<(), Fatal> {
         let host = |member: &Member| (member.name.to_string(), member.ip.to_string());
         let is_loaded = |member: &&Member| loaded.iter().any(|loader| loader.me.name == member.name);

@@ -7,9 +7,6 @@ use replica::{Source, StoreCopy};
 use std::collections::BTreeSet;
 
 /// Copies the data of all cart replicas, and checks the result. Returns the number of objects.
-///
-/// # Errors
-/// If the data can't be copied.
 pub fn copy_store(copy: &StoreCopy) -> Result<usize, Fatal> {
     let sources = copy.sources(KIND);
     reject_missing_holders(sources)?;

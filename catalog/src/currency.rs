@@ -153,9 +153,6 @@ impl Currency {
     }
 
     /// Stores the choice of another catalog if it is later, and then the `named` currency if the shop can still have it.
-    ///
-    /// # Errors
-    /// If the data can't be read or written.
     pub(crate) async fn update(&self, heard: Option<ShopCurrency>, named: Option<&str>) -> Result<(), Problem> {
         let _turn = self.turn.lock().await;
         let store = Store::from_replica(&self.replica);
@@ -173,9 +170,6 @@ impl Currency {
     }
 
     /// Stores the choice of an administrator.
-    ///
-    /// # Errors
-    /// If the data can't be read or written.
     pub(crate) async fn choose_at_desk(&self, sign: String) -> Result<(), Problem> {
         let chosen_ms = time_after(self.current().as_ref(), clock::now_ms());
         self.update(Some(ShopCurrency { is_from_desk: true, chosen_ms, sign }), None).await

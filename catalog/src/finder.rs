@@ -128,9 +128,6 @@ impl Finder {
     }
 
     /// Returns the totals of a search, and the ids of at most `limit` books after the first `offset`.
-    ///
-    /// # Errors
-    /// As [`Self::search`].
     pub(crate) async fn page(&self, ask: IndexRequest, offset: usize, limit: usize) -> Result<IndexHits, Problem> {
         let ask = IndexRequest { limit: MAX_HITS, ..ask };
         let mut hits = self.search(ask.clone(), |hits| hits).await?;

@@ -25,7 +25,6 @@ pub struct CatalogLoader(Copied<CatalogTables>);
 /// The content of a restored catalog.
 #[derive(Clone, Copy, Debug)]
 pub struct LoadedCatalog {
-    /// The number of its titles.
     pub titles: u64,
     /// The number of units that it can sell.
     pub units: u64,
@@ -33,26 +32,17 @@ pub struct LoadedCatalog {
 
 impl CatalogLoader {
     /// Opens the empty data of the replica at `config`, which has no others.
-    ///
-    /// # Errors
-    /// If it can't be opened.
     pub fn start(config: &ReplicaConfig) -> Result<Self, Fatal> {
         let tables = CatalogTables::new(config.member.name.clone(), ChangedBooks::default(), clock::now_ms);
         Copied::start(config, JOURNALLED, tables).map(Self)
     }
 
     /// Stores the next entries of journals, in one transaction.
-    ///
-    /// # Errors
-    /// If they can't be written.
     pub fn load_entries(&self, runs: Vec<Run>) -> Result<(), Fatal> {
         self.0.load(runs)
     }
 
     /// Stores covers. One that was damaged before the backup is left out: its book shows a drawn cover.
-    ///
-    /// # Errors
-    /// If they can't be written.
     pub fn load_rows(&self, rows: &[Row]) -> Result<(), Fatal> {
         let image = |row: &Row| examined(row.bytes()?).ok().filter(|image| image.cover.hash.to_string() == row.key);
         let keep = rows.iter().filter_map(image).map(|image| self.0.replica.execute(Command::Keep(image)));
@@ -61,9 +51,6 @@ impl CatalogLoader {
 
     /// Makes all units sellable, skips the order numbers since the backup, and closes the data. `last_sales` are the sales that
     /// only orders name.
-    ///
-    /// # Errors
-    /// If the data can't be written.
     pub fn finish(
         self,
         currency: Option<&serde_json::Value>,

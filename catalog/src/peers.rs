@@ -55,9 +55,6 @@ impl Peers {
     }
 
     /// The actors that no replica uses any more, with their former replicas.
-    ///
-    /// # Errors
-    /// When the data can't be read.
     pub(crate) async fn replaced_actors(&self) -> Result<BTreeMap<ActorId, String>, ReadError> {
         let incarnations = self.store.incarnations().await?;
         Ok(incarnations.into_iter().filter(|(actor, name)| self.is_replaced(*actor, name)).collect())

@@ -109,9 +109,6 @@ impl Retirements {
     }
 
     /// The titles and units of all actors that may never write again.
-    ///
-    /// # Errors
-    /// If the data can't be read.
     pub(crate) async fn stranded(&self) -> Result<Vec<Stranded>, Problem> {
         gone::stranded(&self.peers).await
     }

@@ -43,7 +43,6 @@ pub(crate) struct Store(Readers);
 
 /// Every method fails with [`ReadError`] if the data can't be read.
 impl Store {
-    /// The data of this replica.
     pub(crate) fn from_replica(replica: &Replica<CatalogTables>) -> Self {
         Self(replica.readers().clone())
     }
@@ -83,7 +82,6 @@ impl Store {
         Ok(used.into_iter().map(|(name, _)| name).collect())
     }
 
-    /// The accounts of these books.
     pub(crate) async fn accounts(&self, items: Vec<ItemId>) -> Result<Vec<(ItemId, Accounts)>, ReadError> {
         self.0.read(move |data| books::accounts(data, &items)).await
     }
@@ -194,7 +192,6 @@ impl Store {
         self.0.read(topics::topics).await
     }
 
-    /// The number of titles.
     pub(crate) async fn titles(&self) -> Result<u64, ReadError> {
         self.0.read(topics::titles).await
     }

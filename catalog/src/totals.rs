@@ -28,7 +28,6 @@ struct Counted {
 }
 
 impl Totals {
-    /// The number of titles.
     pub(crate) fn titles(&self) -> u64 {
         self.0.titles.load(Ordering::Relaxed)
     }

@@ -96,9 +96,7 @@ fn watch_carts(roster: &Roster, secrets: &Secrets, directory: &Path) -> Result<O
 pub struct Tiers {
     /// The frontends, with this one.
     pub frontends: Vec<Member>,
-    /// The catalog replicas.
     pub catalogs: Vec<Member>,
-    /// The order replicas.
     pub orders: Vec<Member>,
     /// The cart replicas; empty in a shop without carts.
     pub carts: Vec<Member>,
@@ -127,9 +125,6 @@ impl Frontend {
     }
 
     /// Serves until it is stopped, and then finishes the mails that have begun.
-    ///
-    /// # Errors
-    /// [`ServeError`] if the server fails.
     pub async fn run(self) -> Result<(), ServeError> {
         let result = self.server.run().await;
         self.shop.orders.finish_mails().await;

@@ -153,9 +153,6 @@ impl Coordinator {
 
     /// Stores the order of a sale, with its steps; `None` if the catalog that wrote them is being retired, because they may not
     /// count then.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub(crate) async fn store_order(
         &self,
         recorded: RecordedSale,

@@ -22,7 +22,6 @@ pub struct OrderLoader(Copied<OrderTables>);
 /// The content of a restored order replica.
 #[derive(Debug)]
 pub struct LoadedOrders {
-    /// The number of its orders.
     pub orders: i64,
     /// The sales that its orders name, but no journal of a catalog has. They are from a catalog that the backup could not read.
     pub last_sales: Vec<RecordedSale>,
@@ -30,25 +29,16 @@ pub struct LoadedOrders {
 
 impl OrderLoader {
     /// Opens the empty data of the replica at `config`, which has no others.
-    ///
-    /// # Errors
-    /// If it can't be opened.
     pub fn start(config: &ReplicaConfig) -> Result<Self, Fatal> {
         Copied::start(config, JOURNALLED, OrderTables::new(config.member.name.clone())).map(Self)
     }
 
     /// Stores the next entries of journals, in one transaction.
-    ///
-    /// # Errors
-    /// If they can't be written.
     pub fn load_entries(&self, runs: Vec<Run>) -> Result<(), Fatal> {
         self.0.load(runs)
     }
 
     /// Stores customers, unless the journals say that they are erased.
-    ///
-    /// # Errors
-    /// If they can't be read or written.
     pub fn load_rows(&self, rows: &[Row]) -> Result<(), Fatal> {
         let customer = |row: &Row| Some(SealedCustomer { id: row.key.parse().ok()?, sealed: row.bytes()? });
         let customers: Option<Vec<SealedCustomer>> = rows.iter().map(customer).collect();
@@ -58,9 +48,6 @@ impl OrderLoader {
     }
 
     /// Closes the data. `catalogs` are the last entries of the catalogs' journals in the backup.
-    ///
-    /// # Errors
-    /// If the data can't be read.
     pub fn finish(self, catalogs: &Heads) -> Result<LoadedOrders, Fatal> {
         let Self(copied) = self;
         let store = Store::from_replica(&copied.replica);

@@ -44,7 +44,6 @@ pub(crate) struct SoldBy {
 
 /// Every method fails with [`ReadError`] if the data can't be read.
 impl Store {
-    /// The data of this replica.
     pub(crate) fn from_replica(replica: &Replica<OrderTables>) -> Self {
         Self(replica.readers().clone())
     }

@@ -19,9 +19,6 @@ pub struct CopiedOrders {
 }
 
 /// Copies the data of all order replicas, and checks the result.
-///
-/// # Errors
-/// If the data can't be copied.
 pub fn copy_store(copy: &StoreCopy) -> Result<CopiedOrders, Fatal> {
     let sources = copy.sources(KIND);
     let config = copy.target(KIND)?;

@@ -13,7 +13,6 @@ const SETTLES_WITHIN: Duration = Duration::from_secs(10);
 /// One line of an order as an order replica lists it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct OrderRow {
-    /// The order's id.
     pub uuid: Uuid,
     /// The order's short number.
     pub number: u64,
@@ -24,9 +23,6 @@ pub struct OrderRow {
 
 impl Cluster {
     /// Returns all books that a catalog replica lists.
-    ///
-    /// # Errors
-    /// The reason why there is no list.
     pub async fn shelf(&self, catalog: &str) -> Result<Vec<Item>, String> {
         let answer = self.get(catalog, "/item").await;
         if answer.status != 200 {
@@ -37,9 +33,6 @@ impl Cluster {
     }
 
     /// Returns all orders that an order replica lists.
-    ///
-    /// # Errors
-    /// The reason why there is no list.
     pub async fn orders(&self, order: &str) -> Result<BTreeSet<OrderRow>, String> {
         let answer = crate::Answer::to(self.operator().request(reqwest::Method::GET, order, "/orders")).await;
         if answer.status != 200 {

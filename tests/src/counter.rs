@@ -20,7 +20,6 @@ pub const STOCK: &str = "id,isbn,sku,title,topic,price,shelf,units\n\
 pub struct Clerk {
     /// A client that is signed in at the desk.
     pub browser: Customer,
-    /// The token of their forms.
     pub token: String,
     /// The mode of the page, such as `receive`.
     pub mode: &'static str,

@@ -13,7 +13,6 @@ use serde_json::{Value, json};
 /// The secrets of a cluster.
 #[derive(Clone, Debug)]
 pub struct Credentials {
-    /// The cluster's id.
     pub cluster: String,
     pub token: String,
 }

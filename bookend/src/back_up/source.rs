@@ -44,7 +44,6 @@ impl Source {
         Ok(Self { name: member.name.clone(), kind, access: Access::Remote(caller, member.clone()) })
     }
 
-    /// Runs a query.
     pub(super) fn query<Q: ExportQuery>(&self, query: &Q) -> Result<Q::Reply, Fatal> {
         let mut attempt = 1;
         loop {

@@ -28,9 +28,6 @@ impl Engine {
     }
 
     /// Runs `work` in one transaction.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub(super) fn transact<T>(&mut self, work: impl FnOnce(&dyn Data) -> sql::Result<T>) -> Result<T, WriteError> {
         match self {
             Self::Own(database, _) => {

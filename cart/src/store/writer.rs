@@ -122,17 +122,11 @@ impl Store {
     }
 
     /// Merges states from frontends or other replicas, in one transaction.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub(crate) async fn merge(&self, merges: Vec<Merge>) -> Result<Vec<Merged>, WriteError> {
         self.ask(|answer| Work::Merge(merges, answer)).await
     }
 
     /// Replaces the state that the writer has read. The inner `Err` is a refusal that names the invalid field.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub(crate) async fn put(
         &self,
         key: Key,
@@ -145,17 +139,11 @@ impl Store {
     }
 
     /// Deletes objects that are still in these states, if the epoch is still `epoch` or `epoch` is `None`.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub(crate) async fn forget(&self, states: Vec<DeleteRequest>, epoch: Option<Epoch>) -> Result<(), WriteError> {
         self.ask(|answer| Work::Forget(states, epoch, answer)).await
     }
 
     /// Applies a layout event, and returns the resulting status.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub(crate) async fn learn(&self, news: LayoutEvent) -> Result<Learnt, WriteError> {
         self.ask(|answer| Work::Learn(Box::new(news), answer)).await
     }

@@ -47,9 +47,6 @@ impl Source {
     }
 
     /// Reads the cover's bytes, at most one more than a cover may have.
-    ///
-    /// # Errors
-    /// The reason why they can't be read.
     pub(super) async fn fetched(&self) -> Result<Vec<u8>, String> {
         match self {
             Self::File(path) => {

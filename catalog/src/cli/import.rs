@@ -46,7 +46,6 @@ struct Checked {
 pub(crate) enum Task {
     /// Check it and compare it with the shop.
     Check,
-    /// Import the books.
     Import,
     /// Import the books and their covers.
     ImportWithCovers,

@@ -10,9 +10,6 @@ use domain::message::CoverError;
 use stock::command::Image;
 
 /// Checks the bytes and returns them as a cover.
-///
-/// # Errors
-/// See [`CoverError`].
 pub(crate) fn examined(bytes: Vec<u8>) -> Result<Image, CoverError> {
     if bytes.is_empty() {
         return Err(CoverError::Empty);

@@ -44,7 +44,6 @@ async fn read(app: &AppState, ids: Vec<ItemId>) -> Result<Vec<ItemState>, Refusa
     Ok(app.store.states(ids).await?.values().filter_map(|state| serde_json::from_str(state).ok()).collect())
 }
 
-/// Counts the sample books.
 pub(super) async fn count_samples(_: Insider, app: Data<AppState>) -> Result<Json<SampleCounts>, Refusal> {
     let (archived, on_sale): (Vec<_>, Vec<_>) =
         samples::load(&app.store).await?.into_iter().partition(ItemState::is_archived);

@@ -136,7 +136,6 @@ pub(super) async fn begin_again(
     Ok(HttpResponse::NoContent().finish())
 }
 
-/// Cancels an import.
 pub(super) async fn cancel(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<HttpResponse, Refusal> {
     app.imports.cancel(named(&id)?).map_err(Refusal)?;
     Ok(HttpResponse::NoContent().finish())

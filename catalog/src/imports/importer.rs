@@ -120,7 +120,6 @@ impl Importer {
         Ticket::new(self.fleet.members[0].clone(), self.fleet.caller.clone())
     }
 
-    /// The number of replicas.
     pub(crate) fn replicas(&self) -> usize {
         self.fleet.members.len()
     }
@@ -184,9 +183,6 @@ impl Importer {
     }
 
     /// Waits until all books are imported, and then, for a limited time, until every replica has read and shows them.
-    ///
-    /// # Errors
-    /// As [`Self::import`].
     pub(crate) async fn finish(&mut self) -> Result<(), Stopped> {
         self.wait_for_batches(0).await?;
         self.wait_until_synced().await;

@@ -20,10 +20,6 @@ const MAX_NAME: usize = 200;
 /// Maximum messages that are kept about books without a stock-take, and about omitted fields.
 const MAX_MESSAGES: usize = 20;
 
-/// Checks the options of an import.
-///
-/// # Errors
-/// The invalid field, and the reason.
 pub(super) fn check(options: &ImportOptions) -> Result<(), Problem> {
     if options.is_typed {
         return Err(Problem::definite(

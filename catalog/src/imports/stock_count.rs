@@ -11,9 +11,6 @@ use wire::count::{BookedCount, CountOutcome};
 const MAX_LISTED: usize = 50;
 
 /// Returns the key of the count in a file. It depends on the content only, so the same file is counted once.
-///
-/// # Errors
-/// If the file can't be read.
 pub(crate) fn count_key(file: &Path) -> io::Result<IdempotencyKey> {
     let hash = blake3::Hasher::new().update_reader(File::open(file)?)?.finalize();
     Ok(hash.to_hex()[..32].parse().expect("hexadecimal digits are a valid key"))

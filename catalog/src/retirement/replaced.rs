@@ -32,9 +32,6 @@ impl ReplacedData {
     }
 
     /// Notes that the data of `actor` were replaced. It is on disk when this returns.
-    ///
-    /// # Errors
-    /// If the file can't be written.
     pub(crate) fn note(&self, actor: ActorId) -> io::Result<()> {
         let mut file = File::options().create(true).append(true).open(&self.0)?;
         writeln!(file, "{actor}")?;

@@ -29,9 +29,6 @@ impl OfflineData {
     }
 
     /// Opens the data at this place.
-    ///
-    /// # Errors
-    /// As [`Self::open`].
     pub(crate) fn at(place: &DataPlace) -> Result<Self, Fatal> {
         Ok(Self(place.read_only()?))
     }

@@ -72,9 +72,6 @@ impl BackupDirectory {
     }
 
     /// Returns the backups, newest first; none if the directory does not exist.
-    ///
-    /// # Errors
-    /// If the directory can't be read.
     pub fn list(&self) -> io::Result<Vec<BackupFile>> {
         let entries = match fs::read_dir(&self.path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
@@ -90,9 +87,6 @@ impl BackupDirectory {
 
     /// Deletes the oldest backups until `keep` are left, and returns their number. Those with a later time than `newest` are from
     /// another setting of the clock: they stay, and push out no others.
-    ///
-    /// # Errors
-    /// If one can't be deleted.
     pub fn prune(&self, newest: &str, keep: usize) -> io::Result<usize> {
         // Names sort by time.
         let others = self.list()?.into_iter().filter(|file| file.name.as_str() < newest);

@@ -37,9 +37,6 @@ pub struct PrivateKeys(pub(crate) Vec<Box<dyn Identity + Send + Sync>>);
 impl Recipients {
     /// Parses the public keys, and adds one whose private key is returned. The shop has no other private key, so only that lets
     /// it read its file again to check it. Without any keys, the backup is not encrypted.
-    ///
-    /// # Errors
-    /// [`KeyError::Recipient`].
     pub fn with_check_key(keys: &[String]) -> Result<(Self, PrivateKeys), KeyError> {
         match keys.first() {
             None => Ok((Self(Vec::new()), PrivateKeys::default())),

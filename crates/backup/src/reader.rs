@@ -65,9 +65,6 @@ pub struct BackupReader<'a> {
 
 impl<'a> BackupReader<'a> {
     /// Reads the header.
-    ///
-    /// # Errors
-    /// See [`FileError`].
     pub fn new(input: impl Read + 'a, keys: &PrivateKeys) -> Result<Self, FileError> {
         let mut input: Box<dyn BufRead + 'a> = Box::new(BufReader::new(input));
         if input.fill_buf()?.starts_with(AGE_START) {
@@ -97,9 +94,6 @@ impl<'a> BackupReader<'a> {
     }
 
     /// Returns the next record, or `None` at the end of a whole file.
-    ///
-    /// # Errors
-    /// See [`FileError`].
     pub fn next_record(&mut self) -> Result<Option<Record>, FileError> {
         let record = read_line(&mut self.lines)?;
         match &record {
@@ -111,9 +105,6 @@ impl<'a> BackupReader<'a> {
     }
 
     /// Reads to the end, and returns the header of a whole file.
-    ///
-    /// # Errors
-    /// See [`FileError`].
     pub fn check(mut self) -> Result<Header, FileError> {
         while self.next_record()?.is_some() {}
         Ok(self.header)

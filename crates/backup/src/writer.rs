@@ -21,9 +21,6 @@ enum Output<W> {
 
 impl<W: Write> BackupWriter<W> {
     /// Writes the header.
-    ///
-    /// # Errors
-    /// Those of `output`.
     pub fn new(output: W, recipients: &Recipients, header: &Header) -> io::Result<Self> {
         let output = if recipients.0.is_empty() {
             Output::Plain(output)
@@ -39,18 +36,11 @@ impl<W: Write> BackupWriter<W> {
         Ok(writer)
     }
 
-    /// Writes a record.
-    ///
-    /// # Errors
-    /// Those of the output.
     pub fn write(&mut self, record: &Record) -> io::Result<()> {
         self.line(record)
     }
 
     /// Ends the file, and returns the output.
-    ///
-    /// # Errors
-    /// Those of the output.
     pub fn finish(mut self) -> io::Result<W> {
         // The last line is `null`. gzip ends its stream also when it is dropped, so its checksum does not prove that all is there.
         self.line(&None::<Record>)?;

@@ -7,10 +7,8 @@ use stock::Fields;
 /// Maximum length of a cover's source.
 pub(crate) const MAX_PLACE: usize = 2000;
 
-/// A book in a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FiledBook {
-    /// Its position in the file.
     pub at: Position,
     /// The id, if the file names one. A book without an id has an ISBN or a number of the shop's own.
     pub id: Option<ItemId>,

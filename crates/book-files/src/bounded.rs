@@ -20,7 +20,6 @@ impl<R> Bounded<R> {
         Self { inner, read: 0, mark: 0 }
     }
 
-    /// Starts the next book.
     pub(super) fn next_book(&mut self) {
         self.mark = self.read;
     }

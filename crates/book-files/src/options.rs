@@ -53,18 +53,12 @@ pub fn day_of(now_ms: u64) -> Option<Published> {
 }
 
 /// Checks that a country is an ISO 3166 code, such as DE.
-///
-/// # Errors
-/// The reason.
 pub fn country(text: &str) -> Result<String, Message> {
     let is_code = text.len() == 2 && text.bytes().all(|letter| letter.is_ascii_alphabetic());
     if is_code { Ok(text.to_uppercase()) } else { Err(ValueError::Country.into()) }
 }
 
 /// Checks that the shop's country code is valid.
-///
-/// # Errors
-/// The reason.
 pub fn check_settings() -> Result<(), Message> {
     country_of_shop()
         .map_or(Ok(()), |code| country(&code).map(drop).map_err(|error| Message::ShopCountry(Box::new(error))))

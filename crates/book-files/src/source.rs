@@ -42,7 +42,6 @@ pub(super) struct Row {
 /// The decoded text of a file.
 pub(super) type Text = Utf8<Box<dyn BufRead + Send>>;
 
-/// The content of a file.
 pub(super) enum Content {
     Text(Text),
     Workbook(Workbook),

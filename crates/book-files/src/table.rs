@@ -32,7 +32,6 @@ const MAX_SAMPLE: usize = 60;
 /// The text of a file. Its beginning was read to find the header.
 type Text = Bounded<Chain<Cursor<Vec<u8>>, source::Text>>;
 
-/// The rows of a file.
 enum Rows {
     Text(Box<Delimited<Text>>),
     Workbook { first: VecDeque<Row>, others: Sheet },
@@ -110,9 +109,6 @@ impl Opened {
     }
 
     /// Finds the sheet with the books, and its header.
-    ///
-    /// # Errors
-    /// As [`Self::text`].
     pub(super) fn workbook(workbook: Workbook, mapping: &Mapping) -> Result<Self, BadRow> {
         let own_mapping = mapping.clone();
         let mut rows = workbook.sheet(header::MAX_ROWS, move |rows| header::rate(rows, &own_mapping));

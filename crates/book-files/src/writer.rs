@@ -22,7 +22,6 @@ enum Form<W: Write> {
     Onix { to: W, currency: String },
 }
 
-/// Writes a file.
 pub struct Writer<W: Write> {
     form: Form<W>,
     written: u64,
@@ -30,9 +29,6 @@ pub struct Writer<W: Write> {
 
 impl<W: Write> Writer<W> {
     /// Writes the header.
-    ///
-    /// # Errors
-    /// If the output can't be written.
     pub fn begin(mut to: W, target: Target) -> io::Result<Self> {
         let form = match target {
             Target::Csv => {
@@ -49,9 +45,6 @@ impl<W: Write> Writer<W> {
     }
 
     /// Writes the row or record of a book.
-    ///
-    /// # Errors
-    /// If the output can't be written.
     pub fn write(&mut self, book: &FiledBook) -> io::Result<()> {
         self.written += 1;
         match &mut self.form {
@@ -61,9 +54,6 @@ impl<W: Write> Writer<W> {
     }
 
     /// Completes the file.
-    ///
-    /// # Errors
-    /// If the output can't be written.
     pub fn end(self) -> io::Result<()> {
         match self.form {
             Form::Csv(mut csv) => csv.flush(),

@@ -59,9 +59,6 @@ impl Logo {
 
     /// Reads an uploaded file, and returns the logo with the PNG file to store. That is upright, has no empty margin and none of
     /// the upload's metadata, and is visible on white.
-    ///
-    /// # Errors
-    /// [`PictureError`].
     pub fn from_upload(file: &[u8]) -> Result<(Self, Vec<u8>), PictureError> {
         let upload = Picture::decode(file)?;
         let needs_dark_background = upload.has_light_outline();

@@ -7,7 +7,6 @@ use std::net::IpAddr;
 /// Replicas that store each cart, list and account, if the shop has that many.
 const CART_COPIES: usize = 3;
 
-/// A machine of a shop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Machine<'a> {
     pub ip: IpAddr,

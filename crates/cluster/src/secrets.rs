@@ -80,9 +80,6 @@ impl Secrets {
     }
 
     /// Reads [`Self::restore`] alone, and creates nothing.
-    ///
-    /// # Errors
-    /// [`SecretsError::Io`].
     pub fn last_restore(data_dir: &Path) -> Result<Option<Restore>, SecretsError> {
         Ok(read_restores(data_dir)?.pop())
     }
@@ -123,18 +120,12 @@ impl Secrets {
     }
 
     /// Returns a new one-time code.
-    ///
-    /// # Errors
-    /// [`SecretsError::NoRandomness`].
     pub fn new_code() -> Result<String, SecretsError> {
         random_hex::<16>()
     }
 }
 
 /// Writes a file of [`SECRET_FILES`] in one step, readable for its owner only.
-///
-/// # Errors
-/// [`SecretsError::Io`].
 pub fn write_secret(data_dir: &Path, name: &str, text: &str) -> Result<(), SecretsError> {
     let (path, draft) = (data_dir.join(name), data_dir.join(format!("{name}.{}.draft", random_hex::<8>()?)));
     write_new(&draft, text.trim_end()).map_err(|reason| SecretsError::io("write", &draft, reason))?;

@@ -14,7 +14,6 @@ const CERTIFICATE: &str = "frontend_cert";
 const CERTIFICATE_KEY: &str = "frontend_key";
 const STORE: &str = "store";
 
-/// Returns all keys.
 pub(crate) fn keys() -> impl Iterator<Item = &'static str> {
     [PEM_FILE, SSH_USER, CERTIFICATE, CERTIFICATE_KEY, STORE].into_iter().chain(unattended::KEYS)
 }
@@ -78,7 +77,6 @@ impl fmt::Debug for StoreAddress {
     }
 }
 
-/// All of these settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Settings {
     pub(crate) ssh: Ssh,

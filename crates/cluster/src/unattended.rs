@@ -87,7 +87,6 @@ impl Default for AlarmSettings {
 pub struct Confidential(String);
 
 impl Confidential {
-    /// Returns the value.
     pub fn expose(&self) -> &str {
         &self.0
     }
@@ -121,7 +120,6 @@ impl fmt::Display for TrustedProxies {
     }
 }
 
-/// All of these settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct UnattendedSettings {
     pub(crate) backups: BackupSettings,

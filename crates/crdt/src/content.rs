@@ -35,8 +35,9 @@ pub enum Content {
         /// Items by id.
         items: Lines,
     },
-    /// The content of an element set.
-    Elements { elements: BTreeSet<String> },
+    Elements {
+        elements: BTreeSet<String>,
+    },
 }
 
 #[cfg(test)]

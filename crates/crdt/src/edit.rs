@@ -57,9 +57,6 @@ impl CounterMap {
     }
 
     /// Removes an item: drops all its entries that were seen. Returns the dot of the edit; `None` if there were no entries.
-    ///
-    /// # Errors
-    /// [`EditError::Exhausted`] only.
     pub fn remove(&mut self, actor: Actor, item: &str) -> Result<Option<Dot>, EditError> {
         if !self.items.contains_key(item) {
             return Ok(None);
@@ -126,9 +123,6 @@ impl CounterMap {
 
     /// Removes all hidden items, as [`remove`](CounterMap::remove) does. Visible items do not change. Returns the dot of the
     /// edit; `None` if there was nothing to do.
-    ///
-    /// # Errors
-    /// [`EditError::Exhausted`] only.
     pub fn sweep(&mut self, actor: Actor) -> Result<Option<Dot>, EditError> {
         if self.hidden() == 0 {
             return Ok(None);

@@ -73,7 +73,6 @@ pub enum ChangeKind {
     Samples,
     /// A fulfilment step of an order.
     Order,
-    /// A retirement of a replica.
     Retirement,
     /// Anything else, such as a layout or a cover.
     Other,
@@ -124,7 +123,6 @@ pub enum Changed {
     Units {
         /// The old number.
         was: u64,
-        /// The new number.
         now: u64,
     },
     /// The price, if nothing else changed.
@@ -134,15 +132,14 @@ pub enum Changed {
         /// The new price.
         now: Money,
     },
-    /// A new book.
-    Added { title: String },
-    /// Fields of a book.
+    Added {
+        title: String,
+    },
     Fields(Vec<FieldChange>),
     /// A fulfilment step of an order.
     Order {
         /// The order's number; `None` if its sale is unknown.
         number: Option<OrderNumber>,
-        /// The new state.
         to: Fulfilment,
     },
     /// A retirement of a replica.
@@ -162,7 +159,6 @@ pub struct FieldChange {
     pub field: BookField,
     /// The old value; empty if there was none. Long texts are cut.
     pub was: String,
-    /// The new value.
     pub now: String,
 }
 

@@ -24,7 +24,6 @@ pub enum CustomerPart {
     Name,
     /// The e-mail address.
     Email,
-    /// The phone number.
     Phone,
     /// The company or its VAT number.
     Company,

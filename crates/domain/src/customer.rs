@@ -86,7 +86,6 @@ impl Payment {
     }
 }
 
-/// The terms of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Terms {
     /// The customer's personal data.

@@ -152,11 +152,9 @@ pub enum Mail {
     Uncollected,
 }
 
-/// The result of a mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MailOutcome {
-    /// The mail server accepted it.
     Accepted,
     /// The mail server refused it for good, or there is no usable address.
     Refused,

@@ -89,7 +89,6 @@ pub struct FulfilmentStep {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remainder {
     pub item: ItemId,
-    /// The number of copies.
     pub copies: u32,
 }
 

@@ -9,7 +9,6 @@ use uuid::Uuid;
 #[error("{0}")]
 pub struct NotValid(pub &'static str);
 
-/// The id of a book.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct ItemId(pub u32);
@@ -47,7 +46,6 @@ impl Quantity {
     /// Maximum units of a line.
     pub const MAX: u32 = 100;
 
-    /// The number of units.
     pub const fn units(self) -> u32 {
         self.0
     }

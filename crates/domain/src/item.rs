@@ -62,7 +62,6 @@ pub type Versions = BTreeMap<ActorId, u64>;
 /// A book and its stock, as one replica knows them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ItemState {
-    /// The book's id.
     pub id: ItemId,
     pub title: Register<String>,
     /// Authors, separated by `; `; empty if unknown.
@@ -215,7 +214,6 @@ impl ItemState {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TopicCount {
     pub topic: String,
-    /// The number of titles.
     pub titles: u64,
 }
 

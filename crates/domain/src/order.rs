@@ -53,7 +53,6 @@ pub struct Order {
 }
 
 impl Order {
-    /// Its fulfilment state.
     pub fn fulfilment(&self) -> Fulfilment {
         reached(&self.advances)
     }

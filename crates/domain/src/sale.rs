@@ -120,7 +120,6 @@ impl Sale {
 /// A reference to an entry in a catalog's journal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SaleRef {
-    /// The catalog actor.
     pub actor: ActorId,
     /// The number of the entry.
     #[serde(deserialize_with = "range::count")]
@@ -171,7 +170,6 @@ pub struct Purchase {
     /// The data that the terms name, unless an earlier purchase has stored them. Not sent to catalogs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub customer: Option<Box<SealedCustomer>>,
-    /// The terms of the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms: Option<Box<Terms>>,
     /// How the order is taxed; `None` if the shop has no rates, or the purchase did not come through a frontend.

@@ -20,9 +20,6 @@ impl Uncertainty {
     }
 
     /// Turns a refusal into [`Refused::Unsure`] if a replica may have sold.
-    ///
-    /// # Errors
-    /// The refusal.
     pub fn apply_to<T>(&self, sold: Result<T, Refused>) -> Result<T, Refused> {
         match (sold, &self.0) {
             // A reported sale is certain, and `OtherBasket` is true in any case. `NeedsPatience` is repeated, and its caller has to

@@ -7,18 +7,11 @@ use crdt::whole;
 use serde::{Deserializer, de::Error};
 
 /// Reads the id of a book.
-///
-/// # Errors
-/// If it is invalid.
 pub fn item<'de, D: Deserializer<'de>>(from: D) -> Result<ItemId, D::Error> {
     let item = u32::try_from(whole(from)?).map(ItemId);
     item.map_err(|_| D::Error::custom(NotValid("an item's id is a whole number from 0 to 4294967295")))
 }
 
-/// Reads a quantity.
-///
-/// # Errors
-/// If it is invalid.
 pub fn quantity<'de, D: Deserializer<'de>>(from: D) -> Result<Quantity, D::Error> {
     // A negative number is as invalid as 0.
     u64::try_from(whole(from)?).unwrap_or(0).try_into().map_err(D::Error::custom)

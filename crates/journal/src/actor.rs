@@ -124,7 +124,6 @@ impl Hash {
         Self(bytes)
     }
 
-    /// The hash itself.
     pub const fn bytes(&self) -> &[u8; 32] {
         &self.0
     }

@@ -37,7 +37,6 @@ impl<O: Operation> Draft<O> {
         Self { me, held, entries: Vec::new(), arrived: Vec::new() }
     }
 
-    /// The actor of this replica.
     pub fn me(&self) -> ActorId {
         self.me
     }

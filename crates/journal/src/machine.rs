@@ -19,7 +19,6 @@ pub struct Arrived<O> {
 pub trait Machine {
     /// The operations in this tier's journal.
     type Op: Operation + Send + Sync;
-    /// The commands of this tier.
     type Command: Send + 'static;
     /// The replies to commands. A reply is sent only after the batch is on disk.
     type Reply: Send + 'static;

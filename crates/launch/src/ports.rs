@@ -37,9 +37,6 @@ pub enum PortsError {
 
 impl Ports {
     /// Reserves at least `count` free ports.
-    ///
-    /// # Errors
-    /// [`PortsError`].
     pub fn reserve(count: usize) -> Result<Self, PortsError> {
         let directory = std::env::temp_dir().join("bookend-test-ports");
         fs::create_dir_all(&directory).map_err(PortsError::Locks)?;

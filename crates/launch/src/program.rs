@@ -39,9 +39,6 @@ impl Program {
 
     /// Returns a command of the launcher, such as `bookend backup`, for a replica to run. It is of the replica's release, also
     /// if an update has replaced the file, or if the file has the name of a tier.
-    ///
-    /// # Errors
-    /// As [`Self::current`].
     pub fn own_command() -> io::Result<Command> {
         let Self(path) = Self::current()?;
         let mut command = Command::new(if path.is_file() { &path } else { Path::new(OWN_PROGRAM) });
@@ -49,7 +46,6 @@ impl Program {
         Ok(command)
     }
 
-    /// The path of its file.
     pub fn path(&self) -> &Path {
         &self.0
     }

@@ -34,9 +34,6 @@ impl RunDir {
     }
 
     /// Creates the directory.
-    ///
-    /// # Errors
-    /// When it can't be written.
     pub fn create(&self) -> io::Result<()> {
         fs::create_dir_all(&self.directory).map_err(|error| path_error(&self.directory, &error))
     }
@@ -84,25 +81,16 @@ impl RunDir {
     }
 
     /// Writes the process id of a replica.
-    ///
-    /// # Errors
-    /// When the file can't be written.
     pub fn write_replica(&self, name: &ReplicaName, pid: u32) -> io::Result<()> {
         write_whole(&self.directory.join(format!("{name}.pid")), &pid.to_string())
     }
 
     /// Writes the process id of a replica's supervisor.
-    ///
-    /// # Errors
-    /// When the file can't be written.
     pub fn write_supervisor(&self, name: &ReplicaName, pid: u32) -> io::Result<()> {
         write_whole(&self.directory.join(format!("{name}.supervisor.pid")), &pid.to_string())
     }
 
     /// Writes the address at which a replica is started.
-    ///
-    /// # Errors
-    /// When the file can't be written.
     pub fn write_address(&self, member: &Member) -> io::Result<()> {
         write_whole(&self.directory.join(format!("{}.address", member.name)), &address(member))
     }

@@ -36,9 +36,6 @@ pub struct Connection {
 
 impl Sender<'_> {
     /// Connects to the server and logs in. Cancelling this sends no mail.
-    ///
-    /// # Errors
-    /// [`SendError::Server`].
     pub async fn connect(&self) -> Result<Connection, SendError> {
         let from = parse_address(self.address).ok_or_else(|| sender_error("not an address"))?;
         let hello = ClientId::Domain(from.domain().to_owned());

@@ -19,10 +19,6 @@ impl AcceptedReplicas {
         self.member(name).is_some() || (self.accepts_others && name.tier() == self.tier)
     }
 
-    /// Returns the replica with this name and address.
-    ///
-    /// # Errors
-    /// Why it is not accepted.
     pub(crate) fn check(&self, name: &ReplicaName, at: Address) -> Result<Member, String> {
         match self.member(name) {
             Some(member) if at == Address::from_member(member) => Ok(member.clone()),

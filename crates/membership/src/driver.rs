@@ -21,7 +21,6 @@ pub(crate) struct Driver {
     settings: Settings,
     /// The servers in the format of the client library.
     servers: String,
-    /// The directory of the tier.
     directory: String,
     supervisor: Supervisor,
     session: Option<Session>,

@@ -4,7 +4,6 @@ use crate::boot::BootId;
 use cluster::Member;
 use serde::{Deserialize, Serialize};
 
-/// The source of a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Source {
@@ -34,7 +33,6 @@ pub struct View {
     pub others: Vec<Member>,
     /// The time of the last change of the list, in Unix milliseconds.
     pub since_ms: u64,
-    /// The source of a list.
     pub source: Source,
     /// Whether the source responds. If not, the list may be out of date.
     pub healthy: bool,

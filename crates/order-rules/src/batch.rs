@@ -49,15 +49,9 @@ pub trait Rows {
     type Error;
 
     /// Returns those of these orders that are stored.
-    ///
-    /// # Errors
-    /// When they can't be read.
     fn orders(&self, orders: &BTreeSet<OrderId>) -> Result<Vec<StoredOrder>, Self::Error>;
 
     /// Returns the last number in a series of documents; 0 if there is none.
-    ///
-    /// # Errors
-    /// When it can't be read.
     fn last_serial(&self, series: &str) -> Result<u64, Self::Error>;
 }
 
@@ -75,9 +69,6 @@ pub struct Batch {
 
 impl Batch {
     /// Loads the orders that `commands` and the entries that `arrived` will touch.
-    ///
-    /// # Errors
-    /// When `rows` can't be read.
     pub fn load<R: Rows>(rows: &R, commands: &[Command], arrived: &[Arrived<Op>]) -> Result<Self, R::Error> {
         let placed = commands.iter().filter_map(|command| match command {
             Command::Place { recorded, .. } => Some(recorded.sale.order),
@@ -144,7 +135,6 @@ impl Batch {
         &self.compared
     }
 
-    /// The new data of customers.
     pub fn customers(&self) -> &[SealedCustomer] {
         &self.customers
     }

@@ -108,7 +108,6 @@ pub struct StoredOrder {
 pub struct Ledger {
     /// The orders that the batch touches.
     pub orders: BTreeMap<OrderId, StoredOrder>,
-    /// The changed ones.
     pub changed: BTreeSet<OrderId>,
     /// The entries of catalogs (sales and steps) that are new here, each with its order.
     pub heard: BTreeSet<(SaleRef, OrderId)>,

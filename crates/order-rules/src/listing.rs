@@ -225,7 +225,6 @@ impl Page {
 /// The size of a list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Count {
-    /// The number of its orders.
     pub orders: u64,
     /// Since when the first order of a work list waits, in Unix milliseconds.
     pub oldest_ms: Option<u64>,

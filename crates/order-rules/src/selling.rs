@@ -34,7 +34,6 @@ pub enum SellingStep<R> {
     Done(Result<CommittedSale, Refused>),
 }
 
-/// A wait for a catalog.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
     /// The replica to wait for; any if it is `None`.

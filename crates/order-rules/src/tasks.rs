@@ -59,7 +59,6 @@ impl Task {
     /// The queues whose tasks wait for a date, and can't be undone. Those of the others wait for seconds at most.
     pub const DATED_QUEUES: [&str; 2] = ["lapse", "erase"];
 
-    /// The name of its queue.
     pub const fn queue(self) -> &'static str {
         match self {
             Self::Mail(_) => "mail",
@@ -116,7 +115,6 @@ impl ToDo {
         Self::Reshelve,
     ];
 
-    /// The name of its queue.
     pub const fn queue(self) -> &'static str {
         match self {
             Self::Withdrawal => "withdrawal",

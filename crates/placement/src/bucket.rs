@@ -7,7 +7,6 @@ use crate::Position;
 pub struct Bucket(u16);
 
 impl Bucket {
-    /// Number of buckets.
     pub const COUNT: usize = 1 << Self::BITS;
     const BITS: u32 = 10;
 

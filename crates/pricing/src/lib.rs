@@ -43,9 +43,6 @@ impl QuoteLine {
 
 impl Pricing {
     /// Returns the amounts of an order that is placed on this day. `destination` is `None` for a collection.
-    ///
-    /// # Errors
-    /// If the shop does not deliver there.
     pub fn quote(
         &self,
         destination: Option<&Destination>,
@@ -77,9 +74,6 @@ impl Pricing {
     }
 
     /// Returns the prices of a delivery; `None` for a collection.
-    ///
-    /// # Errors
-    /// If the shop does not deliver there.
     pub fn tariff(&self, destination: Option<&Destination>) -> Result<Option<&Tariff>, NoDelivery> {
         let Some(&Destination { country, .. }) = destination else { return Ok(None) };
         self.delivery.to(country).map(|cost| Some(&cost.tariff)).ok_or(NoDelivery(country))

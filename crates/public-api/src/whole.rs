@@ -14,7 +14,6 @@ pub(crate) fn quantities<'de, D: Deserializer<'de>>(from: D) -> Result<BTreeMap<
     Ok(many.into_iter().map(|(title, Many(quantity))| (title, quantity)).collect())
 }
 
-/// Reads a version vector.
 pub(crate) fn version<'de, D: Deserializer<'de>>(from: D) -> Result<VersionVector, D::Error> {
     #[derive(Deserialize)]
     struct Number(#[serde(deserialize_with = "whole")] i64);

@@ -221,9 +221,6 @@ impl DataPlace {
     }
 
     /// Removes the mark that the shop was moved away from this data. Returns whether it had one.
-    ///
-    /// # Errors
-    /// If the data can't be changed.
     pub fn reopen(&self) -> Result<bool, Fatal> {
         if self.read(|data| Fact::Moved.read::<CopyMark>(data))?.is_none() {
             return Ok(false);

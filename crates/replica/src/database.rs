@@ -94,9 +94,6 @@ pub struct Database {
 
 impl Database {
     /// Opens `directory/file`, creates both if they do not exist, and migrates the tables to this version.
-    ///
-    /// # Errors
-    /// See [`OpenError`].
     pub fn open(directory: &Path, file: &str, tables: Tables) -> Result<Self, OpenError> {
         let path = directory.join(file);
         let lock = lock(directory)?;

@@ -166,9 +166,6 @@ impl Engine {
 
 impl Shared {
     /// Opens the tables, and creates or changes them first if necessary. Waits for the server.
-    ///
-    /// # Errors
-    /// [`OpenError::Address`] or [`OpenError::Shared`].
     pub fn open(store: &StoreAddress, tables: SharedTables) -> Result<Self, OpenError> {
         let servers: Servers = store.expose().parse().map_err(OpenError::Address)?;
         // The caller may be asynchronous code, which must not wait.
@@ -184,9 +181,6 @@ impl Shared {
     }
 
     /// Checks that the PostgreSQL at this address accepts writes now.
-    ///
-    /// # Errors
-    /// [`OpenError::Address`] or [`OpenError::Shared`].
     pub async fn probe(store: &StoreAddress) -> Result<(), OpenError> {
         let servers: Servers = store.expose().parse().map_err(OpenError::Address)?;
         servers.probe().await.map_err(OpenError::Shared)

@@ -42,10 +42,6 @@ pub trait ExportQuery: Serialize + DeserializeOwned + Send + 'static {
     const PATH: &'static str;
     type Reply: Serialize + DeserializeOwned + Send + 'static;
 
-    /// Runs it.
-    ///
-    /// # Errors
-    /// If the data can't be read.
     fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Self::Reply>;
 }
 
@@ -121,7 +117,6 @@ impl ExportQuery for RowsQuery {
 /// The data of a running replica, as the application data of [`export_endpoints`].
 #[derive(Clone, Debug)]
 pub struct Exporter {
-    /// The kind of the data.
     pub kind: Kind,
     /// The connections to it.
     pub readers: Readers,

@@ -59,9 +59,6 @@ impl Fact {
     }
 
     /// Reads the value. Data of an earlier version has none.
-    ///
-    /// # Errors
-    /// If the data can't be read.
     pub fn read<T: DeserializeOwned>(self, from: &dyn Data) -> sql::Result<Option<T>> {
         if !has_table(from, "fact")? {
             return Ok(None);
@@ -79,9 +76,6 @@ impl Fact {
 }
 
 /// Whether the data has this table. Data that no replica of this version has opened may lack some.
-///
-/// # Errors
-/// If the data can't be read.
 pub fn has_table(data: &dyn Data, table: &str) -> sql::Result<bool> {
     let statement = if data.is_shared() { SHARED_TABLE } else { TABLE_IN_FILE };
     Ok(first(data, statement, [table], |_| Ok(()))?.is_some())

@@ -107,9 +107,6 @@ pub(crate) fn back_up(
 ///
 /// Moves existing data aside if `replace` is set, and remains of a lost database in any case. Returns the directory to which
 /// they were moved.
-///
-/// # Errors
-/// See [`CopyError`].
 pub(crate) fn restore(directory: &Path, kind: Kind, from: &Path, replace: bool) -> Result<Option<PathBuf>, CopyError> {
     // Held to the end, so that the replica can't start on incomplete data.
     let _lock = lock(directory)?;

@@ -61,9 +61,6 @@ impl ChainCheck {
     }
 
     /// Returns the differences between the tables of the journal and the entries that were checked.
-    ///
-    /// # Errors
-    /// If the tables can't be read.
     pub fn differences(&self, from: &dyn Data) -> sql::Result<Vec<String>> {
         let held = store::held(from)?;
         let me = store::identity(from)?;

@@ -44,9 +44,6 @@ impl From<JoinError> for serve::command_line::Fatal {
 }
 
 /// Reads all entries of the peers. Calls `progress` from time to time with the number of entries held.
-///
-/// # Errors
-/// See [`JoinError`].
 pub(crate) async fn join<M: Stored>(
     setup: Setup,
     machine: M,

@@ -45,9 +45,6 @@ pub struct Journalled {
 
 impl Kind {
     /// Checks that the data of a replica is in a file.
-    ///
-    /// # Errors
-    /// [`OpenError::InPostgres`].
     pub(crate) fn has_file(&self, config: &ReplicaConfig) -> Result<(), OpenError> {
         let is_shared = self.shared.is_some() && config.roster.store().is_some();
         if is_shared { Err(OpenError::InPostgres(config.member.name.clone())) } else { Ok(()) }

@@ -13,9 +13,6 @@ impl OfflineReader {
     }
 
     /// Runs `look` in one snapshot of the data.
-    ///
-    /// # Errors
-    /// If the data can't be read.
     pub fn snapshot<T>(&self, look: impl FnOnce(&dyn Data) -> sql::Result<T>) -> Result<T, ReadError> {
         Ok(self.0.wait(|reader| {
             reader.begin()?;

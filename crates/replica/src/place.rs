@@ -69,7 +69,6 @@ impl DataPlace {
         &self.name
     }
 
-    /// The directory of the replica.
     pub fn directory(&self) -> PathBuf {
         self.paths.replica_dir(&self.name)
     }

@@ -253,9 +253,6 @@ impl Readers {
 
     /// The same on the calling thread, which may wait.
     ///
-    /// # Errors
-    /// As [`Self::read`].
-    ///
     /// # Panics
     /// On a thread of the async runtime, or without a runtime.
     pub fn read_here<T>(&self, look: impl FnOnce(&dyn Data) -> sql::Result<T>) -> Result<T, ReadError> {
@@ -263,9 +260,6 @@ impl Readers {
     }
 
     /// Runs `look`, which makes one query, without a transaction: with shared tables, that is one round trip and not three.
-    ///
-    /// # Errors
-    /// As [`Self::read`].
     pub async fn read_once<T: Send + 'static>(
         &self,
         look: impl Fn(&dyn Data) -> sql::Result<T> + Send + 'static,

@@ -54,7 +54,6 @@ pub enum WriteError {
     /// The queue is full.
     #[error("the write queue is full; try again in a moment")]
     Busy,
-    /// The replica is stopping.
     #[error("this replica is stopping")]
     Stopping,
     /// This replica's actor is frozen or retired.
@@ -151,9 +150,6 @@ impl<M: Stored> Clone for Replica<M> {
 
 impl<M: Stored> Replica<M> {
     /// Executes a command; returns when its batch is on disk.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub async fn execute(&self, command: Command<M>) -> Result<Reply<M>, WriteError> {
         let (answer, answered) = oneshot::channel();
         self.enqueue(Work::Command(command, answer))?;
@@ -174,9 +170,6 @@ impl<M: Stored> Replica<M> {
     }
 
     /// Stores a fact about this replica's data; returns when it is on disk.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub async fn record(&self, fact: Fact, value: &impl serde::Serialize) -> Result<(), WriteError> {
         let (answer, answered) = oneshot::channel();
         let value = serde_json::to_value(value).expect("a fact has a JSON form");
@@ -185,9 +178,6 @@ impl<M: Stored> Replica<M> {
     }
 
     /// Waits until all earlier work is on disk or refused.
-    ///
-    /// # Errors
-    /// See [`WriteError`].
     pub async fn settled(&self) -> Result<(), WriteError> {
         let (answer, answered) = oneshot::channel();
         self.enqueue(Work::Absorb(Vec::new(), answer))?;
@@ -241,7 +231,6 @@ impl<M: Stored> Replica<M> {
         self.published.borrow().clone()
     }
 
-    /// Follows the published state.
     pub fn follow(&self) -> watch::Receiver<Arc<Published>> {
         self.published.clone()
     }

@@ -55,9 +55,6 @@ impl FromStr for SizeLimit {
 
 impl SizeLimit {
     /// Limits the size of `database`. One that is larger already stays as it is, but does not grow.
-    ///
-    /// # Errors
-    /// If the database refuses.
     pub fn limit(self, database: &Connection) -> rusqlite::Result<()> {
         let page: u64 = database.query_row("pragma page_size", (), |row| row.get(0))?;
         let pages = (self.bytes / page).clamp(1, u32::MAX.into());

@@ -93,9 +93,6 @@ impl<M: Stored> Replica<M> {
     ///
     /// Returns at once, even if other members have to be asked which actor this is. `readiness` reports that meanwhile, heads
     /// can be read (two replicas may be asking each other), and commands wait.
-    ///
-    /// # Errors
-    /// See [`OpenError`].
     pub fn start(
         setup: Setup,
         tables: M,

@@ -90,9 +90,6 @@ pub(crate) fn append_ballast(to: &dyn Data) -> sql::Result<()> {
 }
 
 /// The hash of entry `at` of an actor; the genesis hash for 0.
-///
-/// # Errors
-/// If the journal can't be read.
 pub fn hash_at(from: &dyn Data, of: ActorId, at: u64) -> sql::Result<Option<Hash>> {
     if at == 0 {
         return Ok(Some(Head::genesis(of).hash));
@@ -113,9 +110,6 @@ pub(crate) fn run_after(from: &dyn Data, of: ActorId, after: u64, upto: u64, mos
 }
 
 /// The bodies of at most `most` entries of an actor after number `after` and up to `upto`, with their numbers.
-///
-/// # Errors
-/// If the journal can't be read.
 pub fn bodies_after(from: &dyn Data, of: ActorId, after: u64, upto: u64, most: u32) -> sql::Result<Vec<(u64, Body)>> {
     all(from, AFTER, (of.to_string(), after, upto, most), |row| Ok((row.get("seq")?, body(row)?)))
 }

@@ -9,9 +9,6 @@ pub trait Stored: Send + 'static {
     type Machine: Machine + Send;
 
     /// Loads the rows that `commands` and the entries that `arrived` will touch.
-    ///
-    /// # Errors
-    /// When the database can't be read.
     fn load(
         &mut self,
         database: &dyn Data,

@@ -26,7 +26,6 @@ pub(crate) type Answer<T> = oneshot::Sender<Result<T, WriteError>>;
 
 /// One item of the writer's queue.
 pub(crate) enum Work<M: Stored> {
-    /// A command of the tier.
     Command(Command<M>, Answer<Reply<M>>),
     /// Entries of other replicas.
     Absorb(Vec<Run>, Answer<()>),

@@ -12,7 +12,6 @@ const SORT_KEY_LETTERS: usize = 48;
 /// The indexed data of a book.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Document {
-    /// The id of the book.
     pub id: ItemId,
     pub title: String,
     /// Authors, in any format; empty if unknown.

@@ -31,9 +31,6 @@ impl Engine {
     }
 
     /// Returns the number of matching books. It also finds the best ones, as a real search does.
-    ///
-    /// # Errors
-    /// [`IndexError`] if the files can't be read.
     pub fn search(&self, ask: &IndexRequest) -> Result<u64, IndexError> {
         let found = self.answer(ask, false)?;
         let misspelt = found == 0 && ask.query.words.iter().any(Word::may_be_misspelt);

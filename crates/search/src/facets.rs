@@ -12,7 +12,6 @@ pub struct Band {
     pub from: u32,
     /// The highest price, in cents; `None` for any above.
     pub to: Option<u32>,
-    /// Number of books.
     pub books: u64,
 }
 

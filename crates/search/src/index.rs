@@ -188,9 +188,6 @@ impl Index {
     }
 
     /// Creates an empty index in `directory`, and deletes all previous content. It can be opened only after its first commit.
-    ///
-    /// # Errors
-    /// [`IndexError`] if it can't be written.
     pub fn create(directory: &Path) -> Result<(Self, Writer), IndexError> {
         match std::fs::remove_dir_all(directory) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => return Err(error.into()),
@@ -259,15 +256,11 @@ impl Index {
         Some(segments.drain(first..).map(|(_, id)| id).collect())
     }
 
-    /// Returns the number of books.
     pub fn books(&self) -> u64 {
         self.snapshot().searcher.num_docs()
     }
 
     /// Whether the book is in stock, according to the index; `None` if the book is not indexed.
-    ///
-    /// # Errors
-    /// [`IndexError`] if the files can't be read.
     pub fn available(&self, id: ItemId) -> Result<Option<bool>, IndexError> {
         let snapshot = self.snapshot();
         let term = Term::from_field_u64(self.0.fields.id, id.0.into());
@@ -283,9 +276,6 @@ impl Index {
 
     /// Searches for books. If no book has the words as typed, similar words match too. If still no book has all words, returns
     /// those with the most.
-    ///
-    /// # Errors
-    /// [`IndexError`] if the files can't be read.
     pub fn search(&self, ask: &IndexRequest) -> Result<IndexHits, IndexError> {
         let snapshot = self.snapshot();
         if let Some(found) = snapshot.cached.get(ask) {

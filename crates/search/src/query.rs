@@ -36,7 +36,6 @@ pub enum QueryError {
     TooManyWords,
 }
 
-/// A word of a query.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Word {
     /// The folded text.

@@ -30,18 +30,12 @@ impl Writer {
     }
 
     /// Adds a book, or replaces it.
-    ///
-    /// # Errors
-    /// [`IndexError`] if the index can't be read or written.
     pub fn put(&mut self, document: &Document) -> Result<(), IndexError> {
         self.remove(document.id)?;
         self.add(document)
     }
 
     /// Removes a book, if the index has it.
-    ///
-    /// # Errors
-    /// [`IndexError`] if the index can't be read.
     pub fn remove(&mut self, id: ItemId) -> Result<(), IndexError> {
         // Deletes use memory until the next commit, so new books don't need one.
         if !self.uncommitted.insert(id) || self.index.available(id)?.is_some() {
@@ -51,9 +45,6 @@ impl Writer {
     }
 
     /// Adds a book that is not in the index yet, for building a new index.
-    ///
-    /// # Errors
-    /// [`IndexError`] if the index can't be read or written.
     pub fn add(&mut self, document: &Document) -> Result<(), IndexError> {
         let fields = self.fields;
         let (mut words, mut prefixes) = (String::new(), BTreeSet::new());
@@ -88,9 +79,6 @@ impl Writer {
     }
 
     /// Writes all changes to disk and makes them visible. [`Index::open`] will return `position`.
-    ///
-    /// # Errors
-    /// [`IndexError`] if the index can't be read or written.
     pub fn commit(&mut self, position: &str) -> Result<(), IndexError> {
         let mut commit = self.engine.prepare_commit()?;
         commit.set_payload(&Payload::encode(position)?);

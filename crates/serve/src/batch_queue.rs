@@ -93,9 +93,6 @@ where
     }
 
     /// Like [`Self::ask`], but joins the next call that starts within `delay`, and only then makes one.
-    ///
-    /// # Errors
-    /// As [`Self::ask`].
     pub async fn ask_within(&self, request: Q, delay: Duration) -> Result<A, CallError> {
         let due = (!delay.is_zero()).then(|| Instant::now() + delay);
         let (answer, mut answered) = oneshot::channel();

@@ -116,9 +116,6 @@ impl Caller {
     }
 
     /// Sends `body` to `path` of `to` by PUT and parses the response, all within `deadline`.
-    ///
-    /// # Errors
-    /// As [`Self::post`].
     pub async fn put<B: Serialize + ?Sized, T: DeserializeOwned>(
         &self,
         to: &Member,
@@ -130,17 +127,11 @@ impl Caller {
     }
 
     /// Sends a GET for `path` to `to` and returns the body without parsing it.
-    ///
-    /// # Errors
-    /// As [`Self::get`].
     pub async fn get_bytes(&self, to: &Member, path: &str, deadline: Duration) -> Result<Vec<u8>, CallError> {
         self.call(to, self.http.get(self.url(to, path)), deadline).await
     }
 
     /// Sends the bytes `body` to `path` of `to` by PUT and parses the response, all within `deadline`.
-    ///
-    /// # Errors
-    /// As [`Self::post`].
     pub async fn put_bytes<T: DeserializeOwned>(
         &self,
         to: &Member,
@@ -156,9 +147,6 @@ impl Caller {
     }
 
     /// Sends a DELETE for `path` to `to` and parses the response, all within `deadline`.
-    ///
-    /// # Errors
-    /// As [`Self::post`].
     pub async fn delete<T: DeserializeOwned>(
         &self,
         to: &Member,

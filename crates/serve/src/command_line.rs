@@ -23,7 +23,6 @@ pub struct ShopArgs {
     pub data: PathBuf,
 }
 
-/// A replica and its shop.
 #[derive(Debug)]
 pub struct ReplicaConfig {
     pub roster: Roster,
@@ -122,9 +121,6 @@ impl ShopArgs {
     }
 
     /// Returns the replica `name`, or all of `tier`.
-    ///
-    /// # Errors
-    /// As [`Self::config`].
     pub fn configs(&self, tier: Tier, name: Option<&str>) -> Result<Vec<ReplicaConfig>, Fatal> {
         match name {
             Some(name) => Ok(vec![self.config(tier, name)?]),

@@ -31,9 +31,6 @@ pub enum IntentError {
 }
 
 /// Whether a request with these headers may change something.
-///
-/// # Errors
-/// [`IntentError`].
 pub fn check_origin(origin: OriginHeaders<'_>) -> Result<(), IntentError> {
     if origin.purpose.is_some_and(|purpose| purpose.to_ascii_lowercase().contains("prefetch")) {
         return Err(IntentError::Prefetch);

@@ -11,7 +11,6 @@ use std::future::Future;
 use std::str::FromStr;
 use uuid::Uuid;
 
-/// The name of the header.
 pub const HEADER: &str = "x-request-id";
 
 /// Maximum length of an id, in bytes.
@@ -50,7 +49,6 @@ impl RequestId {
         sane.map_or_else(Self::fresh, |value| Self(value.clone()))
     }
 
-    /// Returns the id as text.
     pub fn as_str(&self) -> &str {
         self.0.to_str().expect("a request id is sane")
     }

@@ -46,7 +46,6 @@ pub struct Server {
     pub limits: Limits,
 }
 
-/// The limits of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// Maximum size of a request body, in bytes. A scope can have its own, see [`extractor_config_sized`].
@@ -194,9 +193,6 @@ impl Bound {
 
     /// Serves until SIGTERM, SIGINT or [`Stopper::stop`]. Then it becomes not ready, accepts no more requests, finishes those
     /// that it accepted (at most [`Limits::stop`]), and returns. After a second signal it returns at once.
-    ///
-    /// # Errors
-    /// [`ServeError::Failed`] if the server fails.
     pub async fn run(self) -> Result<(), ServeError> {
         let Self { replica, address, readiness, mut http, stopper } = self;
         let failed = |error| ServeError::Failed { replica: replica.clone(), error };

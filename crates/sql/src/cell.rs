@@ -16,7 +16,6 @@ pub enum Cell<'r> {
     Bytes(&'r [u8]),
 }
 
-/// A row of a result.
 #[derive(Clone, Copy)]
 pub struct Row<'r>(Source<'r>);
 

@@ -31,9 +31,6 @@ pub trait Data {
     ) -> Result<()>;
 
     /// Runs an `insert`, `update` or `delete` for each of `rows`.
-    ///
-    /// # Errors
-    /// If one of them fails.
     fn change_each(&self, statement: &'static str, rows: &mut dyn Rows) -> Result<()>;
 
     /// Whether other processes write to the same tables.
@@ -43,9 +40,6 @@ pub trait Data {
 /// Rows of parameters.
 pub trait Rows {
     /// Calls `with` with the next row. Returns `false` if there is none.
-    ///
-    /// # Errors
-    /// The error of `with`.
     fn next(&mut self, with: &mut dyn FnMut(&[Value<'_>]) -> Result<()>) -> Result<bool>;
 }
 
@@ -118,9 +112,6 @@ pub fn of_each<T, K: Valued>(
 
 /// Runs a statement once for each of `rows`. No two rows may change the same row of a table, unless the statement has
 /// `on conflict do nothing`.
-///
-/// # Errors
-/// If one of them fails.
 pub fn each<P: Params>(to: &dyn Data, statement: &'static str, rows: impl IntoIterator<Item = P>) -> Result<()> {
     to.change_each(statement, &mut Each(rows.into_iter()))
 }

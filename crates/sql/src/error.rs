@@ -2,7 +2,6 @@
 
 use std::error::Error as StdError;
 
-/// The result of a query.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
 
 /// Why data could not be read or written.

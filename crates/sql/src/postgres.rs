@@ -58,9 +58,6 @@ pub struct SharedTables {
 
 impl Postgres {
     /// Connects to the server that accepts writes.
-    ///
-    /// # Errors
-    /// [`Error::NoServer`] or [`Error::Unusable`].
     pub fn connect(servers: &Servers) -> Result<Self> {
         let runtime = Builder::new_current_thread().enable_all().build();
         let runtime = runtime.map_err(|error| Error::NoServer(format!("this process can't connect: {error}")))?;
@@ -149,9 +146,6 @@ impl Postgres {
     }
 
     /// Runs statements without parameters in one round trip, and returns all rows.
-    ///
-    /// # Errors
-    /// If one of them fails.
     pub fn script(&self, statements: &str) -> Result<Vec<PgRow>> {
         let statements = AssertSqlSafe(statements.to_owned());
         self.wait(0, async |connection: &mut PgConnection| sqlx::raw_sql(statements).fetch_all(connection).await)
@@ -159,9 +153,6 @@ impl Postgres {
 
     /// Begins a transaction with the statements `begin`, and returns their rows. Its changes may be sent later than they are made,
     /// but before the next query.
-    ///
-    /// # Errors
-    /// If one of them fails.
     pub fn begin(&self, begin: &str) -> Result<Vec<PgRow>> {
         self.session.begin_transaction()?;
         let rows = self.script(begin)?;
@@ -191,9 +182,6 @@ impl Postgres {
     }
 
     /// Like [`Self::commit`], and returns the rows of the statements `after`, which follow in the same round trip.
-    ///
-    /// # Errors
-    /// As [`Self::commit`].
     pub fn commit_and_query(&self, after: &str) -> Result<Vec<PgRow>> {
         self.send_changes()?;
         *self.changes.borrow_mut() = None;
@@ -242,9 +230,6 @@ impl Postgres {
     }
 
     /// Sends the changes that were made so far. After an error here, nothing is committed.
-    ///
-    /// # Errors
-    /// If one of them fails.
     pub fn send_changes(&self) -> Result<()> {
         let changes = self.changes.borrow_mut().as_mut().map(std::mem::take).unwrap_or_default();
         if changes.statements.is_empty() {

@@ -42,9 +42,6 @@ pub enum AdjustError {
 
 impl Shelf {
     /// Adds `delta` units to a book, or removes them, once for each `reference`.
-    ///
-    /// # Errors
-    /// See [`AdjustError`].
     pub fn adjust(&self, item: ItemId, delta: i64, reference: &str) -> Result<Adjusted, AdjustError> {
         if let Some(recorded) = self.references.get(reference) {
             let same = *recorded == Reference { item, delta };
@@ -63,9 +60,6 @@ impl Shelf {
 
     /// Books the difference that a count of the shelf has found, once for each `reference`. It removes at most the units that
     /// are for sale. A count without a difference gets an entry too: repeated after a copy has left, it would find one.
-    ///
-    /// # Errors
-    /// See [`AdjustError`].
     pub fn book_count(&self, item: ItemId, difference: i64, reference: &str) -> Result<Adjusted, AdjustError> {
         if self.references.contains_key(reference) {
             return Ok(Adjusted::Before);
@@ -80,9 +74,6 @@ impl Shelf {
     /// Sets the number of units for sale to `count`. The replica has to know all journals.
     ///
     /// Repeated, it changes nothing. `reference` has to be new.
-    ///
-    /// # Errors
-    /// See [`AdjustError`].
     pub fn take_stock(&self, item: ItemId, count: u64, reference: &str) -> Result<Adjusted, AdjustError> {
         let total = self.book(item).map_or(0, crate::Book::total);
         let delta = i128::from(count) - i128::from(total);

@@ -20,28 +20,15 @@ pub trait Rows {
     /// The error when rows can't be read.
     type Error;
 
-    /// The sales of these orders.
-    ///
-    /// # Errors
-    /// When they can't be read.
     fn sales(&self, orders: &BTreeSet<OrderId>) -> Result<Vec<KnownSale>, Self::Error>;
 
     /// The steps that these orders have taken.
-    ///
-    /// # Errors
-    /// When they can't be read.
     fn advances(&self, orders: &BTreeSet<OrderId>) -> Result<Vec<(OrderId, FulfilmentStep)>, Self::Error>;
 
     /// These books, also those without a title yet. Unknown books are omitted.
-    ///
-    /// # Errors
-    /// When they can't be read.
     fn books(&self, items: &BTreeSet<ItemId>) -> Result<Vec<Book>, Self::Error>;
 
     /// The adjustments with these references.
-    ///
-    /// # Errors
-    /// When they can't be read.
     fn references(&self, names: &BTreeSet<String>) -> Result<Vec<(String, Reference)>, Self::Error>;
 }
 
@@ -61,9 +48,6 @@ impl Batch {
     /// Loads the rows that `commands` and the entries that `arrived` will touch. Other rows count as unknown.
     ///
     /// `now_ms` is Unix milliseconds, for sales and stamps.
-    ///
-    /// # Errors
-    /// When `rows` can't be read.
     pub fn load<R: Rows>(
         rows: &R,
         me: ActorId,

@@ -54,7 +54,6 @@ pub enum Command {
         order: OrderId,
         /// Its state, as the caller knows it.
         from: Fulfilment,
-        /// The new state.
         to: Fulfilment,
         /// The retired actor for which this replica decides, if any.
         instead_of: Option<ActorId>,
@@ -122,7 +121,6 @@ impl Command {
         Self::Note { item, text: Text::from(&note), note: Some(note) }
     }
 
-    /// Adds a cause.
     #[must_use]
     pub fn caused(self, cause: Cause) -> Self {
         Self::Caused { cause, command: Box::new(self) }
@@ -143,7 +141,6 @@ impl fmt::Debug for Image {
     }
 }
 
-/// A book of an import.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NewBook {
@@ -191,9 +188,6 @@ impl NewBook {
     }
 
     /// Checks all fields.
-    ///
-    /// # Errors
-    /// The invalid field, and the reason.
     pub fn check(&self) -> Result<(), (&'static str, String)> {
         self.fields.check().map_err(|(field, error)| (field, format!("{field} {error}")))?;
         if self.fields.cover.is_some() {
@@ -208,9 +202,6 @@ impl NewBook {
 
 impl Fields {
     /// Checks the lengths of all texts. Omitted fields are valid.
-    ///
-    /// # Errors
-    /// The invalid field, and the reason.
     pub fn check(&self) -> Result<(), (&'static str, ValueError)> {
         let long = |name: &'static str, text: Option<&str>, most: usize| {
             // A text has at most as many characters as bytes, so most need no counting.
@@ -329,9 +320,6 @@ pub struct Shelved {
 impl Reply {
     /// The reply to [`Command::Sell`].
     ///
-    /// # Errors
-    /// The error in the reply.
-    ///
     /// # Panics
     /// If it is the reply to another command.
     pub fn sold(self) -> Result<CommittedSale, NotSold> {
@@ -354,9 +342,6 @@ impl Reply {
 
     /// The reply to [`Command::Adjust`] and the other commands of [`Reply::Adjusted`].
     ///
-    /// # Errors
-    /// The error in the reply.
-    ///
     /// # Panics
     /// If it is the reply to another command.
     pub fn adjusted(self) -> Result<(), AdjustError> {
@@ -368,9 +353,6 @@ impl Reply {
 
     /// The reply to [`Command::Advance`].
     ///
-    /// # Errors
-    /// The error in the reply.
-    ///
     /// # Panics
     /// If it is the reply to another command.
     pub fn advanced(self) -> Result<RecordedSale, AdvanceError> {
@@ -381,9 +363,6 @@ impl Reply {
     }
 
     /// The reply to [`Command::Retire`], [`Command::Inherit`] and [`Command::Adopt`].
-    ///
-    /// # Errors
-    /// The error in the reply.
     ///
     /// # Panics
     /// If it is the reply to another command.

@@ -65,7 +65,6 @@ pub enum Op {
     /// Advances an order by one fulfilment step. A cancelled order returns the units of the writer's own sale to the stock.
     Advance {
         order: OrderId,
-        /// The new state.
         to: Fulfilment,
         /// The time in Unix milliseconds, by the writer's clock. It is only shown to people.
         #[serde(deserialize_with = "range::moment")]

@@ -128,9 +128,6 @@ impl Shelf {
     /// `from` is the order's state as the caller knows it, because the last steps of a retired actor may be in orders only.
     /// `instead_of` is a retired actor for whose sales this replica decides; units of a cancelled order are then added here.
     /// `now_ms` is Unix milliseconds, and only shown to people.
-    ///
-    /// # Errors
-    /// See [`AdvanceError`].
     pub fn advance(
         &self,
         order: OrderId,
@@ -156,9 +153,6 @@ impl Shelf {
 
     /// Reduces lines of an order that is not packed yet, and cancels the order itself if no copy remains. Lines that were
     /// reduced as far before need no entry. The other arguments are those of [`advance`](Self::advance).
-    ///
-    /// # Errors
-    /// See [`AdvanceError`].
     pub fn cancel_lines(
         &self,
         order: OrderId,

@@ -37,9 +37,6 @@ pub enum ConservationError {
 
 impl Shelf {
     /// Takes over all units of `item` that `from` has left; `None` if there are none.
-    ///
-    /// # Errors
-    /// [`ConservationError::Overdrawn`].
     pub fn inherit(&self, item: ItemId, from: ActorId) -> Result<Option<Op>, ConservationError> {
         let Some(book) = self.book(item) else { return Ok(None) };
         let rights = book.accounts.get(&from).map_or(0, crate::Account::rights);

@@ -76,7 +76,6 @@ impl Shelf {
         }
     }
 
-    /// The actor of this replica.
     pub fn me(&self) -> ActorId {
         self.me
     }

@@ -153,7 +153,6 @@ const BROWSER_BIT: u128 = 1 << 127;
 #[serde(deny_unknown_fields)]
 pub struct Merge {
     pub key: Key,
-    /// The state to merge.
     pub object: Object,
     /// Names of replicas that lack this state. The receiver sends it to them when they are up.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -187,7 +186,6 @@ pub enum Merged {
 #[serde(deny_unknown_fields)]
 pub struct DeleteRequest {
     pub key: Key,
-    /// The digest of the state.
     pub digest: Digest,
 }
 

@@ -93,7 +93,6 @@ pub struct Preview {
     pub archived: ArchivedBooks,
 }
 
-/// The phase of an import.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", tag = "phase", content = "why")]
 pub enum Phase {
@@ -121,7 +120,6 @@ impl Phase {
     }
 }
 
-/// The status of an import.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Status {
     pub id: Uuid,

@@ -94,7 +94,6 @@ pub enum BookFilter {
     OnSale,
     /// Those of them without a copy for sale.
     SoldOut,
-    /// The archived ones.
     Archived,
 }
 
@@ -120,7 +119,6 @@ pub struct BookListPage {
     pub on_sale: u64,
     /// The number of sold-out books; `None` while the search index is built.
     pub sold_out: Option<u64>,
-    /// The number of archived books.
     pub archived: u64,
 }
 

@@ -38,7 +38,6 @@ impl JournalDetail {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct CatalogDetail {
-    /// The state of its journals.
     #[serde(flatten)]
     pub journal: JournalDetail,
     /// Number of titles in the shop.
@@ -69,7 +68,6 @@ impl CatalogDetail {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct OrderDetail {
-    /// The state of its journals.
     #[serde(flatten)]
     pub journal: JournalDetail,
     /// Number of orders that it stores.

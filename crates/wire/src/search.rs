@@ -27,7 +27,6 @@ pub struct SearchRequest {
 /// A search result. `B` is a book: its state, or a frontend's view of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchResult<B = ItemState> {
-    /// The books of this page.
     pub books: Vec<B>,
     /// The number of books on all pages.
     pub total: u64,

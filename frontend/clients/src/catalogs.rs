@@ -50,7 +50,6 @@ impl From<CatalogsError> for Problem {
     }
 }
 
-/// The catalog replicas.
 pub struct Catalogs {
     replicas: Replicas<ItemId, Option<ItemState>>,
 }
@@ -74,9 +73,6 @@ impl Catalogs {
     }
 
     /// Returns a book; `None` if two catalogs, or the only one that answers, do not know it.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn item(&self, item: ItemId) -> Result<Option<ItemState>, CatalogsError> {
         // A new book may have reached only one replica.
         let ask = |member: Member| async move {
@@ -98,18 +94,12 @@ impl Catalogs {
     }
 
     /// Returns the topics by name, each with its number of titles.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn topics(&self) -> Result<Vec<TopicCount>, CatalogsError> {
         self.get(paths::TOPICS).await
     }
 
     /// Returns at most `limit` books of a topic (or of all topics), ordered by id, after the id `after`. With `below`, books of
     /// subtopics are included.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn books(
         &self,
         topic: Option<&str>,
@@ -122,9 +112,6 @@ impl Catalogs {
     }
 
     /// Returns at most `limit` other books of the same author or topic.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn related(&self, item: ItemId, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
         self.get(&format!("{}?item={item}&limit={limit}", paths::RELATED)).await
     }
@@ -144,42 +131,27 @@ impl Catalogs {
 
     /// Returns how many units of this book each holder has, as far as a catalog knows: replicas by name, and actors that no
     /// replica uses any more by a description. Only the holder of a unit sells it without asking other replicas.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn holders(&self, item: ItemId) -> Result<BTreeMap<String, u64>, CatalogsError> {
         self.get(&paths::holders(item)).await
     }
 
     /// Returns the ids of the books from `from` up to, but not including, `below`: a range of at most 100,000 ids.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn ids(&self, from: u64, below: u64) -> Result<Vec<ItemId>, CatalogsError> {
         self.get_within(&format!("{}?from={from}&below={below}", paths::IDS), RANGE_TIMEOUT).await
     }
 
     /// Returns the numbers of the ranges of `size` ids (at least 1,000) that contain a book, in ascending order. Range 0 has
     /// the ids below `size`.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn id_ranges(&self, size: u32) -> Result<Vec<u32>, CatalogsError> {
         self.get_within(&format!("{}?size={size}", paths::ID_RANGES), RANGE_TIMEOUT).await
     }
 
     /// Returns the `limit` newest titles, newest first.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn newest(&self, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
         self.get(&format!("{}?limit={limit}", paths::NEWEST)).await
     }
 
     /// Returns at most `limit` books whose title or authors contain every word of `words`, ordered by id, after the id `after`.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn find(
         &self,
         words: &str,
@@ -190,17 +162,11 @@ impl Catalogs {
     }
 
     /// Returns the book with this ISBN.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Option<ItemId>, CatalogsError> {
         self.find_id(paths::READ_ISBNS, &isbn.to_string()).await
     }
 
     /// Returns the book with this SKU.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
         self.find_id(paths::READ_SKUS, sku).await
     }
@@ -218,9 +184,6 @@ impl Catalogs {
     /// Returns the search results, or the reason why the query is invalid.
     ///
     /// While a catalog builds its index, another one is asked. If that one is building too, the caller gets that answer.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn search(&self, request: &SearchRequest) -> Result<Result<SearchResult, Problem>, CatalogsError> {
         let ask = |member: Member| async move {
             let answer = self.replicas.caller().post(&member, paths::SEARCH, request, SEARCH_TIMEOUT).await;
@@ -292,7 +255,6 @@ impl Catalogs {
     }
 }
 
-/// The answer of one catalog.
 enum CatalogAnswer<T> {
     /// A final answer.
     Answer(T),

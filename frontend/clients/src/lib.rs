@@ -15,11 +15,8 @@ use std::sync::Arc;
 /// The clients of all tiers. Clones share them.
 #[derive(Clone)]
 pub struct Clients {
-    /// The cache of books.
     pub cache: Arc<Cache>,
-    /// The catalog tier.
     pub catalogs: Arc<Catalogs>,
-    /// The order tier.
     pub orders: Arc<Orders>,
     /// The cart tier.
     pub objects: Objects,

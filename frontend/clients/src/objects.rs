@@ -233,9 +233,6 @@ impl Objects {
     }
 
     /// Like [`Self::change`], without a read: for a key that was made up a moment ago, and that no other request knows.
-    ///
-    /// # Errors
-    /// As [`Self::change`].
     pub async fn create<E: From<ObjectsError>>(
         &self,
         key: &Key,

@@ -69,7 +69,6 @@ impl From<OrderLookupError> for Problem {
     }
 }
 
-/// The order replicas.
 pub struct Orders {
     replicas: Replicas<Purchase, Outcome>,
     /// The events that are recorded in batches, for each replica.
@@ -245,18 +244,11 @@ impl Orders {
         answer
     }
 
-    /// Returns the order with this id.
-    ///
-    /// # Errors
-    /// [`OrderLookupError`].
     pub async fn order(&self, order: OrderId) -> Result<Receipt, OrderLookupError> {
         self.named(&order.to_string(), order.0.as_bytes()).await
     }
 
     /// Returns the order with this number, for operators.
-    ///
-    /// # Errors
-    /// [`OrderLookupError`].
     pub async fn numbered(&self, number: OrderNumber) -> Result<Receipt, OrderLookupError> {
         self.named(&number.to_string(), &number.0.to_be_bytes()).await
     }

@@ -55,9 +55,6 @@ where
     }
 
     /// Sends a request to one replica, in a batch with other requests. The timeout includes the wait for a place in a batch.
-    ///
-    /// # Errors
-    /// [`CallError`].
     pub async fn ask(&self, member: &Member, question: Q) -> Result<A, CallError> {
         let Some((_, queue)) = self.queues.iter().find(|(name, _)| *name == member.name) else {
             return Err(CallError::Busy { to: member.name.clone() });

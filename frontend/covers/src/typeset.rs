@@ -17,7 +17,6 @@ pub(super) struct Setting {
     pub(super) height: f32,
 }
 
-/// A line of text.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Line {
     pub(super) text: String,

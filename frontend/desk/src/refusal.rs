@@ -49,9 +49,6 @@ struct PlainFailurePage<'a> {
 }
 
 /// The middleware that turns errors below `/desk` into pages.
-///
-/// # Errors
-/// Errors of inner middleware.
 pub async fn as_desk_pages<B>(request: ServiceRequest, next: Next<B>) -> Result<ServiceResponse<BoxBody>, Error>
 where
     B: MessageBody + 'static,

@@ -79,7 +79,6 @@ struct BookQuery {
     ordered: Option<u64>,
 }
 
-/// The content of a form.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BookChangeForm {

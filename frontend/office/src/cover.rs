@@ -18,7 +18,6 @@ use web::visitor;
 /// Maximum size of a field other than the picture, in bytes.
 const MAX_FIELD_BYTES: usize = 512;
 
-/// The content of the form.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct CoverForm {
     token: String,

@@ -94,7 +94,6 @@ pub(crate) struct Sources {
     pub(crate) backups: Arc<Backups>,
 }
 
-/// The alarms of the shop.
 pub struct Alarms {
     config: Config,
     frontends: Frontends,

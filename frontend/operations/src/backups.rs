@@ -83,7 +83,6 @@ pub struct BackupOverview {
     pub old_copy_ms: Option<u64>,
 }
 
-/// The backups of the shop.
 pub struct Backups {
     config: Config,
     frontends: Frontends,

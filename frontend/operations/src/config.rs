@@ -52,7 +52,6 @@ impl Config {
         self.0.cluster
     }
 
-    /// Returns this frontend.
     pub fn member(&self) -> &Member {
         &self.0.member
     }

@@ -21,7 +21,6 @@ pub enum SetupStep {
     Tax,
     /// Ways to pay.
     Payment,
-    /// The mail server.
     Mail,
     /// The legal texts.
     Legal,

@@ -42,9 +42,7 @@ pub enum Column {
     Reason,
     /// The first day of the rate.
     Start,
-    /// The name of a mail.
     Mail,
-    /// The language of its text.
     Language,
     Text,
 }

@@ -39,7 +39,6 @@ macro_rules! settings {
 }
 
 settings! {
-    /// The name of the shop.
     Name: "name", LINE;
     /// Its postal address.
     Address: "address", PARAGRAPH;
@@ -47,7 +46,6 @@ settings! {
     Hours: "hours", PARAGRAPH;
     /// Its e-mail address.
     Email: "email", LINE;
-    /// Its phone number.
     Phone: "phone", LINE;
     /// Its country, which determines the tax of collected books.
     Country: "country", LINE;

@@ -201,9 +201,6 @@ impl SettingsStore {
     }
 
     /// Saves the changes of a form, all or none. They are checked against the state that they are written to.
-    ///
-    /// # Errors
-    /// [`SaveError`].
     pub async fn save(&self, form: &SettingsForm, currency: &str, texts: Texts) -> Result<Draft, SaveError> {
         let mut saved = None;
         let edit = |map: &mut CounterMap, author| {
@@ -243,9 +240,6 @@ impl SettingsStore {
     }
 
     /// Like [`Self::edit`], with an error of the caller.
-    ///
-    /// # Errors
-    /// As [`Self::edit`].
     pub async fn change<E: From<ObjectsError>>(
         &self,
         edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), E>,

@@ -102,7 +102,6 @@ impl About {
         })
     }
 
-    /// Returns the frontend's name.
     pub fn name(&self) -> &str {
         self.name.as_str()
     }

@@ -133,7 +133,6 @@ impl From<AccountError> for Problem {
     }
 }
 
-/// The accounts of the shop.
 pub struct Accounts {
     objects: Objects,
     directory: Directory,
@@ -166,9 +165,6 @@ impl Accounts {
     }
 
     /// Creates an account. Without a password, the member can't sign in until one is set.
-    ///
-    /// # Errors
-    /// [`AccountError`].
     pub async fn sign_up(&self, email: Email, password: Option<Password>) -> Result<Member, AccountError> {
         if self.directory.find(&email).await?.is_some() {
             return Err(AccountError::Taken);
@@ -204,9 +200,6 @@ impl Accounts {
     }
 
     /// Returns the id of the account with this address, for an operator who knows the address.
-    ///
-    /// # Errors
-    /// [`AccountError::Objects`].
     pub async fn find(&self, email: &Email) -> Result<Option<Uuid>, AccountError> {
         Ok(self.directory.find(email).await?.map(|(_, account)| account.id))
     }
@@ -267,9 +260,6 @@ impl Accounts {
     }
 
     /// Sets a new password, or the first one. Other sessions of the account end within `SESSION_CACHE_TTL`.
-    ///
-    /// # Errors
-    /// [`AccountError`].
     pub async fn set_password(
         &self,
         member: &Member,

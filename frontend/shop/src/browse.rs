@@ -139,9 +139,6 @@ impl Browse {
     }
 
     /// Returns a book, also an archived one.
-    ///
-    /// # Errors
-    /// [`BrowseError`].
     pub async fn book(&self, item: ItemId, seen: &Seen) -> Answer<Found<Arc<Book>>> {
         let cached = self.0.cache.book(item).map(|cached| (cached.book, cached.asked_at));
         // The slow paths are boxed, to keep the future of a cache hit small.

@@ -93,7 +93,6 @@ impl From<ObjectsError> for Unchanged {
     }
 }
 
-/// The carts of the shop.
 pub struct Carts {
     browse: Browse,
     objects: Objects,
@@ -129,9 +128,6 @@ impl Carts {
     }
 
     /// Returns the cart of this customer.
-    ///
-    /// # Errors
-    /// [`CartError::Objects`].
     pub async fn show(&self, buyer: &Buyer, seen: &Seen) -> Result<Cart, CartError> {
         Ok(self.shown(&self.read(&key(buyer)).await?, seen).await)
     }
@@ -203,9 +199,6 @@ impl Carts {
     }
 
     /// Like [`Self::add`], for a session that this request has created. It has no cart that would have to be read.
-    ///
-    /// # Errors
-    /// As [`Self::add`].
     pub async fn add_to_new(&self, session: &Session, item: ItemId, quantity: Quantity) -> Result<Cart, CartError> {
         let book = self.available_book(item, &session.seen).await?;
         let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, book.state(), quantity);
@@ -228,9 +221,6 @@ impl Carts {
 
     /// Sets the quantity of a book that is in the cart; `None` removes the book. The customer has seen the current price, so
     /// the cart records it, if a catalog answers.
-    ///
-    /// # Errors
-    /// [`CartError`].
     pub async fn set(
         &self,
         buyer: &Buyer,
@@ -242,9 +232,6 @@ impl Carts {
     }
 
     /// Sets the quantities of several books: all of them or none.
-    ///
-    /// # Errors
-    /// [`CartError`].
     pub async fn set_all(
         &self,
         buyer: &Buyer,

@@ -24,7 +24,6 @@ pub struct BackupDownload {
     pub by: OperatorName,
     /// The time of the download, in Unix milliseconds.
     pub at_ms: u64,
-    /// The name of the file.
     pub file: String,
 }
 

@@ -233,9 +233,6 @@ impl Checkout {
     }
 
     /// Returns an order as a successful purchase would, and records it in `seen`.
-    ///
-    /// # Errors
-    /// [`OrderLookupError`].
     pub async fn load_and_remember_order(&self, order: OrderId, seen: &mut Seen) -> Result<Receipt, OrderLookupError> {
         let receipt = self.orders.order(order).await?;
         seen.remember_order(&receipt, clock::now_ms() / 1000);

@@ -55,9 +55,6 @@ pub struct Counter {
 impl Counter {
     /// Sells books that a customer takes along, and marks them as handed over. A repetition returns the same order, which staff
     /// may have cancelled or taken back since.
-    ///
-    /// # Errors
-    /// [`HandOverError`].
     pub async fn hand_over(
         &self,
         key: &IdempotencyKey,

@@ -108,9 +108,6 @@ impl Gift {
 
     /// Buys the next free copy. If this customer has already bought one, returns that order, so that a repeated request buys
     /// nothing more. Without a `recipient`, the order is anonymous.
-    ///
-    /// # Errors
-    /// [`GiftError`].
     pub async fn give(
         &self,
         checkout: &Checkout,
@@ -152,9 +149,6 @@ impl Gift {
     ///
     /// A purchase reads the marks before it buys, and this function reads the orders after it has marked. So of a mark and a
     /// purchase of the same copy, one notices the other, unless both happen at the same moment.
-    ///
-    /// # Errors
-    /// [`GiftError`].
     pub async fn mark(&self, checkout: &Checkout, marks: &Marks, giver: &Buyer) -> Result<(), GiftError> {
         let marked = marks.take(self, giver).await?.ok_or(GiftError::AllGiven)?;
         let bought = self.bought(checkout).await.map(|bought| bought.len() as u64);

@@ -15,7 +15,6 @@ pub struct Imports {
     catalogs: Arc<Catalogs>,
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl Imports {
     pub(crate) fn new(catalogs: Arc<Catalogs>) -> Self {
         Self { catalogs }

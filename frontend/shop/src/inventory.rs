@@ -49,7 +49,6 @@ pub enum HolderState {
     Stranded,
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl Inventory {
     pub(crate) fn new(catalogs: Arc<Catalogs>, cache: Arc<Cache>, browse: Browse) -> Self {
         Self { catalogs, cache, browse, samples: Arc::default() }

@@ -78,7 +78,6 @@ impl From<ListError> for Problem {
     }
 }
 
-/// The lists of the shop.
 pub struct Lists {
     objects: Objects,
     contexts: Contexts,
@@ -100,9 +99,6 @@ impl Lists {
 
     /// Creates an empty list. `id` must be random, because it gives write access. `limit_new_objects` checks whether the caller may
     /// create a list.
-    ///
-    /// # Errors
-    /// [`ListError`].
     pub async fn make(
         &self,
         id: Uuid,
@@ -112,27 +108,18 @@ impl Lists {
     }
 
     /// Returns the list in its current state.
-    ///
-    /// # Errors
-    /// [`ListError`].
     pub async fn show(&self, id: Uuid) -> Result<List, ListError> {
         let object = self.objects.read(&key(id)).await?.ok_or(ListError::Unknown)?;
         Ok(List { object: object.content(), context: self.contexts.seal(&key(id), &object.context()) })
     }
 
     /// Returns the list's state, from which a [`Sheet`] is read.
-    ///
-    /// # Errors
-    /// [`ListError`].
     pub async fn state(&self, id: Uuid) -> Result<CounterMap, ListError> {
         let mut object = self.objects.read(&key(id)).await?.ok_or(ListError::Unknown)?;
         Ok(std::mem::take(counters(&mut object)?))
     }
 
     /// Applies these edits in order: all or none.
-    ///
-    /// # Errors
-    /// [`ListError`].
     pub async fn edit(&self, id: Uuid, edits: &[Edit]) -> Result<(), ListError> {
         let make = |object: &mut Object, author: Author| {
             let map = counters(object)?;
@@ -148,9 +135,6 @@ impl Lists {
 
     /// Replaces exactly the state that the writer had seen. Creates the list if no replica that answers has it and
     /// `limit_new_objects` allows it.
-    ///
-    /// # Errors
-    /// [`ListError`].
     pub async fn put(
         &self,
         id: Uuid,
@@ -183,9 +167,6 @@ impl Lists {
 
     /// Merges the edits that a browser made to its own copy, and returns what the copy lacks. If earlier edits are missing
     /// here, merges nothing and returns the whole list. Creates a list that began in this browser if `limit_new_objects` allows it.
-    ///
-    /// # Errors
-    /// [`ListError`].
     pub async fn sync(
         &self,
         id: Uuid,

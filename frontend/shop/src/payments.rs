@@ -93,9 +93,6 @@ impl Payments {
     }
 
     /// Checks a key, which need not be the saved one.
-    ///
-    /// # Errors
-    /// Why it does not work.
     pub async fn check_key(&self, key: &str) -> Result<(), Failure> {
         let result = Stripe::new(&self.api, key).check().await;
         self.observe(key, result.as_ref().err());

@@ -11,7 +11,6 @@ use tier_clients::orders::OrderLookupError;
 /// Orders per request.
 const PAGE: u32 = 200;
 
-/// The result of a deletion.
 pub enum Deletion {
     /// The account is deleted.
     Done,

@@ -39,7 +39,6 @@ const MAX_JOINS: usize = 4;
 /// A signed-in customer, as the account was when they signed in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// The account's id.
     pub account: Uuid,
     /// The name of the account's object: a keyed hash of the e-mail address.
     pub name: [u8; 32],

@@ -45,7 +45,6 @@ const MAX_WATCHERS: Most = Most { in_all: 1000, at_one_address: 200 };
 
 /// What the services know of their frontend.
 pub struct ShopConfig {
-    /// The name of this frontend.
     pub name: ReplicaName,
     /// The frontends, with this one.
     pub frontends: Vec<Member>,

@@ -89,7 +89,6 @@ impl OperatorStep {
 /// A change that the desk can make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Act {
-    /// Retires a catalog.
     Retire,
     /// Moves the data of a cart replica to the others, and removes it from the layout.
     Remove,

@@ -23,7 +23,6 @@ pub(crate) struct Trail {
     pub(crate) writer: String,
     /// The actor whose journal has the entry.
     actor: String,
-    /// The number of the entry.
     entry: u64,
     /// When the first write of this trail was seen, in Unix milliseconds.
     began_ms: u64,

@@ -126,7 +126,6 @@ impl World {
         self.refusals.lock().expect("no panic").insert(item, refused);
     }
 
-    /// Returns the number of orders.
     pub(crate) fn orders(&self) -> usize {
         self.orders.lock().expect("no panic").len()
     }
@@ -206,7 +205,6 @@ impl World {
     }
 }
 
-/// A replica of the shop.
 struct Replica {
     name: String,
     world: Data<World>,

@@ -8,7 +8,6 @@ use std::str::FromStr;
 /// Declares [`Language`] from a list of rows.
 macro_rules! languages {
     ($($variant:ident { tag: $tag:ident, name: $name:literal, direction: $direction:literal, plural: $rule:expr },)+) => {
-        /// A language of the shop.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Language {
             $(#[doc = $name] $variant,)+

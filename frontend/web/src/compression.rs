@@ -22,9 +22,6 @@ pub fn accepted_coding(headers: &HeaderMap) -> Option<Coding> {
 }
 
 /// Compresses text responses, except streams and those that are compressed already.
-///
-/// # Errors
-/// Errors of inner middleware.
 pub async fn compressed<B>(request: ServiceRequest, next: Next<B>) -> Result<ServiceResponse<BoxBody>, Error>
 where
     B: MessageBody + 'static,

@@ -22,7 +22,6 @@ pub struct CustomerForm {
     pub email: String,
     /// A hidden field: the doubtful e-mail address about which the page has asked. See [`Self::email_to_confirm`].
     pub confirmed_email: String,
-    /// The phone number.
     pub phone: String,
     pub company: String,
     pub vat_number: String,

@@ -13,7 +13,6 @@ use shop::session::Session;
 #[derive(Template)]
 #[template(path = "pages/dialog.html")]
 pub struct Dialog {
-    /// The frame of the page.
     pub frame: Frame,
     pub title: String,
     /// The sentences above the form.
@@ -83,7 +82,6 @@ impl Dialog {
         Self { frame: self.frame.with_session(shop, session), ..self }
     }
 
-    /// Returns the page.
     pub fn show(&self) -> HttpResponse {
         private_page(StatusCode::OK, self)
     }

@@ -296,9 +296,6 @@ pub fn wants_page(request: &HttpRequest) -> bool {
 
 /// Turns every error below the paths of pages into a page, whether it comes from a handler, an extractor, the router or the
 /// framework. Adds the language to every page, and the request headers that decide it.
-///
-/// # Errors
-/// Errors of inner middleware.
 pub async fn as_pages<B>(request: ServiceRequest, next: Next<B>) -> Result<ServiceResponse<BoxBody>, Error>
 where
     B: MessageBody + 'static,

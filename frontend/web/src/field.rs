@@ -3,7 +3,6 @@
 /// What a field is.
 #[derive(Debug, Default)]
 pub enum Control {
-    /// A line of text.
     #[default]
     Line,
     /// A line for which a phone shows the keyboard with this `inputmode`.

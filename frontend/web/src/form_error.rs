@@ -1,6 +1,5 @@
 //! An error that a form shows beside its field.
 
-/// An error in a form.
 #[derive(Debug)]
 pub struct Error {
     /// The id of the field; empty if the error is not about one.

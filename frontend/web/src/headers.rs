@@ -36,9 +36,6 @@ const ENCRYPTED: HeaderValue = HeaderValue::from_static("max-age=15552000");
 
 /// Adds `Strict-Transport-Security` (RFC 6797) to responses over HTTPS. Browsers ignore it over plain HTTP, where an attacker
 /// could have added it.
-///
-/// # Errors
-/// Errors of inner middleware.
 pub async fn add_hsts<B: MessageBody>(request: ServiceRequest, next: Next<B>) -> Result<ServiceResponse<B>, Error> {
     let is_https = visitor::is_https(request.request());
     let mut response = next.call(request).await?;

@@ -191,7 +191,6 @@ impl Described {
         Self(parameters.into_iter().fold(self.0, OperationBuilder::parameter))
     }
 
-    /// Sets the request body.
     pub fn takes_body(self, body: RequestBody) -> Self {
         Self(self.0.request_body(Some(body)))
     }

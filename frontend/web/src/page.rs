@@ -131,7 +131,6 @@ impl Frame {
         self.shop.contact().collect()
     }
 
-    /// Returns the shop's logo.
     pub fn logo(&self) -> Option<LogoImage> {
         self.shop.logo().map(|logo| LogoImage::new(logo, Rendition::Page))
     }

@@ -86,27 +86,18 @@ pub fn texts(request: &HttpRequest) -> Texts {
 }
 
 /// Applies the rate limit for permanent objects that unknown visitors create. Without it, they could fill the disk.
-///
-/// # Errors
-/// [`RateLimited`].
 pub fn limit_new_objects(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
     shop.newcomers.take(&address(request), clock::steady_ms())
 }
 
 /// Like [`limit_new_objects`], for a visitor who puts a book into a cart. A member and a guest with books in the cart create no new
 /// object, so they are not counted.
-///
-/// # Errors
-/// [`RateLimited`].
 pub fn newcomer_with_cart(request: &HttpRequest, shop: &Shop, session: &Session) -> Result<(), RateLimited> {
     let has_one = session.member().is_some() || session.in_cart().is_some_and(|units| units > 0);
     if has_one { Ok(()) } else { limit_new_objects(request, shop) }
 }
 
 /// Applies the rate limit for orders with a customer, each of which causes a mail. They are counted apart from new objects.
-///
-/// # Errors
-/// [`RateLimited`].
 pub fn limit_orders(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
     shop.newcomers.take(&("orders", address(request)), clock::steady_ms())
 }

@@ -74,7 +74,6 @@ impl Way {
         }
     }
 
-    /// Starts a new browser.
     async fn browser(self, driver: &Driver) -> Browser<'_> {
         match self {
             Self::WithScript => driver.browser().await,

@@ -13,7 +13,6 @@ pub(crate) struct Part {
     pub(crate) name: String,
     /// The machine on which they were measured.
     pub(crate) machine: String,
-    /// Number of rounds.
     pub(crate) rounds: u32,
     /// Length of each measurement, in seconds.
     pub(crate) seconds: u64,
@@ -25,7 +24,6 @@ pub(crate) struct Part {
 pub(crate) struct Figure {
     /// Its name in the table.
     pub(crate) what: String,
-    /// The unit of its values.
     pub(crate) unit: Unit,
     /// The shop's values, one for each round.
     pub(crate) shop: Vec<f64>,
@@ -41,7 +39,6 @@ pub(crate) struct Reference {
     pub(crate) values: Vec<f64>,
 }
 
-/// The unit of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Unit {

@@ -87,7 +87,6 @@ pub(crate) struct Setting {
     pub(crate) place: ShopPaths,
     /// The same with the program of another build, if there is one to compare with.
     pub(crate) baseline: Option<ShopPaths>,
-    /// Number of rounds.
     pub(crate) rounds: u32,
     /// Length of each measurement.
     pub(crate) span: Duration,

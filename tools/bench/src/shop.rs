@@ -22,7 +22,6 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 use tokio::process::Command;
 
-/// Number of titles.
 pub(crate) const TITLES: u32 = 10_000;
 /// Units of each title: more than any run sells.
 const UNITS: u64 = 1_000_000;

@@ -32,7 +32,6 @@ pub(crate) fn order_of(namespace: Uuid, key: Uuid) -> Uuid {
 #[derive(Clone)]
 pub(crate) struct Clerk {
     pub(crate) cookie: String,
-    /// The token of its forms.
     pub(crate) token: String,
     /// The namespace of the shop's order ids.
     pub(crate) namespace: Uuid,

@@ -42,9 +42,7 @@ pub struct FinalState {
     /// Units of each title in the opening stock.
     pub stock: BTreeMap<u32, u64>,
     pub catalogs: Vec<CatalogView>,
-    /// The order replicas.
     pub orders: Vec<OrderView>,
-    /// The cart replicas.
     pub carts: Vec<CartView>,
     /// The orders with a customer.
     pub service: ServiceView,
@@ -108,10 +106,7 @@ pub struct Entry<O> {
 #[serde(tag = "op", rename_all = "lowercase")]
 pub enum OrderOp {
     /// The first entry of an actor.
-    Open {
-        /// The name of its replica.
-        replica: String,
-    },
+    Open { replica: String },
     /// An order for a sale.
     Place {
         sale: Sale,

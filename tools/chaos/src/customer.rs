@@ -16,7 +16,6 @@ use std::ops::Range;
 use std::time::{Duration, Instant};
 use uuid::Uuid;
 
-/// Number of customers.
 pub(crate) const CUSTOMERS: u32 = 12;
 /// Pause between two purchases.
 const PURCHASE_PAUSE_MS: Range<u64> = 20..60;

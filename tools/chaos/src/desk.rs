@@ -7,7 +7,6 @@ use reqwest::{Client, Response};
 /// What a browser keeps after it has signed in.
 pub(crate) struct DeskSession {
     pub(crate) cookie: String,
-    /// The token of its forms.
     pub(crate) token: String,
 }
 

@@ -273,7 +273,6 @@ impl fmt::Display for ProviderFault {
     }
 }
 
-/// A fault of the shop.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fault {

@@ -36,14 +36,12 @@ pub enum Ask {
     /// A delivery of units.
     Deliver {
         item: u32,
-        /// The number of units.
         units: u64,
         /// The Idempotency-Key.
         key: Uuid,
     },
 }
 
-/// The answer to a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "answer", rename_all = "kebab-case")]
 pub enum Answer {
@@ -124,7 +122,6 @@ impl<E: Serialize> Ledger<E> {
         Ok(Self(Mutex::new(Contents { entries: Vec::new(), file })))
     }
 
-    /// Adds an entry.
     pub(crate) fn write(&self, entry: E) {
         let mut contents = self.contents();
         let line = serde_json::to_string(&entry).expect("an entry has a JSON form");

@@ -45,7 +45,6 @@ pub struct Seen {
     pub signature: String,
 }
 
-/// The answer to a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "answer", rename_all = "kebab-case")]
 pub enum ListAnswer {
@@ -75,7 +74,6 @@ pub enum ListAnswer {
 /// A request and its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListEntry {
-    /// The writer's number.
     pub writer: u32,
     /// The frontend that was asked.
     pub of: Replica,

@@ -96,7 +96,6 @@ pub struct Bucket {
 pub struct Second {
     /// The number of the second; the first is 0.
     pub at: u32,
-    /// Requests answered in this second.
     pub answered: u64,
     /// Requests that failed in this second.
     pub failed: u64,
@@ -129,7 +128,6 @@ pub struct Finding {
 pub struct Audit {
     /// Orders that the shop confirmed.
     pub orders: u64,
-    /// Units in these orders.
     pub units: u64,
     /// Number of these orders that more than one replica had on disk when they were confirmed.
     pub replicated: u64,

@@ -46,7 +46,6 @@ impl Question {
     }
 }
 
-/// The answer to a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Answer {
     /// The content, or the reason for the failure.
@@ -74,7 +73,6 @@ pub(crate) enum ShopReply {
     SoldOut,
 }
 
-/// A failed request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Failed {
     /// The reason. Failures of one kind have the same text.

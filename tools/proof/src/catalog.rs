@@ -11,7 +11,6 @@ use stock::{Batch, Book, KnownSale, Numbers, Op, Reference, Rows};
 /// The tables of a catalog replica, with an optional fault.
 #[derive(Clone, Debug)]
 pub struct Catalog {
-    /// The replica's name.
     pub name: &'static str,
     /// The fault that is injected.
     pub fault: Fault,

@@ -16,7 +16,6 @@ use stock::{Numbers, Op, Shelf};
 /// Books per query.
 const PAGE_SIZE: u32 = 1000;
 
-/// The result of a check.
 #[derive(Debug)]
 pub(crate) struct CheckReport {
     /// The differences between the tables and the journals.

@@ -24,7 +24,6 @@ pub(crate) struct BookChanges {
     pub(crate) states: Vec<ItemState>,
     /// The position after these entries.
     pub(crate) read: Heads,
-    /// The number of entries.
     pub(crate) entries: u64,
     /// Whether more entries follow.
     pub(crate) more: bool,

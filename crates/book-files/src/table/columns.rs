@@ -88,7 +88,6 @@ fn outside_quotes(text: &str) -> Vec<&str> {
     .collect()
 }
 
-/// The columns of a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Columns {
     /// The places of the cells with each field. Only the units of a shop with several branches are in more than one; of the

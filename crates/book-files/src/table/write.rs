@@ -5,7 +5,6 @@ use crate::{FiledBook, values};
 use domain::{ItemState, Money};
 use std::io::{self, Write};
 
-/// The form of an export.
 #[derive(Clone, Copy, Debug)]
 pub struct ExportOptions {
     /// Whether to write the number of units.
@@ -23,9 +22,6 @@ pub struct ExportWriter<W: Write> {
 
 impl<W: Write> ExportWriter<W> {
     /// Writes the header.
-    ///
-    /// # Errors
-    /// If the output can't be written.
     pub fn begin(mut to: W, form: ExportOptions) -> io::Result<Self> {
         // Excel reads UTF-8 only with this mark.
         to.write_all("\u{feff}".as_bytes())?;
@@ -37,9 +33,6 @@ impl<W: Write> ExportWriter<W> {
     }
 
     /// Writes the row of a book with this number of units.
-    ///
-    /// # Errors
-    /// If the output can't be written.
     pub fn write(&mut self, state: &ItemState, units: u64) -> io::Result<()> {
         let book = FiledBook { units: Some(units), ..FiledBook::from_state(state) };
         let cells = self.columns.iter().map(|column| match *column {
@@ -57,9 +50,6 @@ impl<W: Write> ExportWriter<W> {
     }
 
     /// Completes the file.
-    ///
-    /// # Errors
-    /// If the output can't be written.
     pub fn end(mut self) -> io::Result<()> {
         self.to.flush()
     }

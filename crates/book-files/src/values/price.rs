@@ -54,9 +54,6 @@ pub(crate) fn price(text: &str) -> Result<Money, Message> {
 }
 
 /// Rounds a number of a workbook to cents, as a cell shows a price from a formula. Returns a message if it had more decimals.
-///
-/// # Errors
-/// The reason.
 pub(crate) fn computed_price(text: &str) -> Result<Taken<Money>, Message> {
     let invalid = || Message::quoted(format!("{text:.40}"), ValueError::ComputedPrice);
     let cents = text.parse::<f64>().map_err(|_| invalid())? * 100.0;

@@ -8,9 +8,6 @@ use stock::command::MAX_UNITS;
 /// Parses a number of units: `3`, `3.00`, `1,200`, `1 200`. Returns it with a message if it is a guess.
 ///
 /// `decimal_sign` is that of the row's price. It decides on `3.000`, which stock systems also write for three copies.
-///
-/// # Errors
-/// The reason.
 pub(crate) fn units(text: &str, decimal_sign: Option<char>) -> Result<Taken<u64>, Message> {
     let invalid = || Message::quoted(format!("{text:.40}"), ValueError::Units(MAX_UNITS));
     let whole = match text.rsplit_once(['.', ',']) {

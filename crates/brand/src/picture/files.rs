@@ -24,9 +24,6 @@ pub enum PictureError {
 
 impl Picture {
     /// Reads a PNG or JPEG file. A large picture is reduced to a few million pixels.
-    ///
-    /// # Errors
-    /// [`PictureError`].
     pub fn decode(file: &[u8]) -> Result<Self, PictureError> {
         match file {
             [0x89, b'P', b'N', b'G', ..] => decode_png(file),

@@ -77,7 +77,6 @@ pub struct Content {
     pub language: String,
     /// The size of its pages.
     pub paper: Paper,
-    /// The name of the shop.
     pub shop: String,
     /// The shop's logo, by the hash of its picture; empty if it had none.
     #[serde(default, skip_serializing_if = "String::is_empty")]

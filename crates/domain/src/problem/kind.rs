@@ -98,7 +98,6 @@ problem_kinds! {
     // Replicas and calls between them.
     /// The replica is still checking its identity.
     Starting = "starting",
-    /// The replica is stopping.
     Stopping = "stopping",
     /// The replica accepts no writes, because its actor is frozen or retired.
     ActorEnded = "ended",
@@ -114,7 +113,6 @@ problem_kinds! {
     NoAnswer = "no-answer",
     /// A catalog replica that has to take part does not answer.
     PeerUnavailable = "member-missing",
-    /// The replica's disk is full.
     DiskFull = "disk-full",
     /// The shared database did not take the write.
     DatabaseUnavailable = "no-database",
@@ -132,7 +130,6 @@ problem_kinds! {
     NoSuchTitle = "no-such-title",
     /// The shop has no books under this topic.
     NoSuchTopic = "no-such-topic",
-    /// There is no such cover.
     NoSuchCover = "no-such-cover",
     /// The id belongs to another book.
     IdTaken = "other-book",
@@ -180,7 +177,6 @@ problem_kinds! {
     PaymentNotOffered = "payment-not-offered",
 
     // Orders.
-    /// There is no such order.
     NoSuchOrder = "no-such-order",
     /// The replica has no customer data with this id.
     NoSuchCustomer = "no-such-customer",
@@ -238,7 +234,6 @@ problem_kinds! {
     SharedStore = "shared",
 
     // Accounts.
-    /// The shop has no accounts.
     NoAccounts = "no-accounts",
     /// Too few replicas of the account answer.
     AccountsUnavailable = "no-quorum",
@@ -250,7 +245,6 @@ problem_kinds! {
     WrongPassword = "wrong-password",
 
     // Imports.
-    /// There is no such import.
     NoSuchImport = "no-such-import",
     /// The catalog runs as many imports as it allows.
     TooManyImports = "too-many-imports",
@@ -289,7 +283,6 @@ problem_kinds! {
     NoSuchSitemapPart = "no-such-part",
     /// There is no such replica, or no action for it.
     NoSuchReplica = "no-such-replica",
-    /// There is no such report.
     NoSuchReport = "no-such-report",
 }
 

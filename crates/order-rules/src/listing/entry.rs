@@ -47,7 +47,6 @@ pub struct Entry {
 /// The place of an order in a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ListRow<'a> {
-    /// The name of the list.
     pub list: &'a str,
     /// The time by which the list is sorted.
     pub since_ms: u64,

@@ -73,7 +73,6 @@ pub struct SealedOrder {
     pub customer: Option<Vec<u8>>,
 }
 
-/// A page of orders.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SealedPage {
     pub orders: Vec<SealedOrder>,

@@ -69,7 +69,6 @@ pub enum Call {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
     Session(Session),
-    /// The result of a search.
     Search(Search),
     /// All refunds of a payment, oldest first.
     Refunds(Vec<Refund>),

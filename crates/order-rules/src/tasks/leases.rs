@@ -39,7 +39,6 @@ pub struct Claim {
     pub attempt: u64,
 }
 
-/// A request of a frontend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LeaseRequest {

@@ -20,7 +20,6 @@ pub(super) struct Response {
     pub(super) body: Vec<u8>,
 }
 
-/// A page of a list.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Page<T> {
     pub(super) items: Vec<T>,

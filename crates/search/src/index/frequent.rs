@@ -27,9 +27,6 @@ impl<T: Send + Sync + 'static> Frequent<T> {
 
     /// Returns the documents of `term` if it is frequent in a segment with this many `documents`: from the cache, or read now
     /// if `asking` documents to check make it worthwhile.
-    ///
-    /// # Errors
-    /// Those of `read`.
     pub(crate) fn get_or_read(
         &self,
         term: &TermInfo,

@@ -80,7 +80,6 @@ impl From<Ready> for Report {
 }
 
 impl Seen {
-    /// A member in unknown state.
     pub(super) fn unknown(member: &Member, now_ms: u64) -> Self {
         let Report { detail, disk, certificate, clock_jump } = Report::default();
         Self {

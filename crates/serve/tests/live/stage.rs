@@ -35,7 +35,6 @@ pub(crate) fn caller(secrets: &Secrets) -> Caller {
     Caller::new(secrets, &"orderA".parse().unwrap())
 }
 
-/// A running server.
 pub(crate) struct Running {
     pub(crate) member: Member,
     pub(crate) readiness: Readiness,

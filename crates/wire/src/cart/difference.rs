@@ -31,9 +31,6 @@ pub enum LayoutDiffError {
 
 impl Layouts {
     /// Applies these differences to the latest layout.
-    ///
-    /// # Errors
-    /// See [`LayoutDiffError`].
     pub fn differing(&self, difference: &LayoutDiff<'_>) -> Result<LayoutRequest, LayoutDiffError> {
         let holds_nothing = |option, name: &str| LayoutDiffError::HoldsNothing { option, name: name.to_owned() };
         let mut holders = self.latest().holders.clone();

@@ -213,9 +213,6 @@ impl Layouts {
     }
 
     /// Starts a change to another layout. An unfinished change is replaced.
-    ///
-    /// # Errors
-    /// See [`LayoutChangeError`].
     pub fn change(&self, request: LayoutRequest) -> Result<Self, LayoutChangeError> {
         let version = self.latest().version.checked_add(1).ok_or(LayoutChangeError::Spent)?;
         let LayoutRequest { holders, by, lost } = request;

@@ -27,9 +27,6 @@ fn ranked(layout: &Layout) -> Result<Vec<Vec<String>>, BadMembers> {
 
 impl Places {
     /// Computes the holders under these layouts.
-    ///
-    /// # Errors
-    /// The reason why a layout is invalid.
     pub fn under(layouts: &Layouts) -> Result<Self, BadMembers> {
         let alive = [Some(layouts.now()), layouts.next()].into_iter().flatten();
         let mut sets = alive.map(ranked).collect::<Result<Vec<_>, _>>()?;

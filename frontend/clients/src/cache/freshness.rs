@@ -65,7 +65,6 @@ pub enum Joined {
     NotWanted,
     /// The state is the same; the book may be fresher.
     Same(CachedBook),
-    /// The state has changed.
     Changed(CachedBook),
 }
 

@@ -54,9 +54,6 @@ impl Catalogs {
     }
 
     /// Returns the numbers of sample books.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn samples(&self) -> Result<SampleCounts, CatalogsError> {
         self.get_within(paths::SAMPLES, RANGE_TIMEOUT).await
     }

@@ -16,9 +16,6 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Catalogs {
     /// Returns the bytes of a cover; `None` if two catalogs, or the only one that answers, do not have them.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn cover(&self, hash: Hash) -> Result<Option<Vec<u8>>, CatalogsError> {
         let ask = |member: Member| async move {
             match self.replicas.caller().get_bytes(&member, &paths::cover(hash), REQUEST_TIMEOUT).await {

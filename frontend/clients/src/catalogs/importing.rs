@@ -52,9 +52,6 @@ impl Catalogs {
     }
 
     /// Returns at most `most` invalid rows of an import, with the reason for each.
-    ///
-    /// # Errors
-    /// As [`Self::import`].
     pub async fn bad_rows(&self, catalog: &str, id: Uuid, most: usize) -> Result<Vec<BadRow>, Problem> {
         self.ask_of_import(catalog, &format!("{}?values=true&limit={most}", paths::import_bad_rows(id))).await
     }
@@ -70,9 +67,6 @@ impl Catalogs {
     }
 
     /// Stops an import.
-    ///
-    /// # Errors
-    /// As [`Self::import`].
     pub async fn cancel_import(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {
         let member = self.named(catalog)?;
         let path = paths::cancel_import(id);
@@ -129,9 +123,6 @@ impl Sending<'_> {
 
     /// Ends the upload; the catalog then checks and imports the file. Also succeeds if it is unknown whether the import has
     /// begun: its page shows that.
-    ///
-    /// # Errors
-    /// As [`Self::send`].
     pub async fn end(&mut self) -> Result<(), Problem> {
         let rest = self.rest.split().freeze();
         if !rest.is_empty() {

@@ -15,9 +15,6 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Catalogs {
     /// Returns the changes that a query asks for, newest first. A catalog knows the entries that it has read of the other journals.
-    ///
-    /// # Errors
-    /// [`CatalogsError`].
     pub async fn changes(&self, query: &ChangeQuery) -> Result<Vec<Change>, CatalogsError> {
         let ask = |member: Member| async move {
             let result = self.replicas.caller().post(&member, paths::READ_CHANGES, query, REQUEST_TIMEOUT).await;

@@ -29,7 +29,6 @@ const ENTRY_TIMEOUT: Duration = Duration::from_secs(30);
 /// A book to add to the shop.
 #[derive(Clone, Debug, Serialize)]
 pub struct NewBook {
-    /// The book's number.
     pub id: ItemId,
     pub title: String,
     pub topic: String,

@@ -17,7 +17,6 @@ use wire::paths;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
 
-/// The cart replicas.
 pub struct Replicas {
     /// Whether all replicas share their data.
     are_shared: bool,

@@ -30,7 +30,6 @@ pub struct Reading<T> {
 }
 
 /// Every query fails with 503 if no order replica answers.
-#[expect(clippy::missing_errors_doc, reason = "the block describes them")]
 impl Orders {
     pub async fn list(&self, query: &ListQuery) -> Result<Reading<SealedPage>, Problem> {
         self.read(paths::LIST_ORDERS, query).await

@@ -25,12 +25,8 @@ const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
 const EVENT_DELAY: Duration = Duration::from_millis(50);
 
 /// Every call can be repeated. It fails with the refusal of the order tier, or because no replica answered.
-#[expect(clippy::missing_errors_doc, reason = "the block describes them")]
 impl Orders {
     /// Adds an event to an order, and returns the order. Only staff have a name.
-    ///
-    /// # Errors
-    /// As [`Self::record_event`].
     pub async fn add_event(&self, order: &Order, event: EventKind, by: OperatorName) -> Result<Order, Problem> {
         self.record_event(order.number, EventRequest::Record(event, by)).await
     }

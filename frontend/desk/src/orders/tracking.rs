@@ -15,7 +15,6 @@ use text::Texts;
 use web::failure::PageRefusal;
 use web::visitor;
 
-/// The values of the fields.
 #[derive(Clone, Default)]
 pub(super) struct TrackingFields {
     pub(super) carrier: String,

@@ -78,7 +78,6 @@ pub(super) struct View {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ScanForm {
     pub(super) mode: Mode,
-    /// The text of the list.
     pub(super) list: String,
     pub(super) view: View,
     /// The scans, the earliest first.

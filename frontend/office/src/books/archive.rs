@@ -56,7 +56,6 @@ impl Action {
     }
 }
 
-/// The fields of the form.
 struct ArchiveForm(BTreeMap<String, String>);
 
 impl ArchiveForm {

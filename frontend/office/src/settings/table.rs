@@ -31,7 +31,6 @@ pub(super) struct TableView {
     pub(super) has_lost_row: bool,
 }
 
-/// A row of fields.
 pub(super) struct RowView {
     /// What its button sends: `delivery.2`.
     pub(super) name: String,

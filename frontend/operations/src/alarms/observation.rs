@@ -68,7 +68,6 @@ impl Replica {
 }
 
 impl Observation {
-    /// Returns all faults.
     pub(super) fn faults(&self) -> Vec<Fault> {
         let mut faults: Vec<Fault> = self.replicas.iter().filter_map(Replica::fault).collect();
         let StrandedAlarm { units, command, settling } = self.stranded.clone();

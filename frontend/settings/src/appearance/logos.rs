@@ -46,9 +46,6 @@ impl Logos {
     }
 
     /// Stores the picture of an uploaded file. It is the shop's logo only once the settings name it.
-    ///
-    /// # Errors
-    /// [`UploadError`].
     pub async fn upload(&self, file: Bytes) -> Result<Logo, UploadError> {
         let turn = Arc::clone(&self.upload_turn).acquire_owned().await;
         let reading = tokio::task::spawn_blocking(move || {

@@ -74,9 +74,6 @@ async fn has_administrator(shop: &Shop) -> Result<bool, AccountError> {
 
 impl Invitation {
     /// Checks the code of a link. Changes nothing, so a preview of the link does not use it up.
-    ///
-    /// # Errors
-    /// [`InvitationError`].
     pub async fn open(shop: &Shop, shown: &str) -> Result<Self, InvitationError> {
         let issued_ms = shown.get(..DIGITS.0).and_then(|time| u64::from_str_radix(time, 16).ok());
         // Hashes compare in constant time.
@@ -95,9 +92,6 @@ impl Invitation {
     }
 
     /// Uses the link up, and creates the administrator. If only the first succeeds, `bookend up` prints another link.
-    ///
-    /// # Errors
-    /// [`InvitationError`].
     pub async fn accept(
         self,
         shop: &Shop,

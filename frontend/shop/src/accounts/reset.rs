@@ -12,9 +12,6 @@ const LIFETIME_MS: u64 = 60 * 60 * 1000;
 
 impl Accounts {
     /// Returns a code, and the account's own spelling of its address, to which the code has to go; `None` without an account.
-    ///
-    /// # Errors
-    /// [`AccountError::Objects`].
     pub async fn reset_code(&self, email: &Email) -> Result<Option<(String, Email)>, AccountError> {
         let expires_ms = clock::now_ms() + LIFETIME_MS;
         let code = |(name, account): (_, Record)| {

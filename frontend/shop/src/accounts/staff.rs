@@ -108,9 +108,6 @@ impl From<ObjectsError> for StaffError {
 }
 
 /// Creates, replaces or (with `None`) removes the account with this name, and records that. Returns the role that it had.
-///
-/// # Errors
-/// [`StaffError`].
 pub async fn set(
     shop: &Shop,
     name: &OperatorName,

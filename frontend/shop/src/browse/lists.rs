@@ -38,9 +38,6 @@ impl Part {
 
 impl Browse {
     /// Returns the body of a topic's list for the classic API. The list of an unknown topic is empty.
-    ///
-    /// # Errors
-    /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn topic_body(&self, topic: &str, seen: &Seen) -> Answer<Found<Bytes>> {
         let cached = self.0.cache.topic(topic).map(|list| (Arc::clone(&list), list.asked_at()));
         let found = match self.fresh_cached(cached.as_ref(), || self.fetch_topic(topic)) {
@@ -78,9 +75,6 @@ impl Browse {
     }
 
     /// Returns at most `limit` books of a topic, or of all topics, by id, after the id `after`.
-    ///
-    /// # Errors
-    /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn books(
         &self,
         topic: Option<&str>,
@@ -92,9 +86,6 @@ impl Browse {
     }
 
     /// Like [`books`](Self::books), with the books of all topics below this one.
-    ///
-    /// # Errors
-    /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn books_below(
         &self,
         topic: Option<&str>,
@@ -120,17 +111,11 @@ impl Browse {
     }
 
     /// Returns at most `limit` other books of the same author or topic.
-    ///
-    /// # Errors
-    /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn related(&self, item: ItemId, limit: usize, seen: &Seen) -> Answer<Found<Vec<Arc<Book>>>> {
         self.list(ListKey::Related { item, limit }, seen).await
     }
 
     /// Returns the newest titles, the latest first.
-    ///
-    /// # Errors
-    /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn newest(&self, limit: usize, seen: &Seen) -> Answer<Found<Vec<Arc<Book>>>> {
         self.list(ListKey::Newest { limit }, seen).await
     }
@@ -187,9 +172,6 @@ impl Browse {
     }
 
     /// Returns at most `limit` books whose title or authors contain every word, by id.
-    ///
-    /// # Errors
-    /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn find(&self, words: &str, after: Option<ItemId>, limit: usize, seen: &Seen) -> Answer<Found<Part>> {
         let asked_at = Instant::now();
         self.0.cache.count_miss();
@@ -210,9 +192,6 @@ impl Browse {
     }
 
     /// Returns the topics, by name.
-    ///
-    /// # Errors
-    /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn topics(&self) -> Answer<Found<Topics>> {
         let cached = self.0.topics.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let inner = Arc::clone(&self.0);

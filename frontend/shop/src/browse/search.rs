@@ -57,9 +57,6 @@ impl Browse {
     }
 
     /// Returns titles that complete what the customer types; none for empty text.
-    ///
-    /// # Errors
-    /// As [`Self::search`].
     pub async fn suggestions(&self, typed: &str) -> Result<Vec<Suggestion>, Problem> {
         if typed.trim().is_empty() {
             return Ok(Vec::new());

@@ -13,9 +13,6 @@ const MAX: usize = 4_000;
 
 impl Browse {
     /// Returns the book with this title, ignoring case. Of several, returns the one with the lowest id.
-    ///
-    /// # Errors
-    /// [`BrowseError::Catalogs`](super::BrowseError::Catalogs).
     pub async fn titled(&self, title: &str, seen: &Seen) -> Answer<Option<Arc<Book>>> {
         let normalized = title.trim().to_lowercase();
         if normalized.is_empty() {

@@ -12,7 +12,6 @@ use std::sync::Arc;
 use tier_clients::cache::Book;
 use tier_clients::objects::{Author, counters};
 
-/// A cart by titles.
 #[derive(Clone, Debug)]
 pub struct ByTitle {
     /// The quantity of each title.
@@ -85,9 +84,6 @@ impl Carts {
     }
 
     /// Returns the quantity of each title in a cart, and the cart's context.
-    ///
-    /// # Errors
-    /// As [`lines`](Self::lines).
     pub async fn by_title(&self, buyer: &Buyer, seen: &Seen, contexts: &Contexts) -> Result<ByTitle, CartError> {
         let object = self.read(&key(buyer)).await?;
         let mut cart = BTreeMap::new();

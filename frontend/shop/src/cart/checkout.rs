@@ -34,7 +34,6 @@ pub enum CheckoutError {
     /// The cart can't be read or written. Nothing was bought.
     #[error(transparent)]
     Cart(#[from] CartError),
-    /// The cart is empty.
     #[error("the cart is empty")]
     Empty,
     /// The cart or its price differs from what the customer saw. Nothing was bought.

@@ -11,9 +11,6 @@ const MAX_READS: usize = 32;
 
 impl Carts {
     /// Returns a page of the owners of carts with a book of this category, and the key after which the next page starts.
-    ///
-    /// # Errors
-    /// [`ObjectsError`].
     pub async fn owners_by_category(
         &self,
         category: &str,

@@ -26,7 +26,6 @@ const MAX_CHECKOUT_RESTARTS: u32 = 4;
 /// Why a checkout ended without an order.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Stopped {
-    /// The cart is empty.
     Empty,
     /// The cart or its price differs from what the customer saw.
     NotAsSeen,

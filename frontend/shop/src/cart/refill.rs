@@ -28,9 +28,6 @@ struct Offer {
 
 impl Carts {
     /// Raises the cart's lines to those of the order, as far as the stock allows. A repetition adds nothing.
-    ///
-    /// # Errors
-    /// [`CartError`].
     pub async fn refill(&self, buyer: &Buyer, order: &Order, seen: &Seen) -> Result<Refill, CartError> {
         let offers = try_join_all(order.open_lines().map(|line| self.offer(line, seen))).await?;
         let edit = |object: &mut Object, author: Author| {

@@ -15,10 +15,8 @@ pub struct Census {
     env_cfg: Option<PathBuf>,
 }
 
-/// A replica and its state.
 #[derive(Clone, Debug)]
 pub struct ReplicaStatus {
-    /// The state of the replica.
     pub seen: Seen,
     /// Whether this frontend sends requests to it. It does not know replicas that were added to env.cfg after it started.
     pub in_fleet: bool,

@@ -14,7 +14,6 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use domain::OperatorName;
 use uuid::Uuid;
 
-/// The cookie's name.
 pub const COOKIE: &str = "bookend-desk";
 /// The cookie's path: browsers send it to the desk only.
 const PATH: &str = "/desk";
@@ -116,9 +115,6 @@ impl Gate {
     }
 
     /// Signs in an operator who enters the token and the name `who`. `id` must be random.
-    ///
-    /// # Errors
-    /// [`DeskSignInError`].
     pub fn sign_in(
         &self,
         shown: &str,

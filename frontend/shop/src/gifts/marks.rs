@@ -103,10 +103,6 @@ impl Marks {
         Self { objects, name_key: blake3::derive_key("bookend frontend gift marks v1", token.as_bytes()) }
     }
 
-    /// Returns the marks of a list.
-    ///
-    /// # Errors
-    /// [`ObjectsError`].
     pub async fn load(&self, list: Uuid) -> Result<Marked, ObjectsError> {
         Ok(Marked::from_object(self.objects.read(&self.key(list)).await?.as_ref()))
     }
@@ -173,9 +169,6 @@ impl Marks {
     }
 
     /// Removes this giver's marks from a line.
-    ///
-    /// # Errors
-    /// [`ListError`].
     pub async fn take_back(&self, gift: &Gift, giver: &Buyer) -> Result<(), ListError> {
         self.remove(gift, giver, |_| true).await
     }

@@ -10,7 +10,6 @@ use wire::item::{ArchiveRequest, BookListPage, BookListRequest, BookSelection, S
 /// How long the number of samples is cached.
 const SAMPLES_TTL: Duration = Duration::from_secs(2);
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl Inventory {
     /// Archives books, or brings them back. Returns those that this has changed.
     pub async fn set_archived(

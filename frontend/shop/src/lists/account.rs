@@ -47,9 +47,6 @@ fn edit(
 
 impl Lists {
     /// Returns the lists of an account, the earliest first.
-    ///
-    /// # Errors
-    /// [`ListError::Objects`].
     pub async fn of_account(&self, account: Uuid) -> Result<Vec<Uuid>, ListError> {
         let Some(mut object) = self.objects.read(&key(account)).await? else { return Ok(Vec::new()) };
         Ok(account_lists(counters(&mut object)?))
@@ -66,9 +63,6 @@ impl Lists {
     }
 
     /// Adds lists to an account and removes others. Returns all its lists.
-    ///
-    /// # Errors
-    /// [`ListError::Objects`].
     pub async fn change_of_account(
         &self,
         account: Uuid,

@@ -24,7 +24,6 @@ pub const BY_MOST: usize = 40;
 /// Why an edit is invalid. The message starts with the field.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ListEditError {
-    /// A text is too long.
     #[error("{0}: at most {1} characters")]
     TooLong(&'static str, usize),
     /// The text is empty or can't be the name of a line.
@@ -85,7 +84,6 @@ impl FromStr for Kind {
 /// A line of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Item {
-    /// A book of the shop.
     Book(ItemId),
     /// A free text.
     Words(String),
@@ -126,7 +124,6 @@ fn within(field: &'static str, text: String, most: usize) -> Result<String, List
     if text.chars().count() > most { Err(ListEditError::TooLong(field, most)) } else { Ok(text) }
 }
 
-/// An edit of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
     /// Adds a line with the quantity 1, unless the list has it. So a repeated request adds nothing.

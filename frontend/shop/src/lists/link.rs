@@ -17,7 +17,6 @@ pub enum Link {
 }
 
 impl Link {
-    /// Returns the list's id.
     pub const fn list(self) -> Uuid {
         match self {
             Self::Write(id) | Self::Read(id) => id,

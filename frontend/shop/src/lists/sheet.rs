@@ -13,7 +13,6 @@ pub struct Sheet {
     pub lines: Vec<SheetLine>,
 }
 
-/// A line of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SheetLine {
     /// The book or text.

@@ -118,9 +118,6 @@ impl Mailer {
     }
 
     /// Applies the rate limit for mails with a link that a visitor asks for.
-    ///
-    /// # Errors
-    /// [`RateLimited`].
     pub fn limit_link_mail(&self, to: &Email, from: Address) -> Result<(), RateLimited> {
         self.limits.take_link(to, from, clock::steady_ms())
     }

@@ -14,7 +14,6 @@ use std::collections::BTreeSet;
 pub struct CorrectionRequest<'a> {
     /// The order's valid data.
     pub current: &'a Customer,
-    /// The corrected data.
     pub corrected: &'a Customer,
     /// The [`Order::correction_number`] of the data that the form showed.
     pub shown_number: u32,
@@ -22,7 +21,6 @@ pub struct CorrectionRequest<'a> {
     pub by: &'a OperatorName,
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Replaces the customer of an order, and returns the order. Its tax follows the new address.
     pub async fn correct_customer(&self, order: &Order, request: CorrectionRequest<'_>) -> Result<Order, Problem> {

@@ -53,7 +53,6 @@ pub struct Documents {
     customers: Arc<Customers>,
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl Documents {
     pub(crate) fn new(reader: &Arc<OrderReader>, currency: &Arc<Currency>) -> Self {
         Self {

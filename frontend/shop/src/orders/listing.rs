@@ -101,7 +101,6 @@ pub struct TopSeller {
     pub copies: u64,
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderReader {
     /// Returns a page of a list. Work lists begin with the oldest order, the others with the latest.
     pub async fn list(&self, filter: &OrderFilter, page: Page) -> Result<OrderPage, Problem> {

@@ -64,7 +64,6 @@ pub struct OnlinePayments {
     limits: PaymentLimits,
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OnlinePayments {
     pub(crate) fn new(reader: &Arc<OrderReader>, currency: &Arc<Currency>, payments: Arc<Payments>) -> Self {
         Self {

@@ -21,7 +21,6 @@ pub(super) enum OrderMail {
     Unsendable(MailOutcome),
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Sends the mails again that a customer has missed, and returns the order. `texts` are those of its errors.
     pub async fn resend_mails(&self, mut order: Order, texts: Texts) -> Result<Order, Problem> {

@@ -39,7 +39,6 @@ impl<'a> StaffStep<'a> {
     }
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Brings an order into another state, and returns it.
     pub async fn advance_order(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {

@@ -8,7 +8,6 @@ use domain::{OperatorName, Problem, ProblemKind};
 use order_rules::events::payment_amounts;
 use order_rules::online_payment;
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Records a payment or a refund. A payment in full issues the invoice, if the order has none yet.
     pub async fn record_booking(&self, order: &Order, booking: Booking, by: &OperatorName) -> Result<Order, Problem> {

@@ -7,7 +7,6 @@ use domain::order::{Order, Receipt};
 use domain::{OperatorName, Problem};
 use serde_json::{Value, json};
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Erases the customer of an order on all replicas. An invoice keeps its address.
     pub async fn erase_customer(&self, order: &Order, by: &OperatorName) -> Result<(), Problem> {

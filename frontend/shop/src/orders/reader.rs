@@ -22,7 +22,6 @@ pub struct OrderReader {
     pub(crate) settings: Arc<SettingsStore>,
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderReader {
     /// Returns the order of a link. The id in the link is secret. An order number is not, so it opens nothing here.
     pub async fn by_link(&self, id: &str) -> Result<Receipt, OrderLookupError> {

@@ -11,7 +11,6 @@ use std::sync::Arc;
 /// Maximum concurrent lookups of books.
 const MAX_LOOKUPS: usize = 64;
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderReader {
     /// Returns the figures of a period.
     pub async fn report(&self, period: &Period) -> Result<Report, Problem> {

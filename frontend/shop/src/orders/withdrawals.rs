@@ -10,7 +10,6 @@ use order_rules::events::EventRequest;
 use order_rules::tasks::shop_mails;
 use order_rules::withdrawals::{WithdrawalRequest, withdrawable};
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Cancels copies of an order. Fails with 409 if it is packed.
     pub async fn cancel_copies(&self, order: &Order, lines: &[Remainder]) -> Result<(), Problem> {

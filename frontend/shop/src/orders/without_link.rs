@@ -49,7 +49,6 @@ pub enum WithdrawalOutcome {
     NotFound,
 }
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Makes an order findable by this e-mail address. Returns whether it can certainly be found.
     pub async fn make_findable(&self, order: &Order, email: &Email) -> bool {

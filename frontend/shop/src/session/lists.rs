@@ -10,7 +10,6 @@ use actix_web::cookie::{Cookie, SameSite};
 use base64::{Engine as _, prelude::BASE64_URL_SAFE_NO_PAD};
 use uuid::Uuid;
 
-/// Name of the list cookie.
 pub const LISTS_COOKIE: &str = "bookend-lists";
 /// Maximum lists that are remembered for one visitor. They fit into a cookie of 4,096 characters.
 pub const MAX_LISTS: usize = 100;

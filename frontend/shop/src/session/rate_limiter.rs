@@ -110,9 +110,6 @@ impl GuessLimiter {
     }
 
     /// Counts a guess at the secret `at` from this address.
-    ///
-    /// # Errors
-    /// [`RateLimited`].
     pub fn take(&self, at: &impl Hash, from: Address, steady_ms: u64) -> Result<(), RateLimited> {
         self.from.take(&from, steady_ms)?;
         self.at.take(&(at, from), steady_ms)?;

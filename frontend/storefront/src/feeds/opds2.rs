@@ -52,7 +52,6 @@ fn navigation(way: &Way, set: Setting<'_>) -> Value {
 pub(super) enum Extent {
     /// The beginning, for a list.
     Row,
-    /// All of it.
     Whole,
 }
 

@@ -23,7 +23,6 @@ struct AboutPage {
 
 /// The state of the replicas.
 struct Status {
-    /// The name of this frontend.
     name: String,
     /// `, up for 4 min.`
     up_for: String,

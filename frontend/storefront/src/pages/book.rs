@@ -36,7 +36,6 @@ use web::visitor;
 #[template(path = "pages/book.html")]
 struct BookPage {
     frame: Frame,
-    /// The id of the book.
     item: String,
     title: String,
     authors: String,

@@ -4,7 +4,6 @@ use shop::browse::Book;
 use text::{StockWords, Texts};
 use web::page::cover_href;
 
-/// The card of a book.
 #[derive(Debug)]
 pub(super) struct Card {
     /// The id of the book.

@@ -40,7 +40,6 @@ const MAX_LOOK: Duration = Duration::from_millis(300);
 /// Query in the address of an order that can be found by its number and an e-mail address.
 pub(super) const FOUND: &str = "?found=1";
 
-/// A request to the checkout.
 struct CheckoutVisit<'a> {
     shop: &'a Shop,
     request: &'a HttpRequest,

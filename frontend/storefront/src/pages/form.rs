@@ -86,9 +86,6 @@ fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: ProblemK
 }
 
 /// Like [`verify_form_session`], for data that only its user may see or change: see [`visitor::owner`].
-///
-/// # Errors
-/// As [`verify_form_session`].
 pub(super) async fn owner(
     shop: &Shop,
     request: &HttpRequest,

@@ -25,7 +25,6 @@ pub(super) struct CartWords {
     pub(super) total: Option<String>,
 }
 
-/// A line of a cart.
 #[derive(Debug)]
 pub(super) struct LineWords {
     /// The id of the book.

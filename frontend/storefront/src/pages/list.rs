@@ -87,7 +87,6 @@ struct Row {
     given: GiftProgress,
 }
 
-/// The fields of the forms.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct ListEditForm {

@@ -83,7 +83,6 @@ pub(super) struct ListsQuery {
     book: Option<String>,
 }
 
-/// The fields of the forms.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct ListsForm {

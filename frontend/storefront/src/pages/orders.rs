@@ -38,7 +38,6 @@ struct OrdersPage {
     stale: bool,
     /// Whether the visitor is signed in.
     member: bool,
-    /// The content of the form.
     lookup: LookupForm,
     /// Why the form found no order.
     errors: Vec<Error>,

@@ -13,7 +13,6 @@ pub(super) struct PriceNote {
     texts: Texts,
     /// The sentence about tax; empty if none is charged.
     tax: &'static str,
-    /// Whether the shop delivers.
     delivers: bool,
 }
 

@@ -51,7 +51,6 @@ struct SignInQuery {
     out: Option<String>,
 }
 
-/// The fields of the forms.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct SignInForm {

@@ -13,7 +13,6 @@ const ROW: u32 = 40;
 const LINE_ENDS: (u32, u32) = (170, 400);
 /// Start of the text about the duration. Catalogs are drawn only to the left of it.
 const DURATION_X: u32 = 530;
-/// Radius of a catalog.
 const RADIUS: u32 = 13;
 /// Minimum and maximum length of a line, in milliseconds.
 const SPAN_MS: (u64, u64) = (1_000, 60_000);
@@ -54,7 +53,6 @@ pub(super) struct Line {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Mark {
     pub(super) x: u32,
-    /// The letter of the catalog.
     pub(super) letter: String,
     /// `wrote`, `had` or `waits`.
     pub(super) style: &'static str,

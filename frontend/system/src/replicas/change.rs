@@ -43,7 +43,6 @@ struct ChangePage {
     notice: Option<Notice>,
 }
 
-/// The content of a form.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ReplicaChangeForm {

@@ -14,7 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Orders per query.
 const PAGE: u32 = 500;
 
-/// The result of a check.
 #[derive(Debug)]
 pub(crate) struct CheckReport {
     /// The differences between the tables and the journals.

@@ -32,7 +32,6 @@ pub(super) fn statements() -> Vec<&'static str> {
     [own, check::STATEMENTS, pages::STATEMENTS, search::STATEMENTS, terms::STATEMENTS].concat()
 }
 
-/// The entries of orders.
 pub(crate) type Entries = BTreeMap<OrderId, Entry>;
 
 /// Any number of parameters.

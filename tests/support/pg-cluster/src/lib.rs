@@ -45,7 +45,6 @@ pub enum Listen {
     Ports([u16; 2]),
 }
 
-/// One of the servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Server {
     /// The primary when the cluster starts.
@@ -74,9 +73,6 @@ pub struct Cluster {
 
 impl Cluster {
     /// Creates the primary server under `directory`.
-    ///
-    /// # Errors
-    /// The step that failed.
     pub async fn start(install: Install, directory: &Path, listen: Listen) -> Result<Self, ClusterError> {
         let made = |prefix: &str, at: &Path| {
             let directory = tempfile::Builder::new().prefix(prefix).tempdir_in(at).during("making a directory")?;
@@ -108,9 +104,6 @@ impl Cluster {
     }
 
     /// Adds a standby, and waits until every commit waits for it.
-    ///
-    /// # Errors
-    /// The step that failed.
     pub async fn add_standby(&self) -> Result<(), ClusterError> {
         let standby = self.text(Server::Second);
         let arguments = ["-D", &standby, "-R", "-X", "stream", "-c", "fast", "-N"];
@@ -129,9 +122,6 @@ impl Cluster {
     }
 
     /// Kills the primary without a shutdown, and makes the standby the new primary.
-    ///
-    /// # Errors
-    /// The step that failed.
     pub async fn fail_over(&self) -> Result<(), ClusterError> {
         let file = self.path(Server::First).join("postmaster.pid");
         let process = tokio::fs::read_to_string(&file).await.during("reading the primary's process id")?;
@@ -153,34 +143,24 @@ impl Cluster {
     }
 
     /// Runs SQL at the primary, and returns its output.
-    ///
-    /// # Errors
-    /// If it fails.
     pub async fn sql(&self, text: &str) -> Result<String, ClusterError> {
         let arguments = ["-X", "-q", "-A", "-t", "-v", "ON_ERROR_STOP=1", "-c", text, DATABASE];
         self.at(Server::First, "psql", &arguments).await
     }
 
     /// Runs a client program at a server, and returns its output.
-    ///
-    /// # Errors
-    /// If it fails.
     pub async fn at(&self, server: Server, program: &str, arguments: &[&str]) -> Result<String, ClusterError> {
         let (host, port) = (self.sockets.path().to_string_lossy(), self.port(server).to_string());
         self.install.run(program, &[&["-h", &host, "-p", &port, "-U", "postgres"], arguments].concat()).await
     }
 
     /// Writes a file that the client programs can read.
-    ///
-    /// # Errors
-    /// If it can't be written.
     pub async fn file(&self, name: &str, text: &str) -> Result<PathBuf, ClusterError> {
         let path = self.sockets.path().join(name);
         tokio::fs::write(&path, text).await.during(format!("writing {name}"))?;
         self.install.owns(&path).map(|()| path)
     }
 
-    /// Whether a server runs.
     pub fn is_running(&self, server: Server) -> bool {
         self.path(server).join("postmaster.pid").exists()
     }

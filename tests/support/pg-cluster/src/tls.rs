@@ -21,9 +21,6 @@ pub enum Certificate {
 impl Cluster {
     /// Restarts the primary with a new certificate. Returns the directory with it (`server.crt`), its authority (`ca.crt`),
     /// and an authority that has signed nothing (`other.crt`).
-    ///
-    /// # Errors
-    /// The step that failed.
     pub async fn serve_tls(&self, certificate: Certificate) -> Result<PathBuf, ClusterError> {
         for name in ["ca", "other"] {
             self.openssl(&format!("req -x509 {NEW_KEY} -subj /CN={name} -keyout {name}.key -out {name}.crt")).await?;

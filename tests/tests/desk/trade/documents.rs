@@ -58,7 +58,6 @@ fn customer(name: &str, address: Value) -> Value {
 /// A document as its page and its PDF file have it.
 struct Document {
     number: String,
-    /// The text of the page.
     page: String,
     file: Vec<u8>,
 }

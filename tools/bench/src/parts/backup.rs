@@ -22,7 +22,6 @@ struct Cost {
     mebibytes: f64,
 }
 
-/// The costs of one shop.
 struct ShopCosts {
     backup: Cost,
     restore: Cost,

@@ -27,7 +27,6 @@ impl Times {
     }
 }
 
-/// The kinds of requests.
 const KINDS: [&str; 2] = ["read", "write"];
 
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {

@@ -5,7 +5,6 @@
 
 use crate::error::BenchError;
 
-/// The form of the sale.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sale {
     /// One statement that takes the unit and inserts the order.

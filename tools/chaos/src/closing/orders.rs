@@ -16,7 +16,6 @@ const PAGE_SIZE: usize = 1_000;
 /// One line of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 pub struct OrderRow {
-    /// The order's id.
     pub uuid: Uuid,
     #[serde(rename = "id")]
     pub number: u64,

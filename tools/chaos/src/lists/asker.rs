@@ -32,7 +32,6 @@ impl Asker {
         self.ask(of, ListAsk::Read { list }, request).await
     }
 
-    /// Writes a list.
     pub(super) async fn puts(&self, of: Replica, put: Put) -> ListAnswer {
         let items: serde_json::Map<_, _> = put.items.iter().map(|item| (item.clone(), json!({"count": 1}))).collect();
         let mut body = json!({"object": {"type": "counters", "items": items}});

@@ -19,7 +19,6 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use uuid::Uuid;
 
-/// Number of writers.
 pub(crate) const WRITERS: u32 = 6;
 /// Writers that share one list.
 const WRITERS_PER_LIST: u32 = 3;

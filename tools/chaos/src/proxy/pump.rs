@@ -12,7 +12,6 @@ use tokio::net::tcp::{ReadHalf, WriteHalf};
 /// Size of the buffer of one direction. Data that does not fit waits at its sender.
 const BUFFER: usize = 16 * 1024;
 
-/// The direction of data.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Direction {
     Requests,

@@ -88,7 +88,6 @@ impl Supervised {
         self.seen.borrow().pid.is_some()
     }
 
-    /// Returns the number of starts.
     pub(crate) fn starts(&self) -> u32 {
         self.seen.borrow().starts
     }

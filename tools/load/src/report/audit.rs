@@ -24,7 +24,6 @@ impl Verdict {
         }
     }
 
-    /// Returns the verdict as text.
     pub(super) fn word(self) -> &'static str {
         match self {
             Self::Holds => "passed",

@@ -59,7 +59,6 @@ pub(super) struct Tick {
 /// A line or an area.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Shape {
-    /// The name of its style.
     pub(super) style: &'static str,
     pub(super) path: Path,
 }
@@ -67,7 +66,6 @@ pub(super) struct Shape {
 /// A vertical line with a label at its top.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Flag {
-    /// The name of its style.
     pub(super) style: &'static str,
     /// The position, from the left.
     pub(super) at: Share,
@@ -94,7 +92,6 @@ pub(super) struct Tip {
 /// An entry of the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Key {
-    /// The name of the style.
     pub(super) style: &'static str,
     /// The shape, in a box of 28 by 12.
     pub(super) sample: &'static str,

@@ -48,7 +48,6 @@ struct Figure {
     value: String,
     /// A second value for comparison.
     note: String,
-    /// The name of its style.
     style: &'static str,
 }
 

@@ -13,7 +13,6 @@ pub(super) struct Row {
     pub(super) name: String,
     /// The values of [`COLUMNS`].
     pub(super) cells: [String; 8],
-    /// Whether a request failed.
     pub(super) failed: bool,
     /// Whether it is the total of the rows above.
     pub(super) total: bool,

@@ -44,7 +44,6 @@ struct Order {
 }
 
 impl Line {
-    /// Creates a GET request.
     pub(super) fn get(path: String) -> Self {
         Self { method: Method::GET, path, key: None, from: None, cookie: None, body: Bytes::new() }
     }

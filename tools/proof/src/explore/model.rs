@@ -13,7 +13,6 @@ pub struct Model {
     pub replicas: usize,
     /// Initial units of the book, all at the first catalog.
     pub units: u64,
-    /// Number of orders.
     pub orders: usize,
     /// Maximum number of events of each kind.
     pub budget: Budget,

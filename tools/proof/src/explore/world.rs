@@ -17,7 +17,6 @@ pub(super) const BOOK: ItemId = ItemId(1);
 #[derive(Clone)]
 pub struct Replica {
     pub disk: Arc<Disk<Catalog>>,
-    /// Its witness file.
     pub witness: Option<Witness>,
     /// A saved copy of its data.
     pub saved: Option<Arc<Disk<Catalog>>>,

@@ -17,7 +17,6 @@ pub(super) const END_MS: u64 = Sale::FIRST.at_ms + DAY_MS;
 pub struct Scenario {
     /// The state in which the order begins.
     pub start: Start,
-    /// Number of frontends.
     pub frontends: usize,
     /// Number of order replicas.
     pub replicas: usize,
@@ -53,7 +52,6 @@ pub struct Faults {
     pub late_requests: u8,
 }
 
-/// A sale of the order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sale {
     /// The catalog that sold. Of two sales, replicas keep that of the smaller one.

@@ -11,7 +11,6 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use uuid::Uuid;
 
-/// Number of books.
 pub(super) const BOOKS: u32 = 3;
 
 /// The versions of each book that a session has seen.

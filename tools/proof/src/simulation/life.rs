@@ -17,7 +17,6 @@ use stock::command::{Command, NewBook};
 const FAULT_TIME: Duration = Duration::from_secs(15);
 /// Time after the faults until all replicas must agree.
 const RECOVERY_TIME: Duration = Duration::from_secs(30);
-/// Number of customers.
 const CUSTOMERS: u64 = 4;
 
 /// Situations that the simulations must reach. If one never occurs, its handling was not tested.

@@ -18,7 +18,6 @@ use stock::command::TransferAnswer;
 
 #[derive(Clone, Debug)]
 pub(super) enum Ask {
-    /// Whether the replica is ready.
     Ready,
     /// The heads of the replica's journals.
     Heads,
@@ -43,7 +42,6 @@ pub(super) enum Ask {
     Buy(Purchase),
     /// Buy, with the help of other replicas if needed.
     BuyPatiently(Purchase),
-    /// Show a book.
     Show(ItemId),
 }
 
@@ -102,7 +100,6 @@ impl Silence {
     }
 }
 
-/// The state of the network.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct NetworkConditions {
     /// Lost messages per thousand.

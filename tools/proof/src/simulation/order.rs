@@ -30,7 +30,6 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The tables of an order replica.
 pub(super) struct Orders {
-    /// The replica's name.
     pub(super) name: &'static str,
 }
 

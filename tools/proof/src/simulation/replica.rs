@@ -47,7 +47,6 @@ pub(super) struct Replica<M: Tables> {
     /// The tables of its tier.
     pub(super) machine: M,
     pub(super) disk: RefCell<Disk<M>>,
-    /// Its witness file.
     pub(super) witness: Cell<Option<Witness>>,
     /// A saved copy of its data.
     pub(super) saved: RefCell<Option<Disk<M>>>,

@@ -22,7 +22,6 @@ pub(super) struct World {
     pub(super) executor: Executor,
     /// The catalogs. A third may join.
     pub(super) catalogs: RefCell<Vec<Rc<CatalogNode>>>,
-    /// The order replicas.
     pub(super) orders: RefCell<Vec<Rc<OrderNode>>>,
     pub(super) frontends: Vec<Rc<FrontendNode>>,
     /// Checks everything that is written and answered.

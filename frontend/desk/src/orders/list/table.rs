@@ -10,7 +10,6 @@ use shop::Shop;
 use shop::orders::listing::{OrderPage, Page};
 use text::Texts;
 
-/// A page of orders.
 pub(crate) struct OrderTable {
     pub(crate) rows: Vec<OrderRow>,
     pub(crate) pager: Pager,

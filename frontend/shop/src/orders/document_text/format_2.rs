@@ -131,7 +131,6 @@ impl PlainDocument {
         }
     }
 
-    /// Returns the PDF file.
     pub(super) fn write_pdf(&self, fonts: &Fonts) -> Result<Vec<u8>, MissingCharacters> {
         let mut flow = Flow { typesetter: Typesetter::new(fonts), pages: Vec::new() };
         for block in [&self.seller, &self.buyer] {

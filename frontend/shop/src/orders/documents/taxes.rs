@@ -10,7 +10,6 @@ use domain::{OperatorName, Problem};
 use pricing::Destination;
 use serve::clock;
 
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl Documents {
     /// Gives an order the rates of its current address and its day of supply, and returns it. An invoice ends this.
     pub async fn assess(&self, order: &Order) -> Result<Order, Problem> {

@@ -23,7 +23,6 @@ pub(super) enum Button {
     Checkout,
 }
 
-/// The content of the form.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct CartForm {
     pub(super) token: Option<String>,

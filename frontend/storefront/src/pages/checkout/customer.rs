@@ -30,9 +30,6 @@ pub(super) enum DetailsError {
 
 impl CheckoutForm {
     /// Reads whom the order is for.
-    ///
-    /// # Errors
-    /// [`DetailsError`].
     pub(super) fn details(
         &self,
         settings: &ShopSettings,

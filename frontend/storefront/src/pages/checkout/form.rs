@@ -126,9 +126,6 @@ impl CheckoutForm {
     }
 
     /// Returns the change that a button beside a line asks for; `None` for another button. No quantity removes the line.
-    ///
-    /// # Errors
-    /// If the change is not valid.
     pub(super) fn change(&self) -> Result<Option<(ItemId, Option<Quantity>)>, Problem> {
         let read = |(item, copies): (&str, &str)| {
             let quantity = if copies == "0" { None } else { Some(copies.parse().ok()?) };

@@ -49,7 +49,6 @@ impl Questions {
 }
 
 impl Typed {
-    /// Returns the next query.
     pub(super) fn next(&mut self) -> String {
         let (title, authors) = &self.questions.books[self.random.random_range(0..self.questions.books.len())];
         let words = self.random.random_range(1..4);

@@ -29,9 +29,7 @@ pub(super) struct Column {
     /// Its beginning, in seconds.
     pub(super) from: f64,
     pub(super) to: f64,
-    /// Requests answered in it.
     pub(super) answered: u64,
-    /// Requests that failed in it.
     pub(super) failed: u64,
     /// The latency of the answers, if there were any.
     pub(super) took: Option<Took>,
