@@ -6,8 +6,9 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 /// The sources of all texts and templates.
-static WORDING: LazyLock<String> =
-    LazyLock::new(|| ["frontend/text/src", "templates"].map(|folder| read_all(&repository().join(folder))).concat());
+static WORDING: LazyLock<String> = LazyLock::new(|| {
+    ["frontend/text/src", "crates/domain/src", "templates"].map(|folder| read_all(&repository().join(folder))).concat()
+});
 
 /// Fails unless a text has all these parts.
 #[track_caller]

@@ -136,7 +136,7 @@ mod tests {
         let reason = Message::LeftOut("this file is empty".into(), Box::new(ValueError::Year.into()));
         let message = Message::InField(Position::Line(2), FieldName::in_column("year", 5), Box::new(reason));
         let sent: Message = serde_json::from_value(serde_json::json!(message)).expect("a message");
-        let german = r#"Zeile 2, Spalte 5 (Jahr): "this file is empty" wurde ausgelassen: Ein Jahr ist eine ganze Zahl von -5000 bis 3000"#;
+        let german = r#"Zeile 2, Spalte 5 (Jahr der Erstausgabe): "this file is empty" wurde ausgelassen: Ein Jahr ist eine ganze Zahl von -5000 bis 3000"#;
         assert_eq!(Language::German.texts().message(&sent), german);
         assert_eq!(ENGLISH.message(&sent), message.to_string());
     }

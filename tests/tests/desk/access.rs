@@ -214,7 +214,8 @@ async fn every_route_of_the_desk_checks_session_role_and_token() {
                 browser.send(if method.is_safe() { request } else { request.form(&[("token", token)]) }).await
             };
             let is_refused = |answer: Answer| {
-                [401, 403].contains(&answer.status) || answer.header("location").starts_with("/desk/sign-in?next=")
+                [401, 403].contains(&answer.status)
+                    || method.is_safe() && answer.header("location").starts_with("/desk/sign-in")
             };
             assert!(is_refused(send(&nobody, &token).await), "nobody: {method} {path}");
             if !method.is_safe() {
