@@ -54,7 +54,7 @@ settings! {
     TimeZone: "time_zone", LINE;
     /// The code of the currency that was last chosen at the desk. The one in force is that of the catalogs.
     Currency: "currency", LINE;
-    /// What a delivery costs, one line per country; see [`DeliveryCosts`](crate::DeliveryCosts).
+    /// What a delivery costs, one line per country; see [`DeliveryCosts`](pricing::DeliveryCosts).
     Delivery: "delivery", TABLE;
     /// The tax rates, one on each line.
     Vat: "vat", TABLE;
