@@ -1,7 +1,7 @@
 //! Adds one book that staff have typed. It takes a turn among the imports, so that no number gets two books.
 
 use super::{Importer, MAX_DRAWS, Stopped, send_to_home};
-use domain::message::ImportError;
+use domain::message::{BookKey, ImportError, RowRemark};
 use domain::{Problem, ProblemKind};
 use serve::CallError;
 use std::time::{Duration, Instant};
@@ -26,7 +26,13 @@ impl Importer {
     async fn add_unless_known(&mut self, fields: Fields, units: u64) -> Result<EntryOutcome, Problem> {
         let unwritten = |error| Problem { definite: true, ..to_problem(error) };
         if let Some(known) = self.fleet.find_by_number(&fields).await.map_err(unwritten)? {
-            return Ok(EntryOutcome::Exists(known));
+            let stored = self.fleet.states(&[known].into()).await.map_err(unwritten)?.remove(&known);
+            return match (fields.sku, stored) {
+                (Some(sku), Some(book)) if fields.title.as_ref() != Some(&book.title.value) => {
+                    Err(Problem::invalid_value("sku", RowRemark::KeyTaken(BookKey::Sku(sku), known)))
+                }
+                _ => Ok(EntryOutcome::Exists(known)),
+            };
         }
         for _ in 0..MAX_DRAWS {
             let id = self.next_id().await.map_err(unwritten)?;
