@@ -7,7 +7,7 @@ use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
 use domain::event::MailOutcome;
 use domain::order::Order;
-use order_rules::step_obstacle::awaits_cancellation;
+use order_rules::step_obstacle::{awaits_cancellation, is_undeliverable};
 use order_rules::tasks::{ToDo, mails};
 use order_rules::{advance_payment, online_payment, uncollected};
 use text::Texts;
@@ -81,6 +81,7 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
             None if is_delivery => page.leaves_soon().into(),
             None => page.kept(order.number.short()),
         },
+        Fulfilment::Placed if is_undeliverable(order) => page.undeliverable().into(),
         Fulfilment::Placed => return placed(settings, texts, order),
     };
     vec![sentence]

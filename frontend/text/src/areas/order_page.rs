@@ -10,6 +10,9 @@ texts! {
         progress: en "Progress", de "Fortschritt";
         next: en "What happens next", de "So geht es weiter";
         packs: en "We are packing your books.", de "Wir packen Ihre Bücher.";
+        undeliverable:
+            en "We can’t deliver this order, because your address was erased.",
+            de "Wir können diese Bestellung nicht liefern, weil Ihre Anschrift gelöscht wurde.";
         packs_when_paid:
             en "We pack your books as soon as they are paid.",
             de "Wir packen Ihre Bücher, sobald sie bezahlt sind.";
