@@ -209,8 +209,8 @@ texts! {
         sku_hint: en "For used copies and books without an ISBN.", de "Für gebrauchte Exemplare und Bücher ohne ISBN.";
         no_key: en "Enter an ISBN or a number of your own.", de "Geben Sie eine ISBN oder eine eigene Nummer ein.";
         book_exists:
-            en "The shop has this book already. Nothing was changed.",
-            de "Dieses Buch gibt es schon. Nichts wurde geändert.";
+            en "The shop has this book already. Nothing was changed. To list a copy separately, give it a number of its own.",
+            de "Dieses Buch gibt es schon. Nichts wurde geändert. Mit einer eigenen Nummer führen Sie ein Exemplar gesondert.";
         topic: en "Topic", de "Thema";
         publisher: en "Publisher", de "Verlag";
         year: en "Year of first publication", de "Jahr der Erstausgabe";

@@ -194,7 +194,7 @@ texts! {
             en "No column was recognised as the number of copies. If the file has one, choose it below before you import.",
             de "Keine Spalte wurde als Zahl der Exemplare erkannt. Falls die Datei eine hat, wählen Sie sie vor dem Import unten aus.";
         skipped: en "Not imported", de "Nicht importiert";
-        skipped_hint(rows): en "{rows} brought no book.", de "Kein Buch ergaben: {rows}.";
+        skipped_hint(rows): en "{rows} brought no book.", de "{rows} ohne Buch.";
         left_out: en "Left out", de "Ausgelassen";
         left_out_hint:
             en {
