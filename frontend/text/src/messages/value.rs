@@ -17,7 +17,7 @@ wording! {
         Price: de "Ein Preis ist eine Zahl von 0 bis 10000000 mit höchstens zwei Nachkommastellen";
         ComputedPrice: de "Ein Preis ist eine Zahl von 0 bis 10000000";
         AmbiguousPrice(text, whole, part):
-            de "{text:?} kann {whole} oder {part} sein: Schreiben Sie {whole},00 oder zwei Nachkommastellen";
+            de "{text:?} ist nicht eindeutig: Schreiben Sie {whole},00 oder zwei Nachkommastellen";
         Decimals(price, code): de "{price} hat Nachkommastellen, {code} aber keine: Ein Preis ist eine ganze Zahl";
         RoundedPrice(text, price): de "{text} wurde auf {price} gerundet";
         Units(n): en "copies are a whole number from 0 to {n}", de "Exemplare sind eine ganze Zahl von 0 bis {n}";
