@@ -145,7 +145,7 @@ impl Address {
 /// Reads a text that counts as omitted if it is blank.
 fn unless_blank<'de, D: Deserializer<'de>, const MAX: usize>(from: D) -> Result<Option<PersonalText<MAX>>, D::Error> {
     let text = String::deserialize(from)?;
-    if text.trim().is_empty() && text.chars().count() <= MAX {
+    if text.chars().all(|letter| letter.is_whitespace() || letter.is_control()) && text.chars().count() <= MAX {
         return Ok(None);
     }
     text.parse().map(Some).map_err(D::Error::custom)
