@@ -14,7 +14,7 @@ pub enum StepObstacle {
     Warning(Warning),
 }
 
-/// Why nobody may take a step. The texts are those of the API.
+/// A reason that forbids a step. The texts are those of the API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Prohibition {
     #[error("This order is cancelled.")]

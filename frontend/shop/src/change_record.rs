@@ -20,7 +20,7 @@ const DOWNLOAD_PAGE: u32 = 500;
 /// A backup that has left the shop through the desk.
 #[derive(Clone, Debug)]
 pub struct BackupDownload {
-    /// Who downloaded it, and may still have the file.
+    /// The operator who downloaded it, and may still have the file.
     pub by: OperatorName,
     /// The time of the download, in Unix milliseconds.
     pub at_ms: u64,

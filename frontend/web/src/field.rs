@@ -43,7 +43,7 @@ pub struct Field {
     pub value: String,
     /// Empty if the value is valid.
     pub error: String,
-    /// The text that somebody else has saved since the page was opened.
+    /// The text that another operator has saved since the page was opened.
     pub stored: Option<String>,
     /// What browsers may fill in; empty for nothing.
     pub autocomplete: String,
