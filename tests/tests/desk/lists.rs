@@ -167,6 +167,7 @@ async fn a_delivery_with_an_erased_address_is_not_picked_labelled_or_packed() {
     let page = service.shows(&erased.desk, reason).await;
     assert_page("order-without-address", &page.text);
     service.shows(&erased.link, "We can’t deliver this order").await;
+    assert_eq!(service.desk.opens(&format!("{}/slip", erased.desk)).await.header("location"), erased.desk);
     service.shows("/desk/orders?tab=to-pack", "No address: cancel it").await;
     lists(&service, "/desk/orders?tab=to-pack", &[&erased, &other]).await;
     let picking_list = service.shows("/desk/orders/pick", reason).await;

@@ -16,7 +16,7 @@ use domain::customer::Country;
 use domain::event::EventKind;
 use futures::future::join_all;
 use order_rules::advance_payment;
-use order_rules::step_obstacle::has_test_money;
+use order_rules::step_obstacle::{has_test_money, is_undeliverable};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::listing::ListedOrder;
@@ -24,7 +24,7 @@ use shop::settings::ShopSettings;
 use text::{Language, Texts, countries};
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
-use web::page::{Frame, private_page};
+use web::page::{Frame, private_page, see_other};
 use web::visitor;
 
 /// Addresses with more characters get smaller letters, so that they fit their label.
@@ -126,6 +126,9 @@ async fn show_one(
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
     let order = load(shop, number).await?;
+    if is_undeliverable(&order) {
+        return Ok(see_other(&format!("/desk/orders/{}", order.number)));
+    }
     let title = match sheet {
         Sheet::Slip => texts.desk_bulk().slip(),
         Sheet::Label => texts.desk_bulk().label(),
