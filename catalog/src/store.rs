@@ -11,18 +11,18 @@ mod tables;
 use crate::store::tables::{books, changes, covers, found_by, ids, ledger, listing, news, stranded, topics};
 use domain::item::TopicCount;
 use domain::sale::ListedSale;
-use domain::sale::SoldLine;
 use domain::{FulfilmentStep, Isbn, ItemId, ItemState, OrderId};
 use journal::{ActorId, Hash, Heads};
 use replica::{Fact, ReadError, Readers, Replica};
 use sql::Data;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use stock::{Accounts, Book, KnownSale};
+use stock::{Accounts, Book, KnownSale, Reference};
 use tokio::sync::OwnedMutexGuard;
 use wire::change::ChangeQuery;
 use wire::count::ShelfStock;
 use wire::currency::ShopCurrency;
+use wire::item::{BookListPage, BookListRequest};
 
 pub(crate) use offline::OfflineData;
 pub use tables::KIND;
@@ -172,6 +172,15 @@ impl Store {
         self.0.read(move |data| found_by::by_sku(data, &skus)).await
     }
 
+    pub(crate) async fn by_code(&self, code: String) -> Result<Option<ItemId>, ReadError> {
+        self.0.read(move |data| found_by::by_code(data, &code)).await
+    }
+
+    /// A page of the list that staff see, by reading all matching books; `None` if there are too many.
+    pub(crate) async fn sorted_books(&self, request: BookListRequest) -> Result<Option<BookListPage>, ReadError> {
+        self.0.read(move |data| listing::sorted(data, &request)).await
+    }
+
     /// The ids of all books from `first` up to, but without, `end`.
     pub(crate) async fn ids(&self, first: u64, end: u64) -> Result<Vec<ItemId>, ReadError> {
         self.0.read(move |data| ids::ids(data, first, end)).await
@@ -206,6 +215,23 @@ impl Store {
         self.0.read(move |data| covers::missing_covers(data, after, limit)).await
     }
 
+    /// The units that a retired actor has not taken back, for each order that was sold twice.
+    pub(crate) async fn unreturned_units(&self, actor: ActorId) -> Result<Vec<Vec<(String, Reference)>>, ReadError> {
+        self.0
+            .read(move |data| {
+                let orders = stranded::sold_twice(data, actor)?;
+                let mut sales = ledger::shelf_of_orders(data, &orders)?;
+                let names: Vec<String> =
+                    orders.iter().flat_map(|order| sales.return_references(*order, actor)).collect();
+                for (name, reference) in ledger::references(data, &names)? {
+                    sales.load_reference(name, reference);
+                }
+                let units = orders.into_iter().map(|order| sales.unreturned_units(order, actor));
+                Ok(units.filter(|lines| !lines.is_empty()).collect())
+            })
+            .await
+    }
+
     /// The sales of these orders, and their fulfilment steps.
     pub(crate) async fn sales_and_steps(
         &self,
@@ -222,18 +248,6 @@ impl Store {
         limit: u32,
     ) -> Result<Vec<ListedSale>, ReadError> {
         self.0.read(move |data| ledger::sales_of(data, actor, after, limit)).await
-    }
-
-    /// The sales of `actor` that it would have to cancel, because another actor sold the same orders. Their lines are without
-    /// the copies that it has taken back already.
-    pub(crate) async fn sales_sold_twice(&self, actor: ActorId) -> Result<Vec<(OrderId, Vec<SoldLine>)>, ReadError> {
-        self.0
-            .read(move |data| {
-                let orders = stranded::sold_twice(data, actor)?;
-                let sales = ledger::shelf_of_orders(data, &orders)?;
-                Ok(orders.into_iter().map(|order| (order, sales.sold_lines(order, actor))).collect())
-            })
-            .await
     }
 
     /// The replica of each actor.

@@ -1,14 +1,31 @@
 // @ts-check
-// Adds and removes rows of the settings without a request, shows what a country proposes, and warns before entries are lost.
+// Adds and removes rows of the settings without a request, shows what a country proposes, and keeps entries from being lost.
 // Without this script, the buttons of rows send their form, and the proposals are filled in when it is saved.
 
-/** The forms with entries that are not saved. */
+/** @type {Set<HTMLFormElement>} The forms with entries that are not saved. */
 const unsaved = new Set();
 
 /** @param {HTMLFormElement} form */
 function markUnsaved(form) {
   unsaved.add(form);
   form.querySelectorAll('[data-save]').forEach((button) => button.classList.add('primary'));
+  for (const button of document.querySelectorAll('button')) {
+    if (button.dataset.save && button.form !== form) button.textContent = button.dataset.save;
+  }
+}
+
+/**
+ * Lets a form that is being sent take along the entries of the other sections.
+ * @param {HTMLFormElement} form
+ */
+function includeUnsaved(form) {
+  const others = [...unsaved].filter((other) => other !== form).flatMap((other) => [...new FormData(other)]);
+  unsaved.clear();
+  if (others.length === 0) return;
+  form.addEventListener('formdata', ({ formData }) => {
+    for (const [name, value] of others) if (!formData.has(name)) formData.set(name, value);
+    formData.set('joint', 'yes');
+  });
 }
 
 /**
@@ -72,7 +89,7 @@ for (const form of document.querySelectorAll('form')) {
   if (!form.hasAttribute('data-settings')) continue;
   if (form.querySelector('.primary[data-save]')) unsaved.add(form);
   form.addEventListener('input', () => markUnsaved(form));
-  form.addEventListener('submit', () => unsaved.delete(form));
+  form.addEventListener('submit', () => includeUnsaved(form));
   for (const table of form.querySelectorAll('div')) if (table.dataset.table) editRows(form, table);
 }
 addEventListener('beforeunload', (event) => {

@@ -2,6 +2,7 @@
 
 use crate::coordinator::Coordinator;
 use cluster::ReplicaName;
+use domain::billing::TEST_SERIES_PREFIX;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{OrderId, Problem, ProblemKind};
@@ -37,7 +38,11 @@ impl Events {
     async fn write_event(&self, order: OrderId, request: EventRequest) -> Result<Order, Problem> {
         let now_ms = clock::now_ms();
         let series = match &request {
-            EventRequest::Issue(draft) => self.series(draft.day.year())?,
+            EventRequest::Issue(draft) => {
+                let orders = self.coordinator.confirmed_orders(vec![order]).await?;
+                let is_test = orders.values().any(|stored| stored.order.has_test_documents());
+                format!("{}{}", if is_test { TEST_SERIES_PREFIX } else { "" }, self.series(draft.day.year())?)
+            }
             EventRequest::Record(..) | EventRequest::Withdraw(..) => String::new(),
         };
         let command = Command::Event { order, request: request.clone(), series, now_ms };

@@ -122,6 +122,9 @@ fn listing_endpoints() -> Vec<Endpoint> {
         internal(paths::DAILY_SALES)
             .post(listing::daily_sales)
             .example(r#"{"query":{"first":"2027-01-01","last":"2027-01-31","zone":"UTC"}}"#),
+        internal(paths::DELIVERED_SALES)
+            .post(listing::delivered_sales)
+            .example(r#"{"query":{"first":"2027-01-01","last":"2027-12-31","zone":"UTC"}}"#),
         internal(paths::TOP_SELLERS)
             .post(listing::top_sellers)
             .example(r#"{"query":{"period":{"first":"2027-01-01","last":"2027-01-31","zone":"UTC"},"limit":10}}"#),

@@ -7,7 +7,7 @@
 mod conformance;
 mod tables;
 
-use domain::customer::{CustomerId, SealedCustomer};
+use domain::customer::{Country, CustomerId, SealedCustomer};
 use domain::order::ListPosition;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Heads};
@@ -101,6 +101,10 @@ impl Store {
     /// The most sold books of a period, with their copies.
     pub(crate) async fn top_sellers(&self, query: TopSellersQuery) -> Result<Vec<(ItemId, u64)>, ReadError> {
         self.0.read(move |data| pages::top_sellers(data, &query.period, query.limit)).await
+    }
+
+    pub(crate) async fn delivered_sales(&self, period: Period) -> Result<Vec<(Country, u64)>, ReadError> {
+        self.0.read(move |data| pages::delivered_sales(data, &period)).await
     }
 
     /// At most `limit` orders of an earlier version that are in no list yet.

@@ -1,13 +1,14 @@
 //! The list of books that staff see: numbered pages, and a total for each filter.
 //!
-//! Words and sold-out books need the search index. All else comes from the tables, and shows a change at once.
+//! Words, sold-out books and the order by title or price use the search index, unless a shelf is chosen. All else comes from the
+//! tables, and shows a change at once.
 
 use super::AppState;
 use actix_web::web::{Data, Json};
-use domain::ItemState;
+use domain::{ItemState, Problem};
 use search::IndexRequest;
 use serve::{Insider, Refusal, input};
-use wire::item::{BookFilter, BookListPage, BookListRequest, MAX_BOOKS};
+use wire::item::{BookFilter, BookListPage, BookListRequest, BookSort, MAX_BOOKS};
 use wire::search::SearchRequest;
 
 /// Returns one page.
@@ -16,15 +17,33 @@ pub(super) async fn list(
     app: Data<AppState>,
     request: input::Json<BookListRequest>,
 ) -> Result<Json<BookListPage>, Refusal> {
-    let BookListRequest { query, filter, offset, limit } = request.0;
-    let limit = limit.min(u32::try_from(MAX_BOOKS).unwrap_or(u32::MAX));
+    let request =
+        BookListRequest { limit: request.0.limit.min(u32::try_from(MAX_BOOKS).unwrap_or(u32::MAX)), ..request.0 };
+    let sort = match request.sort {
+        _ if request.filter == BookFilter::Archived => None,
+        BookSort::Title => Some("title"),
+        BookSort::Cheapest => Some("price"),
+        BookSort::Dearest => Some("-price"),
+        BookSort::Latest | BookSort::Shelf | BookSort::FewestCopies | BookSort::MostCopies => None,
+    };
+    if !request.shelf.is_empty() || sort.is_none() && request.sort != BookSort::Latest {
+        let too_many = || Problem::invalid("sort", "Too many books match for this order: add words or a shelf.");
+        return Ok(Json(app.store.sorted_books(request).await?.ok_or_else(too_many)?));
+    }
+    let BookListRequest { query, filter, offset, limit, .. } = request;
     let is_from_index = match filter {
-        BookFilter::OnSale => !query.is_empty(),
+        BookFilter::OnSale => !query.is_empty() || sort.is_some(),
         BookFilter::SoldOut => true,
         BookFilter::Archived => false,
     };
     let available = (filter == BookFilter::SoldOut).then_some(false);
-    let search = SearchRequest { q: query.clone(), available, limit: 1, ..SearchRequest::default() };
+    let search = SearchRequest {
+        q: query.clone(),
+        available,
+        sort: sort.map(String::from),
+        limit: 1,
+        ..SearchRequest::default()
+    };
     let search = IndexRequest::try_from(&search).map_err(Refusal)?;
     let (hits, states) = if is_from_index {
         let hits = app.finder.page(search, offset as usize, limit as usize).await.map_err(Refusal)?;

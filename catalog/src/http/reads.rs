@@ -104,6 +104,16 @@ pub(super) async fn by_sku(
     Ok(Json(app.store.by_sku(skus.0).await?))
 }
 
+/// Returns the book of one scanned or typed code, in the form of [`by_sku`].
+pub(super) async fn by_code(
+    _: Insider,
+    app: Data<AppState>,
+    codes: input::Json<[String; 1]>,
+) -> Result<Json<BTreeMap<String, ItemId>>, Refusal> {
+    let [code] = codes.0;
+    Ok(Json(app.store.by_code(code.clone()).await?.map(|item| (code, item)).into_iter().collect()))
+}
+
 /// The units of this book by replica name, as far as this replica knows. Units of replaced actors are listed separately.
 pub(super) async fn holders(
     _: Insider,

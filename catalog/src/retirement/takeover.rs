@@ -8,6 +8,7 @@ use journal::{ActorId, Head};
 use replica::Replica;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
+use stock::Reference;
 use stock::command::{Command, Reply};
 use wire::retirement::Done;
 
@@ -70,14 +71,12 @@ impl Takeover<'_> {
         Ok(())
     }
 
-    /// Returns the units of sales that `actor` should have voided, because their orders were sold twice. Only the writer of a
+    /// Returns the units of sales that `actor` should have voided or reduced, because their orders were sold twice. Only the writer of a
     /// sale can void it, so the units are added as a correction, with a reference that is used only once.
     async fn return_units(&self, actor: ActorId, cause: &Cause) -> Result<u64, Problem> {
         let mut sold = 0;
-        for (order, lines) in self.store.sales_sold_twice(actor).await? {
-            for line in &lines {
-                let (item, delta) = (line.item, i64::from(line.quantity.units()));
-                let reference = format!("sold-twice-{order}-{item}-{actor}");
+        for lines in self.store.unreturned_units(actor).await? {
+            for (reference, Reference { item, delta }) in lines {
                 let adjust = Command::Adjust { item, delta, reference }.caused(cause.clone());
                 let adjusted = self.replica.execute(adjust).await.map(Reply::adjusted);
                 let adjusted = adjusted.map_err(|error| error.problem())?;

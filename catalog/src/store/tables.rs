@@ -66,6 +66,7 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/7_topic.sql"),
         include_str!("../../tables/8_sku.sql"),
         replica::FACT_TABLE,
+        include_str!("../../tables/9_sku_case.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_catalog",
@@ -73,6 +74,7 @@ pub const KIND: Kind = Kind {
             replica::SHARED_JOURNAL_TABLES,
             include_str!("../../tables/postgres/1_catalog.sql"),
             replica::FACT_TABLE,
+            include_str!("../../tables/9_sku_case.sql"),
         ],
         // Earlier programs would take the cancellation of some copies for that of the whole line.
         works_since: 3,

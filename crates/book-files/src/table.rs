@@ -19,6 +19,7 @@ use super::values::{self, DateOrder};
 use super::{BadRow, Found, Position, ReadOptions};
 use crate::bad_row::io_message;
 use delimited::{Broken, Delimited};
+use domain::csv::unguarded;
 use domain::message::{FieldName, FileError, Message, ReadingNote, RowRemark, WorkbookError};
 use header::Header;
 use row::{Layout, LazyOrder};
@@ -182,7 +183,7 @@ impl Table {
         self.layout.columns.places(ours).first().map(|place| FieldName::in_column(ours, place + 1))
     }
 
-    /// Fills missing cells at the end of a row, and removes empty ones after the last column.
+    /// Fills missing cells at the end of a row, removes empty ones after the last column, and the guards against formulas.
     fn fitted(&mut self, mut row: Row) -> Result<Row, Found> {
         let (cells, width) = (row.cells.len(), self.names.len());
         if cells < width && !row.whole {
@@ -198,6 +199,7 @@ impl Table {
             }
         }
         row.cells.resize(width, String::new());
+        row.cells.iter_mut().filter(|cell| cell.contains('\'')).for_each(|cell| *cell = unguarded(cell.trim_start()));
         Ok(row)
     }
 

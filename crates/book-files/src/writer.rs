@@ -3,6 +3,7 @@
 use super::onix::write;
 use super::table::{COLUMNS, cell};
 use super::{FiledBook, values};
+use domain::csv::Dialect;
 use std::io::{self, Write};
 
 /// The format of the file.
@@ -18,7 +19,7 @@ pub enum Target {
 }
 
 enum Form<W: Write> {
-    Csv(Box<csv::Writer<W>>),
+    Csv(io::BufWriter<W>),
     Onix { to: W, currency: String },
 }
 
@@ -32,9 +33,8 @@ impl<W: Write> Writer<W> {
     pub fn begin(mut to: W, target: Target) -> io::Result<Self> {
         let form = match target {
             Target::Csv => {
-                let mut csv = csv::Writer::from_writer(to);
-                csv.write_record(columns())?;
-                Form::Csv(Box::new(csv))
+                write_row(&mut to, columns())?;
+                Form::Csv(io::BufWriter::new(to))
             }
             Target::Onix { currency } => {
                 write::begin(&mut to)?;
@@ -48,7 +48,7 @@ impl<W: Write> Writer<W> {
     pub fn write(&mut self, book: &FiledBook) -> io::Result<()> {
         self.written += 1;
         match &mut self.form {
-            Form::Csv(csv) => Ok(csv.write_record(columns().map(|column| csv_cell(book, column)))?),
+            Form::Csv(csv) => write_row(csv, columns().map(|column| csv_cell(book, column))),
             Form::Onix { to, currency } => write::record(to, self.written, book, currency),
         }
     }
@@ -63,6 +63,11 @@ impl<W: Write> Writer<W> {
             }
         }
     }
+}
+
+/// Writes a row that ends with a line feed alone, as tools of the command line expect.
+fn write_row(to: &mut impl Write, cells: impl IntoIterator<Item = impl AsRef<str>>) -> io::Result<()> {
+    writeln!(to, "{}", Dialect::Comma.row(cells).trim_end_matches("\r\n"))
 }
 
 fn csv_cell(book: &FiledBook, column: &str) -> String {

@@ -12,7 +12,9 @@ use crate::{Fulfilment, ItemId, Money};
 use serde::{Deserialize, Serialize};
 
 pub use amounts::{Amounts, RateAmounts, divide, signed};
-pub use document::{DEFAULT_RETENTION_YEARS, Document, DocumentDraft, DueDocument, Hold, Letterhead};
+pub use document::{
+    DEFAULT_RETENTION_YEARS, Document, DocumentDraft, DueDocument, Hold, Letterhead, TEST_SERIES_PREFIX,
+};
 pub use tariff::Tariff;
 
 /// Books and a delivery with their prices.

@@ -2,7 +2,7 @@
 
 use crate::billing::signed;
 use crate::event::EventKind;
-use crate::online_payment::{Obstacle, PaymentEvent, ProviderId};
+use crate::online_payment::{Dispute, DisputeState, Obstacle, PaymentEvent, ProviderId};
 use crate::order::Order;
 use crate::range;
 use serde::{Deserialize, Serialize};
@@ -105,7 +105,7 @@ impl Order {
                         bookings.push(RecordedBooking {
                             booking: Booking { method: Some(Method::Online), ..marked(direction, cents) },
                             at_ms: event.at_ms,
-                            reversed_ms: self.refund_failure_ms(reference),
+                            reversed_ms: self.return_ms(reference),
                         });
                     }
                     continue;
@@ -137,9 +137,22 @@ impl Order {
         references.get(position).copied()
     }
 
-    fn refund_failure_ms(&self, refund: &ProviderId) -> Option<u64> {
-        let failure = EventKind::from(PaymentEvent::RefundStopped(Obstacle::Failure(refund.clone())));
-        self.events.iter().find(|event| event.kind == failure).map(|event| event.at_ms)
+    /// Whether the customer's bank took this money in a dispute.
+    pub fn is_chargeback(&self, booking: Booking) -> bool {
+        self.disputes().iter().any(|dispute| self.booking_reference(booking) == Some(&dispute.id))
+    }
+
+    /// The time at which the money of a refund or a dispute came back to the shop.
+    fn return_ms(&self, reference: &ProviderId) -> Option<u64> {
+        let is_return = |event: &PaymentEvent| match event {
+            PaymentEvent::RefundStopped(Obstacle::Failure(id))
+            | PaymentEvent::Disputed(Dispute { id, state: DisputeState::Won, .. }) => id == reference,
+            _ => false,
+        };
+        let mut events = self.events.iter();
+        events
+            .find(|event| matches!(&event.kind, EventKind::Online(online) if is_return(online)))
+            .map(|event| event.at_ms)
     }
 
     /// The bookings in one direction that are not reversed.
@@ -186,8 +199,15 @@ const fn movement(event: &PaymentEvent) -> Option<(&ProviderId, Direction, u64)>
     match event {
         PaymentEvent::Charged(charge) => Some((&charge.payment, Direction::Payment, charge.cents)),
         PaymentEvent::Refunded(refund) => Some((&refund.id, Direction::Refund, refund.cents)),
+        PaymentEvent::Disputed(dispute) => match dispute.state {
+            DisputeState::Open | DisputeState::Lost => Some((&dispute.id, Direction::Refund, dispute.cents)),
+            DisputeState::Inquiry | DisputeState::Dropped | DisputeState::Won => None,
+        },
         PaymentEvent::Opened(_)
         | PaymentEvent::Ended(..)
+        | PaymentEvent::RefundPending(_)
+        | PaymentEvent::Reviewed(_)
+        | PaymentEvent::NotReviewed(_)
         | PaymentEvent::RefundStopped(_)
         | PaymentEvent::RefundResumed(_)
         | PaymentEvent::LookedUp(_) => None,

@@ -12,8 +12,10 @@ pub mod calendar;
 mod cancellation;
 pub mod change;
 pub mod characters;
+pub mod code;
 pub mod correction;
 pub mod cover;
+pub mod csv;
 pub mod customer;
 mod edition;
 pub mod event;
@@ -34,6 +36,7 @@ pub mod range;
 pub mod sale;
 #[cfg(feature = "openapi")]
 pub mod schema;
+pub mod shelf;
 pub mod shortfall;
 pub mod tax;
 pub mod topic;

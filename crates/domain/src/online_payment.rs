@@ -5,9 +5,11 @@
 pub mod provider;
 
 use crate::event::EventKind;
+use crate::fulfilment::Fulfilment;
 use crate::order::Order;
 use crate::range;
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
 use std::fmt;
 
 /// The time from an order to the end of its payment page, in milliseconds.
@@ -34,7 +36,9 @@ pub enum PaymentEvent {
     Charged(Charge),
     /// This session can't be paid any more. Without one, the provider has none and will make none.
     Ended(Option<ProviderId>, Ending),
-    /// The provider pays money back.
+    /// The provider has accepted a refund, and has not paid it yet.
+    RefundPending(OnlineRefund),
+    /// The provider has paid money back.
     Refunded(OnlineRefund),
     /// Automatic refunds wait for staff.
     RefundStopped(Obstacle),
@@ -42,6 +46,12 @@ pub enum PaymentEvent {
     RefundResumed(Obstacle),
     /// Staff have looked this session up in the shop's former account.
     LookedUp(ProviderId),
+    /// A dispute has reached a state.
+    Disputed(Dispute),
+    /// A scheduled reading of refunds and disputes has ended, after this many others.
+    Reviewed(usize),
+    /// The order took this step although its refunds or disputes could not be read.
+    NotReviewed(Fulfilment),
 }
 
 /// The page on which the customer pays.
@@ -72,6 +82,30 @@ pub struct OnlineRefund {
     pub id: ProviderId,
     #[serde(deserialize_with = "range::count")]
     pub cents: u64,
+}
+
+/// A customer's objection to a payment, made at their bank.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Dispute {
+    pub id: ProviderId,
+    #[serde(deserialize_with = "range::count")]
+    pub cents: u64,
+    pub state: DisputeState,
+}
+
+/// The state of a dispute. Of several recorded ones, the greatest applies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DisputeState {
+    /// The bank asks about the payment, and has taken no money.
+    Inquiry,
+    /// It has ended before any money was taken.
+    Dropped,
+    /// The bank has taken the money back, and has yet to decide.
+    Open,
+    Lost,
+    /// The shop has the money again.
+    Won,
 }
 
 /// How a session ended without a payment.
@@ -146,6 +180,23 @@ impl Order {
             }
         }
         charges
+    }
+
+    /// The disputes of its payment, each in its latest state.
+    pub fn disputes(&self) -> Vec<&Dispute> {
+        let disputes = self.payment_events().filter_map(|event| match event {
+            PaymentEvent::Disputed(dispute) => Some(dispute),
+            _ => None,
+        });
+        let mut disputes: Vec<&Dispute> = disputes.collect();
+        disputes.sort_by_key(|dispute| (&dispute.id, Reverse(dispute.state)));
+        disputes.dedup_by_key(|dispute| &dispute.id);
+        disputes
+    }
+
+    /// Whether sales figures include the order. One that is to be paid online needs real money for that.
+    pub fn counts_as_sale(&self) -> bool {
+        !self.is_paid_online() || self.charges().iter().any(|charge| !charge.is_test)
     }
 
     /// The page whose session has no recorded result.

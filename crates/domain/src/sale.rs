@@ -5,11 +5,11 @@
 
 use crate::customer::{SealedCustomer, Terms};
 use crate::fulfilment::FulfilmentStep;
-use crate::tax::Taxes;
+use crate::tax::{TaxClass, Taxes};
 use crate::{
-    Buyer, ItemId, ItemState, Money, NotValid, OrderId, OrderNumber, Problem, ProblemKind, Quantity, Shortfall,
+    Buyer, ItemId, ItemState, Money, NotValid, OrderId, OrderNumber, Problem, ProblemKind, Quantity, Shortfall, range,
+    shortfall, whole,
 };
-use crate::{range, shortfall, whole};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 
@@ -81,6 +81,21 @@ pub struct SoldLine {
     pub quantity: Quantity,
     /// The price of one unit at the time of the sale.
     pub cost: Money,
+}
+
+/// Copies of an article that a customer is about to order.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct QuoteLine {
+    /// The article, its copies and their price.
+    pub line: SoldLine,
+    pub class: TaxClass,
+}
+
+impl QuoteLine {
+    /// Copies of a book at its current price.
+    pub fn new(state: &ItemState, quantity: Quantity) -> Self {
+        Self { line: SoldLine { item: state.id, quantity, cost: state.cost.value }, class: state.tax_class() }
+    }
 }
 
 /// A sale in a catalog's journal.
@@ -175,9 +190,19 @@ pub struct Purchase {
     /// How the order is taxed; `None` if the shop has no rates, or the purchase did not come through a frontend.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Box<Taxes>>,
+    /// The prices and tax classes that the customer has confirmed, as a frontend has read them from a catalog. They apply also
+    /// if the selling catalog has others by now, or not yet.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub quote: Vec<QuoteLine>,
 }
 
 impl Purchase {
+    /// What the customer has confirmed for a book.
+    #[must_use]
+    pub fn quoted(&self, item: ItemId) -> Option<&QuoteLine> {
+        self.quote.iter().find(|one| one.line.item == item)
+    }
+
     /// A first request that belongs to no other one.
     pub fn new(order: OrderId, buyer: Buyer, basket: Basket) -> Self {
         Self {
@@ -186,6 +211,7 @@ impl Purchase {
             basket,
             request_id: String::new(),
             repeated: false,
+            quote: Vec::new(),
             customer: None,
             terms: None,
             taxes: None,

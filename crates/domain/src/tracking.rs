@@ -2,6 +2,7 @@
 
 use crate::Problem;
 use crate::characters::is_invisible;
+use crate::code::{has_check_digit, is_digits, without_symbology};
 use crate::event::EventKind;
 use crate::order::Order;
 use serde::{Deserialize, Serialize};
@@ -90,8 +91,7 @@ impl Tracking {
             "" if number.contains("://") => ("", number.trim()),
             link => (number, link),
         };
-        // Labels print numbers in groups.
-        let number = number.replace(is_invisible, "");
+        let number = parcel_number(number);
         if number.is_empty() && link.is_empty() {
             return Ok(None);
         }
@@ -130,6 +130,38 @@ impl Tracking {
             label => label.to_owned(),
         }
     }
+}
+
+/// Returns the tracking number in what was typed or scanned. The barcode of a label often has the recipient's postal code too,
+/// which must not reach a journal.
+#[must_use]
+pub fn parcel_number(input: &str) -> String {
+    // Labels print numbers in groups, and GS1 codes have brackets or a control character between their fields.
+    let is_separator = |letter: char| is_invisible(letter) || matches!(letter, '\u{1d}' | '(' | ')');
+    let code = without_symbology(input.trim()).replace(is_separator, "");
+    let number = usps_number(&code).or_else(|| fedex_number(&code)).or_else(|| dpd_number(&code));
+    number.unwrap_or(&code).to_owned()
+}
+
+/// `420`, a ZIP code of 5 or 9 digits, and 22 or 26 digits that begin with 91 to 95 (USPS Publication 199).
+fn usps_number(code: &str) -> Option<&str> {
+    let rest = code.strip_prefix("420").filter(|rest| is_digits(rest))?;
+    let numbers = [5, 9].into_iter().filter_map(|zip_digits| rest.get(zip_digits..));
+    let numbers = numbers.filter(|number| matches!(number.len(), 22 | 26) && ("91"..="95").contains(&&number[..2]));
+    numbers.max_by_key(|number| has_check_digit(number))
+}
+
+/// 34 digits, of which the last 14 are the number. One of 12 digits has two zeros before it.
+fn fedex_number(code: &str) -> Option<&str> {
+    let number = code.get(20..).filter(|_| code.len() == 34 && is_digits(code))?;
+    Some(number.strip_prefix("00").unwrap_or(number))
+}
+
+/// `%`, a postal code of 7 characters, the number of 14, and 3 digits each for the service and the country. The printed line
+/// has no `%`, and ends with a check character.
+fn dpd_number(code: &str) -> Option<&str> {
+    let fields = code.strip_prefix('%').unwrap_or(code);
+    fields.get(7..21).filter(|_| matches!(fields.len(), 27 | 28) && fields.get(11..27).is_some_and(is_digits))
 }
 
 impl TryFrom<StoredTracking> for Tracking {
@@ -204,5 +236,21 @@ mod tests {
             assert_eq!(read("", link), Err(TrackingError::Link), "{link}");
         }
         assert!(serde_json::from_str::<Tracking>(r#"{"link":"javascript:x"}"#).is_err());
+    }
+
+    #[test]
+    fn a_scanned_label_gives_its_number() {
+        for (scan, number) in [
+            ("420100019400111206206406260787", "9400111206206406260787"),
+            ("]C1420100019312\u{1d}9400111206206406260787", "9400111206206406260787"),
+            ("4201000192748931507708513018050063", "92748931507708513018050063"),
+            ("%008182709980000020033350276", "09980000020033"),
+            ("0081 827 0998 0000 0200 33 350 276 C", "09980000020033"),
+            ("1001921334250001000300779017972697", "779017972697"),
+            ("]C100340434161094042557", "00340434161094042557"),
+            ("420123456789", "420123456789"),
+        ] {
+            assert_eq!(Tracking::from_input("", scan, "").expect("valid").expect("a number").number(), number);
+        }
     }
 }

@@ -6,9 +6,9 @@ pub mod cursor;
 pub mod entry;
 pub mod messages;
 
-use crate::advance_payment;
 use crate::report::Period;
 use crate::tasks::{ToDo, last_activity_ms};
+use crate::{advance_payment, online_payment};
 use domain::calendar::Date;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OrderNumber};
@@ -82,7 +82,12 @@ impl Tab {
         let is_wanted = || order.lines.iter().any(|line| order.wanted_units(line.item) > 0);
         match self {
             Self::All => true,
-            Self::ToPack => state == Fulfilment::Placed && is_wanted() && !Self::OnHold.contains(order),
+            Self::ToPack => {
+                state == Fulfilment::Placed
+                    && is_wanted()
+                    && !Self::OnHold.contains(order)
+                    && !online_payment::is_paid_back(order)
+            }
             Self::ToShip => state == Fulfilment::Packed && is_wanted() && order.is_delivery(),
             Self::ToCollect => state == Fulfilment::Packed && is_wanted() && !order.is_delivery(),
             Self::OnHold => advance_payment::is_awaited(order),

@@ -3,13 +3,15 @@
 //! This file says what an order waits for. [`steps`] decides the calls of the provider; frontends make them, and
 //! `tools/proof` checks them.
 
+pub mod review;
 pub mod steps;
 
 use crate::advance_payment;
 use domain::Fulfilment;
 use domain::booking::{Direction, Method};
-use domain::online_payment::{Charge, Ending, Obstacle, PaymentEvent, ProviderId};
+use domain::online_payment::{Charge, DisputeState, Ending, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
 use domain::order::Order;
+use std::collections::BTreeSet;
 
 /// The name of the order at the provider, from which the idempotency key of its session follows. It gives no access to the order.
 pub fn reference(order: &Order) -> String {
@@ -76,6 +78,65 @@ fn is_cleared(order: &Order, obstacle: &Obstacle) -> bool {
     order.payment_events().any(|event| matches!(event, PaymentEvent::RefundResumed(cleared) if cleared == obstacle))
 }
 
+/// The cents of the refunds that the provider has accepted, and not paid yet. Staff settle those in a former account.
+pub fn pending_cents(order: &Order) -> u64 {
+    let has_result = |refund: &OnlineRefund| {
+        order.payment_events().any(|event| match event {
+            PaymentEvent::Refunded(OnlineRefund { id, .. }) | PaymentEvent::RefundStopped(Obstacle::Failure(id)) => {
+                *id == refund.id
+            }
+            PaymentEvent::RefundStopped(obstacle @ Obstacle::Refusal { code, .. }) => {
+                code == steps::UNKNOWN_PAYMENT && !is_cleared(order, obstacle)
+            }
+            _ => false,
+        })
+    };
+    let pending = order.payment_events().filter_map(|event| match event {
+        PaymentEvent::RefundPending(refund) if !has_result(refund) => Some(refund),
+        _ => None,
+    });
+    pending.collect::<BTreeSet<_>>().iter().map(|refund| refund.cents).sum()
+}
+
+/// The cents that have gone back through the provider, by refunds and disputes.
+fn paid_back_cents(order: &Order) -> u64 {
+    let refunds = order.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online));
+    refunds.map(|one| one.booking.cents).sum()
+}
+
+/// The cents that are on their way to the card, or about to be requested; `None` if there are none.
+pub fn refund_under_way(order: &Order) -> Option<u64> {
+    Some(pending_cents(order) + automatic_refund(order).map_or(0, |(_, cents)| cents)).filter(|cents| *cents > 0)
+}
+
+/// The cents that staff have to pay back. There are none until the provider has been asked for its part.
+pub fn staff_refund_cents(order: &Order) -> u64 {
+    if automatic_refund(order).is_some() { 0 } else { order.refund_due_cents().saturating_sub(pending_cents(order)) }
+}
+
+/// The cents that the order lacks because of a dispute or a refund made at the provider.
+pub fn lost_cents(order: &Order) -> u64 {
+    let pending_cents = pending_cents(order);
+    let gone_cents = paid_back_cents(order) + pending_cents;
+    if gone_cents == 0 {
+        return 0;
+    }
+    let held_cents = order.paid_cents().saturating_sub(order.refunded_cents() + pending_cents);
+    order.payable_amounts().total_cents().saturating_sub(held_cents).min(gone_cents)
+}
+
+/// Whether the books are still in the shop, and the whole payment for them has gone back.
+pub fn is_paid_back(order: &Order) -> bool {
+    !order.fulfilment().next().is_empty()
+        && lost_cents(order) > 0
+        && order.paid_cents() <= order.refunded_cents() + pending_cents(order)
+}
+
+/// Whether the customer's bank has yet to decide about the payment.
+pub fn is_disputed(order: &Order) -> bool {
+    order.disputes().iter().any(|dispute| matches!(dispute.state, DisputeState::Inquiry | DisputeState::Open))
+}
+
 /// The charge from which the shop is about to pay back by itself, with the cents.
 pub fn automatic_refund(order: &Order) -> Option<(&Charge, u64)> {
     open_refund(order).filter(|_| obstacles(order).is_empty())
@@ -87,15 +148,14 @@ pub fn automatic_refund(order: &Order) -> Option<(&Charge, u64)> {
 /// for so long.
 fn open_refund(order: &Order) -> Option<(&Charge, u64)> {
     let [charge] = order.charges()[..] else { return None };
-    let refunds = order.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online));
-    let rest = charge.cents.saturating_sub(refunds.map(|one| one.booking.cents).sum());
-    let cents = order.refund_due_cents().min(rest);
+    let rest = charge.cents.saturating_sub(paid_back_cents(order));
+    let cents = order.refund_due_cents().min(rest).saturating_sub(pending_cents(order));
     (cents > 0).then_some((charge, cents))
 }
 
 /// Whether the provider has taken money, and the shop holds more or less than the order is worth, or can't tell.
 pub fn is_uneven(order: &Order) -> bool {
-    let is_open = || order.refund_due_cents() > 0 || order.payment_due_cents() > 0;
+    let is_open = || order.refund_due_cents() > 0 || order.payment_due_cents() > 0 || review::awaits_result(order);
     !order.charges().is_empty() && is_open() || lost_session(order).is_some()
 }
 
@@ -113,7 +173,7 @@ pub fn lost_session(order: &Order) -> Option<&ProviderId> {
 pub fn takes_booking(order: &Order, direction: Direction) -> bool {
     match direction {
         Direction::Payment => !order.is_paid_online() || !order.charges().is_empty(),
-        Direction::Refund => automatic_refund(order).is_none(),
+        Direction::Refund => refund_under_way(order).is_none() || staff_refund_cents(order) > 0,
     }
 }
 
@@ -123,6 +183,10 @@ pub(crate) fn accepts(order: &Order, event: &PaymentEvent) -> bool {
         PaymentEvent::Opened(_)
         | PaymentEvent::Charged(_)
         | PaymentEvent::Ended(..)
+        | PaymentEvent::RefundPending(_)
+        | PaymentEvent::Disputed(_)
+        | PaymentEvent::Reviewed(_)
+        | PaymentEvent::NotReviewed(_)
         | PaymentEvent::Refunded(_)
         | PaymentEvent::RefundStopped(_) => true,
         PaymentEvent::RefundResumed(obstacle) => obstacles(order).contains(&obstacle),

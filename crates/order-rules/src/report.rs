@@ -6,6 +6,7 @@ use domain::billing::{Document, RateAmounts};
 use domain::booking::Method;
 use domain::calendar::{Date, Zone};
 use domain::customer::{Country, Payment};
+use domain::event::Disposal;
 use domain::online_payment::ProviderId;
 use domain::order::Order;
 use domain::tax::Tax;
@@ -116,6 +117,9 @@ pub struct Report {
     pub days: BTreeMap<Date, Day>,
     /// The sold copies of each book.
     pub sold: BTreeMap<ItemId, u64>,
+    /// The copies of each book that were sold and credited, and did not return to the shelf.
+    #[serde(default)]
+    pub written_off: BTreeMap<ItemId, u64>,
     /// The documents by number.
     pub documents: BTreeMap<String, ListedDocument>,
 }
@@ -147,8 +151,14 @@ impl Report {
 
     fn add_sale(&mut self, order: &Order, period: &Period) {
         let day = period.zone.day(order.created_ms);
+        if !period.contains(day) || !order.counts_as_sale() {
+            return;
+        }
+        for (item, copies) in written_off(order) {
+            *self.written_off.entry(item).or_default() += u64::from(copies);
+        }
         let lines = order.payable().lines;
-        if period.contains(day) && !lines.is_empty() {
+        if !lines.is_empty() {
             let day = self.days.entry(day).or_default();
             day.orders += 1;
             day.sales_cents += order.payable_amounts().total_cents();
@@ -196,4 +206,10 @@ impl ListedDocument {
             replaced_by,
         }
     }
+}
+
+/// The credited copies of an order that have not returned to the shelf.
+pub(crate) fn written_off(order: &Order) -> impl Iterator<Item = (ItemId, u32)> {
+    let returns = order.lines.iter().flat_map(|line| order.returns(line.item));
+    returns.filter(|one| one.is_credited && one.disposal != Disposal::Shelf).map(|one| (one.item, one.quantity.units()))
 }

@@ -5,8 +5,9 @@
 
 pub mod words;
 
+use domain::code::Code;
 use domain::customer::CustomerId;
-use domain::{Isbn, ItemId, OrderNumber};
+use domain::{ItemId, OrderNumber};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use words::{fold, query_words, text_words};
@@ -17,6 +18,7 @@ const MAX_TERMS: usize = 1_000;
 const MAX_QUERY_CHARS: usize = 200;
 /// Minimum digits by which a phone number is found.
 const MIN_DIGITS: usize = 4;
+const MAX_EXTENSION_DIGITS: usize = 4;
 /// Digits of a national phone number in most countries, without the prefix for long distances.
 const NATIONAL_DIGITS: usize = 10;
 
@@ -38,7 +40,7 @@ pub struct CustomerTerms {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Search {
-    /// The number of an invoice or credit note.
+    /// The number of an invoice, a credit note, a parcel or an online payment.
     pub document: Option<String>,
     pub number: Option<OrderNumber>,
     /// Customers who have all terms of one of these sets.
@@ -63,10 +65,16 @@ impl SearchKey {
     pub fn customer_terms(&self, names: &[&str], email: &str, phone: &str) -> BTreeSet<Term> {
         let mut terms = Vec::new();
         terms.extend((!email.is_empty()).then(|| self.email_term(email)));
-        let digits = significant_digits(phone);
-        terms.extend((digits.len() >= MIN_DIGITS).then(|| self.term("phone", &digits)));
-        let endings = (MIN_DIGITS..=digits.len()).map(|length| &digits[digits.len() - length..]);
-        terms.extend(endings.map(|ending| self.term("ending", ending)));
+        // A hyphen may set an extension apart, or only a group of digits.
+        let before_hyphen =
+            phone.rsplit_once('-').filter(|(_, end)| end.trim().len() <= MAX_EXTENSION_DIGITS).map(|(start, _)| start);
+        let numbers: BTreeSet<&str> = [phone, without_extension(phone)].into_iter().chain(before_hyphen).collect();
+        for phone in numbers {
+            let digits = significant_digits(phone);
+            terms.extend((digits.len() >= MIN_DIGITS).then(|| self.term("phone", &digits)));
+            let endings = (MIN_DIGITS..=digits.len()).map(|length| &digits[digits.len() - length..]);
+            terms.extend(endings.map(|ending| self.term("ending", ending)));
+        }
         for word in names.iter().copied().chain([email]).flat_map(text_words) {
             let ends = word.char_indices().map(|(start, letter)| start + letter.len_utf8());
             terms.extend(ends.map(|end| self.term("word", &word[..end])));
@@ -80,16 +88,17 @@ impl SearchKey {
         if let Some(number) = text.strip_prefix('#').and_then(|number| number.parse().ok()) {
             return Search { number: Some(number), ..Search::default() };
         }
-        if text.split_once('@').is_some_and(|(name, domain)| !name.is_empty() && domain.contains('.')) {
-            return self.search_by_email(&text);
+        if let Some(email) = email_in(&text) {
+            return self.search_by_email(email);
         }
         let words = query_words(&text);
-        let mut customers: Vec<_> = self.phone_terms(&text).into_iter().map(|term| BTreeSet::from([term])).collect();
+        let mut customers: Vec<_> =
+            self.phone_terms(without_extension(&text)).into_iter().map(|term| BTreeSet::from([term])).collect();
         customers.extend((!words.is_empty()).then(|| words.iter().map(|word| self.term("word", word)).collect()));
         Search {
             number: text.parse().ok(),
             customers,
-            title_words: text.parse::<Isbn>().map_or(words, |isbn| vec![isbn.to_string()]),
+            title_words: Code::read(&text).isbn().map_or(words, |isbn| vec![isbn.to_string()]),
             document: Some(text),
             ..Search::default()
         }
@@ -139,6 +148,22 @@ fn significant_digits(phone: &str) -> String {
         _ => None,
     };
     fold(phone).replace("(0)", "").chars().filter_map(ascii).skip_while(|digit| *digit == '0').collect()
+}
+
+/// Returns a phone number without an extension such as `ext. 12`, `x12` or `#12`.
+fn without_extension(phone: &str) -> &str {
+    let is_mark = |letter: char| letter.is_alphabetic() || matches!(letter, '#' | ',' | ';');
+    let mut starts = phone.match_indices(is_mark).map(|(position, _)| &phone[..position]);
+    // Fewer digits before a word are rather a postal code.
+    starts.find(|start| significant_digits(start).len() > MIN_DIGITS + 1).unwrap_or(phone)
+}
+
+/// Returns the e-mail address in a text such as `Ann Lee <ann@example.org>`.
+fn email_in(text: &str) -> Option<&str> {
+    let mut parts = text.rsplit(|letter: char| letter.is_whitespace() || "<>()[],;:\"".contains(letter));
+    let is_address =
+        |part: &&str| part.split_once('@').is_some_and(|(name, domain)| !name.is_empty() && domain.contains('.'));
+    parts.find(is_address).map(|address| address.trim_matches(['\'', '.']))
 }
 
 #[cfg(test)]

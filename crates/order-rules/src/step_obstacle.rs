@@ -29,6 +29,8 @@ pub enum Prohibition {
     Unpaid,
     #[error("This order is to be paid online, and can't be packed until the payment provider has the money.")]
     UnpaidOnline,
+    #[error("The online payment of this order was refunded or disputed. Cancel the order, or record a new payment.")]
+    PaidBack,
     #[error("The customer has withdrawn from all books of this order. Cancel it.")]
     UnpaidAndWithdrawn,
     /// Packing would issue an invoice without a recipient.
@@ -43,12 +45,14 @@ pub enum Warning {
     Withdrawn,
     /// The parcel may have got its label before the erasure.
     AddressErased,
+    /// A part of the online payment has gone back, or a bank asks about it.
+    PaymentInDoubt,
     TestPayment,
 }
 
 impl From<Prohibition> for Problem {
     fn from(prohibition: Prohibition) -> Self {
-        let is_unpaid = matches!(prohibition, Prohibition::Unpaid | Prohibition::UnpaidOnline);
+        let is_unpaid = matches!(prohibition, Prohibition::Unpaid | Prohibition::UnpaidOnline | Prohibition::PaidBack);
         let kind = if is_unpaid { ProblemKind::NotPaid } else { ProblemKind::StepNotAllowed };
         Self::definite(409, kind, prohibition.to_string())
     }
@@ -70,7 +74,13 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         }
         (Placed, Packed) if online_payment::is_awaited(order) => forbid(Prohibition::UnpaidOnline),
         (Placed, Packed) if advance_payment::is_awaited(order) => forbid(Prohibition::Unpaid),
+        (Placed, Packed) | (Packed, Shipped) if online_payment::is_paid_back(order) => forbid(Prohibition::PaidBack),
         (Placed | Packed, Packed) | (Packed, Shipped) if awaits_cancellation(order) => warn(Warning::Withdrawn),
+        (Placed, Packed) | (Packed, Shipped)
+            if online_payment::lost_cents(order) > 0 || online_payment::is_disputed(order) =>
+        {
+            warn(Warning::PaymentInDoubt)
+        }
         (Placed, Packed) if has_test_money(order) => warn(Warning::TestPayment),
         (Packed, Shipped) if is_undeliverable(order) => warn(Warning::AddressErased),
         (Placed, Placed) | (Placed | Packed, Packed) | (Packed | Shipped, Shipped) | (_, Cancelled) => None,

@@ -12,6 +12,7 @@ use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::{Direction, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::follow_up::ShopMail;
+use domain::online_payment::PaymentEvent;
 use domain::order::Order;
 use serde::{Deserialize, Serialize};
 
@@ -40,6 +41,8 @@ pub enum Task {
     Collect,
     /// Pay money back through the payment provider.
     Refund,
+    /// Read the refunds and disputes of the online payment again.
+    Review,
     /// Put the reminder of the collection into the outbox.
     Remind,
     /// Cancel the order, because its payment in advance has not come, or the customer has not collected it.
@@ -54,10 +57,10 @@ impl Task {
     /// The queues that need the mail server.
     pub const MAIL_QUEUES: [&str; 2] = ["mail", "shop-mail"];
     /// The other queues. Each kind of task has its own, so that tasks which fail block no other kind.
-    pub const OTHER_QUEUES: [&str; 5] = ["issue", "restock", "provider", "lapse", "erase"];
+    pub const OTHER_QUEUES: [&str; 6] = ["issue", "restock", "provider", "review", "lapse", "erase"];
 
     /// The queues whose tasks wait for a date, and can't be undone. Those of the others wait for seconds at most.
-    pub const DATED_QUEUES: [&str; 2] = ["lapse", "erase"];
+    pub const DATED_QUEUES: [&str; 3] = ["review", "lapse", "erase"];
 
     pub const fn queue(self) -> &'static str {
         match self {
@@ -66,6 +69,7 @@ impl Task {
             Self::Issue(_) => "issue",
             Self::Restock(_) => "restock",
             Self::Collect | Self::Refund => "provider",
+            Self::Review => "review",
             Self::Remind | Self::Lapse => "lapse",
             Self::Erase | Self::EraseInvoiceAddress => "erase",
         }
@@ -139,7 +143,7 @@ impl ToDo {
                 order.fulfilment() != Fulfilment::Cancelled
                     && order.lines.iter().any(|line| order.withdrawn_units(line.item) > 0)
             }
-            Self::Refund => order.refund_due_cents() > 0 && online_payment::automatic_refund(order).is_none(),
+            Self::Refund => online_payment::staff_refund_cents(order) > 0,
             Self::Payment => {
                 order.terms.is_some() && order.fulfilment() == Fulfilment::Shipped && order.payment_due_cents() > 0
             }
@@ -242,7 +246,8 @@ fn refund_mails(order: &Order) -> Vec<Mail> {
     let mut total_cents = 0;
     for refund in order.bookings().into_iter().filter(|one| one.booking.direction == Direction::Refund) {
         total_cents += refund.booking.cents;
-        mails.extend(refund.reversed_ms.is_none().then_some(Mail::Refunded(total_cents)));
+        let is_news = refund.reversed_ms.is_none() && !order.is_chargeback(refund.booking);
+        mails.extend(is_news.then_some(Mail::Refunded(total_cents)));
     }
     mails
 }
@@ -263,9 +268,12 @@ pub fn is_repeatable(order: &Order, mail: Mail) -> bool {
     !is_outdated && order.mail_outcome(mail) == Some(MailOutcome::Accepted) && mails(order).contains(&mail)
 }
 
-/// The time of the last step or event, in Unix milliseconds.
+/// The time of the last step or event, in Unix milliseconds. A review without news is none.
 pub fn last_activity_ms(order: &Order) -> u64 {
-    let times = order.advances.iter().map(|step| step.at_ms).chain(order.events.iter().map(|event| event.at_ms));
+    let is_review =
+        |kind: &EventKind| matches!(kind, EventKind::Online(event) if matches!(**event, PaymentEvent::Reviewed(_)));
+    let events = order.events.iter().filter(|event| !is_review(&event.kind));
+    let times = order.advances.iter().map(|step| step.at_ms).chain(events.map(|event| event.at_ms));
     times.fold(order.created_ms, u64::max)
 }
 
@@ -284,7 +292,8 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     let reminder = uncollected::reminder_ms(order).map(|due_ms| (Task::Remind, due_ms));
     let lapse = reminder.or_else(|| lapse_ms(order).map(|due_ms| (Task::Lapse, due_ms)));
     let provider = provider_task(order).map(|task| (task, 0));
-    at_once.chain(provider).chain(mail).chain(shop_mail).chain(lapse).chain(erasure(order)).collect()
+    let review = online_payment::review::due_ms(order).map(|due_ms| (Task::Review, due_ms));
+    at_once.chain(provider).chain(review).chain(mail).chain(shop_mail).chain(lapse).chain(erasure(order)).collect()
 }
 
 fn provider_task(order: &Order) -> Option<Task> {

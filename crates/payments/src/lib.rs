@@ -4,8 +4,10 @@
 
 pub mod stripe;
 
-pub use domain::online_payment::ProviderId;
-pub use domain::online_payment::provider::{Failure, Refund, RefundRequest, Search, Session, SessionState};
+pub use domain::online_payment::provider::{
+    Failure, Refund, RefundRequest, RefundState, Search, Session, SessionState,
+};
+pub use domain::online_payment::{Dispute, DisputeState, ProviderId};
 
 /// A request for the payment page of an order. Equal requests lead to the same session.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +60,9 @@ pub trait Provider: Send + Sync {
 
     /// Returns all refunds of a payment, oldest first.
     fn refunds(&self, payment: &ProviderId) -> impl Future<Output = Result<Vec<Refund>, Failure>> + Send;
+
+    /// Returns all disputes of a payment, oldest first.
+    fn disputes(&self, payment: &ProviderId) -> impl Future<Output = Result<Vec<Dispute>, Failure>> + Send;
 
     /// Pays money back. `currency` is that of the payment, by its code of ISO 4217.
     fn refund(&self, request: &RefundRequest, currency: &str) -> impl Future<Output = Result<Refund, Failure>> + Send;

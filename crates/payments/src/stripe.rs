@@ -12,13 +12,13 @@ mod response;
 mod schema;
 
 pub use api::StripeApi;
-pub use currency::currency_for;
+pub use currency::{currency_for, minimum_cents};
 pub use key::{KeyMistake, check_key_form, is_test_key};
 
-use crate::{Failure, Provider, ProviderId, Refund, RefundRequest, Search, Session, SessionRequest};
+use crate::{Dispute, Failure, Provider, ProviderId, Refund, RefundRequest, Search, Session, SessionRequest};
 use key::Key;
 use request::Request;
-use response::Response;
+use response::{Page, Response};
 use std::time::Duration;
 
 /// The version of Stripe's API that every request names. The account's own default version has no effect.
@@ -68,17 +68,23 @@ impl Stripe {
         }
     }
 
-    async fn list_refunds(&self, payment: &ProviderId) -> Result<Vec<Refund>, Failure> {
-        let mut refunds = Vec::new();
+    /// Reads all objects of one kind that belong to a payment.
+    async fn list<T>(
+        &self,
+        kind: &str,
+        payment: &ProviderId,
+        read: fn(&Response) -> Result<Page<T>, Failure>,
+    ) -> Result<Vec<T>, Failure> {
+        let mut items = Vec::new();
         let mut cursor = None;
         loop {
-            let page = self.send(&Request::list_refunds(payment, cursor.as_deref())).await?.refunds()?;
-            refunds.extend(page.items);
+            let page = read(&self.send(&Request::list(kind, payment, cursor.as_deref())).await?)?;
+            items.extend(page.items);
             cursor = page.cursor;
             if cursor.is_none() {
                 // Stripe lists the newest first.
-                refunds.reverse();
-                return Ok(refunds);
+                items.reverse();
+                return Ok(items);
             }
         }
     }
@@ -119,7 +125,11 @@ impl Provider for Stripe {
     }
 
     async fn refunds(&self, payment: &ProviderId) -> Result<Vec<Refund>, Failure> {
-        with_list_timeout(self.list_refunds(payment)).await
+        with_list_timeout(self.list("refunds", payment, Response::refunds)).await
+    }
+
+    async fn disputes(&self, payment: &ProviderId) -> Result<Vec<Dispute>, Failure> {
+        with_list_timeout(self.list("disputes", payment, Response::disputes)).await
     }
 
     async fn refund(&self, request: &RefundRequest, currency: &str) -> Result<Refund, Failure> {

@@ -88,11 +88,12 @@ async fn record_requests() -> Vec<Value> {
     }
     stripe.find("paid", 0).await.expect("a search");
     stripe.refunds(&payment).await.expect("the refunds");
+    stripe.disputes(&payment).await.expect("the disputes");
     connect(&double, READ_ONLY_KEY).check().await.expect_err("it may not write");
 
     let requests = double.requests();
     let operation = |request: &Request| format!("{:?}", request.operation.expect("a known route"));
-    assert_eq!(requests.iter().map(operation).collect::<BTreeSet<_>>().len(), 6);
+    assert_eq!(requests.iter().map(operation).collect::<BTreeSet<_>>().len(), 7);
     requests.iter().map(|request| json!({"operation": operation(request), "parameters": request.parameters})).collect()
 }
 
@@ -107,12 +108,14 @@ async fn adapter_uses_only_names_of_the_api_with_stripe_library() {
         "fields": {
             "List": names::<schema::ListObject<Value>>(),
             "Session": names::<schema::SessionObject>(),
+            "Dispute": names::<schema::DisputeObject>(),
             "Refund": names::<schema::RefundObject>(),
             "Error": names::<schema::ErrorObject>(),
         },
         "values": {
             "Session.status": names::<schema::SessionStatus>(),
             "Session.payment_status": names::<schema::PaymentStatus>(),
+            "Dispute.status": names::<schema::DisputeStatus>(),
             "Refund.status": names::<schema::RefundStatus>(),
             "Error.type": names::<schema::ErrorType>(),
             "PaymentError.code": names::<schema::ErrorCode>(),

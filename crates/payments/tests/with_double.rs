@@ -3,7 +3,7 @@
 mod support;
 
 use payments::stripe::{API_VERSION, Stripe};
-use payments::{Failure, Item, Provider as _, ProviderId, Session, SessionRequest, SessionState};
+use payments::{Failure, Item, Provider as _, ProviderId, RefundState, Session, SessionRequest, SessionState};
 use std::time::Duration;
 use stripe_double::{Double, Fault, KEY, OTHER_ACCOUNT_KEY, Operation, READ_ONLY_KEY, SPARE_KEY, Times};
 use support::{connect, order, pay, refund};
@@ -122,10 +122,13 @@ async fn refunds_are_made_once_and_listed_oldest_first() {
         assert!(double.refund_in_dashboard(&payment.0, 1).is_some());
     }
     double.inject(Fault::FailedRefund, None, Times::Next(1));
-    assert!(stripe.refund(&refund(&payment, 9, 151), "EUR").await.is_ok_and(|refund| refund.has_failed));
+    assert!(
+        stripe.refund(&refund(&payment, 9, 151), "EUR").await.is_ok_and(|refund| refund.state == RefundState::Failed)
+    );
 
     let refunds = stripe.refunds(&payment).await.expect("the refunds");
-    let refunds: Vec<_> = refunds.into_iter().map(|refund| (refund.id.0, refund.cents, refund.has_failed)).collect();
+    let refunds: Vec<_> =
+        refunds.into_iter().map(|refund| (refund.id.0, refund.cents, refund.state == RefundState::Failed)).collect();
     let records = double.refunds().into_iter().skip(1).map(|record| (record.id, record.amount, record.has_failed));
     assert_eq!(refunds, records.collect::<Vec<_>>());
     assert_eq!(refunds.len(), 152);

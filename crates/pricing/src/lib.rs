@@ -5,15 +5,15 @@ mod tax_in_prices;
 mod tax_rates;
 
 pub use delivery::{DeliveryCost, DeliveryCosts, Destination, NoDelivery};
+pub use domain::sale::QuoteLine;
 pub use tax_in_prices::TaxInPrices;
-pub use tax_rates::{RateLine, Start, Supply, TaxRates};
+pub use tax_rates::{RateLine, Start, Supply, TaxRates, is_distance_sale, is_in_eu};
 
 use domain::billing::{Amounts, Tariff, goods_cents};
 use domain::calendar::Date;
 use domain::money::has_decimals;
 use domain::sale::SoldLine;
 use domain::tax::{TaxClass, Taxes};
-use domain::{ItemState, Quantity};
 
 /// The rules by which a shop charges delivery and tax.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,21 +24,6 @@ pub struct Pricing {
     pub tax_rates: TaxRates,
     /// Whether the checkout adds tax; otherwise prices include it.
     pub adds_tax: bool,
-}
-
-/// Copies of an article that a customer is about to order.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct QuoteLine {
-    /// The article, its copies and their price.
-    pub line: SoldLine,
-    pub class: TaxClass,
-}
-
-impl QuoteLine {
-    /// Copies of a book at its current price.
-    pub fn new(state: &ItemState, quantity: Quantity) -> Self {
-        Self { line: SoldLine { item: state.id, quantity, cost: state.cost.value }, class: state.tax_class() }
-    }
 }
 
 impl Pricing {
@@ -71,6 +56,18 @@ impl Pricing {
             rates: rates.unwrap_or_default(),
             ..Taxes::default()
         }
+    }
+
+    /// Whether the shop delivers to another member state of the EU that has no rate of its own.
+    pub fn uses_home_rate_abroad(&self, day: Date) -> bool {
+        let Some(home) = &self.home else { return false };
+        let mut abroad = self
+            .delivery
+            .all()
+            .iter()
+            .map(|cost| cost.country)
+            .filter(|country| is_distance_sale(home.country, *country));
+        abroad.any(|country| !self.tax_rates.has_rate(&Destination { country, region: None }, &TaxClass::BOOKS, day))
     }
 
     /// Returns the prices of a delivery; `None` for a collection.

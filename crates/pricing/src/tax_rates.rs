@@ -12,6 +12,9 @@ const EU: [&str; 27] = [
     "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK",
 ];
 
+/// Countries that belong to the VAT area of another one.
+const VAT_AREAS: [(&str, &str); 3] = [("MC", "FR"), ("LI", "CH"), ("IM", "GB")];
+
 /// A rate of one class at one place.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RateLine {
@@ -78,21 +81,26 @@ impl TaxRates {
         self.classes().into_iter().filter_map(with_tax).collect()
     }
 
-    /// A place without a rate gets that of the shop's own place, unless tax is added: that is owed only where the goods go,
-    /// and goods for another country are an export.
+    /// A place without a rate gets that of the shop's own place, unless the goods are exported. Tax that is added is owed only
+    /// where the goods go.
     fn tax(&self, supply: Supply<'_>, class: &TaxClass) -> Option<Tax> {
         let at = |place: &Destination| {
             let own = self.line(place, class, supply.day).map(|line| with_reason(line, supply));
             // An export or a small business has no tax on any goods.
             let of_books = || self.line(place, &TaxClass::BOOKS, supply.day).map(|line| with_reason(line, supply));
-            own.or_else(|| of_books().filter(|tax| tax.exemption.is_some_and(|reason| reason != Exemption::ZeroRated)))
+            own.or_else(|| of_books().filter(|tax| is_exempt(*tax)))
         };
         let otherwise = |home: &Destination| match (supply.is_tax_added, home.country == supply.place.country) {
+            (false, false) if is_export(home.country, supply.place.country) => {
+                // A small business states its own reason on every invoice.
+                at(home).map(|tax| if is_exempt(tax) { tax } else { Exemption::Export.into() })
+            }
             (false, _) => at(home),
             (true, false) => (class.is_books() && !self.is_empty()).then(|| Exemption::Export.into()),
             (true, true) => None,
         };
-        at(supply.place).or_else(|| otherwise(supply.home?))
+        let in_area = || at(&Destination { country: vat_country(supply.place.country), region: None });
+        at(supply.place).or_else(in_area).or_else(|| otherwise(supply.home?))
     }
 
     /// The line of the region, or else of the country. A region that taxes books taxes other goods like them, unless it has a
@@ -114,6 +122,16 @@ impl TaxRates {
         self.line(place, class, day).is_some()
     }
 
+    /// A country that has a rate for books and none for a class, which therefore gets the rate of the shop's own place.
+    pub fn incomplete_country(&self, home: &Destination, day: Date) -> Option<Country> {
+        let taxed = self.0.iter().filter(|line| line.class.is_books() && line.has_begun(day) && !is_exempt(line.tax));
+        taxed.filter(|line| is_distance_sale(home.country, line.place.country)).find_map(|line| {
+            let is_missing =
+                |class: &TaxClass| self.has_rate(home, class, day) && !self.has_rate(&line.place, class, day);
+            self.classes().iter().any(is_missing).then_some(line.place.country)
+        })
+    }
+
     /// Whether books have the rate zero at this place, and the line does not say why.
     pub fn has_zero_without_reason(&self, place: &Destination, day: Date) -> bool {
         self.line(place, &TaxClass::BOOKS, day).is_some_and(|line| line.tax == TaxRate::ZERO.into())
@@ -126,11 +144,35 @@ fn with_reason(line: &RateLine, supply: Supply<'_>) -> Tax {
     if line.tax != TaxRate::ZERO.into() {
         return line.tax;
     }
-    let is_in_eu = |country: Country| EU.contains(&country.to_string().as_str());
-    let there = line.place.country;
+
     match supply.home.map(|home| home.country) {
-        Some(home) if home != there && !(is_in_eu(home) && is_in_eu(there)) => Exemption::Export.into(),
+        Some(home) if is_export(home, line.place.country) => Exemption::Export.into(),
         _ if supply.is_tax_added => line.tax,
         _ => Exemption::ZeroRated.into(),
     }
+}
+
+/// Whether the reason for no tax covers all goods.
+fn is_exempt(tax: Tax) -> bool {
+    tax.exemption.is_some_and(|reason| reason != Exemption::ZeroRated)
+}
+
+/// The country whose VAT applies in this one.
+fn vat_country(country: Country) -> Country {
+    let area = VAT_AREAS.iter().find(|(member, _)| *member == country.as_str());
+    area.and_then(|(_, main)| main.parse().ok()).unwrap_or(country)
+}
+
+/// Whether the VAT rules of the EU apply in a country.
+pub fn is_in_eu(country: Country) -> bool {
+    EU.contains(&vat_country(country).as_str())
+}
+
+/// Whether goods go from one member state of the EU to another.
+pub fn is_distance_sale(from: Country, to: Country) -> bool {
+    vat_country(from) != vat_country(to) && is_in_eu(from) && is_in_eu(to)
+}
+
+fn is_export(from: Country, to: Country) -> bool {
+    vat_country(from) != vat_country(to) && !is_distance_sale(from, to)
 }

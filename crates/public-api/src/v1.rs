@@ -393,6 +393,13 @@ impl Cart {
     pub fn units(&self) -> u64 {
         self.lines.iter().map(|line| line.quantity).fold(0, u64::saturating_add)
     }
+
+    /// The lines without archived books; `None` if one exceeds the limit of an order.
+    #[must_use]
+    pub fn offered_lines(&self) -> Option<Vec<Line>> {
+        let line = |line: &CartLine| Some(Line { item: line.item, quantity: line.quantity.try_into().ok()? });
+        self.lines.iter().filter(|line| !line.is_archived).map(line).collect()
+    }
 }
 
 /// A line of a cart.
@@ -408,4 +415,7 @@ pub struct CartLine {
     pub put_in_at_cents: Option<u32>,
     /// The current data of the book; `null` if no catalog answers or the shop no longer has the book.
     pub book: Option<Book>,
+    /// Whether the shop no longer sells the book. Such a line counts in no total.
+    #[serde(skip)]
+    pub is_archived: bool,
 }

@@ -6,11 +6,12 @@
 //! actor cancels its own sales that are not valid, so every copy that was sold is one that leaves the shop, and all others are
 //! in stock.
 
-use crate::{KnownSale, Op, Shelf};
+use crate::{KnownSale, Op, Reference, Shelf};
 use domain::fulfilment::{Remainder, open_line};
 use domain::sale::SoldLine;
 use domain::{Buyer, Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
+use std::collections::BTreeSet;
 
 /// Why an order is not advanced here. Nothing has changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -90,30 +91,71 @@ impl Shelf {
     ///
     /// This needs no message: both sides see all entries sooner or later, and decide the same.
     pub fn voids(&self, orders: impl IntoIterator<Item = OrderId>) -> Vec<Op> {
-        let must_void = |order: &OrderId| {
-            let live = self.live_sales(*order);
-            let Some(mine) = live.iter().find(|sale| sale.at.actor == self.me) else { return false };
-            let stands = live.first().is_some_and(|sale| sale.at.actor == self.me);
-            let cancelled = || self.steps(*order).any(|step| step.to == Fulfilment::Cancelled);
-            if self.shipped_by(*order, self.me) {
-                // If both replicas shipped, two parcels have left the shop. At the counter, a retry has repeated one handover.
-                let is_at_counter = mine.sale.buyer == Buyer::counter() && mine.sale.terms.is_none();
-                let is_repeated = |line: &SoldLine| {
-                    live[0].sale.lines.iter().any(|other| (other.item, other.quantity) == (line.item, line.quantity))
-                };
-                return !stands && is_at_counter && mine.sale.lines.iter().all(is_repeated);
+        let entries = |order| {
+            if self.is_invalid(order, self.me) {
+                vec![Op::Void { order }]
+            } else {
+                self.follow_line_cancellations(order)
             }
-            !stands || cancelled()
         };
-        let entries =
-            |order| if must_void(&order) { vec![Op::Void { order }] } else { self.follow_line_cancellations(order) };
         orders.into_iter().flat_map(entries).collect()
+    }
+
+    /// Whether `actor` has a sale of `order` that it has to take back.
+    fn is_invalid(&self, order: OrderId, actor: ActorId) -> bool {
+        let live = self.live_sales(order);
+        let Some(own) = live.iter().find(|sale| sale.at.actor == actor) else { return false };
+        let stands = live.first().is_some_and(|sale| sale.at.actor == actor);
+        let cancelled = || self.steps(order).any(|step| step.to == Fulfilment::Cancelled);
+        if self.shipped_by(order, actor) {
+            // If both replicas shipped, two parcels have left the shop. At the counter, a retry has repeated one handover.
+            let is_at_counter = own.sale.buyer == Buyer::counter() && own.sale.terms.is_none();
+            let is_repeated = |line: &SoldLine| {
+                live[0].sale.lines.iter().any(|other| (other.item, other.quantity) == (line.item, line.quantity))
+            };
+            return !stands && is_at_counter && own.sale.lines.iter().all(is_repeated);
+        }
+        !stands || cancelled()
+    }
+
+    fn has_packed(&self, order: OrderId, actor: ActorId) -> bool {
+        self.steps(order).any(|step| step.at.actor == actor && step.to != Fulfilment::Placed)
+    }
+
+    /// The references under which units of a retired actor's sale may have returned to the stock.
+    pub fn return_references(&self, order: OrderId, actor: ActorId) -> BTreeSet<String> {
+        let is_valid = self.live_sales(order).first().is_some_and(|sale| sale.at.actor == actor);
+        let whole_lines = self.sold_lines(order, actor).into_iter().map(|line| (line.item, 0));
+        let reductions = self.steps(order).filter_map(|step| Some((step.cancelled_line?, step.remaining)));
+        let mut references = BTreeSet::new();
+        for (item, remaining) in whole_lines.chain(reductions) {
+            references.insert(second_sale_reference(order, item, actor, remaining));
+            references.extend(is_valid.then(|| cancellation_reference(order, item, remaining)));
+        }
+        references
+    }
+
+    /// Returns the additions that stand in for the [`voids`](Self::voids) of a retired actor, each with its reference. The shelf
+    /// needs the stored ones of the [`return_references`](Self::return_references).
+    pub fn unreturned_units(&self, order: OrderId, actor: ActorId) -> Vec<(String, Reference)> {
+        let names = self.return_references(order, actor);
+        let addition = |SoldLine { item, quantity, .. }| {
+            let remaining = if self.is_invalid(order, actor) {
+                0
+            } else {
+                self.cancellation(order, item).filter(|_| !self.has_packed(order, actor))?.remaining
+            };
+            let earlier = names.iter().filter_map(|name| self.references.get(name)).filter(|one| one.item == item);
+            let delta = i64::from(quantity.units()) - i64::from(remaining) - earlier.map(|one| one.delta).sum::<i64>();
+            (delta > 0).then(|| (second_sale_reference(order, item, actor, remaining), Reference { item, delta }))
+        };
+        self.sold_lines(order, actor).into_iter().filter_map(addition).collect()
     }
 
     /// Cancels the copies of the own sale that were cancelled in another sale of the order. Books that are packed here stay
     /// sold.
     fn follow_line_cancellations(&self, order: OrderId) -> Vec<Op> {
-        if self.steps(order).any(|step| step.at.actor == self.me && step.to != Fulfilment::Placed) {
+        if self.has_packed(order, self.me) {
             return Vec::new();
         }
         let follow = |SoldLine { item, quantity, .. }| {
@@ -195,9 +237,18 @@ impl Shelf {
 
 /// Adds the units of a line that a retired actor has sold, except for the `remaining` ones.
 fn mint_cancelled(order: OrderId, line: &SoldLine, remaining: u32) -> Op {
-    let reference = match remaining {
-        0 => format!("cancelled-{order}-{}", line.item),
-        _ => format!("cancelled-{order}-{}-to-{remaining}", line.item),
-    };
+    let reference = cancellation_reference(order, line.item, remaining);
     Op::Mint { item: line.item, n: (line.quantity.units() - remaining).into(), reference, provenance: None }
+}
+
+fn cancellation_reference(order: OrderId, item: ItemId, remaining: u32) -> String {
+    with_remainder(format!("cancelled-{order}-{item}"), remaining)
+}
+
+fn second_sale_reference(order: OrderId, item: ItemId, actor: ActorId, remaining: u32) -> String {
+    with_remainder(format!("sold-twice-{order}-{item}-{actor}"), remaining)
+}
+
+fn with_remainder(reference: String, remaining: u32) -> String {
+    if remaining == 0 { reference } else { format!("{reference}-to-{remaining}") }
 }

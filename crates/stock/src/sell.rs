@@ -52,7 +52,7 @@ impl Shelf {
             };
         }
         let missing = self.missing(&purchase.basket);
-        let lines = match self.price(&purchase.basket) {
+        let lines = match self.price(purchase) {
             Some(lines) if missing.is_empty() => lines,
             _ => {
                 let lines = self.shortfalls(&purchase.basket);
@@ -70,11 +70,13 @@ impl Shelf {
         Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms, taxes: self.taxes(purchase) }))
     }
 
-    /// The taxes of a purchase, with the classes that its articles have now.
+    /// The taxes of a purchase, with the classes of its articles.
     fn taxes(&self, purchase: &Purchase) -> Option<Box<Taxes>> {
         let books = purchase.basket.lines().iter().filter_map(|line| self.book(line.item));
-        let others = books.filter(|book| !book.state.tax_class.value.is_books());
-        let classes: Vec<_> = others.map(|book| (book.state.id, book.state.tax_class())).collect();
+        let class =
+            |state: &ItemState| purchase.quoted(state.id).map_or_else(|| state.tax_class(), |one| one.class.clone());
+        let classes: Vec<_> =
+            books.map(|book| (book.state.id, class(&book.state))).filter(|(_, class)| !class.is_books()).collect();
         if purchase.taxes.is_none() && classes.is_empty() {
             return None;
         }
@@ -93,11 +95,12 @@ impl Shelf {
         basket.lines().iter().filter_map(|line| self.book(line.item)).map(|book| book.state.clone()).collect()
     }
 
-    /// The lines at current prices; `None` if the shop does not offer one of the books.
-    fn price(&self, basket: &Basket) -> Option<Vec<SoldLine>> {
-        let lines = basket.lines().iter().map(|line| {
+    /// The lines at their confirmed or else current prices; `None` if the shop does not offer one of the books.
+    fn price(&self, purchase: &Purchase) -> Option<Vec<SoldLine>> {
+        let lines = purchase.basket.lines().iter().map(|line| {
             let book = self.book(line.item).filter(|book| book.is_offered())?;
-            Some(SoldLine { item: line.item, quantity: line.quantity, cost: book.state.cost.value })
+            let cost = purchase.quoted(line.item).map_or(book.state.cost.value, |one| one.line.cost);
+            Some(SoldLine { item: line.item, quantity: line.quantity, cost })
         });
         lines.collect()
     }

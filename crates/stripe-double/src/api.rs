@@ -80,6 +80,10 @@ impl Api {
                 Outcome::Hold
             }
             (Some(Fault::RateLimit), _) => self.respond(request, Error::rate_limit().into()),
+            (Some(Fault::NoPermission), _) => self.respond(request, Error::no_permission().into()),
+            (Some(Fault::RefusingAccount), Ok(_)) => {
+                self.respond(request, Error::invalid("Your account cannot currently make live charges.").into())
+            }
             (_, Err(response)) => self.respond(request, response),
             (fault, Ok((account, command))) => {
                 self.results.begin(account, &request, self.ledger.now_ms());
@@ -100,16 +104,11 @@ impl Api {
             Some(Fault::ErrorBeforeWork) => Err(server_error),
             Some(Fault::ErrorAfterWork) => {
                 // The error hides the result, whatever it is.
-                let _result = self.execute(account, command, false);
+                let _result = self.execute(account, command, None);
                 Err(server_error)
             }
-            Some(Fault::RefusedRefund) => {
-                Err(Error::invalid("The charge is disputed, and cannot be refunded.").with_code("charge_disputed"))
-            }
-            Some(Fault::FailedRefund) => self.execute(account, command, true),
-            Some(Fault::LostAnswer | Fault::RateLimit | Fault::Silence | Fault::Delay(_)) | None => {
-                self.execute(account, command, false)
-            }
+            Some(Fault::RefusedRefund) => Err(Error::disputed()),
+            fault => self.execute(account, command, fault),
         };
         let response = match result {
             Ok(object) => Response { status: 200, body: object.to_string(), should_retry: None, is_replay: false },
@@ -134,7 +133,7 @@ impl Api {
         Ok((account, requests::validate(operation, request, now_ms)?))
     }
 
-    fn execute(&mut self, account: Account, command: Command, fails_refund: bool) -> Result<Value, Error> {
+    fn execute(&mut self, account: Account, command: Command, fault: Option<Fault>) -> Result<Value, Error> {
         let ledger = &mut self.ledger;
         match command {
             Command::CreateSession(request) => Ok(ledger.create_session(account, *request)?.to_json()),
@@ -155,8 +154,14 @@ impl Api {
             }
             Command::CreateRefund(request) => {
                 let refund = ledger.create_refund(account, request)?;
-                refund.has_failed = fails_refund;
+                refund.has_failed = fault == Some(Fault::FailedRefund);
+                refund.is_pending = fault == Some(Fault::PendingRefund);
                 Ok(refund.to_json())
+            }
+            Command::ListDisputes(query) => {
+                let disputes: Vec<_> =
+                    ledger.disputes.iter().filter(|dispute| dispute.session.account == account).collect();
+                objects::list(&disputes, &query, |_| true)
             }
             Command::ListRefunds(query) => {
                 if let Some(payment) = &query.payment {

@@ -61,6 +61,10 @@ impl Error {
         Self { status: 400, ..Self::not_found(object, id).with_parameter(parameter) }
     }
 
+    pub(crate) fn disputed() -> Self {
+        Self::invalid("The charge is disputed, and cannot be refunded.").with_code("charge_disputed")
+    }
+
     pub(crate) fn key_reused() -> Self {
         let message = "This idempotency key was first used with other parameters or another endpoint.";
         Self { kind: "idempotency_error", ..Self::invalid(message) }

@@ -22,23 +22,34 @@ pub enum Fault {
     FailedRefund,
     /// Refuses a refund with 400 and `charge_disputed`. Applies only to [`Operation::CreateRefund`].
     RefusedRefund,
+    /// Creates a refund with the status `pending`. Applies only to [`Operation::CreateRefund`].
+    PendingRefund,
+    /// Refuses a session with 400, as an account does that can't charge. Applies only to [`Operation::CreateSession`].
+    RefusingAccount,
+    /// Answers 403, as for a restricted key that lacks a right.
+    NoPermission,
 }
 
 impl Fault {
     /// Whether it changes the work. A request that is replayed, or refused before its work begins, does not use up such a fault.
     const fn needs_work(self) -> bool {
         match self {
-            Self::LostAnswer | Self::RateLimit | Self::Silence => false,
+            Self::LostAnswer | Self::RateLimit | Self::Silence | Self::RefusingAccount | Self::NoPermission => false,
             Self::ErrorBeforeWork
             | Self::ErrorAfterWork
             | Self::Delay(_)
             | Self::FailedRefund
+            | Self::PendingRefund
             | Self::RefusedRefund => true,
         }
     }
 
     fn applies_to(self, operation: Operation) -> bool {
-        !matches!(self, Self::FailedRefund | Self::RefusedRefund) || operation == Operation::CreateRefund
+        match self {
+            Self::FailedRefund | Self::PendingRefund | Self::RefusedRefund => operation == Operation::CreateRefund,
+            Self::RefusingAccount => operation == Operation::CreateSession,
+            _ => true,
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Sessions and refunds, and their rules: a session is paid or expires, never both, and no more is refunded than was paid.
 
 use crate::error::Error;
+use crate::records::Dispute;
 use crate::requests::{NewRefund, NewSession};
 use crate::{Account, Payment, Refund, Session, SessionState, currency};
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,6 +19,7 @@ pub(crate) struct Ledger {
     /// The times of expiry that have not passed, each with the position of its session.
     deadlines: BTreeSet<(u64, usize)>,
     refunds: Vec<Refund>,
+    pub(crate) disputes: Vec<Dispute>,
 }
 
 impl Ledger {
@@ -30,6 +32,7 @@ impl Ledger {
             positions: BTreeMap::new(),
             deadlines: BTreeSet::new(),
             refunds: Vec::new(),
+            disputes: Vec::new(),
         }
     }
 
@@ -126,6 +129,11 @@ impl Ledger {
 
     pub(crate) fn create_refund(&mut self, account: Account, request: NewRefund) -> Result<&mut Refund, Error> {
         let session = self.paid_session(account, &request.payment)?;
+        let is_charged_back =
+            |dispute: &Dispute| matches!(dispute.status.as_str(), "needs_response" | "under_review" | "lost");
+        if self.disputes.iter().any(|dispute| dispute.session.id == session.id && is_charged_back(dispute)) {
+            return Err(Error::disputed());
+        }
         let earlier = self.refunds.iter().filter(|refund| refund.payment == request.payment && !refund.has_failed);
         let rest = session.amount - earlier.map(|refund| refund.amount).sum::<u64>();
         if rest == 0 {
@@ -147,6 +155,7 @@ impl Ledger {
             amount,
             currency: session.currency.clone(),
             has_failed: false,
+            is_pending: false,
             is_from_dashboard: false,
             created_ms: self.now_ms,
             reason: request.reason,
@@ -166,6 +175,22 @@ impl Ledger {
         let refund = self.create_refund(account, request).ok()?;
         refund.is_from_dashboard = true;
         Some(refund.clone())
+    }
+
+    pub(crate) fn end_refund(&mut self, id: &str, has_failed: bool) -> Option<()> {
+        let refund = self.refunds.iter_mut().find(|refund| refund.id == id && !refund.has_failed)?;
+        refund.is_pending = false;
+        refund.has_failed = has_failed;
+        Some(())
+    }
+
+    pub(crate) fn dispute(&mut self, payment: &str, status: &str) -> Option<()> {
+        let position = *self.positions.get(payment)?;
+        let id = self.id("du", position);
+        self.disputes.retain(|dispute| dispute.id != id);
+        let session = self.sessions[position].clone();
+        self.disputes.push(Dispute { id, session, status: status.to_owned(), created_ms: self.now_ms });
+        Some(())
     }
 
     fn open_position(&self, id: &str) -> Option<usize> {

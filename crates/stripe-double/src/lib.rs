@@ -76,6 +76,24 @@ impl Double {
         self.shared.api().ledger.refund_in_dashboard(payment, amount)
     }
 
+    /// Lets a pending refund succeed. Returns `false` if it is unknown or has failed.
+    #[must_use]
+    pub fn complete_refund(&self, refund: &str) -> bool {
+        self.shared.api().ledger.end_refund(refund, false).is_some()
+    }
+
+    /// Lets a refund fail, also after its success. Returns `false` if it is unknown or has failed.
+    #[must_use]
+    pub fn fail_refund(&self, refund: &str) -> bool {
+        self.shared.api().ledger.end_refund(refund, true).is_some()
+    }
+
+    /// Opens the dispute of a payment with this `status` of Stripe, or changes that. Returns `false` if the payment is unknown.
+    #[must_use]
+    pub fn dispute(&self, payment: &str, status: &str) -> bool {
+        self.shared.api().ledger.dispute(payment, status).is_some()
+    }
+
     /// Returns the sessions of all accounts, oldest first.
     pub fn sessions(&self) -> Vec<Session> {
         self.shared.api().ledger.sessions().to_vec()

@@ -1,6 +1,7 @@
 //! Sessions, refunds and pages of lists as Stripe's JSON.
 
 use crate::error::Error;
+use crate::records::Dispute;
 use crate::requests::{Cursor, ListQuery};
 use crate::{Refund, Session, SessionState};
 use serde_json::{Value, json};
@@ -99,13 +100,46 @@ impl Object for Refund {
             "metadata": self.metadata,
             "payment_intent": self.payment,
             "reason": self.reason,
-            "status": "succeeded",
+            "status": if self.is_pending { "pending" } else { "succeeded" },
         });
+        if self.is_pending {
+            object["pending_reason"] = "insufficient_funds".into();
+        }
         if self.has_failed {
             object["status"] = "failed".into();
             object["failure_reason"] = "expired_or_canceled_card".into();
         }
         object
+    }
+}
+
+impl Object for Dispute {
+    const NAME: &'static str = "dispute";
+    const PATH: &'static str = "/v1/disputes";
+
+    fn id(&self) -> &str {
+        &self.id
+    }
+
+    fn created_ms(&self) -> u64 {
+        self.created_ms
+    }
+
+    fn payment(&self) -> Option<&str> {
+        self.session.payment()
+    }
+
+    fn to_json(&self) -> Value {
+        json!({
+            "id": self.id,
+            "object": Self::NAME,
+            "amount": self.session.amount,
+            "created": self.created_ms / 1_000,
+            "currency": self.session.currency,
+            "payment_intent": self.payment(),
+            "reason": "general",
+            "status": self.status,
+        })
     }
 }
 

@@ -53,7 +53,9 @@ impl Parameters {
 
     /// Takes an address of the web. Other schemes are refused, because the payment page links to it.
     pub(crate) fn url(&mut self, name: &str) -> Result<Option<String>, Error> {
-        let is_valid = |value: &str| url::Url::parse(value).is_ok_and(|url| matches!(url.scheme(), "http" | "https"));
+        let is_valid = |value: &str| {
+            value.is_ascii() && url::Url::parse(value).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))
+        };
         match self.text(name, TEXT_LIMIT)? {
             Some(value) if !is_valid(&value) => {
                 Err(Error::invalid("Not a valid URL").with_code("url_invalid").with_parameter(name))

@@ -94,6 +94,8 @@ pub struct Refund {
     pub currency: String,
     /// Whether it failed, so that no money went back.
     pub has_failed: bool,
+    /// Whether it waits for the balance.
+    pub is_pending: bool,
     /// Whether the owner made it in the dashboard.
     pub is_from_dashboard: bool,
     /// When it was created.
@@ -102,6 +104,16 @@ pub struct Refund {
     pub reason: Option<String>,
     /// Its `metadata`.
     pub metadata: BTreeMap<String, String>,
+}
+
+/// A dispute about the whole amount of a payment.
+#[derive(Clone, Debug)]
+pub(crate) struct Dispute {
+    pub(crate) id: String,
+    pub(crate) session: Session,
+    /// Its `status`, such as `needs_response`.
+    pub(crate) status: String,
+    pub(crate) created_ms: u64,
 }
 
 /// A kind of request to the API.
@@ -119,6 +131,8 @@ pub enum Operation {
     CreateRefund,
     /// `GET /v1/refunds`
     ListRefunds,
+    /// `GET /v1/disputes`
+    ListDisputes,
 }
 
 impl Operation {
@@ -126,7 +140,7 @@ impl Operation {
     pub const fn is_write(self) -> bool {
         match self {
             Self::CreateSession | Self::ExpireSession | Self::CreateRefund => true,
-            Self::RetrieveSession | Self::ListSessions | Self::ListRefunds => false,
+            Self::RetrieveSession | Self::ListSessions | Self::ListRefunds | Self::ListDisputes => false,
         }
     }
 }

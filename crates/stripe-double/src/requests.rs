@@ -51,6 +51,7 @@ pub(crate) enum Command {
     ExpireSession { id: String },
     CreateRefund(NewRefund),
     ListRefunds(ListQuery),
+    ListDisputes(ListQuery),
 }
 
 #[derive(Debug)]
@@ -100,6 +101,7 @@ pub(crate) fn route(method: &str, path: &str) -> Option<Operation> {
         ("POST", ["checkout", "sessions", _, "expire"]) => Some(Operation::ExpireSession),
         ("POST", ["refunds"]) => Some(Operation::CreateRefund),
         ("GET", ["refunds"]) => Some(Operation::ListRefunds),
+        ("GET", ["disputes"]) => Some(Operation::ListDisputes),
         _ => None,
     }
 }
@@ -117,6 +119,7 @@ pub(crate) fn validate(operation: Operation, request: &Request, now_ms: u64) -> 
         Operation::ExpireSession => Command::ExpireSession { id },
         Operation::CreateRefund => Command::CreateRefund(read_refund(&mut parameters)?),
         Operation::ListRefunds => Command::ListRefunds(read_list_query(&mut parameters)?),
+        Operation::ListDisputes => Command::ListDisputes(read_list_query(&mut parameters)?),
     };
     parameters.finish()?;
     Ok(command)

@@ -97,6 +97,21 @@ pub enum BookFilter {
     Archived,
 }
 
+/// The order of the list that staff see.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum BookSort {
+    /// The best matches first, or else the books that were added last.
+    #[default]
+    Latest,
+    Title,
+    Shelf,
+    Cheapest,
+    Dearest,
+    FewestCopies,
+    MostCopies,
+}
+
 /// A request for a page of the list that staff see.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -105,6 +120,11 @@ pub struct BookListRequest {
     pub query: String,
     /// The part of the books.
     pub filter: BookFilter,
+    /// Only the books on this shelf; empty for all.
+    #[serde(default)]
+    pub shelf: String,
+    #[serde(default)]
+    pub sort: BookSort,
     /// The number of books before the page.
     pub offset: u32,
     /// Maximum books of the page.

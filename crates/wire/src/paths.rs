@@ -29,6 +29,8 @@ pub const READ_ITEMS: &str = "/internal/items/read";
 pub const READ_ISBNS: &str = "/internal/isbns/read";
 /// Looks up books by the shop's own numbers.
 pub const READ_SKUS: &str = "/internal/skus/read";
+/// The book of a scanned or typed code.
+pub const READ_CODES: &str = "/internal/codes/read";
 /// Lists all books, or those of a topic.
 pub const BOOKS: &str = "/internal/books";
 /// Lists the topics.
@@ -163,6 +165,8 @@ pub const CHANGED_ORDERS: &str = "/internal/listing/changes";
 pub const DAILY_SALES: &str = "/internal/listing/sales";
 /// Returns the most sold books of a period.
 pub const TOP_SELLERS: &str = "/internal/listing/top-sellers";
+/// The net value of deliveries by country.
+pub const DELIVERED_SALES: &str = "/internal/listing/delivered-sales";
 /// Returns customers whose search terms are missing.
 pub const UNINDEXED_CUSTOMERS: &str = "/internal/listing/unindexed";
 /// Stores the search terms of customers.

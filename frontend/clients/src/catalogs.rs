@@ -171,6 +171,11 @@ impl Catalogs {
         self.find_id(paths::READ_SKUS, sku).await
     }
 
+    /// Returns the book that a scanned or typed code names.
+    pub async fn by_code(&self, code: &str) -> Result<Option<ItemId>, CatalogsError> {
+        self.find_id(paths::READ_CODES, code).await
+    }
+
     async fn find_id(&self, path: &str, number: &str) -> Result<Option<ItemId>, CatalogsError> {
         let ask = |member: Member| async move {
             let found: BTreeMap<String, ItemId> =

@@ -14,7 +14,7 @@ pub(super) mod exemption;
 mod history;
 mod items;
 pub(super) mod list;
-mod next_action;
+pub(crate) mod next_action;
 pub(crate) mod online;
 pub(super) mod online_refund;
 pub(crate) mod outcome;

@@ -62,6 +62,8 @@ struct Figures {
     /// The number of titles that were sold.
     titles: usize,
     zone: String,
+    /// The sales to consumers in other countries of the EU, for each year that has any.
+    distance_sales: Vec<(i16, String)>,
 }
 
 impl Figures {
@@ -74,16 +76,14 @@ impl Figures {
         best_sellers: Vec<SoldTitle>,
     ) -> Self {
         let words = texts.desk_reports();
-        let takings = |day: &Day| day.takings.iter().map(|takings| takings.amount.gross).sum::<i64>();
+        let takings = |day: &Day| {
+            day.takings.iter().filter(|takings| !takings.is_test).map(|takings| takings.amount.gross).sum::<i64>()
+        };
         let orders: u64 = report.days.values().map(|day| day.orders).sum();
         let sales: u64 = report.days.values().map(|day| day.sales_cents).sum();
         let mut methods = BTreeMap::<&str, i64>::new();
-        for takings in report.days.values().flat_map(|day| &day.takings) {
-            let name = match takings.method {
-                _ if takings.is_test => texts.desk_online().test_method(),
-                Some(method) => method_name(texts, method),
-                None => words.unknown_method(),
-            };
+        for takings in report.days.values().flat_map(|day| &day.takings).filter(|takings| !takings.is_test) {
+            let name = takings.method.map_or(words.unknown_method(), |method| method_name(texts, method));
             *methods.entry(name).or_default() += takings.amount.gross;
         }
         let row = |(date, day): (&Date, &Day)| {
@@ -108,6 +108,7 @@ impl Figures {
             best_sellers,
             titles: report.sold.len(),
             zone: period.zone.to_string(),
+            distance_sales: Vec::new(),
         }
     }
 }
@@ -167,9 +168,13 @@ pub(super) async fn show(
 
 async fn load(shop: &Shop, texts: Texts, period: &Period) -> Result<Figures, Problem> {
     let report = shop.order_reader.report(period).await?;
-    let sold = shop.order_reader.best_sellers(&report, BEST_SELLERS).await?;
+    let sold = shop.order_reader.best_sellers(&report.sold, BEST_SELLERS).await?;
     let best_sellers = sold.iter().map(|(book, copies)| SoldTitle::new(book, *copies)).collect();
-    Ok(Figures::new(texts, &shop.currency, &report, period, shop.settings.current().today(), best_sellers))
+    let years = shop.order_reader.distance_sales().await?.into_iter().filter(|(_, cents)| *cents > 0);
+    Ok(Figures {
+        distance_sales: years.map(|(year, cents)| (year, texts.money(cents, &shop.currency))).collect(),
+        ..Figures::new(texts, &shop.currency, &report, period, shop.settings.current().today(), best_sellers)
+    })
 }
 
 #[cfg(test)]

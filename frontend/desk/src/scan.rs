@@ -12,6 +12,7 @@ pub(crate) mod phone;
 mod row;
 mod sale;
 mod stock;
+mod waiting;
 
 use crate::access::{Seller, SellerForm, needs_administrator, role};
 use actix_web::http::StatusCode;
@@ -131,6 +132,7 @@ impl<'a> Visit<'a> {
             (Action::Missing(lines), Mode::Count) => self.add_missing(lines),
             (Action::Book, Mode::HandOver) => self.hand_over(None).await,
             (Action::Found(item, attempt), Mode::HandOver) => self.hand_over(Some((item, &attempt))).await,
+            (Action::Collect(number, copies), Mode::HandOver) => self.collect(number, copies).await,
             (Action::UndoSale(number), Mode::HandOver) => self.undo_sale(number).await,
             (Action::Book, Mode::Receive) => self.receive().await,
             (Action::UndoReceipt(text), Mode::Receive) => self.undo_receipt(parse_list(mode, &text)?).await,

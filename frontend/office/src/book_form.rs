@@ -11,6 +11,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use desk::access::{Administrator, AdministratorForm};
 use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::code::Code;
 use domain::tax::TaxClass;
 use domain::{BookField, ItemId, ItemState, OperatorName, Problem};
 use serve::input::parse_pairs;
@@ -156,18 +157,22 @@ impl BookForm<'_> {
     fn parse_into(&self, entry: &mut BookEntry, field: BookField, text: &str) -> Result<(), &'static str> {
         let words = self.texts.desk_books();
         let needs_isbn = self.edited.is_none() && self.value(BookField::Sku).is_none_or(str::is_empty);
+        let code = Code::read(text);
         let mut set = |detail| entry.details.push(detail);
         match field {
             _ if text.is_empty() && is_required(field) => return Err(words.required()),
             BookField::Isbn if text.is_empty() && needs_isbn => return Err(words.no_key()),
             BookField::Price => entry.price = parse_price(self.texts, &self.shop.currency, text)?,
             BookField::Units => entry.units = text.parse().map_err(|_| words.invalid_count())?,
-            BookField::Isbn => set(Detail::Isbn(optional(text, words.invalid_isbn())?)),
+            BookField::Isbn | BookField::Sku if code.has_other_layout() => {
+                return Err(self.texts.desk_scan().other_layout());
+            }
+            BookField::Isbn => set(Detail::Isbn(optional(&code.to_string(), words.invalid_isbn())?)),
             BookField::Year => set(Detail::Year(optional(text, words.invalid_year())?.filter(|year| *year != 0))),
             BookField::TaxClass => {
                 set(Detail::TaxClass(optional(text, words.invalid_tax_class())?.unwrap_or_default()));
             }
-            BookField::Sku => set(Detail::Sku(text.into())),
+            BookField::Sku => set(Detail::Sku(code.text().into())),
             BookField::Title => set(Detail::Title(text.into())),
             BookField::Authors => set(Detail::Authors(text.into())),
             BookField::Shelf => set(Detail::Shelf(text.into())),
@@ -233,7 +238,7 @@ fn values_of(book: ItemState) -> Values {
         ("shelf", book.shelf.value),
         ("title", book.title.value),
         ("authors", book.authors.value),
-        ("topic", book.topic.value),
+        ("topic", text::shown_topic(&book.topic.value).to_owned()),
         ("publisher", book.publisher.value),
         ("year", book.year.value.map(|year| year.to_string()).unwrap_or_default()),
         ("language", book.language.value),

@@ -7,6 +7,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use desk::access::Seller;
 use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::code::Code;
 use domain::{Isbn, ItemId, ItemState, Problem};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
@@ -19,10 +20,20 @@ use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, cover_href, private_page, see_other};
 use web::visitor;
-use wire::item::{BookFilter, BookListPage, BookListRequest};
+use wire::item::{BookFilter, BookListPage, BookListRequest, BookSort};
 
 /// Books per page.
 const PAGE: u32 = 50;
+/// The orders of the list with their names in addresses, in the sequence of their labels.
+const SORTS: [(BookSort, &str); 7] = [
+    (BookSort::Latest, "latest"),
+    (BookSort::Title, "title"),
+    (BookSort::Shelf, "shelf"),
+    (BookSort::Cheapest, "cheapest"),
+    (BookSort::Dearest, "dearest"),
+    (BookSort::FewestCopies, "fewest-copies"),
+    (BookSort::MostCopies, "most-copies"),
+];
 
 #[derive(Template)]
 #[template(path = "pages/desk/books.html")]
@@ -91,6 +102,10 @@ pub(crate) struct ListView {
     q: String,
     #[serde(default)]
     show: BookFilter,
+    #[serde(default)]
+    shelf: String,
+    #[serde(default)]
+    sort: BookSort,
     page: Option<u32>,
 }
 
@@ -117,7 +132,20 @@ impl ListView {
 
     fn query_string(&self) -> String {
         let words = utf8_percent_encode(&self.q, NON_ALPHANUMERIC);
-        format!("q={words}&show={}&page={}", self.filter_name(), self.number())
+        let place =
+            (!self.shelf.is_empty()).then(|| format!("&shelf={}", utf8_percent_encode(&self.shelf, NON_ALPHANUMERIC)));
+        let sort = SORTS[1..].iter().find(|(sort, _)| *sort == self.sort).map(|(_, name)| format!("&sort={name}"));
+        let choices: String = place.into_iter().chain(sort).collect();
+        format!("q={words}&show={}&page={}{choices}", self.filter_name(), self.number())
+    }
+
+    /// Returns the name and the label of each order, and whether it is chosen.
+    fn sorts(&self, frame: &Frame) -> Vec<(&'static str, &'static str, bool)> {
+        SORTS
+            .into_iter()
+            .zip(frame.texts.desk_books().sorts())
+            .map(|((sort, name), label)| (name, label, sort == self.sort))
+            .collect()
     }
 
     /// Returns its address.
@@ -127,13 +155,20 @@ impl ListView {
 
     async fn load(&self, shop: &Shop) -> Result<BookListPage, Problem> {
         let offset = (self.number() - 1).saturating_mul(PAGE);
-        let request = BookListRequest { query: self.q.trim().to_owned(), filter: self.show, offset, limit: PAGE };
+        let request = BookListRequest {
+            query: Code::read(&self.q).to_string(),
+            filter: self.show,
+            shelf: self.shelf.trim().to_owned(),
+            sort: self.sort,
+            offset,
+            limit: PAGE,
+        };
         shop.inventory.list(&request).await
     }
 
     fn filters(&self, texts: Texts, list: &BookListPage) -> Vec<FilterLink> {
         let link = |(show, label)| FilterLink {
-            href: Self { q: self.q.clone(), show, page: None }.href(),
+            href: Self { show, page: None, ..self.clone() }.href(),
             label,
             total: list.total(show).map(|total| texts.number(total)).unwrap_or_default(),
             is_current: show == self.show,
@@ -174,7 +209,7 @@ impl Row {
             title: state.title.value.clone(),
             authors: texts.authors(&state.authors.value),
             number: state.isbn.value.map_or_else(|| state.sku.value.clone(), |isbn| isbn.to_string()),
-            topic: state.topic.value.clone(),
+            topic: text::shown_topic(&state.topic.value).to_owned(),
             shelf: state.shelf().to_owned(),
             price: texts.money(state.cost.value.cents().into(), currency),
             count: state.count(),
@@ -204,12 +239,19 @@ pub(crate) async fn render(
     session: &OperatorSession,
     mut view: ListView,
     status: StatusCode,
-    notice: Option<Notice>,
+    mut notice: Option<Notice>,
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
     let DoneQuery { done, books } = parse_pairs(request.query_string().as_bytes())?;
     let (list, samples) = futures::join!(view.load(shop), shop.inventory.samples());
-    let mut list = list?;
+    let mut list = match list {
+        Err(problem) if problem.field.as_deref() == Some("sort") => {
+            notice = Some(Notice::refusal(texts.desk_books().too_many_to_sort()));
+            view.sort = BookSort::Latest;
+            view.load(shop).await?
+        }
+        list => list?,
+    };
     let total = list.total(view.show).unwrap_or(0);
     // The books of the last page may just have left the list.
     if view.number() > pages(total) {
@@ -228,12 +270,13 @@ pub(crate) async fn render(
         notice,
         undo: done.map(|done| Undo { text: done.result(texts, books.len()), action: done.opposite(), books }),
         filters: view.filters(texts, &list),
-        isbn: view.q.trim().parse().ok(),
+        isbn: Code::read(&view.q).isbn(),
         samples: samples.ok().filter(|samples| *samples > 0).map(|samples| labels.samples_on_sale().format(samples)),
         shown: format_ids(list.books.iter().map(|book| book.id)),
         books: list.books.into_iter().map(|state| Row::from_state(texts, &shop.currency, state)).collect(),
         empty: match view.show {
-            _ if !view.q.trim().is_empty() => labels.no_books(),
+            _ if Code::read(&view.q).has_other_layout() => texts.desk_scan().other_layout(),
+            _ if !view.q.trim().is_empty() || !view.shelf.trim().is_empty() => labels.no_books(),
             BookFilter::OnSale => labels.no_books_yet(),
             BookFilter::SoldOut => labels.none_sold_out(),
             BookFilter::Archived => labels.none_archived(),
@@ -250,13 +293,14 @@ pub(crate) async fn render(
 /// are listed.
 async fn exact_match(shop: &Shop, view: &ListView) -> Result<Option<ItemId>, Problem> {
     let query = view.q.trim();
-    Ok(match query.parse::<Isbn>() {
-        _ if query.is_empty() => None,
-        Ok(_) if view.load(shop).await.is_ok_and(|list| list.books.len() > 1) => None,
-        Ok(isbn) => shop.inventory.by_isbn(isbn).await?,
-        Err(_) => match query.parse() {
-            Ok(id) if shop.browse.book(id, &Seen::default()).await.is_ok() => Some(id),
-            _ => shop.inventory.by_sku(query).await?,
-        },
-    })
+    if query.is_empty() {
+        return Ok(None);
+    }
+    if let Some(item) = shop.inventory.by_code(query).await? {
+        let has_several =
+            Code::read(query).isbn().is_some() && view.load(shop).await.is_ok_and(|list| list.books.len() > 1);
+        return Ok((!has_several).then_some(item));
+    }
+    let Ok(id) = query.parse() else { return Ok(None) };
+    Ok(shop.browse.book(id, &Seen::default()).await.is_ok().then_some(id))
 }

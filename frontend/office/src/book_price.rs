@@ -22,7 +22,13 @@ pub(super) fn format_price(texts: Texts, currency: &str, price: Money) -> String
 
 /// Returns the name of a class for staff. The shop's own classes have the names of the settings.
 pub(super) fn tax_class_name(texts: Texts, class: &TaxClass) -> String {
-    if class.is_books() { texts.desk_books().books_class().into() } else { class.to_string() }
+    if class.is_books() {
+        texts.desk_settings().class_books().into()
+    } else if *class == TaxClass::STANDARD {
+        texts.desk_settings().class_standard().into()
+    } else {
+        class.to_string()
+    }
 }
 
 #[cfg(test)]

@@ -9,9 +9,11 @@ use askama::Template;
 use desk::access::Administrator;
 use desk::csv;
 use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::calendar::Zone;
 use domain::change::{Change, ChangePlace, Changed};
+use domain::csv::Dialect;
 use domain::note::Note;
-use domain::{ChangeKind, ItemId, OrderNumber, Problem};
+use domain::{BookField, ChangeKind, ItemId, OrderNumber, Problem};
 use futures::stream;
 use row::Row;
 use serde::Deserialize;
@@ -30,7 +32,8 @@ const PAGE: usize = 50;
 /// Changes per request to the catalogs, for the file.
 const EXPORT_BATCH: usize = 500;
 /// The names of the columns in the file.
-const COLUMNS: [&str; 10] = ["when", "who", "way", "book", "title", "what", "was", "now", "replica", "entry"];
+const COLUMNS: [&str; 11] =
+    ["when", "who", "way", "book", "title", "what", "was", "now", "replica", "entry", "when_local"];
 
 #[derive(Template)]
 #[template(path = "pages/desk/changes.html")]
@@ -50,8 +53,8 @@ struct ChangesPage {
     /// The address of the first page.
     latest: String,
     next: Option<String>,
-    /// The address of the file.
-    export: String,
+    /// The id of the book whose changes the file has; empty for all.
+    exported_book: String,
 }
 
 #[derive(Deserialize)]
@@ -130,7 +133,7 @@ fn page(request: &HttpRequest, desk: DeskFrame, book: String, item: Option<ItemI
         later: false,
         latest: format!("/desk/changes?book={}", number(item)),
         next: None,
-        export: format!("/desk/changes.csv?book={}", number(item)),
+        exported_book: number(item),
     }
 }
 
@@ -149,12 +152,14 @@ pub(super) async fn csv(_: Administrator, shop: Data<Shop>, request: HttpRequest
     // The first part is loaded before the response starts, so that an error is shown as a page.
     let first = shop.changes.list(item, None, EXPORT_BATCH).await?;
     let name = item.map_or_else(|| "changes.csv".to_owned(), |item| format!("changes-{item}.csv"));
-    let begin = (Some(first), csv::row(COLUMNS));
+    let dialect = csv::dialect(&request)?;
+    let begin = (Some(first), dialect.row(COLUMNS));
     let rows = stream::try_unfold(begin, move |(part, mut text)| {
         let shop = shop.clone();
         async move {
             let Some(part) = part else { return Ok(None) };
-            text.extend(part.iter().map(rows));
+            let settings = shop.settings.current();
+            text.extend(part.iter().map(|change| rows(change, dialect, settings.zone())));
             let before = part.last().filter(|_| part.len() == EXPORT_BATCH).map(|last| last.place);
             let next = match before {
                 None => None,
@@ -167,10 +172,10 @@ pub(super) async fn csv(_: Administrator, shop: Data<Shop>, request: HttpRequest
 }
 
 /// Returns the rows of a change: one per field.
-fn rows(change: &Change) -> String {
+fn rows(change: &Change, dialect: Dialect, zone: &Zone) -> String {
     let row = |what: &str, was: &str, now: &str| {
         let entry = change.place.seq.to_string();
-        csv::row([
+        dialect.row([
             Moment::from_ms(change.place.at_ms).machine.as_str(),
             change.cause.by.as_str(),
             machine_way(change.cause.way),
@@ -181,13 +186,24 @@ fn rows(change: &Change) -> String {
             now,
             &change.replica,
             &entry,
+            &csv::local_time(zone, change.place.at_ms),
         ])
     };
     match &change.what {
         Changed::Units { was, now } => row("units", &was.to_string(), &now.to_string()),
-        Changed::Price { was, now } => row("price", &was.to_string(), &now.to_string()),
+        Changed::Price { was, now } => {
+            row("price", &dialect.number(&was.to_string()), &dialect.number(&now.to_string()))
+        }
         Changed::Added { title } => row("added", "", title),
-        Changed::Fields(fields) => fields.iter().map(|one| row(one.field.name(), &one.was, &one.now)).collect(),
+        Changed::Fields(fields) => {
+            let cell = |field, value: &str| {
+                if matches!(field, BookField::Price) { dialect.number(value) } else { value.to_owned() }
+            };
+            fields
+                .iter()
+                .map(|one| row(one.field.name(), &cell(one.field, &one.was), &cell(one.field, &one.now)))
+                .collect()
+        }
         Changed::Order { number, to } => row("order", &order(*number), to.as_str()),
         Changed::Retired { replica, end } => row("retired", replica, &format!("ends at entry {end}")),
         Changed::Note(text) => match &change.note {
@@ -231,13 +247,17 @@ mod tests {
     #[test]
     fn a_change_of_several_fields_has_a_row_for_each() {
         let field = |field: &str, was: &str| FieldChange {
-            field: domain::BookField::from_name(field).expect("a field"),
+            field: BookField::from_name(field).expect("a field"),
             was: was.into(),
             now: "new".into(),
         };
         let change = change(Changed::Fields(vec![field("title", "old"), field("authors", "")]));
-        let text = rows(&change);
+        let text = rows(&change, Dialect::Comma, &Zone::UTC);
+        let local = "2025-11-21 03:32:09";
         let begins = "2025-11-21T03:32:09Z,Ann,edit,1,\"Emma, a novel\"";
-        assert_eq!(text, format!("{begins},title,old,new,catalogA,7\r\n{begins},authors,,new,catalogA,7\r\n"));
+        assert_eq!(
+            text,
+            format!("{begins},title,old,new,catalogA,7,{local}\r\n{begins},authors,,new,catalogA,7,{local}\r\n")
+        );
     }
 }

@@ -259,9 +259,10 @@ pub(super) async fn bad_rows(
 ) -> Result<HttpResponse, PageRefusal> {
     let (catalog, id) = parse_place(&request, &place)?;
     let rows = shop.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(|problem| back(&request, problem))?;
-    let mut text = csv::row(["place", "field", "why"]);
+    let dialect = csv::dialect(&request)?;
+    let mut text = dialect.row(["place", "field", "why"]);
     let rows = rows.iter().map(|row| translate_row(visitor::texts(&request), row));
-    text.extend(rows.map(|row| csv::row(row.each_ref().map(String::as_str))));
+    text.extend(rows.map(|row| dialect.row(row)));
     Ok(csv::file("bad-rows.csv", stream::once(std::future::ready(Ok(Bytes::from(text))))))
 }
 

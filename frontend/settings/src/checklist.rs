@@ -21,6 +21,8 @@ pub enum SetupStep {
     Tax,
     /// Ways to pay.
     Payment,
+    /// The owner has said which customers can pay by invoice.
+    Invoice,
     Mail,
     /// The legal texts.
     Legal,
@@ -51,19 +53,31 @@ pub struct TitleCounts {
 
 impl SetupStep {
     /// All steps, in the order of the list.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::Name,
         Self::Country,
         Self::Samples,
         Self::Books,
         Self::Tax,
         Self::Payment,
+        Self::Invoice,
         Self::Mail,
         Self::Legal,
         Self::Logo,
         Self::Purchases,
         Self::Backups,
     ];
+
+    /// The step that asks for a setting whose lack is a warning.
+    pub const fn asking_for(setting: Setting) -> Option<Self> {
+        match setting {
+            Setting::Name | Setting::Address => Some(Self::Name),
+            Setting::TimeZone => Some(Self::Country),
+            Setting::Vat | Setting::TaxNumber => Some(Self::Tax),
+            Setting::Bank => Some(Self::Payment),
+            _ => None,
+        }
+    }
 
     /// Its name in forms and in the stored list.
     pub const fn name(self) -> &'static str {
@@ -74,6 +88,7 @@ impl SetupStep {
             Self::Books => "books",
             Self::Tax => "tax",
             Self::Payment => "payment",
+            Self::Invoice => "invoice",
             Self::Mail => "mail",
             Self::Legal => "legal",
             Self::Logo => "logo",
@@ -91,6 +106,7 @@ impl SetupStep {
             Self::Books => "/desk/imports",
             Self::Tax => "/desk/settings#delivery",
             Self::Payment => "/desk/settings#payment",
+            Self::Invoice => "/desk/settings#invoice_for",
             Self::Mail => "/desk/settings#mail",
             Self::Legal => "/desk/settings#legal",
             Self::Logo => "/desk/settings/appearance",
@@ -109,6 +125,7 @@ impl SetupStep {
             Self::Books => texts.books(),
             Self::Tax => texts.tax(),
             Self::Payment => texts.payment(),
+            Self::Invoice => texts.invoice(),
             Self::Mail => texts.mail(),
             Self::Legal => texts.legal(),
             Self::Logo => texts.logo(),
@@ -129,6 +146,7 @@ impl SetupStep {
             // A shop need not deliver.
             Self::Tax => has(&[Setting::Vat, Setting::TaxNumber]),
             Self::Payment => !settings.lacks_bank_details() && !settings.is_payment_test(),
+            Self::Invoice => !settings.gives_credit_by_default(),
             Self::Mail => settings.sender().is_some(),
             Self::Legal => has(&[Setting::Imprint, Setting::Terms, Setting::Privacy, Setting::Withdrawal]),
             Self::Logo => has(&[Setting::Logo]),

@@ -34,7 +34,9 @@ impl ShopSettings {
 
     /// The empty settings without which no document is issued.
     pub fn missing_for_documents(&self) -> impl Iterator<Item = Setting> {
-        [Setting::Address, Setting::TaxNumber].into_iter().filter(|setting| self.text(*setting).is_empty())
+        [Setting::Name, Setting::Address, Setting::TaxNumber]
+            .into_iter()
+            .filter(|setting| self.text(*setting).is_empty())
     }
 }
 

@@ -130,6 +130,11 @@ impl ShopSettings {
         })
     }
 
+    /// The notice for customers; empty if there is none.
+    pub fn notice(&self) -> &str {
+        self.text(Setting::Notice)
+    }
+
     /// The link to a page of the shop, for a mail.
     pub fn link(&self, path: &str) -> String {
         format!("{}{path}", self.text(Setting::Url).trim_end_matches('/'))

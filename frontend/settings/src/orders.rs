@@ -44,7 +44,8 @@ impl ShopSettings {
     pub(super) fn order_mistakes(&self, texts: Texts) -> Vec<SettingError> {
         let mut errors = Vec::new();
         let languages = Language::ALL.map(Language::tag);
-        let choices: [(Setting, &[&str]); 3] = [
+        let choices: [(Setting, &[&str]); 4] = [
+            (Setting::InvoiceFor, &[EVERYONE, crate::payments::STAFF]),
             (Setting::OpenPurchases, &[EVERYONE, WITH_TOKEN]),
             (Setting::ShopMails, &[YES]),
             (Setting::Language, &languages),

@@ -55,6 +55,11 @@ pub const fn asks_for_transfer(payment: Payment) -> bool {
     }
 }
 
+/// Whether the customer gets the books before the shop has the money.
+pub const fn is_on_credit(payment: Payment) -> bool {
+    asks_for_transfer(payment) && !is_in_advance(payment)
+}
+
 /// Whether staff take the money when they hand over the books.
 pub const fn is_taken_at_handover(payment: Payment) -> bool {
     match payment {

@@ -19,6 +19,9 @@ pub(super) const MAX_DAYS: u16 = 365;
 /// The text of a choice without any way to pay. An empty text means that the owner has not chosen.
 const NO_METHOD: &str = "none";
 
+/// The value of [`Setting::InvoiceFor`] that keeps payment by invoice for the orders that staff enter.
+pub const STAFF: &str = "staff";
+
 /// The kinds of handover. Each has its own ways to pay.
 pub const HANDOVERS: [Handover; 2] = [Handover::Collection, Handover::Delivery];
 
@@ -71,14 +74,35 @@ pub(super) fn parse_days(text: &str) -> Option<u16> {
 impl ShopSettings {
     /// The ways to pay that the checkout offers, in its order. There is at least one, and the checkout proposes the first.
     pub fn payment_methods(&self, handover: Handover) -> Vec<Payment> {
-        let mut methods = methods_in(self.text(setting_for(handover)), handover);
+        let usable = |text| self.usable(methods_in(text, handover));
+        let mut lists = [self.text(setting_for(handover)), ""].into_iter().map(usable);
+        // The last choice is the one with the least risk. Payment on receipt is always usable.
+        lists
+            .find(|methods| !methods.is_empty())
+            .unwrap_or_else(|| Vec::from_iter(self.usable(payment::CHOICES.into()).pop()))
+    }
+
+    fn usable(&self, mut methods: Vec<Payment>) -> Vec<Payment> {
         let can_charge = self.stripe_key().is_some() && !self.has_unclear_currency;
-        let is_usable = |method: &Payment| !self.lacks_bank_for(*method) && (can_charge || !method.is_online());
-        if !methods.iter().any(is_usable) {
-            methods = methods_in("", handover);
-        }
-        methods.retain(is_usable);
+        methods.retain(|method| {
+            !self.lacks_bank_for(*method) && !self.is_for_staff(*method) && (can_charge || !method.is_online())
+        });
         methods
+    }
+
+    /// Whether only orders that staff enter can be paid in this way.
+    pub(super) fn is_for_staff(&self, method: Payment) -> bool {
+        payment::is_on_credit(method) && self.text(Setting::InvoiceFor) == STAFF
+    }
+
+    /// Whether every customer can pay by invoice, and the owner has not said so.
+    pub(super) fn gives_credit_by_default(&self) -> bool {
+        let mut methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
+        self.text(Setting::InvoiceFor).is_empty() && methods.any(payment::is_on_credit)
+    }
+
+    fn handovers(&self) -> impl Iterator<Item = Handover> {
+        std::iter::once(Handover::Collection).chain((!self.delivery().all().is_empty()).then_some(Handover::Delivery))
     }
 
     /// The secret key of the shop's Stripe account.
@@ -112,9 +136,7 @@ impl ShopSettings {
     /// collection also with a delivery.
     pub fn payment_from_form(&self, handover: Handover, value: &str) -> Option<Payment> {
         let choice = payment::from_form_value(value)?;
-        let is_left_over = !self.has_chosen_payments()
-            && !payment::is_in_advance(choice)
-            && !self.payment_methods(handover).contains(&choice);
+        let is_left_over = self.tolerates(choice) && !self.payment_methods(handover).contains(&choice);
         (!is_left_over).then_some(choice)
     }
 
@@ -134,9 +156,7 @@ impl ShopSettings {
         // A program that names no method may not know that a person has to pay within the hour.
         let default = methods.iter().find(|method| !method.is_online()).unwrap_or(&methods[0]);
         let Some(choice) = choice else { return Ok(*default) };
-        // Programs could always order a delivery that is paid on receipt.
-        let is_tolerated = !self.has_chosen_payments() && !payment::is_in_advance(choice);
-        if methods.contains(&choice) || is_tolerated { Ok(choice) } else { Err(choice) }
+        if methods.contains(&choice) || self.tolerates(choice) { Ok(choice) } else { Err(choice) }
     }
 
     /// The deadline of an order that is placed now, in Unix milliseconds; `None` unless it is paid in advance.
@@ -150,9 +170,8 @@ impl ShopSettings {
 
     /// Whether customers are asked for a transfer, but not told to which account.
     pub fn lacks_bank_details(&self) -> bool {
-        let delivers = !self.delivery().all().is_empty();
-        let handovers = std::iter::once(Handover::Collection).chain(delivers.then_some(Handover::Delivery));
-        let mut methods = handovers.flat_map(|handover| self.payment_methods(handover));
+        let methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
+        let mut methods = methods.chain(payment::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
         self.text(Setting::Bank).is_empty() && methods.any(payment::asks_for_transfer)
     }
 
@@ -162,6 +181,13 @@ impl ShopSettings {
         for handover in HANDOVERS {
             let setting = setting_for(handover);
             errors.extend(self.methods_error(texts, handover).map(|message| SettingError { setting, message }));
+        }
+        let has_none = |handover| self.usable(methods_in(self.text(setting_for(handover)), handover)).is_empty();
+        if self.text(Setting::InvoiceFor) == STAFF && self.handovers().any(has_none) {
+            errors.push(SettingError {
+                setting: Setting::InvoiceFor,
+                message: texts.desk_payments().only_invoice().into(),
+            });
         }
         for setting in [Setting::AdvanceDays, Setting::CollectionDays] {
             if !self.text(setting).is_empty() && parse_days(self.text(setting)).is_none() {
@@ -192,8 +218,10 @@ impl ShopSettings {
         payment::is_in_advance(method) && payment::asks_for_transfer(method) && self.text(Setting::Bank).is_empty()
     }
 
-    fn has_chosen_payments(&self) -> bool {
-        !self.text(Setting::CollectionPayments).is_empty() || !self.text(Setting::DeliveryPayments).is_empty()
+    /// Until the owner chooses, programs can order a delivery that is paid on receipt, as they always could.
+    fn tolerates(&self, method: Payment) -> bool {
+        let has_chosen = HANDOVERS.into_iter().any(|handover| !self.text(setting_for(handover)).is_empty());
+        !has_chosen && !payment::is_in_advance(method) && !self.is_for_staff(method)
     }
 }
 

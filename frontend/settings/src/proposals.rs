@@ -6,6 +6,11 @@ use domain::customer::Country;
 /// (`zone.tab` of the tz database), the most populous first.
 const COUNTRIES: &str = include_str!("countries.txt");
 
+/// Countries with their VAT on printed books and on other goods, in per cent. The owner checks them before they are saved.
+const TAX_RATES: &str = "AT 10 20, AU 10 10, BE 6 21, BG 9 20, CH 2.6 8.1, CY 3 19, CZ 0 21, DE 7 19, EE 9 24, ES 4 21, FI 13.5 25.5, \
+    FR 5.5 20, GB 0 20, GR 6 24, HR 5 25, HU 5 27, IE 0 23, IS 11 24, IT 4 22, JP 10 10, LI 2.6 8.1, LU 3 17, MC 5.5 20, MT 5 18, \
+    NL 9 21, NO 0 25, NZ 15 15, PL 5 23, PT 6 23, RO 11 21, SE 6 25, SI 5 22, SK 5 23, ZA 15 15";
+
 /// The usual settings of a shop in a country.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proposal {
@@ -15,6 +20,8 @@ pub struct Proposal {
     pub zones: Vec<&'static str>,
     /// Whether tax is added at the checkout.
     pub adds_tax: bool,
+    /// Its tax rates, as the text of that setting.
+    pub tax_rates: Option<String>,
 }
 
 impl Proposal {
@@ -22,7 +29,10 @@ impl Proposal {
     pub fn from_country(country: Country) -> Self {
         let line = COUNTRIES.lines().find_map(|line| line.strip_prefix(country.as_str())?.strip_prefix('|'));
         let (currency, zones) = line.and_then(|line| line.split_once('|')).unwrap_or_default();
+        let rates =
+            TAX_RATES.split(", ").find_map(|entry| entry.strip_prefix(country.as_str())?.trim().split_once(' '));
         Self {
+            tax_rates: rates.map(|(books, others)| format!("{country} {books}\n{country} standard {others}")),
             currency: Some(currency).filter(|code| !code.is_empty()),
             zones: zones.split_whitespace().collect(),
             adds_tax: matches!(country.as_str(), "US" | "CA"),

@@ -49,6 +49,8 @@ impl ShopSettings {
             methods = payments::methods_in("", handover);
         }
         methods.retain(|method| !method.is_online());
+        methods.extend(payment::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
+        methods.dedup();
         methods
     }
 
@@ -120,6 +122,11 @@ pub struct Recipient {
 }
 
 impl Recipient {
+    #[must_use]
+    pub const fn pays_online(&self) -> bool {
+        self.payment.is_online()
+    }
+
     /// The same customer, who orders from a gift list.
     #[must_use]
     pub fn for_gift(&self) -> Self {

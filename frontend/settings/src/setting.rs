@@ -44,6 +44,8 @@ settings! {
     Address: "address", PARAGRAPH;
     /// Its opening hours.
     Hours: "hours", PARAGRAPH;
+    /// A notice on every page for customers, such as one about holidays.
+    Notice: "notice", PARAGRAPH;
     /// Its e-mail address.
     Email: "email", LINE;
     Phone: "phone", LINE;
@@ -64,6 +66,8 @@ settings! {
     CollectionPayments: "collection_payments", LINE;
     /// The ways to pay for a delivery.
     DeliveryPayments: "delivery_payments", LINE;
+    /// Which orders can be paid by invoice: `everyone` or empty for all, `staff` for those that staff enter.
+    InvoiceFor: "invoice_for", LINE;
     /// The days after which an order that is not paid in advance lapses.
     AdvanceDays: "advance_days", LINE;
     /// The secret key of the shop's Stripe account. It is stored encrypted, and no page shows it.

@@ -303,12 +303,14 @@ impl Carts {
     async fn shown(&self, object: &Object, seen: &Seen) -> Cart {
         let Object::Counters(cart) = object else { return Cart { lines: Vec::new() } };
         let line = |(item, count): (ItemId, i64)| async move {
-            let book = self.browse.book(item, seen).await.ok().map(|found| {
+            let found = self.browse.book(item, seen).await.ok();
+            let is_archived = found.as_ref().is_some_and(|found| found.value.state().is_archived());
+            let book = found.map(|found| {
                 let book = Book::from(found.value.state());
-                if found.value.state().is_archived() { Book { available: 0, ..book } } else { book }
+                if is_archived { Book { available: 0, ..book } } else { book }
             });
             let put_in_at_cents = cart.field(&item.to_string(), PRICE_CENTS).and_then(|cents| cents.parse().ok());
-            CartLine { item, quantity: count.unsigned_abs(), put_in_at_cents, book }
+            CartLine { item, quantity: count.unsigned_abs(), put_in_at_cents, book, is_archived }
         };
         let mut lines = join_all(cart_orders::books(cart).map(line)).await;
         lines.sort_by_key(|line| line.item);

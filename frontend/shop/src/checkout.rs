@@ -21,6 +21,7 @@ use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, IdempotencyKey, OperatorName, OrderId, OrderNumber, shortfall};
 use futures::future::join_all;
 use order_rules::events::EventRequest;
+use pricing::QuoteLine;
 use public_api::customer::Customer;
 use serve::clock;
 use serve::request_id::{self, RequestId};
@@ -40,6 +41,8 @@ pub struct KeyedPurchase {
     pub key: IdempotencyKey,
     /// The customer's personal data, with the shop's terms; `None` for an anonymous order.
     pub recipient: Option<Recipient>,
+    /// What the customer has confirmed; empty for the current prices.
+    pub quote: Vec<QuoteLine>,
 }
 
 /// The result of a purchase.
@@ -110,19 +113,22 @@ impl Checkout {
     pub async fn buy(&self, purchase: &KeyedPurchase, seen: &mut Seen) -> Result<Bought, PurchaseError> {
         let order = OrderId::from_key(self.shop, &purchase.buyer, &purchase.key);
         let request = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
-        self.buy_with_id(request, purchase.recipient.as_ref(), seen).await
+        self.buy_with_id(Purchase { quote: purchase.quote.clone(), ..request }, purchase.recipient.as_ref(), seen).await
     }
 
     /// Returns the price of these books in cents, as far as this frontend knows it; `None` if no catalog answers.
-    async fn price(&self, basket: &Basket, seen: &Seen) -> Option<u64> {
+    async fn price(&self, purchase: &Purchase, seen: &Seen) -> Option<u64> {
         let price = async |line: &Line| {
+            if let Some(one) = purchase.quoted(line.item) {
+                return Some(one.line.cost.times(line.quantity.units()));
+            }
             match self.browse.book(line.item, seen).await.map_err(domain::Problem::from) {
                 Ok(found) => Some(found.value.state().cost.value.times(line.quantity.units())),
                 // The catalog refuses an unknown book, and names it.
                 Err(problem) => (problem.status == 404).then_some(0),
             }
         };
-        join_all(basket.lines().iter().map(price)).await.into_iter().sum()
+        join_all(purchase.basket.lines().iter().map(price)).await.into_iter().sum()
     }
 
     /// Buys under the order id in the purchase, which the caller has chosen.
@@ -169,7 +175,7 @@ impl Checkout {
     ) -> Result<Bought, PurchaseError> {
         // Only a delivery has a price that depends on the books.
         let books_cents = match recipient.tariff {
-            Some(_) => self.price(&purchase.basket, seen).await,
+            Some(_) => self.price(&purchase, seen).await,
             None => Some(0),
         };
         let Some(books_cents) = books_cents else {

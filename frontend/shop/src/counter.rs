@@ -10,17 +10,20 @@ pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 use crate::checkout::{Checkout, KeyedPurchase, PurchaseError};
 use crate::inventory::Inventory;
 use crate::orders::OrderService;
+use crate::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
 use crate::orders::packing::StaffStep;
 use crate::session::Seen;
 use crate::settings::Recipient;
 use domain::event::{Disposal, Return};
 use domain::order::Order;
 use domain::sale::{Basket, Line, Refused};
-use domain::{Buyer, Fulfilment, IdempotencyKey, OperatorName, OrderId, Problem, ProblemKind, Quantity};
+use domain::{Buyer, Fulfilment, IdempotencyKey, ItemId, OperatorName, OrderId, Problem, ProblemKind, Quantity};
 use order_rules::events::returnable;
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
 
+/// Maximum packed orders that are read for a book.
+const MAX_PACKED_ORDERS: u32 = 20;
 /// The buyer of orders by phone.
 const PHONE: &str = "phone";
 
@@ -68,7 +71,7 @@ impl Counter {
     /// Like [`Self::hand_over`], but first adds the copies of `found` that the stock lacks. Each `attempt` adds them once.
     ///
     /// # Errors
-    /// [`HandOverError`]. The line is refused while an unpacked order has this book, because the copy may be that order's,
+    /// [`HandOverError`]. The line is refused while an open order has this book, because the copy may be that order's,
     /// and unless the frontend [knows all stock](Self::knows_all_stock).
     pub async fn hand_over_found(
         &self,
@@ -82,13 +85,22 @@ impl Counter {
         let missing = u64::from(quantity).saturating_sub(standing.for_sale);
         // Asked after the stock was read, so that copies which this very sale has taken are never added again.
         if missing > 0 && !self.checkout.has_order(&counter_purchase(key, basket.clone())).await? {
-            if standing.ordered > 0 || !self.knows_all_stock() {
+            let is_free = self.packed_orders(item).await.is_some_and(|orders| orders.is_empty());
+            if standing.ordered > 0 || !is_free || !self.knows_all_stock() {
                 return Err(PurchaseError::Refused(Refused::short(item, quantity, Some(standing.for_sale))).into());
             }
             let key = derived_key(attempt, &format!("found-{item}"));
             self.inventory.add_units(item, missing.cast_signed(), Some(&key), by).await?;
         }
         self.hand_over(key, basket, by).await
+    }
+
+    /// Returns the oldest packed orders with a copy of this book; `None` if the order replicas can't tell whether there is one.
+    pub async fn packed_orders(&self, item: ItemId) -> Option<Vec<ListedOrder>> {
+        let filter = OrderFilter { book: Some(item), ..Tab::State(Fulfilment::Packed).into() };
+        let mut page = self.orders.reader.list(&filter, Page::first(MAX_PACKED_ORDERS)).await.ok()?;
+        page.orders.retain(|listed| listed.order.open_units(item) > 0);
+        (!page.orders.is_empty() || !page.stale && page.next.is_none()).then_some(page.orders)
     }
 
     /// Whether all catalogs answer. One that does not may have copies or orders that the others have not heard of.
@@ -161,9 +173,16 @@ impl Counter {
         total_cents: u64,
     ) -> Result<Option<Order>, PurchaseError> {
         let mut seen = Seen::default();
-        let is_as_shown = self.checkout.has_total(&basket, Some(&recipient), Some(total_cents), &seen).await;
+        let quote = self.checkout.confirm(&basket, Some(&recipient), Some(total_cents), &seen).await;
+        let is_as_shown = quote.is_some();
         let buyer = PHONE.parse().unwrap_or_else(|_| unreachable!("the name is short and visible"));
-        let purchase = KeyedPurchase { basket, buyer, key: key.clone(), recipient: Some(recipient) };
+        let purchase = KeyedPurchase {
+            basket,
+            buyer,
+            key: key.clone(),
+            recipient: Some(recipient),
+            quote: quote.unwrap_or_default(),
+        };
         // A repeated purchase returns its order, whatever that would cost now.
         if !is_as_shown && !self.checkout.has_order(&purchase).await? {
             return Ok(None);
@@ -173,7 +192,7 @@ impl Counter {
 }
 
 fn counter_purchase(key: &IdempotencyKey, basket: Basket) -> KeyedPurchase {
-    KeyedPurchase { basket, buyer: Buyer::counter(), key: key.clone(), recipient: None }
+    KeyedPurchase { basket, buyer: Buyer::counter(), key: key.clone(), recipient: None, quote: Vec::new() }
 }
 
 /// Returns the key of one part of what `key` stands for. It is a hash, so that it is short enough for any `key`.

@@ -14,6 +14,7 @@ use crate::settings::Recipient;
 use domain::order::{Purchase, Receipt};
 use domain::sale::Basket;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, Quantity};
+use pricing::QuoteLine;
 use tier_clients::orders::{OrderLookupError, PurchaseError};
 use uuid::Uuid;
 
@@ -114,6 +115,7 @@ impl Gift {
         marked: &Marked,
         giver: &Buyer,
         recipient: Option<&Recipient>,
+        quote: &[QuoteLine],
         seen: &mut Seen,
     ) -> Result<Receipt, GiftError> {
         let recipient = recipient.map(Recipient::for_gift);
@@ -132,7 +134,7 @@ impl Gift {
                 break;
             }
             let basket = Basket::single(item, Quantity::ONE);
-            let purchase = Purchase::new(order, giver.clone(), basket);
+            let purchase = Purchase { quote: quote.to_vec(), ..Purchase::new(order, giver.clone(), basket) };
             let receipt = checkout.buy_with_id(purchase, recipient.as_ref(), seen).await?.receipt;
             if !gives(&receipt) {
                 continue;

@@ -1,18 +1,21 @@
 //! [`Payments`]: the shop's payment provider, and whether it works. `orders/online_payment.rs` calls it for orders.
 
+use crate::currency::Currency;
 use crate::settings::{Setting, SettingsStore, ShopSettings};
 use domain::OrderNumber;
+use domain::online_payment::PAYMENT_WINDOW_MS;
 use domain::order::Order;
 use order_rules::online_payment::payment_url;
-use payments::stripe::{Stripe, StripeApi};
-use payments::{Failure, Provider as _};
+use payments::stripe::{Stripe, StripeApi, currency_for, minimum_cents};
+use payments::{Failure, Item, Provider as _, SessionRequest};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use uuid::Uuid;
 
 /// How long a good answer of the provider stands. Providers limit the number of reads.
 const READY_LIFETIME: Duration = Duration::from_mins(30);
-/// The time from a failure to the next check.
+/// The shortest time from a failure to the next check.
 const FAILURE_LIFETIME: Duration = Duration::from_secs(3);
 /// How long an outage counts without another failure. The first customer of the morning must not see that of the evening.
 const OUTAGE_LIFETIME: Duration = Duration::from_mins(2);
@@ -22,6 +25,9 @@ const STAFF_LIFETIME: Duration = Duration::from_secs(3);
 pub(crate) const PAGE_TIMEOUT: Duration = Duration::from_secs(3);
 /// How long the failure of one order stands. Its task is repeated several times meanwhile, unless it is done.
 const TROUBLE_LIFETIME: Duration = Duration::from_mins(1);
+
+/// The amount of the session that tests a key, in hundredths.
+const KEY_TEST_CENTS: u64 = 100_000;
 
 /// Whether customers can pay online.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,13 +44,27 @@ pub enum Status {
 struct Observation {
     key: String,
     at: Instant,
+    /// The start of the run of successes or failures that it belongs to.
+    since: Instant,
     failure: Option<Failure>,
+}
+
+impl Observation {
+    /// How long it stands without a check. A fault that needs the owner is checked ever more rarely.
+    fn lifetime(&self) -> Duration {
+        match self.failure {
+            None => READY_LIFETIME,
+            Some(Failure::Unavailable(_)) => FAILURE_LIFETIME,
+            Some(_) => (self.at - self.since).clamp(FAILURE_LIFETIME, READY_LIFETIME),
+        }
+    }
 }
 
 /// The payment provider, as this frontend sees it.
 pub struct Payments {
     api: StripeApi,
     settings: Arc<SettingsStore>,
+    currency: Arc<Currency>,
     /// The shop's address if the settings have none.
     default_url: String,
     last: Mutex<Option<Observation>>,
@@ -54,10 +74,16 @@ pub struct Payments {
 }
 
 impl Payments {
-    pub(crate) fn new(api: StripeApi, settings: Arc<SettingsStore>, default_url: String) -> Self {
+    pub(crate) fn new(
+        api: StripeApi,
+        settings: Arc<SettingsStore>,
+        currency: Arc<Currency>,
+        default_url: String,
+    ) -> Self {
         Self {
             api,
             settings,
+            currency,
             default_url,
             last: Mutex::default(),
             checking: Arc::default(),
@@ -92,8 +118,54 @@ impl Payments {
         self.known_status()
     }
 
-    /// Checks a key, which need not be the saved one.
-    pub async fn check_key(&self, key: &str) -> Result<(), Failure> {
+    /// Checks a key, which need not be the saved one, and opens and closes a session. Only that shows whether the account can charge.
+    pub async fn test_key(&self, key: &str) -> Result<(), Failure> {
+        self.check_key(key).await?;
+        let result = self.try_session(key).await;
+        match result.as_ref().err() {
+            failure @ (None | Some(Failure::Refused { .. })) => self.record(key, failure),
+            failure => self.observe(key, failure),
+        }
+        result
+    }
+
+    async fn try_session(&self, key: &str) -> Result<(), Failure> {
+        let url = self.shop_url(&self.settings.current()).to_owned();
+        let request = SessionRequest {
+            reference: format!("key-test-{}", Uuid::new_v4()),
+            description: String::new(),
+            items: vec![Item { name: "Test of the shop's key".into(), cents: KEY_TEST_CENTS, quantity: 1 }],
+            currency: currency_for(&self.currency).unwrap_or("USD").to_owned(),
+            expires_ms: serve::clock::trusted_ms() + PAYMENT_WINDOW_MS,
+            language: String::new(),
+            email: None,
+            success_url: url.clone(),
+            cancel_url: url,
+        };
+        let provider = self.provider(key);
+        match provider.open(&request).await {
+            Ok(session) => provider.close(&session.id).await.map(drop),
+            // No amount suits every currency and account.
+            Err(failure) if failure.is_about_amount() => Ok(()),
+            Err(failure) => Err(failure),
+        }
+    }
+
+    /// Finds out whether the refusal of an order's session is one of the whole account. Each order causes one test.
+    pub(crate) async fn examine_refusal(&self, key: &str, number: OrderNumber) {
+        let is_new = !locked(&self.troubles).contains_key(&number);
+        if is_new && !self.is_refusing() {
+            // The status has the result.
+            drop(self.test_key(key).await);
+        }
+    }
+
+    fn is_refusing(&self) -> bool {
+        matches!(self.known_status(), Status::Failing(Failure::Refused { .. }))
+    }
+
+    /// Checks the rights of a key, and changes nothing.
+    async fn check_key(&self, key: &str) -> Result<(), Failure> {
         let result = Stripe::new(&self.api, key).check().await;
         self.observe(key, result.as_ref().err());
         result
@@ -126,14 +198,27 @@ impl Payments {
         url.unwrap_or(&self.default_url).trim_end_matches('/')
     }
 
-    /// Notes the result of a call. A refusal of one request shows that the provider works.
+    /// Notes the result of a call. An account that can't charge still answers, so only a new session ends its failure.
     pub(crate) fn observe(&self, key: &str, failure: Option<&Failure>) {
+        if !self.is_refusing() || matches!(failure, Some(Failure::BadKey(_))) {
+            self.record(key, failure.filter(|failure| matches!(failure, Failure::Unavailable(_) | Failure::BadKey(_))));
+        }
+    }
+
+    /// Sets the status, if the key is the saved one.
+    pub(crate) fn record(&self, key: &str, failure: Option<&Failure>) {
         if self.settings.current().stripe_key() != Some(key) {
             return;
         }
-        let failure = failure.filter(|failure| matches!(failure, Failure::Unavailable(_) | Failure::BadKey(_)));
-        let observation = Observation { key: key.to_owned(), at: Instant::now(), failure: failure.cloned() };
-        let had_failed = locked(&self.last).replace(observation).is_some_and(|last| last.failure.is_some());
+        let mut last = locked(&self.last);
+        let had_failed = last.as_ref().is_some_and(|last| last.failure.is_some());
+        let at = Instant::now();
+        let since = last
+            .as_ref()
+            .filter(|last| last.key == key && had_failed == failure.is_some())
+            .map_or(at, |last| last.since);
+        *last = Some(Observation { key: key.to_owned(), at, since, failure: failure.cloned() });
+        drop(last);
         report_failing(failure.is_some());
         match failure {
             Some(error) if !had_failed => tracing::warn!(%error, "online payment does not work"),
@@ -173,19 +258,21 @@ impl Payments {
     }
 
     /// Starts a check unless the last result is recent. Returns whether one is under way.
-    fn renew(self: &Arc<Self>, ready_lifetime: Duration) -> bool {
+    fn renew(self: &Arc<Self>, max_age: Duration) -> bool {
         let Some(key) = self.settings.current().stripe_key().map(str::to_owned) else { return false };
-        let is_recent = locked(&self.last).as_ref().is_some_and(|last| {
-            let lifetime = if last.failure.is_some() { FAILURE_LIFETIME } else { ready_lifetime };
-            last.key == key && last.at.elapsed() < lifetime
-        });
+        let is_recent = locked(&self.last)
+            .as_ref()
+            .is_some_and(|last| last.key == key && last.at.elapsed() < last.lifetime().min(max_age));
         if is_recent {
             return false;
         }
         if let Ok(checking) = Arc::clone(&self.checking).try_lock_owned() {
             let payments = Arc::clone(self);
             serve::task::spawn(async move {
-                if tokio::time::timeout(PAGE_TIMEOUT, payments.check_key(&key)).await.is_err() {
+                let check = async {
+                    if payments.is_refusing() { payments.test_key(&key).await } else { payments.check_key(&key).await }
+                };
+                if tokio::time::timeout(PAGE_TIMEOUT, check).await.is_err() {
                     payments.observe(&key, Some(&timeout()));
                 }
                 drop(checking);
@@ -207,4 +294,29 @@ pub(crate) fn timeout() -> Failure {
 
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Returns the smallest online payment in cents, if this total is below it. An order that costs nothing needs no payment.
+#[must_use]
+pub fn unmet_minimum(total_cents: u64, shop_currency: &str) -> Option<u64> {
+    Some(minimum_cents(currency_for(shop_currency)?)).filter(|cents| (1..*cents).contains(&total_cents))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_refused_key_is_checked_less_than_1500_times_a_month() {
+        let since = Instant::now();
+        let next = |at: &Instant| {
+            Some(
+                *at + Observation { key: String::new(), at: *at, since, failure: Some(Failure::BadKey(String::new())) }
+                    .lifetime(),
+            )
+        };
+        let checks =
+            std::iter::successors(Some(since), next).take_while(|at| *at - since < Duration::from_hours(30 * 24));
+        assert_eq!(checks.count(), 1_450);
+    }
 }

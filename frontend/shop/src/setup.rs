@@ -32,6 +32,7 @@ pub fn warnings(settings: &ShopSettings, currency: &str, texts: Texts) -> Vec<Se
     let mistakes = settings.mistakes(settings.today(), currency, texts);
     let mut warnings: Vec<SetupWarning> = mistakes.into_iter().map(SetupWarning::from).collect();
     warnings.extend(tax_warnings(settings, texts));
+    warnings.extend(foreign_rate_warning(settings, texts));
     warnings.extend(bank_warning(settings, texts));
     let mistyped = mistyped_iban(settings.text(Setting::Bank));
     warnings
@@ -44,7 +45,11 @@ pub fn warnings(settings: &ShopSettings, currency: &str, texts: Texts) -> Vec<Se
 pub fn document_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarning> {
     let warning = |setting| {
         let words = texts.desk_documents();
-        let text = if matches!(setting, Setting::Address) { words.needs_address() } else { words.needs_tax_number() };
+        let text = match setting {
+            Setting::Name => words.needs_name(),
+            Setting::Address => words.needs_address(),
+            _ => words.needs_tax_number(),
+        };
         SetupWarning { setting, text: text.into() }
     };
     settings.missing_for_documents().map(warning).collect()
@@ -87,6 +92,15 @@ fn tax_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarning> {
     ];
     let doubts = doubts.into_iter().filter(|(applies, ..)| *applies);
     doubts.map(|(_, setting, text)| SetupWarning { setting, text: text.into() }).collect()
+}
+
+fn foreign_rate_warning(settings: &ShopSettings, texts: Texts) -> Option<SetupWarning> {
+    let home = settings.pricing.home.as_ref().filter(|_| !settings.adds_tax())?;
+    let country = settings.pricing.tax_rates.incomplete_country(home, settings.today())?;
+    Some(SetupWarning {
+        setting: Setting::Vat,
+        text: texts.setup().only_book_rate(text::countries::name(country, texts.language)),
+    })
 }
 
 fn bank_warning(settings: &ShopSettings, texts: Texts) -> Option<SetupWarning> {

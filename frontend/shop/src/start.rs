@@ -84,7 +84,7 @@ impl Shop {
         // All frontends have to name the same address to the provider.
         let default_url = config.url.or_else(|| config.frontends.first().map(Member::url)).unwrap_or_default();
         let stripe_api = if is_rehearsal { StripeApi::disconnected() } else { config.stripe_api };
-        let payments = Arc::new(Payments::new(stripe_api, Arc::clone(&settings), default_url));
+        let payments = Arc::new(Payments::new(stripe_api, Arc::clone(&settings), Arc::clone(&currency), default_url));
         let customers = Arc::new(Customers::new(Arc::clone(orders), secret));
         let checkout = Arc::new(Checkout::new(
             browse.clone(),

@@ -34,6 +34,11 @@ pub fn shown_topic(topic: &str) -> &str {
     if topic == "unsorted" { "" } else { topic }
 }
 
+/// Returns a topic as a heading or a link names it.
+pub fn topic_label(texts: Texts, topic: &str) -> &str {
+    if shown_topic(topic).is_empty() { texts.browse().other_books() } else { topic }
+}
+
 /// All texts and formats in one language.
 #[derive(Clone, Copy, Debug)]
 pub struct Texts {

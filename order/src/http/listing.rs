@@ -3,7 +3,7 @@
 use super::AppState;
 use actix_web::web::{Data, Json};
 use domain::ItemId;
-use domain::customer::SealedCustomer;
+use domain::customer::{Country, SealedCustomer};
 use journal::{Heads, Held};
 use order_rules::Command;
 use order_rules::listing::messages::{
@@ -83,6 +83,15 @@ pub(super) async fn daily_sales(
 ) -> Answer<Vec<DaySales>> {
     let (period, state) = begin(&app, request.into_inner()).await?;
     Ok(state.answer(app.coordinator.store.daily_sales(period).await?))
+}
+
+pub(super) async fn delivered_sales(
+    _: Insider,
+    app: Data<AppState>,
+    request: input::Json<Request<Period>>,
+) -> Answer<Vec<(Country, u64)>> {
+    let (period, state) = begin(&app, request.into_inner()).await?;
+    Ok(state.answer(app.coordinator.store.delivered_sales(period).await?))
 }
 
 pub(super) async fn top_sellers(

@@ -42,6 +42,7 @@ pub const KIND: Kind = Kind {
         replica::FACT_TABLE,
         include_str!("../../tables/8_listing.sql"),
         include_str!("../../tables/9_term_periods.sql"),
+        include_str!("../../tables/10_relist.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_order",
@@ -53,9 +54,10 @@ pub const KIND: Kind = Kind {
             replica::FACT_TABLE,
             include_str!("../../tables/postgres/4_listing.sql"),
             include_str!("../../tables/postgres/5_term_periods.sql"),
+            include_str!("../../tables/10_relist.sql"),
         ],
-        // Earlier programs would change orders without their lists, or store terms without a period.
-        works_since: 7,
+        // Earlier programs would list orders by other rules, and can't read all events of payments.
+        works_since: 8,
     }),
     export: replica::Export { table: "customer", rows: customers::export, layout: None },
     own_table: "orders",

@@ -70,7 +70,7 @@ async fn an_empty_field_is_cleared_and_one_that_is_not_sent_stays() {
     assert_eq!(form_of(&service, 1, names).await, stored);
 
     service.submits("/desk/books/1/edit", &names.map(|name| (name, ""))).await;
-    assert_eq!(form_of(&service, 1, names).await, ["", "", "", "", "", "", "", "", "unsorted"]);
+    assert_eq!(form_of(&service, 1, names).await, ["", "", "", "", "", "", "", "", ""]);
     assert_has(&service.desk.opens("/desk/changes.csv").await.text, &[",isbn,9783161484100,,", ",year,98,,"]);
     service.submits("/desk/books/2/edit", &details[..2]).await;
 }

@@ -156,3 +156,27 @@ async fn a_count_expects_ordered_copies_and_lists_what_its_shelf_lacks() {
     clerk.books(&list_of(&complete)).await;
     wait_for_stock(&shop, &[0, 0, 3, 2]).await;
 }
+
+#[tokio::test]
+async fn a_packed_copy_goes_to_its_order_and_is_not_sold_again() {
+    let service = Service::start_with_stock(small_shop(), STOCK).await;
+    let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
+    let order = PlacedOrder::place(&service, &[(1, 1), (2, 1)], None).await;
+    order.advance(&service, "packed").await;
+    let hint = format!("This title waits for order {}", order.short_number());
+
+    let free = clerk.scans(&["9780306406157"]).await;
+    free.has_text(&[&hint, "Total €24.00"]);
+    let sold = clerk.presses(&free, "book").await;
+    assert_eq!(lines_of(&clerk.presses(sold.has_text(&["Handed over: 1 item"]), "undo-sale").await), lines_of(&free));
+
+    let last = clerk.scans(&["9780804429573"]).await;
+    assert_eq!(button_value(last.has_text(&[&hint]), "found"), None);
+    clerk.sends(&list_of(&last), &[("do", "found 2 k")]).await.has_status(409);
+    clerk.presses(&last, "collect").await.has_text(&["Open it to record the money"]);
+    order.mark_paid(&service).await;
+    for _ in 0..2 {
+        assert_eq!(list_of(clerk.presses(&last, "collect").await.has_text(&["is collected."])), "");
+    }
+    wait_for_stock(&service.shop, &[4, 0, 3, 0]).await;
+}

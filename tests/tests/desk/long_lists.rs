@@ -12,12 +12,13 @@ async fn the_table_of_orders_has_a_row_for_each_line_and_no_secrets() {
     let table = desk.opens("/desk/orders.csv?state=placed").await;
     assert_eq!(table.has_status(200).header("content-type"), "text/csv; charset=utf-8");
     let rows: Vec<&str> = table.text.lines().collect();
+    let last = "placed_local,since_local,returned,credited,sold";
     let columns = "order,placed,state,since,book,title,quantity,price,currency,number,country";
     assert_eq!(
         rows[0],
-        format!("\u{feff}{columns},customer,handover,payment,invoice,payment_method,payment_reference,test")
+        format!("\u{feff}{columns},customer,handover,payment,invoice,payment_method,payment_reference,test,{last}")
     );
-    assert!(rows.len() == 2 && rows[1].ends_with(&format!(",{},,,collection,open,,,,", order.number)), "{table}");
+    assert!(rows.len() == 2 && rows[1].contains(&format!(",{},,,collection,open,,,,", order.number)), "{table}");
     assert!(rows[1].starts_with(&format!("{},", domain::OrderNumber(order.number).short())), "{table}");
     assert!(!table.text.contains(&order.uuid.to_string()), "{table}");
     let none = desk.opens("/desk/orders.csv?state=shipped").await;

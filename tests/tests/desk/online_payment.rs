@@ -3,4 +3,5 @@
 mod customer;
 mod desk;
 mod faults;
+mod provider_news;
 mod settings;

@@ -8,7 +8,7 @@ use tests::service::STOCK;
 use tests::trade::{EMAIL, PlacedOrder, address};
 
 /// Orders by their way to pay and what has happened to them, a step, and the ways in that take it.
-const CASES: [(&str, &str, &str, &str); 18] = [
+const CASES: [(&str, &str, &str, &str); 23] = [
     ("invoice", "", "pack", "button bulk api"),
     ("invoice", "", "ship", ""),
     ("invoice", "erased", "pack", ""),
@@ -23,7 +23,12 @@ const CASES: [(&str, &str, &str, &str); 18] = [
     ("in-advance", "paid erased", "pack", ""),
     ("in-advance", "withdrawn", "pack", ""),
     ("online", "", "pack", ""),
+    ("online", "test-paid refunded", "pack", ""),
+    ("online", "test-paid disputed", "pack", ""),
+    ("online", "test-paid packed refunded", "ship", ""),
+    ("online", "test-paid refunded", "cancel", "button bulk api"),
     // Warnings.
+    ("online", "test-paid partly-refunded", "pack", "button"),
     ("online", "test-paid", "pack", "button api"),
     ("invoice", "withdrawn", "pack", "button"),
     ("invoice", "packed withdrawn", "ship", "button"),
@@ -34,11 +39,15 @@ async fn prepare(shop: &PayingShop, payment: &str, history: &str) -> PlacedOrder
     let service = &shop.service;
     let customer = json!({"name": "Ann Lee", "email": EMAIL, "address": address("10115", "DE"), "payment": payment});
     let order = PlacedOrder::place_for(service, &[(1, 1)], Some(customer)).await;
+    let mut reference = String::new();
     for event in history.split_whitespace() {
         match event {
             "erased" => drop(order.submit(service, "/erase", &[]).await),
             "paid" => order.mark_paid(service).await,
-            "test-paid" => drop(shop.pay(&order).await),
+            "test-paid" => reference = shop.pay(&order).await,
+            "refunded" => assert!(shop.stripe.refund_in_dashboard(&reference, 1460).is_some()),
+            "partly-refunded" => assert!(shop.stripe.refund_in_dashboard(&reference, 390).is_some()),
+            "disputed" => assert!(shop.stripe.dispute(&reference, "needs_response")),
             "withdrawn" => {
                 let claim = [("number", order.short_number()), ("email", EMAIL), ("name", "Ann Lee")];
                 service.posts_as_guest(200, "/withdraw", &claim).await;

@@ -5,5 +5,6 @@ mod checkout;
 mod copies;
 mod countries;
 mod documents;
+mod owner_choices;
 mod payments;
 mod tax;

@@ -76,14 +76,15 @@ async fn reads_customers_and_documents(shop: &Cluster, orders: &Value) {
     }
 }
 
-/// `2260fd5` had no search, so its orders are indexed after the start.
+/// Releases had no search, or none by address, so their orders are indexed after the start.
 async fn finds_customers(shop: &Cluster, orders: &Value) {
     let desk = at_desk(shop, "Ann").await;
     for order in orders.as_array().expect("a list") {
         let customer = &order["answer"]["customer"];
         let (name, email) = (customer["name"].as_str().expect("a name"), customer["email"].as_str().expect("a text"));
         wait_until(TASK_TIMEOUT, &format!("{name} is found"), async || {
-            let page = desk.opens(&format!("/desk/orders?q={}", name.replace(' ', "+"))).await;
+            let city = customer["address"]["city"].as_str().unwrap_or_default();
+            let page = desk.opens(&format!("/desk/orders?q={name} {city}")).await;
             if page.text.contains(email) { Ok(()) } else { Err(page.to_string()) }
         })
         .await;

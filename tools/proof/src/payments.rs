@@ -7,7 +7,8 @@
 //! It assumes:
 //!
 //! - The provider carries out one request for each idempotency key, and keeps the keys of refunds. Its lists are complete, its
-//!   clock never goes back, and it opens no session with less than 30 minutes to live. A refund fails at once or never.
+//!   clock never goes back, and it opens no session with less than 30 minutes to live. A refund that fails does so
+//!   while the shop still reviews it.
 //! - The shop keeps one account at the provider, and payments are immediate.
 //! - One catalog decides the steps of the order, and loses none.
 //! - A replica reads all that another one has at once. Its events are a set; a property checks that their order and

@@ -158,3 +158,19 @@ fn dearer_second_sale_can_hide_a_refund_of_the_difference() {
 fn unchecked_refund_by_hand_can_pay_twice() {
     assert_breaks_only(Story::UncheckedRefund, &[EVEN, NO_EXCESS_REFUND]);
 }
+
+#[test]
+fn a_refund_that_is_pending_or_fails_late_is_paid_once() {
+    assert_holds(Story::LateRefund);
+}
+
+#[test]
+fn a_refund_at_the_provider_stops_packing_and_is_not_repeated() {
+    assert_holds(Story::RefundAtProvider);
+}
+
+#[test]
+fn without_reviews_a_failed_refund_is_lost_and_a_refunded_order_is_packed() {
+    assert_needed(Rule::Review, Story::LateRefund, EVEN);
+    assert_needed(Rule::Review, Story::RefundAtProvider, PACKED_PAID);
+}

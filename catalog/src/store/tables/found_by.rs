@@ -1,8 +1,9 @@
 //! Finds books by ISBN or the shop's own number, and books related to another one.
 
 use super::books::{states, texts};
+use domain::code::{Code, Lookup};
 use domain::{Isbn, ItemId, ItemState};
-use sql::{Data, each, of_each, parsed};
+use sql::{Data, all, each, of_each, parsed};
 use std::collections::BTreeMap;
 use stock::Book;
 
@@ -10,13 +11,14 @@ const SET: &str = "insert into found_by (item, isbn, sku) values (?1, ?2, ?3)
     on conflict (item) do update set isbn = excluded.isbn, sku = excluded.sku";
 const BY_ISBN: &str = "select isbn, item from found_by where isbn = ?1 and isbn <> ''";
 const BY_SKU: &str = "select sku, item from found_by where sku = ?1 and sku <> ''";
+const BY_LOWER_SKU: &str = "select item from found_by where lower(sku) = ?1 and sku <> '' limit 2";
 // The two queries wrap around the topic, so that each book of a large topic gets different related books.
 const AFTER: &str = "select state from item where topic = ?1 and id > ?2 and words <> '' order by id limit ?3";
 const BEFORE: &str = "select state from item where topic = ?1 and id < ?2 and words <> '' order by id limit ?3";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[SET, BY_ISBN, BY_SKU, AFTER, BEFORE];
+pub(super) const STATEMENTS: &[&str] = &[SET, BY_ISBN, BY_SKU, BY_LOWER_SKU, AFTER, BEFORE];
 
 /// The row of a book with a title.
 pub(super) fn row(state: &ItemState) -> (u32, String, String) {
@@ -38,6 +40,24 @@ pub(crate) fn by_isbn(from: &dyn Data, isbns: &[Isbn]) -> sql::Result<BTreeMap<I
 /// The book with each of these SKUs; the one with the lowest id if there are several.
 pub(crate) fn by_sku(from: &dyn Data, skus: &[String]) -> sql::Result<BTreeMap<String, ItemId>> {
     of_each(from, BY_SKU, skus, |row| Ok((row.get("sku")?, ItemId(row.get("item")?)))).map(lowest_ids)
+}
+
+/// The book that a scanned or typed code names.
+pub(crate) fn by_code(from: &dyn Data, code: &str) -> sql::Result<Option<ItemId>> {
+    // No number contains the character 0, and PostgreSQL refuses it.
+    for lookup in Code::read(&code.replace('\0', "")).lookups() {
+        let items: Vec<ItemId> = match lookup {
+            Lookup::Isbn(isbn) => by_isbn(from, &[isbn])?.into_values().collect(),
+            Lookup::Sku(sku) => by_sku(from, &[sku])?.into_values().collect(),
+            Lookup::SkuInAnyCase(sku) => {
+                all(from, BY_LOWER_SKU, [sku.to_ascii_lowercase()], |row| row.get("item").map(ItemId))?
+            }
+        };
+        if let [item] = items[..] {
+            return Ok(Some(item));
+        }
+    }
+    Ok(None)
 }
 
 /// Returns the lowest id of each key.

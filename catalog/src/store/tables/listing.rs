@@ -1,7 +1,10 @@
 //! Numbered pages of the books that are offered and of those that are archived, for staff.
 
-use super::books::{texts, words_as_json};
-use sql::{Data, only};
+use super::books::{states, texts, words_as_json};
+use domain::shelf::ShelfKey;
+use domain::{ItemId, ItemState};
+use sql::{Data, all, only, read_json};
+use wire::item::{BookFilter, BookListPage, BookListRequest, BookSort};
 
 const OFFERED: &str = "select state from item where topic <> '' order by id desc limit ?1 offset ?2";
 const ARCHIVED: &str = "select state from item
@@ -10,9 +13,18 @@ const ARCHIVED: &str = "select state from item
 const COUNT_ARCHIVED: &str = "select count(*) as titles from item
     where topic = '' and words <> '' and not exists (select 1 from json_each(?1) where instr(item.words, value) = 0)";
 
+const MATCHING: &str =
+    "select state from item where id > ?1 and words <> '' and (?2 = '' or instr(lower(state), ?2) > 0)
+    and not exists (select 1 from json_each(?3) where instr(item.words, value) = 0) order by id limit ?4";
+
+/// Maximum books that are sorted without an index.
+const MAX_SORTED: u64 = 200_000;
+/// Books per query of those.
+const PART: u32 = 2_000;
+
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[OFFERED, ARCHIVED, COUNT_ARCHIVED];
+pub(super) const STATEMENTS: &[&str] = &[OFFERED, ARCHIVED, COUNT_ARCHIVED, MATCHING];
 
 /// The states, as JSON, of a page of the books that are not archived, highest ids first.
 pub(crate) fn offered(from: &dyn Data, offset: u32, limit: u32) -> sql::Result<Vec<String>> {
@@ -27,4 +39,58 @@ pub(crate) fn archived(from: &dyn Data, question: &str, offset: u32, limit: u32)
 /// The number of archived books with every word of `question`.
 pub(crate) fn count_archived(from: &dyn Data, question: &str) -> sql::Result<u64> {
     only(from, COUNT_ARCHIVED, [words_as_json(question)], |row| row.get("titles"))
+}
+
+/// A page in any order, of all books or those of a shelf; `None` if too many books match.
+pub(crate) fn sorted(from: &dyn Data, request: &BookListRequest) -> sql::Result<Option<BookListPage>> {
+    let shelf = request.shelf.to_lowercase();
+    // The query leaves out most other shelves by the start of the stored field. It knows only the case of ASCII letters.
+    let start: String =
+        shelf.chars().take_while(|letter| letter.is_ascii_alphanumeric() || " -./".contains(*letter)).collect();
+    let stored_start = if shelf.is_empty() { String::new() } else { format!(r#""shelf":["{start}"#) };
+    let words = words_as_json(&request.query);
+    let mut page = BookListPage::default();
+    let mut sold_out = 0;
+    let mut keys = Vec::new();
+    let mut after = -1;
+    loop {
+        let states: Vec<ItemState> =
+            all(from, MATCHING, (after, &stored_start, &words, PART), |row| read_json(row, "state"))?;
+        let Some(last) = states.last() else { break };
+        after = i64::from(last.id.0);
+        for book in states.into_iter().filter(|book| shelf.is_empty() || book.shelf().to_lowercase() == shelf) {
+            let is_sold_out = !book.is_archived() && book.count() == 0;
+            page.on_sale += u64::from(!book.is_archived());
+            page.archived += u64::from(book.is_archived());
+            sold_out += u64::from(is_sold_out);
+            let is_listed = match request.filter {
+                BookFilter::OnSale => !book.is_archived(),
+                BookFilter::SoldOut => is_sold_out,
+                BookFilter::Archived => book.is_archived(),
+            };
+            keys.extend(is_listed.then(|| (sort_key(&book, request.sort), book.id)));
+        }
+        if page.on_sale + page.archived > MAX_SORTED {
+            return Ok(None);
+        }
+    }
+    keys.sort_unstable();
+    let ids: Vec<ItemId> =
+        keys.into_iter().skip(request.offset as usize).take(request.limit as usize).map(|(_, id)| id).collect();
+    let states = states(from, &ids)?;
+    let books = ids.iter().filter_map(|id| serde_json::from_str(states.get(id)?).ok()).collect();
+    Ok(Some(BookListPage { books, sold_out: Some(sold_out), ..page }))
+}
+
+/// Books with equal values are sorted by title.
+fn sort_key(book: &ItemState, sort: BookSort) -> (Option<ShelfKey>, i128, String) {
+    let value = match sort {
+        BookSort::Latest => -i128::from(book.id.0),
+        BookSort::Title | BookSort::Shelf => 0,
+        BookSort::Cheapest => book.cost.value.cents().into(),
+        BookSort::Dearest => -i128::from(book.cost.value.cents()),
+        BookSort::FewestCopies => book.count().into(),
+        BookSort::MostCopies => -i128::from(book.count()),
+    };
+    ((sort == BookSort::Shelf).then(|| ShelfKey::new(book.shelf())), value, search::text::folded(&book.title.value))
 }

@@ -17,9 +17,8 @@ const LEFT_WITHIN: &str = "select actor, cast(sum(minted + got - gave - burned -
 const ITEMS_LEFT: &str = "select item from stock
     where actor = ?1 and item > ?2 and minted + got - gave - burned - sold > 0 order by item limit ?3";
 
-// The texts of actors sort like the actors.
 const SOLD_TWICE: &str = "select gone.order_id from sale as gone join sale as other using (order_id)
-    where gone.actor = ?1 and gone.live and other.live and other.actor < gone.actor group by gone.order_id";
+    where gone.actor = ?1 and gone.live and other.actor <> gone.actor group by gone.order_id";
 const WRITTEN_BY: &str = "select actor from identity";
 const ANY_SALE: &str = "select 1 from sale limit 1";
 
@@ -80,7 +79,7 @@ pub(crate) fn items_left(
     all(from, ITEMS_LEFT, (actor.to_string(), after, limit), |row| Ok(ItemId(row.get("item")?)))
 }
 
-/// The orders whose sale `actor` should void, because a smaller actor has sold them too.
+/// The orders that `actor` has sold and not taken back, and that another actor has sold too.
 pub(crate) fn sold_twice(from: &dyn Data, actor: ActorId) -> sql::Result<Vec<OrderId>> {
     all(from, SOLD_TWICE, [actor.to_string()], |row| parsed(row, "order_id"))
 }

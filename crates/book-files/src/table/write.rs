@@ -1,9 +1,10 @@
 //! Writes books as CSV files that spreadsheets open right, and that an import takes back unchanged.
 
 use super::columns::COLUMNS;
-use crate::{FiledBook, values};
+use crate::FiledBook;
+use domain::csv::{BYTE_ORDER_MARK, Dialect, isbn_cell};
 use domain::{ItemState, Money};
-use std::io::{self, Write};
+use std::io::{self, BufWriter, Write};
 
 #[derive(Clone, Copy, Debug)]
 pub struct ExportOptions {
@@ -15,38 +16,30 @@ pub struct ExportOptions {
 
 /// Writes the rows of an export.
 pub struct ExportWriter<W: Write> {
-    to: csv::Writer<W>,
+    to: BufWriter<W>,
     columns: Vec<&'static str>,
-    form: ExportOptions,
+    dialect: Dialect,
 }
 
 impl<W: Write> ExportWriter<W> {
     /// Writes the header.
     pub fn begin(mut to: W, form: ExportOptions) -> io::Result<Self> {
-        // Excel reads UTF-8 only with this mark.
-        to.write_all("\u{feff}".as_bytes())?;
-        let delimiter = if form.semicolons { b';' } else { b',' };
-        let mut to = csv::WriterBuilder::new().delimiter(delimiter).terminator(csv::Terminator::CRLF).from_writer(to);
+        to.write_all(BYTE_ORDER_MARK.as_bytes())?;
+        let dialect = if form.semicolons { Dialect::Semicolon } else { Dialect::Comma };
         let columns: Vec<_> = COLUMNS.into_iter().filter(|column| form.units || *column != "units").collect();
-        to.write_record(&columns)?;
-        Ok(Self { to, columns, form })
+        to.write_all(dialect.row(&columns).as_bytes())?;
+        Ok(Self { to: BufWriter::new(to), columns, dialect })
     }
 
     /// Writes the row of a book with this number of units.
     pub fn write(&mut self, state: &ItemState, units: u64) -> io::Result<()> {
         let book = FiledBook { units: Some(units), ..FiledBook::from_state(state) };
         let cells = self.columns.iter().map(|column| match *column {
-            "price" if self.form.semicolons => cell(&book, column).replace('.', ","),
-            // A spreadsheet would shorten a number of 13 digits to 9.78E+12, also in the file that it saves.
-            "isbn" => book
-                .fields
-                .isbn
-                .map(|isbn| isbn.to_string())
-                .map(|isbn| format!("{}-{}", &isbn[..3], &isbn[3..]))
-                .unwrap_or_default(),
+            "price" => self.dialect.number(&cell(&book, column)),
+            "isbn" => isbn_cell(book.fields.isbn),
             column => cell(&book, column),
         });
-        Ok(self.to.write_record(cells)?)
+        self.to.write_all(self.dialect.row(cells).as_bytes())
     }
 
     /// Completes the file.
@@ -59,7 +52,7 @@ pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
     fn any<T: ToString>(value: Option<T>) -> String {
         value.map(|value| value.to_string()).unwrap_or_default()
     }
-    let text = |text: &Option<String>| values::guarded(text.as_deref().unwrap_or_default());
+    let text = |text: &Option<String>| text.clone().unwrap_or_default();
     let fields = &book.fields;
     match column {
         "id" => any(book.id),

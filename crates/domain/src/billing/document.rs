@@ -14,11 +14,14 @@ use serde::{Deserialize, Serialize};
 /// The years for which a document keeps the customer's address, unless the shop has set others.
 pub const DEFAULT_RETENTION_YEARS: u8 = 11;
 
+/// The start of the series for orders with a test payment.
+pub const TEST_SERIES_PREFIX: &str = "TEST-";
+
 /// Why a document that is due is not issued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Hold {
-    /// The settings lack the shop's address or tax number.
+    /// The settings lack the shop's name, address or tax number.
     ShopDetails,
     /// The customer's data can't be read.
     Customer,
@@ -143,6 +146,12 @@ impl Order {
     /// The invoice and the credit notes that are not void.
     pub fn valid_documents(&self) -> impl Iterator<Item = &Document> {
         (0..self.events.len()).map_while(|index| self.valid_document(index))
+    }
+
+    /// Whether its documents belong to a test series. Credit notes follow their invoice, which has a real number in format 3.
+    pub fn has_test_documents(&self) -> bool {
+        self.has_test_payment()
+            && self.valid_document(0).is_none_or(|invoice| invoice.series.starts_with(TEST_SERIES_PREFIX))
     }
 
     /// The document that replaces this one, if it is void.

@@ -56,8 +56,17 @@ pub struct Refund {
     pub id: ProviderId,
     /// The amount, in hundredths.
     pub cents: u64,
-    /// Whether it failed or was cancelled. Otherwise the money is back or on its way.
-    pub has_failed: bool,
+    pub state: RefundState,
+}
+
+/// The state of a refund. Only `Failed` is final: a bank can return the money weeks after a success.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum RefundState {
+    /// The provider has not paid yet, usually because the shop's balance is too low.
+    Pending,
+    Succeeded,
+    /// It failed or was cancelled.
+    Failed,
 }
 
 /// Why a call of the provider failed. No text contains the shop's key.
@@ -86,4 +95,12 @@ pub enum Failure {
         /// Whether this is the stored answer to an earlier request with the same idempotency key.
         is_replay: bool,
     },
+}
+
+impl Failure {
+    /// Whether the provider has refused the amount, which says nothing about other payments.
+    #[must_use]
+    pub fn is_about_amount(&self) -> bool {
+        matches!(self, Self::Refused { code, .. } if code.starts_with("amount_"))
+    }
 }

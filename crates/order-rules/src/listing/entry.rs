@@ -4,10 +4,11 @@
 //! in, so no page has to read all orders.
 
 use super::{HandoverFilter, OrderFilter, PaymentFilter, Tab};
-use crate::report::Period;
-use domain::customer::CustomerId;
+use crate::report::{Period, written_off};
+use domain::customer::{Country, CustomerId};
 use domain::event::EventKind;
 use domain::order::Order;
+use domain::tracking::{Tracking, parcel_number};
 use domain::{ItemId, OrderNumber};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,12 +22,19 @@ pub const ALL_TIMES: i64 = -1;
 pub const SALES: &str = "sales:orders";
 /// The tally of their value in cents.
 pub const GROSS: &str = "sales:cents";
-/// The tally of sold copies. Its parts are books.
+/// The tally of the taxed deliveries' net value in cents. Its parts are countries.
+pub const DELIVERED: &str = "sales:delivered";
+/// The tally of copies that were sold and have not returned to the shelf. Its parts are books.
 pub const COPIES: &str = "sales:copies";
+
+const VERSION: u8 = 1;
 
 /// The contribution of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
+    /// The version of the rules that made it. A new one needs a step of the tables that empties the lists.
+    #[serde(default, rename = "v")]
+    version: u8,
     pub number: OrderNumber,
     /// The time of its sale, in Unix milliseconds.
     pub created_ms: u64,
@@ -34,12 +42,18 @@ pub struct Entry {
     pub kind: u32,
     /// The name of each [`Tab`] that has the order, with its time there.
     tabs: BTreeMap<String, u64>,
-    /// The lists of its books and documents. They are not counted.
+    /// The lists of its books, documents, parcel and online payment. They are not counted.
     keys: BTreeSet<String>,
     /// The copies that are neither cancelled nor credited.
     sold: Vec<(ItemId, u32)>,
     /// Their value with tax and delivery.
     gross_cents: u64,
+    /// The credited copies that have not returned to the shelf.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    written_off: Vec<(ItemId, u32)>,
+    /// The country and the net value of a delivery that is not tax-free.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    delivered: Option<(Country, i64)>,
     /// The customer by whom a search finds it.
     pub customer: Option<CustomerId>,
 }
@@ -66,16 +80,36 @@ impl Entry {
         let tabs = Tab::all().filter(|tab| tab.contains(order));
         let books = order.lines.iter().map(|line| book_list(line.item));
         let documents = order.documents().map(|(_, document)| document_list(&document.number()));
+        let is_erased = order.has_event(&EventKind::Erased);
+        let payments = order.charges().into_iter().filter(|_| !is_erased).map(|charge| charge.payment.0.as_str());
+        let references = payments.chain(order.tracking().map(Tracking::number)).filter_map(reference_list);
+        let is_sale = order.counts_as_sale();
+        let amounts = order.payable_amounts();
+        let taxes = (is_sale && order.is_delivery()).then(|| order.taxes()).filter(|taxes| taxes.exemption.is_none());
         Self {
+            version: VERSION,
             number: order.number,
             created_ms: order.created_ms,
             kind: kind_bit(HandoverFilter::from_order(order), PaymentFilter::from_order(order)),
             tabs: tabs.map(|tab| (tab.name().to_owned(), tab.position(order).since_ms)).collect(),
-            keys: books.chain(documents).collect(),
-            sold: order.payable().lines.iter().map(|line| (line.item, line.quantity.units())).collect(),
-            gross_cents: order.payable_amounts().total_cents(),
-            customer: order.customer_id().filter(|_| !order.has_event(&EventKind::Erased)),
+            keys: books.chain(documents).chain(references).collect(),
+            sold: order
+                .payable()
+                .lines
+                .iter()
+                .filter(|_| is_sale)
+                .map(|line| (line.item, line.quantity.units()))
+                .collect(),
+            gross_cents: amounts.total_cents(),
+            written_off: written_off(order).filter(|_| is_sale).collect(),
+            delivered: taxes.and_then(|taxes| Some((taxes.country?, amounts.net()))),
+            customer: order.customer_id().filter(|_| !is_erased),
         }
+    }
+
+    /// Whether earlier rules made it.
+    pub const fn is_outdated(&self) -> bool {
+        self.version < VERSION
     }
 
     /// Its places in all lists.
@@ -101,7 +135,10 @@ impl Entry {
             add(SALES, slot, 0, 1);
             add(GROSS, slot, 0, signed(self.gross_cents));
         }
-        for (item, copies) in &self.sold {
+        if let Some((country, net_cents)) = self.delivered {
+            add(DELIVERED, slot, country_part(country), net_cents);
+        }
+        for (item, copies) in self.sold.iter().chain(&self.written_off) {
             add(COPIES, slot, item.0, i64::from(*copies));
         }
     }
@@ -110,6 +147,22 @@ impl Entry {
     pub fn has_same_terms(&self, other: &Self) -> bool {
         (self.customer, self.created_ms, self.number) == (other.customer, other.created_ms, other.number)
     }
+}
+
+/// The part of a country in a tally.
+fn country_part(country: Country) -> u32 {
+    country.as_str().bytes().fold(0, |part, letter| part << 8 | u32::from(letter))
+}
+
+/// The country of a part of [`DELIVERED`].
+pub fn part_country(part: u32) -> Option<Country> {
+    std::str::from_utf8(&part.to_be_bytes()[2..]).ok()?.parse().ok()
+}
+
+/// The name of the list of the orders with this tracking number or id of a payment.
+pub fn reference_list(text: &str) -> Option<String> {
+    let letters: String = parcel_number(text).chars().filter(char::is_ascii_alphanumeric).collect();
+    (!letters.is_empty()).then(|| format!("reference:{}", letters.to_ascii_uppercase()))
 }
 
 /// The name of the list of the orders with this book.

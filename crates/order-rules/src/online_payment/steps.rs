@@ -10,12 +10,12 @@
 //! 5. The session of a cancelled order is closed. If it is paid first, the payment is recorded and refunded.
 //! 6. The provider's refunds are listed before one is requested, and its key contains their number.
 
-use super::{automatic_refund, is_awaited, is_cleared, is_undecided, obstacles, open_refund};
+use super::review::{news, refund_event};
+use super::{automatic_refund, is_awaited, is_cleared, is_undecided, obstacles, open_refund, pending_cents};
 use crate::advance_payment::deadline_ms;
-use domain::event::EventKind;
 use domain::online_payment::provider::{Failure, Refund, RefundRequest, Search, Session, SessionState};
 use domain::online_payment::{
-    Charge, Ending, Obstacle, OnlineRefund, PAYMENT_WINDOW_MS, PaymentEvent, PaymentPage, ProviderId, RefundKey,
+    Charge, Ending, Obstacle, PAYMENT_WINDOW_MS, PaymentEvent, PaymentPage, ProviderId, RefundKey,
 };
 use domain::order::Order;
 
@@ -83,8 +83,10 @@ pub fn first(order: &Order) -> PaymentStep {
     } else if is_undecided(order) {
         // Also for a cancelled order: another frontend may be opening the session, and only one that exists can be closed.
         PaymentStep::Call(Call::Open)
-    } else if let Some((charge, _)) = open_refund(order) {
-        // Also while refunds are stopped. That is no task, but the order's page shows what the provider has paid back meanwhile.
+    } else if let [charge] = order.charges()[..]
+        && (open_refund(order).is_some() || pending_cents(order) > 0)
+    {
+        // Also while refunds are stopped or pending, so that the order's page shows what the provider has paid back meanwhile.
         PaymentStep::Call(Call::Refunds { payment: charge.payment.clone(), used_key: None })
     } else {
         PaymentStep::Done
@@ -183,8 +185,7 @@ fn record_ending(order: &Order, session: Option<ProviderId>) -> PaymentStep {
 
 /// The order learns of all refunds first, also of those that the owner made at the provider. Then the rest is requested.
 fn follow_refunds(order: &Order, refunds: &[Refund], used_key: Option<RefundKey>) -> PaymentStep {
-    let is_new = |event: &PaymentEvent| !order.has_event(&EventKind::from(event.clone()));
-    if let Some(event) = refunds.iter().map(refund_event).find(is_new) {
+    if let Some(event) = news(order, refunds, &[]).into_iter().next() {
         return PaymentStep::Record(event);
     }
     let Some((charge, cents)) = automatic_refund(order) else { return PaymentStep::Done };
@@ -205,14 +206,6 @@ fn usable_key(order: &Order, mut key: RefundKey) -> RefundKey {
         key.attempt += 1;
     }
     key
-}
-
-fn refund_event(refund: &Refund) -> PaymentEvent {
-    if refund.has_failed {
-        PaymentEvent::RefundStopped(Obstacle::Failure(refund.id.clone()))
-    } else {
-        PaymentEvent::Refunded(OnlineRefund { id: refund.id.clone(), cents: refund.cents })
-    }
 }
 
 fn is_refusal_cleared(order: &Order, refused: RefundKey) -> bool {

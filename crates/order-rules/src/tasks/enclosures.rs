@@ -4,6 +4,7 @@
 //! document for which no such mail is to come gets one of its own.
 
 use super::mails;
+use crate::online_payment;
 use domain::Fulfilment;
 use domain::billing::Document;
 use domain::event::{EventKind, Mail};
@@ -90,5 +91,5 @@ fn is_carrier_ahead(order: &Order, document: &Document) -> bool {
         Fulfilment::Packed => order.is_delivery(),
         Fulfilment::Shipped | Fulfilment::Cancelled => false,
     };
-    if document.is_invoice() { is_step_ahead } else { order.refund_due_cents() > 0 }
+    if document.is_invoice() { is_step_ahead } else { order.refund_due_cents() > online_payment::pending_cents(order) }
 }

@@ -4,13 +4,13 @@ use super::{record, shipped};
 use crate::advance_payment::{has_lapsed, is_awaited, lapse_ms};
 use crate::ledger::join;
 use crate::online_payment::steps::{self, Answer, Call, PaymentStep};
-use crate::online_payment::{automatic_refund, obstacles, payment_url};
+use crate::online_payment::{automatic_refund, obstacles, payment_url, review};
 use crate::tasks::{Task, ToDo, is_completed, is_open, mails};
 use domain::booking::{Booking, Direction, Method};
 use domain::customer::Payment;
 use domain::event::{EventKind, Mail};
 use domain::fulfilment::Remainder;
-use domain::online_payment::provider::{Failure, Refund, RefundRequest, Search};
+use domain::online_payment::provider::{Failure, Refund, RefundRequest, RefundState, Search};
 use domain::online_payment::{
     Charge, Ending, Obstacle, OnlineRefund, PAYMENT_WINDOW_MS, PaymentEvent, PaymentPage, ProviderId, RefundKey,
 };
@@ -123,7 +123,7 @@ fn staff_refund_by_hand_only_while_the_automatic_refund_is_stopped() {
 fn a_refund_that_fails_later_is_due_again() {
     let mut order = reduced();
     add(&mut order, PaymentEvent::Refunded(OnlineRefund { id: id("re"), cents: 1000 }));
-    let failed = Refund { id: id("re"), cents: 1000, has_failed: true };
+    let failed = Refund { id: id("re"), cents: 1000, state: RefundState::Failed };
     let PaymentStep::Record(event) = after_listing(&order, vec![failed], None) else { panic!("the failure is news") };
     add(&mut order, event);
     assert_eq!((order.refund_due_cents(), obstacles(&order).len()), (1000, 1));
@@ -182,4 +182,29 @@ fn real_money_in_another_account_is_given_up_only_by_staff() {
     assert!(ToDo::UnevenPayment.applies_to(&live) && !is_completed(&live));
     add(&mut live, PaymentEvent::LookedUp(id("cs")));
     assert!(!ToDo::UnevenPayment.applies_to(&live) && is_completed(&live));
+}
+
+#[test]
+fn a_refund_is_reviewed_ever_more_rarely_until_it_can_no_longer_fail() {
+    let hours_of_reviews = |event: fn(OnlineRefund) -> PaymentEvent| {
+        let mut order = reduced();
+        add(&mut order, event(OnlineRefund { id: id("re"), cents: 1000 }));
+        let start_ms = order.events.last().expect("the refund").at_ms;
+        let reviews = std::iter::from_fn(|| {
+            let due_ms = review::due_ms(&order)?;
+            let completion = review::completion(&order);
+            add(&mut order, completion);
+            order.events.last_mut()?.at_ms = due_ms;
+            Some((due_ms - start_ms) / 3_600_000)
+        });
+        reviews.take(15).collect::<Vec<_>>()
+    };
+    assert_eq!(hours_of_reviews(PaymentEvent::Refunded), [6, 12, 24, 48, 96, 192, 360, 528, 696, 864]);
+    assert_eq!(hours_of_reviews(PaymentEvent::RefundPending), [0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 4, 8, 17, 29, 41]);
+}
+
+#[test]
+fn only_real_money_makes_an_online_order_a_sale() {
+    assert_eq!([placed(), opened(false), reduced()].map(|order| order.counts_as_sale()), [false, false, true]);
+    assert!(!reduced().has_test_documents());
 }

@@ -14,6 +14,23 @@ pub fn currency_for(shop_currency: &str) -> Option<&str> {
     money::currency_code(shop_currency).filter(|_| is_usable)
 }
 
+/// Returns the smallest payment in a currency of ISO 4217, in hundredths. An account that is paid out in another currency has
+/// the minimum of that one.
+pub fn minimum_cents(currency: &str) -> u64 {
+    match currency {
+        "GBP" => 30,
+        "AED" | "MYR" | "PLN" | "RON" => 200,
+        "DKK" => 250,
+        "NOK" | "SEK" => 300,
+        "HKD" => 400,
+        "MXN" | "THB" => 1_000,
+        "CZK" => 1_500,
+        "JPY" | "KRW" => 5_000,
+        "HUF" => 17_500,
+        _ => 50,
+    }
+}
+
 /// A currency as Stripe names it.
 #[derive(Debug)]
 pub(super) struct Currency(String);

@@ -60,8 +60,8 @@ impl Request {
             .with("managed_payments[enabled]", "false")
             .with("client_reference_id", &session.reference)
             .with("expires_at", &(session.expires_ms / 1000))
-            .with("success_url", &session.success_url)
-            .with("cancel_url", &session.cancel_url)
+            .with("success_url", &ascii_url(&session.success_url))
+            .with("cancel_url", &ascii_url(&session.cancel_url))
             .with("payment_intent_data[metadata][reference]", &session.reference)
             .with_optional("payment_intent_data[description]", Some(&description))
             .with_optional("locale", locale(&session.language))
@@ -96,8 +96,8 @@ impl Request {
             .with_optional("starting_after", cursor)
     }
 
-    pub(super) fn list_refunds(payment: &ProviderId, cursor: Option<&str>) -> Self {
-        Self::new(Method::Get, &["refunds"])
+    pub(super) fn list(kind: &str, payment: &ProviderId, cursor: Option<&str>) -> Self {
+        Self::new(Method::Get, &[kind])
             .with("payment_intent", payment)
             .with("limit", &PAGE_SIZE)
             .with_optional("starting_after", cursor)
@@ -140,6 +140,12 @@ fn fraction_refusal(currency: &str) -> Failure {
         message: format!("Stripe takes only whole amounts of {currency}, and this one has decimals"),
         is_replay: false,
     }
+}
+
+/// Stripe takes only addresses in ASCII. One that is so already stays as it is, because a repeated request must not differ.
+fn ascii_url(address: &str) -> String {
+    let is_plain = address.bytes().all(|byte| byte.is_ascii_graphic());
+    url::Url::parse(address).ok().filter(|_| !is_plain).map_or_else(|| address.to_owned(), String::from)
 }
 
 #[cfg(test)]

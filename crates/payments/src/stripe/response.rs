@@ -2,8 +2,11 @@
 
 use super::api::is_loopback;
 use super::currency::Currency;
-use super::schema::{ListObject, PaymentStatus, RefundObject, RefundStatus, SessionObject, SessionStatus, known};
-use crate::{Failure, ProviderId, Refund, Session, SessionState};
+use super::schema::{
+    DisputeObject, DisputeStatus, ListObject, PaymentStatus, RefundObject, RefundStatus, SessionObject, SessionStatus,
+    known,
+};
+use crate::{Dispute, DisputeState, Failure, ProviderId, Refund, RefundState, Session, SessionState};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use url::Url;
 
@@ -57,6 +60,13 @@ impl Response {
         let list: ListObject<RefundObject> = self.object()?;
         let cursor = list.cursor(|refund| &refund.id)?;
         let items = list.data.into_iter().map(RefundObject::into_refund).collect::<Result<_, _>>()?;
+        Ok(Page { items, cursor })
+    }
+
+    pub(super) fn disputes(&self) -> Result<Page<Dispute>, Failure> {
+        let list: ListObject<DisputeObject> = self.object()?;
+        let cursor = list.cursor(|dispute| &dispute.id)?;
+        let items = list.data.into_iter().map(DisputeObject::into_dispute).collect::<Result<_, _>>()?;
         Ok(Page { items, cursor })
     }
 
@@ -114,13 +124,29 @@ impl SessionObject {
 
 impl RefundObject {
     fn into_refund(self) -> Result<Refund, Failure> {
-        let has_failed = match known(self.status.as_deref()) {
-            Some(RefundStatus::Pending | RefundStatus::RequiresAction | RefundStatus::Succeeded) => false,
-            Some(RefundStatus::Failed | RefundStatus::Canceled) => true,
+        let state = match known(self.status.as_deref()) {
+            Some(RefundStatus::Pending | RefundStatus::RequiresAction) => RefundState::Pending,
+            Some(RefundStatus::Succeeded) => RefundState::Succeeded,
+            Some(RefundStatus::Failed | RefundStatus::Canceled) => RefundState::Failed,
             None => return Err(unusable("a refund in a state that the shop does not know")),
         };
         let cents = Currency::new(&self.currency).cents(self.amount).ok_or_else(|| unusable("too large an amount"))?;
-        Ok(Refund { id: ProviderId(self.id), cents, has_failed })
+        Ok(Refund { id: ProviderId(self.id), cents, state })
+    }
+}
+
+impl DisputeObject {
+    fn into_dispute(self) -> Result<Dispute, Failure> {
+        let state = match known(Some(&self.status)) {
+            Some(DisputeStatus::WarningNeedsResponse | DisputeStatus::WarningUnderReview) => DisputeState::Inquiry,
+            Some(DisputeStatus::WarningClosed | DisputeStatus::Prevented) => DisputeState::Dropped,
+            Some(DisputeStatus::NeedsResponse | DisputeStatus::UnderReview) => DisputeState::Open,
+            Some(DisputeStatus::Lost) => DisputeState::Lost,
+            Some(DisputeStatus::Won) => DisputeState::Won,
+            None => return Err(unusable("a dispute in a state that the shop does not know")),
+        };
+        let cents = Currency::new(&self.currency).cents(self.amount).ok_or_else(|| unusable("too large an amount"))?;
+        Ok(Dispute { id: ProviderId(self.id), cents, state })
     }
 }
 
@@ -218,14 +244,15 @@ mod tests {
     }
 
     #[test]
-    fn only_failed_and_cancelled_refunds_have_failed() {
-        let has_failed = |status: &str| {
+    fn every_status_of_a_refund_has_its_state() {
+        let state = |status: &str| {
             let refund = json!({"id": "re_1", "status": status, "amount": 5, "currency": "eur"});
-            response(&refund).refund().ok().map(|refund| refund.has_failed)
+            response(&refund).refund().ok().map(|refund| refund.state)
         };
-        assert_eq!(["pending", "requires_action", "succeeded"].map(has_failed), [Some(false); 3]);
-        assert_eq!(["failed", "canceled"].map(has_failed), [Some(true); 2]);
-        assert_eq!(has_failed("paused"), None);
+        assert_eq!(["pending", "requires_action"].map(state), [Some(RefundState::Pending); 2]);
+        assert_eq!(state("succeeded"), Some(RefundState::Succeeded));
+        assert_eq!(["failed", "canceled"].map(state), [Some(RefundState::Failed); 2]);
+        assert_eq!(state("paused"), None);
     }
 
     #[test]

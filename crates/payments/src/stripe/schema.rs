@@ -70,6 +70,27 @@ pub(super) enum RefundStatus {
 }
 
 #[derive(Deserialize)]
+pub(super) struct DisputeObject {
+    pub(super) id: String,
+    pub(super) status: String,
+    pub(super) amount: u64,
+    pub(super) currency: String,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum DisputeStatus {
+    WarningNeedsResponse,
+    WarningUnderReview,
+    WarningClosed,
+    Prevented,
+    NeedsResponse,
+    UnderReview,
+    Won,
+    Lost,
+}
+
+#[derive(Deserialize)]
 pub(super) struct ErrorObject {
     pub(super) r#type: String,
     pub(super) code: Option<String>,

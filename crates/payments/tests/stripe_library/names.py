@@ -13,7 +13,7 @@ from types import UnionType
 from typing import Any, Union, get_args, get_origin
 
 import stripe
-from stripe.params import RefundCreateParams, RefundListParams
+from stripe.params import DisputeListParams, RefundCreateParams, RefundListParams
 from stripe.params.checkout import SessionCreateParams, SessionExpireParams, SessionListParams, SessionRetrieveParams
 from typing_extensions import Literal, NotRequired, get_type_hints, is_typeddict
 
@@ -23,12 +23,14 @@ PARAMETERS: dict[str, Any] = {
     "ListSessions": SessionListParams,
     "ExpireSession": SessionExpireParams,
     "CreateRefund": RefundCreateParams,
+    "ListDisputes": DisputeListParams,
     "ListRefunds": RefundListParams,
 }
 OBJECTS: dict[str, Any] = {
     "List": stripe.ListObject,
     "Session": stripe.checkout.Session,
     "Refund": stripe.Refund,
+    "Dispute": stripe.Dispute,
     "Error": stripe.ErrorObject,
     # Only this error has its codes as a type.
     "PaymentError": stripe.PaymentIntent.LastPaymentError,

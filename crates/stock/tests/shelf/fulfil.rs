@@ -2,7 +2,8 @@
 
 use domain::Fulfilment::{Cancelled, Packed, Placed, Shipped};
 use domain::fulfilment::Remainder;
-use domain::sale::{Basket, Line, Purchase, RecordedSale, Sale};
+use domain::sale::{Basket, Line, Purchase, QuoteLine, RecordedSale, Sale, SoldLine};
+use domain::tax::TaxClass;
 use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, Quantity};
 use journal::ActorId;
 use std::collections::BTreeSet;
@@ -287,4 +288,47 @@ fn an_adopted_sale_keeps_its_cancellations() {
         heir.write(op);
     }
     assert_eq!(heir.units(), 3, "its own two, and the cancelled one");
+}
+
+#[test]
+fn a_retirement_returns_the_cancelled_copies_of_a_second_sale_once() {
+    let retire = |heir: &mut Replica, lost| {
+        for (reference, units) in heir.shelf.unreturned_units(ORDER, lost) {
+            heir.write(Op::Mint { item: units.item, n: units.delta.unsigned_abs(), reference, provenance: None });
+        }
+        heir.shelf.book(BOOK).expect("the book").total()
+    };
+    let cancel = |replica: &mut Replica, copies, instead_of| {
+        let entries = replica.shelf.cancel_lines(ORDER, (Placed, &[Remainder { item: BOOK, copies }]), instead_of, 0);
+        entries.expect("it decides").into_iter().for_each(|op| replica.write(op));
+    };
+    for (actors, remaining) in
+        [[SMALL, LARGE], [LARGE, SMALL]].into_iter().flat_map(|pair| [0, 1, 2].map(|n| (pair, n)))
+    {
+        let [mut heir, lost] = actors.map(|me| {
+            let mut replica = Replica::new(me);
+            let basket = Basket::single(BOOK, Quantity::try_from(2).expect("a quantity"));
+            let Sold::Now(sale) = replica.shelf.sell(&Purchase::new(ORDER, Buyer::default(), basket), 0) else {
+                panic!("not sold")
+            };
+            replica.write(sale);
+            replica
+        });
+        cancel(&mut heir, remaining, None);
+        heir.read(&lost);
+        for _ in 0..2 {
+            assert_eq!(retire(&mut heir, actors[1]), 4 - u64::from(remaining), "{actors:?}");
+        }
+        cancel(&mut heir, 0, Some(actors[1]));
+        assert_eq!(retire(&mut heir, actors[1]), 4, "{actors:?} {remaining}");
+    }
+}
+
+#[test]
+fn a_sale_has_the_price_and_class_that_the_customer_confirmed() {
+    let line = SoldLine { item: BOOK, quantity: Quantity::ONE, cost: Money::from_cents(80).expect("a price") };
+    let quote = vec![QuoteLine { line, class: TaxClass::STANDARD }];
+    let purchase = Purchase { quote, ..Purchase::new(ORDER, Buyer::default(), Basket::single(BOOK, Quantity::ONE)) };
+    let Sold::Now(Op::Sell(sale)) = Replica::new(SMALL).shelf.sell(&purchase, 0) else { panic!("not sold") };
+    assert_eq!((sale.lines, sale.taxes.expect("taxes").class(BOOK)), (vec![line], TaxClass::STANDARD));
 }

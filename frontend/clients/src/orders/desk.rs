@@ -5,7 +5,7 @@
 
 use super::{OrderLookupError, Orders, PATIENT_TIMEOUT, QUICK_TIMEOUT, READ_TIMEOUT};
 use cluster::Member;
-use domain::customer::SealedCustomer;
+use domain::customer::{Country, SealedCustomer};
 use domain::{ItemId, Problem};
 use futures::future::{join, join_all};
 use journal::Heads;
@@ -58,6 +58,11 @@ impl Orders {
     /// Returns the most sold books of a period, with their copies.
     pub async fn top_sellers(&self, query: &TopSellersQuery) -> Result<Reading<Vec<(ItemId, u64)>>, Problem> {
         self.read(paths::TOP_SELLERS, query).await
+    }
+
+    /// Returns the net cents of the taxed deliveries of a period, by country.
+    pub async fn delivered_sales(&self, period: &Period) -> Result<Reading<Vec<(Country, u64)>>, Problem> {
+        self.read(paths::DELIVERED_SALES, period).await
     }
 
     /// Gives a replica the search terms of some customers that lack them. Returns whether more lack them; `None` after an error.

@@ -116,6 +116,7 @@ pub(crate) struct DeskPayment {
 
 /// The online payment of an order. Its money is in `payments`.
 #[derive(Serialize, ToSchema)]
+#[expect(clippy::struct_excessive_bools, reason = "independent fields of a response")]
 pub(crate) struct DeskOnlinePayment {
     /// Whether the order waits for it, and can't be packed.
     pub(crate) is_awaited: bool,
@@ -125,6 +126,12 @@ pub(crate) struct DeskOnlinePayment {
     pub(crate) refunding_cents: u64,
     /// Why refunds have stopped. They go on when staff press "Try again" at the desk.
     pub(crate) obstacles: Vec<DeskObstacle>,
+    /// Whether the customer's bank has yet to decide a dispute. Omitted if not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_disputed: bool,
+    /// Whether the order was packed or shipped although Stripe could not be asked for refunds and disputes. Omitted if not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_unchecked: bool,
 }
 
 /// A reason why refunds to the card have stopped.
@@ -244,10 +251,9 @@ pub(crate) struct BookLines {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct BookLine {
-    /// The ISBN, with 10 or 13 digits. Hyphens are ignored.
-    #[schema(value_type = Option<String>)]
-    pub(crate) isbn: Option<Isbn>,
-    /// The shop's own item number.
+    /// The ISBN, with 10 or 13 digits, or as a scanner sends it. Hyphens are ignored.
+    pub(crate) isbn: Option<String>,
+    /// The shop's own item number, or any scanned code.
     pub(crate) sku: Option<String>,
     /// The book's id.
     #[serde(default, deserialize_with = "whole_or_null")]
@@ -357,7 +363,9 @@ impl From<&Order> for DeskOnlinePayment {
         Self {
             is_awaited: online_payment::is_awaited(order),
             is_test: order.has_test_payment(),
-            refunding_cents: online_payment::automatic_refund(order).map_or(0, |(_, cents)| cents),
+            is_disputed: online_payment::is_disputed(order),
+            is_unchecked: online_payment::review::was_missed(order),
+            refunding_cents: online_payment::refund_under_way(order).unwrap_or(0),
             obstacles: online_payment::obstacles(order).into_iter().map(Into::into).collect(),
         }
     }

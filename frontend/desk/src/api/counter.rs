@@ -4,6 +4,7 @@ use super::bodies::{BookLine, BookLines, DeskOrder, ReceivedBook, ReceivedBooks}
 use super::respond;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
+use domain::code::Code;
 use domain::sale::{Basket, Line};
 use domain::{IdempotencyKey, Isbn, ItemId, NotValid, OperatorName, Problem, ProblemKind};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
@@ -21,6 +22,8 @@ use web::bearer::SellerToken;
 const CONCURRENT_BOOKS: usize = 16;
 /// Maximum characters of an item number that is looked up.
 const MAX_SKU_LENGTH: usize = 200;
+const OTHER_LAYOUT: &str =
+    "The scanner has another keyboard layout than its computer. Give both the same, and scan again.";
 
 /// Returns the key of a request. It belongs to the token's name: two tills may print the same receipt number, and a new token
 /// with the old name repeats the old requests.
@@ -33,15 +36,21 @@ fn key(request: &HttpRequest, by: &OperatorName) -> Result<IdempotencyKey, Probl
 /// Returns the book with this ISBN, item number or id. `path` leads to these fields in the request.
 pub(super) async fn find_book(
     shop: &Shop,
-    isbn: Option<Isbn>,
+    isbn: Option<&str>,
     sku: Option<&str>,
     item: Option<ItemId>,
     path: &str,
 ) -> Result<ItemId, Problem> {
     let (field, found) = match (isbn, sku.map(str::trim), item) {
-        (Some(isbn), None, None) => ("isbn", shop.inventory.by_isbn(isbn).await?),
+        (Some(isbn), None, None) => ("isbn", shop.inventory.by_isbn(read_isbn(isbn, path)?).await?),
         (None, Some(sku), None) if sku.is_empty() || sku.chars().count() > MAX_SKU_LENGTH => ("sku", None),
-        (None, Some(sku), None) => ("sku", shop.inventory.by_sku(sku).await?),
+        (None, Some(sku), None) => match shop.inventory.by_sku(sku).await? {
+            Some(item) => ("sku", Some(item)),
+            None if Code::read(sku).has_other_layout() => {
+                return Err(Problem::invalid(&format!("{path}sku"), OTHER_LAYOUT));
+            }
+            None => ("sku", shop.inventory.by_code(sku).await?),
+        },
         (None, None, Some(item)) => match shop.browse.book(item, &Seen::default()).await.map_err(Problem::from) {
             Ok(_) => ("item", Some(item)),
             Err(problem) if problem.status == 404 => ("item", None),
@@ -55,14 +64,30 @@ pub(super) async fn find_book(
     })
 }
 
+fn read_isbn(text: &str, path: &str) -> Result<Isbn, Problem> {
+    let code = Code::read(text);
+    let field = format!("{path}isbn");
+    match code.isbn() {
+        Some(isbn) => Ok(isbn),
+        None if code.has_other_layout() => Err(Problem::invalid(&field, OTHER_LAYOUT)),
+        None => text.parse().map_err(|error| Problem::invalid(&field, format!("{field}: {error}"))),
+    }
+}
+
 /// Returns the copies of each book. Nothing is booked unless all books are known.
 async fn copies_by_book(shop: &Shop, lines: Vec<BookLine>) -> Result<BTreeMap<ItemId, u32>, Problem> {
     if !(1..=MAX_RECEIVED_TITLES).contains(&lines.len()) {
         return Err(Problem::invalid("lines", format!("lines has 1 to {MAX_RECEIVED_TITLES} entries.")));
     }
     let find = |(index, line): (usize, BookLine)| async move {
-        let item =
-            find_book(shop, line.isbn, line.sku.as_deref(), line.item.map(ItemId), &format!("lines[{index}].")).await?;
+        let item = find_book(
+            shop,
+            line.isbn.as_deref(),
+            line.sku.as_deref(),
+            line.item.map(ItemId),
+            &format!("lines[{index}]."),
+        )
+        .await?;
         Ok::<_, Problem>((item, line.quantity.unwrap_or(1)))
     };
     let found: Vec<_> = stream::iter(lines).enumerate().map(find).buffered(CONCURRENT_BOOKS).try_collect().await?;

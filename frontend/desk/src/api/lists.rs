@@ -6,7 +6,7 @@ use super::respond;
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use domain::calendar::{Date, parse_day};
-use domain::{Fulfilment, Isbn, ItemId, NotValid, Problem};
+use domain::{Fulfilment, ItemId, NotValid, Problem};
 use futures::{StreamExt as _, stream};
 use order_rules::report::Period;
 use serde::Deserialize;
@@ -37,7 +37,7 @@ pub(super) struct OrdersQuery {
     to: Option<String>,
     handover: Option<HandoverFilter>,
     payment: Option<PaymentFilter>,
-    isbn: Option<Isbn>,
+    isbn: Option<String>,
     sku: Option<String>,
     item: Option<u32>,
     q: Option<String>,
@@ -68,7 +68,7 @@ impl OrdersQuery {
         let tab = tabs().find(|tab| tab.name() == name);
         let tab =
             tab.ok_or_else(|| Problem::invalid("list", format!("list is one of {}.", list_names().join(", "))))?;
-        let book = match (self.isbn, self.sku.as_deref(), self.item) {
+        let book = match (self.isbn.as_deref(), self.sku.as_deref(), self.item) {
             (None, None, None) => None,
             (isbn, sku, item) => Some(find_book(shop, isbn, sku, item.map(ItemId), "").await?),
         };

@@ -65,6 +65,9 @@ async fn advance(
         Some(StepObstacle::Warning(Warning::Withdrawn)) => {
             Err(not_allowed("The customer has withdrawn from all books of this order. Cancel it."))
         }
+        Some(StepObstacle::Warning(Warning::PaymentInDoubt)) => {
+            Err(not_allowed("The online payment of this order is disputed or partly refunded. Decide at the desk."))
+        }
         Some(StepObstacle::Warning(Warning::AddressErased | Warning::TestPayment)) | None => {
             // A repetition succeeds, whatever the customer has done since.
             let step = StaffStep { shown_copies: step.shown_copies.filter(|_| from != to), ..step };

@@ -38,6 +38,9 @@ pub(crate) fn state_badge(texts: Texts, order: &Order) -> Badge {
         Fulfilment::Shipped if order.is_delivery() => (words.shipped(), "badge state full"),
         Fulfilment::Shipped => (words.handed_over(), "badge state full"),
         Fulfilment::Placed | Fulfilment::Packed if awaits_cancellation(order) => (words.withdrawn(), "badge state bad"),
+        Fulfilment::Placed | Fulfilment::Packed if online_payment::is_paid_back(order) => {
+            (words.on_hold(), "badge state bad")
+        }
         Fulfilment::Packed if order.is_delivery() => (words.to_ship(), "badge state good half"),
         Fulfilment::Packed => (words.to_collect(), "badge state good half"),
         Fulfilment::Placed if online_payment::is_awaited(order) => (words.on_hold(), "badge state"),
@@ -63,10 +66,14 @@ fn online_badge(texts: Texts, order: &Order) -> Option<Badge> {
     let words = texts.desk_online();
     if online_payment::is_awaited(order) {
         Some(Badge::new(words.awaited(), "badge"))
-    } else if online_payment::automatic_refund(order).is_some() {
-        Some(Badge::new(words.refund_under_way(), "badge wait"))
+    } else if online_payment::is_disputed(order) {
+        Some(Badge::new(words.disputed(), "badge bad"))
     } else if current_obstacle(order).is_some() {
         Some(Badge::new(words.refund_stopped(), "badge bad"))
+    } else if online_payment::refund_under_way(order).is_some() {
+        Some(Badge::new(words.refund_under_way(), "badge wait"))
+    } else if online_payment::is_paid_back(order) {
+        Some(Badge::new(texts.desk_badges().refunded(), "badge bad"))
     } else {
         let is_paid = !order.charges().is_empty() && order.refunded_cents() == 0 && !online_payment::is_uneven(order);
         is_paid.then(|| Badge::new(words.paid(), if has_test_money(order) { "badge" } else { "badge good" }))

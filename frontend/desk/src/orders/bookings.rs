@@ -148,7 +148,7 @@ async fn book(
 fn excess_warning(texts: Texts, currency: &str, order: &Order, booking: Booking) -> Option<String> {
     let due_cents = match booking.direction {
         Direction::Payment => order.payment_due_cents(),
-        Direction::Refund => order.refund_due_cents(),
+        Direction::Refund => order_rules::online_payment::staff_refund_cents(order),
     };
     let excess_cents = booking.cents.checked_sub(due_cents).filter(|cents| *cents > 0)?;
     let due = texts.money(due_cents, currency);

@@ -124,10 +124,17 @@ async fn apply_once(
     number: OrderNumber,
     shown_copies: Option<u32>,
 ) -> Result<OrderNumber, Omission> {
-    let order = selection::load_order(shop, number, |order| OmissionCause::for_step(order, change.target())).await?;
+    let load = || selection::load_order(shop, number, move |order| OmissionCause::for_step(order, change.target()));
+    let order = load().await?;
     let step = StaffStep { order: &order, shown_lines: None, shown_copies, by: session.who() };
     let result = shop.orders.advance_order(step, change.target()).await;
-    result.map_err(|problem| Omission { number, cause: OmissionCause::from_problem(&problem) })?;
+    if let Err(problem) = result {
+        if problem.status == 409 {
+            // The attempt may have brought news from the payment provider.
+            load().await?;
+        }
+        return Err(Omission { number, cause: OmissionCause::from_problem(&problem) });
+    }
     let done = change.target().as_str();
     tracing::info!(operator = session.name(), who = %session.who(), %number, done, "an order was changed at the desk");
     Ok(number)

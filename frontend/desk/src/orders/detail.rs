@@ -116,9 +116,13 @@ pub(crate) async fn show(
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let order = load(&shop, &number).await?;
-    let (order, failure) = Box::pin(shop.online_payments.follow_payment(order)).await;
+    let mut order = load(&shop, &number).await?;
     let done = request.query_string().strip_prefix("done=").and_then(Done::from_name);
+    if done.is_none() {
+        // Packing reviews the payment again, and notes a failure.
+        drop(shop.online_payments.review(&mut order).await);
+    }
+    let (order, failure) = Box::pin(shop.online_payments.follow_payment(order)).await;
     Ok(render(&shop, &request, &session, &order, Occasion::Visit(done, failure)).await)
 }
 

@@ -84,7 +84,7 @@ impl History<'_> {
 
     fn event(&self, event: &Event) -> Option<Entry> {
         if let EventKind::Online(payment_event) = &event.kind {
-            let (what, reference) = online::describe(self.texts, &self.shop.currency, payment_event);
+            let (what, reference) = online::describe(self.texts, &self.shop.currency, payment_event)?;
             return Some(self.entry(event.at_ms, what, [reference, event.by.to_string()]));
         }
         let what = self.describe(&event.kind)?;

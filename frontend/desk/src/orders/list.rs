@@ -4,6 +4,7 @@ pub(crate) mod export;
 mod latest;
 pub(crate) mod pager;
 pub(crate) mod query;
+mod sold_titles;
 pub(crate) mod table;
 
 use super::bulk::outcome::Outcome;
@@ -18,7 +19,7 @@ use domain::Problem;
 use domain::calendar::Zone;
 use order_rules::tasks::ToDo;
 use pager::{Pager, Sequence};
-use query::{HANDOVERS, ListQuery, PAGE_SIZE, PAYMENTS, PERIODS, address, handover_value, payment_value};
+use query::{HANDOVERS, ListQuery, PAGE_SIZE, PAYMENTS, PERIODS, handover_value, payment_value};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::parse_pairs;
@@ -50,8 +51,8 @@ struct OrdersPage {
     /// What the page says if it has no orders.
     empty: FailureText,
     outcome: Option<Outcome>,
-    /// The address of the CSV file with these orders.
-    export: String,
+    /// The hidden fields of the form that downloads the list.
+    export: Vec<(&'static str, String)>,
     /// Whether the page links to the picking list of all orders.
     offers_picking: bool,
 }
@@ -117,7 +118,7 @@ pub(crate) async fn show(
         sequence: sequence(texts, table.pager.sequence, shop.settings.current().zone()),
         empty: empty_text(texts, &query),
         outcome,
-        export: address("/desk/orders.csv", &query.at_page(1).encode()),
+        export: query.at_page(1).parameters(),
         offers_picking: query.tab == Tab::ToPack && !table.rows.is_empty(),
         table,
         query,

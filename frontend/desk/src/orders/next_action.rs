@@ -12,11 +12,13 @@ use shop::orders::packing::copies_to_pack;
 use text::Texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum NextAction {
+pub(crate) enum NextAction {
     /// The customer has withdrawn from all books before they left.
     Cancel,
     /// The address of a delivery was erased before the books left.
     CancelUndeliverable,
+    /// The online payment went back before the books left.
+    CancelPaidBack,
     /// Record a payment or a refund.
     Book(Direction),
     /// Nothing, until the customer has paid online.
@@ -34,11 +36,12 @@ pub(super) enum NextAction {
 }
 
 impl NextAction {
-    pub(super) fn from_order(order: &Order) -> Self {
+    pub(crate) fn from_order(order: &Order) -> Self {
         let withdrawn = order.lines.iter().map(|line| line.item).find(|item| order.withdrawn_units(*item) > 0);
         match (order.fulfilment(), withdrawn) {
             _ if awaits_cancellation(order) => Self::Cancel,
             _ if is_undeliverable(order) => Self::CancelUndeliverable,
+            _ if online_payment::is_paid_back(order) => Self::CancelPaidBack,
             (Fulfilment::Placed, _) => match prohibition(order, Fulfilment::Packed) {
                 None => Self::Pack,
                 Some(Prohibition::UnpaidOnline) => Self::AwaitOnlinePayment,
@@ -50,7 +53,7 @@ impl NextAction {
             (Fulfilment::Packed, _) => Self::HandOver,
             (Fulfilment::Shipped, Some(item)) => Self::TakeBack(item),
             _ if ToDo::Reshelve.applies_to(order) => Self::Reshelve,
-            _ if online_payment::automatic_refund(order).is_some() || current_obstacle(order).is_some() => {
+            _ if online_payment::refund_under_way(order).is_some() || current_obstacle(order).is_some() => {
                 Self::FollowRefund
             }
             _ if ToDo::Refund.applies_to(order) => Self::Book(Direction::Refund),
@@ -60,7 +63,7 @@ impl NextAction {
     }
 
     pub(super) const fn is_cancellation(self) -> bool {
-        matches!(self, Self::Cancel | Self::CancelUndeliverable)
+        matches!(self, Self::Cancel | Self::CancelUndeliverable | Self::CancelPaidBack)
     }
 }
 

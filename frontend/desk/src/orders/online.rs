@@ -6,7 +6,7 @@ use super::payments;
 use domain::Fulfilment;
 use domain::booking::{Booking, Direction, Method};
 use domain::online_payment::provider::Failure;
-use domain::online_payment::{Charge, Ending, Obstacle, PaymentEvent, ProviderId};
+use domain::online_payment::{Charge, DisputeState, Ending, Obstacle, PaymentEvent, ProviderId};
 use domain::order::Order;
 use order_rules::step_obstacle::has_test_money;
 use order_rules::{advance_payment, online_payment};
@@ -26,6 +26,8 @@ pub(super) struct OnlinePart {
     pub(super) lost_session: Option<String>,
     /// What staff must not do for test money.
     pub(super) test_warning: Option<&'static str>,
+    /// What has happened to the payment at the provider, or may have.
+    pub(super) warnings: Vec<String>,
     /// Why the provider could not be asked just now.
     pub(super) trouble: Option<String>,
 }
@@ -38,12 +40,26 @@ impl OnlinePart {
             refund: RefundState::new(texts, &shop.currency, order),
             lost_session: online_payment::lost_session(order).map(ToString::to_string),
             test_warning: test_warning(texts, order).filter(|_| has_test_money(order)),
+            warnings: warnings(texts, &shop.currency, order),
             trouble: failure.map(|failure| match current_obstacle(order) {
                 Some(_) => texts.desk_online().refunds_not_read().into(),
                 None => trouble(texts, &order.number.short(), failure),
             }),
         }
     }
+}
+
+fn warnings(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
+    let words = texts.desk_online();
+    let lost_cents = online_payment::lost_cents(order);
+    let warnings = [
+        online_payment::is_disputed(order).then(|| words.answer_dispute().into()),
+        (lost_cents > 0 && !online_payment::is_paid_back(order))
+            .then(|| words.partly_paid_back(texts.money(lost_cents, currency))),
+        online_payment::review::was_missed(order)
+            .then(|| format!("{}. {}", words.not_reviewed(), words.not_reviewed_advice())),
+    ];
+    warnings.into_iter().flatten().collect()
 }
 
 fn test_warning(texts: Texts, order: &Order) -> Option<&'static str> {
@@ -81,7 +97,7 @@ pub(crate) fn trouble(texts: Texts, number: &str, failure: &Failure) -> String {
 /// Returns what staff have to know about an order that is paid online and no longer waits for its money.
 pub(super) fn remark(texts: Texts, currency: &str, order: &Order) -> Option<String> {
     let words = texts.desk_online();
-    let due_cents = order.payment_due_cents();
+    let due_cents = order.payment_due_cents().saturating_sub(online_payment::lost_cents(order));
     match order.charges().len() {
         0 => (online_payment::is_undecided(order) && !online_payment::is_awaited(order))
             .then(|| words.page_closes().into()),
@@ -114,12 +130,12 @@ pub(super) fn check_booking(texts: Texts, order: &Order, direction: Direction) -
 }
 
 /// Returns the line of an event in the history, and the provider's id or code that belongs to it.
-pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> (String, String) {
+pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Option<(String, String)> {
     let words = texts.desk_online();
     let money = |direction, cents| {
         payments::describe(texts, currency, Booking { before: 0, direction, cents, method: Some(Method::Online) })
     };
-    match event {
+    Some(match event {
         PaymentEvent::Opened(_) => (words.page_opened().into(), String::new()),
         PaymentEvent::Charged(charge) if charge.is_test => {
             let payment = money(Direction::Payment, charge.cents);
@@ -143,7 +159,21 @@ pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> (S
         }
         PaymentEvent::LookedUp(_) => (words.looked_up().into(), String::new()),
         PaymentEvent::RefundResumed(_) => (words.refund_resumed().into(), String::new()),
-    }
+        PaymentEvent::RefundPending(refund) => {
+            (format!("{}: {}", words.refund_under_way(), texts.money(refund.cents, currency)), refund.id.to_string())
+        }
+        PaymentEvent::Disputed(dispute) => {
+            let state = match dispute.state {
+                DisputeState::Inquiry => words.inquiry(),
+                DisputeState::Open => words.chargeback(),
+                DisputeState::Lost => words.dispute_lost(),
+                DisputeState::Dropped | DisputeState::Won => words.dispute_won(),
+            };
+            (format!("{state}: {}", texts.money(dispute.cents, currency)), dispute.id.to_string())
+        }
+        PaymentEvent::NotReviewed(_) => (words.not_reviewed().into(), String::new()),
+        PaymentEvent::Reviewed(_) => return None,
+    })
 }
 
 #[cfg(test)]

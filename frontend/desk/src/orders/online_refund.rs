@@ -11,7 +11,7 @@ use domain::online_payment::{Obstacle, PaymentEvent};
 use domain::order::Order;
 use domain::{Fulfilment, FulfilmentStep, OperatorName, Problem, ProblemKind};
 use order_rules::online_payment::steps::UNKNOWN_PAYMENT;
-use order_rules::online_payment::{automatic_refund, obstacles};
+use order_rules::online_payment::{automatic_refund, obstacles, pending_cents, refund_under_way, staff_refund_cents};
 use order_rules::tasks::last_activity_ms;
 use serde::Deserialize;
 use shop::Shop;
@@ -21,6 +21,8 @@ use web::failure::PageRefusal;
 /// A refund that is under way, or has stopped.
 pub(super) struct RefundState {
     pub(super) amount: String,
+    /// What happens next while it is under way.
+    pub(super) outlook: &'static str,
     /// What has happened and what to do; `None` while it is under way.
     pub(super) obstacle: Option<FailureText>,
     /// The provider's code of a refusal that the text does not explain.
@@ -32,8 +34,13 @@ pub(super) struct RefundState {
 impl RefundState {
     pub(super) fn new(texts: Texts, currency: &str, order: &Order) -> Option<Self> {
         let stops = stop_count(order);
-        if let Some((_, cents)) = automatic_refund(order) {
-            return Some(Self { amount: texts.money(cents, currency), obstacle: None, code: None, stops });
+        let outlook = if pending_cents(order) > 0 {
+            texts.desk_online().refund_held()
+        } else {
+            texts.desk_online().needs_nothing()
+        };
+        if let Some(cents) = refund_under_way(order).filter(|_| current_obstacle(order).is_none()) {
+            return Some(Self { outlook, amount: texts.money(cents, currency), obstacle: None, code: None, stops });
         }
         let obstacle = current_obstacle(order)?;
         let code = match obstacle {
@@ -42,15 +49,15 @@ impl RefundState {
             }
             Obstacle::Refusal { .. } | Obstacle::Failure(_) | Obstacle::Doubt(_) => None,
         };
-        let amount = texts.money(order.refund_due_cents(), currency);
-        Some(Self { amount, obstacle: Some(explain(texts, obstacle)), code, stops })
+        let amount = texts.money(staff_refund_cents(order), currency);
+        Some(Self { amount, outlook, obstacle: Some(explain(texts, obstacle)), code, stops })
     }
 }
 
 /// Returns why a refund that is due waits for staff. A doubt comes first, because it could make them pay twice.
 pub(super) fn current_obstacle(order: &Order) -> Option<&Obstacle> {
     let obstacles = obstacles(order).into_iter();
-    obstacles.max_by_key(|obstacle| matches!(obstacle, Obstacle::Doubt(_))).filter(|_| order.refund_due_cents() > 0)
+    obstacles.max_by_key(|obstacle| matches!(obstacle, Obstacle::Doubt(_))).filter(|_| staff_refund_cents(order) > 0)
 }
 
 fn stop_count(order: &Order) -> usize {

@@ -9,8 +9,8 @@ use domain::booking::{Direction, Method};
 use domain::event::{EventKind, Mail};
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
-use order_rules::online_payment::automatic_refund;
-use order_rules::step_obstacle::{Prohibition, prohibition};
+use order_rules::online_payment::refund_under_way;
+use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, prohibition, step_obstacle};
 use order_rules::tasks::mails;
 use public_api::customer::Customer;
 use shop::Shop;
@@ -144,7 +144,7 @@ fn step(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
 }
 
 fn balance(texts: Texts, currency: &str, order: &Order) -> String {
-    if let Some((_, cents)) = automatic_refund(order) {
+    if let Some(cents) = refund_under_way(order) {
         return texts.desk_online().goes_back(texts.money(cents, currency));
     }
     let to_card = order.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online));
@@ -195,15 +195,14 @@ impl Rejection {
                 let text = match prohibition(order, to).filter(|_| problem.status == 409) {
                     Some(Prohibition::Unpaid) => texts.desk_payments().not_packed().into(),
                     Some(Prohibition::UnpaidOnline) => texts.desk_online().not_packed().into(),
+                    Some(Prohibition::PaidBack) => texts.desk_online().stopped_by_refund().into(),
                     Some(Prohibition::AddressErased) => texts.desk_outcomes().address_erased().into(),
-                    Some(
-                        Prohibition::Cancelled
-                        | Prohibition::Shipped
-                        | Prohibition::Packed
-                        | Prohibition::NotPacked
-                        | Prohibition::UnpaidAndWithdrawn,
-                    )
-                    | None => refusal(texts, &problem),
+                    None if problem.status == 409
+                        && step_obstacle(order, to) == Some(StepObstacle::Warning(Warning::PaymentInDoubt)) =>
+                    {
+                        texts.desk_online().stopped_by_refund().into()
+                    }
+                    Some(_) | None => refusal(texts, &problem),
                 };
                 (status_of(&problem), Notice::refusal(text))
             }

@@ -84,7 +84,11 @@ impl Payments {
             let refund_cents = online_refund::after_event(order, EventKind::Reversed(booking));
             BookingRow {
                 when: times.at(order.clock_ms(at_ms)),
-                name: booking_name(texts, booking.direction, booking.method),
+                name: if order.is_chargeback(booking) {
+                    texts.desk_online().chargeback().into()
+                } else {
+                    booking_name(texts, booking.direction, booking.method)
+                },
                 amount: money(booking.cents),
                 before: booking.before,
                 cents: booking.cents,
@@ -213,7 +217,7 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
     let refund = (order.paid_cents() > order.refunded_cents()).then(|| AmountForm {
         direction: Direction::Refund,
         what: "refunded",
-        due: (texts.payments().refund_due(), texts.money(order.refund_due_cents(), currency)),
+        due: (texts.payments().refund_due(), texts.money(online_payment::staff_refund_cents(order), currency)),
         title: if is_stopped {
             texts.desk_online().record_other_refund()
         } else {
@@ -222,7 +226,7 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
         legend: texts.desk_payments().refunded_by(),
         button: texts.desk_payments().mark_refunded(),
         hint: if is_stopped { texts.desk_online().other_refund_hint() } else { texts.desk_payments().refund_hint() },
-        amount: typed(order.refund_due_cents()),
+        amount: typed(online_payment::staff_refund_cents(order)),
         methods: method_choices(texts, &Method::BY_HAND, method),
     });
     std::iter::once(payment).chain(refund).filter(|form| offers_form(order, form.direction)).collect()
@@ -232,7 +236,7 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
 fn offers_form(order: &Order, direction: Direction) -> bool {
     let due_cents = match direction {
         Direction::Payment => order.payment_due_cents(),
-        Direction::Refund => order.refund_due_cents(),
+        Direction::Refund => online_payment::staff_refund_cents(order),
     };
     !order.is_paid_online() || due_cents > 0 && online_payment::takes_booking(order, direction)
 }

@@ -97,6 +97,9 @@ impl OrderRow {
 fn imbalance(texts: Texts, currency: &str, order: &Order) -> String {
     match order.refund_due_cents() {
         0 if online_payment::lost_session(order).is_some() => texts.desk_online().to_look_up().into(),
+        0 if online_payment::is_disputed(order) || online_payment::lost_cents(order) > 0 => {
+            texts.desk_online().to_look_up().into()
+        }
         0 => texts.desk_online().from_customer(texts.money(order.payment_due_cents(), currency)),
         cents => texts.desk_online().to_customer(texts.money(cents, currency)),
     }

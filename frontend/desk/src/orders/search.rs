@@ -8,8 +8,9 @@ use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::code::Code;
 use domain::order::Order;
-use domain::{Isbn, ItemId, OrderNumber, Problem};
+use domain::{ItemId, OrderNumber, Problem};
 use shop::Shop;
 use shop::browse::Book;
 use shop::desk::OperatorSession;
@@ -126,7 +127,7 @@ impl SearchPage {
         let texts = visitor::texts(request);
         let title = texts.desk_lists().results(&query.search);
         let desk = DeskFrame::new(shop, session, Section::Orders);
-        let isbn = query.search.parse::<Isbn>().ok().filter(|_| desk.is_administrator);
+        let isbn = Code::read(&query.search).isbn().filter(|_| desk.is_administrator);
         Self {
             frame: frame(request, &title).searching(&query.search),
             desk,
@@ -155,23 +156,26 @@ fn with_document<'a>(part: &'a OrderPage, text: &str) -> Option<&'a Order> {
 
 async fn find_books(shop: &Shop, texts: Texts, text: &str) -> Option<BookResults> {
     let seen = Seen::default();
-    let request = SearchRequest { q: text.into(), limit: MAX_BOOKS, ..SearchRequest::default() };
-    let results = match shop.browse.search(request, &seen).await {
-        Ok(found) if !found.value.books.is_empty() => {
+    let request = SearchRequest { q: Code::read(text).to_string(), limit: MAX_BOOKS, ..SearchRequest::default() };
+    // A code also finds an archived book, and needs no search index.
+    let by_code = async { shop.browse.book(shop.inventory.by_code(text).await.ok()??, &seen).await.ok() };
+    let (named, found) = futures::join!(by_code, shop.browse.search(request, &seen));
+    let named = named.map(|found| found.value);
+    let mut results = BookResults { rows: named.iter().map(|book| book_row(shop, texts, book)).collect(), more: None };
+    match found {
+        Ok(found) => {
+            let others =
+                found.value.books.iter().filter(|book| named.as_ref().is_none_or(|named| named.id() != book.id()));
+            results.rows.extend(others.map(|book| book_row(shop, texts, book)));
             let all = address("/desk/books", &encode_pairs(&[("q", text.to_owned())]));
             let label = texts.desk_lists().all_books(texts.number(found.value.total));
-            let rows = found.value.books.iter().map(|book| book_row(shop, texts, book)).collect();
-            return Some(BookResults { rows, more: found.value.next.is_some().then_some((all, label)) });
+            results.more = found.value.next.is_some().then_some((all, label));
         }
-        Err(problem) if problem.status >= 500 => None,
+        Err(problem) if problem.status >= 500 && named.is_none() => return None,
         // A text that is no valid query matches no book.
-        Ok(_) | Err(_) => Some(BookResults::default()),
-    };
-    // An ISBN also finds an archived book, and needs no search index.
-    let Ok(isbn) = text.parse::<Isbn>() else { return results };
-    let Some(item) = shop.inventory.by_isbn(isbn).await.ok()? else { return Some(BookResults::default()) };
-    let book = shop.browse.book(item, &seen).await.ok()?.value;
-    Some(BookResults { rows: vec![book_row(shop, texts, &book)], more: None })
+        Err(_) => (),
+    }
+    Some(results)
 }
 
 fn book_row(shop: &Shop, texts: Texts, book: &Book) -> BookRow {

@@ -1,7 +1,6 @@
 //! Sheets to print for parcels: packing slips and address labels, of one order or of several, one on each page.
 
 pub(crate) mod pick;
-mod shelf;
 
 use super::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use super::{href, load};

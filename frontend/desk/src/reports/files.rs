@@ -2,10 +2,11 @@
 
 use super::period::ReportQuery;
 use crate::access::Administrator;
-use crate::csv::{self, Dialect};
+use crate::csv;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::booking::Method;
+use domain::csv::{Dialect, isbn_cell};
 use domain::money::has_decimals;
 use domain::tax::Exemption;
 use domain::{Problem, ProblemKind};
@@ -30,11 +31,18 @@ pub(crate) async fn download(
         .period(&settings)
         .ok_or_else(|| Problem::invalid("from", visitor::texts(&request).desk_reports().invalid_period()))?;
     let report = shop.order_reader.report(&period);
-    let dialect = query.dialect;
+    let dialect = csv::dialect(&request)?;
     let table = match file.as_str() {
         "takings.csv" => takings(dialect, &report.await?, &shop.currency),
         "invoices.csv" => invoices(dialect, &report.await?, &shop.currency),
-        "reorder.csv" => reorder(dialect, &shop.order_reader.best_sellers(&report.await?, usize::MAX).await?),
+        "reorder.csv" => {
+            let report = report.await?;
+            let mut gone = report.sold.clone();
+            for item in report.written_off.keys() {
+                gone.entry(*item).or_default();
+            }
+            reorder(dialect, &shop.order_reader.best_sellers(&gone, usize::MAX).await?, &report)
+        }
         _ => return Err(Problem::definite(404, ProblemKind::NoSuchReport, "There is no such report.").into()),
     };
     Ok(csv::file(&file, stream::iter([Ok(table.into())])))
@@ -118,20 +126,20 @@ fn invoices(dialect: Dialect, report: &Report, currency: &str) -> String {
     table
 }
 
-fn reorder(dialect: Dialect, sold: &[(Arc<Book>, u64)]) -> String {
-    let mut table = dialect.row(["id", "isbn", "title", "authors", "publisher", "sold", "left"]);
+fn reorder(dialect: Dialect, sold: &[(Arc<Book>, u64)], report: &Report) -> String {
+    let mut table = dialect.row(["id", "isbn", "title", "authors", "publisher", "sold", "left", "written_off"]);
     for (book, copies) in sold {
         let book = book.state();
-        // Without a hyphen, spreadsheets shorten an ISBN to 9.78E+12.
-        let isbn = book.isbn.value.map(|isbn| isbn.to_string()).map(|isbn| format!("{}-{}", &isbn[..3], &isbn[3..]));
+
         table += &dialect.row([
             book.id.to_string().as_str(),
-            &isbn.unwrap_or_default(),
+            &isbn_cell(book.isbn.value),
             &book.title.value,
             &book.authors.value,
             &book.publisher.value,
             &copies.to_string(),
             &book.count().to_string(),
+            &report.written_off.get(&book.id).unwrap_or(&0).to_string(),
         ]);
     }
     table

@@ -1,6 +1,5 @@
 //! The period of a report, as it is chosen on the page.
 
-use crate::csv::Dialect;
 use domain::calendar::{Date, add_days, parse_day};
 use order_rules::report::Period;
 use serde::Deserialize;
@@ -15,8 +14,6 @@ const DEFAULT_DAYS: i32 = 30;
 pub(super) struct ReportQuery {
     pub(super) from: Option<String>,
     pub(super) to: Option<String>,
-    #[serde(default, rename = "separator")]
-    pub(super) dialect: Dialect,
 }
 
 impl ReportQuery {

@@ -29,6 +29,8 @@ pub(super) enum Action {
     Book,
     /// Add the copies of this book that the stock lacks, once for this key, and hand over.
     Found(ItemId, IdempotencyKey),
+    /// Hand over this packed order, which has so many copies, in place of a new sale.
+    Collect(OrderNumber, u32),
     UndoSale(OrderNumber),
     /// Take back the delivery whose list had this text.
     UndoReceipt(String),
@@ -53,6 +55,10 @@ impl Action {
             "found" => {
                 let (item, key) = argument.split_once(' ')?;
                 Self::Found(item.parse().ok()?, key.parse().ok()?)
+            }
+            "collect" => {
+                let (number, copies) = argument.split_once(' ')?;
+                Self::Collect(number.parse().ok()?, copies.parse().ok()?)
             }
             "undo-sale" => Self::UndoSale(argument.parse().ok()?),
             "undo-receipt" => Self::UndoReceipt(argument.into()),

@@ -4,6 +4,7 @@
 //! always asks for the same thing.
 
 use super::code::is_keepable;
+use domain::order::Order;
 use domain::sale::{Basket, Line};
 use domain::{IdempotencyKey, ItemId, NotValid, Quantity};
 use shop::counter::{MAX_COPIES, MAX_RECEIVED_TITLES};
@@ -204,6 +205,14 @@ impl ScanList {
         }
         self.lines.insert(0, line);
         Ok(())
+    }
+
+    /// Takes the copies of an order off the list.
+    pub(super) fn subtract(&mut self, order: &Order) {
+        for line in &mut self.lines {
+            line.copies = line.copies.saturating_sub(line.item().map_or(0, |item| order.wanted_units(item)));
+        }
+        self.lines.retain(|line| line.copies > 0);
     }
 
     /// Sets the copies of a line. Only a count keeps a line without any: it says that the shelf has none.

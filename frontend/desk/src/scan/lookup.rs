@@ -1,10 +1,11 @@
 //! Finds the book of a scan, and puts it on the list.
 
 use super::Visit;
-use super::code::Code;
+use super::code::to_keep;
 use super::list::{Article, ListError, ScanLine};
 use super::page::{Choice, Report};
 use actix_web::http::StatusCode;
+use domain::code::Code;
 use domain::{ItemId, Problem};
 use futures::StreamExt as _;
 use shop::session::Seen;
@@ -51,7 +52,7 @@ impl Visit<'_> {
         let visit = &*self;
         let identify = |line: ScanLine| async move {
             let Article::Unknown(code) = &line.article else { return None };
-            let item = visit.find(code).await.ok()??;
+            let item = visit.shop.inventory.by_code(code).await.ok()??;
             let stock = visit.stock_of(item).await.ok()??;
             Some((line.article, ScanLine { article: Article::Book(item), copies: line.copies, stock: Some(stock) }))
         };
@@ -66,38 +67,32 @@ impl Visit<'_> {
     }
 
     async fn scan(&mut self, typed: &str) -> Result<(), Problem> {
-        let Some(code) = Code::parse(typed) else { return Ok(()) };
+        let code = Code::read(typed);
+        if code.text().is_empty() {
+            return Ok(());
+        }
         if self.list.is_sent {
             self.refuse_change(ListError::Sent);
             return Ok(());
         }
-        if let Some(item) = self.find(typed).await? {
+        if let Some(item) = self.shop.inventory.by_code(typed).await? {
             return self.add_book(item).await;
         }
-        if let Code::Text(words) = &code
-            && self.offer_titles(words).await?
-        {
+        let texts = self.texts.desk_scan();
+        if code.has_other_layout() {
+            self.report = Report::problem(StatusCode::OK, texts.nothing_found(), texts.other_layout());
             return Ok(());
         }
-        let texts = self.texts.desk_scan();
-        if let Some(code) = code.to_keep() {
+        if !code.is_number() && self.offer_titles(code.text()).await? {
+            return Ok(());
+        }
+        if let Some(code) = to_keep(code) {
             self.report = Report::problem(StatusCode::OK, texts.scan_unknown(), texts.keep_scanning(&code));
             self.change(|list| list.add(ScanLine { article: Article::Unknown(code), copies: 1, stock: None }));
         } else {
             self.report = Report::problem(StatusCode::OK, texts.nothing_found(), texts.try_other_words(typed.trim()));
         }
         Ok(())
-    }
-
-    /// Returns the book with this ISBN or item number. An item number can look like an ISBN, or contain a barcode's digits.
-    async fn find(&self, typed: &str) -> Result<Option<ItemId>, Problem> {
-        let (inventory, typed) = (&self.shop.inventory, typed.trim());
-        let found = match Code::parse(typed) {
-            Some(Code::Isbn(isbn)) => inventory.by_isbn(isbn).await?,
-            Some(Code::Barcode(number) | Code::Text(number)) if number != typed => inventory.by_sku(&number).await?,
-            Some(Code::Barcode(_) | Code::Text(_)) | None => None,
-        };
-        if found.is_some() { Ok(found) } else { inventory.by_sku(typed).await }
     }
 
     /// Returns the `stock` of a new line; `None` if the shop does not have the book.
@@ -139,7 +134,7 @@ impl Visit<'_> {
         };
         // A scanned item number often shares a part with some title. As a choice, the next scan would make it vanish.
         let is_guess = results.partial || results.meant.is_some();
-        if results.books.is_empty() || (is_guess && Code::Text(words.into()).to_keep().is_some()) {
+        if results.books.is_empty() || (is_guess && to_keep(Code::read(words)).is_some()) {
             return Ok(false);
         }
         let texts = self.texts.desk_scan();

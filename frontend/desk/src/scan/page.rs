@@ -102,6 +102,8 @@ struct ScanPage {
     report: Report,
     heading: &'static str,
     tally: String,
+    /// The price of what a sale includes.
+    total: Option<String>,
     rows: Vec<Row>,
     /// The text in place of the rows, if there are none.
     empty: &'static str,
@@ -186,6 +188,7 @@ impl Visit<'_> {
             is_review: self.view.is_review,
             heading,
             tally: self.tally(listed.len()),
+            total: self.total().await,
             rows,
             empty,
             has_lines: !self.list.lines.is_empty(),
@@ -195,6 +198,14 @@ impl Visit<'_> {
             report: self.report,
         };
         private_page(page.report.status, &page)
+    }
+
+    async fn total(&self) -> Option<String> {
+        let basket = self.list.basket().filter(|_| self.list.mode.is_sale())?;
+        let lines = self.shop.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
+        let settings = self.shop.settings.current();
+        let amounts = settings.pricing.quote(None, &lines, settings.today(), &self.shop.currency).ok()?;
+        Some(self.texts.money(amounts.total_cents(), &self.shop.currency))
     }
 
     async fn book(&self, item: Option<ItemId>) -> Option<Arc<Book>> {

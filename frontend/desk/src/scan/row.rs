@@ -1,10 +1,10 @@
 //! A line of the list as the page shows it: the book, what the stock says about it, and the way out of a refusal.
 
-use super::code::is_misread_isbn;
 use super::list::{Article, Mode, ScanLine};
 use super::page::{Button, Link};
 use super::{Visit, encode, fresh_key, href};
 use crate::access::role;
+use domain::code::Code;
 use domain::{Fulfilment, Isbn, ItemId, ItemState};
 use shop::accounts::staff::Role;
 use shop::browse::Book;
@@ -12,8 +12,8 @@ use shop::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
 use web::page::cover_href;
 use wire::count::ShelfStock;
 
-/// Maximum unpacked orders that a refusal names.
-const MAX_NAMED_ORDERS: u32 = 3;
+/// Maximum orders that a line names.
+pub(super) const MAX_NAMED_ORDERS: u32 = 3;
 /// Maximum length of the address to which "Enter a book" returns. Proxies refuse much longer ones.
 const MAX_RETURN_LENGTH: usize = 3_000;
 const NEW_BOOK: &str = "/desk/books/new";
@@ -104,7 +104,7 @@ impl Visit<'_> {
             (Mode::Receive, Some(standing)) => {
                 Row { stock: self.texts.desk_scan().stock_after(standing.for_sale + u64::from(line.copies)), ..row }
             }
-            (Mode::Count, Some(standing)) => self.count_row(line, standing, row),
+            (Mode::Count, Some(standing)) => self.count_row(item, line, standing, row).await,
             (Mode::Receive | Mode::Count, None) => row,
         }
     }
@@ -114,7 +114,7 @@ impl Visit<'_> {
         let is_isbn = code.parse::<Isbn>().is_ok();
         let may_enter = role(self.shop, &self.session) == Some(Role::Administrator);
         let mut advice = Advice::default();
-        if is_misread_isbn(code) {
+        if Code::read(code).is_misread_isbn() {
             advice.text = texts.misread().into();
         } else if may_enter {
             advice.text = texts.enter_hint().into();
@@ -154,16 +154,22 @@ impl Visit<'_> {
     async fn sale_row(&self, item: ItemId, line: &ScanLine, standing: Option<ShelfStock>, row: Row) -> Row {
         let texts = self.texts.desk_scan();
         let Some(for_sale) = line.stock else { return row };
+        let has_copy_in_hand = self.list.mode == Mode::HandOver;
+        let packed = if has_copy_in_hand { self.shop.counter.packed_orders(item).await } else { None };
         if let Some(left) = for_sale.checked_sub(line.copies.into()) {
-            return Row { stock: texts.left_after(self.texts.number(left)), ..row };
+            let collections: Vec<_> =
+                packed.into_iter().flatten().filter(|listed| !listed.order.is_delivery()).collect();
+            let advice = self.advice_on_packed(item, &collections, texts.free_copy());
+            return Row { stock: texts.left_after(self.texts.number(left)), advice, ..row };
         }
         let stock = if for_sale == 0 { texts.none_left().into() } else { texts.only_left(for_sale) };
-        let has_copy_in_hand = self.list.mode == Mode::HandOver;
+        let on_packed = packed.as_ref().and_then(|orders| self.advice_on_packed(item, orders, texts.no_free_copy()));
         // The refusal may be newer than the shelf, which then lacks the order that took the copy.
         let advice = match standing.filter(|standing| standing.for_sale == for_sale || standing.ordered > 0) {
             _ if !has_copy_in_hand => None,
+            _ if on_packed.is_some() => on_packed,
             Some(standing) if standing.ordered > 0 => Some(self.advice_on_orders(item).await),
-            Some(_) if self.shop.counter.knows_all_stock() => {
+            Some(_) if packed.is_some() && self.shop.counter.knows_all_stock() => {
                 let found = Button { value: format!("found {item} {}", fresh_key()), label: texts.add_found().into() };
                 let text = texts.found_hint().into();
                 Some(Advice { lead: texts.nobody_waits(), text, buttons: vec![found], links: Vec::new() })
@@ -201,7 +207,7 @@ impl Visit<'_> {
         }
     }
 
-    fn count_row(&self, line: &ScanLine, standing: ShelfStock, row: Row) -> Row {
+    async fn count_row(&self, item: ItemId, line: &ScanLine, standing: ShelfStock, row: Row) -> Row {
         let texts = self.texts.desk_scan();
         if is_outdated(line, standing) {
             let advice = Some(Advice { text: texts.outdated_hint().into(), ..Advice::default() });
@@ -217,8 +223,13 @@ impl Visit<'_> {
             if counted < expected { texts.too_few(expected - counted) } else { texts.too_many(counted - expected) };
         stock = format!("{difference} · {stock}");
         let lacking = standing.ordered.saturating_sub(counted);
-        let advice = (lacking > 0).then(|| Advice { text: texts.ordered_missing(lacking), ..Advice::default() });
-        Row { stock, is_marked: advice.is_some(), advice, ..row }
+        let advice = if counted > expected {
+            let packed = self.shop.counter.packed_orders(item).await.unwrap_or_default();
+            self.advice_on_packed(item, &packed, texts.packed_not_counted())
+        } else {
+            (lacking > 0).then(|| Advice { text: texts.ordered_missing(lacking), ..Advice::default() })
+        };
+        Row { stock, is_marked: lacking > 0, advice, ..row }
     }
 
     /// Describes the copies that should stand on the shelf.

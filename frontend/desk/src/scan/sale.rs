@@ -1,10 +1,11 @@
 //! Hands over the books of a list, and takes that back.
 
 use super::Visit;
+use super::list::{Article, ScanLine};
 use super::page::{Button, Link, Report};
 use actix_web::http::StatusCode;
 use domain::order::Order;
-use domain::sale::{Line, Refused};
+use domain::sale::{Line, Refused, SoldLine};
 use domain::{Fulfilment, IdempotencyKey, ItemId, OrderId, OrderNumber, Problem, Shortfall};
 use shop::checkout::PurchaseError;
 use shop::counter::{HandOverError, derived_key};
@@ -81,10 +82,7 @@ impl Visit<'_> {
         let Ok(order) = self.shop.counter.complete_earlier(order, self.session.who()).await else {
             return self.postpone_sale();
         };
-        for line in &mut self.list.lines {
-            line.copies = line.copies.saturating_sub(line.item().map_or(0, |item| order.wanted_units(item)));
-        }
-        self.list.lines.retain(|line| line.copies > 0);
+        self.list.subtract(&order);
         self.list.key = derived_key(&self.list.key, "rest");
         self.list.is_sent = false;
         let texts = self.texts.desk_scan();
@@ -113,7 +111,18 @@ impl Visit<'_> {
         };
         let texts = self.texts.desk_scan();
         let report = match result {
-            Ok(_) => Report::success(texts.undone(), texts.sale_undone(number.short())),
+            Ok(order) => {
+                // The list of the next customer stays as it is.
+                if self.list.lines.is_empty() {
+                    let line = |line: &SoldLine| ScanLine {
+                        article: Article::Book(line.item),
+                        copies: line.quantity.units(),
+                        stock: Some(line.quantity.into()),
+                    };
+                    self.list.lines = order.lines.iter().map(line).collect();
+                }
+                Report::success(texts.undone(), texts.sale_undone(number.short()))
+            }
             Err(problem) if problem.status < 500 => {
                 Report::problem(StatusCode::CONFLICT, texts.not_undone(), texts.undo_at_order())
             }

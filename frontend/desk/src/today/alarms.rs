@@ -3,12 +3,17 @@
 use super::work::Work;
 use crate::backup_warnings;
 use crate::orders::{document_warnings, online};
+use domain::money::currency_code;
 use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver};
 use shop::payments::Status;
 use shop::settings::Setting;
+use shop::settings::checklist::{SetupStep, StepState};
 use shop::{Shop, setup};
 use text::Texts;
+
+/// The yearly distance sales from which Today warns, in cents of a euro.
+const DISTANCE_WARNING_CENTS: u64 = 800_000;
 
 /// An alarm at the top of the page.
 pub(super) struct Alarm {
@@ -62,10 +67,19 @@ pub(super) async fn alarms(
     if work.is_some_and(|work| work.lacks_fonts) {
         alarms.extend(document_warnings::font_alarm(shop, texts).await.map(Alarm::new));
     }
-    for warning in setup::warnings(&settings, &shop.currency, texts) {
+    // Until the first order, a missing setting does no harm, and the checklist asks for it.
+    let is_new_shop = has_checklist && work.is_some_and(|work| work.all_orders == 0);
+    let is_asked_for = |setting| {
+        let is_open = |step: SetupStep| step.state(&settings, None) == StepState::Open;
+        is_new_shop && settings.text(setting).is_empty() && SetupStep::asking_for(setting).is_some_and(is_open)
+    };
+    for warning in
+        setup::warnings(&settings, &shop.currency, texts).into_iter().filter(|warning| !is_asked_for(warning.setting))
+    {
         alarms.push(Alarm::with_link(warning.text, setting_href(warning.setting), words.check_setting()));
     }
     alarms.extend(order_payment_alarm(shop, texts));
+    alarms.extend(distance_sales_alarm(shop, texts).await);
     if !settings.is_rehearsal() {
         let warnings = backup_warnings::warnings(texts, settings.zone(), &operations.backups.known_overview());
         alarms.extend(
@@ -88,6 +102,20 @@ fn order_payment_alarm(shop: &Shop, texts: Texts) -> Option<Alarm> {
     let (number, failure) = shop.payments.troubled_order()?;
     let text = online::trouble(texts, &number.short(), &failure);
     Some(Alarm::with_link(text, format!("/desk/orders/{number}"), texts.desk_online().open_order()))
+}
+
+/// Warns a shop that nears the EU's threshold while it delivers to a member state without a rate of its own.
+async fn distance_sales_alarm(shop: &Shop, texts: Texts) -> Option<Alarm> {
+    let settings = shop.settings.current();
+    if currency_code(&shop.currency) != Some("EUR") || !settings.pricing.uses_home_rate_abroad(settings.today()) {
+        return None;
+    }
+    let years = shop.order_reader.distance_sales().await.ok()?;
+    let (year, cents) = years.into_iter().find(|(_, cents)| *cents >= DISTANCE_WARNING_CENTS)?;
+    let words = texts.desk_reports();
+    let text =
+        format!("{} {}", words.distance_warning(texts.money(cents, &shop.currency), year), words.distance_rule());
+    Some(Alarm::with_link(text, setting_href(Setting::Vat), texts.desk_today().check_setting()))
 }
 
 fn setting_href(setting: Setting) -> String {

@@ -29,6 +29,7 @@ pub(super) struct Work {
     pub(super) to_pack: (String, String),
     pub(super) has_waiting_mails: bool,
     pub(super) lacks_fonts: bool,
+    pub(super) all_orders: u64,
     /// Whether the latest orders may be missing.
     pub(super) is_stale: bool,
 }
@@ -77,6 +78,7 @@ impl Work {
             oldest: waiting.collect(),
             to_pack: (work_lists::href(Tab::ToPack), texts.number(oldest.total)),
             has_waiting_mails: has_orders(ToDo::WaitingMail),
+            all_orders: counts.get(Tab::All).orders,
             lacks_fonts: has_orders(ToDo::MissingFont),
             is_stale: counts.stale || oldest.stale,
         })

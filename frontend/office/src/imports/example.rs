@@ -6,6 +6,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use desk::access::Administrator;
 use desk::csv;
 use domain::Money;
+use domain::csv::Dialect;
 use domain::money::has_decimals;
 use futures::stream;
 use shop::Shop;
@@ -30,7 +31,7 @@ pub(super) fn rows(texts: Texts, currency: &str) -> [[String; 7]; 3] {
 pub(crate) async fn download(_: Administrator, shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
     let texts = visitor::texts(&request);
     // Spreadsheets expect semicolons where numbers have a decimal comma.
-    let delimiter = if texts.formats().decimal_separator() == "," { ";" } else { "," };
-    let file = rows(texts, &shop.currency).map(|cells| cells.join(delimiter) + "\r\n").concat();
+    let dialect = if texts.formats().decimal_separator() == "," { Dialect::Semicolon } else { Dialect::Comma };
+    let file = rows(texts, &shop.currency).map(|cells| dialect.row(cells)).concat();
     csv::file("example.csv", stream::once(std::future::ready(Ok(Bytes::from(file)))))
 }

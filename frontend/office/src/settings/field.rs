@@ -21,7 +21,7 @@ pub(super) fn draft_field(texts: Texts, setting: Setting, draft: &Draft, errors:
 /// Returns the empty field of a setting.
 pub(crate) fn field(texts: Texts, setting: Setting) -> Field {
     let control = match setting {
-        Setting::Address | Setting::Hours | Setting::Bank => Control::Lines(3),
+        Setting::Address | Setting::Hours | Setting::Bank | Setting::Notice => Control::Lines(3),
         Setting::Delivery | Setting::Vat | Setting::Mails => Control::Lines(6),
         Setting::Email => Control::Keyboard("email"),
         Setting::Phone => Control::Keyboard("tel"),
@@ -45,6 +45,8 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::Name => words.shop_name(),
         Setting::Address => words.address(),
         Setting::Hours => words.hours(),
+        Setting::Notice => words.notice(),
+        Setting::InvoiceFor => words.invoice_for(),
         Setting::Email => texts.accounts().email(),
         Setting::Phone => texts.addresses().phone(),
         Setting::Country => texts.checkout().country(),
@@ -101,6 +103,7 @@ fn hint(texts: Texts, setting: Setting) -> String {
         Setting::TaxNumber => texts.desk_documents().tax_number_hint().into(),
         Setting::PaymentDays => texts.desk_documents().payment_days_hint().into(),
         Setting::RetentionYears => texts.desk_documents().retention_years_hint().into(),
+        Setting::Notice => words.notice_hint().into(),
         Setting::Url => words.url_hint().into(),
         _ if Setting::PAGES.contains(&setting) => words.page_hint().into(),
         _ => String::new(),

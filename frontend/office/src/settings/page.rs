@@ -19,6 +19,8 @@ use desk::page::{DeskFrame, Notice, Section, frame};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::payments::Status;
+use shop::settings::payments::STAFF;
+use shop::settings::proposals::Proposal;
 use shop::settings::rows::Table;
 use shop::settings::{Draft, EVERYONE, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN};
 use shop::setup::CurrencyLock;
@@ -50,6 +52,17 @@ impl Entries {
 
     pub(super) fn field(&self, texts: Texts, setting: Setting) -> Field {
         draft_field(texts, setting, &self.draft, &self.errors)
+    }
+
+    /// Returns the usual tax rates for a shop that has a country and no rates. A page with other entries proposes none, because
+    /// it may be one form, which would save them unseen.
+    pub(super) fn proposed_rates(&self) -> Option<String> {
+        let is_open = self.draft.texts[&Setting::Vat].is_empty()
+            && self.submission.form.texts.is_empty()
+            && self.submission.tables.is_empty();
+        Proposal::from_country(self.draft.texts[&Setting::Country].to_uppercase().parse().ok()?)
+            .tax_rates
+            .filter(|_| is_open)
     }
 
     /// Returns the box that removes a secret.
@@ -122,7 +135,7 @@ impl SettingsPage {
             frame: frame(request, texts.desk().settings()),
             desk: DeskFrame::new(shop, session, Section::Settings),
             baseline: entries.draft.baseline.clone(),
-            is_joint: has_foreign_errors || (sent.is_none() && has_entries),
+            is_joint: has_foreign_errors || entries.submission.is_joint || (sent.is_none() && has_entries),
             sections: sections.into(),
             legal_texts: legal::links(&shop.settings.current(), texts),
             corrections,
@@ -134,7 +147,7 @@ impl SettingsPage {
     /// Adds the result of a form, in a section or above all.
     pub(super) fn with_notice(mut self, section: Option<SettingsSection>, notice: Option<Notice>) -> Self {
         match self.sections.iter_mut().find(|view| Some(view.section) == section) {
-            Some(view) => view.notice = notice,
+            Some(view) => view.notice = view.notice.take().or(notice),
             None => self.notice = notice,
         }
         self
@@ -177,13 +190,20 @@ impl SectionView {
             SettingsSection::Tax => {
                 view.fields = vec![tax_mode(entries, texts), half(Setting::TaxNumber)];
                 view.add_table(Table::Tax, shop, entries, texts);
+                view.notice = entries.proposed_rates().map(|_| Notice::done(texts.desk_settings().proposed_rates()));
             }
             SettingsSection::Payment => {
                 let stripe = StripeView::new(shop, entries, status, texts);
                 view.hidden.extend(stripe.has_key.then(|| (ONLINE_TICKS.to_owned(), String::new())));
                 view.payments = Some(PaymentsView::new(entries, stripe, texts));
-                view.fields =
-                    vec![entries.field(texts, Setting::Bank), half(Setting::PaymentDays), half(Setting::AdvanceDays)];
+                let credit =
+                    choices::pairs(["", EVERYONE, STAFF].into_iter().zip(texts.desk_settings().invoice_choices()));
+                view.fields = vec![
+                    entries.choice(texts, Setting::InvoiceFor, credit),
+                    entries.field(texts, Setting::Bank),
+                    half(Setting::PaymentDays),
+                    half(Setting::AdvanceDays),
+                ];
             }
             SettingsSection::Orders => {
                 view.hidden = vec![("orders.ticks".to_owned(), String::new())];

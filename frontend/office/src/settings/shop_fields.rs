@@ -42,7 +42,7 @@ pub(super) fn fields(
     let mut fields = vec![field(Setting::Name), field(Setting::Email), field(Setting::Phone)];
     fields.extend([country_field, zone, currency(shop, entries, lock, texts)]);
     fields.extend(address(entries.field(texts, Setting::Address), country, code, texts));
-    fields.extend([region, entries.field(texts, Setting::Hours)]);
+    fields.extend([region, entries.field(texts, Setting::Hours), entries.field(texts, Setting::Notice)]);
     let hidden = vec![
         ("country.shown".to_owned(), stored_country.clone()),
         ("currency.shown".to_owned(), code_of(&shop.currency).to_owned()),

@@ -44,7 +44,7 @@ pub(super) async fn check(shop: &Shop, form: &SettingsForm, texts: Texts) -> (No
         return (Notice::refusal(words.not_checked()), vec![key_error(message)]);
     }
     let name = describe(key, texts);
-    match shop.payments.check_key(key).await {
+    match shop.payments.test_key(key).await {
         Ok(()) => (Notice::done(words.check_passed(name)), Vec::new()),
         Err(failure @ Failure::BadKey(_)) if typed.is_some() => {
             (Notice::refusal(words.check_failed(name)), vec![key_error(explain(&failure, texts))])

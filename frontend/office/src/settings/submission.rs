@@ -55,6 +55,8 @@ pub(super) struct Submission {
     pub(super) form: SettingsForm,
     /// The section that is saved by itself; `None` for a form with any settings.
     pub(super) section: Option<SettingsSection>,
+    /// Whether the page's script has added the other sections with unsaved entries.
+    pub(super) is_joint: bool,
     pub(super) action: Action,
     /// The tables whose rows have errors, or are still being edited.
     pub(super) tables: BTreeMap<Table, TypedRows>,
@@ -76,6 +78,7 @@ impl Submission {
         let section = fields.remove("section");
         let mut submission = Self {
             section: SettingsSection::ALL.into_iter().find(|one| Some(one.name()) == section.as_deref()),
+            is_joint: fields.remove("joint").is_some(),
             action: read_action(&mut fields),
             ..Self::default()
         };

@@ -55,7 +55,10 @@ impl TableView {
                 whole.value.clone_from(&typed.shown);
                 (typed.rows.clone(), typed.errors.as_slice())
             }
-            None => (table.to_rows(&whole.value, currency, texts)?, [].as_slice()),
+            None => match entries.proposed_rates().filter(|_| table == Table::Tax) {
+                Some(rates) => (table.to_rows(&rates, currency, texts)?, [].as_slice()),
+                None => (table.to_rows(&whole.value, currency, texts)?, [].as_slice()),
+            },
         };
         let columns = Columns::new(table, &rows, settings, texts);
         let view = |(index, row): (usize, &Row)| {

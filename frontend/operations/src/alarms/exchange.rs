@@ -93,6 +93,7 @@ impl Alarms {
                 Some(PaymentFault::LiveKeyInSimulation)
             }
             Status::Failing(Failure::BadKey(_)) => Some(PaymentFault::BadKey),
+            Status::Failing(Failure::Refused { .. }) => Some(PaymentFault::AccountRefuses),
             Status::Failing(_) => Some(PaymentFault::ProviderDown),
         };
         let mail = self.shop.mailer.status();

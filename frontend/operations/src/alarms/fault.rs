@@ -48,6 +48,7 @@ pub(super) type Translations = BTreeMap<String, String>;
 pub(super) enum PaymentFault {
     LiveKeyInSimulation,
     BadKey,
+    AccountRefuses,
     ProviderDown,
 }
 

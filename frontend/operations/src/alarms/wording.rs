@@ -213,6 +213,7 @@ impl Writer<'_> {
                 self.texts.desk_online().live_key_in_simulation().into()
             }
             Fault::Payment(PaymentFault::BadKey) => self.texts.desk_online().bad_key().into(),
+            Fault::Payment(PaymentFault::AccountRefuses) => self.texts.desk_online().account_refuses().into(),
             Fault::Payment(PaymentFault::ProviderDown) => self.texts.desk_online().provider_down().into(),
         }
     }
@@ -230,6 +231,7 @@ impl Writer<'_> {
             Fault::Certificate { .. } => words.certificate_action(),
             Fault::Payment(PaymentFault::LiveKeyInSimulation) => words.simulation_action(),
             Fault::Payment(PaymentFault::BadKey) => words.key_action(),
+            Fault::Payment(PaymentFault::AccountRefuses) => words.account_action(),
             Fault::Payment(PaymentFault::ProviderDown) => words.provider_action(),
         }
     }
@@ -242,7 +244,7 @@ impl Writer<'_> {
             Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => {
                 Some((BACKUP_PAGE.into(), self.texts.alarms().check_backups()))
             }
-            Fault::Payment(PaymentFault::BadKey) => {
+            Fault::Payment(PaymentFault::BadKey | PaymentFault::AccountRefuses) => {
                 Some((setting(Setting::StripeKey), self.texts.desk_online().check_key()))
             }
             Fault::Replica { .. }

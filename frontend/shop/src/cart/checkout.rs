@@ -7,7 +7,7 @@ use crate::checkout::Bought;
 use crate::session::{Seen, Session};
 use crate::settings::Recipient;
 use crdt::{CounterMap, EditError, Object};
-use domain::order::Receipt;
+use domain::order::{Purchase, Receipt};
 use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, IdempotencyKey, Problem, ProblemKind, shortfall};
 use futures::future::join_all;
@@ -149,6 +149,7 @@ impl Carts {
         let (mut purchase, mut step) = CartCheckout::begin(cart_orders, key.clone(), compares);
         let mut written = None;
         let mut customer = None;
+        let mut quote = Vec::new();
         loop {
             step = match step {
                 CheckoutStep::Decide => {
@@ -157,15 +158,17 @@ impl Carts {
                     next
                 }
                 CheckoutStep::Compare(basket) => {
-                    let is_as_seen = self.is_as_seen(&basket, snapshot, seen).await
-                        && self.checkout.has_total(&basket, recipient.as_ref(), *total_cents, seen).await;
+                    let confirmed = self.checkout.confirm(&basket, recipient.as_ref(), *total_cents, seen).await;
+                    let is_as_seen = confirmed.is_some() && self.is_as_seen(&basket, snapshot, seen).await;
+                    quote = confirmed.unwrap_or_default();
                     purchase.compared(basket, is_as_seen)
                 }
                 CheckoutStep::LoadOrder(order) => {
                     purchase.handle_loaded_order(self.checkout.load_and_remember_order(order, seen).await)
                 }
                 CheckoutStep::Buy(order, basket) => {
-                    let order_request = domain::order::Purchase::new(order, buyer.clone(), basket);
+                    let order_request =
+                        Purchase { quote: quote.clone(), ..Purchase::new(order, buyer.clone(), basket) };
                     let bought = match recipient.as_ref().filter(|_| purchase.is_first_attempt()) {
                         Some(recipient) => self.checkout.buy_for(order_request, recipient, seen).await,
                         None => self.checkout.buy_with_id(order_request, recipient.as_ref(), seen).await,

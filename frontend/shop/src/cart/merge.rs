@@ -148,7 +148,13 @@ mod tests {
 
     #[test]
     fn titles_whose_quantity_has_changed_are_not_reported() {
-        let line = |item, quantity| CartLine { item: ItemId(item), quantity, put_in_at_cents: None, book: None };
+        let line = |item, quantity| CartLine {
+            item: ItemId(item),
+            quantity,
+            put_in_at_cents: None,
+            book: None,
+            is_archived: false,
+        };
         let cart = Cart { lines: vec![line(4, 5), line(7, 1)] };
         let merged = CartMerge(vec![merged_title(4, 2, 3), merged_title(7, 1, 1), merged_title(9, u64::MAX, 1)]);
         assert_eq!(merged.still_in(&cart).copied().collect::<Vec<_>>(), [merged_title(4, 2, 3)]);

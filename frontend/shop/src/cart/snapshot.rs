@@ -44,7 +44,9 @@ fn differs<T: PartialEq>(one: Option<T>, other: Option<T>) -> bool {
 
 impl From<&Cart> for CartSnapshot {
     fn from(cart: &Cart) -> Self {
-        let price = |line: &public_api::v1::CartLine| line.book.as_ref().map(|book| book.price_cents);
+        let price = |line: &public_api::v1::CartLine| {
+            line.book.as_ref().map(|book| if line.is_archived { 0 } else { book.price_cents })
+        };
         Self::from_lines(cart.lines.iter().map(|line| (line.item, line.quantity, price(line))))
     }
 }

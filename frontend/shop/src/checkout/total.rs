@@ -1,41 +1,71 @@
 //! Compares the total that a customer saw with what a purchase would cost now.
 
 use super::Checkout;
+use crate::payments::unmet_minimum;
 use crate::session::Seen;
 use crate::settings::Recipient;
 use domain::billing::{Amounts, goods_cents};
 use domain::sale::{Basket, Line, SoldLine};
 use domain::tax::Taxes;
+use domain::{Problem, ProblemKind};
 use futures::future::join_all;
 use pricing::QuoteLine;
 
 impl Checkout {
-    /// Returns the lines with their prices and tax classes, as far as this frontend knows them; `None` if a book can't be loaded.
+    /// Returns the lines with their prices and tax classes, as far as this frontend knows them; `None` if a book can't be
+    /// loaded, or is archived.
     pub async fn quote_lines(&self, lines: &[Line], seen: &Seen) -> Option<Vec<QuoteLine>> {
         let quote = async |line: &Line| {
-            let found = self.browse.book(line.item, seen).await.ok()?;
+            let found = self.browse.offered_book(line.item, seen).await.ok()?;
             Some(QuoteLine::new(found.value.state(), line.quantity))
         };
         join_all(lines.iter().map(quote)).await.into_iter().collect()
     }
 
-    /// Whether the order of this basket would have this total in cents, with delivery and tax. `None` matches every total,
-    /// and an unknown price no other.
-    pub async fn has_total(
+    /// Returns the quote with which a purchase has this total in cents, with delivery and tax; `None` if the total is another one
+    /// now, or unknown. Without a total, the quote may be empty.
+    pub async fn confirm(
         &self,
         basket: &Basket,
         recipient: Option<&Recipient>,
         total_cents: Option<u64>,
         seen: &Seen,
-    ) -> bool {
-        let Some(total_cents) = total_cents else { return true };
-        let Some(lines) = self.quote_lines(basket.lines(), seen).await else { return false };
+    ) -> Option<Vec<QuoteLine>> {
+        let lines = self.quote_lines(basket.lines(), seen).await;
+        let Some(total_cents) = total_cents else { return Some(lines.unwrap_or_default()) };
+        let lines = lines?;
         let settings = self.settings.current();
         let amounts = match recipient {
-            Some(recipient) => Some(amounts(recipient, &lines)),
-            None => settings.pricing.quote(None, &lines, settings.today(), &self.currency).ok(),
+            Some(recipient) => amounts(recipient, &lines),
+            None => settings.pricing.quote(None, &lines, settings.today(), &self.currency).ok()?,
         };
-        amounts.is_some_and(|amounts| amounts.total_cents() == total_cents)
+        (amounts.total_cents() == total_cents).then_some(lines)
+    }
+
+    /// Returns the quote for a form that has shown the price of one copy. It is empty unless the book has that price.
+    pub async fn quote_at(&self, line: Line, shown_cents: Option<u64>, seen: &Seen) -> Vec<QuoteLine> {
+        let Some(shown_cents) = shown_cents else { return Vec::new() };
+        let mut quote = self.quote_lines(&[line], seen).await.unwrap_or_default();
+        quote.retain(|one| u64::from(one.line.cost.cents()) == shown_cents);
+        quote
+    }
+
+    /// Fails with 409 if the order is to be paid online, and the provider does not take so small an amount.
+    pub async fn check_minimum(
+        &self,
+        lines: &[Line],
+        recipient: Option<&Recipient>,
+        seen: &Seen,
+    ) -> Result<(), Problem> {
+        let Some(recipient) = recipient.filter(|recipient| recipient.pays_online()) else { return Ok(()) };
+        let Some(lines) = self.quote_lines(lines, seen).await else { return Ok(()) };
+        let Some(cents) = unmet_minimum(amounts(recipient, &lines).total_cents(), &self.currency) else {
+            return Ok(());
+        };
+        let detail = format!(
+            "An online payment needs a total of at least {cents} cents: nothing was bought. Choose another way to pay."
+        );
+        Err(Problem::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
     }
 }
 

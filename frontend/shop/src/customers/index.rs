@@ -51,8 +51,15 @@ impl Customers {
     fn terms(&self, SealedCustomer { id, sealed }: &SealedCustomer) -> CustomerTerms {
         let terms = self.open::<Customer>(*id, sealed).map(|customer| {
             let others = [&customer.company, &customer.delivery_name, &customer.billing_name];
-            let names: Vec<&str> =
+            let mut names: Vec<&str> =
                 std::iter::once(&customer.name).chain(others.into_iter().flatten()).map(PersonalText::as_str).collect();
+            let addresses = || customer.address.iter().chain(&customer.billing_address);
+            let codes: Vec<&str> =
+                addresses().flat_map(|address| &address.postal_code).map(PersonalText::as_str).collect();
+            let joined_codes: Vec<String> = codes.iter().map(|code| code.replace(' ', "")).collect();
+            names.extend(codes.into_iter().chain(joined_codes.iter().map(String::as_str)));
+            names.extend(addresses().flat_map(|address| [address.street.as_str(), address.city.as_str()]));
+            names.extend(addresses().flat_map(|address| &address.line2).map(PersonalText::as_str));
             let phone = customer.phone.as_ref().map_or("", PersonalText::as_str);
             self.search_key.customer_terms(&names, customer.email_text(), phone)
         });

@@ -7,6 +7,7 @@ use super::OrderReader;
 use crate::browse::Book;
 use crate::session::Seen;
 use domain::calendar::{Date, add_days};
+use domain::code::Code;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{ItemId, Problem};
@@ -97,7 +98,7 @@ pub struct TopSeller {
     pub item: ItemId,
     /// The book; `None` if it can't be shown now.
     pub book: Option<Arc<Book>>,
-    /// The copies that were sold, without those that were cancelled or returned.
+    /// The copies that were sold, and have not returned to the shelf.
     pub copies: u64,
 }
 
@@ -164,7 +165,7 @@ impl OrderReader {
         Ok(stream::iter(sold.value).map(look_up).buffered(MAX_LOOKUPS).collect().await)
     }
 
-    fn period(&self, first: Date, last: Date) -> Period {
+    pub(super) fn period(&self, first: Date, last: Date) -> Period {
         Period { first, last, zone: self.settings.current().zone().clone() }
     }
 
@@ -174,7 +175,7 @@ impl OrderReader {
         if words.is_empty() {
             return Some(Vec::new());
         }
-        let request = SearchRequest { q: text.trim().to_owned(), limit: MAX_BOOKS, ..SearchRequest::default() };
+        let request = SearchRequest { q: Code::read(text).to_string(), limit: MAX_BOOKS, ..SearchRequest::default() };
         let books = match self.browse.search(request, &Seen::default()).await {
             Ok(found) => found.value.books,
             Err(problem) => return (problem.status < 500).then(Vec::new),

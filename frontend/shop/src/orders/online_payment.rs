@@ -2,6 +2,7 @@
 //!
 //! The work can stop after any step, so a page may give up on it: the outbox does the rest.
 
+mod review;
 mod session_request;
 
 use super::OrderReader;
@@ -16,6 +17,7 @@ use order_rules::ledger::join;
 use order_rules::listing::{Page, Tab};
 use order_rules::online_payment::steps::{self, Answer, Call, PaymentStep};
 use order_rules::online_payment::{is_awaited, is_overdue, is_undecided, lost_session, obstacles, reference};
+use order_rules::tasks::Task;
 use payments::stripe::{currency_for, is_test_key};
 use payments::{Failure, Provider};
 use serve::{KeyedLock, clock};
@@ -127,7 +129,7 @@ impl OnlinePayments {
     }
 
     /// Does a task of the outbox in the background, so that a slow provider holds up no other task.
-    pub(super) fn queue_payment(self: &Arc<Self>, mut order: Order) {
+    pub(super) fn queue_payment(self: &Arc<Self>, mut order: Order, task: Task) {
         let (service, id) = (Arc::clone(self), order.id);
         if self.limits.queued.is_under_way(&id) {
             return;
@@ -138,6 +140,9 @@ impl OnlinePayments {
             // The turn comes first, so that the order's page does not wait for the queue.
             let work = Box::pin(async {
                 let _turn = limits.outbox.acquire().await;
+                if task == Task::Review {
+                    service.review_on_schedule(&mut order).await?;
+                }
                 limits.orders.run_locked(id, service.settle_and_observe(&mut order)).await
             });
             drop(limits.queued.run_locked(id, work).await);
@@ -162,8 +167,7 @@ impl OnlinePayments {
                     steps::next(order, call, answer, clock::trusted_ms())
                 }
                 PaymentStep::Record(event) => {
-                    let recorded = self.orders.add_event(order, event.into(), OperatorName::default()).await;
-                    *order = join(order.clone(), recorded.map_err(|problem| own_failure(order, &problem))?);
+                    self.record(order, event).await?;
                     steps::first(order)
                 }
                 PaymentStep::Retry(failure) => return Err(failure),
@@ -176,6 +180,12 @@ impl OnlinePayments {
             // The catalogs push the new stock too, but this is sooner.
             order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
         }
+        Ok(())
+    }
+
+    async fn record(&self, order: &mut Order, event: PaymentEvent) -> Result<(), Failure> {
+        let recorded = self.orders.add_event(order, event.into(), OperatorName::default()).await;
+        *order = join(order.clone(), recorded.map_err(|problem| own_failure(order, &problem))?);
         Ok(())
     }
 
@@ -197,7 +207,13 @@ impl OnlinePayments {
             Call::Refunds { payment, .. } => provider.refunds(payment).await.map(Answer::Refunds),
             Call::Refund(request) => provider.refund(request, currency).await.map(Answer::Refund),
         };
-        self.payments.observe(key, answer.as_ref().err());
+        match (call, &answer) {
+            (Call::Open, Ok(_)) => self.payments.record(key, None),
+            (Call::Open, Err(failure @ Failure::Refused { .. })) if is_awaited(order) && !failure.is_about_amount() => {
+                Box::pin(self.payments.examine_refusal(key, order.number)).await;
+            }
+            _ => self.payments.observe(key, answer.as_ref().err()),
+        }
         answer
     }
 }

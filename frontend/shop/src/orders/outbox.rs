@@ -43,10 +43,10 @@ impl OrderService {
         let (payments, others): (Vec<_>, Vec<_>) = leased
             .into_iter()
             .filter(|(order, task)| !self.is_held(order, *task))
-            .partition(|(_, task)| matches!(task, Task::Collect | Task::Refund));
+            .partition(|(_, task)| matches!(task, Task::Collect | Task::Refund | Task::Review));
 
-        for (order, _) in payments {
-            self.online_payments.queue_payment(order);
+        for (order, task) in payments {
+            self.online_payments.queue_payment(order, task);
         }
         let attempts: Vec<_> = others.iter().map(|(order, task)| self.try_task(order, *task)).collect();
         join_all(attempts).await.contains(&true) || others.len() < count
@@ -86,7 +86,7 @@ impl OrderService {
             Task::Remind => EventKind::Reminded,
             Task::Lapse => return self.orders.lapse_order(order.number).await,
             // `mail_queue` and `queue_payment` do these.
-            Task::Mail(_) | Task::ShopMail(_) | Task::Collect | Task::Refund => return Ok(order.clone()),
+            Task::Mail(_) | Task::ShopMail(_) | Task::Collect | Task::Refund | Task::Review => return Ok(order.clone()),
             Task::Restock(one) => self.restock(order, one).await.map(|()| EventKind::Restocked(one))?,
             Task::Erase => self.lookups.forget(order).await.map(|()| EventKind::Erased)?,
             Task::EraseInvoiceAddress => EventKind::InvoiceAddressErased,

@@ -5,10 +5,12 @@ use crate::settings::ShopSettings;
 use domain::booking::Booking;
 use domain::calendar::{Date, add_days};
 use domain::event::EventKind;
+use domain::online_payment::PaymentEvent;
 use domain::order::{Latest, Order};
 use domain::tracking::{Tracking, TrackingChange};
 use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
 use order_rules::events::takes_tracking;
+use order_rules::step_obstacle::{StepObstacle, step_obstacle};
 use order_rules::uncollected;
 
 /// The number of shipped orders in which the usual carrier is looked for.
@@ -45,7 +47,12 @@ impl OrderService {
         if step.has_other_lines() {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
+        let is_reviewed = self.review_payment(step.order, to).await?;
         let mut order = self.orders.advance_order(step.order.number, to, step.by).await?.order;
+        if !is_reviewed {
+            let note = PaymentEvent::NotReviewed(to).into();
+            order = self.orders.add_event(&order, note, OperatorName::default()).await.unwrap_or(order);
+        }
         if to == Fulfilment::Cancelled {
             // The catalogs push the new stock too, but this is sooner.
             order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
@@ -55,6 +62,20 @@ impl OrderService {
             order = self.record_author(order, step.by.clone()).await;
         }
         Ok(order)
+    }
+
+    /// Asks the payment provider before books leave. Returns whether it has answered, and fails if its news stand in the way.
+    async fn review_payment(&self, order: &Order, to: Fulfilment) -> Result<bool, Problem> {
+        if to == Fulfilment::Cancelled || !order.fulfilment().next().contains(&to) {
+            return Ok(true);
+        }
+        let mut current = order.clone();
+        let result = self.online_payments.review(&mut current).await;
+        match step_obstacle(&current, to).filter(|obstacle| Some(*obstacle) != step_obstacle(order, to)) {
+            Some(StepObstacle::Prohibition(prohibition)) => Err(prohibition.into()),
+            Some(StepObstacle::Warning(_)) => Err(Problem::definite(409, ProblemKind::OrderChanged, "")),
+            None => Ok(result.is_ok()),
+        }
     }
 
     /// Marks an order as sent or handed over. The tracking is recorded first, because the step releases the customer's mail.

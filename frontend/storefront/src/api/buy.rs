@@ -44,6 +44,7 @@ async fn buy_one(
         buyer: Buyer::default(),
         key,
         recipient: None,
+        quote: Vec::new(),
     };
     let mut session = visitor::session_or_new(request, &shop.signer);
     let receipt = shop.checkout.buy(&purchase, &mut session.seen).await.map_err(|error| Problem::from(&error))?.receipt;

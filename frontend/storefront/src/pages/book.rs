@@ -151,7 +151,8 @@ pub(super) async fn buy(
     check_anonymous_form(&shop, &request, &format!("/books/{item}")).await?;
     let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}"));
     let line = line(item, &order).map_err(back)?;
-    let purchase = purchase(line, &order, &session).map_err(back)?;
+    let quote = shop.checkout.quote_at(line, order.price, &session.seen).await;
+    let purchase = KeyedPurchase { quote, ..purchase(line, &order, &session).map_err(back)? };
     let outcome = match NewPrice::if_changed(&shop, &request, item, order.price, FORM).await {
         None => shop.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
         Some(new_price) => match shop.checkout.has_order(&purchase).await {
@@ -186,6 +187,7 @@ fn purchase(line: Line, order: &PurchaseForm, session: &Session) -> Result<Keyed
             Problem::missing("key", "The form has no key: open the book again and press Buy now there.")
         })?,
         recipient: None,
+        quote: Vec::new(),
     })
 }
 
@@ -229,8 +231,7 @@ async fn refused(
                 ("key", key.to_string()),
                 ("quantity", line.quantity.units().to_string()),
             ];
-            // The purchase may have succeeded. Then the retry must return the order, whatever the book costs now.
-            fields.extend(price.filter(|_| problem.definite).map(|cents| ("price", cents.to_string())));
+            fields.extend(price.map(|cents| ("price", cents.to_string())));
             let retry = Retry { action: format!("/books/{item}/buy"), fields, hint: RetrySafety::BuysOnce };
             return Err(PageRefusal::from(problem).with_retry(retry).with_way_back(format!("/books/{item}")));
         }

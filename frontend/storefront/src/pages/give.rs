@@ -11,7 +11,8 @@ use super::price::NewPrice;
 use crate::anonymous::check_anonymous_form;
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{ItemId, Problem};
+use domain::sale::Line;
+use domain::{ItemId, Problem, Quantity};
 use futures::future::join_all;
 use shop::Shop;
 use shop::gifts::{Gift, GiftError, Marked};
@@ -262,6 +263,7 @@ async fn buy_gift(
     let (texts, buyer) = (visitor::texts(request), session.buyer());
     let no = |error: GiftError| GiftRefusal::from_error(texts, error, texts.gifts().all_given());
     let book = gift.book().ok_or(GiftRefusal::unprocessable(texts.gifts().not_a_book()))?;
+    let quote = shop.checkout.quote_at(Line { item: book, quantity: Quantity::ONE }, price, &session.seen).await;
     if let Some(new_price) = NewPrice::if_changed(shop, request, book, price, form_of(book)).await {
         // A repeated purchase returns the existing order, whatever the book costs now.
         let order = gift.order_of(&shop.checkout, &buyer).await.map_err(|error| no(error.into()))?;
@@ -270,6 +272,6 @@ async fn buy_gift(
         }
     }
     let marked = shop.marks.load(gift.list).await.map_err(|error| no(ListError::from(error).into()))?;
-    let receipt = gift.give(&shop.checkout, &marked, &buyer, None, &mut session.seen).await.map_err(no)?;
+    let receipt = gift.give(&shop.checkout, &marked, &buyer, None, &quote, &mut session.seen).await.map_err(no)?;
     Ok(format!("/orders/{}", receipt.order.id))
 }

@@ -3,7 +3,6 @@
 //! The stock on the page may be out of date, so customers may try to buy a line that seems to have too little. Only the
 //! catalogs reject it.
 
-use domain::sale::Line;
 use domain::tax::TaxClass;
 use domain::{Quantity, Shortfall};
 use futures::future::join_all;
@@ -77,7 +76,9 @@ impl CartWords {
         let line = |line| LineWords::from_line(shop, texts, line, refused.iter().find(|short| short.item == line.item));
         let lines = join_all(cart.lines.iter().map(line)).await;
         let total = CartSnapshot::from(cart).total.map(|cents| texts.money(cents, &shop.currency));
-        Self { lines, copies: texts.cart().total().format(cart.units()), total }
+        let copies =
+            cart.lines.iter().filter(|line| !line.is_archived).map(|line| line.quantity).fold(0, u64::saturating_add);
+        Self { lines, copies: texts.cart().total().format(copies), total }
     }
 
     /// Returns the lines with too little stock.
@@ -108,10 +109,10 @@ impl CartWords {
 
 impl LineWords {
     async fn from_line(shop: &Shop, texts: Texts, line: &CartLine, refused: Option<&Shortfall>) -> Self {
-        let CartLine { item, quantity, put_in_at_cents, ref book } = *line;
+        let CartLine { item, quantity, put_in_at_cents, ref book, is_archived } = *line;
         // The cover need not be as recent as the session requires.
         let lookup = shop.browse.book(item, &Seen::default()).await.ok();
-        let (price, sum) = book.as_ref().map_or_else(Default::default, |book| {
+        let (price, sum) = book.as_ref().filter(|_| !is_archived).map_or_else(Default::default, |book| {
             let cents = u64::from(book.price_cents);
             (texts.money(cents, &shop.currency), texts.money(cents.saturating_mul(quantity), &shop.currency))
         });
@@ -139,9 +140,7 @@ impl LineWords {
 
 /// Returns the lines with their prices and tax classes; `None` if a book can't be loaded, or a line exceeds an order's limit.
 pub(super) async fn quote_lines(shop: &Shop, cart: &Cart, seen: &Seen) -> Option<Vec<QuoteLine>> {
-    let line = |line: &CartLine| Some(Line { item: line.item, quantity: line.quantity.try_into().ok()? });
-    let lines: Vec<Line> = cart.lines.iter().map(line).collect::<Option<_>>()?;
-    shop.checkout.quote_lines(&lines, seen).await
+    shop.checkout.quote_lines(&cart.offered_lines()?, seen).await
 }
 
 /// Returns why this number of copies can't be bought: the answer of a catalog, or otherwise the known stock.

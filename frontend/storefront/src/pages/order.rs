@@ -178,8 +178,8 @@ fn payment_notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
         if order.paid_cents() > order.refunded_cents() && order.payment_due_cents() == 0 {
             notes.insert(0, texts.order_page().paid_in_full().into());
         }
-    } else if online_payment::automatic_refund(order).is_none() {
-        notes.push(texts.orders().refund_due(texts.money(order.refund_due_cents(), currency)));
+    } else if let cents @ 1.. = online_payment::staff_refund_cents(order) {
+        notes.push(texts.orders().refund_due(texts.money(cents, currency)));
     }
     notes
 }

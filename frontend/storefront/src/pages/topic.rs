@@ -66,15 +66,16 @@ pub(super) async fn topic(
         return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     let href = topic_href(&topic);
+    let label = text::topic_label(texts, &topic);
     let answer = page(
         StatusCode::OK,
         &TopicPage {
-            frame: Frame::titled(&request, &topic).with_session(&shop, &visit.session),
+            frame: Frame::titled(&request, label).with_session(&shop, &visit.session),
             above: TopicLink::above(&topic),
             // If the topic tree is not available, the books are shown without it.
             below: topics.map_or_else(|_| Vec::new(), |topics| below(texts, &topics.value, &topic)),
-            topic: domain::topic::name(&topic).to_owned(),
-            more: texts.browse().more_of_topic(domain::topic::name(&topic)),
+            topic: domain::topic::name(label).to_owned(),
+            more: texts.browse().more_of_topic(domain::topic::name(label)),
             books: part.books.iter().map(|book| Card::from_book(texts, book, &shop.currency)).collect(),
             next: part.next.map(|last| format!("{href}?cursor={}", Cursor(last))),
             first: after.map(|_| href),

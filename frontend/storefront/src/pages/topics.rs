@@ -25,7 +25,11 @@ pub(super) struct Tile {
 
 impl Tile {
     pub(super) fn from_topic(texts: Texts, topic: &TopicCount) -> Self {
-        Self { href: topic_href(&topic.topic), topic: topic.topic.clone(), titles: texts.titles(topic.titles) }
+        Self {
+            href: topic_href(&topic.topic),
+            topic: text::topic_label(texts, &topic.topic).to_owned(),
+            titles: texts.titles(topic.titles),
+        }
     }
 }
 

@@ -167,7 +167,7 @@ texts! {
         all_well: en "All is well", de "Alles in Ordnung";
         watched:
             en "The shop watches its replicas, disks, clocks, backups, certificate, mail and online payment.",
-            de "Der Shop überwacht seine Replikate, Festplatten, Uhren und Sicherungen, sein Zertifikat, E-Mail und Online-Zahlung.";
+            de "Der Shop überwacht seine Serverprogramme, Festplatten, Uhren und Sicherungen, sein Zertifikat, E-Mail und Online-Zahlung.";
         raised_since(time): en "Alarm since {time}", de "Alarm seit {time}";
         not_raised: en "No alarm yet", de "Noch kein Alarm";
         receivers: en "Where alarms go", de "Wohin Alarme gehen";
@@ -223,5 +223,9 @@ texts! {
             en "The service has no check at this address, so it would not notice an outage. Copy the address from there again.",
             de "Der Dienst kennt diese Adresse nicht und würde keinen Ausfall bemerken. Kopieren Sie die Adresse dort noch einmal.";
         heartbeat_fails(reason): en "The shop’s heartbeat does not arrive. {reason}", de "Das Lebenszeichen des Shops kommt nicht an. {reason}";
+
+        account_action:
+            en "Look for open tasks in Stripe’s dashboard. Then press “Test the key” in the settings.",
+            de "Sehen Sie im Dashboard von Stripe nach offenen Aufgaben. Testen Sie dann den Schlüssel in den Einstellungen.";
     }
 }

@@ -18,5 +18,7 @@ texts! {
         subtopics: en "Subtopics", de "Unterthemen";
         no_more_books: en "There are no more books on this shelf.", de "In diesem Regal stehen keine weiteren Bücher.";
         more_of_topic(topic): en "More of {topic}", de "Mehr aus „{topic}“";
+
+        other_books: en "Other books", de "Weitere Bücher";
     }
 }

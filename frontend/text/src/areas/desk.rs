@@ -15,7 +15,7 @@ texts! {
         search_hint: en "Order, customer or book", de "Name, Nummer, Buch";
         view_shop: en "View shop", de "Zum Shop";
         orders: en "Orders", de "Bestellungen";
-        replicas: en "Replicas", de "Replikate";
+        replicas: en "Replicas", de "Serverprogramme";
         settings: en "Settings", de "Einstellungen";
         staff: en "Staff", de "Personal";
         save: en "Save", de "Speichern";

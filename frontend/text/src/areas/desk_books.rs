@@ -146,9 +146,8 @@ texts! {
             de "Die Währung des Shops hat keine Nachkommastellen: Ein Preis ist eine ganze Zahl, etwa 1250.";
         tax_class: en "Tax class", de "Steuerklasse";
         tax_class_hint:
-            en "Other goods than books usually have the class “standard”. The rates of each class are in the settings.",
-            de "Andere Waren als Bücher haben meist die Klasse „standard“. Die Sätze jeder Klasse stehen in den Einstellungen.";
-        books_class: en "books", de "books (Bücher)";
+            en "The rates of each class are in the settings.",
+            de "Die Sätze jeder Klasse stehen in den Einstellungen.";
         invalid_tax_class: en "Choose a class from the list.", de "Wählen Sie eine Klasse aus der Liste.";
         price_jump(old, new):
             en "From {old} to {new} is a factor of ten or more. Nothing was changed: set the price again to confirm it.",
@@ -219,5 +218,13 @@ texts! {
         language_hint: en "Such as en or English.", de "Etwa de oder Deutsch.";
         description: en "Description", de "Beschreibung";
         required: en "Please fill this in.", de "Bitte ausfüllen.";
+
+        sort: en "Sort by", de "Sortierung";
+        sorts:
+            en ["Latest first", "Title", "Shelf", "Lowest price", "Highest price", "Fewest copies", "Most copies"],
+            de ["Neueste zuerst", "Titel", "Regal", "Niedrigster Preis", "Höchster Preis", "Kleinster Bestand", "Größter Bestand"];
+        too_many_to_sort:
+            en "So many books can be sorted only by title or price. For another order, enter words or a shelf first.",
+            de "So viele Bücher lassen sich nur nach Titel oder Preis sortieren. Geben Sie sonst erst Wörter oder ein Regal ein.";
     }
 }

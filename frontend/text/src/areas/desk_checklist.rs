@@ -49,5 +49,9 @@ texts! {
         backups:
             en ["Arrange backups", "Keep a copy away from the shop’s machine."],
             de ["Datensicherung regeln", "Bewahren Sie eine Kopie an einem anderen Ort auf."];
+
+        invoice:
+            en ["Who may pay by invoice?", "So far any stranger can get books first and pay later. You can keep that for orders that staff enter."],
+            de ["Wer darf auf Rechnung kaufen?", "Bisher bekommen auch Fremde erst die Bücher und zahlen später. Sie können das auf Bestellungen beschränken, die Ihr Team erfasst."];
     }
 }

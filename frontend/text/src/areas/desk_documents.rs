@@ -43,5 +43,9 @@ texts! {
         install_fonts(orders, characters, packages):
             en "The documents of {orders} have no PDF files, because no font on the shop’s machine has these characters: {characters}. Customers get a link to the page instead. Install {packages}, or another font that has them, and restart the shop.",
             de "Zu den Belegen von {orders} gibt es keine PDF-Dateien, weil keine Schrift auf dem Rechner des Ladens diese Zeichen hat: {characters}. Kunden erhalten stattdessen einen Link zur Seite. Installieren Sie {packages} oder eine andere passende Schrift und starten Sie den Laden neu.";
+
+        needs_name:
+            en "Invoices and credit notes wait until the settings have the shop’s name. Then they are issued by themselves.",
+            de "Rechnungen und Korrekturen warten, bis der Name des Ladens in den Einstellungen steht. Dann werden sie von selbst ausgestellt.";
     }
 }

@@ -53,7 +53,7 @@ texts! {
             ),
             de (
                 "Dieser Laden kann das nicht speichern",
-                "Er wurde ohne den Teil gestartet, der Einstellungen und Konten speichert. Wer seinen Server betreibt, muss in env.cfg Cart-Replikate eintragen.",
+                "Er wurde ohne den Teil gestartet, der Einstellungen und Konten speichert. Wer seinen Server betreibt, muss in env.cfg Warenkorb-Programme eintragen.",
             );
         invalid:
             en (

@@ -5,7 +5,6 @@ use crate::macros::texts;
 texts! {
     desk_online: DeskOnlineTexts {
         method: en "Online", de "Online";
-        test_method: en "Test money", de "Testgeld";
         test_mode: en "Payments: test mode", de "Zahlungen: Testmodus";
         simulation: en "Payments: simulated", de "Zahlungen: simuliert";
 
@@ -131,8 +130,8 @@ texts! {
             en ("Your balance at Stripe is too low for this refund.", "Add money in Stripe’s dashboard, or wait for new payments. Then try again."),
             de ("Ihr Guthaben bei Stripe reicht für diese Erstattung nicht.", "Laden Sie es im Dashboard von Stripe auf, oder warten Sie neue Zahlungen ab. Versuchen Sie es dann erneut.");
         refund_disputed:
-            en ("The customer has disputed the payment with their bank, so Stripe makes no refund.", "Answer the dispute in Stripe’s dashboard, and pay nothing back meanwhile. If the bank returns the money, record that as a refund by card; if you win, try again."),
-            de ("Die Kundschaft hat die Zahlung bei ihrer Bank angefochten, daher erstattet Stripe nichts.", "Beantworten Sie die Anfechtung im Dashboard von Stripe, und zahlen Sie solange nichts zurück. Bucht die Bank zurück, tragen Sie das als Erstattung per Karte ein; gewinnen Sie, versuchen Sie es erneut.");
+            en ("The customer has disputed the payment with their bank, so Stripe makes no refund.", "Answer the dispute in Stripe’s dashboard, and pay nothing back meanwhile. If the bank returns the money and that does not appear here, record that as a refund by card; if you win, try again."),
+            de ("Die Kundschaft hat die Zahlung bei ihrer Bank angefochten, daher erstattet Stripe nichts.", "Beantworten Sie die Anfechtung im Dashboard von Stripe, und zahlen Sie solange nichts zurück. Bucht die Bank zurück und erscheint das hier nicht, tragen Sie das als Erstattung per Karte ein; gewinnen Sie, versuchen Sie es erneut.");
         refund_made_before:
             en ("Stripe says that this money is refunded already.", "Try again: the shop then reads the refunds at Stripe, and asks only for the rest."),
             de ("Laut Stripe ist dieses Geld schon erstattet.", "Versuchen Sie es erneut: Der Shop liest dann die Erstattungen bei Stripe und fordert nur den Rest an.");
@@ -188,5 +187,36 @@ texts! {
             de "Wir erstatten {amount} auf die Karte, mit der Sie bezahlt haben";
         credit_on_card: en "Refunded to the card with which you paid", de "Auf die Karte erstattet, mit der Sie bezahlt haben";
         document_test: en "Test payment: no real money was paid.", de "Testzahlung: Es wurde kein echtes Geld gezahlt.";
+
+        refund_held:
+            en "Stripe has not paid this refund yet, usually because your balance there is too low. Check it in Stripe’s dashboard, and pay nothing back another way.",
+            de "Stripe hat diese Erstattung noch nicht ausgezahlt, meist weil Ihr Guthaben dort nicht reicht. Prüfen Sie es im Dashboard von Stripe, und zahlen Sie nichts anders zurück.";
+        cancel_paid_back:
+            en "The payment was refunded or disputed at Stripe. Hand out no books: cancel the order, or record a new payment under “Payments”.",
+            de "Die Zahlung wurde bei Stripe erstattet oder angefochten. Geben Sie keine Bücher heraus: Stornieren Sie, oder tragen Sie unter „Zahlungen“ eine neue Zahlung ein.";
+        partly_paid_back(amount):
+            en "{amount} went back to the customer at Stripe, without a cancellation or a return here. Check whether they are to get all books.",
+            de "{amount} gingen bei Stripe an die Kundschaft zurück, ohne Stornierung oder Rückgabe hier. Prüfen Sie, ob sie alle Bücher bekommen soll.";
+        stopped_by_refund:
+            en "The order stays as it was: Stripe reports a refund or a dispute.",
+            de "Die Bestellung bleibt, wie sie war: Stripe meldet eine Erstattung oder Anfechtung.";
+        is_paid_back:
+            en "Stripe reports a refund or a dispute. Open the order.",
+            de "Stripe meldet eine Erstattung oder Anfechtung. Öffnen Sie die Bestellung.";
+        disputed: en "Disputed", de "Angefochten";
+        answer_dispute:
+            en "The customer has disputed the payment with their bank. Answer in Stripe’s dashboard; the result appears here by itself.",
+            de "Die Kundschaft hat die Zahlung bei ihrer Bank angefochten. Antworten Sie im Dashboard von Stripe; das Ergebnis erscheint hier von selbst.";
+        inquiry: en "The customer’s bank asks about the payment", de "Die Bank der Kundschaft fragt zur Zahlung nach";
+        chargeback: en "Taken back by the bank", de "Von der Bank zurückgebucht";
+        dispute_lost: en "Dispute lost", de "Anfechtung verloren";
+        dispute_won: en "Dispute ended in your favour", de "Anfechtung zu Ihren Gunsten beendet";
+        not_reviewed: en "Stripe could not be asked for refunds and disputes", de "Stripe ließ sich nicht nach Erstattungen und Anfechtungen fragen";
+        not_reviewed_advice:
+            en "Look the payment up in its dashboard. A restricted key needs the right to read both.",
+            de "Sehen Sie die Zahlung im Dashboard nach. Ein eingeschränkter Schlüssel braucht das Recht, beides zu lesen.";
+        account_refuses:
+            en "Stripe takes no payments for your account, so the checkout does not offer them. The settings show Stripe’s reason. The other ways to pay go on.",
+            de "Stripe nimmt für Ihr Konto keine Zahlungen an, daher bietet die Kasse sie nicht an. Den Grund zeigen die Einstellungen. Die anderen Zahlungsarten gehen weiter.";
     }
 }

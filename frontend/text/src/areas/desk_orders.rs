@@ -72,7 +72,7 @@ texts! {
             de "Kundendaten der Bestellung {number} löschen?";
         erase_effect:
             en "Name, address and messages are erased on all replicas. An invoice keeps its address. This can’t be undone.",
-            de "Name, Anschrift und Nachrichten werden auf allen Replikaten gelöscht. Eine Rechnung behält ihre Anschrift. Das lässt sich nicht rückgängig machen.";
+            de "Name, Anschrift und Nachrichten werden überall gelöscht. Eine Rechnung behält ihre Anschrift. Das lässt sich nicht rückgängig machen.";
         erase_open:
             en "This order is still open. Afterwards it can’t be delivered, and gets no more mail. Its copies stay reserved until you cancel it.",
             de "Diese Bestellung ist noch offen. Danach lässt sie sich nicht liefern und erhält keine E-Mails mehr. Ihre Exemplare bleiben reserviert, bis Sie sie stornieren.";

@@ -90,5 +90,9 @@ texts! {
         no_bank:
             en "Customers can pay by invoice, but no bank details are set, so invoices do not say how to pay.",
             de "Die Kundschaft kann auf Rechnung zahlen, aber die Bankverbindung fehlt: Rechnungen sagen nicht, wohin zu zahlen ist.";
+
+        only_invoice:
+            en "Customers would have no way left to pay. Tick another one for collections and for deliveries.",
+            de "Der Kundschaft bliebe keine Zahlungsart. Kreuzen Sie für Abholung und Lieferung je eine andere an.";
     }
 }

@@ -7,7 +7,7 @@ texts! {
         units: en { One: "{n} unit", Other: "{n} units" }, de { One: "{n} Exemplar", Other: "{n} Exemplare" };
         titles: en { One: "{n} title", Other: "{n} titles" }, de { One: "{n} Titel", Other: "{n} Titeln" };
         sales: en { One: "{n} sale", Other: "{n} sales" }, de { One: "{n} Verkauf", Other: "{n} Verkäufe" };
-        replicas: en { One: "{n} replica", Other: "{n} replicas" }, de { One: "{n} Replikat", Other: "{n} Replikaten" };
+        replicas: en { One: "{n} replica", Other: "{n} replicas" }, de { One: "{n} Serverprogramm", Other: "{n} Serverprogrammen" };
         holds: en "Yes", de "Ja";
         not_yet: en "Not yet", de "Noch nicht";
         does_not_hold: en "No", de "Nein";
@@ -21,16 +21,16 @@ texts! {
         stop_process: en "Stop its process.", de "Beenden Sie seinen Prozess.";
         remove_lines(name):
             en "Take the lines {name}_ip and {name}_port out of env.cfg, and reload the other replicas.",
-            de "Entfernen Sie die Zeilen {name}_ip und {name}_port aus env.cfg, und laden Sie die anderen Replikate neu.";
+            de "Entfernen Sie die Zeilen {name}_ip und {name}_port aus env.cfg, und laden Sie die anderen Serverprogramme neu.";
         write_lines:
             en "Write it into env.cfg, with a port that is free.",
             de "Tragen Sie es mit einem freien Port in env.cfg ein.";
         copy_data:
             en "On its machine, copy the data from the other replicas.",
-            de "Kopieren Sie auf seinem Rechner die Daten der anderen Replikate.";
+            de "Kopieren Sie auf seinem Rechner die Daten der anderen Serverprogramme.";
         reload_others:
             en "Reload the other replicas, and start it.",
-            de "Laden Sie die anderen Replikate neu, und starten Sie es.";
+            de "Laden Sie die anderen Serverprogramme neu, und starten Sie es.";
         reload_frontends:
             en "Reload the frontends. With only one frontend, the shop is down for a moment.",
             de "Laden Sie die Frontends neu. Gibt es nur eines, ist der Shop kurz nicht erreichbar.";
@@ -41,7 +41,7 @@ texts! {
         is_named_at(address): en "env.cfg names it, at {address}", de "env.cfg nennt es, unter {address}";
         was_removed:
             en "env.cfg names it: it was removed, and replicas that restart no longer know it",
-            de "env.cfg nennt es: Es wurde entfernt, und neu gestartete Replikate kennen es nicht mehr";
+            de "env.cfg nennt es: Es wurde entfernt, und neu gestartete Serverprogramme kennen es nicht mehr";
         not_asked: en "It answers: it was not asked yet", de "Es antwortet: Es wurde noch nicht gefragt";
         no_answer(reason): en "It answers: {reason}", de "Es antwortet: {reason}";
         answers: en "It answers, and is of this cluster", de "Es antwortet und gehört zu diesem Shop";
@@ -63,7 +63,7 @@ texts! {
             de "Es hat seinen Anteil: Es darf nichts allein verkaufen und bekommt Exemplare von Büchern, die sich verkaufen";
         no_layout:
             en "It has its part: no cart replica reports a layout",
-            de "Es hat seinen Teil: Kein Warenkorb-Replikat meldet eine Verteilung";
+            de "Es hat seinen Teil: Kein Warenkorb-Programm meldet eine Verteilung";
         not_in_layout(epoch):
             en "It has its part: it is not in layout {epoch}, and holds nothing",
             de "Es hat seinen Teil: Es fehlt in der Verteilung {epoch} und speichert nichts";
@@ -102,7 +102,7 @@ texts! {
             de "{taker} würde {units} von {titles} übernehmen und dürfte sie von da an verkaufen.";
         would_take_sales(taker, sales):
             en "{taker} would take over {sales} that only order replicas know: their numbers stay.",
-            de "{taker} würde {sales} übernehmen, die nur Bestell-Replikate kennen; ihre Nummern bleiben.";
+            de "{taker} würde {sales} übernehmen, die nur Bestell-Programme kennen; ihre Nummern bleiben.";
         may_still_sell(units, name):
             en "Make sure that its process has ended. If it is only disconnected and still sells, up to {units} may be sold a second time before it hears of this: bookend down {name}",
             de "Vergewissern Sie sich, dass sein Prozess beendet ist. Ist er nur vom Netz getrennt und verkauft weiter, werden bis zu {units} ein zweites Mal verkauft: bookend down {name}";
@@ -129,7 +129,7 @@ texts! {
         nothing_changed: en "Nothing was changed.", de "Nichts wurde geändert.";
         holds_no_stock:
             en "An order replica holds no stock, and copies its orders to the others.",
-            de "Ein Bestell-Replikat hat keinen Bestand und kopiert seine Bestellungen zu den anderen.";
+            de "Ein Bestell-Programm hat keinen Bestand und kopiert seine Bestellungen zu den anderen.";
         orders_are_restored(name):
             en "{name} does not answer. The others restore orders that only it had from the catalogs' journals, with the same ids and numbers.",
             de "{name} antwortet nicht. Bestellungen, die nur dort lagen, stellen die anderen aus den Journalen der Kataloge wieder her, mit denselben Nummern.";
@@ -147,13 +147,13 @@ texts! {
             de "{peer} hat jede Bestellung, die {name} angenommen hat: {name} kennt es nicht";
         only_order_replica:
             en "It is the only order replica: without it nothing is sold. Add another one first.",
-            de "Es ist das einzige Bestell-Replikat: Ohne es wird nichts verkauft. Fügen Sie zuerst ein weiteres hinzu.";
+            de "Es ist das einzige Bestell-Programm: Ohne es wird nichts verkauft. Fügen Sie zuerst ein weiteres hinzu.";
         wait_for_copy:
             en "Wait until another replica has everything, and reload this page.",
-            de "Warten Sie, bis ein anderes Replikat alles hat, und laden Sie diese Seite neu.";
+            de "Warten Sie, bis ein anderes Serverprogramm alles hat, und laden Sie diese Seite neu.";
         one_order_replica_left:
             en "One order replica is left then: each order is on one disk alone, and while it is away nothing is sold.",
-            de "Dann bleibt ein Bestell-Replikat: Jede Bestellung liegt nur auf einer Festplatte, und fällt es aus, wird nichts verkauft.";
+            de "Dann bleibt ein Bestell-Programm: Jede Bestellung liegt nur auf einer Festplatte, und fällt es aus, wird nichts verkauft.";
         next_layout(next, now, moves):
             en "Layout {next} would follow layout {now}. {moves}",
             de "Auf die Verteilung {now} würde die Verteilung {next} folgen. {moves}";

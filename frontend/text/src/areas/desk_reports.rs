@@ -47,5 +47,13 @@ texts! {
         documents: en "Invoices and credit notes", de "Rechnungen und Korrekturen";
         reorder: en "Reorder list", de "Nachbestellliste";
         semicolons: en "With semicolons and decimal commas", de "Für deutsches Excel (Semikolon, Dezimalkomma)";
+
+        distance_sales: en "Net sales to consumers in other EU countries", de "Nettoumsatz mit Privatkundschaft im EU-Ausland";
+        distance_rule:
+            en "Above €10,000 in this year or the last, the VAT of the customer’s country applies. Your sales through other channels count too.",
+            de "Über 10.000 € in diesem oder im letzten Jahr gilt die Umsatzsteuer des Ziellands. Ihre Verkäufe auf anderen Wegen zählen mit.";
+        distance_warning(amount, year):
+            en "In {year} you have sold {amount} net to consumers in other EU countries. Ask your tax adviser when to enter their rates.",
+            de "{year} haben Sie für {amount} netto an Privatkundschaft im EU-Ausland verkauft. Fragen Sie Ihre Steuerberatung, wann Sie die dortigen Sätze eintragen.";
     }
 }

@@ -307,5 +307,25 @@ texts! {
             de "Die Bestellung ist noch nicht bestätigt. Bestellen Sie gleich noch einmal: Sie wird nur einmal angelegt.";
         placed: en "The order is placed.", de "Die Bestellung ist angelegt.";
         placed_hint(number): en "Tell the customer its number: {number}.", de "Nennen Sie die Bestellnummer: {number}.";
+
+        other_layout:
+            en "The scanner has another keyboard layout than this computer. Set it to the computer’s layout with the barcodes in its manual, and scan again.",
+            de "Der Scanner hat eine andere Tastaturbelegung als dieser Rechner. Stellen Sie ihn mit den Strichcodes in seiner Anleitung um, und scannen Sie erneut.";
+        waits_for(order): en "This title waits for order {order}.", de "Dieser Titel liegt für Bestellung {order} bereit.";
+        free_copy: en "Other customers can buy a copy from the shelf.", de "Andere können ein Exemplar aus dem Regal kaufen.";
+        no_free_copy:
+            en "If you have a further copy, add it under “Receive” first.",
+            de "Haben Sie ein weiteres Exemplar, buchen Sie es erst als Wareneingang.";
+        packed_not_counted: en "Packed copies are sold: do not count them.", de "Gepackte Exemplare sind verkauft: Zählen Sie sie nicht mit.";
+        hand_over_order(number, items): en "Hand over order {number} ({items})", de "Bestellung {number} übergeben ({items})";
+        all_waiting: en "All orders that wait for it", de "Alle Bestellungen dazu";
+        collected(number): en "Order {number} is collected. Take no money for it.", de "Bestellung {number} ist abgeholt. Dafür ist nichts zu kassieren.";
+        one_more_step: en "One more step.", de "Noch ein Schritt.";
+        pay_first(number, amount):
+            en "Order {number} has {amount} to pay. Open it to record the money and hand it over. Its books are off this list.",
+            de "Für Bestellung {number} sind {amount} offen. Öffnen Sie sie, um zu kassieren und zu übergeben. Ihre Bücher stehen nicht mehr auf dieser Liste.";
+        look_first(number):
+            en "Open order {number} to see whether it may be handed over. Its books are off this list.",
+            de "Sehen Sie in Bestellung {number} nach, ob sie übergeben werden darf. Ihre Bücher stehen nicht mehr auf dieser Liste.";
     }
 }

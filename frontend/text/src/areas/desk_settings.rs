@@ -52,7 +52,7 @@ texts! {
         no_setting(name): en "There is no setting “{name}”.", de "Eine Einstellung „{name}“ gibt es nicht.";
         no_store:
             en "This shop can’t store settings. Whoever runs it has to add cart replicas to env.cfg.",
-            de "Dieser Laden kann keine Einstellungen speichern. Wer ihn betreibt, muss in env.cfg Warenkorb-Replikate ergänzen.";
+            de "Dieser Laden kann keine Einstellungen speichern. Wer ihn betreibt, muss in env.cfg Warenkorb-Programme ergänzen.";
         store_unavailable:
             en "The shop could not confirm this just now. Please save again; that does no harm.",
             de "Der Laden konnte dies gerade nicht bestätigen. Bitte speichern Sie erneut; das schadet nicht.";
@@ -67,8 +67,8 @@ texts! {
             en "Everything but the currency is saved. Please save again to change it too.",
             de "Alles außer der Währung ist gespeichert. Bitte speichern Sie erneut, um auch sie zu ändern.";
         proposals_saved:
-            en "What is usual in your country was filled in. Please check the time zone, the currency, and “Prices and tax”.",
-            de "Was in Ihrem Land üblich ist, wurde ergänzt. Bitte prüfen Sie Zeitzone, Währung und „Preise und Steuer“.";
+            en "What is usual in your country was filled in. Please check the time zone, the currency, and the section on tax.",
+            de "Was in Ihrem Land üblich ist, wurde ergänzt. Bitte prüfen Sie Zeitzone, Währung und den Abschnitt zur Steuer.";
 
         new_row: en "New row", de "Neue Zeile";
         remove_row: en "Remove", de "Entfernen";
@@ -182,5 +182,17 @@ texts! {
         test_sent:
             en "Saved. The mail server accepted a test mail to the shop's address.",
             de "Gespeichert. Der Mailserver hat eine Test-E-Mail an die Adresse des Ladens angenommen.";
+
+        invoice_for: en "Payment by invoice", de "Kauf auf Rechnung";
+        invoice_choices:
+            en ["Not decided: for every customer", "For every customer", "Only for orders that staff enter"],
+            de ["Nicht entschieden: für alle", "Für alle", "Nur für Bestellungen, die das Team erfasst"];
+        notice: en "Notice for customers", de "Hinweis für die Kundschaft";
+        notice_hint:
+            en "For holidays, for example. It stands on every page of the shop, also at the checkout, until you empty this field.",
+            de "Etwa für Betriebsferien. Er steht auf jeder Seite des Shops, auch an der Kasse, bis Sie dieses Feld leeren.";
+        proposed_rates:
+            en "These rates are usual in your country, and not saved yet. Check that they are current and apply to you, then save.",
+            de "Diese Sätze sind in Ihrem Land üblich und noch nicht gespeichert. Prüfen Sie, ob sie aktuell sind und für Sie gelten, und speichern Sie dann.";
     }
 }

@@ -6,7 +6,7 @@ texts! {
     desk_system: DeskSystemTexts {
         replica_names:
             en "Replicas are called catalogA to catalogZ, orderA to orderZ and cartA to cartZ.",
-            de "Replikate heißen catalogA bis catalogZ, orderA bis orderZ und cartA bis cartZ.";
+            de "Serverprogramme heißen catalogA bis catalogZ, orderA bis orderZ und cartA bis cartZ.";
         is_new:
             en "new in env.cfg: this frontend does not ask it yet",
             de "neu in env.cfg: Dieses Frontend fragt es noch nicht";
@@ -17,7 +17,7 @@ texts! {
             en "The cart layout is changing. The progress is shown below.",
             de "Die Verteilung der Warenkörbe ändert sich. Unten steht der Fortschritt.";
         catalogs: en "Catalogs", de "Kataloge";
-        order_replicas: en "Order replicas", de "Bestell-Replikate";
+        order_replicas: en "Order replicas", de "Bestell-Programme";
         add_replica(name): en "Add another: {name}", de "Ein weiteres hinzufügen: {name}";
         layout(epoch): en "layout {epoch}", de "Verteilung {epoch}";
         journal(id, reason): en "journal {id}: {reason}", de "Journal {id}: {reason}";
@@ -28,9 +28,9 @@ texts! {
         behind(entries): en "{entries} behind", de "{entries} im Rückstand";
         map(frontend, replicas, up):
             en "{frontend} and {replicas} replicas behind it, {up} of them up",
-            de "{frontend} und {replicas} Replikate dahinter, {up} davon in Betrieb";
+            de "{frontend} und {replicas} Serverprogramme dahinter, {up} davon in Betrieb";
         spread: en "The last writes and who has them.", de "Die letzten Einträge und wer sie hat.";
-        no_other_replica: en "no other replica stores it", de "kein weiteres Replikat";
+        no_other_replica: en "no other replica stores it", de "kein weiteres Serverprogramm";
         everywhere_at_once: en "everywhere at once", de "sofort überall";
         everywhere_after(time): en "everywhere after {time}", de "überall nach {time}";
         not_at(name): en "not at {name}", de "nicht bei {name}";

@@ -157,5 +157,10 @@ texts! {
             en "Our refund has not reached your card, and has come back to us. We are sorry. We will pay you back again, or get in touch.",
             de "unsere Erstattung hat Ihre Karte nicht erreicht und ist zu uns zurückgekommen. Bitte entschuldigen Sie das. Wir erstatten erneut oder melden uns bei Ihnen.";
         order_again: en "Order the books again", de "Bücher erneut bestellen";
+
+        online_minimum(amount):
+            en "Paying online needs a total of at least {amount}. Please add a book, or choose another way to pay.",
+            de "Online bezahlen können Sie ab {amount}. Bitte nehmen Sie ein Buch dazu, oder wählen Sie eine andere Zahlungsart.";
+        charged_back(amount): en "Your bank has taken back {amount}.", de "Ihre Bank hat {amount} zurückgebucht.";
     }
 }

@@ -126,5 +126,9 @@ texts! {
         no_time_zone:
             en "The shop has no time zone, so the days of invoices and reports are those of UTC.",
             de "Der Laden hat keine Zeitzone. Die Tage von Rechnungen und Berichten gelten daher in UTC.";
+
+        only_book_rate(country):
+            en "{country} has a tax rate for books, but not for all your other goods. Add it: until then they get your own country’s rate.",
+            de "{country} hat einen Steuersatz für Bücher, aber nicht für alle anderen Waren. Ergänzen Sie ihn: Bis dahin gilt dafür der Satz Ihres Landes.";
     }
 }

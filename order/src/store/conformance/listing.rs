@@ -252,6 +252,10 @@ async fn terms_without_a_period_are_found_after_the_update() {
         alter table earlier rename to customer_term; pragma user_version = 11";
     change_file(directory.path(), downgrade);
     let tier = open(&engine, directory.path());
+    for order in tier.store.unlisted_orders(9).await.expect("read") {
+        tier.execute(Command::Relist(order)).await;
+    }
+    tier.execute(tier.missing_terms().await).await;
     assert_eq!(tier.found("ada").await, [70, 1]);
     tier.check_and_stop().await;
 }

@@ -9,7 +9,7 @@ use tests::{Browser, Cluster, Driver, Engine};
 const ENTER: &str = "\u{e007}";
 /// The notice after the shop has filled in what a script would have shown.
 const PROPOSED: &str = "Saved. What is usual in your country was filled in. Please check the time zone, the currency, and \
-    “Prices and tax”.";
+    the section on tax.";
 
 async fn value_of(browser: &Browser<'_>, selector: &str) -> Value {
     browser.runs_sync("return document.querySelector(arguments[0]).value", &[json!(selector)]).await
@@ -56,9 +56,7 @@ async fn owner_fills_in_rows(way: Way) {
     browser.says("#delivery .notice", "Saved.").await;
 
     wait_for_script().await;
-    adds_row(&browser, "vat", "#vat-0-place", "CH").await;
-    browser.types("#vat-0-rate", "2.6").await;
-    adds_row(&browser, "vat", "#vat-1-place", "CH").await;
+
     browser.clicks("#vat-1-class [value='+']").await;
     browser.types("#vat-1-new_class", "Maps").await;
     browser.types("#vat-1-rate", &format!("8,1{ENTER}")).await;
@@ -67,6 +65,9 @@ async fn owner_fills_in_rows(way: Way) {
     wait_for_script().await;
     adds_row(&browser, "mails", "#mails-0-mail", "ready").await;
     browser.types("#mails-0-text", "Come by.").await;
+    if way == Way::WithScript {
+        browser.types("#hours", "9 to 6").await;
+    }
     browser.clicks("#mail [data-save]").await;
     browser.says("#mail .notice", "Saved.").await;
     for (name, text) in
@@ -75,6 +76,7 @@ async fn owner_fills_in_rows(way: Way) {
         assert_eq!(value_of(&browser, &format!("[name='{name}.shown']")).await, text);
     }
     if way == Way::WithScript {
+        assert_eq!(value_of(&browser, "#hours").await, "9 to 6");
         browser.assert_accessible("settings").await;
     }
 }

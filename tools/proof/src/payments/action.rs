@@ -1,6 +1,7 @@
 //! The actions of the model: everything that can happen to the order.
 
 use super::provider::Error;
+use domain::online_payment::provider::RefundState;
 
 /// One step of the model. Frontends, order replicas and sessions are identified by their index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,6 +12,10 @@ pub enum Action {
         /// The replica that it reads.
         replica: usize,
     },
+    /// A frontend reads the order at a replica, and reviews its payment.
+    Review { frontend: usize, replica: usize },
+    /// The pending refund at this position succeeds, or any refund fails.
+    EndRefund(usize, RefundState),
     /// The call of this frontend ends. The frontend may take any time until its next step, which stands for a slow answer.
     Call(usize, Fate),
     /// A frontend records its event, joins the replica's order with its own, and begins again.
@@ -72,7 +77,7 @@ pub enum Deed {
     CancelCopy,
     /// The order is cancelled.
     CancelOrder,
-    /// Staff pack the order.
+    /// Staff pack the order, after a review of its payment.
     Pack,
     /// Staff ship the order.
     Ship,
@@ -84,6 +89,8 @@ pub enum Deed {
     RefundByHand,
     /// Staff compare in the same way, and refund what is due on the provider's own pages.
     RefundAtProvider,
+    /// The owner refunds the whole payment on the provider's pages, whatever the order says.
+    RefundUnasked,
     /// Staff pay in cash what the order shows as due, and record that.
     RefundUnchecked,
 }

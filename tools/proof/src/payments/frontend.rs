@@ -5,7 +5,7 @@ use super::provider::{PageParameters, Request, page_index};
 use super::scenario::{END_MS, Rule, Scenario};
 use super::view::View;
 use domain::Fulfilment;
-use domain::online_payment::provider::{Failure, Refund, Search};
+use domain::online_payment::provider::{Failure, Refund, RefundState, Search};
 use domain::online_payment::{Ending, Obstacle, PaymentEvent, PaymentPage};
 use order_rules::advance_payment::deadline_ms;
 use order_rules::online_payment::is_undecided;
@@ -94,13 +94,13 @@ impl Scenario {
 }
 
 /// The refunds that the order knows.
-pub(super) fn recorded_refunds(view: &View) -> Vec<Refund> {
+fn recorded_refunds(view: &View) -> Vec<Refund> {
     let refund = |event: &PaymentEvent| match event {
         PaymentEvent::Refunded(refund) => {
-            Some(Refund { id: refund.id.clone(), cents: refund.cents, has_failed: false })
+            Some(Refund { id: refund.id.clone(), cents: refund.cents, state: RefundState::Succeeded })
         }
         PaymentEvent::RefundStopped(Obstacle::Failure(id)) => {
-            Some(Refund { id: id.clone(), cents: 0, has_failed: true })
+            Some(Refund { id: id.clone(), cents: 0, state: RefundState::Failed })
         }
         _ => None,
     };

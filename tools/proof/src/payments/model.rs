@@ -1,15 +1,17 @@
 //! The model: which actions are possible, and what each does.
 
 use super::action::{Action, Deed, Fate};
-use super::frontend::{Frontend, recorded_refunds};
+use super::frontend::Frontend;
 use super::properties;
-use super::provider::{MIN_LIFE_MS, PageState, Payout, Provider, unavailable};
+use super::provider::{Error, MIN_LIFE_MS, PageState, Payout, Provider, unavailable};
 use super::scenario::{END_MS, MINUTE_MS, Rule, Sale, Scenario, Start};
 use super::view::{Knowledge, Progress, Views, cash_refund, credited_return};
 use super::world::{Peers, World};
 use domain::Fulfilment;
 use domain::online_payment::PaymentEvent;
-use order_rules::online_payment::steps::PaymentStep;
+use domain::online_payment::provider::RefundState;
+use order_rules::online_payment::steps::{Call, PaymentStep};
+use order_rules::online_payment::{is_paid_back, review};
 use stateright::Property;
 
 /// An order that is paid online, within the bounds of a scenario.
@@ -43,6 +45,16 @@ impl stateright::Model for Model {
             if page.state == PageState::Open {
                 actions.extend([Action::Pay(index), Action::Expire(index)]);
             }
+        }
+        for (index, payout) in world.provider.payouts.iter().enumerate() {
+            let ends: &[RefundState] = match payout.state {
+                RefundState::Pending => &[RefundState::Succeeded, RefundState::Failed],
+                RefundState::Succeeded if self.scenario.has_reviews && world.faults.errors > 0 => {
+                    &[RefundState::Failed]
+                }
+                RefundState::Succeeded | RefundState::Failed => &[],
+            };
+            actions.extend(ends.iter().map(|state| Action::EndRefund(index, *state)));
         }
         actions.extend((0..world.late_requests.len()).map(Action::Arrive));
         actions.extend((!world.provider.unfinished_refunds.is_empty()).then_some(Action::FinishRefund));
@@ -100,6 +112,7 @@ impl Model {
             has_lapsed: false,
             credited_copies: 0,
             cash_cents: 0,
+            is_refunded_unasked: false,
         };
         if start != Start::Placed {
             self.work(&mut world);
@@ -123,6 +136,9 @@ impl Model {
         let replicas = 0..world.replicas.len();
         match &world.frontends[frontend] {
             Frontend::Idle => {
+                if self.scenario.has_reviews {
+                    actions.extend(replicas.clone().map(|replica| Action::Review { frontend, replica }));
+                }
                 let unfinished =
                     replicas.filter(|replica| world.replicas[*replica].decisions.first_step != PaymentStep::Done);
                 actions.extend(unfinished.map(|replica| Action::Begin { frontend, replica }));
@@ -139,8 +155,9 @@ impl Model {
                     actions.extend([call(Fate::LostAnswer), call(Fate::LateRequest)]);
                 }
                 if world.faults.errors > 0 {
-                    let errors = world.provider.possible_errors(request);
-                    actions.extend(errors.iter().map(|error| call(Fate::Error(*error))));
+                    let errors = world.provider.possible_errors(request).iter();
+                    let errors = errors.filter(|error| self.scenario.has_reviews || **error != Error::PendingRefund);
+                    actions.extend(errors.map(|error| call(Fate::Error(*error))));
                 }
             }
         }
@@ -152,6 +169,17 @@ impl Model {
         match action {
             Action::Begin { frontend, replica } => {
                 world.frontends[frontend] = self.scenario.begin(&world.replicas[replica], now_ms);
+            }
+            Action::Review { frontend, replica } => {
+                let view = &world.replicas[replica];
+                let payment = review::payment(&view.order).filter(|_| !self.scenario.omits(Rule::Review))?.clone();
+                world.frontends[frontend] = Frontend::Calling(view.clone(), Call::Refunds { payment, used_key: None });
+            }
+            Action::EndRefund(index, state) => {
+                if world.provider.payouts[index].state == RefundState::Succeeded {
+                    spend(&mut world.faults.errors)?;
+                }
+                world.provider.payouts[index].state = state;
             }
             Action::Call(frontend, fate) => self.call(world, frontend, fate)?,
             Action::Record { frontend, replica } => {
@@ -167,7 +195,7 @@ impl Model {
             }
             Action::FinishRefund => {
                 let cents = world.provider.unfinished_refunds.pop()?;
-                world.provider.pay_out(Payout { cents, has_failed: false });
+                world.provider.pay_out(Payout { cents, state: RefundState::Succeeded });
             }
             Action::ForgetKey => {
                 spend(&mut world.faults.errors)?;
@@ -259,7 +287,10 @@ impl Model {
             Deed::CancelOrder => self.advance(world, replica, Fulfilment::Cancelled)?,
             Deed::Pack => {
                 require(!view.decisions.is_awaited || self.scenario.omits(Rule::PackPaid))?;
-                self.advance(world, replica, Fulfilment::Packed)?;
+                self.review(world, replica);
+                if !is_paid_back(&world.replicas[replica].order) {
+                    self.advance(world, replica, Fulfilment::Packed)?;
+                }
             }
             Deed::Ship => self.advance(world, replica, Fulfilment::Shipped)?,
             Deed::CreditReturn => {
@@ -281,11 +312,27 @@ impl Model {
             Deed::RefundAtProvider => {
                 let cents = view.decisions.refund_due_cents;
                 require(cents > 0 && !view.decisions.obstacles.is_empty() && is_safe_to_refund(world))?;
-                world.provider.pay_out(Payout { cents, has_failed: false })?;
+                world.provider.pay_out(Payout { cents, state: RefundState::Succeeded })?;
+            }
+            Deed::RefundUnasked => {
+                require(world.catalog.state == Fulfilment::Placed && world.provider.payouts.is_empty())?;
+                let cents = world.provider.charged_cents();
+                world.provider.pay_out(Payout { cents, state: RefundState::Pending })?;
+                world.is_refunded_unasked = true;
             }
             Deed::RefundUnchecked => self.refund_in_cash(world, replica)?,
         }
         Some(())
+    }
+
+    /// Reviews the payment without a fault.
+    pub(super) fn review(&self, world: &mut World, replica: usize) {
+        let view = world.replicas[replica].clone();
+        if self.scenario.has_reviews && !self.scenario.omits(Rule::Review) && review::payment(&view.order).is_some() {
+            for event in review::news(&view.order, &world.provider.refunds(), &[]) {
+                self.record(world, replica, event);
+            }
+        }
     }
 
     /// Staff pay cash at most once.
@@ -320,7 +367,7 @@ fn is_safe_to_refund(world: &World) -> bool {
     let view = &world.replicas[0];
     world.is_quiet()
         && world.replicas.iter().all(|other| other == view)
-        && recorded_refunds(view).len() == world.provider.payouts.len()
+        && review::news(&view.order, &world.provider.refunds(), &[]).is_empty()
 }
 
 fn require(condition: bool) -> Option<()> {

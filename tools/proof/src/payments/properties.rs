@@ -7,7 +7,9 @@ use super::provider::{Outcome, PageParameters, PageState};
 use super::scenario::{Sale, Scenario, Start};
 use super::world::World;
 use domain::Fulfilment;
+use domain::online_payment::provider::RefundState;
 use domain::online_payment::{Obstacle, PaymentEvent};
+use order_rules::online_payment::pending_cents;
 use order_rules::tasks::ToDo;
 use stateright::Property;
 
@@ -15,10 +17,12 @@ use stateright::Property;
 pub const ONE_CHARGE: &str = "an order is charged at most once";
 /// An order that was cancelled as overdue, or says so, has no session that is paid or open.
 pub const LAPSED_UNPAID: &str = "a lapsed order is neither paid nor payable";
-/// The catalog packs and ships only an order that the provider has charged.
+/// The catalog packs and ships only an order that the provider has charged, and the owner has not refunded before.
 pub const PACKED_PAID: &str = "no order is packed unpaid";
 /// Refunds, in cash too, leave the shop what the order is worth at its lowest price.
 pub const NO_EXCESS_REFUND: &str = "no more is refunded than is owed";
+/// No order shows money as paid back that the provider still holds.
+pub const PENDING_UNPAID: &str = "a pending refund is not booked";
 /// Once the faults end, the customer can't pay a cancelled order, even before its deadline.
 pub const CANCELLED_CLOSED: &str = "the page of a cancelled order gets closed";
 /// Once the faults end, all tasks end.
@@ -32,10 +36,15 @@ pub const EVENT_ORDER: &str = "the order and repetition of events decide nothing
 type Condition = fn(&Model, &World) -> bool;
 
 pub(super) fn for_scenario(scenario: &Scenario) -> Vec<Property<Model>> {
-    let invariants: [(&str, Condition); 8] = [
+    let invariants: [(&str, Condition); 9] = [
+        (PENDING_UNPAID, |_, world| {
+            let sent = world.provider.payouts.iter().filter(|payout| payout.state != RefundState::Pending);
+            let sent_cents = world.cash_cents + sent.map(|payout| payout.cents).sum::<u64>();
+            world.replicas.iter().all(|view| view.order.refunded_cents() <= sent_cents)
+        }),
         (ONE_CHARGE, |_, world| world.provider.count_pages(PageState::Paid) <= 1),
         (LAPSED_UNPAID, |_, world| is_lapse_final(world)),
-        (PACKED_PAID, |_, world| !is_packed(world) || world.provider.charged_cents() > 0),
+        (PACKED_PAID, |_, world| !is_packed(world) || world.provider.charged_cents() > 0 && !world.is_given_back()),
         (NO_EXCESS_REFUND, are_refunds_owed),
         (CANCELLED_CLOSED, |model, world| {
             !world.is_quiet() || !is_cancelled(world) || !is_offered(&model.recover(world))
@@ -94,7 +103,7 @@ fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 9] {
 }
 
 /// Situations of refunds, each with whether the scenario must reach it.
-fn refund_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 6] {
+fn refund_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 7] {
     let can = |deed| scenario.deeds.contains(&deed);
     let has_obstacles = can(Deed::ClearObstacle) && scenario.faults.errors > 0;
     let has_two_refunds = can(Deed::CreditReturn) || can(Deed::CancelCopy) && can(Deed::CancelOrder);
@@ -103,7 +112,7 @@ fn refund_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 6] {
             world.provider.charged_cents() > 0 && world.provider.refunded_cents() == world.provider.charged_cents()
         }),
         (has_two_refunds, "the provider makes two refunds", |_, world| {
-            world.provider.payouts.iter().filter(|payout| !payout.has_failed).count() == 2
+            world.provider.payouts.iter().filter(|payout| payout.state == RefundState::Succeeded).count() == 2
         }),
         (has_obstacles, "a refund follows a failed one", |_, world| {
             is_refunded_after(world, |obstacle| matches!(obstacle, Obstacle::Failure(_)))
@@ -113,6 +122,9 @@ fn refund_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 6] {
         }),
         (has_obstacles, "a refund follows a stored error", |_, world| {
             is_refunded_after(world, |obstacle| matches!(obstacle, Obstacle::Doubt(_)))
+        }),
+        (scenario.has_reviews, "an order has a pending refund", |_, world| {
+            world.replicas.iter().any(|view| pending_cents(&view.order) > 0)
         }),
         (can(Deed::RefundByHand), "staff refund in cash", |_, world| world.cash_cents > 0),
     ]

@@ -1,7 +1,7 @@
 //! The payment provider: its sessions, refunds, idempotency keys and clock. Its records are the truth about the money.
 
 use super::scenario::MINUTE_MS;
-use domain::online_payment::provider::{Failure, Refund, Search, Session, SessionState};
+use domain::online_payment::provider::{Failure, Refund, RefundState, Search, Session, SessionState};
 use domain::online_payment::{PAYMENT_WINDOW_MS, ProviderId, RefundKey};
 use order_rules::online_payment::steps::Answer;
 use std::collections::BTreeMap;
@@ -42,6 +42,8 @@ pub enum Error {
     StoredRefusal,
     /// It makes a refund that has failed.
     FailedRefund,
+    /// It makes a refund that is pending.
+    PendingRefund,
 }
 
 impl Request {
@@ -82,7 +84,7 @@ pub(super) enum PageState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Payout {
     pub(super) cents: u64,
-    pub(super) has_failed: bool,
+    pub(super) state: RefundState,
 }
 
 /// The provider's records of the order.
@@ -112,7 +114,7 @@ impl Provider {
     }
 
     pub(super) fn refunded_cents(&self) -> u64 {
-        self.payouts.iter().filter(|payout| !payout.has_failed).map(|payout| payout.cents).sum()
+        self.payouts.iter().filter(|payout| payout.state != RefundState::Failed).map(|payout| payout.cents).sum()
     }
 
     /// The ways in which this request can fail now.
@@ -128,6 +130,7 @@ impl Provider {
                 Error::Refusal,
                 Error::StoredRefusal,
                 Error::FailedRefund,
+                Error::PendingRefund,
             ],
             _ => &[],
         }
@@ -147,7 +150,7 @@ impl Provider {
                 self.serve(Request::Read(index), None)
             }
             Request::Close(_) => Err(refusal(false)),
-            Request::Refunds => Ok(Answer::Refunds((0..self.payouts.len()).map(|index| self.refund(index)).collect())),
+            Request::Refunds => Ok(Answer::Refunds(self.refunds())),
             Request::Refund { cents, key } => self.request_refund(cents, key, error),
         }
     }
@@ -196,9 +199,16 @@ impl Provider {
                 Outcome::Object(_) | Outcome::Refusal | Outcome::ServerError => Err(Failure::KeyUsed),
             };
         }
-        let payout = Payout { cents, has_failed: error == Some(Error::FailedRefund) };
+        let state = match error {
+            Some(Error::FailedRefund) => RefundState::Failed,
+            Some(Error::PendingRefund) => RefundState::Pending,
+            _ => RefundState::Succeeded,
+        };
+        let payout = Payout { cents, state };
         let outcome = match error {
-            None | Some(Error::FailedRefund) => self.pay_out(payout).map_or(Outcome::Refusal, Outcome::Object),
+            None | Some(Error::FailedRefund | Error::PendingRefund) => {
+                self.pay_out(payout).map_or(Outcome::Refusal, Outcome::Object)
+            }
             Some(Error::BeforeEffect) => Outcome::ServerError,
             Some(Error::AfterEffect) => {
                 self.pay_out(payout);
@@ -228,9 +238,13 @@ impl Provider {
         Session { id: new_id("session", index), state, is_test: false }
     }
 
+    pub(super) fn refunds(&self) -> Vec<Refund> {
+        (0..self.payouts.len()).map(|index| self.refund(index)).collect()
+    }
+
     fn refund(&self, index: usize) -> Refund {
-        let Payout { cents, has_failed } = self.payouts[index];
-        Refund { id: new_id("refund", index), cents, has_failed }
+        let Payout { cents, state } = self.payouts[index];
+        Refund { id: new_id("refund", index), cents, state }
     }
 }
 

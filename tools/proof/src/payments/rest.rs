@@ -5,6 +5,7 @@ use super::frontend::Frontend;
 use super::model::Model;
 use super::scenario::END_MS;
 use super::world::World;
+use domain::online_payment::provider::RefundState;
 
 /// More steps or attempts than any task needs. An order that needs them is in a loop.
 const MAX_ROUNDS: usize = 16;
@@ -32,6 +33,10 @@ impl Model {
         for _ in world.replicas[0].knowledge.credited_copies..world.credited_copies {
             self.take(&mut world, Action::Act(Deed::CreditReturn, 0))?;
         }
+        for payout in world.provider.payouts.iter_mut().filter(|payout| payout.state == RefundState::Pending) {
+            payout.state = RefundState::Succeeded;
+        }
+        self.review(&mut world, 0);
         for _ in 0..MAX_ROUNDS {
             self.work(&mut world);
             if self.take(&mut world, Action::Act(Deed::ClearObstacle, 0)).is_none() {

@@ -26,6 +26,8 @@ pub struct Scenario {
     pub faults: Faults,
     /// Another sale of the order, with which the last replica begins.
     pub second_sale: Option<Sale>,
+    /// Whether refunds can be pending or fail late, and frontends review the payment.
+    pub has_reviews: bool,
     /// The rule that is left out.
     pub without: Option<Rule>,
 }
@@ -103,6 +105,8 @@ pub enum Rule {
     RefundKey,
     /// An order is packed only after its payment.
     PackPaid,
+    /// Refunds are read before packing, and again after they were made.
+    Review,
 }
 
 /// A named scenario. Each combines a few kinds of events, because all of them together have too many states for a test.
@@ -118,6 +122,10 @@ pub enum Story {
     LostCancellation,
     /// The customer cancels a paid order copy by copy. A refund fails, and staff step in.
     FailingRefund,
+    /// A refund is pending, or fails after its success.
+    LateRefund,
+    /// The owner refunds at the provider while the order is packed or cancelled.
+    RefundAtProvider,
     /// Staff credit two returns. A disk is lost.
     Returns,
     /// A refund fails at replicas that are disconnected.
@@ -140,12 +148,14 @@ pub enum Story {
 
 impl Story {
     /// The stories in which the tests expect all properties to hold.
-    pub const TESTED: [Self; 10] = [
+    pub const TESTED: [Self; 12] = [
         Self::Payment,
         Self::FailingProvider,
         Self::Cancellation,
         Self::LostCancellation,
         Self::FailingRefund,
+        Self::LateRefund,
+        Self::RefundAtProvider,
         Self::Returns,
         Self::Obstacle,
         Self::LostObstacle,
@@ -155,7 +165,7 @@ impl Story {
 
     pub fn scenario(self) -> Scenario {
         use Deed::{CancelCopy, CancelOrder, ClearObstacle, CreditReturn, Pack, Ship};
-        use Deed::{RefundAtProvider, RefundByHand, RefundUnchecked};
+        use Deed::{RefundAtProvider, RefundByHand, RefundUnasked, RefundUnchecked};
 
         let none = Faults { lost_disks: 0, errors: 0, late_requests: 0 };
         let placed = Scenario {
@@ -165,6 +175,7 @@ impl Story {
             deeds: &[],
             faults: none,
             second_sale: None,
+            has_reviews: false,
             without: None,
         };
         let paid = Scenario { start: Start::Paid, ..placed };
@@ -184,6 +195,19 @@ impl Story {
                 replicas: 1,
                 deeds: &[CancelCopy, CancelOrder, ClearObstacle, RefundByHand, RefundAtProvider],
                 faults: Faults { errors: 1, late_requests: 1, ..none },
+                ..paid
+            },
+            Self::LateRefund => Scenario {
+                replicas: 1,
+                deeds: &[CancelOrder, ClearObstacle, RefundByHand],
+                faults: Faults { errors: 1, ..none },
+                has_reviews: true,
+                ..paid
+            },
+            Self::RefundAtProvider => Scenario {
+                replicas: 1,
+                deeds: &[RefundUnasked, Pack, CancelOrder, ClearObstacle],
+                has_reviews: true,
                 ..paid
             },
             Self::Returns => Scenario {
@@ -208,6 +232,7 @@ impl Story {
             Self::Everything => Scenario {
                 deeds: &[CancelCopy, CancelOrder, Pack, Ship, CreditReturn, ClearObstacle],
                 faults: Faults { lost_disks: 1, errors: 1, late_requests: 1 },
+                has_reviews: true,
                 ..placed
             },
             Self::LateSecondSale => Scenario { frontends: 1, second_sale: Some(Sale::second(40, 1000)), ..placed },

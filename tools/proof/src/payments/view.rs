@@ -154,7 +154,7 @@ impl Decisions {
             lapse_ms: tasks::lapse_ms(order).filter(|_| tasks::is_open(order, Task::Lapse)),
             is_awaited: advance_payment::is_awaited(order),
             offered_page: online_payment::payment_url(order, order.created_ms).map(page_index),
-            refund_due_cents: order.refund_due_cents(),
+            refund_due_cents: order.refund_due_cents().saturating_sub(online_payment::pending_cents(order)),
             obstacles: online_payment::obstacles(order).into_iter().cloned().collect(),
         }
     }

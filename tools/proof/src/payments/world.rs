@@ -5,6 +5,7 @@ use super::provider::{Provider, Request};
 use super::scenario::{COPIES, Faults, Sale};
 use super::view::{Progress, View};
 use domain::Fulfilment;
+use domain::online_payment::provider::RefundState;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::{Deref, DerefMut};
 
@@ -24,6 +25,8 @@ pub struct World {
     pub(super) credited_copies: u32,
     /// The cents that staff have paid back in cash.
     pub(super) cash_cents: u64,
+    /// Whether the first refund is one that the owner made unasked.
+    pub(super) is_refunded_unasked: bool,
 }
 
 impl World {
@@ -34,7 +37,12 @@ impl World {
             && self.provider.unfinished_refunds.is_empty()
     }
 
-    /// The cents that the customer has got back.
+    /// Whether the owner has refunded everything at the provider, and that has not failed.
+    pub(super) fn is_given_back(&self) -> bool {
+        self.is_refunded_unasked && self.provider.payouts[0].state != RefundState::Failed
+    }
+
+    /// The cents that the customer has got back, or is about to.
     pub(super) fn refunded_cents(&self) -> u64 {
         self.provider.refunded_cents() + self.cash_cents
     }
@@ -42,6 +50,7 @@ impl World {
     /// What the order is worth at the prices of this sale, in cents.
     pub(super) fn payable_cents(&self, sale: Sale) -> u64 {
         let copies = match self.catalog.state {
+            _ if self.is_given_back() => 0,
             Fulfilment::Cancelled => 0,
             Fulfilment::Placed | Fulfilment::Packed | Fulfilment::Shipped => {
                 COPIES.saturating_sub(u32::from(self.catalog.is_copy_cancelled) + self.credited_copies)

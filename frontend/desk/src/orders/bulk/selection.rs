@@ -55,6 +55,7 @@ pub(crate) enum OmissionCause {
     Cancelled,
     Unpaid,
     UnpaidOnline,
+    PaidBack,
     TestPayment,
     Withdrawn,
     Undeliverable,
@@ -64,12 +65,13 @@ pub(crate) enum OmissionCause {
 }
 
 impl OmissionCause {
-    const ALL: [Self; 11] = [
+    const ALL: [Self; 12] = [
         Self::Packed,
         Self::Shipped,
         Self::Cancelled,
         Self::Unpaid,
         Self::UnpaidOnline,
+        Self::PaidBack,
         Self::TestPayment,
         Self::Withdrawn,
         Self::Undeliverable,
@@ -89,11 +91,13 @@ impl OmissionCause {
                 Prohibition::UnpaidAndWithdrawn => Self::Withdrawn,
                 Prohibition::Unpaid => Self::Unpaid,
                 Prohibition::UnpaidOnline => Self::UnpaidOnline,
+                Prohibition::PaidBack => Self::PaidBack,
                 Prohibition::AddressErased => Self::Undeliverable,
             }),
             Some(StepObstacle::Warning(warning)) => Some(match warning {
                 Warning::Withdrawn => Self::Withdrawn,
                 Warning::AddressErased => Self::Undeliverable,
+                Warning::PaymentInDoubt => Self::PaidBack,
                 Warning::TestPayment => Self::TestPayment,
             }),
             None => (order.fulfilment() == to).then_some(match to {
@@ -133,6 +137,7 @@ impl OmissionCause {
             Self::Cancelled => "cancelled",
             Self::Unpaid => "unpaid",
             Self::UnpaidOnline => "unpaid-online",
+            Self::PaidBack => "paid-back",
             Self::TestPayment => "test-payment",
             Self::Withdrawn => "withdrawn",
             Self::Undeliverable => "undeliverable",
@@ -163,6 +168,7 @@ impl Omission {
             OmissionCause::Cancelled => texts.desk_bulk().is_cancelled(),
             OmissionCause::Unpaid => texts.desk_bulk().is_unpaid(),
             OmissionCause::UnpaidOnline => texts.desk_online().is_unpaid(),
+            OmissionCause::PaidBack => texts.desk_online().is_paid_back(),
             OmissionCause::TestPayment => texts.desk_online().test_not_packed(),
             OmissionCause::Withdrawn => texts.desk_bulk().is_withdrawn(),
             OmissionCause::Undeliverable => texts.desk_orders().undeliverable(),

@@ -2,15 +2,18 @@
 
 use super::latest;
 use super::query::{ListQuery, handover_value, payment_value};
+use super::sold_titles::SoldTitles;
 use crate::access::Seller;
 use crate::csv;
 use crate::orders::row;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::billing::Document;
+use domain::csv::Dialect;
+use domain::event::Disposal;
+use domain::order::Order;
 use domain::sale::SoldLine;
 use domain::{Fulfilment, Problem};
-use futures::future::join_all;
 use futures::stream;
 use serve::clock;
 use shop::orders::listing::{HandoverFilter, ListedOrder, Page, PaymentFilter, Tab};
@@ -24,7 +27,7 @@ use web::visitor;
 /// Orders that are loaded at once.
 const CHUNK: u32 = 500;
 
-const COLUMNS: [&str; 18] = [
+const COLUMNS: [&str; 23] = [
     "order",
     "placed",
     "state",
@@ -43,19 +46,26 @@ const COLUMNS: [&str; 18] = [
     "payment_method",
     "payment_reference",
     "test",
+    "placed_local",
+    "since_local",
+    "returned",
+    "credited",
+    "sold",
 ];
 
 /// Streams the file.
 pub(crate) async fn download(_: Seller, shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let query = ListQuery::parse(visitor::texts(&request), request.query_string())?.at_page(1);
+    let dialect = csv::dialect(&request)?;
     let now_ms = clock::now_ms();
     // The first chunk is loaded before the response starts, so that an error is shown as a page and not as half a table.
     let first = load_chunk(&shop, query, now_ms).await?;
-    let pieces = stream::try_unfold((Some(first), csv::row(COLUMNS)), move |(chunk, mut text)| {
+    let pieces = stream::try_unfold((Some(first), dialect.row(COLUMNS)), move |(chunk, mut text)| {
         let shop = shop.clone();
         async move {
             let Some((orders, rest)) = chunk else { return Ok(None) };
-            text.extend(join_all(orders.iter().map(|listed| rows(&shop, listed))).await);
+            let titles = SoldTitles::load(&shop, orders.iter().map(|listed| &listed.order)).await;
+            text.extend(orders.iter().map(|listed| rows(&shop, dialect, &titles, listed)));
             let next = match rest {
                 None => None,
                 // An error aborts the download, so that an incomplete file does not look complete.
@@ -83,15 +93,22 @@ async fn load_chunk(
     Ok((part.orders, part.next.is_some().then_some(ListQuery { after: part.next, ..query })))
 }
 
-async fn rows(shop: &Shop, ListedOrder { order, customer }: &ListedOrder) -> String {
-    let books = shop.order_reader.books(order).await;
+fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order, customer }: &ListedOrder) -> String {
+    let settings = shop.settings.current();
     let country = order.taxes().country.map(String::from).unwrap_or_default();
     let customer = customer.as_ref().map(row::name).unwrap_or_default();
     let invoice = order.valid_document(0).map(Document::number).unwrap_or_default();
     let method = order.terms.as_ref().map_or("", |terms| payment::form_value(terms.payment));
     let reference = order.charges().first().map(|charge| charge.payment.to_string()).unwrap_or_default();
     let row = |line: &SoldLine, title: &str, state: Fulfilment, copies: u32| {
-        csv::row([
+        let is_cancelled = state == Fulfilment::Cancelled;
+        let returns = || order.returns(line.item).filter(|_| !is_cancelled);
+        let returned: u32 =
+            returns().filter(|one| one.disposal != Disposal::Kept).map(|one| one.quantity.units()).sum();
+        let credited: u32 = returns().filter(|one| one.is_credited).map(|one| one.quantity.units()).sum();
+        let charged = if is_cancelled { 0 } else { copies.saturating_sub(credited) };
+        let sold = if order.counts_as_sale() { charged } else { 0 };
+        dialect.row([
             order.number.short().as_str(),
             &Moment::from_ms(order.created_ms).machine,
             state.as_str(),
@@ -99,22 +116,27 @@ async fn rows(shop: &Shop, ListedOrder { order, customer }: &ListedOrder) -> Str
             &line.item.to_string(),
             title,
             &copies.to_string(),
-            &line.cost.to_string(),
+            &dialect.number(&line.cost.to_string()),
             &shop.currency,
             &order.number.to_string(),
             &country,
             &customer,
             handover_value(HandoverFilter::from_order(order)),
-            PaymentFilter::from_order(order).map_or("", payment_value),
+            row_payment(order, charged).map_or("", payment_value),
             &invoice,
             method,
             &reference,
             csv::flag(order.has_test_payment()),
+            &csv::local_time(settings.zone(), order.created_ms),
+            &csv::local_time(settings.zone(), order.reached_ms()),
+            &returned.to_string(),
+            &credited.to_string(),
+            &sold.to_string(),
         ])
     };
     let mut rows = String::new();
-    for (line, book) in order.lines.iter().zip(books) {
-        let title = book.map_or_else(|| unnamed(line.item), |book| book.state().title.value.clone());
+    for line in &order.lines {
+        let title = titles.get(order, line.item).map_or_else(|| unnamed(line.item), String::from);
         // The cancelled copies of a line have a row of their own.
         let open = order.open_units(line.item);
         for (state, copies) in [(order.fulfilment(), open), (Fulfilment::Cancelled, line.quantity.units() - open)] {
@@ -124,4 +146,14 @@ async fn rows(shop: &Shop, ListedOrder { order, customer }: &ListedOrder) -> Str
         }
     }
     rows
+}
+
+/// Returns where the money of a row is, of whose copies this many are charged.
+fn row_payment(order: &Order, charged: u32) -> Option<PaymentFilter> {
+    match (PaymentFilter::from_order(order)?, charged) {
+        (PaymentFilter::Refunded | PaymentFilter::RefundDue, 1..) => Some(PaymentFilter::Paid),
+        (PaymentFilter::Paid, 0) if order.is_counter_sale() => Some(PaymentFilter::Refunded),
+        (PaymentFilter::Paid | PaymentFilter::Due, 0) => None,
+        (payment, _) => Some(payment),
+    }
 }

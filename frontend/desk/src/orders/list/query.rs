@@ -123,6 +123,10 @@ impl ListQuery {
 
     /// Returns the query string, with further parameters.
     pub(crate) fn encode_with(&self, further: &[(&str, String)]) -> String {
+        encode_pairs(&[&self.parameters(), further].concat())
+    }
+
+    pub(super) fn parameters(&self) -> Vec<(&'static str, String)> {
         let (list, name) = work_lists::parameter(self.tab).unwrap_or_default();
         let own = [
             (list, Some(name.to_owned())),
@@ -139,9 +143,7 @@ impl ListQuery {
                 self.cursor.map(|ListPosition(ms, id)| OrderCursor(ListPosition(ms, id.without_secret())).to_string()),
             ),
         ];
-        let mut pairs: Vec<(&str, String)> = own.map(|(name, value)| (name, value.unwrap_or_default())).into();
-        pairs.extend_from_slice(further);
-        encode_pairs(&pairs)
+        own.into_iter().filter_map(|(name, value)| Some((name, value.filter(|value| !value.is_empty())?))).collect()
     }
 
     /// Returns the address of this page.

@@ -1,6 +1,5 @@
 //! `/desk/orders/pick`: the books to take from the shelves, for all orders to pack or for selected ones.
 
-use super::shelf::ShelfKey;
 use crate::access::Seller;
 use crate::orders::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use crate::orders::list::query::ListQuery;
@@ -11,6 +10,7 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::order::Order;
+use domain::shelf::ShelfKey;
 use domain::{Fulfilment, ItemId, OrderNumber};
 use futures::future::join_all;
 use order_rules::tasks::ToDo;

@@ -11,7 +11,7 @@ use domain::order::Order;
 use domain::sale::SoldLine;
 use domain::tax::{Exemption, Tax, Taxes};
 use domain::{Fulfilment, ItemId};
-use order_rules::online_payment::automatic_refund;
+use order_rules::online_payment::refund_under_way;
 use std::collections::{BTreeMap, BTreeSet};
 use text::{Texts, countries};
 
@@ -340,7 +340,7 @@ impl Wording<'_> {
                 if self.supply_day().is_some() { words.invoice_paid() } else { words.invoice_paid_in_advance() };
             return Some(title.into());
         }
-        if let Some((_, cents)) = automatic_refund(self.order) {
+        if let Some(cents) = refund_under_way(self.order) {
             return Some(words.credit_to_card(self.money(signed(cents))));
         }
         // The refund can be quicker than its credit note.

@@ -5,7 +5,7 @@ use domain::Fulfilment;
 use domain::booking::{Direction, Method};
 use domain::online_payment::{Ending, PaymentEvent};
 use domain::order::Order;
-use order_rules::online_payment::{automatic_refund, is_awaited, is_payable, is_undecided};
+use order_rules::online_payment::{is_awaited, is_payable, is_undecided, refund_under_way};
 use order_rules::step_obstacle::awaits_cancellation;
 use text::Texts;
 
@@ -63,8 +63,11 @@ pub fn money_notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
     if order.fulfilment() == Fulfilment::Cancelled && !order.charges().is_empty() {
         notes.push(words.cancelled_but_paid().into());
     }
-    let refunded_cents = refunded_cents(order);
-    let pending_cents = automatic_refund(order).map_or(0, |(_, cents)| cents);
+    let chargebacks = order.valid_bookings(Direction::Refund).filter(|one| order.is_chargeback(one.booking));
+    let disputed_cents: u64 = chargebacks.map(|one| one.booking.cents).sum();
+    notes.extend((disputed_cents > 0).then(|| words.charged_back(money(disputed_cents))));
+    let refunded_cents = refunded_cents(order) - disputed_cents;
+    let pending_cents = refund_under_way(order).unwrap_or(0);
     notes.extend((refunded_cents > 0).then(|| words.refund_made(money(refunded_cents))));
     notes.extend((pending_cents > 0).then(|| words.refund_under_way(money(pending_cents))));
     notes.extend((refunded_cents + pending_cents > 0).then(|| words.refund_takes_days().to_owned()));

@@ -15,7 +15,15 @@ use web::openapi::{
 };
 
 fn cart() -> Cart {
-    Cart { lines: vec![CartLine { item: ItemId(44), quantity: 1, put_in_at_cents: Some(1250), book: Some(novel()) }] }
+    Cart {
+        lines: vec![CartLine {
+            item: ItemId(44),
+            quantity: 1,
+            put_in_at_cents: Some(1250),
+            book: Some(novel()),
+            is_archived: false,
+        }],
+    }
 }
 
 fn item_of_the_cart() -> Parameter {

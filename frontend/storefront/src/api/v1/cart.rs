@@ -13,6 +13,7 @@ use serve::{ErrorStyle, Refusal, intent};
 use shop::Shop;
 use shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
 use shop::session::Session;
+use shop::settings::Recipient;
 use uuid::Uuid;
 use web::headers::NOT_KEPT;
 use web::visitor;
@@ -85,6 +86,10 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         let recipient = super::orders::recipient(&shop, &request, customer).await?;
         // A visitor without a session has no cart.
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
+        if recipient.as_ref().is_some_and(Recipient::pays_online) {
+            let lines = shop.carts.show(&session.buyer(), &session.seen).await?.offered_lines().unwrap_or_default();
+            shop.checkout.check_minimum(&lines, recipient.as_ref(), &session.seen).await?;
+        }
         let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient };
         let bought = shop.carts.checkout(&mut session, &purchase).await?;
         Ok(created_response(&shop, &request, bought, Some(&session)).await)

@@ -55,7 +55,8 @@ async fn create_order(
     let mut unseen = Seen::default();
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
     let recipient = recipient(shop, request, order.customer).await?;
-    let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient };
+    shop.checkout.check_minimum(order.lines.lines(), recipient.as_ref(), seen).await?;
+    let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient, quote: Vec::new() };
     let bought = shop.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
     Ok(created_response(shop, request, bought, session.as_ref()).await)
 }

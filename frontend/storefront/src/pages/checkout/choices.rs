@@ -53,7 +53,9 @@ pub(super) struct PaymentChoice {
 
 /// The state of online payment.
 #[derive(Clone, Copy)]
-pub(super) struct ProviderState {
+pub(super) struct ProviderState<'a> {
+    /// The sentence which says that the total is too small.
+    pub(super) minimum: Option<&'a str>,
     pub(super) is_failing: bool,
     /// The notice that no real money moves; empty if it does.
     pub(super) test_note: &'static str,
@@ -65,7 +67,7 @@ pub(super) fn payment_choices(
     texts: Texts,
     handover: Handover,
     payment: Payment,
-    provider: ProviderState,
+    provider: ProviderState<'_>,
 ) -> Vec<PaymentChoice> {
     let delivers = !settings.delivery().all().is_empty();
     let offer = |method: Payment, with: Handover| {
@@ -81,7 +83,11 @@ pub(super) fn payment_choices(
         })?;
         Some(match (method.is_online(), provider.is_failing) {
             (false, _) => choice,
-            (true, false) => PaymentChoice { warning: provider.test_note, ..choice },
+            (true, false) => PaymentChoice {
+                warning: provider.test_note,
+                hint: provider.minimum.map_or(choice.hint, String::from),
+                ..choice
+            },
             (true, true) if method == payment || methods.len() == 1 => {
                 PaymentChoice { warning: texts.payments().online_disrupted(), ..choice }
             }

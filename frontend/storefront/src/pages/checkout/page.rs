@@ -13,7 +13,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use public_api::v1::Cart;
 use shop::Shop;
 use shop::cart::CartSnapshot;
-use shop::payments::Status;
+use shop::payments::{Status, unmet_minimum};
 use shop::settings::{Setting, ShopSettings};
 use text::Texts;
 use uuid::Uuid;
@@ -128,19 +128,24 @@ impl CheckoutVisit<'_> {
         }
         let texts = visitor::texts(self.request);
         let settings = &self.shop.settings.current();
+        let currency: &str = &self.shop.currency;
+        let lines = quote_lines(self.shop, &cart, &self.session.seen).await;
+        let summary =
+            Summary::new(settings, texts, currency, lines.as_deref(), self.form.destination(settings).as_ref());
+        let minimum = minimum_note(self.shop, texts, summary.total_cents);
         let provider = ProviderState {
+            minimum: minimum.as_deref(),
             is_failing: matches!(self.shop.payments.status(), Status::Failing(_)),
             test_note: if settings.is_payment_test() { test_mode_note(self.shop, texts) } else { "" },
         };
         if occasion.status().is_success() {
-            self.form.preselect_payment(settings, provider.is_failing);
+            self.form.preselect_payment(settings, provider.is_failing || minimum.is_some());
         }
         let Self { shop, source, form, .. } = &self;
-        let currency: &str = &shop.currency;
+
         let words = self.words(&cart, &occasion).await;
         let snapshot = CartSnapshot::from(&cart);
-        let lines = quote_lines(shop, &cart, &self.session.seen).await;
-        let summary = Summary::new(settings, texts, currency, lines.as_deref(), form.destination(settings).as_ref());
+
         let comparison = Comparison {
             settings,
             texts,
@@ -228,4 +233,10 @@ fn legal_links(settings: &ShopSettings, texts: Texts) -> Vec<(String, [&'static 
     ];
     let written = sentences.into_iter().filter(|(page, _)| !settings.text(*page).is_empty());
     written.map(|(page, sentence)| (format!("/shop/{}", page.name()), sentence)).collect()
+}
+
+/// Returns why this total can't be paid online; `None` if it can.
+pub(super) fn minimum_note(shop: &Shop, texts: Texts, total_cents: Option<u64>) -> Option<String> {
+    let cents = unmet_minimum(total_cents?, &shop.currency)?;
+    Some(texts.payments().online_minimum(texts.money(cents, &shop.currency)))
 }

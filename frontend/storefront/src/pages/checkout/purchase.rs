@@ -3,6 +3,7 @@
 use super::customer::{Details, DetailsError};
 use super::form::ShownTotal;
 use super::notice::Occasion;
+use super::page::minimum_note;
 use super::{CheckoutVisit, FOUND, GiftSource, Source};
 use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
@@ -19,6 +20,7 @@ use shop::checkout::{KeyedPurchase, PurchaseError};
 use shop::gifts::GiftError;
 use shop::settings::Recipient;
 use web::failure::{PageRefusal, RetrySafety, of_purchase};
+use web::form_error::Error;
 use web::visitor;
 
 /// Why a purchase has no receipt.
@@ -79,6 +81,11 @@ impl CheckoutVisit<'_> {
             ShownTotal::Open => return self.show(Occasion::Review).await,
             ShownTotal::Cents(cents) => Some(cents),
         };
+        if recipient.as_ref().is_some_and(Recipient::pays_online)
+            && let Some(text) = minimum_note(self.shop, texts, total.or(self.form.snapshot().total))
+        {
+            return self.show(Occasion::Errors(vec![Error { field: "payment", text }])).await;
+        }
         if recipient.is_some() {
             visitor::limit_orders(self.request, self.shop).map_err(|error| self.retry_page(error.into()))?;
         } else {
@@ -119,8 +126,10 @@ impl CheckoutVisit<'_> {
     ) -> Result<Receipt, Failure> {
         let checkout = &self.shop.checkout;
         let basket = Basket::single(line.item, line.quantity);
-        let is_as_seen = checkout.has_total(&basket, recipient.as_ref(), total, &self.session.seen).await;
-        let purchase = KeyedPurchase { basket, buyer: self.session.buyer(), key, recipient };
+        let quote = checkout.confirm(&basket, recipient.as_ref(), total, &self.session.seen).await;
+        let is_as_seen = quote.is_some();
+        let purchase =
+            KeyedPurchase { basket, buyer: self.session.buyer(), key, recipient, quote: quote.unwrap_or_default() };
         // A repeated purchase returns its order, whatever that would cost now.
         if !is_as_seen && !checkout.has_order(&purchase).await? {
             return Err(Failure::NotAsSeen);
@@ -142,12 +151,13 @@ impl CheckoutVisit<'_> {
         let (gift, marked) = give::load_gift(shop, texts, &source).await.map_err(refuse)?;
         let giver = self.session.buyer();
         let basket = Basket::single(source.item, Quantity::ONE);
-        let is_as_seen = shop.checkout.has_total(&basket, recipient, total, &self.session.seen).await;
-        if !is_as_seen && gift.order_of(&shop.checkout, &giver).await?.is_none() {
+        let quote = shop.checkout.confirm(&basket, recipient, total, &self.session.seen).await;
+        if quote.is_none() && gift.order_of(&shop.checkout, &giver).await?.is_none() {
             return Err(Failure::NotAsSeen);
         }
-        gift.give(&shop.checkout, &marked, &giver, recipient, &mut self.session.seen).await.map_err(|error| match error
-        {
+        let quote = quote.unwrap_or_default();
+        let result = gift.give(&shop.checkout, &marked, &giver, recipient, &quote, &mut self.session.seen).await;
+        result.map_err(|error| match error {
             GiftError::Purchase(error) => error.into(),
             GiftError::AllGiven | GiftError::Order(_) | GiftError::Mark(_) => {
                 refuse(GiftRefusal::from_error(texts, error, texts.gifts().all_given()))

@@ -106,7 +106,15 @@ impl Source {
             Err(BrowseError::Catalogs(_)) => None,
             Err(error @ BrowseError::NoSuchItem(_)) => return Err(Problem::from(error).into()),
         };
-        Ok(Cart { lines: vec![CartLine { item, quantity: quantity.units().into(), put_in_at_cents: None, book }] })
+        Ok(Cart {
+            lines: vec![CartLine {
+                item,
+                quantity: quantity.units().into(),
+                put_in_at_cents: None,
+                book,
+                is_archived: false,
+            }],
+        })
     }
 }
 

@@ -168,7 +168,7 @@ pub(super) fn sorting(texts: Texts, chosen: &Chosen) -> Vec<Sorting> {
 pub(super) fn facets(texts: Texts, chosen: &Chosen, counted: &Facets, currency: &str) -> Vec<Facet> {
     let facets = [
         Facet { name: texts.search().availability(), choices: availability(texts, chosen, counted) },
-        Facet { name: texts.search().topic(), choices: topics(chosen, counted) },
+        Facet { name: texts.search().topic(), choices: topics(texts, chosen, counted) },
         Facet { name: texts.search().language(), choices: languages(texts, chosen, counted) },
         Facet { name: texts.search().price(), choices: prices(texts, chosen, counted, currency) },
     ];
@@ -192,12 +192,12 @@ fn availability(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> 
     ]
 }
 
-fn topics(chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+fn topics(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
     let choice = |one: &wire::search::Choice| {
         let is_chosen = chosen.topic.as_ref() == Some(&one.value);
         let topic = (!is_chosen).then(|| one.value.clone());
         let href = Chosen { topic, ..chosen.first_page() }.href();
-        Choice { label: one.value.clone(), books: one.books, href, chosen: is_chosen }
+        Choice { label: text::topic_label(texts, &one.value).to_owned(), books: one.books, href, chosen: is_chosen }
     };
     let named = counted.topics.iter().filter(|one| !one.value.is_empty());
     shown(named.map(choice).collect())

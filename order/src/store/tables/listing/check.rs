@@ -49,7 +49,7 @@ fn compare_orders(data: &dyn Data, found: &mut Vec<String>) -> sql::Result<Entri
         after = last.id.to_string();
         for (order, entry) in page {
             let Some(entry) = entry else { continue };
-            if entry != Entry::from_order(&order) {
+            if !entry.is_outdated() && entry != Entry::from_order(&order) {
                 found.push(format!("order {}: it is listed as it is not", order.id));
             }
             if !title_words(&order).iter().all(|word| words.contains(word)) {

@@ -2,10 +2,12 @@
 
 use super::super::{customers, load};
 use super::Values;
-use domain::customer::CustomerId;
+use domain::customer::{Country, CustomerId};
 use domain::{ItemId, OrderId};
 use order_rules::StoredOrder;
-use order_rules::listing::entry::{ALL_TIMES, COPIES, GROSS, SALES, SLOT_MS, book_list, kind_mask, slots};
+use order_rules::listing::entry::{
+    ALL_TIMES, COPIES, DELIVERED, GROSS, SALES, SLOT_MS, book_list, kind_mask, part_country, slots,
+};
 use order_rules::listing::messages::{ListQuery, SealedOrder, SealedPage};
 use order_rules::listing::{Count, DaySales, OrderFilter, Tab};
 use order_rules::report::Period;
@@ -199,5 +201,14 @@ pub(crate) fn top_sellers(from: &dyn Data, period: &Period, limit: u32) -> sql::
     let slots = slots(period);
     all(from, TOP_PARTS, (COPIES, slots.start, slots.end, limit), |row| {
         Ok((ItemId(row.get("part")?), row.get("total")?))
+    })
+}
+
+/// The net value of the taxed deliveries of a period in cents, by country.
+pub(crate) fn delivered_sales(from: &dyn Data, period: &Period) -> sql::Result<Vec<(Country, u64)>> {
+    let slots = slots(period);
+    all(from, TOP_PARTS, (DELIVERED, slots.start, slots.end, u32::MAX), |row| {
+        let country = part_country(row.get("part")?).ok_or_else(|| sql::damaged("part", "it is no country"))?;
+        Ok((country, row.get("total")?))
     })
 }

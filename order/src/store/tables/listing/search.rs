@@ -4,7 +4,7 @@
 use super::super::read_order;
 use super::pages::{LoadedOrders, LoadedPage};
 use domain::ItemId;
-use order_rules::listing::entry::{book_list, document_list};
+use order_rules::listing::entry::{book_list, document_list, reference_list};
 use order_rules::listing::messages::SearchQuery;
 use order_rules::search::{Search, Term};
 use sql::{Data, Row, all, first, of_each, only};
@@ -52,7 +52,10 @@ pub(crate) fn search(from: &dyn Data, SearchQuery { search, page }: &SearchQuery
     let cap = page.offset() + page.limit() + COUNTED;
     // One more shows whether the count is complete, and another one may be left out.
     let limit = cap + 2;
-    let of_customers = of_customers(from, &search.customers, limit)?;
+    let mut of_customers = of_customers(from, &search.customers, limit)?;
+    if let Some(list) = search.document.as_deref().and_then(reference_list) {
+        of_customers.extend(all(from, OF_LIST, (list, limit), read_match)?);
+    }
     let books = books(from, search)?;
     let mut of_books = BTreeSet::new();
     for item in books.iter().take(MAX_BOOKS) {

@@ -2,7 +2,7 @@
 //! an order still has as sold.
 //!
 //! Two exceptions are counted. Both keep copies out of the stock, so none is sold twice: the cancellation was lost with a
-//! catalog's data; or two catalogs sold the order, and the other one was lost or had packed it.
+//! catalog's data; or two catalogs sold the order, and one had packed the copies that were cancelled at the other.
 
 use super::{Folded, StockAudit, signed};
 use crate::closing::CatalogView;
@@ -60,7 +60,7 @@ impl OrderHistory {
     /// Returns the units that may be sold for the order, with the exceptions.
     fn max_units(&self, order: &Order, lost: &BTreeSet<ActorId>) -> u64 {
         let is_packed = self.steps.iter().any(|step| step.to == Fulfilment::Packed);
-        if self.sellers.len() > 1 && (is_packed || !self.sellers.is_disjoint(lost)) {
+        if self.sellers.len() > 1 && is_packed && order.fulfilment() != Fulfilment::Cancelled {
             return remaining_copies(order, []);
         }
         let has_survived = |step: &&FulfilmentStep| self.steps.contains(step) || !lost.contains(&step.at.actor);

@@ -13,13 +13,13 @@ enum Part {
 
 /// Sorts shelves as people count: `A2` before `A10`. Case and punctuation are ignored, and books without a shelf come last.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct ShelfKey {
+pub struct ShelfKey {
     is_missing: bool,
     parts: Vec<Part>,
 }
 
 impl ShelfKey {
-    pub(super) fn new(shelf: &str) -> Self {
+    pub fn new(shelf: &str) -> Self {
         let letters: Vec<char> = shelf.to_lowercase().chars().collect();
         let kind = |letter: &char| (letter.is_ascii_digit(), letter.is_alphanumeric());
         let runs = letters.chunk_by(|one, other| kind(one) == kind(other)).filter(|run| run[0].is_alphanumeric());

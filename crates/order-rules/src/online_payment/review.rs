@@ -1,0 +1,83 @@
+//! Decides when the refunds and disputes of a payment are read again, and what follows from them.
+//!
+//! The provider never calls the shop, and limits the number of reads. So a payment is reviewed before its books leave, and at
+//! growing intervals while a refund or a dispute can change.
+
+use super::{is_disputed, pending_cents};
+use crate::tasks::DAY_MS;
+use domain::booking::{Direction, Method};
+use domain::event::EventKind;
+use domain::online_payment::provider::{Refund, RefundState};
+use domain::online_payment::{Dispute, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
+use domain::order::Order;
+
+/// How long a refund can fail after its success. Stripe names 30 days: <https://docs.stripe.com/refunds#failed-refunds>.
+const FAILURE_WINDOW_MS: u64 = 35 * DAY_MS;
+/// The shortest and the longest interval while a result is awaited.
+const AWAITED_INTERVALS_MS: (u64, u64) = (15_000, DAY_MS / 2);
+/// The same after the success of a refund.
+const SETTLED_INTERVALS_MS: (u64, u64) = (DAY_MS / 4, 7 * DAY_MS);
+
+/// Whether a refund is pending, or a dispute undecided.
+pub fn awaits_result(order: &Order) -> bool {
+    pending_cents(order) > 0 || is_disputed(order)
+}
+
+/// The payment to review; `None` if no news about it would matter. Staff settle an order with two payments.
+pub fn payment(order: &Order) -> Option<&ProviderId> {
+    let [charge] = order.charges()[..] else { return None };
+    let matters = !order.fulfilment().next().is_empty() || order.refund_due_cents() > 0 || due_ms(order).is_some();
+    matters.then_some(&charge.payment)
+}
+
+/// The time of the next scheduled review, in Unix milliseconds.
+pub fn due_ms(order: &Order) -> Option<u64> {
+    let last_ms = |is_match: fn(&PaymentEvent) -> bool| {
+        let events =
+            order.events.iter().filter(|event| matches!(&event.kind, EventKind::Online(online) if is_match(online)));
+        events.map(|event| order.clock_ms(event.at_ms)).next_back()
+    };
+    let news_ms = last_ms(|event| {
+        matches!(event, PaymentEvent::RefundPending(_) | PaymentEvent::Refunded(_) | PaymentEvent::Disputed(_))
+    })?;
+    let age_ms = last_ms(|event| matches!(event, PaymentEvent::Reviewed(_))).unwrap_or(0).saturating_sub(news_ms);
+    let (shortest_ms, longest_ms) = if awaits_result(order) {
+        AWAITED_INTERVALS_MS
+    } else {
+        (age_ms < FAILURE_WINDOW_MS).then_some(SETTLED_INTERVALS_MS)?
+    };
+    Some(news_ms + age_ms + age_ms.clamp(shortest_ms, longest_ms))
+}
+
+/// Whether the order has come into its state without a review.
+pub fn was_missed(order: &Order) -> bool {
+    order.has_event(&PaymentEvent::NotReviewed(order.fulfilment()).into())
+}
+
+/// The event that ends the scheduled review.
+pub fn completion(order: &Order) -> PaymentEvent {
+    PaymentEvent::Reviewed(order.payment_events().filter(|event| matches!(event, PaymentEvent::Reviewed(_))).count())
+}
+
+/// The events that an order lacks, by the provider's lists.
+pub fn news(order: &Order, refunds: &[Refund], disputes: &[Dispute]) -> Vec<PaymentEvent> {
+    let disputes = disputes.iter().filter(|dispute| !is_booked_by_hand(order, dispute));
+    let events = refunds.iter().map(refund_event).chain(disputes.cloned().map(PaymentEvent::Disputed));
+    events.filter(|event| order.payment_events().all(|recorded| recorded != event)).collect()
+}
+
+/// Staff record a chargeback as a refund by card while the shop's key can't read disputes.
+fn is_booked_by_hand(order: &Order, dispute: &Dispute) -> bool {
+    let mut refunds = order.valid_bookings(Direction::Refund).map(|one| one.booking);
+    order.disputes().is_empty()
+        && refunds.any(|booking| booking.method == Some(Method::Card) && booking.cents == dispute.cents)
+}
+
+pub(super) fn refund_event(refund: &Refund) -> PaymentEvent {
+    let record = OnlineRefund { id: refund.id.clone(), cents: refund.cents };
+    match refund.state {
+        RefundState::Pending => PaymentEvent::RefundPending(record),
+        RefundState::Succeeded => PaymentEvent::Refunded(record),
+        RefundState::Failed => PaymentEvent::RefundStopped(Obstacle::Failure(record.id)),
+    }
+}

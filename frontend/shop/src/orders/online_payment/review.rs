@@ -1,0 +1,50 @@
+//! Reads the refunds and disputes of a payment, and records what is new. `order_rules::online_payment::review` decides when.
+//!
+//! A failure here raises no alarm: a key that may not read disputes still takes payments.
+
+use super::{OnlinePayments, own_failure};
+use crate::payments::{PAGE_TIMEOUT, timeout};
+use domain::order::Order;
+use order_rules::online_payment::review;
+use payments::{Failure, Provider};
+use std::time::Duration;
+
+/// Maximum wait of the outbox for a list.
+const TASK_TIMEOUT: Duration = Duration::from_secs(10);
+
+impl OnlinePayments {
+    /// Brings an order up to date within a few seconds, if news about its payment would matter.
+    ///
+    /// # Errors
+    /// If a list can't be read. The order has the news of the other one all the same.
+    pub async fn review(&self, order: &mut Order) -> Result<(), Failure> {
+        Box::pin(self.review_within(PAGE_TIMEOUT, order)).await
+    }
+
+    /// Only an outage leaves the task open. Other failures would use up the provider's allowance of reads.
+    pub(super) async fn review_on_schedule(&self, order: &mut Order) -> Result<(), Failure> {
+        let completion = review::completion(order);
+        match self.review_within(TASK_TIMEOUT, order).await {
+            Err(failure @ Failure::Unavailable(_)) => Err(failure),
+            Ok(()) | Err(_) => self.record(order, completion).await,
+        }
+    }
+
+    async fn review_within(&self, limit: Duration, order: &mut Order) -> Result<(), Failure> {
+        let Some(payment) = review::payment(order) else { return Ok(()) };
+        let settings = self.settings.loaded().await.map_err(|error| own_failure(order, &error.into()))?;
+        let provider = self.payments.provider(settings.stripe_key().ok_or(Failure::Unknown)?);
+        let (refunds, disputes) =
+            futures::join!(within(limit, provider.refunds(payment)), within(limit, provider.disputes(payment)));
+        for event in
+            review::news(order, refunds.as_deref().unwrap_or_default(), disputes.as_deref().unwrap_or_default())
+        {
+            self.record(order, event).await?;
+        }
+        refunds.and(disputes).map(drop)
+    }
+}
+
+async fn within<T>(limit: Duration, call: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+    tokio::time::timeout(limit, call).await.unwrap_or_else(|_| Err(timeout()))
+}

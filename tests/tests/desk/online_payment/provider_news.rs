@@ -1,0 +1,115 @@
+//! What happens at the provider without the shop: late refunds, the dashboard, disputes, and an account that can't charge.
+
+use crate::small_shop;
+use serde_json::json;
+use stripe_double::{Fault, Operation, SessionState, Times};
+use tests::ApiClient;
+use tests::online::{Money, PayingShop};
+use tests::trade::{EMAIL, PlacedOrder, api_order};
+
+async fn paid_order(shop: &PayingShop) -> (PlacedOrder, String) {
+    let order = shop.order(&[(1, 2)]).await;
+    let payment = shop.pay(&order).await;
+    (order, payment)
+}
+
+/// Opens the order's page, and returns the refunded and the owed cents.
+async fn balance(shop: &PayingShop, api: &ApiClient<'_>, order: &PlacedOrder) -> [u64; 2] {
+    shop.service.desk.opens(&order.desk).await.has_status(200);
+    let answer = api.get(&format!("/orders/{}", order.short_number())).await;
+    ["/refunded_cents", "/refund_due_cents"].map(|field| answer.integer(field))
+}
+
+#[tokio::test]
+async fn a_pending_refund_is_under_way_and_a_failed_one_is_owed_again() {
+    let shop = PayingShop::start_with(small_shop()).await;
+    let service = &shop.service;
+    let api = ApiClient::new(service, "Till", "seller").await;
+    let (order, _) = paid_order(&shop).await;
+    shop.stripe.inject(Fault::PendingRefund, Operation::CreateRefund, Times::Next(1));
+    shop.cancel(&order, "1:1").await;
+    service.desk.wait_for_text(&order.desk, &["Stripe has not paid this refund yet"]).await;
+    service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) 1 needs you"]).await;
+    assert_eq!(balance(&shop, &api, &order).await, [0, 1070]);
+    let by_hand = [("what", "refunded"), ("before", "1"), ("amount", "10.70"), ("method", "cash")];
+    service.posts(&format!("{}/bookings", order.desk), &by_hand).await.has_status(409);
+
+    // No page is opened: the outbox finds the result.
+    let refund = shop.stripe.refunds().remove(0).id;
+    assert!(!service.subjects(EMAIL).contains(&order.subject("Money refunded")));
+    assert!(shop.stripe.complete_refund(&refund));
+    service.mail(EMAIL, "Money refunded").await;
+    assert_eq!(balance(&shop, &api, &order).await, [1070, 0]);
+
+    assert!(shop.stripe.fail_refund(&refund));
+    assert_eq!(balance(&shop, &api, &order).await, [0, 1070]);
+    order.submit(service, "/retry-refund", &[]).await;
+    shop.wait_for_money(&order, Money { charged: 2140, refunded: 1070 }).await;
+}
+
+#[tokio::test]
+async fn packing_books_refunds_and_disputes_and_goes_on_without_an_answer() {
+    let shop = PayingShop::start_with(small_shop()).await;
+    let service = &shop.service;
+    let api = ApiClient::new(service, "Till", "seller").await;
+    let pack =
+        async |order: &PlacedOrder| api.post(&format!("/orders/{}/pack", order.short_number()), &json!({})).await;
+
+    let (refunded, payment) = paid_order(&shop).await;
+    shop.stripe.refund_in_dashboard(&payment, 2140).expect("a refund");
+    pack(&refunded).await.has_status(409).has_text(&["refunded or disputed"]);
+    service.desk.wait_for_text("/desk/today", &["To pack 0", "Online payments to settle (1)"]).await;
+    refunded.advance(service, "cancelled").await;
+    assert_eq!(balance(&shop, &api, &refunded).await, [2140, 0]);
+
+    let (disputed, payment) = paid_order(&shop).await;
+    assert!(shop.stripe.dispute(&payment, "needs_response"));
+    let page = service.posts(&disputed.desk, &[("to", "packed")]).await;
+    page.has_status(409).has_text(&["Stripe reports a refund or a dispute.", "Taken back by the bank: €21.40"]);
+    assert!(shop.stripe.dispute(&payment, "won"));
+    assert_eq!(balance(&shop, &api, &disputed).await, [0, 0]);
+    pack(&disputed).await.has_status(200);
+
+    for fault in [Fault::NoPermission, Fault::ErrorBeforeWork] {
+        let (order, _) = paid_order(&shop).await;
+        shop.stripe.inject(fault, Operation::ListDisputes, Times::UntilCleared);
+        assert_eq!(pack(&order).await.has_status(200).json()["online_payment"]["is_unchecked"], true);
+        service.desk.wait_for_text(&order.desk, &["Stripe could not be asked for refunds and disputes"]).await;
+        shop.stripe.clear_faults();
+    }
+}
+
+#[tokio::test]
+async fn an_account_that_refuses_raises_an_alarm_until_a_session_opens() {
+    let shop = PayingShop::start_with(small_shop()).await;
+    let service = &shop.service;
+    let test_key = async || service.posts("/desk/settings", &[("test", "stripe_key")]).await;
+    test_key().await.has_text(&["works."]);
+    assert_eq!(shop.stripe.sessions().iter().map(|one| one.state).collect::<Vec<_>>(), [SessionState::Expired]);
+
+    shop.stripe.inject(Fault::RefusingAccount, None, Times::UntilCleared);
+    shop.page(&shop.order(&[(1, 1)]).await).await;
+    service.desk.wait_for_text("/desk/today", &["Stripe takes no payments for your account"]).await;
+    let customer = service.shop.customer();
+    customer.opens("/checkout?book=1").await.has_text(&["Not available at the moment."]);
+    test_key().await.has_text(&["did not pass the test", "cannot currently make live charges"]);
+
+    shop.stripe.clear_faults();
+    test_key().await.has_text(&["works."]);
+    assert!(customer.opens("/checkout?book=1").await.text.contains(r#"value="online" checked"#));
+}
+
+#[tokio::test]
+async fn the_shops_address_is_sent_in_ascii_and_too_small_an_order_is_not_placed() {
+    let stock = "id,title,topic,price,units\n1,Card,cards,0.30,5\n";
+    let settings = [("url", "https://bücherstube.example"), ("stripe_key", stripe_double::KEY)];
+    let shop = PayingShop::start_with_settings(small_shop(), stock, &settings).await;
+    let visitor = shop.service.shop.customer();
+    api_order(&visitor, 409, &json!({"name": "Ann", "email": EMAIL, "payment": "online"}))
+        .await
+        .has_status(409)
+        .has_text(&["at least 50 cents"]);
+    visitor.opens("/checkout?book=1").await.has_text(&["needs a total of at least €0.50"]);
+    let session = shop.session(&shop.order(&[(1, 5)]).await).await;
+    assert!(session.success_url.starts_with("https://xn--bcherstube-9db.example/orders/"), "{}", session.success_url);
+}
