@@ -4,6 +4,7 @@ use super::AppState;
 use crate::imports::{Importer, Stopped};
 use actix_web::web::{Data, Json};
 use book_files::changed_fields;
+use domain::code::Code;
 use domain::message::{BookKey, RowRemark, ValueError};
 use domain::shortfall::no_such_item;
 use domain::{Cause, ChangeKind, ItemId, ItemState, Problem};
@@ -28,6 +29,10 @@ pub(super) async fn enter(
     }
     if u64::from(units) > MAX_UNITS {
         return Err(Problem::invalid_value("units", ValueError::Units(MAX_UNITS)).into());
+    }
+    let other_forms = Code::read(fields.sku.as_deref().unwrap_or_default()).other_forms();
+    if let Some((sku, other)) = app.store.by_sku(other_forms).await?.pop_first() {
+        return Err(Problem::invalid_value("sku", RowRemark::KeyTaken(BookKey::Sku(sku), other)).into());
     }
     let importer = Importer::connect(app.peers.catalogs.clone(), app.peers.caller.clone(), None, by, None).await;
     let mut importer = importer.map_err(Stopped::before_writing)?;

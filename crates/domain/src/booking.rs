@@ -160,6 +160,11 @@ impl Order {
         self.bookings().into_iter().filter(move |one| one.reversed_ms.is_none() && one.booking.direction == direction)
     }
 
+    /// Whether staff have recorded a payment.
+    pub fn has_payment_by_hand(&self) -> bool {
+        self.valid_bookings(Direction::Payment).any(|one| one.booking.method != Some(Method::Online))
+    }
+
     /// The total of all payments, in cents.
     pub fn paid_cents(&self) -> u64 {
         self.valid_bookings(Direction::Payment).map(|one| one.booking.cents).sum()
@@ -185,7 +190,26 @@ impl Order {
         if self.is_counter_sale() {
             return 0;
         }
-        (self.payable_amounts().total_cents() + self.refunded_cents()).saturating_sub(self.paid_cents())
+        (self.payable_amounts().total_cents() + self.refunded_cents())
+            .saturating_sub(self.paid_cents() + self.lost_cents(0))
+    }
+
+    /// The cents that have gone back through the payment provider, by refunds and disputes.
+    pub fn online_refunded_cents(&self) -> u64 {
+        let refunds = self.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online));
+        refunds.map(|one| one.booking.cents).sum()
+    }
+
+    /// The cents that the order lacks because of disputes and of refunds made at the provider, once `pending_cents` have gone
+    /// back too. The shop does not ask for them again.
+    pub fn lost_cents(&self, pending_cents: u64) -> u64 {
+        let gone_cents = self.online_refunded_cents() + pending_cents;
+        let Some(terms) = self.terms.as_ref().filter(|_| gone_cents > 0) else { return 0 };
+        let held_cents = self.paid_cents().saturating_sub(self.refunded_cents() + pending_cents);
+        let missing_cents = self.payable_amounts().total_cents().saturating_sub(held_cents);
+        // A cancellation can end the free delivery after an earlier one was refunded. The customer owes that rest.
+        let dearer_cents = self.payable().delivery.cents().saturating_sub(terms.delivery.cents());
+        if held_cents > 0 && missing_cents <= dearer_cents.into() { 0 } else { missing_cents.min(gone_cents) }
     }
 
     /// The cents that the shop has to pay back.

@@ -13,7 +13,7 @@ const MIN_BARCODE_DIGITS: usize = 8;
 const DIGIT_ROWS: [&str; 7] =
     ["&é\"'(-è_çà", "&é\"'(§è!çà", "+ěščřžýáíé", "+ľščťžýáíé", "ąčęėįšųū90", "!@\"#£$%^&*()", "!\"§$%&/()="];
 
-/// A scanned or typed code. It is displayed as its ISBN or its main barcode, if it has one.
+/// A scanned or typed code. It is displayed as its ISBN, if it has one. Other codes keep their add-on, which may name an issue.
 #[derive(Clone, Copy, Debug)]
 pub struct Code<'a>(&'a str);
 
@@ -58,7 +58,22 @@ impl<'a> Code<'a> {
     /// Whether it is a barcode from a scanner with another keyboard layout than the computer.
     pub fn has_other_layout(self) -> bool {
         let is_from = |row: &&str| self.0.chars().all(|letter| row.contains(letter));
-        self.0.chars().count() >= MIN_BARCODE_DIGITS && !is_digits(self.0) && DIGIT_ROWS.iter().any(is_from)
+        // A German layout has `ß` where an English one has the hyphen.
+        let has_wrong_hyphen = self.0.contains('ß')
+            && self.0.ends_with(|letter: char| letter.is_ascii_digit())
+            && self.0.chars().all(|letter| matches!(letter, 'A'..='Z' | '0'..='9' | 'ß'));
+        has_wrong_hyphen
+            || self.0.chars().count() >= MIN_BARCODE_DIGITS && !is_digits(self.0) && DIGIT_ROWS.iter().any(is_from)
+    }
+
+    /// The other lengths in which scanners send the same barcode.
+    pub fn other_forms(self) -> Vec<String> {
+        let text = self.text();
+        if is_digits(text) && text.len() >= 12 && has_check_digit(text) {
+            with_zeros(text).skip(1).collect()
+        } else {
+            Vec::new()
+        }
     }
 
     /// The ways to find its book. The first one that finds any counts, so an exact match wins.
@@ -101,10 +116,9 @@ impl<'a> Code<'a> {
 
 impl fmt::Display for Code<'_> {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match (self.isbn(), self.barcode()) {
-            (Some(isbn), _) => isbn.fmt(to),
-            (None, Some((main, _))) if (12..=14).contains(&main.len()) => main.fmt(to),
-            (None, _) => self.text().fmt(to),
+        match self.isbn() {
+            Some(isbn) => isbn.fmt(to),
+            None => self.text().fmt(to),
         }
     }
 }
@@ -174,7 +188,7 @@ mod tests {
 
     #[test]
     fn other_keyboard_layouts_are_recognised() {
-        let scans = ["çè_à\"à-'à-&(è", "íýáéšéžčéž+řý", "(&*)#)^$)^!%&", "90009000", "été à Paris", "&é"];
-        assert_eq!(scans.map(|scan| Code::read(scan).has_other_layout()), [true, true, true, false, false, false]);
+        let scans = ["çè_à\"à-'à-&(è", "íýáéšéžčéž+řý", "(&*)#)^$)^!%&", "90009000", "été à Paris", "ZYß12"];
+        assert_eq!(scans.map(|scan| Code::read(scan).has_other_layout()), [true, true, true, false, false, true]);
     }
 }

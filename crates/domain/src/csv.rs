@@ -49,9 +49,10 @@ impl Dialect {
         let mut guarded = String::with_capacity(text.len());
         let mut previous = "";
         for part in text.split_inclusive(BREAKS) {
-            // Quotes protect the file's own separator, and a dash at the start of a line is an item of a list.
-            let is_safe =
-                is_amount || previous.ends_with(self.separator()) || previous.ends_with('\n') && part.starts_with("- ");
+            // An item of a list needs no guard unless it could call a function or a program.
+            let is_item = previous.ends_with('\n') && part.starts_with("- ") && !part.contains(['(', '|', '+']);
+            // Quotes protect the file's own separator.
+            let is_safe = is_amount || is_item || previous.ends_with(self.separator());
             if is_formula(part) && (!is_safe || part.starts_with('\'')) {
                 guarded.push('\'');
             }

@@ -194,9 +194,12 @@ impl Order {
         disputes
     }
 
-    /// Whether sales figures include the order. One that is to be paid online needs real money for that.
+    /// Whether sales figures include the order. One that is to be paid online needs real money that has not all gone back.
     pub fn counts_as_sale(&self) -> bool {
-        !self.is_paid_online() || self.charges().iter().any(|charge| !charge.is_test)
+        !self.is_paid_online()
+            || self.has_payment_by_hand()
+            || self.charges().iter().any(|charge| !charge.is_test)
+                && (self.paid_cents() > self.refunded_cents() || self.lost_cents(0) == 0)
     }
 
     /// The page whose session has no recorded result.

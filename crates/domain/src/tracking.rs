@@ -143,11 +143,14 @@ pub fn parcel_number(input: &str) -> String {
     number.unwrap_or(&code).to_owned()
 }
 
-/// `420`, a ZIP code of 5 or 9 digits, and 22 or 26 digits that begin with 91 to 95 (USPS Publication 199).
+/// `420`, a ZIP code of 5 or 9 digits, and 22 or 26 digits that begin with 91 to 95 (USPS Publication 199), or 20 of an older kind.
 fn usps_number(code: &str) -> Option<&str> {
     let rest = code.strip_prefix("420").filter(|rest| is_digits(rest))?;
     let numbers = [5, 9].into_iter().filter_map(|zip_digits| rest.get(zip_digits..));
-    let numbers = numbers.filter(|number| matches!(number.len(), 22 | 26) && ("91"..="95").contains(&&number[..2]));
+    let numbers = numbers.filter(|number| {
+        matches!(number.len(), 22 | 26) && ("91"..="95").contains(&&number[..2])
+            || number.len() == 20 && has_check_digit(number)
+    });
     numbers.max_by_key(|number| has_check_digit(number))
 }
 
@@ -161,7 +164,15 @@ fn fedex_number(code: &str) -> Option<&str> {
 /// has no `%`, and ends with a check character.
 fn dpd_number(code: &str) -> Option<&str> {
     let fields = code.strip_prefix('%').unwrap_or(code);
-    fields.get(7..21).filter(|_| matches!(fields.len(), 27 | 28) && fields.get(11..27).is_some_and(is_digits))
+    let is_whole = fields.len() == 27 && (code.starts_with('%') || code.starts_with('0'))
+        || fields.len() == 28 && has_check_character(fields);
+    fields.get(7..21).filter(|_| is_whole)
+}
+
+/// Whether a text ends with its check character of ISO 7064, MOD 37,36.
+fn has_check_character(text: &str) -> bool {
+    let next = |carry: u32, letter: char| Some(((carry + letter.to_digit(36)? - 1) % 36 + 1) * 2 % 37);
+    text.chars().try_fold(36, next) == Some(2)
 }
 
 impl TryFrom<StoredTracking> for Tracking {
@@ -249,6 +260,8 @@ mod tests {
             ("1001921334250001000300779017972697", "779017972697"),
             ("]C100340434161094042557", "00340434161094042557"),
             ("420123456789", "420123456789"),
+            ("4201000103071790000523483741", "03071790000523483741"),
+            ("1234567890123456789012345678", "1234567890123456789012345678"),
         ] {
             assert_eq!(Tracking::from_input("", scan, "").expect("valid").expect("a number").number(), number);
         }

@@ -26,7 +26,7 @@ pub enum Tab {
     ToShip,
     /// Packed orders that wait for their customer.
     ToCollect,
-    /// Orders that wait for their payment in advance, by transfer or online.
+    /// Orders that wait for their payment in advance, by transfer or online, or whose online payment has gone back.
     OnHold,
     /// Orders with a withdrawal whose copies are not back.
     Withdrawals,
@@ -79,18 +79,14 @@ impl Tab {
     /// Whether an order is in this list. One that waits for its cancellation is neither packed nor handed over.
     pub fn contains(self, order: &Order) -> bool {
         let state = order.fulfilment();
-        let is_wanted = || order.lines.iter().any(|line| order.wanted_units(line.item) > 0);
+        let is_wanted =
+            || order.lines.iter().any(|line| order.wanted_units(line.item) > 0) && !Self::OnHold.contains(order);
         match self {
             Self::All => true,
-            Self::ToPack => {
-                state == Fulfilment::Placed
-                    && is_wanted()
-                    && !Self::OnHold.contains(order)
-                    && !online_payment::is_paid_back(order)
-            }
+            Self::ToPack => state == Fulfilment::Placed && is_wanted(),
             Self::ToShip => state == Fulfilment::Packed && is_wanted() && order.is_delivery(),
             Self::ToCollect => state == Fulfilment::Packed && is_wanted() && !order.is_delivery(),
-            Self::OnHold => advance_payment::is_awaited(order),
+            Self::OnHold => advance_payment::is_awaited(order) || online_payment::is_paid_back(order),
             Self::Withdrawals => ToDo::Withdrawal.applies_to(order),
             Self::Closed => state.next().is_empty(),
             Self::State(listed) => state == listed,
@@ -161,7 +157,9 @@ impl PaymentFilter {
             Some(Self::RefundDue)
         } else if order.payment_due_cents() > 0 && !is_paid_at_till && !order.is_counter_sale() {
             Some(Self::Due)
-        } else if order.refunded_cents() > 0 {
+        } else if order.refunded_cents() > 0
+            || order.is_counter_sale() && is_paid_at_till && order.payable().lines.is_empty()
+        {
             Some(Self::Refunded)
         } else {
             (order.fulfilment() != Fulfilment::Cancelled).then_some(Self::Paid)

@@ -8,7 +8,7 @@ pub mod steps;
 
 use crate::advance_payment;
 use domain::Fulfilment;
-use domain::booking::{Direction, Method};
+use domain::booking::Direction;
 use domain::online_payment::{Charge, DisputeState, Ending, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
 use domain::order::Order;
 use std::collections::BTreeSet;
@@ -98,12 +98,6 @@ pub fn pending_cents(order: &Order) -> u64 {
     pending.collect::<BTreeSet<_>>().iter().map(|refund| refund.cents).sum()
 }
 
-/// The cents that have gone back through the provider, by refunds and disputes.
-fn paid_back_cents(order: &Order) -> u64 {
-    let refunds = order.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online));
-    refunds.map(|one| one.booking.cents).sum()
-}
-
 /// The cents that are on their way to the card, or about to be requested; `None` if there are none.
 pub fn refund_under_way(order: &Order) -> Option<u64> {
     Some(pending_cents(order) + automatic_refund(order).map_or(0, |(_, cents)| cents)).filter(|cents| *cents > 0)
@@ -114,15 +108,9 @@ pub fn staff_refund_cents(order: &Order) -> u64 {
     if automatic_refund(order).is_some() { 0 } else { order.refund_due_cents().saturating_sub(pending_cents(order)) }
 }
 
-/// The cents that the order lacks because of a dispute or a refund made at the provider.
+/// The cents that the order lacks because of a dispute or a refund made at the provider, also a pending one.
 pub fn lost_cents(order: &Order) -> u64 {
-    let pending_cents = pending_cents(order);
-    let gone_cents = paid_back_cents(order) + pending_cents;
-    if gone_cents == 0 {
-        return 0;
-    }
-    let held_cents = order.paid_cents().saturating_sub(order.refunded_cents() + pending_cents);
-    order.payable_amounts().total_cents().saturating_sub(held_cents).min(gone_cents)
+    order.lost_cents(pending_cents(order))
 }
 
 /// Whether the books are still in the shop, and the whole payment for them has gone back.
@@ -130,6 +118,17 @@ pub fn is_paid_back(order: &Order) -> bool {
     !order.fulfilment().next().is_empty()
         && lost_cents(order) > 0
         && order.paid_cents() <= order.refunded_cents() + pending_cents(order)
+}
+
+/// Whether a refund has failed that the owner made at the provider, and none has followed.
+pub fn has_failed_owner_refund(order: &Order) -> bool {
+    obstacles(order).iter().any(|obstacle| matches!(obstacle, Obstacle::Failure(_)))
+        && order.refund_due_cents() + order.refunded_cents() + pending_cents(order) == 0
+}
+
+/// Whether staff should look at the payment before books leave.
+pub fn is_in_doubt(order: &Order) -> bool {
+    lost_cents(order) > 0 || is_disputed(order) || has_failed_owner_refund(order)
 }
 
 /// Whether the customer's bank has yet to decide about the payment.
@@ -148,7 +147,7 @@ pub fn automatic_refund(order: &Order) -> Option<(&Charge, u64)> {
 /// for so long.
 fn open_refund(order: &Order) -> Option<(&Charge, u64)> {
     let [charge] = order.charges()[..] else { return None };
-    let rest = charge.cents.saturating_sub(paid_back_cents(order));
+    let rest = charge.cents.saturating_sub(order.online_refunded_cents());
     let cents = order.refund_due_cents().min(rest).saturating_sub(pending_cents(order));
     (cents > 0).then_some((charge, cents))
 }
@@ -156,7 +155,8 @@ fn open_refund(order: &Order) -> Option<(&Charge, u64)> {
 /// Whether the provider has taken money, and the shop holds more or less than the order is worth, or can't tell.
 pub fn is_uneven(order: &Order) -> bool {
     let is_open = || order.refund_due_cents() > 0 || order.payment_due_cents() > 0 || review::awaits_result(order);
-    !order.charges().is_empty() && is_open() || lost_session(order).is_some()
+    !order.charges().is_empty() && (is_open() || !order.fulfilment().next().is_empty() && is_in_doubt(order))
+        || lost_session(order).is_some()
 }
 
 /// The session that may have taken real money into a former account, until staff have looked it up there.

@@ -136,7 +136,7 @@ impl Report {
         for taking in takings::takings(order) {
             let day = period.zone.day(order.clock_ms(taking.at_ms));
             let method = taking.method;
-            let is_test = order.has_test_payment();
+            let is_test = order.has_test_payment() && (method == Some(Method::Online) || !order.has_payment_by_hand());
             for amounts in taking.amounts.rates.iter().filter(|_| period.contains(day)) {
                 self.add_takings(day, Takings { place: place.clone(), method, is_test, amount: amounts.into() });
             }

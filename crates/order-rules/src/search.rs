@@ -94,6 +94,11 @@ impl SearchKey {
         let words = query_words(&text);
         let mut customers: Vec<_> =
             self.phone_terms(without_extension(&text)).into_iter().map(|term| BTreeSet::from([term])).collect();
+        let main_line =
+            text.rsplit_once('-').filter(|(_, end)| end.len() < MAX_EXTENSION_DIGITS).map(|(start, _)| start);
+        customers.extend(
+            main_line.into_iter().flat_map(|number| self.phone_terms(number)).map(|term| BTreeSet::from([term])),
+        );
         customers.extend((!words.is_empty()).then(|| words.iter().map(|word| self.term("word", word)).collect()));
         Search {
             number: text.parse().ok(),

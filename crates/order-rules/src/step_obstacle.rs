@@ -76,11 +76,7 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         (Placed, Packed) if advance_payment::is_awaited(order) => forbid(Prohibition::Unpaid),
         (Placed, Packed) | (Packed, Shipped) if online_payment::is_paid_back(order) => forbid(Prohibition::PaidBack),
         (Placed | Packed, Packed) | (Packed, Shipped) if awaits_cancellation(order) => warn(Warning::Withdrawn),
-        (Placed, Packed) | (Packed, Shipped)
-            if online_payment::lost_cents(order) > 0 || online_payment::is_disputed(order) =>
-        {
-            warn(Warning::PaymentInDoubt)
-        }
+        (Placed, Packed) | (Packed, Shipped) if online_payment::is_in_doubt(order) => warn(Warning::PaymentInDoubt),
         (Placed, Packed) if has_test_money(order) => warn(Warning::TestPayment),
         (Packed, Shipped) if is_undeliverable(order) => warn(Warning::AddressErased),
         (Placed, Placed) | (Placed | Packed, Packed) | (Packed | Shipped, Shipped) | (_, Cancelled) => None,
@@ -107,5 +103,5 @@ pub fn is_undeliverable(order: &Order) -> bool {
 
 /// Whether the order counts as paid although no real money has moved.
 pub fn has_test_money(order: &Order) -> bool {
-    order.charges().iter().any(|charge| charge.is_test)
+    order.charges().iter().any(|charge| charge.is_test) && !order.has_payment_by_hand()
 }

@@ -289,7 +289,9 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     let at_once = issue.map(|task| (task, issue_ms)).into_iter().chain(restock.map(|one| (Task::Restock(one), 0)));
     let mail = mail.map(|mail| (Task::Mail(mail), mail_ms));
     let shop_mail = shop_mails::next(order).map(|mail| (Task::ShopMail(mail), 0));
-    let reminder = uncollected::reminder_ms(order).map(|due_ms| (Task::Remind, due_ms));
+    let reminder = uncollected::reminder_ms(order)
+        .filter(|_| !online_payment::is_paid_back(order))
+        .map(|due_ms| (Task::Remind, due_ms));
     let lapse = reminder.or_else(|| lapse_ms(order).map(|due_ms| (Task::Lapse, due_ms)));
     let provider = provider_task(order).map(|task| (task, 0));
     let review = online_payment::review::due_ms(order).map(|due_ms| (Task::Review, due_ms));

@@ -296,11 +296,15 @@ async fn exact_match(shop: &Shop, view: &ListView) -> Result<Option<ItemId>, Pro
     if query.is_empty() {
         return Ok(None);
     }
-    if let Some(item) = shop.inventory.by_code(query).await? {
-        let has_several =
-            Code::read(query).isbn().is_some() && view.load(shop).await.is_ok_and(|list| list.books.len() > 1);
-        return Ok((!has_several).then_some(item));
+    // A barcode with leading zeros is no id.
+    let id = query.parse::<ItemId>().ok().filter(|id| id.to_string() == query);
+    if let Some(id) = id
+        && shop.browse.book(id, &Seen::default()).await.is_ok()
+    {
+        return Ok(Some(id));
     }
-    let Ok(id) = query.parse() else { return Ok(None) };
-    Ok(shop.browse.book(id, &Seen::default()).await.is_ok().then_some(id))
+    if Code::read(query).isbn().is_some() && view.load(shop).await.is_ok_and(|list| list.books.len() > 1) {
+        return Ok(None);
+    }
+    shop.browse.by_code(query).await
 }

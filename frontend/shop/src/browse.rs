@@ -247,6 +247,11 @@ impl Browse {
         best
     }
 
+    /// Returns the book that a scanned or typed code names; see [`domain::code`].
+    pub async fn by_code(&self, code: &str) -> Result<Option<ItemId>, Problem> {
+        Ok(self.0.catalogs.by_code(code).await?)
+    }
+
     /// Fetches a book even if its cached state is fresh, because the caller knows that it has changed.
     ///
     /// The fetch runs even if the returned future is dropped.

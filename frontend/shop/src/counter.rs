@@ -10,7 +10,7 @@ pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 use crate::checkout::{Checkout, KeyedPurchase, PurchaseError};
 use crate::inventory::Inventory;
 use crate::orders::OrderService;
-use crate::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
+use crate::orders::listing::{HandoverFilter, ListedOrder, OrderFilter, Page, Tab};
 use crate::orders::packing::StaffStep;
 use crate::session::Seen;
 use crate::settings::Recipient;
@@ -24,6 +24,8 @@ use tier_clients::catalogs::Catalogs;
 
 /// Maximum packed orders that are read for a book.
 const MAX_PACKED_ORDERS: u32 = 20;
+/// How long the copy of a collected order may still be on a list of scans.
+const JUST_COLLECTED_MS: u64 = 15 * 60 * 1000;
 /// The buyer of orders by phone.
 const PHONE: &str = "phone";
 
@@ -85,7 +87,7 @@ impl Counter {
         let missing = u64::from(quantity).saturating_sub(standing.for_sale);
         // Asked after the stock was read, so that copies which this very sale has taken are never added again.
         if missing > 0 && !self.checkout.has_order(&counter_purchase(key, basket.clone())).await? {
-            let is_free = self.packed_orders(item).await.is_some_and(|orders| orders.is_empty());
+            let is_free = self.orders_at_counter(item).await.is_some_and(|orders| orders.is_empty());
             if standing.ordered > 0 || !is_free || !self.knows_all_stock() {
                 return Err(PurchaseError::Refused(Refused::short(item, quantity, Some(standing.for_sale))).into());
             }
@@ -95,12 +97,24 @@ impl Counter {
         self.hand_over(key, basket, by).await
     }
 
-    /// Returns the oldest packed orders with a copy of this book; `None` if the order replicas can't tell whether there is one.
-    pub async fn packed_orders(&self, item: ItemId) -> Option<Vec<ListedOrder>> {
-        let filter = OrderFilter { book: Some(item), ..Tab::State(Fulfilment::Packed).into() };
-        let mut page = self.orders.reader.list(&filter, Page::first(MAX_PACKED_ORDERS)).await.ok()?;
-        page.orders.retain(|listed| listed.order.open_units(item) > 0);
-        (!page.orders.is_empty() || !page.stale && page.next.is_none()).then_some(page.orders)
+    /// Returns the orders to which a copy at the counter may belong: the oldest packed ones, and those that were just collected.
+    /// `None` if the order replicas can't tell whether there is one.
+    pub async fn orders_at_counter(&self, item: ItemId) -> Option<Vec<ListedOrder>> {
+        let list = async |state, handover| {
+            let filter = OrderFilter { book: Some(item), handover, ..Tab::State(state).into() };
+            self.orders.reader.list(&filter, Page::first(MAX_PACKED_ORDERS)).await
+        };
+        let (packed, collected) = futures::try_join!(
+            list(Fulfilment::Packed, None),
+            list(Fulfilment::Shipped, Some(HandoverFilter::Collection))
+        )
+        .ok()?;
+        let is_recent =
+            |listed: &ListedOrder| serve::clock::now_ms().abs_diff(listed.order.reached_ms()) < JUST_COLLECTED_MS;
+        let orders = packed.orders.into_iter().chain(collected.orders.into_iter().filter(is_recent));
+        let orders: Vec<_> =
+            orders.filter(|listed| listed.order.open_units(item) > listed.order.returned_units(item)).collect();
+        (!orders.is_empty() || !packed.stale && packed.next.is_none()).then_some(orders)
     }
 
     /// Whether all catalogs answer. One that does not may have copies or orders that the others have not heard of.

@@ -126,11 +126,6 @@ impl Inventory {
         Ok(self.catalogs.by_sku(sku).await?)
     }
 
-    /// Returns the book that a scanned or typed code names; see [`domain::code`].
-    pub async fn by_code(&self, code: &str) -> Result<Option<ItemId>, Problem> {
-        Ok(self.catalogs.by_code(code).await?)
-    }
-
     /// Returns the copies of a book that should stand on the shelf; `None` if no catalog knows them.
     pub async fn shelf_stock(&self, item: ItemId) -> Option<ShelfStock> {
         self.catalogs.shelf_stock(item).await

@@ -110,8 +110,8 @@ impl Payments {
     /// Returns the status after a check. A provider that takes more than a few seconds is failing.
     pub async fn current_status(self: &Arc<Self>) -> Status {
         let is_under_way = self.renew(STAFF_LIFETIME);
-        // A provider that is known to be silent must not slow every page down.
-        let is_silent = self.known_status() == Status::Failing(timeout());
+        // A provider that is known to be silent or to refuse must not slow every page down.
+        let is_silent = self.known_status() == Status::Failing(timeout()) || self.is_refusing();
         if is_under_way && !is_silent {
             drop(self.checking.lock().await);
         }
@@ -160,7 +160,8 @@ impl Payments {
         }
     }
 
-    fn is_refusing(&self) -> bool {
+    /// Whether the provider takes no payments for this account.
+    pub fn is_refusing(&self) -> bool {
         matches!(self.known_status(), Status::Failing(Failure::Refused { .. }))
     }
 
@@ -202,6 +203,11 @@ impl Payments {
     pub(crate) fn observe(&self, key: &str, failure: Option<&Failure>) {
         if !self.is_refusing() || matches!(failure, Some(Failure::BadKey(_))) {
             self.record(key, failure.filter(|failure| matches!(failure, Failure::Unavailable(_) | Failure::BadKey(_))));
+        } else if let Some(last) = locked(&self.last)
+            .as_mut()
+            .filter(|last| last.key == key && matches!(failure, Some(Failure::Unavailable(_))))
+        {
+            last.at = Instant::now();
         }
     }
 

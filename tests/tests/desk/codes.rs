@@ -38,6 +38,8 @@ async fn every_way_in_reads_a_code_alike() {
     };
     enter("978080442957351299").await.has_status(303);
     service.desk.opens("/desk/books?q=9780804429573").await.has_status(303);
+    let twin = [("sku", "0036000291452"), ("title", "Twin"), ("price", "5"), ("units", "1")];
+    service.posts("/desk/books/new", &twin).await.has_status(422);
     let garbled = "çè_à\"à-'à-&(è";
     let search = async |page| service.desk.opens(&format!("/desk/{page}?q={}", garbled.replace('&', "%26"))).await;
     for page in [clerk.scans(&[garbled]).await, enter(garbled).await, search("books").await, search("orders").await] {

@@ -173,10 +173,13 @@ async fn a_packed_copy_goes_to_its_order_and_is_not_sold_again() {
     let last = clerk.scans(&["9780804429573"]).await;
     assert_eq!(button_value(last.has_text(&[&hint]), "found"), None);
     clerk.sends(&list_of(&last), &[("do", "found 2 k")]).await.has_status(409);
-    clerk.presses(&last, "collect").await.has_text(&["Open it to record the money"]);
+    last.has_text(&["(Ann Lee, 2 items, €35.00 to pay)"]);
     order.mark_paid(&service).await;
+    let last = clerk.presses(&clerk.scans(&["9780804429573", "X-007"]).await, "book").await;
     for _ in 0..2 {
         assert_eq!(list_of(clerk.presses(&last, "collect").await.has_text(&["is collected."])), "");
     }
-    wait_for_stock(&service.shop, &[4, 0, 3, 0]).await;
+    let kept = clerk.sends(&list_of(&last), &[("do", "found 2 k")]).await;
+    kept.has_status(409).has_text(&["was just handed over with this title."]);
+    wait_for_stock(&service.shop, &[4, 0, 2, 0]).await;
 }

@@ -88,7 +88,11 @@ async fn button_bulk_action_and_api_agree_on_every_prohibition() {
                         .iter()
                         .any(|markup| page.contains(markup));
                     // A page that was opened earlier sends the form all the same.
-                    let answer = service.posts(&order.desk, &[("to", to), ("sure", "yes")]).await;
+                    let mut answer = service.posts(&order.desk, &[("to", to), ("sure", "yes")]).await;
+                    if let Some(doubt) = tests::hidden(&page, "doubt") {
+                        answer.has_status(409);
+                        answer = service.posts(&order.desk, &[("to", to), ("doubt", &doubt)]).await;
+                    }
                     answer.has_status(if is_offered { 303 } else { 409 });
                     is_offered
                 }

@@ -62,6 +62,7 @@ impl RetailShop {
         let settings = [
             ("address", "Example Street 1\n10115 Berlin"),
             ("country", "DE"),
+            ("name", "Corner Books"),
             ("tax_number", "DE123456789"),
             ("vat", "DE 7"),
             ("delivery", "DE 3.90"),

@@ -85,6 +85,7 @@ impl Service {
         };
         let settings = [
             ("address", "1 Example Street"),
+            ("name", "Corner Books"),
             ("tax_number", "DE123456789"),
             ("email", "shop@example.org"),
             ("url", &url),

@@ -4,11 +4,11 @@
 //! growing intervals while a refund or a dispute can change.
 
 use super::{is_disputed, pending_cents};
-use crate::tasks::DAY_MS;
+use crate::tasks::{DAY_MS, is_completed};
 use domain::booking::{Direction, Method};
 use domain::event::EventKind;
 use domain::online_payment::provider::{Refund, RefundState};
-use domain::online_payment::{Dispute, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
+use domain::online_payment::{Dispute, DisputeState, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
 use domain::order::Order;
 
 /// How long a refund can fail after its success. Stripe names 30 days: <https://docs.stripe.com/refunds#failed-refunds>.
@@ -26,8 +26,9 @@ pub fn awaits_result(order: &Order) -> bool {
 /// The payment to review; `None` if no news about it would matter. Staff settle an order with two payments.
 pub fn payment(order: &Order) -> Option<&ProviderId> {
     let [charge] = order.charges()[..] else { return None };
-    let matters = !order.fulfilment().next().is_empty() || order.refund_due_cents() > 0 || due_ms(order).is_some();
-    matters.then_some(&charge.payment)
+    // A refund that staff have recorded for a completed order may be one from the provider's dashboard.
+    let is_closed = order.has_event(&EventKind::Erased) || order.refunded_cents() > order.online_refunded_cents();
+    (!is_closed || !is_completed(order) || due_ms(order).is_some()).then_some(&charge.payment)
 }
 
 /// The time of the next scheduled review, in Unix milliseconds.
@@ -69,7 +70,8 @@ pub fn news(order: &Order, refunds: &[Refund], disputes: &[Dispute]) -> Vec<Paym
 /// Staff record a chargeback as a refund by card while the shop's key can't read disputes.
 fn is_booked_by_hand(order: &Order, dispute: &Dispute) -> bool {
     let mut refunds = order.valid_bookings(Direction::Refund).map(|one| one.booking);
-    order.disputes().is_empty()
+    matches!(dispute.state, DisputeState::Open | DisputeState::Lost)
+        && order.disputes().is_empty()
         && refunds.any(|booking| booking.method == Some(Method::Card) && booking.cents == dispute.cents)
 }
 

@@ -49,7 +49,7 @@ pub(super) async fn find_book(
             None if Code::read(sku).has_other_layout() => {
                 return Err(Problem::invalid(&format!("{path}sku"), OTHER_LAYOUT));
             }
-            None => ("sku", shop.inventory.by_code(sku).await?),
+            None => ("sku", shop.browse.by_code(sku).await?),
         },
         (None, None, Some(item)) => match shop.browse.book(item, &Seen::default()).await.map_err(Problem::from) {
             Ok(_) => ("item", Some(item)),

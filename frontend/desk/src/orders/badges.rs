@@ -5,6 +5,7 @@ use crate::icons::Icon;
 use askama::Template;
 use domain::Fulfilment;
 use domain::calendar::{Date, add_days};
+use domain::online_payment::DisputeState;
 use domain::order::Order;
 use order_rules::step_obstacle::{awaits_cancellation, has_test_money};
 use order_rules::{advance_payment, online_payment};
@@ -68,6 +69,8 @@ fn online_badge(texts: Texts, order: &Order) -> Option<Badge> {
         Some(Badge::new(words.awaited(), "badge"))
     } else if online_payment::is_disputed(order) {
         Some(Badge::new(words.disputed(), "badge bad"))
+    } else if order.disputes().iter().any(|dispute| dispute.state == DisputeState::Lost) {
+        Some(Badge::new(words.dispute_lost(), "badge bad"))
     } else if current_obstacle(order).is_some() {
         Some(Badge::new(words.refund_stopped(), "badge bad"))
     } else if online_payment::refund_under_way(order).is_some() {

@@ -106,7 +106,11 @@ impl OrderPage<'_> {
 /// Why the page is shown.
 enum Occasion {
     /// Staff have opened it, perhaps after a form that has done this. Asking the payment provider may have failed.
-    Visit(Option<Done>, Option<Failure>),
+    Visit {
+        done: Option<Done>,
+        failure: Option<Failure>,
+        is_reviewed: bool,
+    },
     Rejection(Rejection),
 }
 
@@ -118,12 +122,10 @@ pub(crate) async fn show(
 ) -> Result<HttpResponse, PageRefusal> {
     let mut order = load(&shop, &number).await?;
     let done = request.query_string().strip_prefix("done=").and_then(Done::from_name);
-    if done.is_none() {
-        // Packing reviews the payment again, and notes a failure.
-        drop(shop.online_payments.review(&mut order).await);
-    }
+    // A step has just reviewed the payment.
+    let is_reviewed = !matches!(done, Some(Done::Step(_))) && shop.online_payments.review(&mut order).await.is_ok();
     let (order, failure) = Box::pin(shop.online_payments.follow_payment(order)).await;
-    Ok(render(&shop, &request, &session, &order, Occasion::Visit(done, failure)).await)
+    Ok(render(&shop, &request, &session, &order, Occasion::Visit { done, failure, is_reviewed }).await)
 }
 
 /// Shows an invoice or a credit note.
@@ -185,8 +187,9 @@ async fn render(
     ))
     .await;
     let customer = customer.as_ref();
+    let is_reviewed = matches!(occasion, Occasion::Visit { is_reviewed: true, .. });
     let (status, notice, failure) = match occasion {
-        Occasion::Visit(done, failure) => {
+        Occasion::Visit { done, failure, .. } => {
             (StatusCode::OK, done.and_then(|done| done.notice(shop, texts, order, customer)), failure)
         }
         Occasion::Rejection(rejection) => {
@@ -232,7 +235,7 @@ async fn render(
         customer: CustomerCard::new(shop, texts, order, customer).await,
         upkeep: Upkeep::new(shop, texts, order),
         payments: Payments::new(shop, texts, &times, order, next),
-        online: OnlinePart::new(shop, texts, order, failure.as_ref()),
+        online: OnlinePart::new(shop, texts, order, failure.as_ref(), is_reviewed),
         next_return,
         returns,
         withdrawals,

@@ -6,7 +6,9 @@ use domain::booking::Direction;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
 use order_rules::online_payment;
-use order_rules::step_obstacle::{Prohibition, awaits_cancellation, is_undeliverable, prohibition};
+use order_rules::step_obstacle::{
+    Prohibition, StepObstacle, Warning, awaits_cancellation, is_undeliverable, prohibition, step_obstacle,
+};
 use order_rules::tasks::ToDo;
 use shop::orders::packing::copies_to_pack;
 use text::Texts;
@@ -72,6 +74,7 @@ pub(super) struct StepButton {
     pub(super) to: Fulfilment,
     /// The wanted copies, so that staff notice a change while they pack.
     pub(super) copies: u32,
+    pub(super) doubt: Option<u64>,
     pub(super) label: &'static str,
     pub(super) hint: String,
     /// Whether it is the next action. Otherwise it is among the rarely used ones.
@@ -98,8 +101,22 @@ impl StepButton {
             _ => words.ship_hint().into(),
         };
         let is_next = matches!(next, NextAction::Pack | NextAction::Ship | NextAction::HandOver);
-        prohibition(order, to).is_none().then_some(Self { to, copies, label, hint, is_next })
+        prohibition(order, to).is_none().then_some(Self {
+            to,
+            copies,
+            doubt: payment_doubt(order, to),
+            label,
+            hint,
+            is_next,
+        })
     }
+}
+
+/// Returns the cents that have gone back, if a step needs a look at the payment. Its form names them, so that a page from
+/// before the warning takes no step.
+pub(super) fn payment_doubt(order: &Order, to: Fulfilment) -> Option<u64> {
+    (step_obstacle(order, to) == Some(StepObstacle::Warning(Warning::PaymentInDoubt)))
+        .then(|| online_payment::lost_cents(order))
 }
 
 #[cfg(test)]

@@ -33,14 +33,14 @@ pub(super) struct OnlinePart {
 }
 
 impl OnlinePart {
-    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order, failure: Option<&Failure>) -> Self {
+    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order, failure: Option<&Failure>, is_reviewed: bool) -> Self {
         let awaited = || (texts.money(order.sold_cents(), &shop.currency), outlook(shop, texts, order));
         Self {
             awaited: online_payment::is_awaited(order).then(awaited),
             refund: RefundState::new(texts, &shop.currency, order),
             lost_session: online_payment::lost_session(order).map(ToString::to_string),
             test_warning: test_warning(texts, order).filter(|_| has_test_money(order)),
-            warnings: warnings(texts, &shop.currency, order),
+            warnings: warnings(texts, &shop.currency, order, is_reviewed),
             trouble: failure.map(|failure| match current_obstacle(order) {
                 Some(_) => texts.desk_online().refunds_not_read().into(),
                 None => trouble(texts, &order.number.short(), failure),
@@ -49,14 +49,15 @@ impl OnlinePart {
     }
 }
 
-fn warnings(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
+fn warnings(texts: Texts, currency: &str, order: &Order, is_reviewed: bool) -> Vec<String> {
     let words = texts.desk_online();
     let lost_cents = online_payment::lost_cents(order);
     let warnings = [
         online_payment::is_disputed(order).then(|| words.answer_dispute().into()),
         (lost_cents > 0 && !online_payment::is_paid_back(order))
             .then(|| words.partly_paid_back(texts.money(lost_cents, currency))),
-        online_payment::review::was_missed(order)
+        online_payment::has_failed_owner_refund(order).then(|| words.owner_refund_failed().into()),
+        (!is_reviewed && online_payment::review::was_missed(order))
             .then(|| format!("{}. {}", words.not_reviewed(), words.not_reviewed_advice())),
     ];
     warnings.into_iter().flatten().collect()
@@ -97,7 +98,7 @@ pub(crate) fn trouble(texts: Texts, number: &str, failure: &Failure) -> String {
 /// Returns what staff have to know about an order that is paid online and no longer waits for its money.
 pub(super) fn remark(texts: Texts, currency: &str, order: &Order) -> Option<String> {
     let words = texts.desk_online();
-    let due_cents = order.payment_due_cents().saturating_sub(online_payment::lost_cents(order));
+    let due_cents = order.payment_due_cents();
     match order.charges().len() {
         0 => (online_payment::is_undecided(order) && !online_payment::is_awaited(order))
             .then(|| words.page_closes().into()),

@@ -5,7 +5,7 @@ use super::payments;
 use super::tracking::TrackingFields;
 use crate::page::Notice;
 use actix_web::http::StatusCode;
-use domain::booking::{Direction, Method};
+use domain::booking::Direction;
 use domain::event::{EventKind, Mail};
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
@@ -147,9 +147,11 @@ fn balance(texts: Texts, currency: &str, order: &Order) -> String {
     if let Some(cents) = refund_under_way(order) {
         return texts.desk_online().goes_back(texts.money(cents, currency));
     }
-    let to_card = order.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online));
-    let to_card_cents: u64 = to_card.map(|one| one.booking.cents).sum();
+    let to_card_cents = order.online_refunded_cents();
     match (order.payment_due_cents(), order.refund_due_cents()) {
+        (0, 0) if order.valid_bookings(Direction::Refund).any(|one| order.is_chargeback(one.booking)) => {
+            format!("{}: {}.", texts.desk_online().chargeback(), texts.money(to_card_cents, currency))
+        }
         (0, 0) if to_card_cents > 0 => {
             let refunded = texts.desk_online().gone_back(texts.money(to_card_cents, currency));
             format!("{refunded} {}", texts.desk_outcomes().nothing_open())

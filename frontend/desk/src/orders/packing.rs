@@ -1,13 +1,14 @@
 //! The buttons on the page of an order with which staff pack, ship or cancel it.
 
 use super::detail::show_result;
+use super::next_action::payment_doubt;
 use super::outcome::{Done, Rejection};
 use super::tracking::TrackingFields;
 use super::{href, load, parse_state};
 use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{Fulfilment, Problem};
+use domain::{Fulfilment, Problem, ProblemKind};
 use serde::Deserialize;
 use shop::Shop;
 use shop::orders::packing::StaffStep;
@@ -23,6 +24,8 @@ pub(crate) struct StepForm {
     lines: Option<usize>,
     /// The number of wanted copies that the page showed.
     copies: Option<u32>,
+    /// The [`payment_doubt`] that the page showed.
+    doubt: Option<u64>,
     /// Present if the operator has confirmed a step that can't be undone.
     sure: Option<String>,
     /// The carrier of a parcel that is shipped.
@@ -51,6 +54,9 @@ pub(crate) async fn advance_order(
     let reject = |problem| Rejection::Step(to, problem);
     let result = match (to, fields.read(visitor::texts(&request))) {
         (_, Err(rejection)) => Err(rejection),
+        _ if payment_doubt(&order, to).is_some_and(|cents| form.doubt != Some(cents)) => {
+            Err(reject(Problem::definite(409, ProblemKind::OrderChanged, "")))
+        }
         (Fulfilment::Shipped, Ok(tracking)) => shop.orders.ship_order(step, tracking).await.map_err(reject),
         (_, Ok(_)) => shop.orders.advance_order(step, to).await.map_err(reject),
     };

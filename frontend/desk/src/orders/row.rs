@@ -97,7 +97,7 @@ impl OrderRow {
 fn imbalance(texts: Texts, currency: &str, order: &Order) -> String {
     match order.refund_due_cents() {
         0 if online_payment::lost_session(order).is_some() => texts.desk_online().to_look_up().into(),
-        0 if online_payment::is_disputed(order) || online_payment::lost_cents(order) > 0 => {
+        _ if online_payment::is_in_doubt(order) || online_payment::pending_cents(order) > 0 => {
             texts.desk_online().to_look_up().into()
         }
         0 => texts.desk_online().from_customer(texts.money(order.payment_due_cents(), currency)),

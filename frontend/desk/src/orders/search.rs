@@ -158,7 +158,7 @@ async fn find_books(shop: &Shop, texts: Texts, text: &str) -> Option<BookResults
     let seen = Seen::default();
     let request = SearchRequest { q: Code::read(text).to_string(), limit: MAX_BOOKS, ..SearchRequest::default() };
     // A code also finds an archived book, and needs no search index.
-    let by_code = async { shop.browse.book(shop.inventory.by_code(text).await.ok()??, &seen).await.ok() };
+    let by_code = async { shop.browse.book(shop.browse.by_code(text).await.ok()??, &seen).await.ok() };
     let (named, found) = futures::join!(by_code, shop.browse.search(request, &seen));
     let named = named.map(|found| found.value);
     let mut results = BookResults { rows: named.iter().map(|book| book_row(shop, texts, book)).collect(), more: None };

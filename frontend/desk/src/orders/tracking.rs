@@ -6,6 +6,7 @@ use super::outcome::{Done, Rejection};
 use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
+use domain::code::Code;
 use domain::order::Order;
 use domain::tracking::{Tracking, TrackingError};
 use order_rules::events::takes_tracking;
@@ -45,6 +46,9 @@ impl TrackingFields {
             let words = texts.desk_outcomes();
             let (invalid, text) = match error {
                 TrackingError::Carrier => ("carrier", words.invalid_carrier(Tracking::MAX_CARRIER)),
+                TrackingError::Number if Code::read(&self.number).has_other_layout() => {
+                    ("number", texts.desk_scan().other_layout().into())
+                }
                 TrackingError::Number => ("number", words.invalid_number(Tracking::MAX_NUMBER)),
                 TrackingError::Link if self.link.trim().is_empty() => {
                     ("number", words.invalid_link(Tracking::MAX_LINK))

@@ -7,7 +7,9 @@ pub(super) const MAX_CODE_LENGTH: usize = 40;
 
 /// Returns what stays on the list; `None` for words, which a person has typed and can correct.
 pub(super) fn to_keep(code: Code<'_>) -> Option<String> {
-    Some(code.to_string()).filter(|text| text.contains(|letter: char| letter.is_ascii_digit()) && is_keepable(text))
+    let text = code.to_string();
+    Some(if code.is_number() { text.replace(' ', "") } else { text })
+        .filter(|text| text.contains(|letter: char| letter.is_ascii_digit()) && is_keepable(text))
 }
 
 /// Whether a list can hold this code.

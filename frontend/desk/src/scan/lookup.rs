@@ -1,7 +1,7 @@
 //! Finds the book of a scan, and puts it on the list.
 
 use super::Visit;
-use super::code::to_keep;
+use super::code::{is_keepable, to_keep};
 use super::list::{Article, ListError, ScanLine};
 use super::page::{Choice, Report};
 use actix_web::http::StatusCode;
@@ -52,7 +52,7 @@ impl Visit<'_> {
         let visit = &*self;
         let identify = |line: ScanLine| async move {
             let Article::Unknown(code) = &line.article else { return None };
-            let item = visit.shop.inventory.by_code(code).await.ok()??;
+            let item = visit.shop.browse.by_code(code).await.ok()??;
             let stock = visit.stock_of(item).await.ok()??;
             Some((line.article, ScanLine { article: Article::Book(item), copies: line.copies, stock: Some(stock) }))
         };
@@ -75,12 +75,17 @@ impl Visit<'_> {
             self.refuse_change(ListError::Sent);
             return Ok(());
         }
-        if let Some(item) = self.shop.inventory.by_code(typed).await? {
+        if let Some(item) = self.shop.browse.by_code(typed).await? {
             return self.add_book(item).await;
         }
         let texts = self.texts.desk_scan();
         if code.has_other_layout() {
             self.report = Report::problem(StatusCode::OK, texts.nothing_found(), texts.other_layout());
+            if is_keepable(code.text()) {
+                self.change(|list| {
+                    list.add(ScanLine { article: Article::Unknown(code.text().into()), copies: 1, stock: None })
+                });
+            }
             return Ok(());
         }
         if !code.is_number() && self.offer_titles(code.text()).await? {

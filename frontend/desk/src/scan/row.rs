@@ -99,7 +99,7 @@ impl Visit<'_> {
         }
         let is_archived = book.is_some_and(|book| book.state().is_archived());
         match (self.list.mode, standing) {
-            (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row),
+            (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row).await,
             (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, standing, row).await,
             (Mode::Receive, Some(standing)) => {
                 Row { stock: self.texts.desk_scan().stock_after(standing.for_sale + u64::from(line.copies)), ..row }
@@ -116,6 +116,8 @@ impl Visit<'_> {
         let mut advice = Advice::default();
         if Code::read(code).is_misread_isbn() {
             advice.text = texts.misread().into();
+        } else if Code::read(code).has_other_layout() {
+            advice.text = texts.other_layout().into();
         } else if may_enter {
             advice.text = texts.enter_hint().into();
             advice.links.push(self.link_to_new_book(if is_isbn { "isbn" } else { "sku" }, code));
@@ -143,11 +145,14 @@ impl Visit<'_> {
         Link { href, label: self.texts.desk_scan().enter_book().into(), new_tab }
     }
 
-    fn archived_row(&self, item: ItemId, row: Row) -> Row {
+    async fn archived_row(&self, item: ItemId, row: Row) -> Row {
         let (texts, is_sale) = (self.texts.desk_scan(), self.list.mode.is_sale());
         let link = Link { href: format!("/desk/books/{item}"), label: texts.open_book().into(), new_tab: true };
         let text = if is_sale { texts.archived_sale() } else { texts.archived_delivery() };
         let advice = Advice { text: text.into(), links: vec![link], ..Advice::default() };
+        let orders =
+            if self.list.mode == Mode::HandOver { self.shop.counter.orders_at_counter(item).await } else { None };
+        let advice = self.advice_on_packed(item, &orders.unwrap_or_default(), text).unwrap_or(advice);
         Row { stock: texts.archived().into(), is_marked: true, is_void: is_sale, advice: Some(advice), ..row }
     }
 
@@ -155,7 +160,7 @@ impl Visit<'_> {
         let texts = self.texts.desk_scan();
         let Some(for_sale) = line.stock else { return row };
         let has_copy_in_hand = self.list.mode == Mode::HandOver;
-        let packed = if has_copy_in_hand { self.shop.counter.packed_orders(item).await } else { None };
+        let packed = if has_copy_in_hand { self.shop.counter.orders_at_counter(item).await } else { None };
         if let Some(left) = for_sale.checked_sub(line.copies.into()) {
             let collections: Vec<_> =
                 packed.into_iter().flatten().filter(|listed| !listed.order.is_delivery()).collect();
@@ -216,20 +221,18 @@ impl Visit<'_> {
         }
         let (counted, expected) = (u64::from(line.copies), standing.copies());
         let mut stock = self.expected_copies(standing);
+        let orders = if counted > expected { self.shop.counter.orders_at_counter(item).await } else { None };
+        let on_packed = self.advice_on_packed(item, &orders.unwrap_or_default(), texts.packed_not_counted());
         if !self.view.is_review {
-            return Row { stock, ..row };
+            return Row { stock, is_marked: on_packed.is_some(), advice: on_packed, ..row };
         }
         let difference =
             if counted < expected { texts.too_few(expected - counted) } else { texts.too_many(counted - expected) };
         stock = format!("{difference} · {stock}");
         let lacking = standing.ordered.saturating_sub(counted);
-        let advice = if counted > expected {
-            let packed = self.shop.counter.packed_orders(item).await.unwrap_or_default();
-            self.advice_on_packed(item, &packed, texts.packed_not_counted())
-        } else {
-            (lacking > 0).then(|| Advice { text: texts.ordered_missing(lacking), ..Advice::default() })
-        };
-        Row { stock, is_marked: lacking > 0, advice, ..row }
+        let advice = on_packed
+            .or_else(|| (lacking > 0).then(|| Advice { text: texts.ordered_missing(lacking), ..Advice::default() }));
+        Row { stock, is_marked: advice.is_some(), advice, ..row }
     }
 
     /// Describes the copies that should stand on the shelf.

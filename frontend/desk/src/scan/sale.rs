@@ -22,7 +22,7 @@ impl Visit<'_> {
             None => counter.hand_over(key, basket, by).await,
         };
         match result {
-            Ok(order) => self.finish_sale(&order),
+            Ok(order) => self.finish_sale(&order).await,
             Err(HandOverError::Purchase(PurchaseError::Refused(refusal))) => self.explain_refusal(refusal).await,
             Err(HandOverError::Purchase(PurchaseError::Unreachable(_))) => self.postpone_sale(),
             Err(HandOverError::Purchase(PurchaseError::Uncertain(_)) | HandOverError::Step(_)) => self.freeze_sale(),
@@ -36,7 +36,7 @@ impl Visit<'_> {
         Some(Line { item, quantity: u64::from(line.copies).try_into().ok()? })
     }
 
-    fn finish_sale(&mut self, order: &Order) {
+    async fn finish_sale(&mut self, order: &Order) {
         let (texts, number) = (self.texts.desk_scan(), order.number.short());
         let is_taken_back = order.fulfilment() == Fulfilment::Cancelled
             || order.lines.iter().any(|line| order.returned_units(line.item) > 0);
@@ -55,7 +55,9 @@ impl Visit<'_> {
         }
         let undo = Button { value: format!("undo-sale {}", order.number), label: texts.undo().into() };
         self.report = Report { link, button: Some(undo), ..Report::success(texts.handed_over(), text) };
+        let lines = self.lines_to_collect().await;
         self.begin_next_list();
+        self.list.lines = lines;
     }
 
     async fn explain_refusal(&mut self, refusal: Refused) {
@@ -113,13 +115,13 @@ impl Visit<'_> {
         let report = match result {
             Ok(order) => {
                 // The list of the next customer stays as it is.
-                if self.list.lines.is_empty() {
+                if self.list.basket().is_none() {
                     let line = |line: &SoldLine| ScanLine {
                         article: Article::Book(line.item),
                         copies: line.quantity.units(),
                         stock: Some(line.quantity.into()),
                     };
-                    self.list.lines = order.lines.iter().map(line).collect();
+                    order.lines.iter().rev().map(line).for_each(|line| self.change(|list| list.add(line)));
                 }
                 Report::success(texts.undone(), texts.sale_undone(number.short()))
             }

@@ -1,9 +1,10 @@
 //! A scanned title of which a packed copy waits for its customer: names the order, and hands it over in place of a new sale.
 
 use super::Visit;
-use super::list::ListError;
+use super::list::{ListError, ScanLine};
 use super::page::{Button, Link, Report};
 use super::row::{Advice, MAX_NAMED_ORDERS};
+use crate::orders::badges::state_badge;
 use crate::orders::next_action::NextAction;
 use crate::orders::outcome::refusal;
 use actix_web::http::StatusCode;
@@ -18,27 +19,60 @@ impl Visit<'_> {
     pub(super) fn advice_on_packed(&self, item: ItemId, orders: &[ListedOrder], hint: &str) -> Option<Advice> {
         let texts = self.texts.desk_scan();
         let mut advice = Advice::default();
-        let mut sentences = Vec::new();
-        for ListedOrder { order, customer } in orders.iter().take(MAX_NAMED_ORDERS as usize) {
-            let number = order.number.short();
-            let name = customer.as_ref().map(|customer| format!(" ({})", customer.name.as_str())).unwrap_or_default();
-            sentences.push(texts.waits_for(format!("{number}{name}")));
-            if self.list.mode.is_sale() && Tab::ToCollect.contains(order) {
-                let copies = copies_to_pack(order);
-                let label = texts.hand_over_order(number, self.texts.checkout().items().format(copies.into()));
-                advice.buttons.push(Button { value: format!("collect {} {copies}", order.number), label });
+        let (collected, packed): (Vec<_>, Vec<_>) =
+            orders.iter().partition(|listed| listed.order.fulfilment() == Fulfilment::Shipped);
+        let mut numbers = Vec::new();
+        for listed in packed.iter().take(MAX_NAMED_ORDERS as usize) {
+            let order = &listed.order;
+            let link = Link { new_tab: true, ..Link::to_order(self.texts, order.number) };
+            numbers.push(order.number.short());
+            if !self.list.mode.is_sale() || !Tab::ToCollect.contains(order) {
+                advice.links.push(link);
+            } else if is_ready(order) {
+                advice.buttons.push(collect_button(order, self.handover_label(listed)));
             } else {
-                advice.links.push(Link { new_tab: true, ..Link::to_order(self.texts, order.number) });
+                advice.links.push(Link { label: self.handover_label(listed), ..link });
             }
         }
-        if orders.len() > sentences.len() {
+        let mut sentences = Vec::from_iter((!packed.is_empty()).then(|| texts.waits_for(numbers.join(", "))));
+        if packed.len() > numbers.len() {
             let href = format!("/desk/orders?state=packed&book={item}");
             advice.links.push(Link { href, label: texts.all_waiting().into(), new_tab: true });
         }
-        (!orders.is_empty()).then(|| Advice { text: format!("{} {hint}", sentences.join(" ")), ..advice })
+        let last = collected.iter().map(|listed| &listed.order).max_by_key(|order| order.reached_ms());
+        if let Some(order) = last.filter(|_| self.list.mode.is_sale()) {
+            sentences.push(texts.just_collected(order.number.short()));
+            advice.buttons.push(collect_button(order, texts.remove_order(order.number.short())));
+        }
+        (!sentences.is_empty()).then(|| Advice { text: format!("{} {hint}", sentences.join(" ")), ..advice })
     }
 
-    /// Takes the books of an order off the list, and hands it over. One that needs money or a look is left to its own page.
+    /// Names the customer, the copies and the open amount, because a handover can't be undone.
+    fn handover_label(&self, ListedOrder { order, customer }: &ListedOrder) -> String {
+        let texts = self.texts.desk_scan();
+        let due_cents = order.payment_due_cents();
+        let details = [
+            customer.as_ref().map(|customer| customer.name.as_str().to_owned()),
+            Some(self.texts.checkout().items().format(copies_to_pack(order).into())),
+            (due_cents > 0).then(|| texts.to_pay(self.texts.money(due_cents, &self.shop.currency))),
+        ];
+        texts.hand_over_order(order.number.short(), details.into_iter().flatten().collect::<Vec<_>>().join(", "))
+    }
+
+    /// Returns the refused copies of a sale for which a packed collection waits. They stay on the list.
+    pub(super) async fn lines_to_collect(&self) -> Vec<ScanLine> {
+        let mut lines = Vec::new();
+        for line in self.list.lines.iter().filter(|line| line.sellable() < line.copies) {
+            let Some(item) = line.item() else { continue };
+            let orders = self.shop.counter.orders_at_counter(item).await.unwrap_or_default();
+            if orders.iter().any(|listed| Tab::ToCollect.contains(&listed.order)) {
+                lines.push(ScanLine { copies: line.copies - line.sellable(), stock: Some(0), ..line.clone() });
+            }
+        }
+        lines
+    }
+
+    /// Hands an order over, and takes its books off the list.
     pub(super) async fn collect(&mut self, number: OrderNumber, copies: u32) {
         if self.list.is_sent {
             return self.refuse_change(ListError::Sent);
@@ -48,21 +82,24 @@ impl Visit<'_> {
             self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_handed_over(), texts.try_again());
             return;
         };
-        self.list.subtract(&order);
+
         let step = StaffStep { shown_copies: Some(copies), ..StaffStep::new(&order, self.session.who()) };
         let report = if is_ready(&order) {
             match self.shop.orders.advance_order(step, Fulfilment::Shipped).await {
-                Ok(_) => Report::success(texts.handed_over(), texts.collected(number.short())),
+                Ok(_) => {
+                    self.list.subtract(&order);
+                    Report::success(texts.handed_over(), texts.collected(number.short()))
+                }
                 Err(problem) => {
                     Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), refusal(self.texts, &problem))
                 }
             }
         } else {
-            let text = match order.payment_due_cents() {
-                0 => texts.look_first(number.short()),
-                cents => texts.pay_first(number.short(), self.texts.money(cents, &self.shop.currency)),
-            };
-            Report::problem(StatusCode::OK, texts.one_more_step(), text)
+            Report::problem(
+                StatusCode::CONFLICT,
+                texts.not_handed_over(),
+                texts.order_changed(number.short(), state_badge(self.texts, &order).label),
+            )
         };
         self.report = Report { link: Some(Link::to_order(self.texts, number)), ..report };
     }
@@ -72,4 +109,8 @@ impl Visit<'_> {
 fn is_ready(order: &Order) -> bool {
     let is_next = NextAction::from_order(order) == NextAction::HandOver && !has_test_money(order);
     (is_next || order.fulfilment() == Fulfilment::Shipped) && step_obstacle(order, Fulfilment::Shipped).is_none()
+}
+
+fn collect_button(order: &Order, label: String) -> Button {
+    Button { value: format!("collect {} {}", order.number, copies_to_pack(order)), label }
 }

@@ -119,7 +119,9 @@ impl Lists<'_> {
                 orders => texts.desk_online().need_staff(orders),
             };
         }
-        let is_only_online = tab == Tab::OnHold && self.size(Tab::ToDo(ToDo::AdvancePayment)) == 0;
+        let is_only_online = tab == Tab::OnHold
+            && self.size(Tab::ToDo(ToDo::AdvancePayment)) == 0
+            && !self.uneven.iter().any(|listed| tab.contains(&listed.order));
         match self.counts.get(tab).oldest_ms {
             Some(_) if is_only_online => texts.desk_online().being_paid().into(),
             Some(ms) => texts.desk_today().longest_wait(waited(texts, minutes_since(ms))),

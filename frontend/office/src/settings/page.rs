@@ -104,7 +104,7 @@ struct SectionView {
     payments: Option<PaymentsView>,
     fields: Vec<Field>,
     table: Option<TableView>,
-    /// Why mails wait.
+    /// Why mails wait, or that rates are only proposed.
     alarms: Vec<String>,
     /// Whether it has entries that are not saved.
     is_unsaved: bool,
@@ -147,7 +147,7 @@ impl SettingsPage {
     /// Adds the result of a form, in a section or above all.
     pub(super) fn with_notice(mut self, section: Option<SettingsSection>, notice: Option<Notice>) -> Self {
         match self.sections.iter_mut().find(|view| Some(view.section) == section) {
-            Some(view) => view.notice = view.notice.take().or(notice),
+            Some(view) => view.notice = notice,
             None => self.notice = notice,
         }
         self
@@ -190,7 +190,7 @@ impl SectionView {
             SettingsSection::Tax => {
                 view.fields = vec![tax_mode(entries, texts), half(Setting::TaxNumber)];
                 view.add_table(Table::Tax, shop, entries, texts);
-                view.notice = entries.proposed_rates().map(|_| Notice::done(texts.desk_settings().proposed_rates()));
+                view.alarms.extend(entries.proposed_rates().map(|_| texts.desk_settings().proposed_rates().into()));
             }
             SettingsSection::Payment => {
                 let stripe = StripeView::new(shop, entries, status, texts);

@@ -1,7 +1,7 @@
 //! Compares the total that a customer saw with what a purchase would cost now.
 
 use super::Checkout;
-use crate::payments::unmet_minimum;
+use crate::payments::{Payments, unmet_minimum};
 use crate::session::Seen;
 use crate::settings::Recipient;
 use domain::billing::{Amounts, goods_cents};
@@ -50,22 +50,29 @@ impl Checkout {
         quote
     }
 
-    /// Fails with 409 if the order is to be paid online, and the provider does not take so small an amount.
-    pub async fn check_minimum(
+    /// Fails with 409 if the order is to be paid online, and the provider would refuse the account or so small an amount.
+    pub async fn check_online_payment(
         &self,
+        payments: &Payments,
         lines: &[Line],
         recipient: Option<&Recipient>,
         seen: &Seen,
     ) -> Result<(), Problem> {
-        let Some(recipient) = recipient.filter(|recipient| recipient.pays_online()) else { return Ok(()) };
+        let Some(recipient) = recipient.filter(|recipient| recipient.pays_online() && !lines.is_empty()) else {
+            return Ok(());
+        };
+        let refusal = |reason: &str| {
+            let detail = format!("{reason}: nothing was bought. Choose another way to pay.");
+            Err(Problem::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
+        };
+        if payments.is_refusing() {
+            return refusal("The shop can't take online payments at the moment");
+        }
         let Some(lines) = self.quote_lines(lines, seen).await else { return Ok(()) };
         let Some(cents) = unmet_minimum(amounts(recipient, &lines).total_cents(), &self.currency) else {
             return Ok(());
         };
-        let detail = format!(
-            "An online payment needs a total of at least {cents} cents: nothing was bought. Choose another way to pay."
-        );
-        Err(Problem::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
+        refusal(&format!("An online payment needs a total of at least {cents} cents"))
     }
 }
 

@@ -146,7 +146,7 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
     let book = |line: &SoldLine| book_row(texts, currency, line, &texts.sold_title(order, line.item));
     match mail {
         // The paragraph about the payment has the amount.
-        Mail::Refunded(_) if online::refunded_cents(order) == order.refunded_cents() => Vec::new(),
+        Mail::Refunded(_) if order.online_refunded_cents() == order.refunded_cents() => Vec::new(),
         Mail::Refunded(_) => vec![texts.orders().refunded(texts.money(order.refunded_cents(), currency))],
         Mail::Withdrawn(at_ms) => {
             let mut lines = Vec::new();

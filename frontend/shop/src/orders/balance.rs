@@ -8,7 +8,6 @@ use domain::billing::Document;
 use domain::calendar::Date;
 use domain::order::Order;
 use order_rules::advance_payment;
-use order_rules::online_payment::lost_cents;
 use text::Texts;
 
 /// A value with its label. The value may contain line breaks.
@@ -22,7 +21,7 @@ pub struct Fact {
 pub struct Balance {
     /// The credited, paid and refunded amounts.
     pub settled: Vec<Fact>,
-    /// What the customer has to pay. The shop does not ask again for money that went back through the provider.
+    /// What the customer has to pay.
     pub payment_due: Option<Fact>,
     /// What the shop has to pay back.
     pub refund_due: Option<Fact>,
@@ -42,7 +41,7 @@ impl Balance {
         ];
         Self {
             settled: settled.into_iter().flatten().collect(),
-            payment_due: fact(texts.payments().due(), order.payment_due_cents().saturating_sub(lost_cents(order))),
+            payment_due: fact(texts.payments().due(), order.payment_due_cents()),
             refund_due: fact(texts.payments().refund_due(), order.refund_due_cents()),
         }
     }

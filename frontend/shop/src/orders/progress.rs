@@ -30,6 +30,8 @@ pub fn awaits_payment(order: &Order) -> bool {
 pub fn state(texts: Texts, order: &Order) -> &'static str {
     if advance_payment::is_awaited(order) {
         texts.order_page().awaits_payment()
+    } else if online_payment::is_paid_back(order) {
+        texts.desk_badges().on_hold()
     } else if order.is_paid_online() && order.fulfilment() == Fulfilment::Placed {
         texts.payments().paid()
     } else {
@@ -50,7 +52,10 @@ pub fn milestones(texts: Texts, order: &Order) -> Vec<Milestone> {
     };
     let mut steps = vec![(texts.order_page().ordered(), true)];
     if advance_payment::deadline_ms(order).is_some() {
-        steps.push((texts.payments().paid(), !advance_payment::is_awaited(order)));
+        steps.push((
+            texts.payments().paid(),
+            !advance_payment::is_awaited(order) && !online_payment::is_paid_back(order),
+        ));
     }
     steps.extend([(packed, state >= Fulfilment::Packed), (shipped, state == Fulfilment::Shipped)]);
     let current = steps.iter().rposition(|(_, is_reached)| *is_reached);
@@ -73,6 +78,7 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
         Fulfilment::Shipped if is_delivery => page.sent(texts.day(settings.zone().day(order.reached_ms()))),
         Fulfilment::Shipped => page.collected(texts.day(settings.zone().day(order.reached_ms()))),
         _ if awaits_cancellation(order) => page.withdrawn().into(),
+        _ if online_payment::is_paid_back(order) => page.paid_back().into(),
         Fulfilment::Packed => match last_day_to_collect(settings, order) {
             Some(day) if lapses_uncollected(settings, order) => {
                 format!("{} {}", page.collect_by(texts.day(day), order.number.short()), page.lapses())

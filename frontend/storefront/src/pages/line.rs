@@ -112,9 +112,11 @@ impl LineWords {
         let CartLine { item, quantity, put_in_at_cents, ref book, is_archived } = *line;
         // The cover need not be as recent as the session requires.
         let lookup = shop.browse.book(item, &Seen::default()).await.ok();
-        let (price, sum) = book.as_ref().filter(|_| !is_archived).map_or_else(Default::default, |book| {
+        let (price, sum) = book.as_ref().map_or_else(Default::default, |book| {
             let cents = u64::from(book.price_cents);
-            (texts.money(cents, &shop.currency), texts.money(cents.saturating_mul(quantity), &shop.currency))
+            let sum =
+                if is_archived { "–".into() } else { texts.money(cents.saturating_mul(quantity), &shop.currency) };
+            (texts.money(cents, &shop.currency), sum)
         });
         let before = book.as_ref().and_then(|book| put_in_at_cents.filter(|cents| *cents != book.price_cents));
         Self {

@@ -92,8 +92,8 @@ texts! {
 
         results(text): en "Results for “{text}”", de "Ergebnisse für „{text}“";
         none_found:
-            en ("No order found", "Try the beginning of a name, a company, an e-mail address, a phone number, a title, or the number of an order or invoice."),
-            de ("Keine Bestellung gefunden", "Versuchen Sie den Anfang eines Namens, eine Firma, E-Mail-Adresse, Telefonnummer, einen Titel oder die Nummer einer Bestellung oder Rechnung.");
+            en ("No order found", "Try the beginning of a name, a company, a street or town, an e-mail address, a phone number, a title, or the number of an order, invoice or parcel."),
+            de ("Keine Bestellung gefunden", "Versuchen Sie den Anfang eines Namens, eine Firma, Anschrift, E-Mail-Adresse, Telefonnummer, einen Titel oder die Nummer einer Bestellung, Rechnung oder Sendung.");
         numbered(order, number): en "Order {order} has the number {number}", de "Bestellung {order} hat die Nummer {number}";
         books: en "Books", de "Bücher";
         no_books: en "No book found.", de "Kein Buch gefunden.";

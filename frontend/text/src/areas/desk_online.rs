@@ -61,7 +61,7 @@ texts! {
             de "Diese Bestellung wurde zweimal online bezahlt, daher wird nichts von selbst erstattet. Erstatten Sie im Dashboard von Stripe, und tragen Sie es dann hier ein.";
         order_value: en "Order value", de "Bestellwert";
         at_stripe: en "Open in Stripe’s dashboard", de "Im Dashboard von Stripe öffnen";
-        failed: en "failed", de "fehlgeschlagen";
+        failed: en "came back to you", de "wieder bei Ihnen";
 
         not_packed:
             en "The order was not marked as packed: its online payment has not arrived.",
@@ -195,8 +195,8 @@ texts! {
             en "The payment was refunded or disputed at Stripe. Hand out no books: cancel the order, or record a new payment under “Payments”.",
             de "Die Zahlung wurde bei Stripe erstattet oder angefochten. Geben Sie keine Bücher heraus: Stornieren Sie, oder tragen Sie unter „Zahlungen“ eine neue Zahlung ein.";
         partly_paid_back(amount):
-            en "{amount} went back to the customer at Stripe, without a cancellation or a return here. Check whether they are to get all books.",
-            de "{amount} gingen bei Stripe an die Kundschaft zurück, ohne Stornierung oder Rückgabe hier. Prüfen Sie, ob sie alle Bücher bekommen soll.";
+            en "{amount} went back to the customer at Stripe, without a cancellation or a return here. The invoice still includes this amount, but the customer is not asked for it.",
+            de "{amount} gingen bei Stripe an die Kundschaft zurück, ohne Stornierung oder Rückgabe hier. Die Rechnung enthält den Betrag noch, er wird aber nicht nachgefordert.";
         stopped_by_refund:
             en "The order stays as it was: Stripe reports a refund or a dispute.",
             de "Die Bestellung bleibt, wie sie war: Stripe meldet eine Erstattung oder Anfechtung.";
@@ -213,10 +213,14 @@ texts! {
         dispute_won: en "Dispute ended in your favour", de "Anfechtung zu Ihren Gunsten beendet";
         not_reviewed: en "Stripe could not be asked for refunds and disputes", de "Stripe ließ sich nicht nach Erstattungen und Anfechtungen fragen";
         not_reviewed_advice:
-            en "Look the payment up in its dashboard. A restricted key needs the right to read both.",
-            de "Sehen Sie die Zahlung im Dashboard nach. Ein eingeschränkter Schlüssel braucht das Recht, beides zu lesen.";
+            en "Look the payment up in its dashboard. If this keeps happening, check that your key may read both.",
+            de "Sehen Sie die Zahlung im Dashboard nach. Kommt das öfter vor, prüfen Sie, ob Ihr Schlüssel beides lesen darf.";
         account_refuses:
             en "Stripe takes no payments for your account, so the checkout does not offer them. The settings show Stripe’s reason. The other ways to pay go on.",
             de "Stripe nimmt für Ihr Konto keine Zahlungen an, daher bietet die Kasse sie nicht an. Den Grund zeigen die Einstellungen. Die anderen Zahlungsarten gehen weiter.";
+
+        owner_refund_failed:
+            en "The refund that you made in Stripe’s dashboard has failed. The customer still expects that money: make it again, or cancel the order.",
+            de "Ihre Erstattung im Dashboard von Stripe ist fehlgeschlagen. Die Kundschaft erwartet das Geld noch: Erstatten Sie erneut, oder stornieren Sie.";
     }
 }

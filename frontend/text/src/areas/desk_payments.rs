@@ -92,7 +92,7 @@ texts! {
             de "Die Kundschaft kann auf Rechnung zahlen, aber die Bankverbindung fehlt: Rechnungen sagen nicht, wohin zu zahlen ist.";
 
         only_invoice:
-            en "Customers would have no way left to pay. Tick another one for collections and for deliveries.",
-            de "Der Kundschaft bliebe keine Zahlungsart. Kreuzen Sie für Abholung und Lieferung je eine andere an.";
+            en "Customers would have no way left to pay. Collections and deliveries each need a tick beside another one.",
+            de "Der Kundschaft bliebe keine Zahlungsart. Abholung und Lieferung brauchen beide ein Häkchen bei einer anderen.";
     }
 }

@@ -145,7 +145,7 @@ texts! {
             en "No money is taken here. Take the payment at your till.",
             de "Hier wird nicht kassiert. Kassieren Sie an Ihrer Kasse.";
         hand_over_items(items): en "Hand over {items}", de "{items} aushändigen";
-        handed_over: en "Handed over:", de "Ausgegeben:";
+        handed_over: en "Handed over:", de "Ausgehändigt:";
         sold_as(copies, number):
             en { One: "1 item, as order {number}.", Other: "{copies} items, as order {number}." },
             de { One: "1 Artikel, als Bestellung {number}.", Other: "{copies} Artikel, als Bestellung {number}." };
@@ -315,17 +315,15 @@ texts! {
         free_copy: en "Other customers can buy a copy from the shelf.", de "Andere können ein Exemplar aus dem Regal kaufen.";
         no_free_copy:
             en "If you have a further copy, add it under “Receive” first.",
-            de "Haben Sie ein weiteres Exemplar, buchen Sie es erst als Wareneingang.";
+            de "Haben Sie ein weiteres Exemplar, buchen Sie es erst unter „Eingang“.";
         packed_not_counted: en "Packed copies are sold: do not count them.", de "Gepackte Exemplare sind verkauft: Zählen Sie sie nicht mit.";
-        hand_over_order(number, items): en "Hand over order {number} ({items})", de "Bestellung {number} übergeben ({items})";
-        all_waiting: en "All orders that wait for it", de "Alle Bestellungen dazu";
+        hand_over_order(number, items): en "Hand over order {number} ({items})", de "Bestellung {number} aushändigen ({items})";
+        all_waiting: en "More orders wait for it", de "Weitere Bestellungen warten darauf";
         collected(number): en "Order {number} is collected. Take no money for it.", de "Bestellung {number} ist abgeholt. Dafür ist nichts zu kassieren.";
-        one_more_step: en "One more step.", de "Noch ein Schritt.";
-        pay_first(number, amount):
-            en "Order {number} has {amount} to pay. Open it to record the money and hand it over. Its books are off this list.",
-            de "Für Bestellung {number} sind {amount} offen. Öffnen Sie sie, um zu kassieren und zu übergeben. Ihre Bücher stehen nicht mehr auf dieser Liste.";
-        look_first(number):
-            en "Open order {number} to see whether it may be handed over. Its books are off this list.",
-            de "Sehen Sie in Bestellung {number} nach, ob sie übergeben werden darf. Ihre Bücher stehen nicht mehr auf dieser Liste.";
+
+        to_pay(amount): en "{amount} to pay", de "{amount} offen";
+        just_collected(number): en "Order {number} was just handed over with this title.", de "Bestellung {number} wurde gerade mit diesem Titel ausgehändigt.";
+        remove_order(number): en "Take the books of {number} off the list", de "Bücher von {number} aus der Liste nehmen";
+        order_changed(number, state): en "Order {number} has changed ({state}). Open it.", de "Bestellung {number} hat sich geändert ({state}). Öffnen Sie sie.";
     }
 }

@@ -61,5 +61,9 @@ texts! {
             en "We could not deliver an e-mail to {address}. If the address is wrong, please tell us the right one. This page has all you need.",
             de "Wir konnten eine E-Mail an {address} nicht zustellen. Ist die Adresse falsch, nennen Sie uns bitte die richtige. Auf dieser Seite steht alles Nötige.";
         summary: en "Your order", de "Ihre Bestellung";
+
+        paid_back:
+            en "Your payment has gone back to you, so this order is on hold. Please get in touch if you still want the books.",
+            de "Ihre Zahlung ist an Sie zurückgegangen, daher ruht diese Bestellung. Bitte melden Sie sich, wenn Sie die Bücher noch möchten.";
     }
 }

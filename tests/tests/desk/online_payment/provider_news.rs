@@ -58,7 +58,8 @@ async fn packing_books_refunds_and_disputes_and_goes_on_without_an_answer() {
     let (refunded, payment) = paid_order(&shop).await;
     shop.stripe.refund_in_dashboard(&payment, 2140).expect("a refund");
     pack(&refunded).await.has_status(409).has_text(&["refunded or disputed"]);
-    service.desk.wait_for_text("/desk/today", &["To pack 0", "Online payments to settle (1)"]).await;
+    service.desk.wait_for_text("/desk/today", &["To pack 0", "On hold 1", "Online payments to settle (1)"]).await;
+    assert_eq!(service.shop.customer().get(&format!("/api/v1{}", refunded.link)).await.integer("/due_cents"), 0);
     refunded.advance(service, "cancelled").await;
     assert_eq!(balance(&shop, &api, &refunded).await, [2140, 0]);
 
@@ -92,6 +93,7 @@ async fn an_account_that_refuses_raises_an_alarm_until_a_session_opens() {
     service.desk.wait_for_text("/desk/today", &["Stripe takes no payments for your account"]).await;
     let customer = service.shop.customer();
     customer.opens("/checkout?book=1").await.has_text(&["Not available at the moment."]);
+    api_order(&customer, 409, &json!({"name": "Ann", "email": EMAIL, "payment": "online"})).await;
     test_key().await.has_text(&["did not pass the test", "cannot currently make live charges"]);
 
     shop.stripe.clear_faults();

@@ -325,10 +325,11 @@ impl Model {
         Some(())
     }
 
-    /// Reviews the payment without a fault.
+    /// Reviews the payment without a fault, if the order is open or has that task.
     pub(super) fn review(&self, world: &mut World, replica: usize) {
         let view = world.replicas[replica].clone();
-        if self.scenario.has_reviews && !self.scenario.omits(Rule::Review) && review::payment(&view.order).is_some() {
+        let is_due = review::due_ms(&view.order).is_some() || !view.order.fulfilment().next().is_empty();
+        if self.scenario.has_reviews && !self.scenario.omits(Rule::Review) && is_due {
             for event in review::news(&view.order, &world.provider.refunds(), &[]) {
                 self.record(world, replica, event);
             }

@@ -151,7 +151,9 @@ fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order,
 /// Returns where the money of a row is, of whose copies this many are charged.
 fn row_payment(order: &Order, charged: u32) -> Option<PaymentFilter> {
     match (PaymentFilter::from_order(order)?, charged) {
-        (PaymentFilter::Refunded | PaymentFilter::RefundDue, 1..) => Some(PaymentFilter::Paid),
+        (PaymentFilter::Refunded | PaymentFilter::RefundDue, 1..) if order.paid_cents() > order.refunded_cents() => {
+            Some(PaymentFilter::Paid)
+        }
         (PaymentFilter::Paid, 0) if order.is_counter_sale() => Some(PaymentFilter::Refunded),
         (PaymentFilter::Paid | PaymentFilter::Due, 0) => None,
         (payment, _) => Some(payment),

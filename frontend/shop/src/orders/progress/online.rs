@@ -2,7 +2,7 @@
 
 use crate::settings::ShopSettings;
 use domain::Fulfilment;
-use domain::booking::{Direction, Method};
+use domain::booking::Direction;
 use domain::online_payment::{Ending, PaymentEvent};
 use domain::order::Order;
 use order_rules::online_payment::{is_awaited, is_payable, is_undecided, refund_under_way};
@@ -33,12 +33,6 @@ pub fn refund_outlook(texts: Texts, order: &Order) -> Option<&'static str> {
     })
 }
 
-/// What the provider has paid back, in cents.
-pub fn refunded_cents(order: &Order) -> u64 {
-    let refunds = order.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online));
-    refunds.map(|one| one.booking.cents).sum()
-}
-
 /// Returns the sentences about money that was not taken, or comes back.
 pub fn money_notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
     let words = texts.payments();
@@ -66,7 +60,7 @@ pub fn money_notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
     let chargebacks = order.valid_bookings(Direction::Refund).filter(|one| order.is_chargeback(one.booking));
     let disputed_cents: u64 = chargebacks.map(|one| one.booking.cents).sum();
     notes.extend((disputed_cents > 0).then(|| words.charged_back(money(disputed_cents))));
-    let refunded_cents = refunded_cents(order) - disputed_cents;
+    let refunded_cents = order.online_refunded_cents() - disputed_cents;
     let pending_cents = refund_under_way(order).unwrap_or(0);
     notes.extend((refunded_cents > 0).then(|| words.refund_made(money(refunded_cents))));
     notes.extend((pending_cents > 0).then(|| words.refund_under_way(money(pending_cents))));

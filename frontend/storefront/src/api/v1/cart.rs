@@ -88,7 +88,7 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
         if recipient.as_ref().is_some_and(Recipient::pays_online) {
             let lines = shop.carts.show(&session.buyer(), &session.seen).await?.offered_lines().unwrap_or_default();
-            shop.checkout.check_minimum(&lines, recipient.as_ref(), &session.seen).await?;
+            shop.checkout.check_online_payment(&shop.payments, &lines, recipient.as_ref(), &session.seen).await?;
         }
         let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient };
         let bought = shop.carts.checkout(&mut session, &purchase).await?;

@@ -55,8 +55,16 @@ async fn create_order(
     let mut unseen = Seen::default();
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
     let recipient = recipient(shop, request, order.customer).await?;
-    shop.checkout.check_minimum(order.lines.lines(), recipient.as_ref(), seen).await?;
+
     let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient, quote: Vec::new() };
+    let check = shop
+        .checkout
+        .check_online_payment(&shop.payments, purchase.basket.lines(), purchase.recipient.as_ref(), seen)
+        .await;
+    // A repeated purchase returns its order.
+    if check.is_err() && !shop.checkout.has_order(&purchase).await.map_err(|error| basket_problem(&error))? {
+        check?;
+    }
     let bought = shop.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
     Ok(created_response(shop, request, bought, session.as_ref()).await)
 }

@@ -54,8 +54,8 @@ pub(super) struct PaymentChoice {
 /// The state of online payment.
 #[derive(Clone, Copy)]
 pub(super) struct ProviderState<'a> {
-    /// The sentence which says that the total is too small.
-    pub(super) minimum: Option<&'a str>,
+    /// Why an order that is to be paid online would be refused.
+    pub(super) obstacle: Option<&'a str>,
     pub(super) is_failing: bool,
     /// The notice that no real money moves; empty if it does.
     pub(super) test_note: &'static str,
@@ -85,10 +85,10 @@ pub(super) fn payment_choices(
             (false, _) => choice,
             (true, false) => PaymentChoice {
                 warning: provider.test_note,
-                hint: provider.minimum.map_or(choice.hint, String::from),
+                hint: provider.obstacle.map_or(choice.hint, String::from),
                 ..choice
             },
-            (true, true) if method == payment || methods.len() == 1 => {
+            (true, true) if provider.obstacle.is_none() && (method == payment || methods.len() == 1) => {
                 PaymentChoice { warning: texts.payments().online_disrupted(), ..choice }
             }
             (true, true) => PaymentChoice { value: None, hint: texts.payments().online_unavailable().into(), ..choice },

@@ -132,14 +132,14 @@ impl CheckoutVisit<'_> {
         let lines = quote_lines(self.shop, &cart, &self.session.seen).await;
         let summary =
             Summary::new(settings, texts, currency, lines.as_deref(), self.form.destination(settings).as_ref());
-        let minimum = minimum_note(self.shop, texts, summary.total_cents);
+        let obstacle = online_obstacle(self.shop, texts, summary.total_cents);
         let provider = ProviderState {
-            minimum: minimum.as_deref(),
+            obstacle: obstacle.as_deref(),
             is_failing: matches!(self.shop.payments.status(), Status::Failing(_)),
             test_note: if settings.is_payment_test() { test_mode_note(self.shop, texts) } else { "" },
         };
         if occasion.status().is_success() {
-            self.form.preselect_payment(settings, provider.is_failing || minimum.is_some());
+            self.form.preselect_payment(settings, provider.is_failing || obstacle.is_some());
         }
         let Self { shop, source, form, .. } = &self;
 
@@ -236,7 +236,10 @@ fn legal_links(settings: &ShopSettings, texts: Texts) -> Vec<(String, [&'static 
 }
 
 /// Returns why this total can't be paid online; `None` if it can.
-pub(super) fn minimum_note(shop: &Shop, texts: Texts, total_cents: Option<u64>) -> Option<String> {
+pub(super) fn online_obstacle(shop: &Shop, texts: Texts, total_cents: Option<u64>) -> Option<String> {
+    if shop.payments.is_refusing() {
+        return Some(texts.payments().online_unavailable().into());
+    }
     let cents = unmet_minimum(total_cents?, &shop.currency)?;
     Some(texts.payments().online_minimum(texts.money(cents, &shop.currency)))
 }

@@ -3,7 +3,7 @@
 use super::customer::{Details, DetailsError};
 use super::form::ShownTotal;
 use super::notice::Occasion;
-use super::page::minimum_note;
+use super::page::online_obstacle;
 use super::{CheckoutVisit, FOUND, GiftSource, Source};
 use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
@@ -82,7 +82,7 @@ impl CheckoutVisit<'_> {
             ShownTotal::Cents(cents) => Some(cents),
         };
         if recipient.as_ref().is_some_and(Recipient::pays_online)
-            && let Some(text) = minimum_note(self.shop, texts, total.or(self.form.snapshot().total))
+            && let Some(text) = online_obstacle(self.shop, texts, total.or(self.form.snapshot().total))
         {
             return self.show(Occasion::Errors(vec![Error { field: "payment", text }])).await;
         }
