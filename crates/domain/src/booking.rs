@@ -196,14 +196,26 @@ impl Order {
 
     /// The cents that have gone back through the payment provider, by refunds and disputes.
     pub fn online_refunded_cents(&self) -> u64 {
-        let refunds = self.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online));
-        refunds.map(|one| one.booking.cents).sum()
+        self.online_refunds().map(|one| one.booking.cents).sum()
+    }
+
+    fn online_refunds(&self) -> impl Iterator<Item = RecordedBooking> {
+        self.valid_bookings(Direction::Refund).filter(|one| one.booking.method == Some(Method::Online))
+    }
+
+    /// The part of a refund that the shop did not owe when it was booked.
+    fn unowed_cents(&self, refund: RecordedBooking) -> u64 {
+        let mut then = self.clone();
+        then.events.retain(|event| event.at_ms <= refund.at_ms);
+        then.advances.retain(|step| step.at_ms <= refund.at_ms);
+        let needed_cents = then.payable_amounts().total_cents() + then.refunded_cents();
+        needed_cents.saturating_sub(then.paid_cents()).min(refund.booking.cents)
     }
 
     /// The cents that the order lacks because of disputes and of refunds made at the provider, once `pending_cents` have gone
     /// back too. The shop does not ask for them again.
     pub fn lost_cents(&self, pending_cents: u64) -> u64 {
-        let gone_cents = self.online_refunded_cents() + pending_cents;
+        let gone_cents = self.online_refunds().map(|refund| self.unowed_cents(refund)).sum::<u64>() + pending_cents;
         let Some(terms) = self.terms.as_ref().filter(|_| gone_cents > 0) else { return 0 };
         let held_cents = self.paid_cents().saturating_sub(self.refunded_cents() + pending_cents);
         let missing_cents = self.payable_amounts().total_cents().saturating_sub(held_cents);

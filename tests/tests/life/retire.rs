@@ -287,9 +287,9 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
     .await;
     sell_at(&shop, other, order).await;
     shop.restart("catalogC").await;
-    for _ in 0..2 {
+    for is_first in [true, false] {
         let output = done(&shop, "catalog", &["retire", lost]).await;
-        assert!(output.contains("1 orders were sold twice"), "{output}");
+        assert_eq!(output.contains("1 orders were sold twice"), is_first, "a repeat returns nothing: {output}");
     }
     shop.restart(lost).await;
     shop.conserves(&stock(30)).await;

@@ -32,7 +32,7 @@ async fn change_log_is_newest_first_and_outlives_its_catalog() {
     assert!(rows.len() == 3 && rows[0].contains("Ann") && rows[0].contains("/desk/books/2"), "{page}");
     assert!(rows[1].contains("Bob") && rows[1].contains("Counted") && rows[1].contains("<ins>3</ins>"), "{}", rows[1]);
     assert!(rows[2].contains("<del>") && rows[2].contains("12.50"), "{}", rows[2]);
-    assert!(place("/desk/changes.csv?book=") > 0);
+    assert!(place(r#"action="/desk/changes.csv""#) > 0);
     let one = ann.opens("/desk/changes?book=2").await.text;
     assert!(one.contains("Changes of book 2") && one.matches("<tr>").count() == 2, "{one}");
     // Both catalogs have all changes, regardless of which one wrote them.
@@ -57,7 +57,10 @@ async fn api_changes_are_logged_without_a_name_and_no_ops_are_not() {
     let file = ann.opens("/desk/changes.csv?book=1").await;
     assert_eq!(file.header("content-type"), "text/csv; charset=utf-8");
     let lines: Vec<&str> = file.text.lines().collect();
-    assert_eq!(lines[0].trim_start_matches('\u{feff}'), "when,who,way,book,title,what,was,now,replica,entry");
+    assert_eq!(
+        lines[0].trim_start_matches('\u{feff}'),
+        "when,who,way,book,title,what,was,now,replica,entry,when_local"
+    );
     assert!(lines.len() == 3 && lines[1].contains("the night shift,edit,1,"), "{file}");
     assert!(lines[2].contains(",,edit,1,") && lines[2].contains(",price,"), "{file}");
     let check = shop.command("catalog", &["check", "--name", "catalogA"]).await;

@@ -34,7 +34,7 @@ async fn an_article_has_a_tax_class_that_its_sale_keeps() {
     let shop = &service.shop;
     let lamp = [("sku", "LAMP"), ("title", "Lamp"), ("price", "19.99"), ("units", "5"), ("tax_class", "standard")];
     service.submits("/desk/books/new", &lamp).await;
-    service.desk.wait_for_text("/desk/books/3", &["Tax class standard"]).await;
+    service.desk.wait_for_text("/desk/books/3", &["Tax class Other goods"]).await;
     service.shows("/api/v1/books/3", r#""tax_class":"standard""#).await;
     service.shows("/api/v1/books/1", r#""tax_class":"books""#).await;
     service.posts("/desk/books/3/edit", &[("title", "Lamp"), ("tax_class", "19 %")]).await.has_status(422);
