@@ -113,6 +113,14 @@ pub fn lost_cents(order: &Order) -> u64 {
     order.lost_cents(pending_cents(order))
 }
 
+/// The cents that staff can record without an excess. A payment may replace money that has gone back at the provider.
+pub fn bookable_cents(order: &Order, direction: Direction) -> u64 {
+    match direction {
+        Direction::Payment => order.payment_due_cents() + lost_cents(order),
+        Direction::Refund => staff_refund_cents(order),
+    }
+}
+
 /// Whether the books are still in the shop, and the whole payment for them has gone back.
 pub fn is_paid_back(order: &Order) -> bool {
     !order.fulfilment().next().is_empty()

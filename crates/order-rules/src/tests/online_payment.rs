@@ -4,7 +4,7 @@ use super::{record, shipped};
 use crate::advance_payment::{has_lapsed, is_awaited, lapse_ms};
 use crate::ledger::join;
 use crate::online_payment::steps::{self, Answer, Call, PaymentStep};
-use crate::online_payment::{automatic_refund, obstacles, payment_url, review};
+use crate::online_payment::{automatic_refund, bookable_cents, obstacles, payment_url, review};
 use crate::tasks::{Task, ToDo, is_completed, is_open, mails};
 use domain::booking::{Booking, Direction, Method};
 use domain::customer::Payment;
@@ -207,4 +207,17 @@ fn a_refund_is_reviewed_ever_more_rarely_until_it_can_no_longer_fail() {
 fn only_real_money_makes_an_online_order_a_sale() {
     assert_eq!([placed(), opened(false), reduced()].map(|order| order.counts_as_sale()), [false, false, true]);
     assert!(!reduced().has_test_documents());
+}
+
+#[test]
+fn a_new_payment_can_replace_a_pending_refund_of_the_owner() {
+    let bookable =
+        |order: &Order| [Direction::Payment, Direction::Refund].map(|direction| bookable_cents(order, direction));
+    let mut order = opened(false);
+    charge(&mut order);
+    add(&mut order, PaymentEvent::RefundPending(OnlineRefund { id: id("re"), cents: 3400 }));
+    assert_eq!(bookable(&order), [3400, 0]);
+    let cash = Booking { before: 1, direction: Direction::Payment, cents: 3400, method: Some(Method::Cash) };
+    assert!(record(&mut order, EventKind::Booked(cash)));
+    assert_eq!((bookable(&order), automatic_refund(&order)), ([0, 0], None));
 }

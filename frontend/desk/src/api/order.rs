@@ -183,7 +183,7 @@ fn check_new_payment(order: &Order, booking: Booking, allow_excess: bool) -> Res
         let detail = format!("before has to be {recorded} now: read the order again. Nothing was recorded.");
         return Err(Problem::definite(409, ProblemKind::OrderChanged, detail).at("before"));
     }
-    let due_cents = order.payment_due_cents() + order.lost_cents(0);
+    let due_cents = order_rules::online_payment::bookable_cents(order, booking.direction);
     if booking.cents > due_cents && !allow_excess {
         let detail = format!("Only {due_cents} cents are due. Send allow_excess to record more all the same.");
         return Err(not_allowed(&detail).at("amount_cents"));

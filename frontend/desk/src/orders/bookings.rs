@@ -146,10 +146,7 @@ async fn book(
 
 /// Says what follows from a booking of more than is due.
 fn excess_warning(texts: Texts, currency: &str, order: &Order, booking: Booking) -> Option<String> {
-    let due_cents = match booking.direction {
-        Direction::Payment => order.payment_due_cents() + order.lost_cents(0),
-        Direction::Refund => order_rules::online_payment::staff_refund_cents(order),
-    };
+    let due_cents = order_rules::online_payment::bookable_cents(order, booking.direction);
     let excess_cents = booking.cents.checked_sub(due_cents).filter(|cents| *cents > 0)?;
     let due = texts.money(due_cents, currency);
     let excess = texts.money(excess_cents, currency);

@@ -211,7 +211,7 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
         legend: texts.desk_payments().paid_by(),
         button: texts.desk_payments().save_payment(),
         hint: texts.desk_payments().payment_hint(),
-        amount: typed(order.payment_due_cents() + online_payment::lost_cents(order)),
+        amount: typed(online_payment::bookable_cents(order, Direction::Payment)),
         methods: method_choices(texts, &Method::BY_HAND, method),
     };
     let refund = (order.paid_cents() > order.refunded_cents()).then(|| AmountForm {
@@ -234,9 +234,6 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
 
 /// An order that is paid online has a form only for money that is due, and that the provider does not move.
 fn offers_form(order: &Order, direction: Direction) -> bool {
-    let due_cents = match direction {
-        Direction::Payment => order.payment_due_cents() + online_payment::lost_cents(order),
-        Direction::Refund => online_payment::staff_refund_cents(order),
-    };
+    let due_cents = online_payment::bookable_cents(order, direction);
     !order.is_paid_online() || due_cents > 0 && online_payment::takes_booking(order, direction)
 }
