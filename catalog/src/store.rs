@@ -19,6 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use stock::{Accounts, Book, KnownSale, Reference};
 use tokio::sync::OwnedMutexGuard;
+use wire::book::CodeMatch;
 use wire::change::ChangeQuery;
 use wire::count::ShelfStock;
 use wire::currency::ShopCurrency;
@@ -29,6 +30,7 @@ pub use tables::KIND;
 pub(crate) use tables::changes::{NamedChanges, WantedEntry};
 pub(crate) use tables::check::CheckReport;
 pub(crate) use tables::covers::cover;
+pub(crate) use tables::found_by::SharedIsbns;
 pub(crate) use tables::news::BookChanges;
 pub(crate) use tables::stranded::Rights;
 pub(crate) use tables::unpacked::UnpackedOrders;
@@ -163,16 +165,21 @@ impl Store {
     }
 
     /// The books with these ISBNs. Unknown ISBNs are omitted.
-    pub(crate) async fn by_isbn(&self, isbns: Vec<Isbn>) -> Result<BTreeMap<Isbn, ItemId>, ReadError> {
+    pub(crate) async fn by_isbn(&self, isbns: Vec<Isbn>) -> Result<BTreeMap<Isbn, BTreeSet<ItemId>>, ReadError> {
         self.0.read(move |data| found_by::by_isbn(data, &isbns)).await
     }
 
+    /// The books of those of these ISBNs that several have, also archived ones.
+    pub(crate) async fn shared_isbns(&self, isbns: Vec<Isbn>) -> Result<SharedIsbns, ReadError> {
+        self.0.read(move |data| found_by::shared_isbns(data, &isbns)).await
+    }
+
     /// The books with these SKUs. Unknown ones are omitted.
-    pub(crate) async fn by_sku(&self, skus: Vec<String>) -> Result<BTreeMap<String, ItemId>, ReadError> {
+    pub(crate) async fn by_sku(&self, skus: Vec<String>) -> Result<BTreeMap<String, BTreeSet<ItemId>>, ReadError> {
         self.0.read(move |data| found_by::by_sku(data, &skus)).await
     }
 
-    pub(crate) async fn by_code(&self, code: String) -> Result<Option<ItemId>, ReadError> {
+    pub(crate) async fn by_code(&self, code: String) -> Result<CodeMatch, ReadError> {
         self.0.read(move |data| found_by::by_code(data, &code)).await
     }
 

@@ -155,18 +155,31 @@ impl Customer {
 
     /// Sends a request with the stored cookies, and stores those of the answer.
     pub async fn send(&self, request: RequestBuilder) -> Answer {
-        let cookies = self.cookies(|jar| {
-            let pairs: Vec<String> = jar.iter().map(|(name, value)| format!("{name}={value}")).collect();
-            pairs.join("; ")
-        });
-        let request = if cookies.is_empty() { request } else { request.header(COOKIE, cookies) };
-        let answer = Answer::to(request).await;
+        let answer = Answer::to(self.with_cookies(request)).await;
         for cookie in answer.headers.get_all(SET_COOKIE) {
             let text = cookie.to_str().expect("a cookie is ASCII");
             let (name, value) = text.split(';').next().and_then(|pair| pair.split_once('=')).expect("name=value");
             self.cookies(|jar| jar.insert(name.to_owned(), value.to_owned()));
         }
         answer
+    }
+
+    /// Returns the bytes of a file.
+    pub async fn download(&self, path: &str) -> Vec<u8> {
+        let response = self
+            .with_cookies(self.request(Method::GET, path))
+            .send()
+            .await
+            .and_then(reqwest::Response::error_for_status);
+        response.expect("a file").bytes().await.expect("the whole file").into()
+    }
+
+    fn with_cookies(&self, request: RequestBuilder) -> RequestBuilder {
+        let cookies = self.cookies(|jar| {
+            let pairs: Vec<String> = jar.iter().map(|(name, value)| format!("{name}={value}")).collect();
+            pairs.join("; ")
+        });
+        if cookies.is_empty() { request } else { request.header(COOKIE, cookies) }
     }
 
     /// Stores the cookie that selects a language, such as `de`.

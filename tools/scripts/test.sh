@@ -20,6 +20,7 @@ has_keepalived() { has_server keepalived && [ -x /usr/bin/curl ]; }
 has_nginx() { has_server nginx; }
 has_node() { has node; }
 has_pdftotext() { has pdftotext; }
+has_zbar() { has zbarimg && has pdftoppm; }
 has_ssh() { has dropbear && has ssh-keygen && has ip; }
 has_zookeeper() { has java && { [[ -f /usr/share/java/zookeeper.jar && -d /usr/share/zookeeper ]] || has zkServer.sh; }; }
 has_postgres() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || { has initdb && has pgbench && has psql; }; }
@@ -91,6 +92,7 @@ provide_programs() {
     provide node nodejs
     [ "${REQUIRE_NODE:-}" != 1 ] || has_node || die "REQUIRE_NODE is 1: install nodejs."
     provide pdftotext poppler-utils
+    provide zbar "zbar-tools poppler-utils"
     provide fonts "fonts-noto-core fonts-noto-cjk"
     provide_stripe_library
     if [ "$MODE" = quick ]; then

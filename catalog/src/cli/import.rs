@@ -6,7 +6,7 @@ use super::covers::Covers;
 use super::progress::Progress;
 use crate::imports::{AGAIN, BATCH, Importer, Stopped, Tally, count_key, part};
 use book_files::{BadRow, Books, FiledBook, Gaps, LeftOut, ReadOptions, Repeated};
-use domain::message::Message;
+use domain::message::{Message, ReadingNote};
 use domain::{ItemId, OperatorName};
 use serve::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
@@ -70,6 +70,9 @@ pub(crate) async fn import(
 ) -> Result<(), Fatal> {
     book_files::check_settings().map_err(|error| Fatal::Usage(error.to_string()))?;
     let mut checked = check(file, reading)?;
+    if checked.covers > 0 && choices.task == Task::Import {
+        checked.notes.push(ReadingNote::PicturesNotImported(checked.covers).into());
+    }
     if let Some(broken) = &checked.broken {
         checked.list(file);
         let good = checked.good;
@@ -198,7 +201,8 @@ async fn preview(
                 progress.add(part.len() as u64);
             }
             progress.done();
-            let Preview { new, changed, recounted, unusable, retitled, titles, deletions, archived } = &preview;
+            let Preview { new, changed, recounted, unusable, conflicts, retitled, titles, deletions, archived } =
+                &preview;
             println!(
                 "{new} books are new, {changed} known ones would change, {recounted} have other units in the file."
             );
@@ -206,6 +210,9 @@ async fn preview(
                 println!(
                     "{unusable} rows are about unknown books without a title or a price, or have the numbers of two books."
                 );
+            }
+            for row in conflicts {
+                println!("  {row}");
             }
             if *retitled > 0 {
                 println!("{retitled} known books would get another title:");

@@ -5,14 +5,14 @@
 //! its reads and syncs do not slow down sales. During an import it waits until the end, or two minutes, because indexing at the
 //! same time would double the import's duration.
 
-use super::document::document;
+use super::document::documents;
 use super::{Finder, Progress, State};
 use crate::store::{BookChanges, CatalogTables, Store};
 use domain::{ItemId, ItemState};
 use futures::future::OptionFuture;
 use journal::Heads;
 use replica::{Published, ReadError, Replica};
-use search::{Document, Index, IndexError, Writer};
+use search::{Document, Index, IndexError, Scope, Writer};
 use std::path::PathBuf;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -147,9 +147,12 @@ impl Keeper {
         let mut after: Option<ItemId> = None;
         loop {
             let page = self.runtime.block_on(self.store.books_after(None, after, PAGE_SIZE))?;
-            for state in page.iter().filter_map(|state| serde_json::from_str::<ItemState>(state).ok()) {
-                after = Some(state.id);
-                if let Some(document) = document(&state) {
+            let books: Vec<ItemState> = page.iter().filter_map(|state| serde_json::from_str(state).ok()).collect();
+            let isbns = books.iter().filter_map(|book| book.isbn.value).collect();
+            let shared = self.runtime.block_on(self.store.shared_isbns(isbns))?;
+            for book in &books {
+                after = Some(book.id);
+                for document in documents(book, &shared) {
                     writer.add(&document)?;
                 }
             }
@@ -269,15 +272,24 @@ fn entries(published: &Published) -> u64 {
 }
 
 /// Writes changed books to the index, and returns their number. Books with only another number of units are skipped, unless
-/// they are sold out or available again.
+/// they are sold out or available again, or offers of a title.
 fn put(index: &Index, writer: &mut Writer, news: &BookChanges) -> Result<usize, IndexError> {
     let mut changed = 0;
     for state in &news.states {
         let is_described = news.described.contains(&state.id);
-        match document(state) {
-            Some(document) if is_described || has_wrong_availability(index, &document)? => writer.put(&document)?,
-            None if is_described => writer.remove(state.id)?,
-            _ => continue,
+        let documents = documents(state, &news.shared);
+        let is_current = match documents.as_slice() {
+            _ if is_described => false,
+            [] => true,
+            [only] if only.scope == Scope::All => !has_wrong_availability(index, only)?,
+            _ => false,
+        };
+        if is_current {
+            continue;
+        }
+        writer.remove(state.id)?;
+        for document in &documents {
+            writer.add(document)?;
         }
         changed += 1;
     }

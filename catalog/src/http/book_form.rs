@@ -3,23 +3,30 @@
 use super::AppState;
 use crate::imports::{Importer, Stopped};
 use actix_web::web::{Data, Json};
-use book_files::changed_fields;
+use book_files::{FiledBook, changed_fields};
 use domain::code::Code;
 use domain::message::{BookKey, RowRemark, ValueError};
 use domain::shortfall::no_such_item;
 use domain::{Cause, ChangeKind, ItemId, ItemState, Problem};
 use serve::{Operator, Refusal, input};
-use stock::Fields;
 use stock::command::{Command, MAX_UNITS};
-use wire::book::{BookEdit, BookEntry, EntryOutcome};
+use stock::{Book, Fields};
+use wire::book::{BookEdit, BookEntry, CodeMatch, EntryOutcome};
 
 pub(super) async fn enter(
     _: Operator,
     app: Data<AppState>,
     entry: input::Json<BookEntry>,
 ) -> Result<Json<EntryOutcome>, Refusal> {
-    let BookEntry { details, price, units, by } = entry.0;
-    let fields = Fields { cost: Some(price), ..changed_fields(details, &ItemState::unknown(ItemId(0)))? };
+    let BookEntry { details, price, units, original, by } = entry.0;
+    let mut fields = Fields { cost: Some(price), ..changed_fields(details, &ItemState::unknown(ItemId(0)))? };
+    let mut cover = None;
+    if let Some(original) = original {
+        let original = stored_book(&app, original).await?;
+        let Fields { cost, sku, shelf, condition, condition_note, .. } = fields;
+        fields = Fields { cost, sku, shelf, condition, condition_note, ..FiledBook::from_state(&original).fields };
+        cover = original.cover.value;
+    }
     app.currency.check_price("price", fields.cost)?;
     if fields.title.is_none() {
         return Err(Problem::invalid_value("title", ValueError::Empty).into());
@@ -31,19 +38,38 @@ pub(super) async fn enter(
         return Err(Problem::invalid_value("units", ValueError::Units(MAX_UNITS)).into());
     }
     let other_forms = Code::read(fields.sku.as_deref().unwrap_or_default()).other_forms();
-    if let Some((sku, other)) = app.store.by_sku(other_forms).await?.pop_first() {
+    if let Some((sku, others)) = app.store.by_sku(other_forms).await?.pop_first()
+        && let Some(&other) = others.first()
+    {
         return Err(Problem::invalid_value("sku", RowRemark::KeyTaken(BookKey::Sku(sku), other)).into());
     }
+    if let Some(sku) = &fields.sku
+        && let CodeMatch::OwnNumber(other) = app.store.by_code(sku.clone()).await?
+    {
+        let stored = stored_book(&app, other).await?.sku.value;
+        if stored != *sku && stored.eq_ignore_ascii_case(sku) {
+            return Err(Problem::invalid_value("sku", RowRemark::KeyTaken(BookKey::Sku(stored), other)).into());
+        }
+    }
+    let cause = Cause { by: by.clone(), way: ChangeKind::Edit };
     let importer = Importer::connect(app.peers.catalogs.clone(), app.peers.caller.clone(), None, by, None).await;
     let mut importer = importer.map_err(Stopped::before_writing)?;
-    Ok(Json(Box::pin(importer.enter(fields, units.into())).await?))
+    let outcome = Box::pin(importer.enter(fields, units.into())).await?;
+    if let (EntryOutcome::Added(item), Some(_)) = (outcome, cover) {
+        let fields = Fields { cover: Some(cover), ..Fields::default() };
+        app.peers.replica.execute(Command::Set { item, fields }.caused(cause)).await?;
+    }
+    Ok(Json(outcome))
+}
+
+async fn stored_book(app: &AppState, item: ItemId) -> Result<ItemState, Problem> {
+    let book = app.store.book(item).await?.filter(Book::exists);
+    Ok(book.ok_or_else(|| no_such_item(item))?.state)
 }
 
 pub(super) async fn edit(_: Operator, app: Data<AppState>, edit: input::Json<BookEdit>) -> Result<Json<()>, Refusal> {
     let BookEdit { item, details, by } = edit.0;
-    let states = app.store.states(vec![item]).await?;
-    let stored = states.get(&item).and_then(|state| serde_json::from_str::<ItemState>(state).ok());
-    let stored = stored.filter(|state| !state.title.is_unset()).ok_or_else(|| no_such_item(item))?;
+    let stored = stored_book(&app, item).await?;
     let fields = changed_fields(details, &stored)?;
     check_numbers(&app, &fields, &stored).await?;
     let command = Command::Set { item, fields }.caused(Cause { by, way: ChangeKind::Edit });
@@ -51,18 +77,19 @@ pub(super) async fn edit(_: Operator, app: Data<AppState>, edit: input::Json<Boo
     Ok(Json(()))
 }
 
-/// Refuses the number of another book. Only a book with a number of its own can have the ISBN of another.
+/// Refuses the number of another book. Of the books with one ISBN, only one can be without a number of its own.
 async fn check_numbers(app: &AppState, changes: &Fields, stored: &ItemState) -> Result<(), Problem> {
     let taken = |field, key, other| Err(Problem::invalid_value(field, RowRemark::KeyTaken(key, other)));
-    if let Some((sku, other)) = app.store.by_sku(Vec::from_iter(changes.sku.clone())).await?.pop_first()
-        && other != stored.id
+    if let Some((sku, others)) = app.store.by_sku(Vec::from_iter(changes.sku.clone())).await?.pop_first()
+        && let Some(other) = others.into_iter().find(|other| *other != stored.id)
     {
         return taken("sku", BookKey::Sku(sku), other);
     }
     let isbn = changes.isbn.or(stored.isbn.value.filter(|_| changes.sku.is_some() && !changes.clears_isbn));
-    let isbn = isbn.filter(|_| changes.sku.as_ref().unwrap_or(&stored.sku.value).is_empty());
-    match app.store.by_isbn(Vec::from_iter(isbn)).await?.pop_first() {
-        Some((isbn, other)) if other != stored.id => taken("isbn", BookKey::Isbn(isbn), other),
-        _ => Ok(()),
+    let Some(isbn) = isbn.filter(|_| !changes.leave_sku(stored)) else { return Ok(()) };
+    let offers = app.store.by_isbn(vec![isbn]).await?.into_values().flatten().filter(|other| *other != stored.id);
+    match app.store.books(offers.collect()).await?.iter().find(|other| other.state.sku.value.is_empty()) {
+        Some(other) => taken("isbn", BookKey::Isbn(isbn), other.state.id),
+        None => Ok(()),
     }
 }

@@ -104,6 +104,8 @@ fn words(fields: &Fields) -> BTreeMap<&'static str, (BookField, String)> {
         (BookField::Description, fields.description.as_ref().map(short)),
         (BookField::Sku, fields.sku.clone()),
         (BookField::TaxClass, text(fields.tax_class.as_ref())),
+        (BookField::Condition, text(fields.condition.as_ref())),
+        (BookField::ConditionNote, fields.condition_note.clone()),
         (BookField::Shelf, fields.shelf.clone()),
         (BookField::Archived, text(fields.archived.as_ref())),
         (

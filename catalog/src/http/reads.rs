@@ -10,7 +10,8 @@ use replica::ReadError;
 use search::MAX_HITS;
 use serde::Deserialize;
 use serve::{Insider, Refusal, input};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use wire::book::CodeMatch;
 
 /// Maximum books in one answer: the largest page, and one more that shows whether there is a next page.
 const MAX_BOOKS: u32 = 1_001;
@@ -86,32 +87,41 @@ pub(super) async fn related(
     states(app.store.related(book.state, named, limit.min(MAX_BOOKS)).await)
 }
 
-/// Returns the book of each ISBN. Unknown ISBNs are omitted.
+/// Returns the books of each ISBN. Unknown ISBNs are omitted.
 pub(super) async fn by_isbn(
     _: Insider,
     app: Data<AppState>,
     isbns: input::Json<Vec<Isbn>>,
-) -> Result<Json<BTreeMap<Isbn, ItemId>>, Refusal> {
+) -> Result<Json<BTreeMap<Isbn, BTreeSet<ItemId>>>, Refusal> {
     Ok(Json(app.store.by_isbn(isbns.0).await?))
 }
 
-/// Returns the book of each SKU. Unknown SKUs are omitted.
+/// Returns the books of those ISBNs that several have.
+pub(super) async fn offers(
+    _: Insider,
+    app: Data<AppState>,
+    isbns: input::Json<Vec<Isbn>>,
+) -> Result<Json<Vec<domain::ItemState>>, Refusal> {
+    Ok(Json(app.store.shared_isbns(isbns.0).await?.into_values().flatten().collect()))
+}
+
+/// Returns the books of each SKU. Unknown SKUs are omitted.
 pub(super) async fn by_sku(
     _: Insider,
     app: Data<AppState>,
     skus: input::Json<Vec<String>>,
-) -> Result<Json<BTreeMap<String, ItemId>>, Refusal> {
+) -> Result<Json<BTreeMap<String, BTreeSet<ItemId>>>, Refusal> {
     Ok(Json(app.store.by_sku(skus.0).await?))
 }
 
-/// Returns the book of one scanned or typed code, in the form of [`by_sku`].
+/// Returns the books of one scanned or typed code.
 pub(super) async fn by_code(
     _: Insider,
     app: Data<AppState>,
     codes: input::Json<[String; 1]>,
-) -> Result<Json<BTreeMap<String, ItemId>>, Refusal> {
+) -> Result<Json<CodeMatch>, Refusal> {
     let [code] = codes.0;
-    Ok(Json(app.store.by_code(code.clone()).await?.map(|item| (code, item)).into_iter().collect()))
+    Ok(Json(app.store.by_code(code).await?))
 }
 
 /// The units of this book by replica name, as far as this replica knows. Units of replaced actors are listed separately.

@@ -6,7 +6,7 @@
 mod entry;
 
 use super::matching::{Fleet, Match};
-use super::tally::{Tally, incomplete, named};
+use super::tally::{Tally, incomplete};
 use super::{Ticket, deletions};
 use book_files::{FiledBook, Gaps, Position};
 use cluster::Member;
@@ -229,18 +229,16 @@ impl Importer {
         let matches = self.fleet.matches(&books).await.map_err(|error| self.stopped(&error))?;
         let mut with_ids = Vec::with_capacity(books.len());
         let mut deleted = BTreeMap::new();
-        for book in books {
+        for mut book in books {
+            matches.keep_zeros(&mut book);
             let (id, drawn) = match matches.match_book(&book) {
                 Match::Known(id) if book.withdrawn => {
                     deleted.insert(id, book.at);
                     continue;
                 }
                 Match::Known(id) => (id, false),
-                Match::Conflict(other) => {
-                    self.tally.leave_out(
-                        &book.at,
-                        RowRemark::KeyTaken(named(&FiledBook { id: None, ..book.clone() }), other),
-                    );
+                Match::Conflict(reason) => {
+                    self.tally.leave_out(&book.at, reason);
                     continue;
                 }
                 Match::None if book.withdrawn => {

@@ -2,7 +2,8 @@
 
 use book_files::FiledBook;
 use cluster::Member;
-use domain::{Isbn, ItemId, ItemState};
+use domain::message::{BookKey, Position, RowRemark};
+use domain::{Isbn, ItemId, ItemState, offers};
 use futures::future::try_join_all;
 use placement::home;
 use serve::{CallError, Caller};
@@ -23,25 +24,27 @@ pub(super) struct Fleet {
 }
 
 /// The book of the shop that a row is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Match {
     /// The row names this id, or a number that this book has.
     Known(ItemId),
     /// No book has the row's numbers.
     None,
-    /// The row has the ISBN of this book, but the id of another one.
-    Conflict(ItemId),
+    /// The row could change a book that it does not mean.
+    Conflict(RowRemark),
 }
 
 /// The books of the shop that match some rows.
 #[derive(Debug, Default)]
 pub(super) struct Matches {
-    isbns: BTreeMap<Isbn, ItemId>,
-    skus: BTreeMap<String, ItemId>,
-    /// The states of books for which an ISBN alone does not decide.
+    isbns: BTreeMap<Isbn, BTreeSet<ItemId>>,
+    skus: BTreeMap<String, BTreeSet<ItemId>>,
+    /// The states of the books with these ISBNs, and of those that rows name by id.
     states: BTreeMap<ItemId, ItemState>,
-    /// Books that the file gives an id and an ISBN.
+    /// New books that the file gives an id and an ISBN.
     named: BTreeMap<Isbn, ItemId>,
+    /// The only row of each ISBN that may be about its book without a number.
+    claims: BTreeMap<Isbn, Position>,
 }
 
 impl Fleet {
@@ -50,31 +53,34 @@ impl Fleet {
         home.expect("a shop has a catalog replica")
     }
 
-    /// Asks all replicas for the books with these keys. If they disagree, the lowest id counts, so the choice is always the same.
-    async fn find<K>(&self, path: &str, keys: &BTreeSet<K>) -> Result<BTreeMap<K, ItemId>, CallError>
+    /// Asks all replicas for the books with these keys.
+    async fn find<K>(&self, path: &str, keys: &BTreeSet<K>) -> Result<BTreeMap<K, BTreeSet<ItemId>>, CallError>
     where
         K: Ord + Clone + Hash + serde::Serialize + serde::de::DeserializeOwned,
     {
-        let mut found: BTreeMap<K, ItemId> = BTreeMap::new();
+        let mut found: BTreeMap<K, BTreeSet<ItemId>> = BTreeMap::new();
         if keys.is_empty() {
             return Ok(found);
         }
         let calls = self.members.iter().map(|member| async move {
-            let found: Result<BTreeMap<K, ItemId>, _> = self.caller.post(member, path, keys, REQUEST_TIMEOUT).await;
+            let found: Result<BTreeMap<K, BTreeSet<ItemId>>, _> =
+                self.caller.post(member, path, keys, REQUEST_TIMEOUT).await;
             found
         });
-        for (key, item) in try_join_all(calls).await?.into_iter().flatten() {
-            found.entry(key).and_modify(|lowest| *lowest = item.min(*lowest)).or_insert(item);
+        for (key, items) in try_join_all(calls).await?.into_iter().flatten() {
+            found.entry(key).or_default().extend(items);
         }
         Ok(found)
     }
 
-    /// Finds a book by the shop's own number if the fields have one, and otherwise by their ISBN.
+    /// Finds a book by the shop's own number if the fields have one, and otherwise the new book with their ISBN.
     pub(super) async fn find_by_number(&self, fields: &stock::Fields) -> Result<Option<ItemId>, CallError> {
-        Ok(match &fields.sku {
-            Some(sku) => self.find(paths::READ_SKUS, &[sku.clone()].into()).await?.into_values().next(),
-            None => self.find(paths::READ_ISBNS, &fields.isbn.into_iter().collect()).await?.into_values().next(),
-        })
+        if let Some(sku) = &fields.sku {
+            return Ok(self.find(paths::READ_SKUS, &[sku.clone()].into()).await?.into_values().flatten().next());
+        }
+        let offers = self.find(paths::READ_ISBNS, &fields.isbn.into_iter().collect()).await?;
+        let offers = self.states(&offers.into_values().flatten().collect()).await?;
+        Ok(offers::new_book(offers.values()).map(|book| book.id))
     }
 
     /// The states of these books at their homes. Unknown books are omitted.
@@ -110,45 +116,97 @@ impl Fleet {
     /// Finds the books of these rows.
     pub(super) async fn matches(&self, books: &[FiledBook]) -> Result<Matches, CallError> {
         let isbns = books.iter().filter_map(|book| book.fields.isbn).collect();
-        let skus = books.iter().filter(|book| book.id.is_none()).filter_map(|book| book.fields.sku.clone()).collect();
+        let skus = books.iter().filter_map(|book| book.fields.sku.clone()).collect();
         let isbns = self.find(paths::READ_ISBNS, &isbns).await?;
         let skus = self.find(paths::READ_SKUS, &skus).await?;
-        let unsure = books.iter().flat_map(|book| {
-            let by_isbn = book.fields.isbn.and_then(|isbn| isbns.get(&isbn)).copied();
-            let is_unsure = by_isbn.is_some() && by_isbn != book.id && (book.id.is_some() || book.fields.sku.is_some());
-            [by_isbn, book.id].into_iter().flatten().filter(move |_| is_unsure)
-        });
-        let states = self.states(&unsure.collect()).await?;
-        let named = books.iter().filter_map(|book| book.fields.isbn.zip(book.id)).collect();
-        Ok(Matches { isbns, skus, states, named })
+        let ids = books.iter().filter_map(|book| book.id).chain(isbns.values().flatten().copied());
+        let states = self.states(&ids.collect()).await?;
+        Ok(Matches { isbns, skus, states, ..Matches::default() }.with_rows(books))
     }
 }
 
 impl Matches {
+    /// Notes what rows say about the books of other rows.
+    fn with_rows(mut self, books: &[FiledBook]) -> Self {
+        for book in books.iter().filter(|book| !book.fields.is_used()) {
+            let Some(isbn) = book.fields.isbn else { continue };
+            if let Some(id) = book.id
+                && self.states.get(&id).is_none_or(ItemState::is_new)
+            {
+                self.named.insert(isbn, id);
+            }
+            match &book.fields.sku {
+                _ if !self.isbns.contains_key(&isbn) => {}
+                None => drop(self.claims.insert(isbn, book.at.clone())),
+                Some(sku) if book.id.is_some() || self.skus.contains_key(sku) => {}
+                Some(_) => drop(self.claims.entry(isbn).or_insert_with(|| book.at.clone())),
+            }
+        }
+        self
+    }
+
     pub(super) fn match_book(&self, book: &FiledBook) -> Match {
-        let isbn = book.fields.isbn;
-        let by_isbn = isbn.and_then(|isbn| self.isbns.get(&isbn)).copied();
-        match (book.id, &book.fields.sku) {
-            (Some(id), _) => match by_isbn.filter(|other| *other != id && !self.has_isbn(id, isbn)) {
-                Some(other) => Match::Conflict(other),
-                None => Match::Known(id),
-            },
-            (None, Some(sku)) => {
-                // A known book without an SKU gets the row's SKU.
-                let without =
-                    by_isbn.filter(|item| self.states.get(item).is_some_and(|state| state.sku.value.is_empty()));
-                self.skus.get(sku).copied().or(without).map_or(Match::None, Match::Known)
-            }
-            (None, None) => {
-                let named = isbn.and_then(|isbn| self.named.get(&isbn)).copied();
-                named.into_iter().chain(by_isbn).min().map_or(Match::None, Match::Known)
-            }
+        match (book.id, &book.fields.sku, book.fields.isbn) {
+            (Some(id), ..) => self.match_id(id, &book.fields),
+            (None, Some(sku), _) => self.match_sku(sku, book),
+            (None, None, Some(isbn)) => self.match_isbn(isbn),
+            (None, None, None) => Match::None,
         }
     }
 
-    /// Whether the book has this ISBN already. Several books of older data may share one.
-    fn has_isbn(&self, item: ItemId, isbn: Option<Isbn>) -> bool {
-        self.states.get(&item).is_some_and(|state| state.isbn.value == isbn)
+    /// Removes an own number that is the stored one without its leading zeros, which spreadsheets drop.
+    pub(super) fn keep_zeros(&self, book: &mut FiledBook) {
+        if let Some(stored) = book.id.and_then(|id| self.states.get(&id)) {
+            book.fields.sku.take_if(|sku| sku == stored.sku.value.trim_start_matches('0'));
+        }
+    }
+
+    fn offers(&self, isbn: Isbn) -> impl Iterator<Item = &ItemState> {
+        self.isbns.get(&isbn).into_iter().flatten().filter_map(|id| self.states.get(id))
+    }
+
+    fn match_id(&self, id: ItemId, fields: &stock::Fields) -> Match {
+        let unknown = ItemState::unknown(id);
+        let stored = self.states.get(&id).unwrap_or(&unknown);
+        if fields.leave_used_without_sku(stored) {
+            return Match::Conflict(RowRemark::UsedWithoutNumber);
+        }
+        if let Some(sku) = fields.sku.as_ref().filter(|sku| **sku != stored.sku.value)
+            && let Some(other) = self.skus.get(sku).and_then(BTreeSet::first)
+        {
+            return Match::Conflict(RowRemark::KeyTaken(BookKey::Sku(sku.clone()), *other));
+        }
+        let Some(isbn) = fields.isbn.filter(|isbn| stored.isbn.value != Some(*isbn)) else { return Match::Known(id) };
+        // A book that would swap its ISBN for that of another is the sign of a sheet whose columns were sorted apart.
+        let is_rival =
+            |other: &&ItemState| stored.isbn.value.is_some() || !fields.leave_sku(stored) && other.sku.value.is_empty();
+        match self.offers(isbn).find(is_rival) {
+            Some(other) => Match::Conflict(RowRemark::KeyTaken(BookKey::Isbn(isbn), other.id)),
+            None => Match::Known(id),
+        }
+    }
+
+    /// An unknown number goes to a stocked book without one, unless the row may be a used copy of it.
+    fn match_sku(&self, sku: &str, book: &FiledBook) -> Match {
+        if let Some(id) = self.skus.get(sku).and_then(BTreeSet::first) {
+            return Match::Known(*id);
+        }
+        let Some(isbn) = book.fields.isbn.filter(|isbn| self.claims.get(isbn) == Some(&book.at)) else {
+            return Match::None;
+        };
+        let Some(stocked) = self.offers(isbn).find(|offer| offer.sku.value.is_empty()) else { return Match::None };
+        if book.fields.condition.is_none() && book.fields.cost.is_some_and(|price| price != stocked.cost.value) {
+            return Match::Conflict(RowRemark::UnclearCopy(sku.into(), stocked.id, stocked.cost.value));
+        }
+        Match::Known(stocked.id)
+    }
+
+    fn match_isbn(&self, isbn: Isbn) -> Match {
+        match offers::new_book(self.offers(isbn)) {
+            Some(book) => Match::Known(book.id),
+            None if self.offers(isbn).any(ItemState::is_new) => Match::Conflict(RowRemark::SeveralOffers(isbn)),
+            None => self.named.get(&isbn).copied().map_or(Match::None, Match::Known),
+        }
     }
 }
 
@@ -179,11 +237,12 @@ mod tests {
     fn a_row_is_matched_by_its_id_or_its_own_number_or_its_isbn() {
         const ONE: &str = "9780306406157";
         const OTHER: &str = "9780804429573";
-        let matches = Matches {
-            isbns: [(ONE, 3), (OTHER, 4)].map(|(isbn, id)| (isbn.parse().expect("an ISBN"), ItemId(id))).into(),
-            skus: [("A-17".to_owned(), ItemId(5))].into(),
+        let isbn = |text: &str| text.parse().expect("an ISBN");
+        let matches = || Matches {
+            isbns: [(ONE, 3), (OTHER, 4)].map(|(text, id)| (isbn(text), [ItemId(id)].into())).into(),
+            skus: [("A-17".to_owned(), [ItemId(5)].into())].into(),
             states: [state(3, ONE, ""), state(4, OTHER, "B-1"), state(6, ONE, "")].into(),
-            named: BTreeMap::new(),
+            ..Matches::default()
         };
         for (book, found) in [
             (row(Some(9), "", ""), Match::Known(ItemId(9))),
@@ -191,11 +250,12 @@ mod tests {
             (row(None, ONE, "A-17"), Match::Known(ItemId(5))),
             (row(None, ONE, "new"), Match::Known(ItemId(3))),
             (row(None, OTHER, "new"), Match::None),
-            (row(Some(9), ONE, ""), Match::Conflict(ItemId(3))),
+            (row(Some(9), ONE, ""), Match::Conflict(RowRemark::KeyTaken(BookKey::Isbn(isbn(ONE)), ItemId(3)))),
+            (row(Some(9), ONE, "U1"), Match::Known(ItemId(9))),
             (row(Some(6), ONE, ""), Match::Known(ItemId(6))),
             (row(None, "9780140449136", ""), Match::None),
         ] {
-            assert_eq!(matches.match_book(&book), found, "{book:?}");
+            assert_eq!(matches().with_rows(std::slice::from_ref(&book)).match_book(&book), found, "{book:?}");
         }
     }
 }

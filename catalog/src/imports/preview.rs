@@ -22,6 +22,10 @@ impl Fleet {
         preview: &mut Preview,
     ) -> Result<(), CallError> {
         let matches = self.matches(books).await?;
+        let mut books = books.to_vec();
+        for book in &mut books {
+            matches.keep_zeros(book);
+        }
         let found: Vec<(&FiledBook, Match)> = books.iter().map(|book| (book, matches.match_book(book))).collect();
         let matched_id = |found: &(&FiledBook, Match)| if let Match::Known(id) = found.1 { Some(id) } else { None };
         let ids: BTreeSet<ItemId> = found.iter().filter_map(matched_id).collect();
@@ -30,6 +34,11 @@ impl Fleet {
         for row in &found {
             let ordered = matched_id(row).and_then(|id| shelves.get(&id)).map_or(0, |shelf| shelf.ordered);
             let state = matched_id(row).and_then(|id| states.get(&id));
+            if let Match::Conflict(reason) = &row.1
+                && preview.conflicts.len() < MAX_TITLES
+            {
+                preview.conflicts.push(Message::at(&row.0.at, reason.clone()));
+            }
             add(preview, row.0, state, ordered, matches!(row.1, Match::Conflict(_)));
         }
         Ok(())

@@ -4,7 +4,7 @@ use super::job::Job;
 use super::{BATCH, Importer, Stopped, part};
 use crate::peers::Peers;
 use book_files::{FiledBook, Gaps, Repeated};
-use domain::message::{ImportError, Message};
+use domain::message::{ImportError, Message, ReadingNote};
 use domain::note::{ImportName, ImportTotals, Note};
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId};
 use std::sync::Arc;
@@ -167,9 +167,11 @@ struct Additions {
 fn check(job: &Job) -> Result<Checked, Message> {
     let mut books = job.books()?;
     let (mut good, mut rows, mut bad, mut odd) = (0, 0, Vec::new(), Vec::new());
+    let mut covers = 0;
     while let Some(book) = books.next() {
         match book {
-            Ok(_) => {
+            Ok(book) => {
+                covers += u64::from(book.cover.is_some());
                 good += 1;
                 odd.extend(books.lost().iter().map(book_files::BadRow::message));
             }
@@ -185,7 +187,8 @@ fn check(job: &Job) -> Result<Checked, Message> {
         }
     }
     job.found(job.status().bytes, good, &mut bad, &mut odd);
-    let notes = books.notes();
+    let mut notes = books.notes();
+    notes.extend((covers > 0).then(|| ReadingNote::PicturesNotImported(covers).into()));
     let left_out = books.left_out();
     job.skipped(left_out.number, left_out.first.iter().map(book_files::BadRow::message), notes);
     if books.has_unknown_columns() && job.status().options.check_only {

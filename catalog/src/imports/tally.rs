@@ -39,7 +39,7 @@ pub(super) fn incomplete(book: &FiledBook) -> RowRemark {
 }
 
 /// The numbers of a book in a message.
-pub(super) fn named(book: &FiledBook) -> BookKey {
+fn named(book: &FiledBook) -> BookKey {
     match (&book.fields.sku, book.fields.isbn, book.id) {
         (Some(sku), ..) => BookKey::Sku(sku.clone()),
         (None, Some(isbn), _) => BookKey::Isbn(isbn),

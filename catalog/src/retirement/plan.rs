@@ -168,7 +168,7 @@ mod tests {
             order: OrderId(uuid::Uuid::from_u128(u128::from(units))),
             number: OrderNumber(units),
             buyer: Buyer::default(),
-            lines: vec![SoldLine { item: BOOK, quantity, cost: Money::default() }],
+            lines: vec![SoldLine { item: BOOK, quantity, cost: Money::default(), condition: domain::Condition::New }],
             at_ms: 0,
             terms: None,
             taxes: None,

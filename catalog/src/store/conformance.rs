@@ -93,7 +93,7 @@ async fn books_are_found_by_id_isbn_topic_and_words(engine: Engine) {
     assert_eq!(ids(&store.newest(2).await.expect("read")), [9, 2]);
     assert_eq!(ids(&store.find("ALGEBRA".into(), None, 9).await.expect("read")), [9]);
     let isbn = "9780306406157".parse().expect("an ISBN");
-    assert_eq!(store.by_isbn(vec![isbn]).await.expect("read"), [(isbn, ItemId(2))].into());
+    assert_eq!(store.by_isbn(vec![isbn]).await.expect("read"), [(isbn, [ItemId(2)].into())].into());
     assert_eq!(store.states(vec![ItemId(1), ItemId(7)]).await.expect("read").len(), 1);
     assert_eq!(store.ids(2, 10).await.expect("read"), [ItemId(2), ItemId(9)]);
     assert_eq!(store.titles().await.expect("read"), 3);

@@ -24,7 +24,7 @@ pub struct FiledBook {
 
 impl FiledBook {
     /// A book of the shop, as an export has it.
-    pub(crate) fn from_state(state: &ItemState) -> Self {
+    pub fn from_state(state: &ItemState) -> Self {
         let text = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         let fields = Fields {
             title: text(&state.title.value),
@@ -41,6 +41,8 @@ impl FiledBook {
             sku: text(&state.sku.value),
             tax_class: Some(state.tax_class.value.clone()),
             shelf: text(&state.shelf.value),
+            condition: Some(state.condition.value),
+            condition_note: text(&state.condition_note.value),
             ..Fields::default()
         };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }

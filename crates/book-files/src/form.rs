@@ -1,7 +1,7 @@
 //! Reads the details that staff have typed. Unlike a file, a form has no markup, and a value that does not fit is refused.
 
 use crate::{markup, optional, values};
-use domain::message::ValueError;
+use domain::message::{RowRemark, ValueError};
 use domain::{ItemState, Problem, topic};
 use stock::Fields;
 use stock::command::UNSORTED;
@@ -21,6 +21,8 @@ pub fn changed_fields(details: Vec<Detail>, stored: &ItemState) -> Result<Fields
             Detail::Sku(text) => fields.sku = line(text),
             Detail::Title(text) => fields.title = line(text),
             Detail::Authors(text) => fields.authors = line(text),
+            Detail::Condition(condition) => fields.condition = Some(condition),
+            Detail::ConditionNote(text) => fields.condition_note = line(text),
             Detail::Shelf(text) => fields.shelf = line(text),
             Detail::Publisher(text) => fields.publisher = line(text),
             Detail::Topic(text) => fields.topic = line(text).filter(|path| !path.is_empty()).or(Some(UNSORTED.into())),
@@ -34,6 +36,9 @@ pub fn changed_fields(details: Vec<Detail>, stored: &ItemState) -> Result<Fields
         }
     }
     let fields = fields.differing_from(stored);
+    if fields.leave_used_without_sku(stored) {
+        return Err(Problem::invalid_value("sku", RowRemark::UsedWithoutNumber));
+    }
     if fields.year.is_some_and(|year| !optional::YEARS.contains(&year)) {
         return Err(Problem::invalid_value("year", ValueError::Year));
     }

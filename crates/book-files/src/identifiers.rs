@@ -94,6 +94,8 @@ fn content_hash(book: &FiledBook) -> u64 {
         tax_class,
         shelf,
         archived: _,
+        condition: _,
+        condition_note: _,
         clears_isbn: _,
         clears_year: _,
     } = &book.fields;
@@ -129,14 +131,19 @@ impl SeenIdentifiers {
         let twice = |what: &dyn std::fmt::Display| RowRemark::Duplicate(what.to_string()).into();
         match (book.id, &book.fields.sku, book.fields.isbn) {
             (Some(id), _, _) if !self.ids.insert(id) => Occurrence::Bad("id", twice(&id)),
-            (Some(_), _, Some(isbn)) => match self.isbns.insert(isbn.number(), (place, true)) {
-                Some((other, true)) => {
-                    let reason = RowRemark::SharedIsbn(isbn, other).into();
-                    Occurrence::Bad("isbn", reason)
+            (Some(_), None, Some(isbn)) if !book.fields.is_used() => {
+                match self.isbns.insert(isbn.number(), (place, true)) {
+                    Some((other, true)) => {
+                        let reason = RowRemark::SharedIsbn(isbn, other).into();
+                        Occurrence::Bad("isbn", reason)
+                    }
+                    _ => Occurrence::New,
                 }
-                _ => Occurrence::New,
-            },
+            }
             (None, Some(sku), _) if !self.skus.insert(sku.clone()) => Occurrence::Bad("sku", twice(sku)),
+            (None, None, _) if book.fields.is_used() => {
+                Occurrence::Bad("condition", RowRemark::UsedWithoutNumber.into())
+            }
             (None, None, Some(isbn)) => match self.isbns.get(&isbn.number()) {
                 None => {
                     self.isbns.insert(isbn.number(), (place, false));

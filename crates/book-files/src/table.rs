@@ -4,6 +4,7 @@ mod columns;
 mod delimited;
 mod header;
 mod names;
+mod products;
 mod row;
 mod systems;
 mod write;
@@ -22,6 +23,7 @@ use delimited::{Broken, Delimited};
 use domain::csv::unguarded;
 use domain::message::{FieldName, FileError, Message, ReadingNote, RowRemark, WorkbookError};
 use header::Header;
+use products::Products;
 use row::{Layout, LazyOrder};
 use std::collections::VecDeque;
 use std::io::{BufRead, Chain, Cursor, Read};
@@ -69,8 +71,7 @@ pub(super) struct Table {
     names: Vec<String>,
     /// The first row of a workbook with a cell to the right of the named columns.
     stray_line: Option<u64>,
-    /// The last row of a product that may have more rows.
-    product: Option<Row>,
+    products: Products,
     /// Whether the file can't be read any further.
     is_over: bool,
 }
@@ -161,7 +162,7 @@ impl Table {
             BadRow::at(Position::Line(header.row.line), reason)
         })?;
         let layout = Layout { columns, date_order };
-        Ok(Self { rows, layout, names, stray_line: None, product: None, is_over: false })
+        Ok(Self { rows, layout, names, stray_line: None, products: Products::default(), is_over: false })
     }
 
     /// Returns notes on how the file was read, and on what was ignored; empty if there are none.
@@ -203,31 +204,11 @@ impl Table {
         Ok(row)
     }
 
-    /// Completes a row from the previous one, if both are of the same product.
-    fn completed(&mut self, mut row: Row) -> Row {
-        let group = self.layout.columns.system.and_then(|system| system.group);
-        let Some(place) = group.and_then(|name| self.names.iter().position(|other| other.eq_ignore_ascii_case(name)))
-        else {
-            return row;
-        };
-        if let Some(before) = self.product.as_ref().filter(|before| before.cells[place] == row.cells[place]) {
-            for ours in ["title", "authors", "topic", "publisher", "description"] {
-                for place in self.layout.columns.places(ours) {
-                    if row.cells[*place].trim().is_empty() {
-                        row.cells[*place].clone_from(&before.cells[*place]);
-                    }
-                }
-            }
-        }
-        self.product = Some(row.clone());
-        row
-    }
-
     /// Whether the row says nothing about a book. Further pictures of a product have rows of their own.
     fn is_empty(&self, row: &Row) -> bool {
         let places = ["id", "isbn", "sku", "title", "price"].iter().flat_map(|ours| self.layout.columns.places(ours));
         let is_blank = |place: &usize| row.cells.get(*place).is_none_or(|cell| cell.trim().is_empty());
-        let is_picture = self.layout.columns.system.is_some_and(|system| system.group.is_some());
+        let is_picture = self.layout.columns.has("product");
         row.cells.iter().all(|cell| cell.trim().is_empty()) || (is_picture && places.into_iter().all(is_blank))
     }
 }
@@ -253,7 +234,10 @@ impl Iterator for Table {
             let at = Position::Line(row.line);
             let row = match self.fitted(row) {
                 Ok(row) if self.is_empty(&row) => continue,
-                Ok(row) => self.completed(row),
+                Ok(row) => match self.products.complete(row, &self.layout.columns, &self.names) {
+                    Ok(row) => row,
+                    Err(reason) => return Some((at, Found::LeftOut((None, reason.into())))),
+                },
                 Err(found) => {
                     self.is_over = matches!(found, Found::Broken(_));
                     return Some((at, found));

@@ -1,6 +1,7 @@
 //! Reads values as people and spreadsheets write them. Ambiguous values are rejected: a guess could sell a book at a hundredth
 //! of its price.
 
+mod condition;
 mod dates;
 mod isbn;
 mod language;
@@ -8,6 +9,7 @@ pub(super) mod optional;
 mod price;
 mod units;
 
+pub(super) use condition::{condition, condition_note};
 pub(super) use dates::{DateOrder, common_order};
 pub(super) use isbn::{check_not_rounded, isbn};
 pub(super) use language::language;

@@ -79,8 +79,8 @@ fn csv_cell(book: &FiledBook, column: &str) -> String {
     text
 }
 
-/// The columns of a file without ids, SKUs, tax classes and shelves.
-fn columns() -> [&'static str; COLUMNS.len() - 4] {
+/// The columns of a file without ids, SKUs, tax classes, shelves and conditions.
+fn columns() -> [&'static str; COLUMNS.len() - 6] {
     std::array::from_fn(|place| COLUMNS[place + 1])
 }
 

@@ -24,6 +24,8 @@ pub enum BookField {
     Shelf,
     Cover,
     Archived,
+    Condition,
+    ConditionNote,
 }
 
 impl BookField {
@@ -47,6 +49,8 @@ impl BookField {
             Self::Shelf => "shelf",
             Self::Cover => "cover",
             Self::Archived => "archived",
+            Self::Condition => "condition",
+            Self::ConditionNote => "condition_note",
         }
     }
 

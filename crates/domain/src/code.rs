@@ -48,6 +48,12 @@ impl<'a> Code<'a> {
         self.barcode().is_some() || self.isbn().is_some()
     }
 
+    /// Whether it is the valid barcode of something other than a book.
+    pub fn is_other_barcode(self) -> bool {
+        let text = self.text();
+        matches!(text.len(), 8 | 12..=14) && is_digits(text) && has_check_digit(text) && self.isbn().is_none()
+    }
+
     /// Whether it looks like an ISBN, but has a wrong check digit.
     pub fn is_misread_isbn(self) -> bool {
         let has_prefix =

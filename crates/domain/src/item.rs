@@ -4,10 +4,36 @@
 //! to which its journal was read. [`ItemState::join`] merges them, in any order. So a late, outdated answer does no harm in a
 //! cache.
 
+/// Calls the macro `$do` with the names of all fields that have a stamp.
+macro_rules! with_registers {
+    ($do:ident) => {
+        $do!(
+            title,
+            authors,
+            year,
+            language,
+            topic,
+            cost,
+            isbn,
+            publisher,
+            published,
+            format,
+            description,
+            cover,
+            sku,
+            tax_class,
+            shelf,
+            archived,
+            condition,
+            condition_note
+        )
+    };
+}
+
 mod written;
 
 use crate::tax::TaxClass;
-use crate::{Cover, Format, Isbn, ItemId, Money, Published};
+use crate::{Condition, Cover, Format, Isbn, ItemId, Money, Published};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -94,6 +120,9 @@ pub struct ItemState {
     pub shelf: Register<String>,
     /// Whether the shop has stopped offering it. It keeps its units, and its place in orders.
     pub archived: Register<bool>,
+    pub condition: Register<Condition>,
+    /// What customers should know about a used copy; may be empty.
+    pub condition_note: Register<String>,
     /// How each actor changed the stock.
     pub parts: BTreeMap<ActorId, Part>,
 }
@@ -113,28 +142,22 @@ impl ItemState {
         &self.shelf.value
     }
 
+    /// Whether its copies are neither used nor damaged.
+    pub const fn is_new(&self) -> bool {
+        self.condition.value.is_new()
+    }
+
+    /// The number by which staff tell it from other books: the ISBN of a new book, or else its own number.
+    pub fn number(&self) -> String {
+        self.isbn.value.filter(|_| self.is_new()).map_or_else(|| self.sku.value.clone(), String::from)
+    }
+
     /// A book without any data.
     pub fn unknown(id: ItemId) -> Self {
-        Self {
-            id,
-            title: Register::default(),
-            authors: Register::default(),
-            year: Register::default(),
-            language: Register::default(),
-            topic: Register::default(),
-            cost: Register::default(),
-            isbn: Register::default(),
-            publisher: Register::default(),
-            published: Register::default(),
-            format: Register::default(),
-            description: Register::default(),
-            cover: Register::default(),
-            sku: Register::default(),
-            tax_class: Register::default(),
-            shelf: Register::default(),
-            archived: Register::default(),
-            parts: BTreeMap::new(),
+        macro_rules! unset {
+            ($($name:ident),*) => { Self { id, $($name: Register::default(),)* parts: BTreeMap::new() } };
         }
+        with_registers!(unset)
     }
 
     /// The authors one by one, in the order of the title page.
@@ -144,25 +167,10 @@ impl ItemState {
 
     /// The latest stamp of any field, in milliseconds of the hybrid clock; 0 if no field was written.
     pub fn latest(&self) -> u64 {
-        let stamps = [
-            self.title.stamp,
-            self.authors.stamp,
-            self.year.stamp,
-            self.language.stamp,
-            self.topic.stamp,
-            self.cost.stamp,
-            self.isbn.stamp,
-            self.publisher.stamp,
-            self.published.stamp,
-            self.format.stamp,
-            self.description.stamp,
-            self.cover.stamp,
-            self.sku.stamp,
-            self.tax_class.stamp,
-            self.shelf.stamp,
-            self.archived.stamp,
-        ];
-        stamps.into_iter().map(|stamp| stamp.0).max().unwrap_or(0)
+        macro_rules! stamps {
+            ($($name:ident),*) => { [$(self.$name.stamp),*] };
+        }
+        with_registers!(stamps).into_iter().map(|stamp| stamp.0).max().unwrap_or(0)
     }
 
     /// The number of units in the whole shop, as far as this state knows. It is never negative, and never decides a sale.
@@ -175,22 +183,10 @@ impl ItemState {
     /// Merges another state of the same book: the later value of each field, and for each actor the part with the later entry.
     /// Commutative, associative and idempotent.
     pub fn join(&mut self, other: Self) {
-        self.title.join(other.title);
-        self.authors.join(other.authors);
-        self.year.join(other.year);
-        self.language.join(other.language);
-        self.topic.join(other.topic);
-        self.cost.join(other.cost);
-        self.isbn.join(other.isbn);
-        self.publisher.join(other.publisher);
-        self.published.join(other.published);
-        self.format.join(other.format);
-        self.description.join(other.description);
-        self.cover.join(other.cover);
-        self.sku.join(other.sku);
-        self.tax_class.join(other.tax_class);
-        self.shelf.join(other.shelf);
-        self.archived.join(other.archived);
+        macro_rules! join {
+            ($($name:ident),*) => { $(self.$name.join(other.$name);)* };
+        }
+        with_registers!(join);
         for (actor, part) in other.parts {
             let mine = self.parts.entry(actor).or_default();
             if part.seq > mine.seq {
@@ -240,7 +236,7 @@ mod tests {
                 cost: register(Money::from_cents(times[5] * 3 + u64::try_from(writers[5]).unwrap_or(0)).expect("small"), times[5], writers[5]),
                 isbn: register(Isbn::of_body(978_000_000_000 + times[6] * 3 + u64::try_from(writers[6]).unwrap_or(0)).ok(), times[6], writers[6]),
                 description: text(7),
-                shelf: text(1),
+                shelf: text(1), condition: Register::default(), condition_note: text(1),
                 archived: register(times[3] % 2 == 1, times[3], writers[3]),
                 ..ItemState::unknown(ItemId(1))
             };

@@ -5,7 +5,7 @@ use crate::event::Event;
 use crate::fulfilment::{Fulfilment, FulfilmentStep, reached};
 use crate::sale::{Refused, SaleRef, SoldLine};
 use crate::tax::Taxes;
-use crate::{Buyer, ItemId, ItemState, OrderId, OrderNumber, Quantity};
+use crate::{Buyer, Condition, ItemId, ItemState, OrderId, OrderNumber, Quantity};
 use serde::{Deserialize, Serialize};
 
 pub use crate::sale::Purchase;
@@ -71,6 +71,11 @@ impl Order {
     /// This book as it was sold; `None` in an anonymous order.
     pub fn sold_book(&self, item: ItemId) -> Option<&SoldBook> {
         self.terms.as_ref()?.books.get(self.lines.iter().position(|line| line.item == item)?)
+    }
+
+    /// The condition in which a book was sold.
+    pub fn sold_condition(&self, item: ItemId) -> Condition {
+        self.lines.iter().find(|line| line.item == item).map(|line| line.condition).unwrap_or_default()
     }
 
     /// Whether the books go to an address.

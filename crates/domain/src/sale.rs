@@ -7,8 +7,8 @@ use crate::customer::{SealedCustomer, Terms};
 use crate::fulfilment::FulfilmentStep;
 use crate::tax::{TaxClass, Taxes};
 use crate::{
-    Buyer, ItemId, ItemState, Money, NotValid, OrderId, OrderNumber, Problem, ProblemKind, Quantity, Shortfall, range,
-    shortfall, whole,
+    Buyer, Condition, ItemId, ItemState, Money, NotValid, OrderId, OrderNumber, Problem, ProblemKind, Quantity,
+    Shortfall, range, shortfall, whole,
 };
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
@@ -81,6 +81,8 @@ pub struct SoldLine {
     pub quantity: Quantity,
     /// The price of one unit at the time of the sale.
     pub cost: Money,
+    #[serde(default, skip_serializing_if = "Condition::is_new")]
+    pub condition: Condition,
 }
 
 /// Copies of an article that a customer is about to order.
@@ -94,7 +96,10 @@ pub struct QuoteLine {
 impl QuoteLine {
     /// Copies of a book at its current price.
     pub fn new(state: &ItemState, quantity: Quantity) -> Self {
-        Self { line: SoldLine { item: state.id, quantity, cost: state.cost.value }, class: state.tax_class() }
+        Self {
+            line: SoldLine { item: state.id, quantity, cost: state.cost.value, condition: state.condition.value },
+            class: state.tax_class(),
+        }
     }
 }
 

@@ -214,7 +214,12 @@ mod tests {
     use proptest::prelude::*;
 
     fn placed(actor: u128, seq: u64) -> RecordedSale {
-        let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
+        let line = SoldLine {
+            item: ItemId(1),
+            quantity: Quantity::ONE,
+            cost: Money::default(),
+            condition: domain::Condition::New,
+        };
         let number = OrderNumber(seq * 26 + u64::try_from(actor).expect("small"));
         let sale = Sale {
             order: OrderId(uuid::Uuid::from_u128(1)),

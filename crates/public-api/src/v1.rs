@@ -8,12 +8,10 @@ use crate::tax::OrderTax;
 use crdt::{Actor, Content, CounterMap, Delta, Limits, VersionVector};
 use domain::fulfilment::{Fulfilment, open_line};
 use domain::order::{OrderState, Receipt};
-use domain::sale::Basket;
-#[cfg(feature = "openapi")]
-use domain::sale::Line;
+use domain::sale::{Basket, Line};
 use domain::tax::TaxClass;
 use domain::tracking::Tracking;
-use domain::{Format, Isbn, ItemId, ItemState, OrderId, OrderNumber, Published, Quantity};
+use domain::{Condition, Format, Isbn, ItemId, ItemState, OrderId, OrderNumber, Published, Quantity};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 use wire::search::{Facets, Suggestion};
@@ -58,6 +56,16 @@ pub struct Book {
     pub tax_class: TaxClass,
     /// Units in stock in the whole shop, as far as known.
     pub available: u64,
+    /// `new`, `like-new`, `very-good`, `good`, `acceptable`, `used` or `damaged`.
+    #[serde(default)]
+    #[cfg_attr(feature = "openapi", schema(value_type = String, required = true))]
+    pub condition: Condition,
+    /// What customers should know about a used copy; `null` if there is nothing.
+    pub condition_note: Option<String>,
+    /// Only for a single book: all books with its ISBN that have copies, the best condition first.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub offers: Option<Vec<Offer>>,
 }
 
 impl From<&ItemState> for Book {
@@ -78,6 +86,35 @@ impl From<&ItemState> for Book {
             price_cents: state.cost.value.cents(),
             tax_class: state.tax_class.value.clone(),
             available: state.count(),
+            offers: None,
+            condition: state.condition.value,
+            condition_note: non_empty(&state.condition_note.value),
+        }
+    }
+}
+
+/// One of the books with an ISBN.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct Offer {
+    /// The book's id.
+    pub id: ItemId,
+    /// Its condition.
+    #[cfg_attr(feature = "openapi", schema(value_type = String))]
+    pub condition: Condition,
+    /// Price of one unit, in cents.
+    pub price_cents: u32,
+    /// Units in stock.
+    pub available: u64,
+}
+
+impl From<&ItemState> for Offer {
+    fn from(book: &ItemState) -> Self {
+        Self {
+            id: book.id,
+            condition: book.condition.value,
+            price_cents: book.cost.value.cents(),
+            available: book.count(),
         }
     }
 }

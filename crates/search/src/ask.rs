@@ -74,6 +74,8 @@ pub struct IndexRequest {
     pub limit: usize,
     /// The end of the previous page.
     pub after: Option<Cursor>,
+    /// Whether the offers of an ISBN are one result.
+    pub by_title: bool,
 }
 
 impl TryFrom<&SearchRequest> for IndexRequest {
@@ -96,7 +98,7 @@ impl TryFrom<&SearchRequest> for IndexRequest {
             available: request.available,
         };
         let (sort, after) = (sort.unwrap_or_default(), after.map_err(|error| wrong("cursor", error))?);
-        Ok(Self { query, filters, sort, limit: request.limit, after })
+        Ok(Self { query, filters, sort, limit: request.limit, after, by_title: request.by_title })
     }
 }
 

@@ -3,11 +3,11 @@
 //! A search counts many thousands of books, and is limited by memory access. So the data that all of them need has 8 bytes per
 //! book, and the data that only few need is in 16 more: 24 MB for a million titles.
 
-use crate::IndexError;
 use crate::bits::Bits;
 use crate::facets::band;
 use crate::index::{Frequent, Standings};
 use crate::rank::Numbers;
+use crate::{IndexError, Scope};
 use domain::ItemId;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -25,26 +25,33 @@ pub(crate) struct Counted {
     /// Its number in [`Dictionary::languages`].
     pub(crate) language: u16,
     pub(crate) title_words: u8,
-    availability_and_band: u8,
+    flags: u8,
 }
 
 impl Counted {
-    /// The bit of `availability_and_band` for a book in stock. The other bits are the price band.
+    /// The bit of `flags` for a book in stock. Two bits of the scope follow, and then the price band.
     const AVAILABLE: u8 = 1 << 7;
+    const SCOPE_SHIFT: u8 = 5;
+    const BAND: u8 = (1 << Self::SCOPE_SHIFT) - 1;
+
+    pub(crate) fn has_scope(self, scope: Scope) -> bool {
+        (self.flags & !Self::AVAILABLE) >> Self::SCOPE_SHIFT == scope as u8
+    }
 
     /// Returns the price band.
     pub(crate) fn band(self) -> usize {
-        usize::from(self.availability_and_band & !Self::AVAILABLE)
+        usize::from(self.flags & Self::BAND)
     }
 
     /// Whether the book is in stock.
     pub(crate) fn available(self) -> bool {
-        self.availability_and_band & Self::AVAILABLE != 0
+        self.flags & Self::AVAILABLE != 0
     }
 }
 
-fn availability_and_band(price: u32, available: bool) -> u8 {
-    let band = u8::try_from(band(price)).unwrap_or(Counted::AVAILABLE - 1);
+fn flags(price: u32, available: bool, scope: u64) -> u8 {
+    let band =
+        u8::try_from(band(price)).unwrap_or(Counted::BAND) | u8::try_from(scope).unwrap_or(0) << Counted::SCOPE_SHIFT;
     if available { band | Counted::AVAILABLE } else { band }
 }
 
@@ -119,12 +126,13 @@ impl Columns {
         let (available, years) = (fast.u64("available")?.first_or_default_col(0), fast.i64("year")?);
         let topics = TextColumn::from_column(fast.str("topic")?, &mut dictionary.topics)?;
         let languages = TextColumn::from_column(fast.str("language")?, &mut dictionary.languages)?;
+        let scopes = numbers("scope")?;
         let titles = fast.str("title")?;
         let counted = |doc: u32| Counted {
             topic: topics.number_of(doc),
             language: u16::try_from(languages.number_of(doc)).unwrap_or(u16::MAX),
             title_words: u8::try_from(title_words.get_val(doc)).unwrap_or(u8::MAX),
-            availability_and_band: availability_and_band(to_u32(prices.get_val(doc)), available.get_val(doc) != 0),
+            flags: flags(to_u32(prices.get_val(doc)), available.get_val(doc) != 0, scopes.get_val(doc)),
         };
         let sorted = |doc: u32| Sorted {
             id: to_u32(ids.get_val(doc)),

@@ -29,6 +29,17 @@ pub struct Document {
     pub available: bool,
     /// Year of first publication, or of this edition if the first is unknown.
     pub year: Option<i16>,
+    pub scope: Scope,
+}
+
+/// The searches that find a document. The lead of several offers has two documents with its id.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    All = 0,
+    /// One offer of a title, for searches of books.
+    Offer = 1,
+    /// All offers of a title, for searches of titles.
+    Title = 2,
 }
 
 /// The place of a word in a book. Later variants are more relevant.

@@ -32,7 +32,7 @@ use tantivy::{IndexReader, ReloadPolicy, Searcher, SegmentReader, Term};
 pub(crate) use terms::Standings;
 
 /// Version of the index format. Increase it when the fields, the tokenizer or the sort keys change: then the index is rebuilt.
-const VERSION: u32 = 5;
+const VERSION: u32 = 6;
 
 /// The results of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -112,6 +112,7 @@ pub(crate) struct Fields {
     pub(crate) year: Field,
     pub(crate) title_words: Field,
     pub(crate) available: Field,
+    pub(crate) scope: Field,
 }
 
 fn schema() -> (Schema, Fields) {
@@ -132,6 +133,7 @@ fn schema() -> (Schema, Fields) {
         year: schema.add_i64_field("year", FAST),
         title_words: schema.add_u64_field("title_words", FAST),
         available: schema.add_u64_field("available", FAST),
+        scope: schema.add_u64_field("scope", FAST),
     };
     (schema.build(), fields)
 }

@@ -24,7 +24,7 @@ mod writer;
 
 pub use ask::{Filters, IndexRequest, MAX_HITS, Sort};
 pub use cursor::Cursor;
-pub use document::Document;
+pub use document::{Document, Scope};
 pub use engine::Engine;
 pub use facets::{Band, Facets};
 pub use index::{Index, IndexHits, OpenIndexError};

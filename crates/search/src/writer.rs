@@ -44,7 +44,7 @@ impl Writer {
         Ok(())
     }
 
-    /// Adds a book that is not in the index yet, for building a new index.
+    /// Adds a book that is not in the index yet, or a further document of one.
     pub fn add(&mut self, document: &Document) -> Result<(), IndexError> {
         let fields = self.fields;
         let (mut words, mut prefixes) = (String::new(), BTreeSet::new());
@@ -71,6 +71,7 @@ impl Writer {
         book.add_u64(fields.price, document.price.cents().into());
         book.add_u64(fields.title_words, document.title_words().into());
         book.add_u64(fields.available, document.available.into());
+        book.add_u64(fields.scope, document.scope as u64);
         if let Some(year) = document.year {
             book.add_i64(fields.year, year.into());
         }

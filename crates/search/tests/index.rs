@@ -10,6 +10,7 @@ use std::path::Path;
 
 fn book(id: u32, title: &str, authors: &str) -> Document {
     Document {
+        scope: search::Scope::All,
         id: ItemId(id),
         title: title.into(),
         authors: authors.into(),
@@ -81,6 +82,7 @@ prop_compose! {
         isbn in prop::sample::select(&["", "978-0-14-143951-8", "0141439513", "9780804429573"][..]),
     ) -> Document {
         Document {
+scope: search::Scope::All,
             id: ItemId(id), title, authors, publisher, isbn: isbn.into(), topic: topic.into(), language: language.into(),
             price: Money::from_cents(price * 1_000 - price.min(1)).expect("a price"), available, year,
         }
@@ -128,7 +130,7 @@ proptest! {
         prop_assert_eq!(index.books(), books.len() as u64);
         for (typed, filters, sort, limit) in queries {
             let query = Query::parse(&typed).expect("understood");
-            let mut ask = IndexRequest { query, filters, sort, limit, after: None };
+            let mut ask = IndexRequest { query, filters, sort, limit, after: None, by_title: false };
             // Page after page, to the end.
             loop {
                 let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
@@ -157,7 +159,7 @@ proptest! {
         let (index, _writer) = index(&books);
         for (typed, filters, sort) in queries {
             let query = Query::parse(&typed).expect("understood");
-            let mut ask = IndexRequest { query, filters, sort, limit: 24, after: None };
+            let mut ask = IndexRequest { query, filters, sort, limit: 24, after: None, by_title: false };
             for _ in 0..2 {
                 let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
                 prop_assert_eq!(&actual, &expected, "{:?}: {:?}", typed, ask);

@@ -95,7 +95,8 @@ fn sell_many_titles(bencher: Bencher<'_, '_>, buys: u32) {
 fn fold_sales_of_another(bencher: Bencher<'_, '_>, sales: u32) {
     let shelf = shelf(sales);
     let sell = |index: u32| {
-        let line = SoldLine { item: ItemId(index), quantity: Quantity::ONE, cost: price() };
+        let line =
+            SoldLine { item: ItemId(index), quantity: Quantity::ONE, cost: price(), condition: domain::Condition::New };
         let number = OrderNumber(u64::from(index) * 26 + 1);
         Op::Sell(Sale {
             order: order(index),

@@ -140,6 +140,8 @@ impl Book {
         join(&mut self.state.tax_class, fields.tax_class, stamp);
         join(&mut self.state.shelf, fields.shelf, stamp);
         join(&mut self.state.archived, fields.archived, stamp);
+        join(&mut self.state.condition, fields.condition, stamp);
+        join(&mut self.state.condition_note, fields.condition_note, stamp);
         self.post(actor, seq, |_| ());
     }
 
@@ -173,6 +175,8 @@ impl Book {
             tax_class: fields.tax_class.is_some().then(|| state.tax_class.value.clone()),
             shelf: had(&state.shelf, fields.shelf.is_some()),
             archived: fields.archived.map(|_| state.is_archived()),
+            condition: fields.condition.map(|_| state.condition.value),
+            condition_note: had(&state.condition_note, fields.condition_note.is_some()),
             ..Fields::default()
         }
     }
@@ -204,7 +208,24 @@ impl Fields {
             clears_isbn: self.clears_isbn && state.isbn.value.is_some(),
             clears_year: self.clears_year && state.year.value.is_some(),
             archived: self.archived.filter(|archived| *archived != state.is_archived()),
+            condition: other(&state.condition.value, self.condition.as_ref()),
+            condition_note: other(&state.condition_note.value, self.condition_note.as_ref()),
         }
+    }
+
+    /// Whether they describe a used or damaged copy.
+    pub fn is_used(&self) -> bool {
+        self.condition.is_some_and(|condition| !condition.is_new())
+    }
+
+    /// Whether a book has an own number after these changes.
+    pub fn leave_sku(&self, book: &ItemState) -> bool {
+        !self.sku.as_ref().unwrap_or(&book.sku.value).is_empty()
+    }
+
+    /// Whether these changes make a book a used copy without an own number, which no scan could tell from others.
+    pub fn leave_used_without_sku(&self, book: &ItemState) -> bool {
+        !self.condition.unwrap_or(book.condition.value).is_new() && !self.leave_sku(book)
     }
 
     /// Whether no field is set.

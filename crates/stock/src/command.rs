@@ -4,7 +4,7 @@ use domain::fulfilment::Remainder;
 use domain::message::ValueError;
 use domain::note::Note;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
-use domain::{Cause, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
+use domain::{Cause, Condition, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Head};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -222,6 +222,7 @@ impl Fields {
         long("publisher", self.publisher.as_deref(), MAX_PUBLISHER)?;
         long("sku", self.sku.as_deref(), MAX_SKU)?;
         long("shelf", self.shelf.as_deref(), MAX_SHELF)?;
+        long("condition_note", self.condition_note.as_deref(), Condition::MAX_NOTE)?;
         let bytes = self.description.as_ref().map_or(0, String::len);
         if bytes > MAX_DESCRIPTION {
             return Err(("description", ValueError::TooManyBytes(bytes, MAX_DESCRIPTION)));

@@ -4,7 +4,8 @@ use domain::note::Note;
 use domain::sale::{Sale, SaleRef};
 use domain::tax::TaxClass;
 use domain::{
-    Cause, Cover, Format, Fulfilment, FulfilmentStep, Isbn, ItemId, Money, NotValid, OrderId, Published, range,
+    Cause, Condition, Cover, Format, Fulfilment, FulfilmentStep, Isbn, ItemId, Money, NotValid, OrderId, Published,
+    range,
 };
 use journal::{ActorId, Head, Operation};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -14,6 +15,10 @@ use serde::{Deserialize, Deserializer, Serialize};
 /// Parsing checks the ranges of numbers ([`range`]), so a number that no column or sum can hold is refused on every replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "op", rename_all = "lowercase")]
+#[expect(
+    clippy::large_enum_variant,
+    reason = "a batch holds few, and a box would cost every imported book an allocation"
+)]
 pub enum Op {
     /// The first entry of every actor: names the replica that it is an incarnation of.
     Open {
@@ -240,6 +245,10 @@ pub struct Fields {
     /// Whether the shop has stopped offering it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub archived: Option<bool>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub condition: Option<Condition>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub condition_note: Option<String>,
     /// A flag, because an earlier release would read `null` as an omitted field, and silently keep the value.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub clears_isbn: bool,

@@ -28,6 +28,7 @@ pub struct Missing {
 
 /// The result of a purchase.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::large_enum_variant, reason = "the large variant is the usual one")]
 pub enum Sold {
     /// The order was sold before. The answer is the same.
     Before(KnownSale),
@@ -100,7 +101,7 @@ impl Shelf {
         let lines = purchase.basket.lines().iter().map(|line| {
             let book = self.book(line.item).filter(|book| book.is_offered())?;
             let cost = purchase.quoted(line.item).map_or(book.state.cost.value, |one| one.line.cost);
-            Some(SoldLine { item: line.item, quantity: line.quantity, cost })
+            Some(SoldLine { item: line.item, quantity: line.quantity, cost, condition: book.state.condition.value })
         });
         lines.collect()
     }

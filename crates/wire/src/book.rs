@@ -1,8 +1,9 @@
-//! Staff enter a book, or correct its details.
+//! Staff enter a book, correct its details, or scan it.
 
 use domain::tax::TaxClass;
-use domain::{Isbn, ItemId, Money, OperatorName};
+use domain::{Condition, Isbn, ItemId, Money, OperatorName};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// The new value of one field, as staff have typed it. An empty text or `None` clears the field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,6 +21,8 @@ pub enum Detail {
     /// A code or a name, such as `de` or `German`.
     Language(String),
     Description(String),
+    Condition(Condition),
+    ConditionNote(String),
 }
 
 /// Changes the named fields of a book. The others stay.
@@ -38,6 +41,9 @@ pub struct BookEntry {
     pub details: Vec<Detail>,
     pub price: Money,
     pub units: u32,
+    /// The book of which this is another copy. The entry then gives only its number, price, shelf and condition.
+    #[serde(default)]
+    pub original: Option<ItemId>,
     pub by: OperatorName,
 }
 
@@ -47,4 +53,25 @@ pub enum EntryOutcome {
     Added(ItemId),
     /// This book has the entry's own number or, if the entry has none, its ISBN. Nothing was changed.
     Exists(ItemId),
+}
+
+/// The books that a scanned or typed code names.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum CodeMatch {
+    #[default]
+    None,
+    OwnNumber(ItemId),
+    /// All its offers; see [`domain::offers`].
+    Isbn(BTreeSet<ItemId>),
+}
+
+impl CodeMatch {
+    pub fn items(self) -> Vec<ItemId> {
+        match self {
+            Self::None => Vec::new(),
+            Self::OwnNumber(item) => vec![item],
+            Self::Isbn(offers) => offers.into_iter().collect(),
+        }
+    }
 }

@@ -82,6 +82,9 @@ pub struct Preview {
     pub recounted: u64,
     /// Rows that can't be imported: unknown books without a title or a price, and rows whose numbers belong to two books.
     pub unusable: u64,
+    /// The first of those that could change a book that they do not mean, with the reason.
+    #[serde(default)]
+    pub conflicts: Vec<Message>,
     /// Known books with another title.
     pub retitled: u64,
     /// The first retitled books: the position, the old and the new title.
@@ -193,7 +196,10 @@ impl Status {
             &mut self.deletions.first,
             &mut self.notes,
         ];
-        let preview = self.preview.iter_mut().flat_map(|preview| [&mut preview.titles, &mut preview.deletions.first]);
+        let preview = self
+            .preview
+            .iter_mut()
+            .flat_map(|preview| [&mut preview.titles, &mut preview.conflicts, &mut preview.deletions.first]);
         lists.into_iter().chain(preview).flatten().chain(reason)
     }
 }

@@ -29,7 +29,9 @@ pub const READ_ITEMS: &str = "/internal/items/read";
 pub const READ_ISBNS: &str = "/internal/isbns/read";
 /// Looks up books by the shop's own numbers.
 pub const READ_SKUS: &str = "/internal/skus/read";
-/// The book of a scanned or typed code.
+/// The books of those ISBNs that several have.
+pub const READ_OFFERS: &str = "/internal/offers/read";
+/// The books of a scanned or typed code.
 pub const READ_CODES: &str = "/internal/codes/read";
 /// Lists all books, or those of a topic.
 pub const BOOKS: &str = "/internal/books";

@@ -22,6 +22,9 @@ pub struct SearchRequest {
     pub limit: usize,
     /// The `next` of the previous page; `None` for the first page.
     pub cursor: Option<String>,
+    /// Whether the offers of an ISBN are one result.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub by_title: bool,
 }
 
 /// A search result. `B` is a book: its state, or a frontend's view of it.

@@ -19,6 +19,7 @@ use serde::de::DeserializeOwned;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::time::Duration;
+use wire::book::CodeMatch;
 use wire::paths;
 use wire::search::{SearchRequest, SearchResult};
 
@@ -161,27 +162,44 @@ impl Catalogs {
         self.get(&paged(format!("{}?limit={limit}&q={}", paths::FIND, encoded(words)), after)).await
     }
 
-    /// Returns the book with this ISBN.
-    pub async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Option<ItemId>, CatalogsError> {
-        self.find_id(paths::READ_ISBNS, &isbn.to_string()).await
+    /// Returns the books with this ISBN, by id.
+    pub async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Vec<ItemId>, CatalogsError> {
+        let found: BTreeMap<String, Vec<ItemId>> = self.find_number(paths::READ_ISBNS, &isbn.to_string()).await?;
+        Ok(found.into_values().flatten().collect())
+    }
+
+    /// Returns the books of those ISBNs that several have.
+    pub async fn offers(&self, isbns: &[domain::Isbn]) -> Result<Vec<ItemState>, CatalogsError> {
+        let ask = |member: Member| async move {
+            self.replicas
+                .caller()
+                .post(&member, paths::READ_OFFERS, &isbns, REQUEST_TIMEOUT)
+                .await
+                .map(CatalogAnswer::Answer)
+        };
+        self.first_answer(ask).await
     }
 
     /// Returns the book with this SKU.
     pub async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
-        self.find_id(paths::READ_SKUS, sku).await
+        let found: BTreeMap<String, Vec<ItemId>> = self.find_number(paths::READ_SKUS, sku).await?;
+        Ok(found.into_values().flatten().next())
     }
 
-    /// Returns the book that a scanned or typed code names.
-    pub async fn by_code(&self, code: &str) -> Result<Option<ItemId>, CatalogsError> {
-        self.find_id(paths::READ_CODES, code).await
+    /// Returns the books that a scanned or typed code names.
+    pub async fn by_code(&self, code: &str) -> Result<CodeMatch, CatalogsError> {
+        self.find_number(paths::READ_CODES, code).await
     }
 
-    async fn find_id(&self, path: &str, number: &str) -> Result<Option<ItemId>, CatalogsError> {
+    async fn find_number<T: DeserializeOwned + Default + PartialEq>(
+        &self,
+        path: &str,
+        number: &str,
+    ) -> Result<T, CatalogsError> {
         let ask = |member: Member| async move {
-            let found: BTreeMap<String, ItemId> =
-                self.replicas.caller().post(&member, path, &[number], REQUEST_TIMEOUT).await?;
+            let found: T = self.replicas.caller().post(&member, path, &[number], REQUEST_TIMEOUT).await?;
             // Another catalog may have got the book a moment ago.
-            Ok(found.into_values().next().map_or(CatalogAnswer::Perhaps(None), |id| CatalogAnswer::Answer(Some(id))))
+            Ok(if found == T::default() { CatalogAnswer::Perhaps(found) } else { CatalogAnswer::Answer(found) })
         };
         self.first_answer(ask).await
     }

@@ -7,6 +7,7 @@ mod code;
 mod form;
 mod list;
 mod lookup;
+mod offers;
 mod page;
 pub(crate) mod phone;
 mod row;
@@ -119,6 +120,7 @@ impl<'a> Visit<'a> {
         let mode = self.list.mode;
         match (action, mode) {
             (Action::Add(item), _) => self.add_chosen(item).await,
+            (Action::Choose(item, code), _) => self.choose_offer(item, &code).await,
             (Action::More(article), _) => self.step_copies(&article, 1),
             (Action::Fewer(article), _) => self.step_copies(&article, -1),
             (Action::Remove(article), _) => self.change(|list| list.remove(&article)),

@@ -3,7 +3,10 @@
 //! A field that is sent empty is cleared, and one that is not sent stays. So does one that the page showed with the same text,
 //! because an import or a colleague may have changed it since.
 
+mod used_copy;
+
 use crate::book_price::{parse_price, tax_class_name};
+use crate::books::archive::{format_ids, parse_ids};
 use crate::books::refusal;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -13,13 +16,14 @@ use desk::access::{Administrator, AdministratorForm};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use domain::code::Code;
 use domain::tax::TaxClass;
-use domain::{BookField, ItemId, ItemState, OperatorName, Problem};
+use domain::{BookField, Condition, Isbn, ItemId, ItemState, OperatorName, Problem};
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::session::Seen;
 use std::collections::BTreeMap;
 use text::Texts;
+use used_copy::StockedIsbn;
 use web::failure::PageRefusal;
 use web::field::{Control, Field};
 use web::form_error::Error;
@@ -35,7 +39,14 @@ pub(super) const FORM_BYTES: usize = 64 * 1024;
 /// The fields on each card of the page.
 const CARDS: [&[BookField]; 3] = [
     &[BookField::Isbn, BookField::Sku, BookField::Title, BookField::Authors],
-    &[BookField::Price, BookField::Units, BookField::Shelf, BookField::TaxClass],
+    &[
+        BookField::Price,
+        BookField::Units,
+        BookField::Shelf,
+        BookField::TaxClass,
+        BookField::Condition,
+        BookField::ConditionNote,
+    ],
     &[BookField::Topic, BookField::Publisher, BookField::Year, BookField::Language, BookField::Description],
 ];
 
@@ -51,6 +62,8 @@ struct BookFormPage<'a> {
     notice: Option<Notice>,
     form: &'a BookForm<'a>,
     cards: Vec<(&'static str, Fields)>,
+    /// The used copy that was entered last, with its description.
+    last: Option<(ItemId, String)>,
 }
 
 struct BookForm<'a> {
@@ -63,6 +76,39 @@ struct BookForm<'a> {
 impl BookForm<'_> {
     fn value(&self, field: BookField) -> Option<&str> {
         self.values.get(field.name()).map(|value| value.trim())
+    }
+
+    fn text(&self, name: &str) -> &str {
+        self.values.get(name).map_or("", |value| value.trim())
+    }
+
+    fn isbn(&self) -> Option<Isbn> {
+        Code::read(self.text("isbn")).isbn()
+    }
+
+    fn condition(&self) -> Option<Condition> {
+        Condition::from_name(self.text("condition"))
+    }
+
+    fn is_used(&self) -> bool {
+        self.condition().is_some_and(|condition| !condition.is_new())
+    }
+
+    /// The book of which the short form adds a copy.
+    fn original(&self) -> Option<ItemId> {
+        self.text("original").parse().ok().filter(|_| self.edited.is_none())
+    }
+
+    /// The used copies that staff have entered in a row.
+    fn entered(&self) -> Vec<ItemId> {
+        parse_ids(self.text("entered"))
+    }
+
+    /// The address and the text of the link to their labels.
+    fn labels_link(&self) -> Option<(String, String)> {
+        let entered = self.entered();
+        let text = self.texts.used_books().print().format(entered.len() as u64);
+        (!entered.is_empty()).then(|| (format!("/desk/books/labels?books={}", format_ids(entered)), text))
     }
 
     /// The scanning page from which staff came. Its list books the copies.
@@ -83,6 +129,7 @@ impl BookForm<'_> {
     /// Price and units of a known book have their own forms on its page.
     fn has(&self, field: BookField) -> bool {
         match field {
+            _ if self.original().is_some() => field == BookField::Condition || used_copy::FIELDS.contains(&field),
             BookField::Price => self.edited.is_none(),
             BookField::Units => self.edited.is_none() && self.next().is_none(),
             _ => true,
@@ -102,6 +149,10 @@ impl BookForm<'_> {
             BookField::Shelf => ("half", words.shelf_hint(), Control::Line),
             BookField::Topic => ("half", words.topic_hint(), Control::Line),
             BookField::Language => ("half", words.language_hint(), Control::Line),
+            BookField::Condition => {
+                let grades = Condition::ALL.map(|grade| (grade.to_string(), self.texts.condition(grade).into()));
+                ("half", self.texts.used_books().condition_hint(), Control::from_choices(grades.into(), value))
+            }
             BookField::TaxClass => {
                 let classes = tax_class_options(self.shop, self.texts, value);
                 ("half", words.tax_class_hint(), Control::from_choices(classes, value))
@@ -114,7 +165,8 @@ impl BookForm<'_> {
             control,
             value: value.into(),
             is_required: is_required(field),
-            is_optional: !is_required(field) && !matches!(field, BookField::Isbn | BookField::TaxClass),
+            is_optional: !is_required(field)
+                && !matches!(field, BookField::Isbn | BookField::TaxClass | BookField::Condition),
             ..Field::new(field.name(), self.texts.book_field(field))
         }
     }
@@ -130,15 +182,21 @@ impl BookForm<'_> {
             frame: frame(request, title),
             desk: DeskFrame::new(self.shop, session, Section::Books),
             title,
-            notice: (!errors.is_empty()).then(|| Notice::refusal(self.texts.desk().not_saved())),
+            notice: None,
             form: self,
+            last: None,
             cards: [words.book(), words.sale(), words.details()].into_iter().zip(cards).collect(),
         }
     }
 
     /// Parses the fields that were sent, or all of a new book. The catalog checks the texts.
     fn parse(&self, by: &OperatorName) -> Result<BookEntry, Vec<Error>> {
-        let mut entry = BookEntry { by: by.clone(), ..BookEntry::default() };
+        let mut entry = BookEntry {
+            by: by.clone(),
+            units: self.original().is_some().into(),
+            original: self.original(),
+            ..BookEntry::default()
+        };
         let errors: Vec<Error> = CARDS
             .concat()
             .into_iter()
@@ -173,6 +231,9 @@ impl BookForm<'_> {
                 set(Detail::TaxClass(optional(text, words.invalid_tax_class())?.unwrap_or_default()));
             }
             BookField::Sku => set(Detail::Sku(code.text().into())),
+            BookField::Condition if text.is_empty() => set(Detail::Condition(Condition::New)),
+            BookField::Condition => set(Detail::Condition(Condition::from_name(text).ok_or(words.required())?)),
+            BookField::ConditionNote => set(Detail::ConditionNote(text.into())),
             BookField::Title => set(Detail::Title(text.into())),
             BookField::Authors => set(Detail::Authors(text.into())),
             BookField::Shelf => set(Detail::Shelf(text.into())),
@@ -193,6 +254,10 @@ impl BookForm<'_> {
                 (inventory.edit_book(&BookEdit { item, details: entry.details, by: entry.by }).await?.id, "saved")
             }
             None => match inventory.enter_book(&entry).await? {
+                EntryOutcome::Added(item) | EntryOutcome::Exists(item) if self.is_used() => {
+                    let entered = self.entered().into_iter().filter(|other| *other != item).chain([item]);
+                    return Ok(format!("/desk/books/new?entered={}", format_ids(entered)));
+                }
                 EntryOutcome::Added(item) => (item, "saved"),
                 EntryOutcome::Exists(item) => (item, "exists"),
             },
@@ -237,6 +302,8 @@ fn values_of(book: ItemState) -> Values {
         ("tax_class", book.tax_class.value.to_string()),
         ("shelf", book.shelf.value),
         ("title", book.title.value),
+        ("condition", book.condition.value.to_string()),
+        ("condition_note", book.condition_note.value),
         ("authors", book.authors.value),
         ("topic", text::shown_topic(&book.topic.value).to_owned()),
         ("publisher", book.publisher.value),
@@ -264,8 +331,26 @@ pub(super) async fn show(
         }
         None => parse_pairs(request.query_string().as_bytes())?,
     };
-    let form = BookForm { shop: &shop, texts: visitor::texts(&request), edited, values };
-    Ok(private_page(StatusCode::OK, &form.page(&request, &session, &[])))
+    let texts = visitor::texts(&request);
+    let mut form = BookForm { shop: &shop, texts, edited, values };
+    form.values.remove("original");
+    let number = shop.inventory.free_number().await.unwrap_or_default();
+    form.values.insert("proposed".into(), number.clone());
+    if let Some(stocked) = StockedIsbn::load(&shop, form.isbn().filter(|_| edited.is_none())).await? {
+        if form.next().is_none() && form.condition() != Some(Condition::New) {
+            form.values.insert("sku".into(), number);
+            return Ok(stocked.render(&form, &request, &session, StatusCode::OK, None, &[]));
+        }
+        let mut details = values_of(stocked.original().clone());
+        details.retain(|name, _| !["sku", "shelf", "condition", "condition_note"].contains(&name.as_str()));
+        form.values.append(&mut details);
+    }
+    let last = shop.browse.books_by_id(form.entered().pop()).await.unwrap_or_default().pop().map(|book| {
+        let book = book.state();
+        let price = texts.money(book.cost.value.cents().into(), &shop.currency);
+        (book.id, format!("{} · {} · {price}", texts.offer_title(book), book.sku.value))
+    });
+    Ok(private_page(StatusCode::OK, &BookFormPage { last, ..form.page(&request, &session, &[]) }))
 }
 
 pub(super) async fn save(
@@ -274,28 +359,30 @@ pub(super) async fn save(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
-    let form = BookForm { shop: &shop, texts, edited: edited_book(&request)?, values };
-    let entry = match form.parse(session.who()) {
-        Ok(entry) => entry,
-        Err(errors) => {
-            return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &form.page(&request, &session, &errors)));
-        }
+    let mut form = BookForm { shop: &shop, texts, edited: edited_book(&request)?, values };
+    // The page has drawn the number, so a form that is sent twice enters one copy.
+    if form.is_used() && form.value(BookField::Sku) == Some("") {
+        form.values.insert("sku".into(), form.text("proposed").into());
+    }
+    let (status, reason, errors) = match form.parse(session.who()) {
+        Err(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
+        Ok(entry) => match form.store(entry).await {
+            Ok(href) => return Ok(see_other(&form.next().unwrap_or(href))),
+            Err(problem) if problem.status == 404 => return Err(problem.into()),
+            Err(problem) => {
+                let reason = refusal(texts, &problem);
+                let field = problem.field.as_deref().and_then(BookField::from_name).filter(|field| form.has(*field));
+                let error =
+                    field.map(|field| Error::in_field(field.name(), format!("{}: {reason}.", texts.book_field(field))));
+                (status_of(&problem), error.is_none().then_some(reason), Vec::from_iter(error))
+            }
+        },
     };
-    let problem = match form.store(entry).await {
-        Ok(href) => return Ok(see_other(&form.next().unwrap_or(href))),
-        Err(problem) if problem.status == 404 => return Err(problem.into()),
-        Err(problem) => problem,
-    };
-    let reason = refusal(texts, &problem);
-    let page = match problem.field.as_deref().and_then(BookField::from_name) {
-        Some(field) => form.page(
-            &request,
-            &session,
-            &[Error::in_field(field.name(), format!("{}: {reason}.", texts.book_field(field)))],
-        ),
-        None => BookFormPage { notice: Some(Notice::refusal(reason)), ..form.page(&request, &session, &[]) },
-    };
-    Ok(private_page(status_of(&problem), &page))
+    let notice = Some(Notice::refusal(reason.unwrap_or_else(|| texts.desk().not_saved().into())));
+    Ok(match StockedIsbn::load(&shop, form.original().and(form.isbn())).await? {
+        Some(stocked) => stocked.render(&form, &request, &session, status, notice, &errors),
+        None => private_page(status, &BookFormPage { notice, ..form.page(&request, &session, &errors) }),
+    })
 }
 
 #[cfg(test)]

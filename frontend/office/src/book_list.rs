@@ -79,7 +79,7 @@ struct Row {
     cover: String,
     title: String,
     authors: String,
-    /// The ISBN, or else the shop's own number.
+
     number: String,
     topic: String,
     shelf: String,
@@ -206,9 +206,9 @@ impl Row {
         Self {
             id: state.id,
             cover: cover_href(&book),
-            title: state.title.value.clone(),
+            title: texts.offer_title(state),
             authors: texts.authors(&state.authors.value),
-            number: state.isbn.value.map_or_else(|| state.sku.value.clone(), |isbn| isbn.to_string()),
+            number: state.number(),
             topic: text::shown_topic(&state.topic.value).to_owned(),
             shelf: state.shelf().to_owned(),
             price: texts.money(state.cost.value.cents().into(), currency),
@@ -303,8 +303,6 @@ async fn exact_match(shop: &Shop, view: &ListView) -> Result<Option<ItemId>, Pro
     {
         return Ok(Some(id));
     }
-    if Code::read(query).isbn().is_some() && view.load(shop).await.is_ok_and(|list| list.books.len() > 1) {
-        return Ok(None);
-    }
-    shop.browse.by_code(query).await
+    let items = shop.browse.by_code(query).await?.items();
+    Ok(items.first().copied().filter(|_| items.len() == 1))
 }

@@ -42,6 +42,7 @@ struct BookPage {
     desk: DeskFrame,
     id: ItemId,
     title: String,
+    isbn: Option<domain::Isbn>,
     authors: String,
     is_archived: bool,
     /// The labels and values of its other fields.
@@ -310,7 +311,8 @@ async fn render(
             frame: frame(request, &state.title.value),
             desk,
             id,
-            title: state.title.value.clone(),
+            title: texts.offer_title(state),
+            isbn: state.isbn.value,
             authors: texts.authors(&state.authors.value),
             is_archived: state.is_archived(),
             details: fields::details(texts, state),

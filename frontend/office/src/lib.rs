@@ -9,6 +9,7 @@ mod books;
 mod changes;
 mod cover;
 mod imports;
+mod labels;
 mod routes;
 mod settings;
 mod staff;

@@ -7,6 +7,7 @@
 //! Lists are in `lists`. [`tier_clients::cache`] merges the answers, and [`tier_clients::catalogs`] selects the replicas.
 
 mod lists;
+mod offers;
 mod search;
 mod titles;
 
@@ -21,6 +22,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use tier_clients::cache::{Age, BookList, BookUpdate, Cache, Flight, ListKey, SingleFlight};
 use tier_clients::catalogs::{Catalogs, CatalogsError};
+use wire::book::CodeMatch;
 
 /// Maximum time to look for a state that the session has seen, before an older one is returned.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_millis(300);
@@ -65,6 +67,7 @@ impl From<BrowseError> for Problem {
 }
 
 pub use lists::Part;
+pub use offers::Title;
 pub use search::Results;
 pub use tier_clients::cache::{Book, list_body};
 
@@ -247,9 +250,15 @@ impl Browse {
         best
     }
 
-    /// Returns the book that a scanned or typed code names; see [`domain::code`].
-    pub async fn by_code(&self, code: &str) -> Result<Option<ItemId>, Problem> {
+    /// Returns the books that a scanned or typed code names; see [`domain::code`].
+    pub async fn by_code(&self, code: &str) -> Result<CodeMatch, Problem> {
         Ok(self.0.catalogs.by_code(code).await?)
+    }
+
+    /// Returns these books, also archived ones.
+    pub async fn books_by_id(&self, items: impl IntoIterator<Item = ItemId>) -> Result<Vec<Arc<Book>>, Problem> {
+        let load = async |item| Ok(self.book(item, &Seen::default()).await?.value);
+        futures::future::try_join_all(items.into_iter().map(load)).await
     }
 
     /// Fetches a book even if its cached state is fresh, because the caller knows that it has changed.

@@ -226,9 +226,17 @@ impl Checkout {
     /// # Errors
     /// [`PurchaseError::Unreachable`] if no order replica answers.
     pub async fn has_order(&self, purchase: &KeyedPurchase) -> Result<bool, PurchaseError> {
-        match self.orders.order(OrderId::from_key(self.shop, &purchase.buyer, &purchase.key)).await {
-            Ok(_) => Ok(true),
-            Err(OrderLookupError::Unknown) => Ok(false),
+        Ok(self.order_of_key(&purchase.buyer, &purchase.key).await?.is_some())
+    }
+
+    pub(crate) async fn order_of_key(
+        &self,
+        buyer: &Buyer,
+        key: &IdempotencyKey,
+    ) -> Result<Option<domain::order::Order>, PurchaseError> {
+        match self.orders.order(OrderId::from_key(self.shop, buyer, key)).await {
+            Ok(receipt) => Ok(Some(receipt.order)),
+            Err(OrderLookupError::Unknown) => Ok(None),
             Err(error @ OrderLookupError::Unreachable) => Err(PurchaseError::Unreachable(error.to_string())),
         }
     }

@@ -7,6 +7,7 @@ mod stock;
 
 pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 
+use crate::browse::Book;
 use crate::checkout::{Checkout, KeyedPurchase, PurchaseError};
 use crate::inventory::Inventory;
 use crate::orders::OrderService;
@@ -15,9 +16,11 @@ use crate::orders::packing::StaffStep;
 use crate::session::Seen;
 use crate::settings::Recipient;
 use domain::event::{Disposal, Return};
+use domain::offers::StockedOffer;
 use domain::order::Order;
 use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, Fulfilment, IdempotencyKey, ItemId, OperatorName, OrderId, Problem, ProblemKind, Quantity};
+use futures::{StreamExt, stream};
 use order_rules::events::returnable;
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
@@ -26,6 +29,8 @@ use tier_clients::catalogs::Catalogs;
 const MAX_PACKED_ORDERS: u32 = 20;
 /// How long the copy of a collected order may still be on a list of scans.
 const JUST_COLLECTED_MS: u64 = 15 * 60 * 1000;
+/// Offers whose orders are read at once.
+const CONCURRENT_OFFERS: usize = 8;
 /// The buyer of orders by phone.
 const PHONE: &str = "phone";
 
@@ -115,6 +120,28 @@ impl Counter {
         let orders: Vec<_> =
             orders.filter(|listed| listed.order.open_units(item) > listed.order.returned_units(item)).collect();
         (!orders.is_empty() || !packed.stale && packed.next.is_none()).then_some(orders)
+    }
+
+    /// Returns the offers of an ISBN with their copies. Among several, a copy on the collection shelf counts too.
+    pub async fn stocked_offers(&self, items: &[ItemId]) -> Result<Vec<StockedOffer>, Problem> {
+        let (books, shelves) =
+            futures::try_join!(self.orders.browse.books_by_id(items.iter().copied()), self.shelves(items))?;
+        let offer = async |book: Arc<Book>| {
+            let standing = shelves.get(&book.id()).copied().unwrap_or_default();
+            let mut copies = if book.state().is_archived() { standing.ordered } else { standing.copies() };
+            if copies == 0 && items.len() > 1 {
+                let handover = Some(HandoverFilter::Collection);
+                let filter = OrderFilter { book: Some(book.id()), handover, ..Tab::State(Fulfilment::Packed).into() };
+                copies = self.orders.reader.list(&filter, Page::first(1)).await.map_or(0, |packed| packed.total);
+            }
+            StockedOffer { book: book.state().clone(), copies }
+        };
+        Ok(stream::iter(books).map(offer).buffered(CONCURRENT_OFFERS).collect().await)
+    }
+
+    /// Returns the sale that this key has made, if any.
+    pub async fn earlier_sale(&self, key: &IdempotencyKey) -> Result<Option<Order>, Problem> {
+        self.checkout.order_of_key(&Buyer::counter(), key).await.map_err(|error| Problem::from(&error))
     }
 
     /// Whether all catalogs answer. One that does not may have copies or orders that the others have not heard of.

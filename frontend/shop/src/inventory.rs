@@ -116,8 +116,18 @@ impl Inventory {
         self.change(self.catalogs.take_cover_away(item, by)).await
     }
 
-    /// Returns the book with this ISBN.
-    pub async fn by_isbn(&self, isbn: Isbn) -> Result<Option<ItemId>, Problem> {
+    /// Returns an own number that no book has. It has no hyphen, which scanners with another keyboard layout get wrong.
+    pub async fn free_number(&self) -> Result<String, Problem> {
+        loop {
+            let number = format!("U{}", 100_000 + uuid::Uuid::new_v4().as_u128() % 900_000);
+            if self.by_sku(&number).await?.is_none() {
+                return Ok(number);
+            }
+        }
+    }
+
+    /// Returns the books with this ISBN, by id.
+    pub async fn by_isbn(&self, isbn: Isbn) -> Result<Vec<ItemId>, Problem> {
         Ok(self.catalogs.by_isbn(isbn).await?)
     }
 

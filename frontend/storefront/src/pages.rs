@@ -11,6 +11,7 @@ mod card;
 mod cart;
 mod checkout;
 mod code;
+mod copy_choice;
 mod cover;
 mod delivery_costs;
 mod docs;

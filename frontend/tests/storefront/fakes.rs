@@ -181,7 +181,12 @@ impl World {
             let book = books.get_mut(item).expect("it is not short");
             let part = book.parts.get_mut(&actor()).expect("every book has a part");
             *part = Part { seq, net: part.net - i64::from(quantity.units()) };
-            lines.push(SoldLine { item: *item, quantity: *quantity, cost: book.cost.value });
+            lines.push(SoldLine {
+                item: *item,
+                quantity: *quantity,
+                cost: book.cost.value,
+                condition: domain::Condition::New,
+            });
             items.push(book.clone());
         }
         let order = Order {

@@ -55,6 +55,7 @@ mod setup;
 mod shop_mails;
 mod status;
 mod tax;
+mod used_books;
 mod withdrawal;
 
 pub use accounts::AccountTexts;

@@ -7,7 +7,7 @@ use domain::customer::Country;
 use domain::order::Order;
 use domain::tax::Exemption;
 use domain::withdrawal::Withdrawal;
-use domain::{BookField, Format, Fulfilment, ItemId};
+use domain::{BookField, Condition, Format, Fulfilment, ItemId, ItemState};
 use public_api::customer::{Address, Customer};
 
 impl Texts {
@@ -32,6 +32,8 @@ impl Texts {
             BookField::Shelf => words.shelf(),
             BookField::Cover => words.cover(),
             BookField::Archived => words.archived(),
+            BookField::Condition => self.used_books().condition(),
+            BookField::ConditionNote => self.used_books().note(),
         }
     }
 
@@ -55,7 +57,31 @@ impl Texts {
 
     /// Returns the title under which a book was sold to a customer.
     pub fn sold_title(self, order: &Order, item: ItemId) -> String {
-        order.sold_book(item).map_or_else(|| self.unnamed_book(item), |book| book.title.clone())
+        let title = order.sold_book(item).map_or_else(|| self.unnamed_book(item), |book| book.title.clone());
+        self.with_condition(&title, order.sold_condition(item))
+    }
+
+    pub const fn condition(self, condition: Condition) -> &'static str {
+        let words = self.used_books();
+        match condition {
+            Condition::New => words.new_copy(),
+            Condition::LikeNew => words.like_new(),
+            Condition::VeryGood => words.very_good(),
+            Condition::Good => words.good(),
+            Condition::Acceptable => words.acceptable(),
+            Condition::Used => words.used(),
+            Condition::Damaged => words.damaged(),
+        }
+    }
+
+    /// Returns `Emma (Used, good)`, or the title alone for a new book.
+    pub fn with_condition(self, title: &str, condition: Condition) -> String {
+        if condition.is_new() { title.into() } else { format!("{title} ({})", self.condition(condition)) }
+    }
+
+    /// Returns the title of a book with its present condition.
+    pub fn offer_title(self, book: &ItemState) -> String {
+        self.with_condition(&book.title.value, book.condition.value)
     }
 
     /// Returns the lines of an address label. The company belongs to the billing address if there is one, and not on a gift.

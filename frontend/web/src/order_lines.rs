@@ -29,7 +29,9 @@ impl OrderLine {
             let item = line.item;
             let is_cancelled = order.is_line_cancelled(item);
             let quantity = if is_cancelled { line.quantity.units() } else { order.open_units(item) };
-            let current = book.filter(|_| order.sold_book(item).is_none()).map(|book| book.state().title.value.clone());
+            let current = book
+                .filter(|_| order.sold_book(item).is_none())
+                .map(|book| texts.with_condition(&book.state().title.value, line.condition));
             Self {
                 item,
                 title: current.unwrap_or_else(|| texts.sold_title(order, item)),

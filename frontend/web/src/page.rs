@@ -210,7 +210,7 @@ pub fn unnamed(item: ItemId) -> String {
 /// Returns the title of a book, which may be slightly out of date, or a replacement if no catalog answers.
 pub async fn title_of(shop: &Shop, texts: Texts, item: ItemId) -> String {
     let book = shop.browse.book(item, &Seen::default()).await.ok();
-    book.map_or_else(|| texts.unnamed_book(item), |found| found.value.state().title.value.clone())
+    book.map_or_else(|| texts.unnamed_book(item), |found| texts.offer_title(found.value.state()))
 }
 
 /// Returns the address of a book's cover. Another picture or drawing has another address.

@@ -9,8 +9,7 @@ use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, DueDocument, Letterhead};
 use domain::calendar::{Date, Zone};
 use domain::correction::{Correction, CustomerPart};
-use domain::customer::SealedCustomer;
-use domain::customer::{CustomerId, Handover, Payment, Terms};
+use domain::customer::{CustomerId, Handover, Payment, SealedCustomer, Terms};
 use domain::event::{EventKind, Mail};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
 use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, OrderNumber, Quantity};
@@ -99,7 +98,12 @@ fn open(engine: &Engine, directory: &Path) -> Opened {
 
 /// The order with this id and number, sold by entry `number` of the catalog.
 fn sale(number: u64, buyer: &str) -> RecordedSale {
-    let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
+    let line = SoldLine {
+        item: ItemId(1),
+        quantity: Quantity::ONE,
+        cost: Money::default(),
+        condition: domain::Condition::New,
+    };
     let order = OrderId(uuid::Uuid::from_u128(number.into()));
     let buyer: Buyer = buyer.parse().expect("a buyer");
     let sale =

@@ -22,6 +22,7 @@ mod settings;
 mod steps;
 mod today;
 mod trade;
+mod used_books;
 
 use cluster::Tier;
 use futures::TryFutureExt as _;

@@ -2,7 +2,7 @@
 
 use super::{Importer, MAX_DRAWS, Stopped, send_to_home};
 use domain::message::{BookKey, ImportError, RowRemark};
-use domain::{Problem, ProblemKind};
+use domain::{ItemState, Problem, ProblemKind};
 use serve::CallError;
 use std::time::{Duration, Instant};
 use stock::Fields;
@@ -27,8 +27,8 @@ impl Importer {
         let unwritten = |error| Problem { definite: true, ..to_problem(error) };
         if let Some(known) = self.fleet.find_by_number(&fields).await.map_err(unwritten)? {
             let stored = self.fleet.states(&[known].into()).await.map_err(unwritten)?.remove(&known);
-            return match (fields.sku, stored) {
-                (Some(sku), Some(book)) if fields.title.as_ref() != Some(&book.title.value) => {
+            return match (fields.sku.clone(), stored) {
+                (Some(sku), Some(book)) if !is_same_book(&fields, &book) => {
                     Err(Problem::invalid_value("sku", RowRemark::KeyTaken(BookKey::Sku(sku), known)))
                 }
                 _ => Ok(EntryOutcome::Exists(known)),
@@ -47,6 +47,12 @@ impl Importer {
         }
         Err(busy())
     }
+}
+
+/// Whether an entry is about the book that has its number. Another used copy of a title may differ only in its price or note.
+fn is_same_book(entry: &Fields, book: &ItemState) -> bool {
+    let changes = entry.differing_from(book);
+    if entry.is_used() { changes.is_empty() } else { changes.title.is_none() && book.is_new() }
 }
 
 fn busy() -> Problem {

@@ -4,8 +4,9 @@ use super::books::{states, texts};
 use domain::code::{Code, Lookup};
 use domain::{Isbn, ItemId, ItemState};
 use sql::{Data, all, each, of_each, parsed};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use stock::Book;
+use wire::book::CodeMatch;
 
 const SET: &str = "insert into found_by (item, isbn, sku) values (?1, ?2, ?3)
     on conflict (item) do update set isbn = excluded.isbn, sku = excluded.sku";
@@ -31,42 +32,59 @@ pub(super) fn write(to: &dyn Data, described: &[&Book]) -> sql::Result<()> {
     each(to, SET, described.iter().filter(|book| book.exists()).map(|book| row(&book.state)))
 }
 
-/// The book with each of these ISBNs; the one with the lowest id if there are several. Unknown ISBNs are omitted.
-pub(crate) fn by_isbn(from: &dyn Data, isbns: &[Isbn]) -> sql::Result<BTreeMap<Isbn, ItemId>> {
+/// The books with each of these ISBNs. Unknown ISBNs are omitted.
+pub(crate) fn by_isbn(from: &dyn Data, isbns: &[Isbn]) -> sql::Result<BTreeMap<Isbn, BTreeSet<ItemId>>> {
     let keys: Vec<String> = isbns.iter().map(Isbn::to_string).collect();
-    of_each(from, BY_ISBN, &keys, |row| Ok((parsed(row, "isbn")?, ItemId(row.get("item")?)))).map(lowest_ids)
+    of_each(from, BY_ISBN, &keys, |row| Ok((parsed(row, "isbn")?, ItemId(row.get("item")?)))).map(by_key)
 }
 
-/// The book with each of these SKUs; the one with the lowest id if there are several.
-pub(crate) fn by_sku(from: &dyn Data, skus: &[String]) -> sql::Result<BTreeMap<String, ItemId>> {
-    of_each(from, BY_SKU, skus, |row| Ok((row.get("sku")?, ItemId(row.get("item")?)))).map(lowest_ids)
+/// The books of ISBNs that have several.
+pub(crate) type SharedIsbns = BTreeMap<Isbn, Vec<ItemState>>;
+
+/// Those of these ISBNs that several books have.
+pub(crate) fn shared_isbns(from: &dyn Data, isbns: &[Isbn]) -> sql::Result<SharedIsbns> {
+    let ids: Vec<ItemId> = by_isbn(from, isbns)?.into_values().filter(|ids| ids.len() > 1).flatten().collect();
+    let mut shared = SharedIsbns::new();
+    for book in states(from, &ids)?.values().filter_map(|state| serde_json::from_str::<ItemState>(state).ok()) {
+        if let Some(isbn) = book.isbn.value {
+            shared.entry(isbn).or_default().push(book);
+        }
+    }
+    Ok(shared)
 }
 
-/// The book that a scanned or typed code names.
-pub(crate) fn by_code(from: &dyn Data, code: &str) -> sql::Result<Option<ItemId>> {
+/// The books with each of these SKUs. Only disconnected catalogs and older data give one to several.
+pub(crate) fn by_sku(from: &dyn Data, skus: &[String]) -> sql::Result<BTreeMap<String, BTreeSet<ItemId>>> {
+    of_each(from, BY_SKU, skus, |row| Ok((row.get("sku")?, ItemId(row.get("item")?)))).map(by_key)
+}
+
+/// The books that a scanned or typed code names.
+pub(crate) fn by_code(from: &dyn Data, code: &str) -> sql::Result<CodeMatch> {
     // No number contains the character 0, and PostgreSQL refuses it.
     for lookup in Code::read(&code.replace('\0', "")).lookups() {
         let items: Vec<ItemId> = match lookup {
-            Lookup::Isbn(isbn) => by_isbn(from, &[isbn])?.into_values().collect(),
-            Lookup::Sku(sku) => by_sku(from, &[sku])?.into_values().collect(),
+            Lookup::Isbn(isbn) => match by_isbn(from, &[isbn])?.remove(&isbn) {
+                Some(offers) => return Ok(CodeMatch::Isbn(offers)),
+                None => continue,
+            },
+            Lookup::Sku(sku) => by_sku(from, &[sku])?.into_values().flatten().take(1).collect(),
             Lookup::SkuInAnyCase(sku) => {
                 all(from, BY_LOWER_SKU, [sku.to_ascii_lowercase()], |row| row.get("item").map(ItemId))?
             }
         };
         if let [item] = items[..] {
-            return Ok(Some(item));
+            return Ok(CodeMatch::OwnNumber(item));
         }
     }
-    Ok(None)
+    Ok(CodeMatch::None)
 }
 
-/// Returns the lowest id of each key.
-fn lowest_ids<K: Ord>(rows: Vec<(K, ItemId)>) -> BTreeMap<K, ItemId> {
-    let mut lowest: BTreeMap<K, ItemId> = BTreeMap::new();
+fn by_key<K: Ord>(rows: Vec<(K, ItemId)>) -> BTreeMap<K, BTreeSet<ItemId>> {
+    let mut items: BTreeMap<K, BTreeSet<ItemId>> = BTreeMap::new();
     for (key, item) in rows {
-        lowest.entry(key).and_modify(|id| *id = item.min(*id)).or_insert(item);
+        items.entry(key).or_default().insert(item);
     }
-    lowest
+    items
 }
 
 /// The states, as JSON, of at most `limit` books related to `book`: first those by the same first author, then those of the
@@ -112,13 +130,16 @@ mod tests {
         let with = |isbn| Fields { isbn: Some(isbn), ..fields("A", "B", "c") };
         books.shelve(7, with(one));
         books.shelve(8, with(one));
-        assert_eq!(by_isbn(books.tables(), &[one, other]).expect("can be read"), [(one, ItemId(7))].into());
+        assert_eq!(by_isbn(books.tables(), &[one, other]).expect("can be read"), [(one, [ItemId(7)].into())].into());
         books.shelve(7, with(other));
         let found = by_isbn(books.tables(), &[one, other]).expect("can be read");
-        assert_eq!(found, [(one, ItemId(8)), (other, ItemId(7))].into());
+        assert_eq!(found, [(one, [ItemId(8)].into()), (other, [ItemId(7)].into())].into());
         books.shelve(9, Fields { sku: Some("A-17".into()), ..with(one) });
         let skus = ["A-17", "", "a-17"].map(str::to_owned);
-        assert_eq!(by_sku(books.tables(), &skus).expect("can be read"), [("A-17".to_owned(), ItemId(9))].into());
+        assert_eq!(
+            by_sku(books.tables(), &skus).expect("can be read"),
+            [("A-17".to_owned(), [ItemId(9)].into())].into()
+        );
     }
 
     #[test]
@@ -147,6 +168,6 @@ mod tests {
         drop(with_authors);
         let isbn: Isbn = "9780306406157".parse().expect("an ISBN");
         let database = Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
-        assert_eq!(by_isbn(&database.writer, &[isbn]).expect("can be read"), [(isbn, ItemId(1))].into());
+        assert_eq!(by_isbn(&database.writer, &[isbn]).expect("can be read"), [(isbn, [ItemId(1)].into())].into());
     }
 }

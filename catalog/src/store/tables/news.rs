@@ -3,6 +3,7 @@
 //! The journals are the queue of the index: they are on disk, and a position in them is all that the index stores. Entries may
 //! be read twice without harm.
 
+use super::found_by::{self, SharedIsbns};
 use super::{books, ledger};
 use domain::{Fulfilment, ItemId, ItemState, OrderId};
 use journal::{ActorId, Head, Heads};
@@ -20,8 +21,9 @@ pub(crate) struct BookChanges {
     pub(crate) described: BTreeSet<ItemId>,
     /// Books whose number of units changed.
     pub(crate) counted: BTreeSet<ItemId>,
-    /// The current states of all these books.
+    /// The current states of all these books, and of the other offers of their present and former ISBNs.
     pub(crate) states: Vec<ItemState>,
+    pub(crate) shared: SharedIsbns,
     /// The position after these entries.
     pub(crate) read: Heads,
     pub(crate) entries: u64,
@@ -44,6 +46,7 @@ pub(crate) fn contains(from: &dyn Data, position: &Heads, held: &Heads) -> sql::
 pub(crate) fn changed_since(from: &dyn Data, position: &Heads, held: &Heads) -> sql::Result<BookChanges> {
     let mut changed = BookChanges { read: position.clone(), ..BookChanges::default() };
     let mut taken_back = BTreeSet::new();
+    let mut former_isbns = Vec::new();
     for (actor, head) in held {
         let after = position.get(actor).map_or(0, |then| then.seq);
         if head.seq <= after {
@@ -62,6 +65,7 @@ pub(crate) fn changed_since(from: &dyn Data, position: &Heads, held: &Heads) -> 
             // The writer and every reader refuse an entry that can't be parsed.
             let Ok(op) = body.read::<Op>() else { continue };
             changed.take(&op, &mut taken_back);
+            former_isbns.extend(op.provenance().and_then(|before| before.fields.as_ref()?.isbn));
         }
         changed.read.insert(*actor, head_at(from, *actor, last, *head)?);
     }
@@ -70,9 +74,15 @@ pub(crate) fn changed_since(from: &dyn Data, position: &Heads, held: &Heads) -> 
         let sales = ledger::sales(from, &orders)?;
         changed.counted.extend(sales.iter().flat_map(|stored| stored.sale.lines.iter().map(|line| line.item)));
     }
+    changed.described.extend(found_by::by_isbn(from, &former_isbns)?.into_values().flatten());
     let ids: Vec<ItemId> = changed.described.union(&changed.counted).copied().collect();
     let states = books::states(from, &ids)?;
     changed.states = states.into_values().filter_map(|state| serde_json::from_str(&state).ok()).collect();
+    let isbns: Vec<_> = changed.states.iter().filter_map(|book| book.isbn.value).collect();
+    changed.shared = found_by::shared_isbns(from, &isbns)?;
+    changed
+        .states
+        .extend(changed.shared.values().flatten().filter(|book| ids.binary_search(&book.id).is_err()).cloned());
     Ok(changed)
 }
 

@@ -64,3 +64,20 @@ fn later_records_of_a_book_update_the_first() {
     assert_eq!(book(&[&first, &update, &deletion, &first]), book(&[&first]));
     assert!(book(&[&first, &deletion]).withdrawn);
 }
+
+#[test]
+fn a_fixed_price_wins_and_a_later_one_is_named() {
+    let later = "<PriceDate><PriceDateRole>14</PriceDateRole><Date>20270301</Date></PriceDate>";
+    let prices = [("02", 9, ""), ("04", 12, ""), ("04", 14, later)].map(|(kind, amount, date)| {
+        format!("<Price><PriceType>{kind}</PriceType><PriceAmount>{amount}</PriceAmount>{date}</Price>")
+    });
+    let supply = format!("<ProductSupply><SupplyDetail>{}</SupplyDetail></ProductSupply>", prices.concat());
+    let message = format!("<ONIXMessage release=\"3.0\">{}</ONIXMessage>", record("03", &[&title("T"), &supply]));
+    let options = ReadOptions { today: "2027-01-01".parse().ok(), ..ReadOptions::default() };
+    let mut books = Books::read(message.as_bytes(), &options).expect("a message");
+    assert_eq!(books.next().expect("a record").expect("a good one").fields.cost, "12".parse().ok());
+    assert_eq!(
+        books.lost()[0].reason.to_string(),
+        "14.00 applies from 2027-03-01 on: import the file again on that day"
+    );
+}

@@ -9,12 +9,14 @@ use domain::money::round_price;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// The prices for consumers with tax (list 58): recommended, fixed by law, of the importer, and of the publisher. Preferred
+/// The prices for consumers with tax (list 58): fixed by law, recommended, of the importer, and of the publisher. Preferred
 /// ones come first. Some senders omit the type.
-const WITH_TAX: [&str; 5] = ["02", "04", "34", "42", ""];
+const WITH_TAX: [&str; 5] = ["04", "02", "34", "42", ""];
 /// The same prices without tax.
-const WITHOUT_TAX: [&str; 4] = ["01", "03", "33", "41"];
+const WITHOUT_TAX: [&str; 4] = ["03", "01", "33", "41"];
 
+/// Maximum days on which later prices are looked for. Each reads all prices again.
+const MAX_LATER_DAYS: usize = 20;
 /// Countries whose prices of books are shown without tax, or have none.
 const UNTAXED: [&str; 4] = ["US", "CA", "GB", "IE"];
 /// Their currencies, if the country is not known.
@@ -166,6 +168,19 @@ pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<M
         [first, ..] if first.cents() == 0 => Err(left_out(OnixError::Free)),
         [first, ..] => Ok(Some(*first)),
     }
+}
+
+/// The other prices that the record has for later days, each with its first day.
+pub(super) fn later_prices(record: &Element, taking: &RecordOptions, mut current: Option<Money>) -> Vec<OnixError> {
+    let starts = record.at(&["ProductSupply", "SupplyDetail", "Price"]).into_iter().filter_map(|price| days(price).0);
+    let starts: BTreeSet<String> =
+        starts.filter(|day| taking.today.as_ref().is_some_and(|today| day > today)).collect();
+    let change = |day: String| {
+        let date = format!("{}-{}-{}", &day[..4], &day[4..6], &day[6..]);
+        let later = price(record, &RecordOptions { today: Some(day), ..taking.clone() }).ok()??;
+        (current.replace(later) != Some(later)).then_some(OnixError::LaterPrice(later, date))
+    };
+    starts.into_iter().take(MAX_LATER_DAYS).filter_map(change).collect()
 }
 
 fn amount(price: &Element) -> Result<Money, Refused> {

@@ -1,6 +1,6 @@
 //! Converts an ONIX record to a book. Numbers such as `01` are codes of ONIX lists; comments name the list.
 
-use super::price::price;
+use super::price::{later_prices, price};
 use super::{Element, dates, languages, subjects, text};
 use crate::optional::{self, Taken};
 use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
@@ -26,7 +26,7 @@ impl From<Wrong> for Refused {
 }
 
 /// The options for converting the records of a message.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct RecordOptions {
     /// The currency of the prices to import, as an ISO 4217 code; `None` if the shop's currency is unknown.
     pub(super) currency: Option<String>,
@@ -37,7 +37,7 @@ pub(super) struct RecordOptions {
     /// The default currency of the message; empty if it names none.
     pub(super) usual: String,
     /// Whether to use the stock on hand at suppliers as the shop's own units.
-    stock: bool,
+    pub(super) stock: bool,
 }
 
 impl RecordOptions {
@@ -83,9 +83,21 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
         year: noted(&mut lost, "PublishingDate", first_published(record)),
         language: noted(&mut lost, "Language", language(record)),
         topic: subjects::topic(&record.at(&["DescriptiveDetail", "Subject"])),
-        cost: match price(record, taking)? {
-            None if !is_update => return left_out("price", OnixError::Missing),
-            price => price,
+        cost: match price(record, taking) {
+            Ok(None) if !is_update => return left_out("price", OnixError::Missing),
+            Ok(price) => {
+                for later in later_prices(record, taking, price) {
+                    noted::<()>(&mut lost, "price", (None, Some(later.into())));
+                }
+                price
+            }
+            Err(refusal @ Refused::LeftOut(_)) => {
+                return later_prices(record, taking, None)
+                    .into_iter()
+                    .next()
+                    .map_or(Err(refusal), |later| left_out("price", later));
+            }
+            Err(refusal) => return Err(refusal),
         },
         publisher: noted(&mut lost, "Publisher", optional::short(&publisher(record), MAX_PUBLISHER)),
         published: noted(&mut lost, "PublishingDate", published(record, &["01"])),

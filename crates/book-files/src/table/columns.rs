@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::str::FromStr;
 
 /// The columns, in output order.
-pub(crate) const COLUMNS: [&str; 16] = [
+pub(crate) const COLUMNS: [&str; 18] = [
     "id",
     "title",
     "authors",
@@ -26,13 +26,15 @@ pub(crate) const COLUMNS: [&str; 16] = [
     "sku",
     "tax_class",
     "shelf",
+    "condition",
+    "condition_note",
 ];
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
-/// The columns that an export may lack: units are written on request, and earlier versions had no tax classes or shelves.
-const OPTIONAL_IN_EXPORTS: [&str; 3] = ["units", "tax_class", "shelf"];
+/// The columns that an export may lack: units are written on request, and earlier versions had fewer.
+const OPTIONAL_IN_EXPORTS: [&str; 5] = ["units", "tax_class", "shelf", "condition", "condition_note"];
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -116,7 +118,7 @@ impl Columns {
         let is_used = |place: &usize| self.cells.values().flatten().any(|used| used == place);
         let unused = (0..header.len()).filter(|place| !is_used(place)).map(|place| header[place].trim());
         self.ignored = unused.filter(|name| !name.is_empty()).map(str::to_owned).collect();
-        if !KEYS.iter().any(|key| self.has(key)) {
+        if !KEYS.iter().chain(&["product", "system_id"]).any(|key| self.has(key)) {
             return Err(ColumnError::NoKey.into());
         }
         if self.cells.keys().all(|ours| KEYS.contains(ours)) {

@@ -4,7 +4,7 @@ use super::columns::{COLUMNS, COVER};
 
 /// The names, by our column, in lower case and without anything but letters and digits. Of several columns, the first name
 /// here counts.
-const NAMES: [(&str, &[&str]); 16] = [
+const NAMES: [(&str, &[&str]); 18] = [
     (
         "isbn",
         &[
@@ -66,6 +66,8 @@ const NAMES: [(&str, &[&str]); 16] = [
             "autorin",
             "authorname",
             "authornames",
+            "contributor",
+            "contributors",
             "verfasser",
             "auteur",
             "auteurs",
@@ -81,6 +83,9 @@ const NAMES: [(&str, &[&str]); 16] = [
             "sellingprice",
             "regularprice",
             "rrp",
+            "srp",
+            "ussrp",
+            "msrp",
             "ladenpreis",
             "verkaufspreis",
             "vkpreis",
@@ -180,6 +185,8 @@ const NAMES: [(&str, &[&str]); 16] = [
         ],
     ),
     ("shelf", &["shelflocation", "shelfmark", "binlocation", "regal", "regalfach", "lagerplatz", "lagerort"]),
+    ("condition", &["zustand", "bookcondition", "itemcondition", "erhaltungszustand"]),
+    ("condition_note", &["conditionnote", "conditionnotes", "conditiondescription", "zustandsbeschreibung"]),
     ("cover", &["coverurl", "coverimage", "imageurl", "image", "bild", "coverbild"]),
 ];
 

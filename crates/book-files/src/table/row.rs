@@ -5,7 +5,8 @@ use super::systems::Authors;
 use crate::optional::{self, Taken};
 use crate::values::DateOrder;
 use crate::{FiledBook, Found, MAX_PLACE, Wrong, markup, source, values};
-use domain::message::{FieldName, Message, ValueError};
+use domain::code::Code;
+use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::{Isbn, ItemId, Money, topic};
 use std::sync::LazyLock;
 use stock::Fields;
@@ -21,10 +22,14 @@ pub(super) struct Layout {
 }
 
 /// Converts a row.
-pub(super) fn book(row: &source::Row, layout: &Layout) -> Found {
-    let mut row = Row { cells: &row.cells, numbers: &row.numbers, columns: &layout.columns, layout, lost: Vec::new() };
+pub(super) fn book(source: &source::Row, layout: &Layout) -> Found {
+    let mut row =
+        Row { cells: &source.cells, numbers: &source.numbers, columns: &layout.columns, layout, lost: Vec::new() };
     match row.book() {
-        Ok(book) => Found::Book(Box::new(book), row.lost),
+        Ok(mut book) => {
+            super::products::identify(&mut book.fields, source, &layout.columns);
+            Found::Book(Box::new(book), row.lost)
+        }
         Err(wrong) => Found::Bad(wrong),
     }
 }
@@ -48,6 +53,12 @@ impl<'a> Row<'a> {
 
         let system = self.columns.system;
         let authors = system.map_or(Authors::Plain, |system| system.authors);
+        // A dash says nothing.
+        let grade = self.optional("condition", |text| {
+            (text.contains(char::is_alphanumeric).then(|| values::condition(text)), None)
+        });
+        let (condition, other_words) = grade.unzip();
+        let note = self.optional("condition_note", |text| (Some(text.to_owned()), None));
         let fields = Fields {
             title: self.title()?,
             authors: self.optional("authors", |text| optional::names(&written(text, authors))),
@@ -63,9 +74,18 @@ impl<'a> Row<'a> {
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
             shelf: self.optional("shelf", |text| optional::short(text, MAX_SHELF)),
+            condition,
+            condition_note: self.noted("condition_note", values::condition_note([other_words.flatten(), note])),
             ..Fields::default()
         };
-        let cover = self.optional("cover", |text| optional::short(text, MAX_PLACE));
+        let sale_price = self.get("sale_price");
+        self.noted::<()>(
+            "price",
+            (None, (!sale_price.is_empty()).then(|| RowRemark::SalePrice(format!("{sale_price:.20}")).into())),
+        );
+        // Of a list of addresses, the first counts.
+        let cover =
+            self.optional("cover", |text| optional::short(text.split(", http").next().unwrap_or(text), MAX_PLACE));
         Ok(FiledBook { id, fields, units: self.units()?, cover, ..FiledBook::default() })
     }
 
@@ -92,6 +112,9 @@ impl<'a> Row<'a> {
     fn optional<T>(&mut self, name: &'static str, read: impl FnOnce(&str) -> Taken<T>) -> Option<T> {
         let text = Some(self.get(name)).filter(|text| !values::is_nothing(text))?;
         let text = match name {
+            "description" if self.columns.system.is_some_and(|system| system.escapes_line_ends) => {
+                markup::text(&with_line_ends(text))
+            }
             "description" => markup::text(text),
             _ => markup::line_of(text),
         };
@@ -133,8 +156,11 @@ impl<'a> Row<'a> {
     }
 
     /// Parses the ISBN and the SKU, the shop's own number. Some shops put the ISBN into the SKU column.
-    fn numbers(&self) -> Result<(Option<Isbn>, Option<String>), Wrong> {
+    fn numbers(&mut self) -> Result<(Option<Isbn>, Option<String>), Wrong> {
+        let barcode = self.get("isbn").trim_start_matches('\'');
+        let barcode = (Code::read(barcode).is_other_barcode() && values::isbn(barcode).is_err()).then_some(barcode);
         let isbn = match self.get("isbn") {
+            _ if barcode.is_some() => None,
             text if values::is_nothing(text) => None,
 
             text => Some(values::isbn(text).map_err(|error| self.bad("isbn", error))?),
@@ -143,7 +169,10 @@ impl<'a> Row<'a> {
         if let Some(sku) = &sku {
             values::check_not_rounded(sku).map_err(|reason| self.bad("sku", reason))?;
         }
-        match sku {
+        if let Some(barcode) = barcode.filter(|barcode| sku.as_ref().is_some_and(|sku| sku != barcode)) {
+            self.lost.push(self.bad("isbn", RowRemark::SecondNumber(barcode.into()).into()));
+        }
+        match sku.or(barcode.map(String::from)) {
             Some(sku) if isbn.is_none() && sku.len() >= 13 && sku.parse::<Isbn>().is_ok() => {
                 Ok((sku.parse().ok(), None))
             }
@@ -186,9 +215,23 @@ fn written(text: &str, authors: Authors) -> String {
     }
 }
 
+/// Turns `\n` into a line end, and `\\n` into `\n`.
+fn with_line_ends(text: &str) -> String {
+    text.split(r"\\n").map(|part| part.replace(r"\n", "\n")).collect::<Vec<_>>().join(r"\n")
+}
+
 /// Parses a topic, or the first of a list of them: `Fiction > Crime, Sale`.
 fn path(text: &str, is_list: bool) -> Taken<String> {
-    let first = if is_list { text.split([',', ';', '|']).next().unwrap_or(text) } else { text };
+    let is_end = |&(at, _): &(usize, &str)| !text[..at].ends_with('\\');
+    let first = match text.match_indices([',', ';', '|']).find(is_end) {
+        Some((end, _)) if is_list => text[..end].to_owned(),
+        // Wholesalers write `Fiction | Crime ; Fiction | Sea`.
+        _ if text.contains(" ; ") || text.chars().count() > MAX_TOPIC => {
+            text.split(';').next().unwrap_or(text).replace(" | ", " > ")
+        }
+        _ => text.to_owned(),
+    };
+    let first = first.replace(r"\,", ",");
     let path: Vec<&str> = first.split(" > ").map(str::trim).collect();
     let path = path.join(topic::SEPARATOR);
     match path.chars().count() {

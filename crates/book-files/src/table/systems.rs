@@ -20,21 +20,31 @@ pub(crate) struct System {
     /// The name for `--map`.
     pub(super) id: &'static str,
     pub(super) name: &'static str,
-    /// Columns that only this system has.
+    /// Columns that are typical of this system. Two of them tell it, because exports can be narrowed and names change.
     marks: &'static [&'static str],
     /// Our column, and that of the system. An asterisk stands for the name of a branch. If there are several for one of ours,
-    /// the first with a value counts.
+    /// the first with a value counts. `products.rs` explains the names that are no columns of ours.
     columns: &'static [(&'static str, &'static str)],
     pub(super) authors: Authors,
-    /// The column with the name of a product, whose further rows have only what differs.
-    pub(super) group: Option<&'static str>,
+    pub(super) escapes_line_ends: bool,
 }
 
 pub(super) const SYSTEMS: &[System] = &[
     System {
         id: "shopify",
         name: "Shopify",
-        marks: &["Variant Price", "Handle"],
+        marks: &[
+            "Variant Price",
+            "Handle",
+            "URL handle",
+            "Variant SKU",
+            "Variant Barcode",
+            "Variant Inventory Qty",
+            "Body (HTML)",
+            "Inventory quantity",
+            "Option1 Value",
+            "Published on online store",
+        ],
         columns: &[
             ("isbn", "Variant Barcode"),
             ("sku", "Variant SKU"),
@@ -45,14 +55,41 @@ pub(super) const SYSTEMS: &[System] = &[
             ("publisher", "Vendor"),
             ("description", "Body (HTML)"),
             ("cover", "Image Src"),
+            ("isbn", "Variant Barcodes"),
+            ("isbn", "Barcode"),
+            ("isbn", "Barcodes"),
+            ("sku", "SKU"),
+            ("price", "Price"),
+            ("units", "Inventory quantity"),
+            ("description", "Description"),
+            ("cover", "Product image URL"),
+            ("product", "Handle"),
+            ("product", "URL handle"),
+            ("option", "Option1 Name"),
+            ("option", "Option2 Name"),
+            ("option", "Option3 Name"),
+            ("variant", "Option1 Value"),
+            ("variant", "Option2 Value"),
+            ("variant", "Option3 Value"),
+            ("status", "Status"),
+            ("status", "Published"),
+            ("status", "Published on online store"),
         ],
         authors: Authors::Plain,
-        group: Some("Handle"),
+        escapes_line_ends: false,
     },
     System {
         id: "woocommerce",
         name: "WooCommerce",
-        marks: &["Regular price", "Tax status"],
+        marks: &[
+            "Regular price",
+            "Tax status",
+            "GTIN, UPC, EAN, or ISBN",
+            "Visibility in catalog",
+            "Is featured?",
+            "Backorders allowed?",
+            "Date sale price starts",
+        ],
         columns: &[
             ("isbn", "GTIN, UPC, EAN, or ISBN"),
             ("sku", "SKU"),
@@ -63,14 +100,28 @@ pub(super) const SYSTEMS: &[System] = &[
             ("publisher", "Brands"),
             ("description", "Description"),
             ("description", "Short description"),
+            ("cover", "Images"),
+            ("system_id", "ID"),
+            ("kind", "Type"),
+            ("parent", "Parent"),
+            ("status", "Published"),
+            ("status", "Visibility in catalog"),
+            ("sale_price", "Sale price"),
         ],
         authors: Authors::Plain,
-        group: None,
+        escapes_line_ends: true,
     },
     System {
         id: "square",
         name: "Square",
-        marks: &["Item Name", "Variation Name"],
+        marks: &[
+            "Item Name",
+            "Variation Name",
+            "Token",
+            "Current Quantity *",
+            "Reporting Category",
+            "Square Online Item Visibility",
+        ],
         columns: &[
             ("isbn", "GTIN"),
             ("sku", "SKU"),
@@ -81,14 +132,18 @@ pub(super) const SYSTEMS: &[System] = &[
             ("topic", "Category"),
             ("topic", "Reporting Category"),
             ("description", "Description"),
+            ("system_id", "Token"),
+            ("variant", "Variation Name"),
+            ("is_archived", "Archived"),
+            ("status", "Sellable"),
         ],
         authors: Authors::Plain,
-        group: None,
+        escapes_line_ends: false,
     },
     System {
         id: "goodreads",
         name: "Goodreads",
-        marks: &["Exclusive Shelf", "Average Rating"],
+        marks: &["Exclusive Shelf", "Average Rating", "Bookshelves", "My Rating", "Owned Copies", "Author l-f"],
         columns: &[
             ("isbn", "ISBN13"),
             ("isbn", "ISBN"),
@@ -100,14 +155,15 @@ pub(super) const SYSTEMS: &[System] = &[
             ("format", "Binding"),
             ("topic", "Bookshelves"),
             ("units", "Owned Copies"),
+            ("system_id", "Book Id"),
         ],
         authors: Authors::Plain,
-        group: None,
+        escapes_line_ends: false,
     },
     System {
         id: "librarything",
         name: "LibraryThing",
-        marks: &["Primary Author", "Sort Character"],
+        marks: &["Primary Author", "Sort Character", "Primary Author Role", "Work id", "Dewey Wording"],
         columns: &[
             ("isbn", "ISBN"),
             ("title", "Title"),
@@ -119,9 +175,10 @@ pub(super) const SYSTEMS: &[System] = &[
             ("description", "Summary"),
             ("units", "Copies"),
             ("price", "List Price"),
+            ("system_id", "Book Id"),
         ],
         authors: Authors::Inverted,
-        group: None,
+        escapes_line_ends: false,
     },
     System {
         id: "calibre",
@@ -138,7 +195,7 @@ pub(super) const SYSTEMS: &[System] = &[
             ("description", "comments"),
         ],
         authors: Authors::Ampersand,
-        group: None,
+        escapes_line_ends: false,
     },
     System {
         id: "abebooks",
@@ -146,6 +203,7 @@ pub(super) const SYSTEMS: &[System] = &[
         marks: &["listingid", "bookcondition"],
         columns: &[
             ("sku", "listingid"),
+            ("condition", "bookcondition"),
             ("isbn", "isbn"),
             ("title", "title"),
             ("authors", "author"),
@@ -160,7 +218,7 @@ pub(super) const SYSTEMS: &[System] = &[
             ("description", "description"),
         ],
         authors: Authors::Inverted,
-        group: None,
+        escapes_line_ends: false,
     },
     System {
         id: "biblio",
@@ -168,6 +226,7 @@ pub(super) const SYSTEMS: &[System] = &[
         marks: &["place_pub", "jacket_cond"],
         columns: &[
             ("sku", "sku"),
+            ("condition", "condition"),
             ("isbn", "isbn"),
             ("title", "title"),
             ("authors", "author"),
@@ -180,7 +239,7 @@ pub(super) const SYSTEMS: &[System] = &[
             ("description", "description"),
         ],
         authors: Authors::Inverted,
-        group: None,
+        escapes_line_ends: false,
     },
 ];
 
@@ -200,7 +259,7 @@ impl System {
 
     /// Whether a file with this header comes from this system.
     pub(super) fn wrote(&self, header: &[String]) -> bool {
-        self.marks.iter().all(|mark| header.iter().any(|name| matches(mark, name)))
+        self.marks.iter().filter(|mark| header.iter().any(|name| matches(mark, name))).count() >= 2
     }
 
     /// The columns of a file, with their places. Preferred ones come first.

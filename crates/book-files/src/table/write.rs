@@ -70,6 +70,8 @@ pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
         "description" => text(&fields.description),
         "sku" => text(&fields.sku),
         "tax_class" => any(fields.tax_class.as_ref()),
+        "condition" => any(fields.condition),
+        "condition_note" => text(&fields.condition_note),
         "shelf" => text(&fields.shelf),
         _ => String::new(),
     }

@@ -163,7 +163,12 @@ mod tests {
         let rates = rates.map(|rate| rate.parse::<TaxRate>().expect("a rate").into());
         taxes.rates = [TaxClass::BOOKS, TaxClass::STANDARD].into_iter().zip(rates).collect();
         taxes.classes = vec![(ItemId(2), TaxClass::STANDARD)];
-        let line = |item, cost| SoldLine { item: ItemId(item), quantity: Quantity::ONE, cost: price(cost) };
+        let line = |item, cost| SoldLine {
+            item: ItemId(item),
+            quantity: Quantity::ONE,
+            cost: price(cost),
+            condition: crate::Condition::New,
+        };
         let amounts = taxes.amounts(&[line(1, book), line(2, other)], price(delivery));
         amounts.rates.iter().map(|rate| (rate.delivery, rate.net, rate.tax_cents)).collect()
     }

@@ -8,7 +8,7 @@
 
 use super::{ItemState, Part, Register, Stamp};
 use crate::tax::TaxClass;
-use crate::{Cover, Format, Isbn, ItemId, Money, Published};
+use crate::{Condition, Cover, Format, Isbn, ItemId, Money, Published};
 use journal::ActorId;
 use serde::de::{self, MapAccess, SeqAccess, Visitor};
 use serde::ser::{SerializeSeq as _, SerializeStruct as _};
@@ -16,30 +16,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::marker::PhantomData;
-
-/// Calls the macro `$do` with the names of all fields that have a stamp.
-macro_rules! with_registers {
-    ($do:ident) => {
-        $do!(
-            title,
-            authors,
-            year,
-            language,
-            topic,
-            cost,
-            isbn,
-            publisher,
-            published,
-            format,
-            description,
-            cover,
-            sku,
-            tax_class,
-            shelf,
-            archived
-        )
-    };
-}
 
 /// A field to be written, and the common stamp, which is omitted.
 struct FieldWithCommonStamp<'a, T>(&'a Register<T>, Stamp);
@@ -73,7 +49,7 @@ impl ItemState {
 impl Serialize for ItemState {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let common = self.common_stamp();
-        let mut state = to.serialize_struct("ItemState", 19)?;
+        let mut state = to.serialize_struct("ItemState", 21)?;
         state.serialize_field("id", &self.id)?;
         state.serialize_field("t", &common)?;
         macro_rules! fields {
@@ -174,6 +150,10 @@ struct Read {
     shelf: Field<String>,
     #[serde(default)]
     archived: Field<bool>,
+    #[serde(default)]
+    condition: Field<Condition>,
+    #[serde(default)]
+    condition_note: Field<String>,
     parts: BTreeMap<ActorId, Part>,
 }
 

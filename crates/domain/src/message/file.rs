@@ -1,6 +1,7 @@
 //! Messages about a file of books as a whole.
 
 use super::FieldName;
+use crate::Money;
 use serde::{Deserialize, Serialize};
 
 /// Why a file, or the rest of it, can't be read.
@@ -127,6 +128,8 @@ pub enum ColumnError {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum OnixError {
+    #[error("{0} applies from {1} on: import the file again on that day")]
+    LaterPrice(Money, String),
     #[error("an XML declaration in the middle of the file")]
     LateDeclaration,
     #[error("this XML is not an ONIX message")]
@@ -187,6 +190,10 @@ pub enum OnixError {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum ReadingNote {
+    #[error(
+        "Pictures that the file names and that are not imported: {0}. `bookend catalog import --covers` imports them"
+    )]
+    PicturesNotImported(u64),
     #[error("Read as an export of {0}")]
     Export(String),
     #[error("Read the sheet {0:?}, and not {1}")]

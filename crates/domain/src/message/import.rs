@@ -1,6 +1,6 @@
 //! Messages about the course of an import, its rows, and the stock.
 
-use crate::{Isbn, ItemId};
+use crate::{Isbn, ItemId, Money};
 use serde::{Deserialize, Serialize};
 
 /// Why an upload or an import has ended early.
@@ -59,6 +59,24 @@ pub enum BookKey {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum RowRemark {
+    #[error(
+        "the barcode {0} is no ISBN, and the article keeps its own number. To scan it, make the barcode its number"
+    )]
+    SecondNumber(String),
+    #[error("the sale price {0} is not taken: the book gets its regular price")]
+    SalePrice(String),
+    #[error("{0:?} only groups the products of other rows")]
+    ProductGroup(String),
+    #[error("{0:?} was not on sale in the other shop ({1})")]
+    OffSale(String, String),
+    #[error(
+        "{0} has the ISBN of book {1}, which costs {2}. Add a column condition: \"new\" changes that book, and \"used\" adds a copy beside it"
+    )]
+    UnclearCopy(String, ItemId, Money),
+    #[error("several books have the ISBN {0}: name one by its number in a column sku")]
+    SeveralOffers(Isbn),
+    #[error("a used or damaged copy needs a number of the shop's own (sku)")]
+    UsedWithoutNumber,
     #[error("{0} fields where the first line names {1}")]
     Width(usize, usize),
     #[error("a book needs an ISBN, a number of the shop's own (sku) or an id, by which it is found again")]

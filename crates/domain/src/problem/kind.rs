@@ -149,6 +149,8 @@ problem_kinds! {
     SavedButUnreadable = "done-unseen",
     /// The price changes so much that the operator has to confirm it.
     PriceJump = "price-jump",
+    /// Several books have this ISBN: name one by its item number.
+    SeveralOffers = "several-offers",
     /// The stock has changed since the operator began to count.
     CountOutdated = "count-outdated",
     /// A note was not written into the record of changes.

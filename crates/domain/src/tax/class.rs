@@ -53,7 +53,7 @@ impl FromStr for TaxClass {
             && name.chars().count() <= Self::MAX_CHARS;
         match name.as_str() {
             "books" | "book" | "bücher" | "buch" => Ok(Self::BOOKS),
-            "standard" | "regelsatz" => Ok(Self::STANDARD),
+            "standard" | "regelsatz" | "other goods" | "andere waren" => Ok(Self::STANDARD),
             _ if is_word => Ok(Self(name.into())),
             _ => Err(ValueError::TaxClass),
         }

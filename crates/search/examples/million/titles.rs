@@ -73,6 +73,7 @@ impl Shop {
     pub(crate) fn book(&mut self, id: u32) -> Document {
         let (title_words, topic) = (self.random.random_range(2..9), self.random.random_range(0..60_u32));
         Document {
+            scope: search::Scope::All,
             id: ItemId(id),
             title: self.text(true, title_words),
             authors: self.text(false, 2),
@@ -101,7 +102,14 @@ impl Shop {
             Filters::default()
         };
         let sort = if self.random.random_range(0..8) == 0 { Sort::PriceUp } else { Sort::Relevance };
-        IndexRequest { query: Query::parse(&typed).unwrap_or_default(), filters, sort, limit: PAGE, after: None }
+        IndexRequest {
+            query: Query::parse(&typed).unwrap_or_default(),
+            filters,
+            sort,
+            limit: PAGE,
+            after: None,
+            by_title: false,
+        }
     }
 
     fn unfinished(&mut self) -> String {

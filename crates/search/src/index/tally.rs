@@ -4,12 +4,12 @@
 //! choice would give.
 
 use super::IndexHits;
-use crate::IndexError;
 use crate::ask::{Filters, IndexRequest, MAX_HITS, Sort};
 use crate::columns::{Columns, Counted, Dictionary};
 use crate::cursor::{Cursor, Key};
 use crate::facets::{BOUNDS, Facets, Fails, bands, sorted};
 use crate::rank::{number, score};
+use crate::{IndexError, Scope};
 use domain::{ItemId, topic};
 use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::Arc;
@@ -175,9 +175,10 @@ impl Part<'_, '_> {
             *book = self.columns.counted[*doc as usize];
         }
         let worst = self.worst();
+        let hidden = if self.tally.ask.by_title { Scope::Offer } else { Scope::Title };
         for (book, (doc, points)) in books.into_iter().zip(self.batch.drain(..)) {
             let sorted = || self.columns.sorted[doc as usize];
-            if !self.tally.count(book, || sorted().price) {
+            if book.has_scope(hidden) || !self.tally.count(book, || sorted().price) {
                 continue;
             }
             let key = match self.tally.ask.sort {

@@ -14,7 +14,7 @@ impl Batch {
             // The same SKU or ISBN means that the request is a retry after a lost answer.
             let is_same = |book: &Book| match &fields.sku {
                 Some(sku) => book.state.sku.value == *sku,
-                None => book.state.isbn.value == fields.isbn,
+                None => book.state.isbn.value == fields.isbn && book.state.sku.value.is_empty(),
             };
             if drawn && there.is_some_and(|book| !is_same(book)) {
                 shelved.taken.push(id);

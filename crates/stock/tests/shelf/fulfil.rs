@@ -326,7 +326,12 @@ fn a_retirement_returns_the_cancelled_copies_of_a_second_sale_once() {
 
 #[test]
 fn a_sale_has_the_price_and_class_that_the_customer_confirmed() {
-    let line = SoldLine { item: BOOK, quantity: Quantity::ONE, cost: Money::from_cents(80).expect("a price") };
+    let line = SoldLine {
+        item: BOOK,
+        quantity: Quantity::ONE,
+        cost: Money::from_cents(80).expect("a price"),
+        condition: domain::Condition::New,
+    };
     let quote = vec![QuoteLine { line, class: TaxClass::STANDARD }];
     let purchase = Purchase { quote, ..Purchase::new(ORDER, Buyer::default(), Basket::single(BOOK, Quantity::ONE)) };
     let Sold::Now(Op::Sell(sale)) = Replica::new(SMALL).shelf.sell(&purchase, 0) else { panic!("not sold") };

@@ -29,7 +29,7 @@ fn placed(order: u128, actor: ActorId, units: u64) -> RecordedSale {
         order: OrderId(Uuid::from_u128(order)),
         number: OrderNumber(26 + u64::try_from(order).expect("small")),
         buyer: Buyer::default(),
-        lines: vec![SoldLine { item: BOOK, quantity, cost: Money::default() }],
+        lines: vec![SoldLine { item: BOOK, quantity, cost: Money::default(), condition: domain::Condition::New }],
         at_ms: 0,
         terms: None,
         taxes: None,

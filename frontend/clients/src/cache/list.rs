@@ -31,6 +31,8 @@ pub enum ListKey {
         /// Maximum number of books.
         limit: usize,
     },
+    /// The books of those of these ISBNs that several have.
+    Offers(Vec<domain::Isbn>),
     /// The newest titles.
     Newest {
         /// Maximum number of books.
@@ -43,6 +45,7 @@ impl ListKey {
     pub fn weight(&self) -> usize {
         match self {
             Self::Books { topic, .. } => 64 + topic.as_ref().map_or(0, |topic| topic.len()),
+            Self::Offers(isbns) => 64 + size_of_val(isbns.as_slice()),
             Self::Newest { .. } | Self::Related { .. } => 64,
         }
     }

@@ -85,6 +85,8 @@ pub(crate) struct DeskLine {
     pub(crate) title: Option<String>,
     /// Its shelf; `null` if it has none or no catalog answers.
     pub(crate) shelf: Option<String>,
+    /// Its condition as sold, such as `new` or `very-good`.
+    pub(crate) condition: &'static str,
     /// The copies that were ordered at first.
     pub(crate) quantity: u32,
     /// The copies that the customer still wants, after cancellations and withdrawals.
@@ -349,6 +351,7 @@ impl DeskLine {
             isbn: sold.and_then(|sold| sold.isbn).or_else(|| book?.isbn.value),
             sku: book.and_then(|book| unless_empty(&book.sku.value)),
             title: sold.map(|sold| sold.title.clone()).or_else(|| Some(book?.title.value.clone())),
+            condition: line.condition.name(),
             shelf: book.and_then(|book| unless_empty(book.shelf())),
             quantity: line.quantity.units(),
             to_pack: order.wanted_units(line.item),

@@ -6,7 +6,7 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::code::Code;
 use domain::sale::{Basket, Line};
-use domain::{IdempotencyKey, Isbn, ItemId, NotValid, OperatorName, Problem, ProblemKind};
+use domain::{IdempotencyKey, Isbn, ItemId, ItemState, NotValid, OperatorName, Problem, ProblemKind, offers};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use serve::Refusal;
 use serve::input::Json;
@@ -17,6 +17,7 @@ use shop::counter::{HandOverError, MAX_COPIES, MAX_RECEIVED_TITLES, derived_key}
 use shop::session::Seen;
 use std::collections::BTreeMap;
 use web::bearer::SellerToken;
+use wire::book::CodeMatch;
 
 /// Books that are looked up at once.
 const CONCURRENT_BOOKS: usize = 16;
@@ -33,6 +34,52 @@ fn key(request: &HttpRequest, by: &OperatorName) -> Result<IdempotencyKey, Probl
     Ok(derived_key(&key, &by.as_str().to_lowercase()))
 }
 
+/// What a request does with a book. It decides among the offers of an ISBN.
+#[derive(Clone, Copy)]
+pub(super) enum Purpose<'a> {
+    Sale(&'a IdempotencyKey),
+    Delivery,
+    Filter,
+}
+
+/// Returns the offer that an ISBN means; `None` if the shop has none for this purpose.
+async fn choose_offer(
+    shop: &Shop,
+    items: &[ItemId],
+    purpose: Purpose<'_>,
+    field: &str,
+) -> Result<Option<ItemId>, Problem> {
+    let books = shop.browse.books_by_id(items.iter().copied()).await?;
+    let books = books.iter().map(|book| book.state());
+    let new = offers::new_book(books.clone()).map(|book| book.id);
+    match purpose {
+        Purpose::Sale(key) if items.len() > 1 => {
+            let mut stocked = shop.counter.stocked_offers(items).await?;
+            // The first attempt may have sold the last copy of an offer. Its repetition must not mean another one.
+            if let Some(order) = shop.counter.earlier_sale(key).await? {
+                for offer in &mut stocked {
+                    offer.copies = order.lines.iter().any(|line| line.item == offer.book.id).into();
+                }
+            }
+            offers::sold_at_till(&stocked).map(Some).ok_or_else(|| several_offers(field, offers::candidates(&stocked)))
+        }
+        Purpose::Sale(_) | Purpose::Filter => Ok(new.or(items.first().copied())),
+        Purpose::Delivery if new.is_none() && books.clone().any(ItemState::is_new) => {
+            Err(several_offers(field, books.filter(|book| book.is_new())))
+        }
+        Purpose::Delivery => Ok(new),
+    }
+}
+
+fn several_offers<'a>(field: &str, candidates: impl Iterator<Item = &'a ItemState>) -> Problem {
+    let describe = |book: &ItemState| {
+        format!("{} (item {}, {}, {})", book.sku.value, book.id, book.condition.value, book.cost.value)
+    };
+    let candidates = candidates.map(describe).collect::<Vec<_>>().join(", ");
+    let detail = format!("{field}: several books have this ISBN. Name one by its sku: {candidates}.");
+    Problem::definite(409, ProblemKind::SeveralOffers, detail).at(field)
+}
+
 /// Returns the book with this ISBN, item number or id. `path` leads to these fields in the request.
 pub(super) async fn find_book(
     shop: &Shop,
@@ -40,16 +87,23 @@ pub(super) async fn find_book(
     sku: Option<&str>,
     item: Option<ItemId>,
     path: &str,
+    purpose: Purpose<'_>,
 ) -> Result<ItemId, Problem> {
+    let choose = async |field, items: Vec<ItemId>| {
+        Ok::<_, Problem>((field, choose_offer(shop, &items, purpose, &format!("{path}{field}")).await?))
+    };
     let (field, found) = match (isbn, sku.map(str::trim), item) {
-        (Some(isbn), None, None) => ("isbn", shop.inventory.by_isbn(read_isbn(isbn, path)?).await?),
+        (Some(isbn), None, None) => choose("isbn", shop.inventory.by_isbn(read_isbn(isbn, path)?).await?).await?,
         (None, Some(sku), None) if sku.is_empty() || sku.chars().count() > MAX_SKU_LENGTH => ("sku", None),
         (None, Some(sku), None) => match shop.inventory.by_sku(sku).await? {
             Some(item) => ("sku", Some(item)),
             None if Code::read(sku).has_other_layout() => {
                 return Err(Problem::invalid(&format!("{path}sku"), OTHER_LAYOUT));
             }
-            None => ("sku", shop.browse.by_code(sku).await?),
+            None => match shop.browse.by_code(sku).await? {
+                CodeMatch::OwnNumber(item) => ("sku", Some(item)),
+                offers => choose("sku", offers.items()).await?,
+            },
         },
         (None, None, Some(item)) => match shop.browse.book(item, &Seen::default()).await.map_err(Problem::from) {
             Ok(_) => ("item", Some(item)),
@@ -75,7 +129,11 @@ fn read_isbn(text: &str, path: &str) -> Result<Isbn, Problem> {
 }
 
 /// Returns the copies of each book. Nothing is booked unless all books are known.
-async fn copies_by_book(shop: &Shop, lines: Vec<BookLine>) -> Result<BTreeMap<ItemId, u32>, Problem> {
+async fn copies_by_book(
+    shop: &Shop,
+    lines: Vec<BookLine>,
+    purpose: Purpose<'_>,
+) -> Result<BTreeMap<ItemId, u32>, Problem> {
     if !(1..=MAX_RECEIVED_TITLES).contains(&lines.len()) {
         return Err(Problem::invalid("lines", format!("lines has 1 to {MAX_RECEIVED_TITLES} entries.")));
     }
@@ -86,6 +144,7 @@ async fn copies_by_book(shop: &Shop, lines: Vec<BookLine>) -> Result<BTreeMap<It
             line.sku.as_deref(),
             line.item.map(ItemId),
             &format!("lines[{index}]."),
+            purpose,
         )
         .await?;
         Ok::<_, Problem>((item, line.quantity.unwrap_or(1)))
@@ -116,8 +175,8 @@ pub(super) async fn hand_over(
     Json(BookLines { lines }): Json<BookLines>,
 ) -> Result<HttpResponse, Refusal> {
     let key = key(&request, &by)?;
-    let basket =
-        basket(copies_by_book(&shop, lines).await?).map_err(|error| Problem::named(format!("lines: {error}.")))?;
+    let basket = basket(copies_by_book(&shop, lines, Purpose::Sale(&key)).await?)
+        .map_err(|error| Problem::named(format!("lines: {error}.")))?;
     let order = shop.counter.hand_over(&key, basket, &by).await.map_err(|error| match error {
         HandOverError::Purchase(error) => basket_problem(&error),
         HandOverError::Step(problem) => problem,
@@ -133,7 +192,7 @@ pub(super) async fn receive(
     Json(BookLines { lines }): Json<BookLines>,
 ) -> Result<HttpResponse, Refusal> {
     let key = key(&request, &by)?;
-    let copies = copies_by_book(&shop, lines).await?;
+    let copies = copies_by_book(&shop, lines, Purpose::Delivery).await?;
     let mut books = Vec::new();
     let mut failures = Vec::new();
     for (item, result) in shop.counter.receive(&key, &copies, &by).await {

@@ -42,6 +42,7 @@ fn example_order() -> DeskOrder {
         sku: None,
         title: Some("Pride and Prejudice".into()),
         shelf: Some("Novels A".into()),
+        condition: "new",
         quantity: 2,
         to_pack: 2,
         returned: 0,
@@ -282,7 +283,8 @@ pub(super) fn hand_over() -> Described {
         "deskCounterSale",
         "Take books that were sold at the counter out of stock",
         "All lines or none: up to 100 books with up to 100 copies each. The order has no customer, payment, invoice or mail, \
-         because the till takes the money. The same key returns the same order; with other books it is refused (422).",
+         because the till takes the money. The same key returns the same order; with other books it is refused (422). \
+         An ISBN means the new book while it has copies, or else the only used one (409, `several-offers`, if there are more).",
     )
     .takes([required_key("The till's receipt number. It must never come again for a token with this name.", "2027-000815")])
     .takes_body(lines("The books."))
@@ -302,6 +304,7 @@ pub(super) fn receive() -> Described {
     .takes([required_key("The supplier and the number of the delivery note.", "wholesaler-4711")])
     .takes_body(lines("The books."))
     .answers(200, "All books are in stock.", &ReceivedBooks { books: vec![book] })
+    .refuses(&[(409, ProblemKind::SeveralOffers, "lines[0].isbn: several books have this ISBN.")])
     .refuses(&[NO_BOOK, WRONG_MEDIA_TYPE, (422, ProblemKind::KeyReused, "This key was used for another number of copies.")])
 }
 

@@ -1,7 +1,7 @@
 //! Lists and searches of orders, and the orders that have changed since a cursor.
 
 use super::bodies::{DeskOrder, DeskOrders, OrderChanges};
-use super::counter::find_book;
+use super::counter::{Purpose, find_book};
 use super::respond;
 use actix_web::HttpResponse;
 use actix_web::web::Data;
@@ -70,7 +70,7 @@ impl OrdersQuery {
             tab.ok_or_else(|| Problem::invalid("list", format!("list is one of {}.", list_names().join(", "))))?;
         let book = match (self.isbn.as_deref(), self.sku.as_deref(), self.item) {
             (None, None, None) => None,
-            (isbn, sku, item) => Some(find_book(shop, isbn, sku, item.map(ItemId), "").await?),
+            (isbn, sku, item) => Some(find_book(shop, isbn, sku, item.map(ItemId), "", Purpose::Filter).await?),
         };
         Ok(OrderFilter { tab, period: self.period(shop)?, handover: self.handover, payment: self.payment, book })
     }

@@ -29,6 +29,7 @@ impl ItemRow {
         let facts = [
             state.map(|state| texts.authors(&state.authors.value)),
             sold_isbn.or_else(|| state?.isbn.value).map(|isbn| format!("ISBN {isbn}")),
+            state.filter(|state| !state.is_new()).map(|state| texts.desk_scan().item_number(&state.sku.value)),
             state.filter(|state| !state.shelf().is_empty()).map(|state| words.shelf(state.shelf())),
         ];
         let facts: Vec<String> = facts.into_iter().flatten().filter(|fact| !fact.is_empty()).collect();

@@ -158,7 +158,7 @@ async fn find_books(shop: &Shop, texts: Texts, text: &str) -> Option<BookResults
     let seen = Seen::default();
     let request = SearchRequest { q: Code::read(text).to_string(), limit: MAX_BOOKS, ..SearchRequest::default() };
     // A code also finds an archived book, and needs no search index.
-    let by_code = async { shop.browse.book(shop.browse.by_code(text).await.ok()??, &seen).await.ok() };
+    let by_code = async { shop.browse.book(*shop.browse.by_code(text).await.ok()?.items().first()?, &seen).await.ok() };
     let (named, found) = futures::join!(by_code, shop.browse.search(request, &seen));
     let named = named.map(|found| found.value);
     let mut results = BookResults { rows: named.iter().map(|book| book_row(shop, texts, book)).collect(), more: None };
@@ -182,13 +182,13 @@ fn book_row(shop: &Shop, texts: Texts, book: &Book) -> BookRow {
     let state = book.state();
     let details = [
         Some(texts.authors(&state.authors.value)).filter(|authors| !authors.is_empty()),
-        state.isbn.value.map(|isbn| isbn.to_string()),
+        Some(state.number()).filter(|number| !number.is_empty()),
         (!state.shelf().is_empty()).then(|| texts.desk_lists().shelf(state.shelf())),
     ];
     BookRow {
         id: state.id,
         cover: cover_href(book),
-        title: state.title.value.clone(),
+        title: texts.offer_title(state),
         details: details.into_iter().flatten().collect::<Vec<_>>().join(" · "),
         stock: match state.count() {
             _ if state.is_archived() => texts.desk_lists().archived().into(),

@@ -128,7 +128,7 @@ fn invoices(dialect: Dialect, report: &Report, currency: &str) -> String {
 
 fn reorder(dialect: Dialect, sold: &[(Arc<Book>, u64)], report: &Report) -> String {
     let mut table = dialect.row(["id", "isbn", "title", "authors", "publisher", "sold", "left", "written_off"]);
-    for (book, copies) in sold {
+    for (book, copies) in sold.iter().filter(|(book, _)| book.state().is_new()) {
         let book = book.state();
 
         table += &dialect.row([

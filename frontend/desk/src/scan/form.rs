@@ -11,6 +11,8 @@ const MAX_CODES: usize = 50;
 pub(super) enum Action {
     /// Add a copy of a book that was chosen by its title.
     Add(ItemId),
+    /// One of the copies with this ISBN is of this book.
+    Choose(ItemId, Article),
     More(Article),
     Fewer(Article),
     Remove(Article),
@@ -41,6 +43,10 @@ impl Action {
         let (word, argument) = value.split_once(' ').unwrap_or((value, ""));
         Some(match word {
             "add" => Self::Add(argument.parse().ok()?),
+            "choose" => {
+                let (item, code) = argument.split_once(' ')?;
+                Self::Choose(item.parse().ok()?, code.parse().ok()?)
+            }
             "more" => Self::More(argument.parse().ok()?),
             "fewer" => Self::Fewer(argument.parse().ok()?),
             "remove" => Self::Remove(argument.parse().ok()?),

@@ -2,7 +2,8 @@
 
 use super::Visit;
 use super::code::{is_keepable, to_keep};
-use super::list::{Article, ListError, ScanLine};
+use super::list::{Article, ListError, Mode, ScanLine};
+use super::offers::Meaning;
 use super::page::{Choice, Report};
 use actix_web::http::StatusCode;
 use domain::code::Code;
@@ -52,7 +53,11 @@ impl Visit<'_> {
         let visit = &*self;
         let identify = |line: ScanLine| async move {
             let Article::Unknown(code) = &line.article else { return None };
-            let item = visit.shop.browse.by_code(code).await.ok()??;
+            let Ok(Meaning::Book(item)) = visit.meaning(code).await else { return None };
+            // A question stays, even if a sale has meanwhile left only one offer.
+            if visit.list.mode != Mode::Receive && visit.shop.browse.by_code(code).await.ok()?.items().len() > 1 {
+                return None;
+            }
             let stock = visit.stock_of(item).await.ok()??;
             Some((line.article, ScanLine { article: Article::Book(item), copies: line.copies, stock: Some(stock) }))
         };
@@ -75,8 +80,17 @@ impl Visit<'_> {
             self.refuse_change(ListError::Sent);
             return Ok(());
         }
-        if let Some(item) = self.shop.browse.by_code(typed).await? {
-            return self.add_book(item).await;
+        match self.meaning(typed).await? {
+            Meaning::Book(item) => return self.add_book(item).await,
+            Meaning::Choice(_) => {
+                let words = self.texts.used_books();
+                self.report = Report::problem(StatusCode::OK, words.which_copy(), words.choose_on_list());
+                self.change(|list| {
+                    list.add(ScanLine { article: Article::Unknown(code.to_string()), copies: 1, stock: None })
+                });
+                return Ok(());
+            }
+            Meaning::OnlyUsed | Meaning::Unknown => {}
         }
         let texts = self.texts.desk_scan();
         if code.has_other_layout() {

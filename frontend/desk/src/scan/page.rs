@@ -208,7 +208,7 @@ impl Visit<'_> {
         Some(self.texts.money(amounts.total_cents(), &self.shop.currency))
     }
 
-    async fn book(&self, item: Option<ItemId>) -> Option<Arc<Book>> {
+    pub(super) async fn book(&self, item: Option<ItemId>) -> Option<Arc<Book>> {
         Some(self.shop.browse.book(item?, &Seen::default()).await.ok()?.value)
     }
 
@@ -306,7 +306,7 @@ impl Visit<'_> {
             return UnscannedPart { hint: texts.no_catalog(), ..UnscannedPart::default() };
         };
         let rows = found.books.iter().map(|(book, shelf)| UnscannedRow {
-            title: book.title.value.clone(),
+            title: self.texts.offer_title(book),
             numbers: numbers(self, book),
             expected: self.expected_copies(*shelf),
             line: ScanLine { article: Article::Book(book.id), copies: 0, stock: Some(shelf.copies()) }.to_string(),

@@ -1,6 +1,7 @@
 //! A line of the list as the page shows it: the book, what the stock says about it, and the way out of a refusal.
 
 use super::list::{Article, Mode, ScanLine};
+use super::offers::Meaning;
 use super::page::{Button, Link};
 use super::{Visit, encode, fresh_key, href};
 use crate::access::role;
@@ -34,14 +35,14 @@ impl Caption {
         let price = texts.money(state.cost.value.cents().into(), &visit.shop.currency);
         let details = [joined([texts.authors(&state.authors.value), price]), numbers(visit, state)];
         let details = details.into_iter().filter(|line| !line.is_empty()).collect();
-        Self { cover: cover_href(book), title: state.title.value.clone(), details }
+        Self { cover: cover_href(book), title: texts.offer_title(state), details }
     }
 }
 
 /// Returns the ISBN or the item number of a book, and its shelf.
 pub(super) fn numbers(visit: &Visit<'_>, book: &ItemState) -> String {
     let texts = visit.texts.desk_scan();
-    let number = match book.isbn.value {
+    let number = match book.isbn.value.filter(|_| book.is_new()) {
         Some(isbn) => texts.isbn(isbn),
         None if book.sku.value.is_empty() => String::new(),
         None => texts.item_number(&book.sku.value),
@@ -89,7 +90,7 @@ impl Visit<'_> {
         let row = Row { article: line.article.to_string(), copies: line.copies, removal, ..Row::default() };
         let item = match &line.article {
             Article::Book(item) => *item,
-            Article::Unknown(code) => return self.unknown_row(code, row),
+            Article::Unknown(code) => return self.code_row(code, row).await,
         };
         let unnamed = || Caption { title: self.texts.unnamed_book(item), ..Caption::default() };
         let caption = book.map_or_else(unnamed, |book| Caption::new(self, book));
@@ -106,6 +107,22 @@ impl Visit<'_> {
             }
             (Mode::Count, Some(standing)) => self.count_row(item, line, standing, row).await,
             (Mode::Receive | Mode::Count, None) => row,
+        }
+    }
+
+    async fn code_row(&self, code: &str, row: Row) -> Row {
+        let row = self.unknown_row(code, row);
+        match self.meaning(code).await {
+            Ok(Meaning::Choice(books)) => self.choice_row(&books, row),
+            Ok(Meaning::Book(item)) => match self.book(Some(item)).await {
+                Some(book) => self.choice_row(std::slice::from_ref(book.state()), row),
+                None => row,
+            },
+            Ok(Meaning::OnlyUsed) => Row {
+                advice: row.advice.map(|advice| Advice { lead: self.texts.used_books().only_used(), ..advice }),
+                ..row
+            },
+            Ok(Meaning::Unknown) | Err(_) => row,
         }
     }
 

@@ -97,6 +97,9 @@ pub(crate) async fn change(
 ) -> Result<HttpResponse, PageRefusal> {
     let form = ArchiveForm(fields);
     let texts = visitor::texts(&request);
+    if form.value("what") == "labels" {
+        return Ok(see_other(&format!("/desk/books/labels?books={}", format_ids(form.books()))));
+    }
     let action = form.action().ok_or_else(|| Problem::invalid("what", texts.desk_books().unreadable_form()))?;
     let view: ListView = serve::input::parse_pairs(form.value("view").as_bytes())?;
     let books = form.books();

@@ -4,7 +4,7 @@ use domain::{BookField, ItemState};
 use text::Texts;
 
 /// The fields of files, in the order in which staff choose among them.
-pub(crate) const FIELDS: [BookField; 16] = [
+pub(crate) const FIELDS: [BookField; 18] = [
     BookField::Isbn,
     BookField::Sku,
     BookField::Id,
@@ -21,6 +21,8 @@ pub(crate) const FIELDS: [BookField; 16] = [
     BookField::Language,
     BookField::Format,
     BookField::Description,
+    BookField::Condition,
+    BookField::ConditionNote,
 ];
 
 /// Returns the labels and values of what is known about the edition.
@@ -28,6 +30,7 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, Stri
     let details = [
         (BookField::Isbn, book.isbn.value.map(|isbn| isbn.to_string())),
         (BookField::Sku, Some(book.sku.value.clone())),
+        (BookField::ConditionNote, Some(book.condition_note.value.clone())),
         (BookField::Shelf, Some(book.shelf().to_owned())),
         (BookField::Topic, Some(text::shown_topic(&book.topic.value).to_owned())),
         (BookField::Publisher, Some(book.publisher.value.clone())),

@@ -94,6 +94,7 @@ fn field_line(FieldChange { field, was, now }: &FieldChange, texts: Texts, curre
             BookField::Format => value.parse().ok().map(|format| texts.format_name(format).to_owned()),
             BookField::Published => value.parse().ok().map(|date| texts.date(date)),
             BookField::TaxClass => value.parse().ok().map(|class| tax_class_name(texts, &class)),
+            BookField::Condition => domain::Condition::from_name(value).map(|grade| texts.condition(grade).to_owned()),
             BookField::Language => Some(texts.language_name(value)),
             _ => None,
         };

@@ -69,7 +69,9 @@ pub(super) fn findings(texts: Texts, status: &Status) -> Vec<Findings> {
     let books = |number| words.books().format(number);
     let preview = status.preview.clone().unwrap_or_default();
     let deleted = if status.preview.is_some() { &preview.deletions } else { &status.deletions };
+    let conflicts = if preview.conflicts.is_empty() { 0 } else { preview.unusable };
     let lists = [
+        (words.unusable(), conflicts, words.rows().format(conflicts) + ".", &preview.conflicts),
         (words.retitled(), preview.retitled, books(preview.retitled) + ".", &preview.titles),
         (words.deleted(), deleted.number, words.deleted_hint(books(deleted.number)), &deleted.first),
         (words.uncounted(), status.uncounted, words.uncounted_hint(books(status.uncounted)), &status.not_counted),

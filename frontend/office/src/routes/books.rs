@@ -1,6 +1,6 @@
 //! The routes of books, imports and the record of changes.
 
-use crate::{book_form, book_list, books, changes, cover, imports};
+use crate::{book_form, book_list, books, changes, cover, imports, labels};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -14,6 +14,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(books::samples::show)
             .post(books::samples::change)
             .example("token=x&what=bring-back"),
+        page_at("/desk/books/labels").read(labels::show),
         page_at("/desk/books/new")
             .body_up_to(book_form::FORM_BYTES)
             .read(book_form::show)

@@ -120,7 +120,7 @@ impl Browse {
         self.list(ListKey::Newest { limit }, seen).await
     }
 
-    async fn list(&self, key: ListKey, seen: &Seen) -> Answer<Found<Vec<Arc<Book>>>> {
+    pub(super) async fn list(&self, key: ListKey, seen: &Seen) -> Answer<Found<Vec<Arc<Book>>>> {
         let cached = self.0.cache.list(&key).map(|list| (Arc::clone(&list), list.asked_at()));
         let found = self.fresh(cached, || self.fetch_list(&key)).await?;
         let books = match self.newer_books(&found.value, seen).await {
@@ -140,6 +140,7 @@ impl Browse {
                     inner.catalogs.books(topic.as_deref(), *below, *after, *limit).await?
                 }
                 ListKey::Related { item, limit } => inner.catalogs.related(*item, *limit).await?,
+                ListKey::Offers(isbns) => inner.catalogs.offers(isbns).await?,
                 ListKey::Newest { limit } => inner.catalogs.newest(*limit).await?,
             };
             let books = inner.cache.absorb_all(states, asked_at);

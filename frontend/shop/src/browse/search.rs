@@ -61,7 +61,8 @@ impl Browse {
         if typed.trim().is_empty() {
             return Ok(Vec::new());
         }
-        let request = SearchRequest { q: typed.to_owned(), limit: MAX_SUGGESTIONS, ..SearchRequest::default() };
+        let request =
+            SearchRequest { q: typed.to_owned(), limit: MAX_SUGGESTIONS, by_title: true, ..SearchRequest::default() };
         let found = self.search_part(&request, &Seen::default()).await?;
         let suggestion = |book: &Arc<Book>| {
             let v1::Book { id, title, authors, .. } = v1::Book::from(book.state());

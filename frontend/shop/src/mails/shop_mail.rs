@@ -41,7 +41,10 @@ pub(crate) fn shop_mail(
         let current =
             order.lines.iter().zip(books).find(|(line, _)| line.item == item).and_then(|(_, book)| book.as_ref());
         let current = current.filter(|_| order.sold_book(item).is_none());
-        current.map_or_else(|| texts.sold_title(order, item), |book| book.state().title.value.clone())
+        current.map_or_else(
+            || texts.sold_title(order, item),
+            |book| texts.with_condition(&book.state().title.value, order.sold_condition(item)),
+        )
     };
     let (lines, total) = match mail {
         ShopMail::Withdrawn(before) => {

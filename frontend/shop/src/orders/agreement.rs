@@ -116,6 +116,7 @@ impl Trade {
                 item: ItemId(item),
                 quantity: (*copies).try_into().expect("a quantity"),
                 cost: Money::from_cents(price * unit).expect("a price"),
+                condition: domain::Condition::New,
             },
             class: CLASSES[*class].parse().expect("a class"),
         };

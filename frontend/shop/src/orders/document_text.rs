@@ -7,26 +7,16 @@ mod layout;
 mod sheet;
 pub(super) mod wording;
 
+use crate::fonts::FONTS;
 use crate::settings::appearance::Logo;
 use bytes::Bytes;
 use domain::billing::Document;
 use domain::order::Order;
-use pdf::{Fonts, Typeface};
-use std::sync::LazyLock;
 use text::Texts;
 
 pub use format_2::PlainDocument;
 pub use pdf::MissingCharacters;
 pub use sheet::{Addressee, Sheet};
-
-static FONTS: LazyLock<Fonts> = LazyLock::new(|| {
-    let file = |typeface| match typeface {
-        Typeface::Sans => include_bytes!("../../../fonts/DejaVuSans.ttf").as_slice(),
-        Typeface::Bold => include_bytes!("../../../fonts/DejaVuSans-Bold.ttf").as_slice(),
-        Typeface::Serif => text::FONT_FILE,
-    };
-    Fonts::new(file, pdf::font_folders()).expect("the fonts are part of the program")
-});
 
 /// Returns `Invoice A3F9C1-2026-000123`.
 pub fn title(texts: Texts, document: &Document) -> String {

@@ -124,7 +124,7 @@ impl OrderReader {
         let (books, is_indexed) = join(self.books_with(&search.title_words, text), self.customers.index_latest()).await;
         let is_complete = is_indexed && books.is_some();
         search.books = books.unwrap_or_default();
-        search.books.extend(self.browse.by_code(text).await.ok().flatten());
+        search.books.extend(self.browse.by_code(text).await.unwrap_or_default().items());
         let page = self.open_page(self.orders.search(&SearchQuery { search, page }).await?).await;
         Ok(OrderPage { stale: page.stale || !is_complete, ..page })
     }

@@ -192,7 +192,12 @@ pub(super) mod tests {
 
     /// Returns the receipt of an order of one unit of each of these books, without the books' states.
     pub(in crate::session) fn receipt(items: RangeInclusive<u32>, seq: u64) -> Receipt {
-        let line = |item| SoldLine { item: ItemId(item), quantity: Quantity::ONE, cost: Money::default() };
+        let line = |item| SoldLine {
+            item: ItemId(item),
+            quantity: Quantity::ONE,
+            cost: Money::default(),
+            condition: domain::Condition::New,
+        };
         let order = Order {
             id: OrderId(Uuid::from_u128(1)),
             number: OrderNumber(26),

@@ -6,6 +6,7 @@
 use super::TopicLink;
 use super::card::Card;
 use super::checkout::{Source, parse_quantity};
+use super::copy_choice::CopyChoice;
 use super::edition::{self, Fact, Property};
 use super::form::{Visit, signed_out, verify_form_session};
 use super::live::Offer;
@@ -21,7 +22,7 @@ use domain::{IdempotencyKey, ItemId, ItemState, Problem, Quantity};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
-use shop::browse::{Book, Found};
+use shop::browse::{Book, Found, Title};
 use shop::checkout::{KeyedPurchase, PurchaseError};
 use shop::session::Session;
 use std::sync::Arc;
@@ -56,6 +57,10 @@ struct BookPage {
     related: Vec<Card>,
     cover: String,
     offer: Offer,
+    /// Empty for a new book without other offers.
+    choices: Vec<CopyChoice>,
+    /// The address of the lead, if that is another book.
+    canonical: Option<String>,
     price_note: PriceNote,
     /// The address of the events that update the offer.
     events: String,
@@ -257,6 +262,7 @@ async fn show_again(
 
 /// Content of the page that is not in the book's state.
 struct PageExtras {
+    title: Title,
     related: Vec<Card>,
     stock: StockWords,
     /// The shop's origin, if the request names it.
@@ -266,11 +272,17 @@ struct PageExtras {
 /// Loads the content beside the book. Related books that can't be loaded are left out.
 async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, request: &HttpRequest) -> PageExtras {
     let (texts, state) = (visitor::texts(request), found.value.state());
-    let (related, stock) =
-        futures::join!(shop.browse.related(state.id, MAX_RELATED, &session.seen), stock_of(shop, state));
+    let (title, related, stock) = futures::join!(
+        shop.browse.title(&found.value, &session.seen),
+        shop.browse.related(state.id, MAX_RELATED, &session.seen),
+        stock_of(shop, state)
+    );
     let related = related.map_or_else(|_| Vec::new(), |related| related.value);
+    let mut related = shop.browse.leads(&related, &session.seen).await;
+    related.retain(|other| title.offers().all(|offer| offer.id != other.book.id()));
     PageExtras {
-        related: related.iter().map(|book| Card::from_book(texts, book, &shop.currency)).collect(),
+        title,
+        related: related.iter().map(|book| Card::from_title(texts, book, &shop.currency)).collect(),
         stock,
         origin: visitor::origin(request),
     }
@@ -304,7 +316,12 @@ fn render(
     attempt: Attempt,
 ) -> HttpResponse {
     let texts = visitor::texts(request);
-    let PageExtras { related, stock, origin } = extras;
+    let PageExtras { title, related, stock, origin } = extras;
+    let choices = CopyChoice::all(texts, &title, &shop.currency);
+    let canonical = title
+        .lead()
+        .filter(|_| !title.is_lead())
+        .map(|lead| format!("{}/books/{}", origin.as_deref().unwrap_or_default(), lead.id));
     let Attempt { quantity, notice, new_price, key } = attempt;
     let origin = origin.as_deref();
     let state = found.value.state();
@@ -328,6 +345,8 @@ fn render(
             linked_data: edition::linked_data(state, stock, &shop.currency, origin),
             related,
             cover: cover_href(&found.value),
+            choices,
+            canonical,
             offer: Offer::from_state(shop, texts, state, stock, FORM),
             price_note: PriceNote::new(shop, texts, &[state.tax_class()]),
             events: format!("/books/{}/events", state.id),

@@ -1,7 +1,7 @@
 //! The edition of a book for people and machines: facts in words, Open Graph and schema.org.
 
-use domain::ItemState;
 use domain::money::currency_code;
+use domain::{Condition, ItemState};
 use serde_json::{Value, json};
 use shop::browse::Book;
 use shop::cover;
@@ -93,11 +93,16 @@ pub(super) fn linked_data(state: &ItemState, stock: StockWords, currency: &str, 
         StockWords::LastCopy | StockWords::Few(_) | StockWords::HeldElsewhere => "LimitedAvailability",
         StockWords::InStock => "InStock",
     };
+    let condition = match state.condition.value {
+        Condition::New => "New",
+        Condition::Damaged => "Damaged",
+        Condition::LikeNew | Condition::VeryGood | Condition::Good | Condition::Acceptable | Condition::Used => "Used",
+    };
     let mut offer = json!({
         "@type": "Offer",
         "price": state.cost.value.to_string(),
         "availability": format!("https://schema.org/{available}"),
-        "itemCondition": "https://schema.org/NewCondition",
+        "itemCondition": format!("https://schema.org/{condition}Condition"),
     });
     if let Some(code) = currency_code(currency) {
         offer["priceCurrency"] = code.into();

@@ -14,7 +14,7 @@ use askama::Template;
 use choices::{Chosen, Facet, Sorting};
 use domain::Problem;
 use shop::Shop;
-use shop::browse::Results;
+use shop::browse::{Results, Title};
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -63,9 +63,10 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let mut found = if chosen.is_empty() {
         FindPage::empty(&request, &chosen)
     } else {
-        let search = SearchRequest { limit: PAGE, ..chosen.to_request()? };
+        let search = SearchRequest { limit: PAGE, by_title: true, ..chosen.to_request()? };
         let results = shop.browse.search(search, &visit.session.seen).await?.value;
-        FindPage::from_results(&request, texts, &chosen, &results, &shop.currency)
+        let titles = shop.browse.with_offers(&results.books, &visit.session.seen).await;
+        FindPage::from_results(&request, texts, &chosen, &results, &titles, &shop.currency)
     };
     found.frame = found.frame.with_session(&shop, &visit.session);
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &found)))
@@ -90,7 +91,14 @@ impl FindPage {
         }
     }
 
-    fn from_results(request: &HttpRequest, texts: Texts, chosen: &Chosen, results: &Results, currency: &str) -> Self {
+    fn from_results(
+        request: &HttpRequest,
+        texts: Texts,
+        chosen: &Chosen,
+        results: &Results,
+        titles: &[Title],
+        currency: &str,
+    ) -> Self {
         let query = chosen.q.trim().to_owned();
         let title = if query.is_empty() { texts.search().books() } else { &query };
         let meant = results.meant.as_ref().map(|words| {
@@ -103,7 +111,7 @@ impl FindPage {
             frame: Frame::titled(request, title).searching(&query).unlisted(),
             has_query: true,
             total: texts.titles(results.total),
-            books: results.books.iter().map(|book| Card::from_book(texts, book, currency)).collect(),
+            books: titles.iter().map(|book| Card::from_title(texts, book, currency)).collect(),
             facets: choices::facets(texts, chosen, &results.facets, currency),
             sorting: choices::sorting(texts, chosen),
             meant,

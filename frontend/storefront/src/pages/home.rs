@@ -43,7 +43,8 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let (settings, seen) = (shop.settings.current(), &visit.session.seen);
     let picks = join_all(settings.picks().into_iter().map(|id| shop.browse.offered_book(id, seen)));
-    let (topics, newest, picks) = futures::join!(shop.browse.topics(), shop.browse.newest(NEW_TITLES, seen), picks);
+    let (topics, newest, picks) =
+        futures::join!(shop.browse.topics(), shop.browse.newest_titles(NEW_TITLES, seen), picks);
     let (topics, newest) = (topics.map_err(Problem::from)?, newest.map_err(Problem::from)?);
     let titles: u64 = topics.value.iter().map(|topic| topic.titles).sum();
     let topics = if has_topics(&topics.value) { children(&topics.value, None) } else { Vec::new() };
@@ -51,9 +52,11 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 
     // A pick that is archived or can't be read is left out.
     let picks: Vec<_> = picks.into_iter().flatten().map(|found| found.value).collect();
-    let books = picks.iter().chain(newest.value.iter()).enumerate();
+    let mut picks = shop.browse.with_offers(&picks, seen).await;
+    picks.retain(|pick| pick.lead().is_some());
+    let books = picks.iter().chain(&newest).enumerate();
     let mut cards =
-        books.map(|(at, book)| Card { in_sight: at < IN_SIGHT, ..Card::from_book(texts, book, &shop.currency) });
+        books.map(|(at, book)| Card { in_sight: at < IN_SIGHT, ..Card::from_title(texts, book, &shop.currency) });
     let headline = settings.text(Setting::Headline);
     let title = if headline.is_empty() { settings.name().into() } else { format!("{} · {headline}", settings.name()) };
     let home = Home {

@@ -123,7 +123,9 @@ impl LineWords {
             item: item.to_string(),
             href: format!("/books/{item}"),
             cover: lookup.as_ref().map(|found| cover_href(&found.value)),
-            title: book.as_ref().map_or_else(|| texts.unnamed_book(item), |book| book.title.clone()),
+            title: book
+                .as_ref()
+                .map_or_else(|| texts.unnamed_book(item), |book| texts.with_condition(&book.title, book.condition)),
             authors: book.as_ref().map(|book| texts.authors(&book.authors.join(";"))).unwrap_or_default(),
             price,
             sum,

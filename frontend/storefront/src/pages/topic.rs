@@ -60,9 +60,12 @@ pub(super) async fn topic(
     let after = after.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0);
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let seen = &visit.session.seen;
-    let (part, topics) = futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, seen), shop.browse.topics());
-    let part = part.map_err(Problem::from)?.value;
-    if part.books.is_empty() && after.is_none() {
+    let (part, topics) = futures::join!(shop.browse.titles_below(&topic, after, PAGE, seen), shop.browse.topics());
+    let (titles, next) = part.map_err(Problem::from)?;
+    // A topic whose used copies are all sold still has its link on other pages.
+    let is_known =
+        topics.as_ref().is_ok_and(|all| all.value.iter().any(|one| domain::topic::holds(&topic, &one.topic)));
+    if titles.is_empty() && after.is_none() && !is_known {
         return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     let href = topic_href(&topic);
@@ -76,8 +79,8 @@ pub(super) async fn topic(
             below: topics.map_or_else(|_| Vec::new(), |topics| below(texts, &topics.value, &topic)),
             topic: domain::topic::name(label).to_owned(),
             more: texts.browse().more_of_topic(domain::topic::name(label)),
-            books: part.books.iter().map(|book| Card::from_book(texts, book, &shop.currency)).collect(),
-            next: part.next.map(|last| format!("{href}?cursor={}", Cursor(last))),
+            books: titles.iter().map(|book| Card::from_title(texts, book, &shop.currency)).collect(),
+            next: next.map(|last| format!("{href}?cursor={}", Cursor(last))),
             first: after.map(|_| href),
         },
     );

@@ -10,6 +10,7 @@ use wire::search::{Choice, Facets, PriceBand, SearchRequest, SearchResult};
 
 fn document(state: &ItemState) -> Document {
     Document {
+        scope: search::Scope::All,
         id: state.id,
         title: state.title.value.clone(),
         authors: state.authors.value.clone(),

@@ -126,6 +126,8 @@ wording! {
         UnknownCurrency(others, code):
             en "there is one in {others}, and the currency of the shop is not known. With the currency {code} under “More options”, its number is taken as it is",
             de "steht in {others} da, und die Währung des Shops ist nicht bekannt. Mit der Währung {code} unter „Weitere Optionen“ wird die Zahl unverändert übernommen";
+        LaterPrice(price, day):
+            de "{price} gilt ab {day}: Importieren Sie die Datei an diesem Tag noch einmal";
     }
 }
 
@@ -140,5 +142,7 @@ wording! {
         RepairedLetters(n): de "Buchstaben, die nicht UTF-8 waren und als Windows-1252 gelesen wurden: {n}";
         IgnoredColumns(names): de "Nicht importierte Spalten: {names}";
         StrayCells(n): de "Zellen in Spalten ohne Namen wurden nicht importiert; die erste steht in Zeile {n}";
+        PicturesNotImported(n):
+            de "Bilder, die die Datei nennt und die nicht importiert werden: {n}. `bookend catalog import --covers` importiert sie";
     }
 }

@@ -78,6 +78,20 @@ wording! {
         Retitled(old, new): de "{old:?} wird zu {new:?}";
         Deleted(title, id, n): de "{title:?} (Buch {id}), zu verkaufen: {n}";
         DeletesUnknown: de "löscht ein Buch, das dieser Shop nicht hat";
+        UsedWithoutNumber:
+            de "ein gebrauchtes oder beschädigtes Exemplar braucht eine eigene Nummer";
+        SeveralOffers(isbn):
+            de "mehrere Bücher haben die ISBN {isbn}: Nennen Sie eines in einer Spalte Artikelnummer";
+        UnclearCopy(sku, item, price):
+            de "{sku} hat die ISBN von Buch {item}, das {price} kostet. Ergänzen Sie eine Spalte Zustand: „neu“ ändert dieses Buch, „gebraucht“ legt ein Exemplar daneben an";
+        OffSale(title, value):
+            de "{title:?} war im anderen Shop nicht im Verkauf ({value})";
+        ProductGroup(title):
+            de "{title:?} fasst nur die Produkte anderer Zeilen zusammen";
+        SalePrice(price):
+            de "der Angebotspreis {price} wird nicht übernommen: Das Buch bekommt seinen regulären Preis";
+        SecondNumber(code):
+            de "der Strichcode {code} ist keine ISBN, und der Artikel behält seine eigene Nummer. Zum Scannen machen Sie den Strichcode zu seiner Nummer";
     }
 }
 

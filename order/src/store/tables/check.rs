@@ -157,7 +157,12 @@ mod tests {
         let database = replica::Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
         let mut fold = Fold::default();
         for order in 1..=2 {
-            let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
+            let line = SoldLine {
+                item: ItemId(1),
+                quantity: Quantity::ONE,
+                cost: Money::default(),
+                condition: domain::Condition::New,
+            };
             let sale = Sale {
                 order: OrderId(uuid::Uuid::from_u128(order)),
                 number: OrderNumber(26),
@@ -183,7 +188,12 @@ mod tests {
         let database = replica::Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
         let mut fold = Fold::default();
         for (seq, buyer) in [(1, ""), (2, "ada")] {
-            let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
+            let line = SoldLine {
+                item: ItemId(1),
+                quantity: Quantity::ONE,
+                cost: Money::default(),
+                condition: domain::Condition::New,
+            };
             let (order, number) = (OrderId(uuid::Uuid::from_u128(seq.into())), OrderNumber(seq));
             let sale = Sale {
                 order,

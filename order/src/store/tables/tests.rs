@@ -13,7 +13,12 @@ use order_rules::{Ledger, Op};
 use std::collections::BTreeMap;
 
 fn forged(order: u128) -> (ActorId, u64, Op) {
-    let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
+    let line = SoldLine {
+        item: ItemId(1),
+        quantity: Quantity::ONE,
+        cost: Money::default(),
+        condition: domain::Condition::New,
+    };
     let (id, number) = (OrderId(uuid::Uuid::from_u128(order)), OrderNumber(26));
     let sale =
         Sale { order: id, number, buyer: Buyer::default(), lines: vec![line], at_ms: 1, terms: None, taxes: None };
@@ -41,7 +46,12 @@ fn orders_with_one_forged_number_are_all_listed_whichever_was_heard_of_first() {
 }
 
 fn placed(order: u128, buyer: &Buyer, at_ms: u64) -> Op {
-    let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
+    let line = SoldLine {
+        item: ItemId(1),
+        quantity: Quantity::ONE,
+        cost: Money::default(),
+        condition: domain::Condition::New,
+    };
     let (id, seq) = (OrderId(uuid::Uuid::from_u128(order)), u64::try_from(order).expect("small"));
     let sale = Sale {
         order: id,

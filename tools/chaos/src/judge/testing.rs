@@ -57,7 +57,12 @@ impl Story {
         let name = IdempotencyKey::try_from(key.to_string()).expect("a key");
         let order = OrderId::from_key(NAMESPACE, &Buyer::default(), &name);
         let copies = Quantity::try_from(u64::from(quantity)).expect("a quantity");
-        let line = SoldLine { item: ItemId(item), quantity: copies, cost: Money::default() };
+        let line = SoldLine {
+            item: ItemId(item),
+            quantity: copies,
+            cost: Money::default(),
+            condition: domain::Condition::New,
+        };
         let (buyer, lines) = (Buyer::default(), vec![line]);
         self.sales.push(Sale { order, number: OrderNumber(number), buyer, lines, at_ms: 0, terms: None, taxes: None });
         let answer = Answer::Bought { uuid: order.0, number, copies: 2 };

@@ -82,7 +82,12 @@ impl Knowledge {
             number: OrderNumber(self.sale.catalog.into()),
             also: Vec::new(),
             buyer: Buyer::default(),
-            lines: vec![SoldLine { item: BOOK, quantity, cost: money(self.sale.copy_cents) }],
+            lines: vec![SoldLine {
+                item: BOOK,
+                quantity,
+                cost: money(self.sale.copy_cents),
+                condition: domain::Condition::New,
+            }],
             created_ms: at_ms,
             sale,
             confirmed: true,

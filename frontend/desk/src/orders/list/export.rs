@@ -27,7 +27,7 @@ use web::visitor;
 /// Orders that are loaded at once.
 const CHUNK: u32 = 500;
 
-const COLUMNS: [&str; 23] = [
+const COLUMNS: [&str; 24] = [
     "order",
     "placed",
     "state",
@@ -51,6 +51,7 @@ const COLUMNS: [&str; 23] = [
     "returned",
     "credited",
     "sold",
+    "condition",
 ];
 
 /// Streams the file.
@@ -132,6 +133,7 @@ fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order,
             &returned.to_string(),
             &credited.to_string(),
             &sold.to_string(),
+            line.condition.name(),
         ])
     };
     let mut rows = String::new();

@@ -134,9 +134,9 @@ async fn pick(shop: &Shop, texts: Texts, item: ItemId, orders: &[&Order]) -> Pic
     };
     Pick {
         shelf: state.map(|state| state.shelf().to_owned()).unwrap_or_default(),
-        title: state.map_or_else(|| texts.sold_title(orders[0], item), |state| state.title.value.clone()),
+        title: state.map_or_else(|| texts.sold_title(orders[0], item), |state| texts.offer_title(state)),
         authors: state.map(|state| texts.authors(&state.authors.value)).unwrap_or_default(),
-        isbn: state.and_then(|state| state.isbn.value).map(|isbn| isbn.to_string()).unwrap_or_default(),
+        isbn: state.map(domain::ItemState::number).unwrap_or_default(),
         copies: orders.iter().map(|order| order.wanted_units(item)).sum(),
         orders: orders.iter().map(share).collect::<Vec<_>>().join(", "),
     }

@@ -21,7 +21,11 @@ pub(in crate::cart) fn basket_of(lines: &[(u32, u32)]) -> Basket {
 
 pub(in crate::cart) fn sold(basket: &Basket) -> Vec<SoldLine> {
     let cost = Money::from_cents(1000).expect("a price");
-    basket.lines().iter().map(|line| SoldLine { item: line.item, quantity: line.quantity, cost }).collect()
+    basket
+        .lines()
+        .iter()
+        .map(|line| SoldLine { item: line.item, quantity: line.quantity, cost, condition: domain::Condition::New })
+        .collect()
 }
 
 pub(in crate::cart) fn key(text: &str) -> IdempotencyKey {

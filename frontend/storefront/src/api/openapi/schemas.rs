@@ -47,6 +47,7 @@ pub(super) fn components(more: &[fn() -> NamedSchema]) -> Components {
         named_schema::<IdempotencyKey>,
         named_schema::<Books>,
         named_schema::<Book>,
+        named_schema::<public_api::v1::Offer>,
         named_schema::<Isbn>,
         named_schema::<Published>,
         named_schema::<Format>,

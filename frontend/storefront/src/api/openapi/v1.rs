@@ -13,6 +13,9 @@ use wire::search::{Choice, Facets, PriceBand, Suggestion};
 
 pub(super) fn novel() -> Book {
     Book {
+        condition: domain::Condition::New,
+        condition_note: None,
+        offers: None,
         id: ItemId(44),
         title: "Pride and Prejudice".into(),
         authors: vec!["Jane Austen".into()],

@@ -43,6 +43,7 @@ async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<H
         sort: text("sort")?,
         limit: params.limit()?.unwrap_or(DEFAULT_LIMIT),
         cursor: text("cursor")?,
+        by_title: false,
     };
     let found = shop.browse.search(query, &visitor::seen(request, &shop.signer)).await?;
     let results = found.value;
@@ -80,5 +81,6 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>, request: HttpReques
     let mut answer = HttpResponse::Ok();
     answer.insert_header((web::headers::SERVED_BY, shop.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
-    Ok(answer.json(Book::from(found.value.state())))
+    let offers = shop.browse.title(&found.value, &seen).await.available().into_iter().map(Into::into).collect();
+    Ok(answer.json(Book { offers: Some(offers), ..Book::from(found.value.state()) }))
 }

@@ -96,6 +96,7 @@ impl Chosen {
             sort: self.sort.clone(),
             limit: 0,
             cursor: self.cursor.clone(),
+            by_title: false,
         })
     }
 

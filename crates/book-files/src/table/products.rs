@@ -1,0 +1,165 @@
+//! What the exports of other systems say about a row besides its fields. `systems.rs` maps their columns to these names:
+//!
+//! - `product`: the key that the rows of one product share. Only the first has the product's details.
+//! - `kind`, `parent`: a product with variants has a row of its own, which theirs name.
+//! - `option`, `variant`: the name and the value of what distinguishes a variant.
+//! - `system_id`: the system's id of the row.
+//! - `status`, `is_archived`: whether customers could buy it.
+//! - `sale_price`: a temporary price.
+
+use super::columns::Columns;
+use crate::source::Row;
+use crate::values;
+use domain::message::RowRemark;
+use std::collections::HashMap;
+use stock::Fields;
+use stock::command::{MAX_SKU, MAX_TITLE};
+
+/// What a variant takes from its product.
+const INHERITED: [&str; 8] = ["title", "authors", "topic", "publisher", "description", "option", "status", "cover"];
+const OFF_SALE: [&str; 9] = ["draft", "archived", "unlisted", "hidden", "private", "false", "n", "0", "-1"];
+/// The names of a product's only variant.
+const NO_VARIANT: [&str; 6] = ["", "default title", "default", "regular", "normal", "standard"];
+const HASH_DIGITS: usize = 12;
+
+/// The rows so far from which variants may inherit.
+#[derive(Default)]
+pub(super) struct Products {
+    last: Option<Row>,
+    parents: HashMap<String, Row>,
+}
+
+fn cells<'a>(row: &'a Row, columns: &'a Columns, name: &str) -> impl Iterator<Item = &'a str> + use<'a> {
+    columns.places(name).iter().map(|place| values::bare(&row.cells[*place]))
+}
+
+fn cell<'a>(row: &'a Row, columns: &'a Columns, name: &str) -> &'a str {
+    cells(row, columns, name).find(|cell| !cell.is_empty()).unwrap_or_default()
+}
+
+fn is_among(cell: &str, words: &[&str]) -> bool {
+    words.iter().any(|word| word.eq_ignore_ascii_case(cell.trim()))
+}
+
+impl Products {
+    /// Completes a row from its product. The error is why it brings no book.
+    pub(super) fn complete(&mut self, mut row: Row, columns: &Columns, names: &[String]) -> Result<Row, RowRemark> {
+        if columns.system.is_none() {
+            return Ok(row);
+        }
+        let product =
+            self.last.as_ref().filter(|last| cell(last, columns, "product") == cell(&row, columns, "product"));
+        if let Some(product) = product.or_else(|| self.parents.get(cell(&row, columns, "parent"))) {
+            for &place in INHERITED.iter().flat_map(|name| columns.places(name)) {
+                let hides = columns.places("status").contains(&place) && is_among(&product.cells[place], &OFF_SALE);
+                if hides || row.cells[place].trim().is_empty() {
+                    row.cells[place].clone_from(&product.cells[place]);
+                }
+            }
+        }
+        self.last = (!cell(&row, columns, "product").is_empty()).then(|| row.clone());
+        let title = || format!("{:.100}", cell(&row, columns, "title"));
+        if cell(&row, columns, "kind").split(',').any(|kind| is_among(kind, &["variable", "grouped"])) {
+            let keys = [format!("id:{}", cell(&row, columns, "system_id")), cell(&row, columns, "sku").into()];
+            self.parents.extend(keys.into_iter().filter(|key| !key.is_empty()).map(|key| (key, row.clone())));
+            return Err(RowRemark::ProductGroup(title()));
+        }
+        let find = |name, words| columns.places(name).iter().find(|place| is_among(&row.cells[**place], words));
+        match find("status", &OFF_SALE).or_else(|| find("is_archived", &["y", "yes", "true"])) {
+            Some(&place) => Err(RowRemark::OffSale(title(), format!("{}: {}", names[place], row.cells[place].trim()))),
+            None => Ok(row),
+        }
+    }
+}
+
+/// Shows a variant as the condition or in the title, and gives a row without a number the system's id.
+pub(super) fn identify(fields: &mut Fields, row: &Row, columns: &Columns) {
+    let Some(system) = columns.system else { return };
+    let options = cells(row, columns, "option").chain(std::iter::repeat(""));
+    let variants: Vec<_> =
+        options.zip(cells(row, columns, "variant")).filter(|(_, value)| !is_among(value, &NO_VARIANT)).collect();
+    for (option, value) in &variants {
+        let (condition, other_words) = values::condition(value);
+        if is_among(option, &["condition", "zustand"])
+            || other_words.is_none() && value.to_lowercase().starts_with("used")
+        {
+            fields.condition = Some(condition);
+            fields.condition_note = values::condition_note([other_words, None]).0;
+        } else if let Some(title) = &mut fields.title {
+            *title = crate::markup::line(&format!("{title} – {value}")).chars().take(MAX_TITLE).collect();
+        }
+    }
+    if fields.sku.is_some() || fields.isbn.is_some() && !fields.is_used() {
+        return;
+    }
+    let id = match cell(row, columns, "product") {
+        "" => cell(row, columns, "system_id").to_owned(),
+        product => variants.iter().fold(product.to_owned(), |id, (_, value)| format!("{id}/{value}")),
+    };
+    fields.sku = (!id.is_empty()).then(|| shortened(crate::markup::line(&format!("{}-{id}", system.id))));
+}
+
+/// Later imports find their books by this form, so it must not change.
+fn shortened(number: String) -> String {
+    if number.chars().count() <= MAX_SKU {
+        return number;
+    }
+    let hash = blake3::hash(number.as_bytes()).to_hex();
+    number.chars().take(MAX_SKU - HASH_DIGITS).chain(hash.chars().take(HASH_DIGITS)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Books, ReadOptions};
+
+    /// Number, title, topic and condition of each book, and then the reasons of the other rows.
+    fn read(file: &str) -> Vec<String> {
+        let mut books = Books::read(file.as_bytes(), &ReadOptions::default()).expect("a table");
+        let describe = |book: stock::Fields| {
+            [book.sku, book.title, book.topic, book.condition.map(|grade| grade.to_string())]
+                .map(Option::unwrap_or_default)
+                .join("|")
+        };
+        let mut lines: Vec<_> = books.by_ref().map(|book| describe(book.expect("a good row").fields)).collect();
+        lines.extend(books.left_out().first.iter().map(|row| row.reason.to_string()));
+        lines
+    }
+
+    #[test]
+    fn shopify_variants_are_told_apart_and_drafts_left_out() {
+        let file = "URL handle,Title,Type,Option1 name,Option1 value,Barcode,Price,Status\n\
+            kim,Kim,Novels,Condition,New,9780306406157,9,active\nkim,,,,Used,9780306406157,4,\n\
+            cup,Cup,Gifts,Colour,Red,036000291452,5,active\ncup,,,,Blue,,5,\n\
+            pen,Pen,Gifts,Colour,Red,,1,draft\npen,,,,Blue,,1,\n";
+        let draft = "\"Pen\" was not on sale in the other shop (Status: draft)";
+        assert_eq!(
+            read(file),
+            [
+                "|Kim|Novels|new",
+                "shopify-kim/Used|Kim|Novels|used",
+                "036000291452|Cup – Red|Gifts|",
+                "shopify-cup/Blue|Cup – Blue|Gifts|",
+                draft,
+                draft
+            ]
+        );
+    }
+
+    #[test]
+    fn woocommerce_variations_follow_their_parents() {
+        let file = "ID,Type,Name,Published,Tax status,Regular price,Categories,Parent\n\
+            1,variable,Map,1,,,\"Land\\, Sea, Sale\",\n2,variation,Map - A2,1,,9,,id:1\n\
+            3,variable,Pen,-1,,,,\n4,variation,Pen - Red,1,,2,,id:3\n";
+        let lines = read(file);
+        assert_eq!(lines[0], "woocommerce-2|Map - A2|Land, Sea|");
+        assert_eq!(lines[3], "\"Pen - Red\" was not on sale in the other shop (Published: -1)");
+    }
+
+    #[test]
+    fn rows_without_a_number_get_the_id_of_their_system() {
+        assert_eq!(read("Token,Item Name,Variation Name,Price\nT7,Kim,Regular,9\n"), ["square-T7|Kim||"]);
+        assert_eq!(read("Book Id,Title,ISBN,My Rating,Bookshelves\n7,Kim,,5,spies\n"), ["goodreads-7|Kim|spies|"]);
+        let [one, other] = ["a", "b"].map(|end| super::shortened("x".repeat(70) + end));
+        assert!(one != other && one.len() == super::MAX_SKU);
+    }
+}

@@ -1,0 +1,109 @@
+//! "Enter a book" for an ISBN that the shop has: its offers, and the short form that adds a used copy.
+
+use super::BookForm;
+use actix_web::http::StatusCode;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::{BookField, Condition, Isbn, ItemState, Problem, offers};
+use shop::Shop;
+use shop::browse::Book;
+use shop::desk::OperatorSession;
+use shop::labels::Barcode;
+use std::sync::Arc;
+use web::field::Field;
+use web::form_error::Error;
+use web::form_fields::Fields;
+use web::page::{Frame, cover_href, private_page};
+
+/// The fields below the grades.
+pub(super) const FIELDS: [BookField; 4] =
+    [BookField::ConditionNote, BookField::Price, BookField::Shelf, BookField::Sku];
+const GRADES: [Condition; 5] =
+    [Condition::LikeNew, Condition::VeryGood, Condition::Good, Condition::Acceptable, Condition::Damaged];
+
+/// An ISBN with at least one book.
+pub(super) struct StockedIsbn {
+    isbn: Isbn,
+    offers: Vec<Arc<Book>>,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/used_copy.html")]
+struct UsedCopyPage<'a> {
+    frame: Frame,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    form: &'a BookForm<'a>,
+    isbn: Isbn,
+    offers: Vec<&'a Book>,
+    original: &'a ItemState,
+    has_new_book: bool,
+    chosen: Condition,
+    fields: Fields,
+    barcode: Barcode,
+}
+
+impl StockedIsbn {
+    pub(super) async fn load(shop: &Shop, isbn: Option<Isbn>) -> Result<Option<Self>, Problem> {
+        let Some(isbn) = isbn else { return Ok(None) };
+        let offers = shop.browse.books_by_id(shop.inventory.by_isbn(isbn).await?).await?;
+        Ok((!offers.is_empty()).then_some(Self { isbn, offers }))
+    }
+
+    fn new_book(&self) -> Option<&ItemState> {
+        offers::new_book(self.offers.iter().map(|book| book.state()))
+    }
+
+    /// The book whose details another one copies.
+    pub(super) fn original(&self) -> &ItemState {
+        self.new_book().unwrap_or(self.offers[0].state())
+    }
+
+    pub(super) fn render(
+        &self,
+        form: &BookForm<'_>,
+        request: &HttpRequest,
+        session: &OperatorSession,
+        status: StatusCode,
+        notice: Option<Notice>,
+        errors: &[Error],
+    ) -> HttpResponse {
+        let original = self.original();
+        let field = |name| Field {
+            class: if name == BookField::ConditionNote { "" } else { "third" },
+            hint: String::new(),
+            is_optional: false,
+            has_focus: name == BookField::Price && errors.is_empty(),
+            ..form.field(name)
+        };
+        let is_listed = |book: &&Book| book.id() == original.id || book.state().count() > 0;
+        let page = UsedCopyPage {
+            frame: frame(request, form.texts.desk_books().new_book()),
+            desk: DeskFrame::new(form.shop, session, Section::Books),
+            notice,
+            form,
+            isbn: self.isbn,
+            offers: self.offers.iter().map(Arc::as_ref).filter(is_listed).collect(),
+            original,
+            has_new_book: self.new_book().is_some(),
+            chosen: form.condition().filter(|grade| GRADES.contains(grade)).unwrap_or(Condition::Good),
+            fields: Fields::new(form.texts, FIELDS.map(field).into(), errors),
+            barcode: Barcode::new(form.text("sku")).unwrap_or_default(),
+        };
+        private_page(status, &page)
+    }
+}
+
+impl UsedCopyPage<'_> {
+    fn price(&self, book: &Book) -> String {
+        self.form.texts.money(book.state().cost.value.cents().into(), &self.form.shop.currency)
+    }
+
+    fn details(&self, book: &Book) -> String {
+        let (texts, book) = (self.form.texts, book.state());
+        let name = if book.sku.value.is_empty() { texts.authors(&book.authors.value) } else { book.sku.value.clone() };
+        let place = (!book.shelf().is_empty()).then(|| texts.desk_scan().on_shelf(book.shelf()));
+        [name].into_iter().chain(place).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+    }
+}

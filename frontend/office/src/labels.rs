@@ -1,0 +1,95 @@
+//! `/desk/books/labels`: asks for the paper, and returns the labels of some books as a PDF file.
+
+use crate::books::archive::parse_ids;
+use actix_web::http::StatusCode;
+use actix_web::http::header::{CACHE_CONTROL, CONTENT_DISPOSITION};
+use actix_web::web::{Data, block};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::Seller;
+use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::{ItemId, Problem, ProblemKind};
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::labels::{Label, Paper, write_pdf};
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page};
+use web::visitor;
+
+const MAX_LABELS: usize = 500;
+
+#[derive(Deserialize)]
+struct LabelQuery {
+    #[serde(default)]
+    books: String,
+    paper: Option<PaperName>,
+    #[serde(default)]
+    first: u8,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum PaperName {
+    Roll,
+    Sheet,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/labels.html")]
+struct LabelsPage {
+    frame: Frame,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    books: String,
+    /// Each book with its title.
+    rows: Vec<(ItemId, String, Option<Label>)>,
+    /// The text of the button, if there is a label.
+    print: Option<String>,
+}
+
+pub(super) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let words = texts.used_books();
+    let query: LabelQuery = parse_pairs(request.query_string().as_bytes())?;
+    let items = parse_ids(&query.books);
+    if items.len() > MAX_LABELS {
+        return Err(Problem::invalid("books", words.too_many_labels(MAX_LABELS)).into());
+    }
+    let books = shop.browse.books_by_id(items).await?;
+    let rows: Vec<_> = books
+        .iter()
+        .map(|book| (book.id(), texts.offer_title(book.state()), Label::new(texts, &shop.currency, book.state())))
+        .collect();
+    let labels: Vec<Label> = rows.iter().filter_map(|(.., label)| label.clone()).collect();
+    let print = (!labels.is_empty()).then(|| words.print().format(labels.len() as u64));
+    let mut notice = None;
+    if let Some(paper) = query.paper.filter(|_| print.is_some()) {
+        let paper = match paper {
+            PaperName::Roll => Paper::Roll,
+            PaperName::Sheet => Paper::Sheet(query.first),
+        };
+        let file = block(move || write_pdf(texts, &labels, paper)).await;
+        match file.map_err(|error| Problem::definite(500, ProblemKind::Internal, error.to_string()))? {
+            Ok(file) => {
+                return Ok(HttpResponse::Ok()
+                    .content_type("application/pdf")
+                    .insert_header((CACHE_CONTROL, "no-store"))
+                    .insert_header((CONTENT_DISPOSITION, "attachment; filename=\"labels.pdf\""))
+                    .body(file));
+            }
+            Err(missing) => {
+                notice = Some(Notice::refusal(words.no_font(Vec::from_iter(missing.packages()).join(", "))));
+            }
+        }
+    }
+    let desk = DeskFrame::new(&shop, &session, Section::Books);
+    Ok(private_page(
+        StatusCode::OK,
+        &LabelsPage { frame: frame(&request, words.labels()), desk, notice, books: query.books, rows, print },
+    ))
+}

@@ -1,0 +1,103 @@
+//! Books with the other offers of their ISBN, for pages that show each title once.
+
+use super::{Answer, Book, Browse};
+use crate::session::Seen;
+use domain::{ItemId, ItemState, offers};
+use std::sync::Arc;
+use tier_clients::cache::ListKey;
+
+/// Books that are read at once where sold or further copies leave a page short.
+const REFILL: usize = 400;
+/// Maximum such reads for a page of a topic. After them it stays short, and leads on to the next one.
+const MAX_REFILLS: usize = 25;
+
+/// A book with all offers of its ISBN.
+#[derive(Clone, Debug)]
+pub struct Title {
+    pub book: Arc<Book>,
+    others: Vec<Arc<Book>>,
+}
+
+impl Title {
+    /// All books that are not archived.
+    pub fn offers(&self) -> impl Iterator<Item = &ItemState> {
+        self.others.iter().chain([&self.book]).map(|book| book.state()).filter(|book| !book.is_archived())
+    }
+
+    /// Those with copies, the best condition first.
+    pub fn available(&self) -> Vec<&ItemState> {
+        let mut available: Vec<_> = self.offers().filter(|book| book.count() > 0).collect();
+        available.sort_by_key(|book| (book.condition.value, book.cost.value.cents(), book.id));
+        available
+    }
+
+    pub fn lead(&self) -> Option<&ItemState> {
+        offers::lead(self.offers())
+    }
+
+    pub fn is_lead(&self) -> bool {
+        self.lead().is_some_and(|lead| lead.id == self.book.id())
+    }
+}
+
+impl Browse {
+    /// Adds the other offers to each book. If no catalog answers, each stands alone.
+    pub async fn with_offers(&self, books: &[Arc<Book>], seen: &Seen) -> Vec<Title> {
+        let isbns: Vec<_> = books.iter().filter_map(|book| book.state().isbn.value).collect();
+        let shared = if isbns.is_empty() {
+            Vec::new()
+        } else {
+            self.list(ListKey::Offers(isbns), seen).await.map(|found| found.value).unwrap_or_default()
+        };
+        let title = |book: &Arc<Book>| {
+            let isbn = book.state().isbn.value;
+            let is_other =
+                |other: &&Arc<Book>| other.id() != book.id() && isbn.is_some() && other.state().isbn.value == isbn;
+            Title { book: Arc::clone(book), others: shared.iter().filter(is_other).cloned().collect() }
+        };
+        books.iter().map(title).collect()
+    }
+
+    pub async fn title(&self, book: &Arc<Book>, seen: &Seen) -> Title {
+        self.with_offers(std::slice::from_ref(book), seen).await.swap_remove(0)
+    }
+
+    /// Returns the leads among these books.
+    pub async fn leads(&self, books: &[Arc<Book>], seen: &Seen) -> Vec<Title> {
+        self.with_offers(books, seen).await.into_iter().filter(Title::is_lead).collect()
+    }
+
+    pub async fn newest_titles(&self, limit: usize, seen: &Seen) -> Answer<Vec<Title>> {
+        let books = self.newest(limit, seen).await?.value;
+        let mut titles = self.leads(&books, seen).await;
+        if titles.len() < limit && books.len() == limit {
+            titles = self.leads(&self.newest(REFILL, seen).await?.value, seen).await;
+            titles.truncate(limit);
+        }
+        Ok(titles)
+    }
+
+    /// Returns a page of a topic and those below it, and the book after which the next one begins.
+    pub async fn titles_below(
+        &self,
+        topic: &str,
+        mut after: Option<ItemId>,
+        limit: usize,
+        seen: &Seen,
+    ) -> Answer<(Vec<Title>, Option<ItemId>)> {
+        let mut titles = Vec::new();
+        for size in [limit].into_iter().chain([REFILL; MAX_REFILLS]) {
+            let part = self.books_below(Some(topic), after, size, seen).await?.value;
+            titles.extend(self.leads(&part.books, seen).await);
+            after = part.next;
+            if after.is_none() || titles.len() >= limit {
+                break;
+            }
+        }
+        if titles.len() > limit {
+            titles.truncate(limit);
+            after = titles.last().map(|title| title.book.id());
+        }
+        Ok((titles, after))
+    }
+}

@@ -1,0 +1,65 @@
+//! The texts about used copies and their labels.
+
+use crate::macros::texts;
+
+texts! {
+    used_books: UsedBookTexts {
+        condition: en "Condition", de "Zustand";
+        note: en "What customers should know", de "Was Kunden wissen sollten";
+        new_copy: en "New", de "Neu";
+        like_new: en "Used, like new", de "Gebraucht, wie neu";
+        very_good: en "Used, very good", de "Gebraucht, sehr gut";
+        good: en "Used, good", de "Gebraucht, gut";
+        acceptable: en "Used, acceptable", de "Gebraucht, akzeptabel";
+        used: en "Used", de "Gebraucht";
+        damaged: en "Damaged", de "Mängelexemplar";
+
+        scan_first: en "Scan the ISBN to see whether you have the book", de "ISBN scannen, um zu sehen, ob Sie das Buch führen";
+        condition_hint: en "A used copy gets a number if you give it none.", de "Ein gebrauchtes Exemplar ohne eigene Nummer bekommt eine.";
+        stocked: en "You already have this ISBN", de "Diese ISBN führen Sie schon";
+        copies: en { One: "1 copy", Other: "{n} copies" }, de { One: "1 Exemplar", Other: "{n} Exemplare" };
+        receive_new: en "Receive new copies", de "Neue Exemplare buchen";
+        open: en "Open", de "Öffnen";
+        enter_new: en "Enter it as a new book", de "Als neues Buch anlegen";
+        add_copy: en "Add a used copy", de "Gebrauchtes Exemplar anlegen";
+        add_copy_hint:
+            en "Title and cover are copied. The books above stay as they are.",
+            de "Titel und Umschlag werden übernommen. Die Bücher oben bleiben, wie sie sind.";
+        grades:
+            en ["Like new", "Very good", "Good", "Acceptable", "Damaged"],
+            de ["Wie neu", "Sehr gut", "Gut", "Akzeptabel", "Mängelexemplar"];
+        grade_hints:
+            en ["No defects", "Light wear", "Average wear", "Heavy wear", "New, flawed"],
+            de ["Ohne Mängel", "Leichte Spuren", "Übliche Spuren", "Starke Spuren", "Neu, beschädigt"];
+        add_and_scan: en "Add and scan the next", de "Anlegen und nächstes scannen";
+        entered: en "Just entered:", de "Gerade angelegt:";
+
+        its_label: en "Its label", de "Sein Etikett";
+        stick: en "Stick it over the publisher’s barcode.", de "Kleben Sie es über den Strichcode des Verlags.";
+        labels: en "Print labels", de "Etiketten drucken";
+        print: en { One: "Print 1 label", Other: "Print {n} labels" }, de { One: "1 Etikett drucken", Other: "{n} Etiketten drucken" };
+        paper: en "Paper", de "Papier";
+        roll: en "Roll, 62 × 29 mm", de "Rolle, 62 × 29 mm";
+        sheet: en "A4 sheet with 24 labels of 70 × 37 mm", de "A4-Bogen mit 24 Etiketten zu 70 × 37 mm";
+        first_label: en "First free label of the sheet", de "Erstes freies Etikett des Bogens";
+        print_hint: en "Print at 100 %, not fitted to the page.", de "Drucken Sie in 100 %, nicht an die Seite angepasst.";
+        no_barcode:
+            en "No label: give this book a number of at most 16 letters and digits, without accents.",
+            de "Kein Etikett: Geben Sie dem Buch eine Nummer aus höchstens 16 Buchstaben und Ziffern, ohne Umlaute.";
+        too_many_labels(most): en "Print at most {most} labels at once.", de "Drucken Sie höchstens {most} Etiketten auf einmal.";
+        no_font(packages):
+            en "The shop lacks a font for one of these titles. Have this installed: {packages}.",
+            de "Dem Shop fehlt eine Schrift für einen dieser Titel. Lassen Sie dies installieren: {packages}.";
+
+        which_copy: en "Which copy?", de "Welches Exemplar?";
+        choose_on_list: en "Choose it on the list, or keep scanning.", de "Wählen Sie es in der Liste, oder scannen Sie weiter.";
+        which_copy_hint:
+            en "The ISBN does not tell. Choose the copy in your hand; it is left out until then.",
+            de "Die ISBN sagt es nicht. Wählen Sie das Exemplar in Ihrer Hand; bis dahin wird es ausgelassen.";
+        only_used: en "You have this ISBN only as used copies.", de "Diese ISBN führen Sie nur gebraucht.";
+
+        choose: en "Choose a copy", de "Exemplar wählen";
+        used_from(copies, price): en "{copies} used from {price}", de "{copies} gebraucht ab {price}";
+        other_copy: en "This one is sold out. Choose another copy above.", de "Dieses ist ausverkauft. Wählen Sie oben ein anderes Exemplar.";
+    }
+}

@@ -1,0 +1,134 @@
+//! Used copies beside a new book: entering, scanning, importing and offering them.
+
+use crate::small_shop;
+use serde_json::json;
+use std::process::Command;
+use tests::counter::{Clerk, TIMEOUT, lines_of, wait_for_stock};
+use tests::imports::{start_import, wait_for_import};
+use tests::service::Service;
+use tests::{ApiClient, hidden, plain_text, wait_until};
+
+const ISBN: &str = "9780306406157";
+const STOCK: &str = "id,isbn,sku,title,topic,price,units,condition,condition_note\n\
+    1,9780306406157,U1,Emma,novels,9,1,good,Creased spine\n\
+    2,9780306406157,,Emma,novels,24,1,,\n\
+    3,9780306406157,U3,Emma,novels,14,1,Near Fine,\n\
+    4,,U4,Kim,novels,5,0,good,\n";
+
+async fn start() -> Service {
+    Service::start_with_stock(small_shop(), STOCK).await
+}
+
+#[tokio::test]
+async fn a_copy_is_entered_once_and_its_label_sells_it_with_zbar() {
+    let service = start().await;
+    let page = service.shows(&format!("/desk/books/new?isbn={ISBN}"), "You already have this ISBN").await;
+    let sku = hidden(&page.text, "sku").expect("a number");
+    let enter = async |sku, price| {
+        service
+            .posts(
+                "/desk/books/new",
+                &[("isbn", ISBN), ("original", "2"), ("condition", "acceptable"), ("sku", sku), ("price", price)],
+            )
+            .await
+    };
+    for _ in 0..2 {
+        assert_eq!(enter(&sku, "4").await.has_status(303).header("location"), "/desk/books/new?entered=5");
+    }
+    for taken in [sku.as_str(), "u1", ""] {
+        enter(taken, "5").await.has_status(422).has_text(&["Add a used copy"]);
+    }
+    let folder = tempfile::tempdir().expect("a folder");
+    for paper in ["roll", "sheet&first=5"] {
+        let file = service.desk.download(&format!("/desk/books/labels?books=5&paper={paper}")).await;
+        std::fs::write(folder.path().join("labels.pdf"), file).expect("written");
+        let script = "pdftoppm -r 300 -gray -singlefile labels.pdf page && zbarimg -q --raw --nodbus page.pgm";
+        let scan = Command::new("sh").args(["-c", script]).current_dir(&folder).output().expect("a shell");
+        assert_eq!(String::from_utf8_lossy(&scan.stdout).trim(), sku, "{scan:?}");
+    }
+    let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
+    clerk.presses(clerk.scans(&[&sku]).await.has_text(&["Emma (Used, acceptable)", "€4.00"]), "book").await;
+    wait_for_stock(&service.shop, &[1, 1, 1, 0, 0]).await;
+    service.submits("/desk/books/5/edit", &[("condition", "good")]).await;
+    service.shows("/desk/orders/A1", "Emma (Used, acceptable)").await;
+}
+
+#[tokio::test]
+async fn a_scan_asks_which_copy_and_a_count_brings_no_sold_one_back() {
+    let service = start().await;
+    let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
+    let question = clerk.scans(&[ISBN, ISBN]).await;
+    question.has_text(&["Which copy?", "Used, good · €9.00 · U1", "New · €24.00"]);
+    let chosen = clerk.presses(&clerk.presses(&question, "choose 1").await, "choose 2").await;
+    assert_eq!(lines_of(&chosen), "open 1:1:2 1:1:1");
+    clerk.presses(&chosen, "book").await;
+    wait_for_stock(&service.shop, &[0, 0, 1, 0]).await;
+    for (mode, lines) in [("count", "open 1:1:3"), ("receive", "open 1:0:2")] {
+        assert_eq!(lines_of(&Clerk::at_desk(&service.shop, mode).await.scans(&[ISBN]).await), lines);
+    }
+}
+
+#[tokio::test]
+async fn a_till_sells_the_new_book_first_and_can_repeat_that() {
+    let service = start().await;
+    let api = ApiClient::new(&service, "Till", "seller").await;
+    let sell = async |key, line| api.post_with_key("/counter-sales", key, &json!([line])).await;
+    for _ in 0..2 {
+        assert_eq!(sell("1", json!({"isbn": ISBN})).await.integer("/lines/0/item"), 2);
+    }
+    sell("2", json!({"isbn": ISBN}))
+        .await
+        .has_status(409)
+        .has_text(&["U1 (item 1, good, 9.00), U3 (item 3, very-good, 14.00)"]);
+    assert_eq!(sell("2", json!({"sku": "u1"})).await.json()["lines"][0]["condition"], "good");
+    assert_eq!(sell("3", json!({"isbn": ISBN})).await.integer("/lines/0/item"), 3);
+    assert_eq!(service.report("reorder.csv", 0).await.iter().filter(|row| row.contains("Emma")).count(), 1);
+}
+
+#[tokio::test]
+async fn an_import_changes_only_the_offer_that_it_names() {
+    let service = start().await;
+    for (rows, remark) in [
+        (format!("isbn,price\n{ISBN},25\n"), "Books changed 1"),
+        (format!("isbn,sku,title,price\n{ISBN},U5,Worn,4\n"), "U5 has the ISBN of book 2, which costs 25.00"),
+        (format!("isbn,sku,title,price,Zustand\n{ISBN},007,Worn,4,gut\n"), "Books added 1"),
+        ("id,sku,price\n5,7,4\n".into(), "Books changed 0"),
+        ("id,condition\n2,good\n".into(), "needs a number"),
+        ("id,sku,price\n2,U1,3\n".into(), "number U1 is that of book 1"),
+    ] {
+        let path = start_import(&service.desk, &[("what", "import")], rows).await;
+        wait_for_import(&service.desk, &path, "Imported").await.has_text(&[remark]);
+    }
+    let books = service.shop.shelf("catalogA").await.expect("books");
+    assert_eq!(books.iter().map(|book| book.cost.cents()).collect::<Vec<_>>(), [900, 2500, 1400, 500, 400]);
+}
+
+#[tokio::test]
+async fn customers_see_one_title_with_its_offers() {
+    let service = start().await;
+    let lists = async |path: &str, cards: usize, words: &str| {
+        wait_until(TIMEOUT, path, async || {
+            let page = service.desk.opens(path).await;
+            let is_right =
+                page.text.matches("<li class=\"card\">").count() == cards && plain_text(&page.text).contains(words);
+            if is_right { Ok(()) } else { Err(plain_text(&page.text)) }
+        })
+        .await;
+    };
+    for path in ["/", "/topics/novels", "/find?q=novels", "/find?q=emma&sort=price"] {
+        lists(path, 1, "2 used from €9.00").await;
+    }
+    assert_eq!(service.shop.get("frontend", "/api/v1/books?q=novels").await.integer("/total"), 4);
+    assert_eq!(service.shop.get("frontend", "/api/v1/books/1").await.integer("/offers/1/id"), 3);
+    service
+        .shows("/books/1", "UsedCondition")
+        .await
+        .has_text(&["Choose a copy New €24.00 Used, very good €14.00 Used, good Creased spine €9.00"]);
+    service.submits("/desk/books/2/edit", &[("isbn", "9780804429573")]).await;
+    lists("/find?q=emma", 2, "2 used from €9.00").await;
+    let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
+    for (sku, cards, words) in [("U1", 2, "Used, very good"), ("U3", 1, "€24.00")] {
+        clerk.presses(&clerk.scans(&[sku]).await, "book").await;
+        lists("/find?q=emma", cards, words).await;
+    }
+}
