@@ -88,7 +88,8 @@ async fn check_numbers(app: &AppState, changes: &Fields, stored: &ItemState) -> 
     let isbn = changes.isbn.or(stored.isbn.value.filter(|_| changes.sku.is_some() && !changes.clears_isbn));
     let Some(isbn) = isbn.filter(|_| !changes.leave_sku(stored)) else { return Ok(()) };
     let offers = app.store.by_isbn(vec![isbn]).await?.into_values().flatten().filter(|other| *other != stored.id);
-    match app.store.books(offers.collect()).await?.iter().find(|other| other.state.sku.value.is_empty()) {
+    let is_rival = |other: &&Book| other.state.sku.value.is_empty() || changes.isbn.is_some() && other.state.is_new();
+    match app.store.books(offers.collect()).await?.iter().find(is_rival) {
         Some(other) => taken("isbn", BookKey::Isbn(isbn), other.state.id),
         None => Ok(()),
     }

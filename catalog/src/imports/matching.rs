@@ -116,7 +116,7 @@ impl Fleet {
     /// Finds the books of these rows.
     pub(super) async fn matches(&self, books: &[FiledBook]) -> Result<Matches, CallError> {
         let isbns = books.iter().filter_map(|book| book.fields.isbn).collect();
-        let skus = books.iter().filter_map(|book| book.fields.sku.clone()).collect();
+        let skus = books.iter().filter_map(|book| book.fields.sku.as_deref()).flat_map(with_zeros).collect();
         let isbns = self.find(paths::READ_ISBNS, &isbns).await?;
         let skus = self.find(paths::READ_SKUS, &skus).await?;
         let ids = books.iter().filter_map(|book| book.id).chain(isbns.values().flatten().copied());
@@ -138,7 +138,7 @@ impl Matches {
             match &book.fields.sku {
                 _ if !self.isbns.contains_key(&isbn) => {}
                 None => drop(self.claims.insert(isbn, book.at.clone())),
-                Some(sku) if book.id.is_some() || self.skus.contains_key(sku) => {}
+                Some(sku) if book.id.is_some() || self.by_sku(sku).is_some() || self.doubt(sku, book).is_some() => {}
                 Some(_) => drop(self.claims.entry(isbn).or_insert_with(|| book.at.clone())),
             }
         }
@@ -154,8 +154,14 @@ impl Matches {
         }
     }
 
-    /// Removes an own number that is the stored one without its leading zeros, which spreadsheets drop.
+    /// Keeps the leading zeros of a stored own number, which spreadsheets drop.
     pub(super) fn keep_zeros(&self, book: &mut FiledBook) {
+        if book.id.is_none()
+            && let Some(sku) = &mut book.fields.sku
+            && let Some((stored, _)) = self.by_sku(sku)
+        {
+            *sku = stored;
+        }
         if let Some(stored) = book.id.and_then(|id| self.states.get(&id)) {
             book.fields.sku.take_if(|sku| sku == stored.sku.value.trim_start_matches('0'));
         }
@@ -177,9 +183,10 @@ impl Matches {
             return Match::Conflict(RowRemark::KeyTaken(BookKey::Sku(sku.clone()), *other));
         }
         let Some(isbn) = fields.isbn.filter(|isbn| stored.isbn.value != Some(*isbn)) else { return Match::Known(id) };
-        // A book that would swap its ISBN for that of another is the sign of a sheet whose columns were sorted apart.
-        let is_rival =
-            |other: &&ItemState| stored.isbn.value.is_some() || !fields.leave_sku(stored) && other.sku.value.is_empty();
+        // A wrong id, or a sheet whose columns were sorted apart, must not turn one book into another.
+        let is_unconfirmed = self.states.contains_key(&id)
+            && (stored.isbn.value.is_some() || fields.sku.as_ref() != Some(&stored.sku.value));
+        let is_rival = |other: &&ItemState| is_unconfirmed || !fields.leave_sku(stored) && other.sku.value.is_empty();
         match self.offers(isbn).find(is_rival) {
             Some(other) => Match::Conflict(RowRemark::KeyTaken(BookKey::Isbn(isbn), other.id)),
             None => Match::Known(id),
@@ -188,17 +195,33 @@ impl Matches {
 
     /// An unknown number goes to a stocked book without one, unless the row may be a used copy of it.
     fn match_sku(&self, sku: &str, book: &FiledBook) -> Match {
-        if let Some(id) = self.skus.get(sku).and_then(BTreeSet::first) {
-            return Match::Known(*id);
+        if let Some((_, id)) = self.by_sku(sku) {
+            return Match::Known(id);
         }
-        let Some(isbn) = book.fields.isbn.filter(|isbn| self.claims.get(isbn) == Some(&book.at)) else {
-            return Match::None;
-        };
-        let Some(stocked) = self.offers(isbn).find(|offer| offer.sku.value.is_empty()) else { return Match::None };
-        if book.fields.condition.is_none() && book.fields.cost.is_some_and(|price| price != stocked.cost.value) {
-            return Match::Conflict(RowRemark::UnclearCopy(sku.into(), stocked.id, stocked.cost.value));
+        if let Some(doubt) = self.doubt(sku, book) {
+            return Match::Conflict(doubt);
         }
-        Match::Known(stocked.id)
+        let isbn = book.fields.isbn.filter(|isbn| self.claims.get(isbn) == Some(&book.at));
+        isbn.and_then(|isbn| self.without_sku(isbn)).map_or(Match::None, |stocked| Match::Known(stocked.id))
+    }
+
+    fn by_sku(&self, sku: &str) -> Option<(String, ItemId)> {
+        with_zeros(sku).find_map(|sku| self.skus.get(&sku)?.first().map(|id| (sku, *id)))
+    }
+
+    fn without_sku(&self, isbn: Isbn) -> Option<&ItemState> {
+        self.offers(isbn).find(|offer| offer.sku.value.is_empty())
+    }
+
+    /// Why a row with an unknown number may or may not be the stocked book of its ISBN.
+    fn doubt(&self, sku: &str, book: &FiledBook) -> Option<RowRemark> {
+        let isbn = book.fields.isbn?;
+        let stocked = self.without_sku(isbn)?;
+        if book.fields.cost? == stocked.cost.value {
+            // Releases up to 0.3.0 have stored such a row by its ISBN.
+            return book_files::is_system_number(sku).then_some(RowRemark::KeyTaken(BookKey::Isbn(isbn), stocked.id));
+        }
+        book.fields.condition.is_none().then(|| RowRemark::UnclearCopy(sku.into(), stocked.id, stocked.cost.value))
     }
 
     fn match_isbn(&self, isbn: Isbn) -> Match {
@@ -208,6 +231,13 @@ impl Matches {
             None => self.named.get(&isbn).copied().map_or(Match::None, Match::Known),
         }
     }
+}
+
+/// A number, and then the barcodes that it may have been before a spreadsheet dropped their zeros.
+fn with_zeros(sku: &str) -> impl Iterator<Item = String> {
+    let is_barcode = sku.len() >= 10 && sku.bytes().all(|byte| byte.is_ascii_digit());
+    let lengths = (12..=14).filter(move |length| is_barcode && *length > sku.len());
+    std::iter::once(0).chain(lengths).map(move |length| format!("{sku:0>length$}"))
 }
 
 #[cfg(test)]

@@ -34,7 +34,7 @@ pub use identifiers::Repeated;
 pub use options::{ReadOptions, check_settings, country, day_of};
 pub use reader::{Books, LeftOut, columns, open};
 pub use source::encoding;
-pub use table::{ExportOptions, ExportWriter, Mapping};
+pub use table::{ExportOptions, ExportWriter, Mapping, is_system_number};
 pub use writer::{Target, Writer};
 
 use book::MAX_PLACE;

@@ -11,6 +11,7 @@ mod write;
 
 pub(super) use columns::COLUMNS;
 pub use columns::Mapping;
+pub use products::is_system_number;
 pub(super) use write::cell;
 pub use write::{ExportOptions, ExportWriter};
 

@@ -51,7 +51,12 @@ impl<'a> Code<'a> {
     /// Whether it is the valid barcode of something other than a book.
     pub fn is_other_barcode(self) -> bool {
         let text = self.text();
-        matches!(text.len(), 8 | 12..=14) && is_digits(text) && has_check_digit(text) && self.isbn().is_none()
+        let is_mistyped_isbn = text.len() != 13 && text.starts_with("97");
+        matches!(text.len(), 8 | 12..=14)
+            && is_digits(text)
+            && has_check_digit(text)
+            && self.isbn().is_none()
+            && !is_mistyped_isbn
     }
 
     /// Whether it looks like an ISBN, but has a wrong check digit.

@@ -12,9 +12,14 @@ pub struct StockedOffer {
 
 /// The book of a delivery or a price list. Used copies from before there were conditions count as new, but have own numbers.
 pub fn new_book<'a>(offers: impl IntoIterator<Item = &'a ItemState>) -> Option<&'a ItemState> {
-    let new: Vec<_> = offers.into_iter().filter(|book| book.is_new()).collect();
-    only(new.iter().copied())
-        .or_else(|| new.into_iter().filter(|book| book.sku.value.is_empty()).min_by_key(|book| book.id))
+    let mut new: Vec<_> = offers.into_iter().filter(|book| book.is_new()).collect();
+    // The other ones may be such used copies, so a book without a number stays the new one in the archive.
+    if new.iter().any(|book| !book.is_archived()) {
+        new.retain(|book| !book.is_archived() || book.sku.value.is_empty());
+    }
+    only(new.iter().copied()).or_else(|| {
+        new.into_iter().filter(|book| book.sku.value.is_empty()).min_by_key(|book| (book.is_archived(), book.id))
+    })
 }
 
 /// The book of a copy that staff hand over or count.

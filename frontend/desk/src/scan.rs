@@ -79,6 +79,10 @@ pub(crate) async fn submit(
         // Staff see what a scan has added before anything is booked.
         _ if !form.codes.is_empty() => visit.scan_all(&form.codes).await,
         _ if !is_as_shown => {}
+        Some(Action::Book | Action::Found(..)) if visit.has_open_choice().await => {
+            let words = visit.texts.used_books();
+            visit.report = Report::problem(StatusCode::OK, words.which_copy(), words.choose_first());
+        }
         Some(Action::Book) if form.mode == Mode::Phone && visit.list.basket().is_some() => {
             return Ok(see_other(&phone::href(&visit.list)));
         }
@@ -119,8 +123,8 @@ impl<'a> Visit<'a> {
     async fn act(&mut self, action: Action) -> Result<(), Problem> {
         let mode = self.list.mode;
         match (action, mode) {
-            (Action::Add(item), _) => self.add_chosen(item).await,
-            (Action::Choose(item, code), _) => self.choose_offer(item, &code).await,
+            (Action::Add(item), _) => self.add_chosen(item, 1).await,
+            (Action::Choose(item, copies, code), _) => self.choose_offer(item, copies, &code).await,
             (Action::More(article), _) => self.step_copies(&article, 1),
             (Action::Fewer(article), _) => self.step_copies(&article, -1),
             (Action::Remove(article), _) => self.change(|list| list.remove(&article)),

@@ -19,6 +19,7 @@ use domain::tax::TaxClass;
 use domain::{BookField, Condition, Isbn, ItemId, ItemState, OperatorName, Problem};
 use serve::input::parse_pairs;
 use shop::Shop;
+use shop::browse::Book;
 use shop::desk::OperatorSession;
 use shop::session::Seen;
 use std::collections::BTreeMap;
@@ -31,7 +32,7 @@ use web::form_fields::Fields;
 use web::page::{Frame, parse_book_id, private_page, see_other, status_of};
 use web::paths::is_under;
 use web::visitor;
-use wire::book::{BookEdit, BookEntry, Detail, EntryOutcome};
+use wire::book::{BookEdit, BookEntry, CodeMatch, Detail, EntryOutcome};
 
 /// Maximum size of the form, in bytes.
 pub(super) const FORM_BYTES: usize = 64 * 1024;
@@ -80,6 +81,10 @@ impl BookForm<'_> {
 
     fn text(&self, name: &str) -> &str {
         self.values.get(name).map_or("", |value| value.trim())
+    }
+
+    fn has_number(&self) -> bool {
+        !self.text("isbn").is_empty() || !self.text("sku").is_empty()
     }
 
     fn isbn(&self) -> Option<Isbn> {
@@ -334,18 +339,32 @@ pub(super) async fn show(
     let texts = visitor::texts(&request);
     let mut form = BookForm { shop: &shop, texts, edited, values };
     form.values.remove("original");
+    if let Some(typed) = form.values.remove("code") {
+        if let CodeMatch::OwnNumber(item) = shop.browse.by_code(&typed).await? {
+            return Ok(see_other(&format!("/desk/books/{item}")));
+        }
+        let code = Code::read(&typed);
+        let field = if code.isbn().is_some() || code.is_misread_isbn() { "isbn" } else { "sku" };
+        form.values.extend([(field.into(), code.to_string()), ("units".into(), "1".into())]);
+    }
+    let last = shop.browse.books_by_id(form.entered().pop()).await.unwrap_or_default().pop();
+    if let Some(last) = last.as_deref().map(Book::state) {
+        form.values
+            .extend([("condition".into(), last.condition.value.to_string()), ("shelf".into(), last.shelf().into())]);
+    }
     let number = shop.inventory.free_number().await.unwrap_or_default();
     form.values.insert("proposed".into(), number.clone());
     if let Some(stocked) = StockedIsbn::load(&shop, form.isbn().filter(|_| edited.is_none())).await? {
         if form.next().is_none() && form.condition() != Some(Condition::New) {
             form.values.insert("sku".into(), number);
+            form.values.entry("shelf".into()).or_insert_with(|| stocked.original().shelf().into());
             return Ok(stocked.render(&form, &request, &session, StatusCode::OK, None, &[]));
         }
         let mut details = values_of(stocked.original().clone());
         details.retain(|name, _| !["sku", "shelf", "condition", "condition_note"].contains(&name.as_str()));
         form.values.append(&mut details);
     }
-    let last = shop.browse.books_by_id(form.entered().pop()).await.unwrap_or_default().pop().map(|book| {
+    let last = last.map(|book| {
         let book = book.state();
         let price = texts.money(book.cost.value.cents().into(), &shop.currency);
         (book.id, format!("{} · {} · {price}", texts.offer_title(book), book.sku.value))

@@ -132,7 +132,8 @@ impl Counter {
             if copies == 0 && items.len() > 1 {
                 let handover = Some(HandoverFilter::Collection);
                 let filter = OrderFilter { book: Some(book.id()), handover, ..Tab::State(Fulfilment::Packed).into() };
-                copies = self.orders.reader.list(&filter, Page::first(1)).await.map_or(0, |packed| packed.total);
+                // In doubt there may be one, so that staff are asked.
+                copies = self.orders.reader.list(&filter, Page::first(1)).await.map_or(1, |packed| packed.total);
             }
             StockedOffer { book: book.state().clone(), copies }
         };

@@ -33,14 +33,16 @@ async fn the_record_of_a_book_is_whole_for_programs_alone_and_in_lists() {
     let stage = Stage::open_with(shelf()).await;
     let record = stage.get("/api/v1/books/1").await;
     assert_eq!((record.status, record.header("content-type")), (200, "application/json"));
-    let expected = serde_json::json!({
+    let mut expected = serde_json::json!({
         "id": 1, "title": "Storms", "authors": ["Somebody", "Else"], "year": 1899, "language": "en",
         "topic": "fiction / crime / cosy", "isbn": "9780306406157", "publisher": "Lantern & Quay",
         "published": "2024-05", "format": "e-book", "description": "One </script><b> line.\n\nAnother one.",
-        "price_cents": 1250, "tax_class": "books", "available": 9,
+        "price_cents": 1250, "tax_class": "books", "available": 9, "condition": "new", "condition_note": null,
     });
-    assert_eq!(record.json(), expected);
+
     assert_eq!(stage.get("/api/v1/books?limit=1").await.json()["books"][0], expected);
+    expected["offers"] = serde_json::json!([{"id": 1, "condition": "new", "price_cents": 1250, "available": 9}]);
+    assert_eq!(record.json(), expected);
     let bare = stage.get("/api/v1/books/2").await.json();
     assert!(["isbn", "publisher", "published", "format", "description"].iter().all(|name| bare[name].is_null()));
     let unknown = stage.get("/api/v1/books/99").await;

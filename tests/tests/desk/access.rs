@@ -184,7 +184,7 @@ fn is_for_sellers(method: &Method, route: &str) -> bool {
     let areas = ["/desk/today", "/desk/orders", "/desk/scan", "/desk/badges", "/desk/sign-out"];
     match route {
         // `/desk` leads them to Today.
-        "/desk" | "/desk/books" | "/desk/books/{id}" => method.is_safe(),
+        "/desk" | "/desk/books" | "/desk/books/labels" | "/desk/books/{id}" => method.is_safe(),
         "/desk/orders/{id}/erase" => false,
         _ => areas.iter().any(|area| route.starts_with(area)),
     }

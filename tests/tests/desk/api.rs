@@ -25,7 +25,7 @@ async fn a_shipping_tool_works_orders_off_and_can_repeat_every_step() {
     let path = format!("/orders/{}", order.string("/short_number"));
     let read = tool.get(&path).await;
     let line = json!({
-        "item": 1, "isbn": "9780306406157", "sku": null, "title": "Emma", "shelf": null,
+        "item": 1, "isbn": "9780306406157", "sku": null, "title": "Emma", "shelf": null, "condition": "new",
         "quantity": 2, "to_pack": 2, "returned": 0, "price_cents": 1070
     });
     assert_eq!((&read.json()["lines"][0], read.integer("/due_cents")), (&line, 3600));

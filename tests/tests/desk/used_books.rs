@@ -6,7 +6,7 @@ use std::process::Command;
 use tests::counter::{Clerk, TIMEOUT, lines_of, wait_for_stock};
 use tests::imports::{start_import, wait_for_import};
 use tests::service::Service;
-use tests::{ApiClient, hidden, plain_text, wait_until};
+use tests::{ApiClient, plain_text, wait_until};
 
 const ISBN: &str = "9780306406157";
 const STOCK: &str = "id,isbn,sku,title,topic,price,units,condition,condition_note\n\
@@ -22,8 +22,8 @@ async fn start() -> Service {
 #[tokio::test]
 async fn a_copy_is_entered_once_and_its_label_sells_it_with_zbar() {
     let service = start().await;
-    let page = service.shows(&format!("/desk/books/new?isbn={ISBN}"), "You already have this ISBN").await;
-    let sku = hidden(&page.text, "sku").expect("a number");
+    let page = service.shows(&format!("/desk/books/new?code={ISBN}"), "You already have this ISBN").await;
+    let sku = page.text.split(r#"name="sku" value=""#).nth(1).expect("a number")[..7].to_owned();
     let enter = async |sku, price| {
         service
             .posts(
@@ -59,12 +59,16 @@ async fn a_scan_asks_which_copy_and_a_count_brings_no_sold_one_back() {
     let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
     let question = clerk.scans(&[ISBN, ISBN]).await;
     question.has_text(&["Which copy?", "Used, good · €9.00 · U1", "New · €24.00"]);
-    let chosen = clerk.presses(&clerk.presses(&question, "choose 1").await, "choose 2").await;
+    assert_eq!(lines_of(&clerk.presses(&question, "choose 2 2").await), "open 2:1:2");
+    let unfinished = clerk.presses(&clerk.presses(&question, "choose 1").await, "book").await;
+    let chosen = clerk.presses(unfinished.has_text(&["Nothing was booked"]), "choose 2").await;
     assert_eq!(lines_of(&chosen), "open 1:1:2 1:1:1");
     clerk.presses(&chosen, "book").await;
     wait_for_stock(&service.shop, &[0, 0, 1, 0]).await;
     for (mode, lines) in [("count", "open 1:1:3"), ("receive", "open 1:0:2")] {
-        assert_eq!(lines_of(&Clerk::at_desk(&service.shop, mode).await.scans(&[ISBN]).await), lines);
+        let clerk = Clerk::at_desk(&service.shop, mode).await;
+        assert_eq!(lines_of(&clerk.scans(&[ISBN]).await), lines);
+        clerk.scans(&["U3", "U3"]).await.has_text(&["more than once"]);
     }
 }
 
@@ -93,6 +97,9 @@ async fn an_import_changes_only_the_offer_that_it_names() {
         (format!("isbn,sku,title,price\n{ISBN},U5,Worn,4\n"), "U5 has the ISBN of book 2, which costs 25.00"),
         (format!("isbn,sku,title,price,Zustand\n{ISBN},007,Worn,4,gut\n"), "Books added 1"),
         ("id,sku,price\n5,7,4\n".into(), "Books changed 0"),
+        (format!("id,isbn,price\n4,{ISBN},20\n"), "is that of book 1"),
+        ("id,sku,price\n4,036000291452,6\n".into(), "Books changed 1"),
+        ("sku,title,price\n36000291452,Kim,5\n".into(), "Books changed 1"),
         ("id,condition\n2,good\n".into(), "needs a number"),
         ("id,sku,price\n2,U1,3\n".into(), "number U1 is that of book 1"),
     ] {

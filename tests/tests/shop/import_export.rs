@@ -8,7 +8,7 @@ use tests::desk::at_desk;
 use tests::{Cluster, seed, wait_until};
 
 /// The columns of an export in addition to [`seed::HEADER`].
-const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf";
+const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note";
 
 /// Time limit until the search index has an import.
 const INDEXED: Duration = Duration::from_mins(1);
@@ -30,8 +30,10 @@ fn rows(text: &str) -> Vec<Vec<String>> {
             let amount: Money = row[price].parse().expect("a price");
             row[price] = amount.to_string();
             row[isbn] = row[isbn].replace('-', "");
-            if row[tax_class].is_empty() {
-                row[tax_class] = "books".into();
+            for (column, default) in [(tax_class, "books"), (column("condition"), "new")] {
+                if row[column].is_empty() {
+                    row[column] = default.into();
+                }
             }
             row
         })

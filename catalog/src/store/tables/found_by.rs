@@ -130,7 +130,10 @@ mod tests {
         let with = |isbn| Fields { isbn: Some(isbn), ..fields("A", "B", "c") };
         books.shelve(7, with(one));
         books.shelve(8, with(one));
-        assert_eq!(by_isbn(books.tables(), &[one, other]).expect("can be read"), [(one, [ItemId(7)].into())].into());
+        assert_eq!(
+            by_isbn(books.tables(), &[one, other]).expect("can be read"),
+            [(one, [ItemId(7), ItemId(8)].into())].into()
+        );
         books.shelve(7, with(other));
         let found = by_isbn(books.tables(), &[one, other]).expect("can be read");
         assert_eq!(found, [(one, [ItemId(8)].into()), (other, [ItemId(7)].into())].into());

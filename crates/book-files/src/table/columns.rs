@@ -151,6 +151,14 @@ impl Mapping {
                 for (ours, place) in system.columns(header) {
                     columns.add(ours, place);
                 }
+                // Owners add what the export of a library lacks.
+                for (place, name) in header.iter().enumerate() {
+                    if let Some((ours @ ("isbn" | "price" | "units"), _)) = usual(name)
+                        && !columns.has(ours)
+                    {
+                        columns.add(ours, place);
+                    }
+                }
                 columns.checked(header).map_err(|error| Message::AsExport(system.name.into(), Box::new(error)))
             }
             None if self.names.is_empty() => by_usual_names(header)?.checked(header),

@@ -78,14 +78,14 @@ pub(super) fn identify(fields: &mut Fields, row: &Row, columns: &Columns) {
     let options = cells(row, columns, "option").chain(std::iter::repeat(""));
     let variants: Vec<_> =
         options.zip(cells(row, columns, "variant")).filter(|(_, value)| !is_among(value, &NO_VARIANT)).collect();
+    let has_variant_in_name = !columns.places("kind").is_empty();
     for (option, value) in &variants {
         let (condition, other_words) = values::condition(value);
-        if is_among(option, &["condition", "zustand"])
-            || other_words.is_none() && value.to_lowercase().starts_with("used")
-        {
+        let has = |text: &str, words: [&str; 2]| words.iter().any(|word| text.to_lowercase().contains(word));
+        if has(option, ["condition", "zustand"]) || other_words.is_none() && has(value, ["used", "gebraucht"]) {
             fields.condition = Some(condition);
             fields.condition_note = values::condition_note([other_words, None]).0;
-        } else if let Some(title) = &mut fields.title {
+        } else if !has_variant_in_name && let Some(title) = &mut fields.title {
             *title = crate::markup::line(&format!("{title} – {value}")).chars().take(MAX_TITLE).collect();
         }
     }
@@ -97,6 +97,11 @@ pub(super) fn identify(fields: &mut Fields, row: &Row, columns: &Columns) {
         product => variants.iter().fold(product.to_owned(), |id, (_, value)| format!("{id}/{value}")),
     };
     fields.sku = (!id.is_empty()).then(|| shortened(crate::markup::line(&format!("{}-{id}", system.id))));
+}
+
+/// Whether an import has made this own number from the id of another system.
+pub fn is_system_number(sku: &str) -> bool {
+    sku.split_once('-').is_some_and(|(name, _)| super::systems::SYSTEMS.iter().any(|system| system.id == name))
 }
 
 /// Later imports find their books by this form, so it must not change.

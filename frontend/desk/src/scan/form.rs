@@ -11,8 +11,8 @@ const MAX_CODES: usize = 50;
 pub(super) enum Action {
     /// Add a copy of a book that was chosen by its title.
     Add(ItemId),
-    /// One of the copies with this ISBN is of this book.
-    Choose(ItemId, Article),
+    /// So many of the copies with this ISBN are of this book.
+    Choose(ItemId, u32, Article),
     More(Article),
     Fewer(Article),
     Remove(Article),
@@ -44,8 +44,9 @@ impl Action {
         Some(match word {
             "add" => Self::Add(argument.parse().ok()?),
             "choose" => {
-                let (item, code) = argument.split_once(' ')?;
-                Self::Choose(item.parse().ok()?, code.parse().ok()?)
+                let (item, rest) = argument.split_once(' ')?;
+                let (copies, code) = rest.split_once(' ')?;
+                Self::Choose(item.parse().ok()?, copies.parse().ok()?, code.parse().ok()?)
             }
             "more" => Self::More(argument.parse().ok()?),
             "fewer" => Self::Fewer(argument.parse().ok()?),

@@ -37,10 +37,10 @@ impl Visit<'_> {
         }
     }
 
-    /// Adds a book that staff have chosen by its title.
-    pub(super) async fn add_chosen(&mut self, item: ItemId) {
+    /// Adds copies of a book that staff have chosen.
+    pub(super) async fn add_chosen(&mut self, item: ItemId, copies: u32) {
         self.show_all();
-        if self.add_book(item).await.is_err() {
+        if self.add_book(item, copies).await.is_err() {
             self.report = self.no_catalog();
         }
     }
@@ -81,7 +81,7 @@ impl Visit<'_> {
             return Ok(());
         }
         match self.meaning(typed).await? {
-            Meaning::Book(item) => return self.add_book(item).await,
+            Meaning::Book(item) => return self.add_book(item, 1).await,
             Meaning::Choice(_) => {
                 let words = self.texts.used_books();
                 self.report = Report::problem(StatusCode::OK, words.which_copy(), words.choose_on_list());
@@ -120,21 +120,21 @@ impl Visit<'_> {
         Ok(standing.map(|standing| if self.list.mode.is_count() { standing.copies() } else { standing.for_sale }))
     }
 
-    async fn add_book(&mut self, item: ItemId) -> Result<(), Problem> {
+    async fn add_book(&mut self, item: ItemId, added: u32) -> Result<(), Problem> {
         let (stock, title) = futures::join!(self.stock_of(item), title_of(self.shop, self.texts, item));
         let (texts, article) = (self.texts.desk_scan(), Article::Book(item));
         let Some(stock) = stock? else {
             self.report = Report::problem(StatusCode::OK, texts.scan_unknown(), texts.keep_scanning(title));
             return Ok(());
         };
-        let copies = self.list.line(&article).map_or(1, |line| u64::from(line.copies) + 1);
+        let copies = self.list.line(&article).map_or(0, |line| u64::from(line.copies)) + u64::from(added);
         let is_refused = self.list.mode.is_sale() && (copies > stock || self.is_archived(item).await);
         self.report = if is_refused {
             Report::problem(StatusCode::OK, texts.scan_refused(), texts.keep_scanning(title))
         } else {
             Report::success(texts.added(), texts.on_list(copies, title))
         };
-        self.change(|list| list.add(ScanLine { article, copies: 1, stock: Some(stock) }));
+        self.change(|list| list.add(ScanLine { article, copies: added, stock: Some(stock) }));
         Ok(())
     }
 

@@ -42,14 +42,47 @@ impl Visit<'_> {
         }
     }
 
-    /// Moves one copy from the line of a code to that of a book.
-    pub(super) async fn choose_offer(&mut self, item: ItemId, code: &Article) {
-        let Some(waiting) = self.list.line(code).map(|line| line.copies) else { return };
-        let before = self.list.clone();
-        self.add_chosen(item).await;
-        if self.list != before {
-            self.change(|list| if waiting > 1 { list.set_copies(code, waiting - 1) } else { list.remove(code) });
+    /// Whether a copy of a known title is not chosen yet. A count would miss it, and a sale would leave it in stock.
+    pub(super) async fn has_open_choice(&self) -> bool {
+        if self.list.is_sent || self.list.mode == Mode::Receive {
+            return false;
         }
+        for line in self.list.lines.iter().filter(|line| line.copies > 0) {
+            if let Article::Unknown(code) = &line.article
+                && matches!(self.shop.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)))
+            {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Moves copies from the line of a code to that of a book.
+    pub(super) async fn choose_offer(&mut self, item: ItemId, copies: u32, code: &Article) {
+        let Some(waiting) = self.list.line(code).map(|line| line.copies).filter(|waiting| *waiting > 0) else { return };
+        let copies = copies.clamp(1, waiting);
+        let before = self.list.clone();
+        self.add_chosen(item, copies).await;
+        if self.list != before {
+            self.change(
+                |list| if waiting > copies { list.set_copies(code, waiting - copies) } else { list.remove(code) },
+            );
+        }
+    }
+
+    /// Marks a line that would add to a used copy. There is usually one.
+    pub(super) fn warn_of_second_copy(&self, in_stock: u64, row: Row) -> Row {
+        let copies = u64::from(row.copies);
+        let after = match self.list.mode {
+            Mode::Receive => in_stock + copies,
+            Mode::Count => copies,
+            Mode::HandOver | Mode::Phone => 0,
+        };
+        if after <= in_stock.max(1) || row.advice.is_some() {
+            return row;
+        }
+        let advice = Advice { text: self.texts.used_books().second_copy().into(), ..Advice::default() };
+        Row { is_marked: true, advice: Some(advice), ..row }
     }
 
     /// Turns the row of a code into the question for its book.
@@ -59,11 +92,15 @@ impl Visit<'_> {
             let price = self.texts.money(book.cost.value.cents().into(), &self.shop.currency);
             let mut parts = vec![self.texts.condition(book.condition.value), &price, &book.sku.value, book.shelf()];
             parts.retain(|part| !part.is_empty());
-            Button { value: format!("choose {} {}", book.id, row.article), label: parts.join(" · ") }
+            Button { value: format!("choose {} 1 {}", book.id, row.article), label: parts.join(" · ") }
         };
+        let all_new = offers::new_book(books).filter(|_| row.copies > 1).map(|book| Button {
+            value: format!("choose {} {} {}", book.id, row.copies, row.article),
+            label: words.all_new(row.copies),
+        });
         let advice = Advice {
             text: words.which_copy_hint().into(),
-            buttons: books.iter().map(button).collect(),
+            buttons: books.iter().map(button).chain(all_new).collect(),
             ..Advice::default()
         };
         if let Some(book) = books.first() {

@@ -99,7 +99,7 @@ impl Visit<'_> {
             return Row { stock: self.texts.desk_scan().awaits_confirmation().into(), ..row };
         }
         let is_archived = book.is_some_and(|book| book.state().is_archived());
-        match (self.list.mode, standing) {
+        let row = match (self.list.mode, standing) {
             (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row).await,
             (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, standing, row).await,
             (Mode::Receive, Some(standing)) => {
@@ -107,6 +107,10 @@ impl Visit<'_> {
             }
             (Mode::Count, Some(standing)) => self.count_row(item, line, standing, row).await,
             (Mode::Receive | Mode::Count, None) => row,
+        };
+        match standing.filter(|_| book.is_some_and(|book| !book.state().is_new())) {
+            Some(standing) => self.warn_of_second_copy(standing.copies(), row),
+            None => row,
         }
     }
 

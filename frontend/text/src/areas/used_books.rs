@@ -54,12 +54,18 @@ texts! {
         which_copy: en "Which copy?", de "Welches Exemplar?";
         choose_on_list: en "Choose it on the list, or keep scanning.", de "Wählen Sie es in der Liste, oder scannen Sie weiter.";
         which_copy_hint:
-            en "The ISBN does not tell. Choose the copy in your hand; it is left out until then.",
-            de "Die ISBN sagt es nicht. Wählen Sie das Exemplar in Ihrer Hand; bis dahin wird es ausgelassen.";
+            en "The ISBN does not tell. Choose the copy in your hand.",
+            de "Die ISBN sagt es nicht. Wählen Sie das Exemplar in Ihrer Hand.";
         only_used: en "You have this ISBN only as used copies.", de "Diese ISBN führen Sie nur gebraucht.";
 
         choose: en "Choose a copy", de "Exemplar wählen";
         used_from(copies, price): en "{copies} used from {price}", de "{copies} gebraucht ab {price}";
         other_copy: en "This one is sold out. Choose another copy above.", de "Dieses ist ausverkauft. Wählen Sie oben ein anderes Exemplar.";
+
+        choose_first: en "Choose the copy, or remove its line. Nothing was booked.", de "Wählen Sie das Exemplar, oder entfernen Sie die Zeile. Nichts wurde gebucht.";
+        all_new(copies): en "All {copies} are new", de "Alle {copies} sind neu";
+        second_copy:
+            en "The shop would have this used copy more than once. Was its label scanned twice? Enter another copy under Books.",
+            de "So gäbe es dieses gebrauchte Exemplar mehrfach. Wurde sein Etikett doppelt gescannt? Ein weiteres legen Sie unter Bücher an.";
     }
 }
