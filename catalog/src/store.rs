@@ -169,7 +169,7 @@ impl Store {
         self.0.read(move |data| found_by::by_isbn(data, &isbns)).await
     }
 
-    /// The books of those of these ISBNs that several have, also archived ones.
+    /// The offers of each ISBN that has more than one, also archived ones.
     pub(crate) async fn shared_isbns(&self, isbns: Vec<Isbn>) -> Result<SharedIsbns, ReadError> {
         self.0.read(move |data| found_by::shared_isbns(data, &isbns)).await
     }

@@ -62,6 +62,7 @@ impl Fleet {
         if keys.is_empty() {
             return Ok(found);
         }
+        let path = &format!("{path}?all=true");
         let calls = self.members.iter().map(|member| async move {
             let found: Result<BTreeMap<K, BTreeSet<ItemId>>, _> =
                 self.caller.post(member, path, keys, REQUEST_TIMEOUT).await;

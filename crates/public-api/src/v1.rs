@@ -99,7 +99,7 @@ impl From<&ItemState> for Book {
 pub struct Offer {
     /// The book's id.
     pub id: ItemId,
-    /// Its condition.
+    /// A grade such as `new` or `very-good`, as in a book.
     #[cfg_attr(feature = "openapi", schema(value_type = String))]
     pub condition: Condition,
     /// Price of one unit, in cents.

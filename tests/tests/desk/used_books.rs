@@ -139,3 +139,10 @@ async fn customers_see_one_title_with_its_offers() {
         lists("/find?q=emma", cards, words).await;
     }
 }
+
+#[tokio::test]
+async fn a_copy_without_a_condition_is_not_called_new() {
+    let stock = format!("id,isbn,sku,title,price,units\n1,{ISBN},,Emma,24,1\n2,{ISBN},U2,Emma (worn),4,1\n");
+    let service = Service::start_with_stock(small_shop(), &stock).await;
+    service.shows("/books/1", "Choose a copy").await.has_text(&["Choose a copy Emma (worn) €4.00 New €24.00"]);
+}

@@ -20,7 +20,7 @@ pub(crate) fn condition(text: &str) -> (Condition, Option<String>) {
     (condition, None)
 }
 
-/// Joins such words and the note of the file.
+/// Joins the words that are no grade with the file's own note.
 pub(crate) fn condition_note(parts: [Option<String>; 2]) -> Taken<String> {
     optional::short(&parts.into_iter().flatten().collect::<Vec<_>>().join(". "), Condition::MAX_NOTE)
 }

@@ -31,7 +31,7 @@ pub enum ListKey {
         /// Maximum number of books.
         limit: usize,
     },
-    /// The books of those of these ISBNs that several have.
+    /// The offers of each ISBN that has more than one.
     Offers(Vec<domain::Isbn>),
     /// The newest titles.
     Newest {

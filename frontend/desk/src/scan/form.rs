@@ -11,7 +11,7 @@ const MAX_CODES: usize = 50;
 pub(super) enum Action {
     /// Add a copy of a book that was chosen by its title.
     Add(ItemId),
-    /// So many of the copies with this ISBN are of this book.
+    /// Move this number of copies from the line of an ISBN to that of the chosen book.
     Choose(ItemId, u32, Article),
     More(Article),
     Fewer(Article),

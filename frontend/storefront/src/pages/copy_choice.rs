@@ -6,7 +6,7 @@ use text::Texts;
 
 pub(super) struct CopyChoice {
     pub(super) item: ItemId,
-    pub(super) condition: &'static str,
+    pub(super) name: String,
     pub(super) note: String,
     pub(super) price: String,
     pub(super) is_chosen: bool,
@@ -19,15 +19,13 @@ impl CopyChoice {
         if offers.iter().all(|book| book.id == chosen.id && book.is_new() && book.condition_note.value.is_empty()) {
             return Vec::new();
         }
+        // Before there were conditions, a used copy had only a number and a title of its own. It must not be called new.
+        let has_several_new = title.offers().filter(|book| book.is_new()).count() > 1;
+        let is_ungraded = |book: &ItemState| has_several_new && book.is_new() && !book.sku.value.is_empty();
         let choice = |book: &ItemState| Self {
             item: book.id,
-            condition: texts.condition(book.condition.value),
-            // Before there were conditions, shops described a copy in its title.
-            note: if book.condition_note.value.is_empty() && book.title.value != chosen.title.value {
-                book.title.value.clone()
-            } else {
-                book.condition_note.value.clone()
-            },
+            name: if is_ungraded(book) { &book.title.value } else { texts.condition(book.condition.value) }.into(),
+            note: book.condition_note.value.clone(),
             price: texts.money(book.cost.value.cents().into(), currency),
             is_chosen: book.id == chosen.id,
         };
