@@ -58,7 +58,7 @@ enum Command {
     Import {
         /// The file.
         file: PathBuf,
-        /// Change nothing: check the file, and compare it with the shop. Lists the books whose title would change.
+        /// Change nothing: check the file, and list what it would do to the shop.
         #[arg(long)]
         check: bool,
         /// The file is a count of the shelf: set the units of known books.
@@ -91,6 +91,8 @@ enum Command {
         /// Your name, for the record of changes.
         #[arg(long, default_value = "", hide_default_value = true, value_name = "NAME")]
         by: OperatorName,
+        #[command(flatten)]
+        answers: import::answers::AnswerFlags,
     },
     /// Write a file of invented books for `import`. The same seed gives the same books.
     ///
@@ -185,18 +187,30 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             with_stock,
             covers,
             by,
+            answers,
         } => {
             let today = book_files::day_of(clock::now_ms());
             let configs = shop.configs(Tier::Catalog, None)?;
             let shop_currency = crate::currency::for_command(&configs).await?;
-            let reading = ReadOptions { mapping, encoding, price, currency, shop_currency, country, today, with_stock };
+            let reading = ReadOptions {
+                mapping,
+                encoding,
+                price,
+                currency,
+                shop_currency,
+                country,
+                today,
+                with_stock,
+                tax_rates: None,
+                answers: answers.into(),
+            };
             let task = match (check, covers) {
                 (true, _) => Task::Check,
                 (false, true) => Task::ImportWithCovers,
                 (false, false) => Task::Import,
             };
             let choices = import::Choices { task, is_count: count || with_stock, skip_bad, by };
-            import::import(&configs, &file, &reading, choices).await
+            import::import(&configs, &file, reading, choices).await
         }
         Command::Generate(options) => generate::generate(&options),
         Command::Export { file, units, shelf, semicolons, name } => {

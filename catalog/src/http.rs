@@ -152,6 +152,7 @@ fn imports() -> Vec<Endpoint> {
         internal(paths::BEGIN_IMPORT).post(imports::begin),
         internal(paths::REPEAT_IMPORT).post(imports::begin_again).example(examples::FILE),
         internal(paths::CANCEL_IMPORT).post(imports::cancel),
+        internal(paths::UNDO_IMPORT).post(imports::undo).example(r#""Ann""#),
         internal(paths::IMPORT_PARTS).body_up_to(wire::import::PART_BYTES).put(imports::take).example("id,title\n"),
     ]
 }

@@ -2,37 +2,46 @@
 //!
 //! An uploaded file belongs to this process: it is stored beside the data until the import is over, and its progress is only in
 //! memory. If the process ends, the import ends too. The operator can upload the file again: the import finds the books again.
+//! [`history`] keeps what an undo needs.
 //!
 //! Only one import runs at a time in the whole shop: [`turn`] has the queue, and a [`Ticket`] is a place in it.
 
 mod deletions;
+mod file;
 mod gaps;
+mod history;
 mod importer;
 mod job;
 mod matching;
+mod options;
 mod parts;
+mod plan;
 mod preview;
 mod run;
 mod stock_count;
 mod tally;
+mod tax_rates;
 mod ticket;
 mod turn;
+mod undo;
 
+pub(crate) use file::CheckedFile;
 pub(crate) use importer::{Importer, Stopped};
 pub(crate) use parts::{BATCH, part};
+pub(crate) use plan::Plan;
 pub(crate) use stock_count::count_key;
 pub(crate) use tally::Tally;
+pub(crate) use tax_rates::TaxRateSource;
 pub(crate) use ticket::Ticket;
 
 use crate::currency::Currency;
 use crate::peers::Peers;
 use domain::message::ImportError;
-use domain::{Problem, ProblemKind};
+use domain::{OperatorName, Problem, ProblemKind};
 use job::Job;
 use serve::task::essential;
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::ErrorKind;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
@@ -62,6 +71,7 @@ struct Inner {
     /// The directory of the uploaded files.
     directory: PathBuf,
     peers: Peers,
+    tax_rates: TaxRateSource,
     currency: Currency,
     runtime: Handle,
     jobs: Mutex<BTreeMap<Uuid, Arc<Job>>>,
@@ -70,14 +80,26 @@ struct Inner {
 }
 
 impl Imports {
-    /// Starts without imports. Removes the files of an earlier process in `directory`, because their progress is lost.
-    pub(crate) fn new(directory: PathBuf, peers: Peers, currency: Currency, runtime: Handle) -> Self {
-        if let Err(error) = fs::remove_dir_all(&directory)
-            && error.kind() != ErrorKind::NotFound
-        {
-            tracing::warn!(%error, directory = %directory.display(), "files of earlier imports can't be removed");
-        }
-        let inner = Inner { directory, peers, currency, runtime, jobs: Mutex::default(), line: Mutex::default() };
+    /// Starts with the imports in `directory` that can be undone.
+    pub(crate) fn new(
+        directory: PathBuf,
+        peers: Peers,
+        tax_rates: TaxRateSource,
+        currency: Currency,
+        runtime: Handle,
+    ) -> Self {
+        let jobs = history::load(&directory)
+            .into_iter()
+            .map(|(path, status)| (status.id, Arc::new(Job::from_status(status, path))));
+        let inner = Inner {
+            tax_rates,
+            directory,
+            peers,
+            currency,
+            runtime,
+            jobs: Mutex::new(jobs.collect()),
+            line: Mutex::default(),
+        };
         Self { inner: Arc::new(inner) }
     }
 
@@ -100,7 +122,7 @@ impl Imports {
     /// # Errors
     /// An invalid option; 429 if there are too many imports, 507 if the disk is full.
     pub(crate) fn open(&self, options: ImportOptions, now_ms: u64) -> Result<Uuid, Problem> {
-        job::check(&options)?;
+        options::check(&options)?;
         fs::create_dir_all(&self.inner.directory).map_err(|error| job::no_room(&error))?;
         let id = Uuid::new_v4();
         let path = self.inner.directory.join(id.simple().to_string());
@@ -108,10 +130,14 @@ impl Imports {
         if jobs.values().filter(|job| !job.is_over()).count() >= MAX_ACTIVE {
             return Err(Problem::from_message(429, ProblemKind::TooManyImports, ImportError::Busy));
         }
-        while jobs.len() >= MAX_REMEMBERED + MAX_ACTIVE {
-            let over = jobs.values().filter(|job| job.is_over()).min_by_key(|job| job.status().began_ms);
-            let Some(id) = over.map(|job| job.id) else { break };
-            jobs.remove(&id);
+        // Checks must not push out the imports that can be undone.
+        for has_undo in [false, true] {
+            let over = jobs.values().filter(|job| job.is_over()).map(|job| job.status());
+            let mut over: Vec<_> = over.filter(|status| status.undo.is_some() == has_undo).collect();
+            over.sort_by_key(|status| std::cmp::Reverse(status.began_ms));
+            for job in over.iter().skip(MAX_REMEMBERED).filter_map(|status| jobs.remove(&status.id)) {
+                self.inner.runtime.spawn_blocking(move || history::remove(&job.path()));
+            }
         }
         let kept: Vec<_> = jobs.values().filter(|job| job.status().is_kept).collect();
         if kept.len() >= MAX_ACTIVE {
@@ -155,18 +181,28 @@ impl Imports {
     /// 404, 409 if the file is no longer here, or an invalid option.
     pub(crate) fn begin_again(&self, id: Uuid, options: ImportOptions) -> Result<(), Problem> {
         let job = self.job(id)?;
-        job::check(&options)?;
+        options::check(&options)?;
         job.begin_again(options)?;
         self.run(job);
         Ok(())
     }
 
     fn run(&self, job: Arc<Job>) {
-        let peers = self.inner.peers.clone();
+        let inner = self.inner.clone();
         self.inner.runtime.spawn(essential(async move {
-            run::run(&job, &peers).await;
+            run::run(&job, &inner.peers, &inner.tax_rates).await;
             forget(UPLOAD_TIMEOUT, job).await;
         }));
+    }
+
+    /// Starts to take back the changes of an import.
+    pub(crate) fn undo(&self, id: Uuid, by: OperatorName) -> Result<(), Problem> {
+        let job = self.job(id)?;
+        if job.begin_undo()? {
+            let peers = self.inner.peers.clone();
+            self.inner.runtime.spawn(essential(async move { run::undo(&job, &peers, by).await }));
+        }
+        Ok(())
     }
 
     /// Cancels an import. Books that were imported stay.

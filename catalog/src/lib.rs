@@ -10,6 +10,7 @@ mod cli;
 mod counting;
 mod covers;
 mod currency;
+mod field_changes;
 mod finder;
 mod followers;
 mod frontend_updates;

@@ -50,6 +50,9 @@ struct Serve {
     /// For tests: the address of a program on this machine that plays Stripe. It never gets a live key
     #[arg(long, env = "STRIPE_API_URL", value_name = "URL")]
     stripe_api_url: Option<String>,
+    /// For tests: the address of a program on this machine that plays the library catalogues
+    #[arg(long, env = "LIBRARY_API_URL", value_name = "URL")]
+    library_api_url: Option<libraries::SimulationUrl>,
 }
 
 /// Runs the command in these arguments. The first argument is the name of the program.
@@ -63,7 +66,8 @@ pub fn execute(arguments: Vec<OsString>) -> Execution {
 }
 
 async fn command(cli: Cli) -> Result<(), Fatal> {
-    let Cli { shop, command: Command::Serve(Serve { name, cache, currency, url, stripe_api_url }) } = cli;
+    let Cli { shop, command: Command::Serve(Serve { name, cache, currency, url, stripe_api_url, library_api_url }) } =
+        cli;
     let currency = currency.filter(|sign| !sign.is_empty());
     let replica = shop.config(Tier::Frontend, &name)?;
     let directory = replica.paths.replica_dir(&replica.member.name);
@@ -74,5 +78,5 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
         Some(url) => StripeApi::from_override(&url).map_err(Fatal::Usage)?,
         None => StripeApi::official(),
     };
-    start::run(replica, Settings { cache, currency, url, certificate, stripe_api }, shop.env).await
+    start::run(replica, Settings { cache, currency, url, certificate, stripe_api, library_api_url }, shop.env).await
 }

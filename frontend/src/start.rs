@@ -49,6 +49,7 @@ pub struct Settings {
     pub certificate: Option<Arc<Certificate>>,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
+    pub library_api_url: Option<libraries::SimulationUrl>,
 }
 
 /// Runs the frontend until it is stopped. The desk reads `env_cfg` to find new replicas.
@@ -143,7 +144,7 @@ pub fn bind(
     settings: Settings,
     listed: Option<watch::Receiver<View>>,
 ) -> Result<Frontend, ServeError> {
-    let Settings { cache, currency, url, certificate, stripe_api } = settings;
+    let Settings { cache, currency, url, certificate, stripe_api, library_api_url } = settings;
     let readiness = Readiness::new(&member.name);
     let members =
         [&tiers.frontends, &tiers.catalogs, &tiers.orders, &tiers.carts].into_iter().flatten().cloned().collect();
@@ -168,6 +169,7 @@ pub fn bind(
         sign_outs: tiers.sign_outs,
         url: url.as_ref().map(ToString::to_string),
         stripe_api,
+        library_api_url,
         paths: tiers.paths,
     };
     let shop = Arc::new(Shop::new(config, &secrets, &clients, caller.clone(), &readiness));

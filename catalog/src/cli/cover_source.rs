@@ -64,7 +64,7 @@ impl Source {
 
 async fn read_limited(from: impl AsyncRead + Unpin) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
-    let most = Cover::MAX_BYTES as u64 + 1;
+    let most = Cover::MAX_PHOTO_BYTES as u64 + 1;
     from.take(most).read_to_end(&mut bytes).await.map_err(|error| error.to_string())?;
     Ok(bytes)
 }
@@ -121,7 +121,7 @@ enum Response {
 /// Sends one request to this address only.
 async fn request_from(url: &Url, address: IpAddr) -> Result<Response, String> {
     let port = url.port_or_known_default().unwrap_or(443);
-    let (host, most) = (url.host_str().unwrap_or_default(), Cover::MAX_BYTES.to_string());
+    let (host, most) = (url.host_str().unwrap_or_default(), Cover::MAX_PHOTO_BYTES.to_string());
     let address = if address.is_ipv6() { format!("[{address}]") } else { address.to_string() };
     let mut curl = Command::new("curl");
     // `-q` has to be the first argument: it ignores the operator's own configuration file.
@@ -141,7 +141,7 @@ async fn request_from(url: &Url, address: IpAddr) -> Result<Response, String> {
         return Err("the output of curl can't be read".into());
     };
     let (bytes, stderr_output) = futures::try_join!(read_limited(out), read_limited(stderr))?;
-    if bytes.len() > Cover::MAX_BYTES {
+    if bytes.len() > Cover::MAX_PHOTO_BYTES {
         // The caller rejects a cover that is too large. Do not wait for the rest.
         return Ok(Response::Bytes(bytes));
     }

@@ -5,8 +5,7 @@ use super::progress::Progress;
 use crate::covers::examined;
 use crate::imports::Importer;
 use domain::ItemId;
-use futures::StreamExt as _;
-use futures::stream;
+use futures::{StreamExt as _, stream};
 use std::path::{Path, PathBuf};
 
 /// Maximum concurrent transfers.
@@ -74,6 +73,7 @@ impl Covers {
 
 async fn one(to: &Importer, item: ItemId, place: &str, directory: &Path) -> Result<(), String> {
     let bytes = Source::read(place, directory)?.fetched().await?;
-    let image = examined(bytes).map_err(|error| error.to_string())?;
+    let image = tokio::task::spawn_blocking(|| brand::fit_cover(bytes).and_then(examined)).await;
+    let image = image.map_err(|error| error.to_string())?.map_err(|error| error.to_string())?;
     to.cover(item, image.bytes.to_vec()).await.map_err(|error| error.to_string())
 }

@@ -46,6 +46,12 @@ impl Progress {
         }
     }
 
+    /// Like [`Self::set`], for work that asks whether to go on. It does: Ctrl-C ends a command.
+    pub(crate) fn report(&mut self, done: u64) -> bool {
+        self.set(done);
+        true
+    }
+
     /// Adds finished units.
     pub(crate) fn add(&mut self, more: u64) {
         self.set(self.done + more);

@@ -1,11 +1,12 @@
 //! The history of changes, as the journals have it, and notes for changes that no other entry describes.
 
 use super::AppState;
+use crate::field_changes::field_changes;
 use crate::store::{NamedChanges, WantedEntry};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
-use domain::change::{Change, Changed, FieldChange};
-use domain::{BookField, Cause, ItemId, OrderId, OrderNumber, Problem, ProblemKind};
+use domain::change::{Change, Changed};
+use domain::{Cause, ItemId, OrderId, OrderNumber, Problem, ProblemKind};
 use journal::ActorId;
 use serve::{Insider, Operator, Refusal, input};
 use std::collections::BTreeMap;
@@ -71,49 +72,11 @@ fn describe_set(was: Option<&Fields>, now: &Fields) -> Changed {
     if let (Some(was), Some(now)) = (was.cost, now.cost.filter(|cost| *now == price_alone(*cost))) {
         return Changed::Price { was, now };
     }
-    let (was, now) = (words(was), words(now));
-    let change = |(name, (field, now))| FieldChange {
-        field,
-        was: was.get(name).map(|(_, text)| text.clone()).unwrap_or_default(),
-        now,
-    };
-    Changed::Fields(now.into_iter().map(change).collect())
+    Changed::Fields(field_changes(was, now))
 }
 
 fn price_alone(cost: domain::Money) -> Fields {
     Fields { cost: Some(cost), ..Fields::default() }
-}
-
-/// The existing fields by their import names, with long texts shortened.
-fn words(fields: &Fields) -> BTreeMap<&'static str, (BookField, String)> {
-    fn text<T: ToString>(value: Option<&T>) -> Option<String> {
-        value.map(ToString::to_string)
-    }
-    let short = |text: &String| text.chars().take(200).collect();
-    let all = [
-        (BookField::Title, fields.title.clone()),
-        (BookField::Authors, fields.authors.clone()),
-        (BookField::Year, text(fields.year.as_ref()).or(fields.clears_year.then(String::new))),
-        (BookField::Language, fields.language.clone()),
-        (BookField::Topic, fields.topic.clone()),
-        (BookField::Price, text(fields.cost.as_ref())),
-        (BookField::Isbn, text(fields.isbn.as_ref()).or(fields.clears_isbn.then(String::new))),
-        (BookField::Publisher, fields.publisher.clone()),
-        (BookField::Published, text(fields.published.as_ref())),
-        (BookField::Format, text(fields.format.as_ref())),
-        (BookField::Description, fields.description.as_ref().map(short)),
-        (BookField::Sku, fields.sku.clone()),
-        (BookField::TaxClass, text(fields.tax_class.as_ref())),
-        (BookField::Condition, text(fields.condition.as_ref())),
-        (BookField::ConditionNote, fields.condition_note.clone()),
-        (BookField::Shelf, fields.shelf.clone()),
-        (BookField::Archived, text(fields.archived.as_ref())),
-        (
-            BookField::Cover,
-            fields.cover.as_ref().map(|cover| cover.as_ref().map(|cover| cover.hash.to_string()).unwrap_or_default()),
-        ),
-    ];
-    all.into_iter().filter_map(|(field, value)| Some((field.name(), (field, value?)))).collect()
 }
 
 /// Writes a note into this replica's journal.

@@ -169,3 +169,13 @@ fn named(id: &str) -> Result<Uuid, Refusal> {
     Uuid::try_parse(id)
         .map_err(|_| Refusal(Problem::definite(404, ProblemKind::NoSuchImport, "There is no such import.")))
 }
+
+pub(super) async fn undo(
+    _: Insider,
+    app: Data<AppState>,
+    id: Path<String>,
+    by: input::Json<OperatorName>,
+) -> Result<HttpResponse, Refusal> {
+    app.imports.undo(named(&id)?, by.0)?;
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,6 +1,6 @@
 //! Asks the shop which rows with an empty title or price are about new books.
 
-use super::matching::{Fleet, Match};
+use super::matching::{FileKeys, Fleet};
 use super::{BATCH, part};
 use book_files::{FiledBook, Gaps};
 use serve::CallError;
@@ -15,14 +15,8 @@ impl Fleet {
             if batch.is_empty() {
                 break;
             }
-            let matches = self.matches(&batch).await?;
-            let id = |book: &FiledBook| match matches.match_book(book) {
-                Match::Known(id) => Some(id),
-                Match::None | Match::Conflict(_) => None,
-            };
-            // A row may name an id that no book has.
-            let states = self.states(&batch.iter().filter_map(id).collect()).await?;
-            let is_new = |book: &&FiledBook| id(book).is_none_or(|id| !states.contains_key(&id));
+            let matches = self.find_books(&batch).await?.with_rows(&batch, FileKeys::default());
+            let is_new = |book: &&FiledBook| matches.state(&matches.match_book(book)).is_none();
             new.extend(batch.iter().filter(is_new).map(|book| book.at.clone()));
         }
         drop(books);

@@ -4,26 +4,26 @@
 //! If another book has taken the id meanwhile, the home reports that, and the book gets another one.
 
 mod entry;
+mod file;
 
-use super::matching::{Fleet, Match};
-use super::tally::{Tally, incomplete};
-use super::{Ticket, deletions};
-use book_files::{FiledBook, Gaps, Position};
+use super::Ticket;
+use super::matching::Fleet;
+use super::tally::Tally;
+use book_files::FiledBook;
 use cluster::Member;
 use domain::message::{ImportError, Message, RowRemark, StockRemark};
-use domain::{Cause, ChangeKind, IdempotencyKey, Isbn, ItemId, OperatorName};
+use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName};
 use futures::future::{join_all, try_join_all};
 use journal::ActorId;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use replica::HeadsReport;
 use serve::{CallError, Caller};
-use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Display;
 use std::time::{Duration, Instant};
 use stock::command::{NewBook, Shelved};
 use tokio::task::JoinHandle;
 use wire::count::{self, BookCount, CountOutcome, CountRequest};
-use wire::import::Preview;
 use wire::paths;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
@@ -44,7 +44,7 @@ pub(crate) struct Stopped(pub(crate) Message);
 
 /// The running shop, with all its catalog replicas. All are needed, because only the home of a new book adds its units.
 pub(crate) struct Importer {
-    fleet: Fleet,
+    pub(super) fleet: Fleet,
     by: OperatorName,
 
     /// The key of the file, if it is a stock count.
@@ -61,18 +61,9 @@ pub(crate) struct Importer {
 
 /// A batch of books in flight to their homes.
 struct Part {
-    /// The books, with their positions in the file.
-    ids: HashMap<ItemId, Position>,
-    isbns: HashSet<Isbn>,
     /// The sources of their covers.
     covers: BTreeMap<ItemId, String>,
     answers: JoinHandle<Vec<Answer>>,
-}
-
-/// The data of a book in the file that its home does not need.
-struct Row {
-    at: Position,
-    cover: Option<String>,
 }
 
 /// The answer of a home to its books.
@@ -120,29 +111,6 @@ impl Importer {
         Ticket::new(self.fleet.members[0].clone(), self.fleet.caller.clone())
     }
 
-    pub(crate) fn replicas(&self) -> usize {
-        self.fleet.members.len()
-    }
-
-    /// Compares the next books of a file with the shop, without importing them.
-    ///
-    /// # Errors
-    /// If a replica does not answer.
-    pub(crate) async fn preview(&self, books: &[FiledBook], preview: &mut Preview) -> Result<(), Stopped> {
-        self.fleet
-            .compare(books, self.count_key.is_some(), preview)
-            .await
-            .map_err(|error| Stopped(Message::text(error)))
-    }
-
-    /// Finds out which rows with an empty title or price are about new books.
-    ///
-    /// # Errors
-    /// If a replica does not answer.
-    pub(crate) async fn mark_new(&self, gaps: &mut Gaps) -> Result<(), Stopped> {
-        self.fleet.mark_new(gaps).await.map_err(|error| Stopped(Message::text(error)))
-    }
-
     /// The results so far.
     pub(crate) fn tally(&self) -> &Tally {
         &self.tally
@@ -160,26 +128,6 @@ impl Importer {
     pub(crate) async fn cover(&self, item: ItemId, bytes: Vec<u8>) -> Result<(), CallError> {
         let (home, path) = (self.fleet.home_of(item), paths::item_cover(item));
         self.fleet.caller.put_bytes::<serde_json::Value>(home, &path, bytes.into(), REQUEST_TIMEOUT).await.map(drop)
-    }
-
-    /// Starts to import the next books of a file. They are imported and counted in the tally at the latest after
-    /// [`Self::finish`].
-    ///
-    /// # Errors
-    /// If a replica does not answer or rejects books of this batch or an earlier one.
-    pub(crate) async fn import(&mut self, books: Vec<FiledBook>) -> Result<(), Stopped> {
-        let isbns: HashSet<Isbn> = books.iter().filter_map(|book| book.fields.isbn).collect();
-        // A batch in flight may contain a book with the same ISBN.
-        if self.in_flight.iter().any(|part| !part.isbns.is_disjoint(&isbns)) {
-            self.wait_for_batches(0).await?;
-        }
-        let books = self.with_ids(books).await?;
-        // If a book occurs twice in a file, the last row must win.
-        if self.in_flight.iter().any(|part| books.iter().any(|(book, _)| part.ids.contains_key(&book.id))) {
-            self.wait_for_batches(0).await?;
-        }
-        self.send(books);
-        self.wait_for_batches(MAX_IN_FLIGHT - 1).await
     }
 
     /// Waits until all books are imported, and then, for a limited time, until every replica has read and shows them.
@@ -224,40 +172,23 @@ impl Importer {
         Stopped(ImportError::Interrupted(sent, reason.to_string()).into())
     }
 
-    /// Returns the books with their ids, and their rows. Rows that can't bring a book are left out.
-    async fn with_ids(&mut self, books: Vec<FiledBook>) -> Result<Vec<(NewBook, Row)>, Stopped> {
-        let matches = self.fleet.matches(&books).await.map_err(|error| self.stopped(&error))?;
+    /// Starts to import books. They are imported and counted in the tally at the latest after [`Self::finish`].
+    pub(super) async fn import(&mut self, books: Vec<FiledBook>) -> Result<(), Stopped> {
+        let books = self.with_ids(books).await?;
+        self.send(books);
+        self.wait_for_batches(MAX_IN_FLIGHT - 1).await
+    }
+
+    /// Gives each book without an id a free one.
+    async fn with_ids(&mut self, books: Vec<FiledBook>) -> Result<Vec<(NewBook, Option<String>)>, Stopped> {
         let mut with_ids = Vec::with_capacity(books.len());
-        let mut deleted = BTreeMap::new();
-        for mut book in books {
-            matches.keep_zeros(&mut book);
-            let (id, drawn) = match matches.match_book(&book) {
-                Match::Known(id) if book.withdrawn => {
-                    deleted.insert(id, book.at);
-                    continue;
-                }
-                Match::Known(id) => (id, false),
-                Match::Conflict(reason) => {
-                    self.tally.leave_out(&book.at, reason);
-                    continue;
-                }
-                Match::None if book.withdrawn => {
-                    self.tally.leave_out(&book.at, RowRemark::DeletesUnknown);
-                    continue;
-                }
-                Match::None if !book.is_complete() => {
-                    self.tally.leave_out(&book.at, incomplete(&book));
-                    continue;
-                }
-                Match::None => (self.next_id().await.map_err(|error| self.stopped(&error))?, true),
+        for FiledBook { id, fields, units, cover, .. } in books {
+            let drawn = id.is_none();
+            let id = match id {
+                Some(id) => id,
+                None => self.next_id().await.map_err(|error| self.stopped(&error))?,
             };
-            let FiledBook { at, fields, units, cover, .. } = book;
-            with_ids.push((NewBook { id, fields, units, drawn }, Row { at, cover }));
-        }
-        let states =
-            self.fleet.states(&deleted.keys().copied().collect()).await.map_err(|error| self.stopped(&error))?;
-        for (at, state) in deleted.iter().filter_map(|(id, at)| Some((at, states.get(id)?))) {
-            deletions::add(&mut self.tally.deletions, at, state);
+            with_ids.push((NewBook { id, fields, units, drawn }, cover));
         }
         Ok(with_ids)
     }
@@ -282,13 +213,10 @@ impl Importer {
     }
 
     /// Sends each book to its home, without waiting for the answer.
-    fn send(&mut self, books: Vec<(NewBook, Row)>) {
-        let isbns = books.iter().filter_map(|(book, _)| book.fields.isbn).collect();
-        let mut ids = HashMap::new();
+    fn send(&mut self, books: Vec<(NewBook, Option<String>)>) {
         let (mut covers, mut batches) = (BTreeMap::new(), BTreeMap::new());
-        for (book, row) in books {
-            ids.insert(book.id, row.at);
-            covers.extend(row.cover.map(|place| (book.id, place)));
+        for (book, cover) in books {
+            covers.extend(cover.map(|place| (book.id, place)));
             let home = self.fleet.home_of(book.id);
             batches.entry(home.name.as_str()).or_insert_with(|| (home.clone(), Vec::new())).1.push(book);
         }
@@ -296,7 +224,7 @@ impl Importer {
         let caller = &self.fleet.caller;
         let sent = batches.into_values().map(|(home, batch)| send_to_home(caller.clone(), home, path.clone(), batch));
         let answers = tokio::spawn(join_all(sent.collect::<Vec<_>>()));
-        self.in_flight.push_back(Part { ids, isbns, covers, answers });
+        self.in_flight.push_back(Part { covers, answers });
     }
 
     fn batch_path(&self) -> String {
@@ -323,8 +251,7 @@ impl Importer {
                         self.tally.not_recounted += other_units;
                     }
                     for item in incomplete {
-                        let at = part.ids.get(&item).cloned().unwrap_or_default();
-                        self.tally.leave_out(&at, RowRemark::UnknownId(item));
+                        self.tally.left_out.add(|| RowRemark::UnknownId(item).into());
                     }
                     lost.extend(batch.into_iter().filter(|book| taken.contains(&book.id)));
                 }
@@ -338,12 +265,10 @@ impl Importer {
             self.count(&home, counted).await;
         }
         let without_id = |NewBook { id, fields, units, .. }| FiledBook {
-            at: part.ids.get(&id).cloned().unwrap_or_default(),
-            id: None,
             fields,
             units,
             cover: covers.remove(&id),
-            withdrawn: false,
+            ..FiledBook::default()
         };
         let lost = lost.into_iter().map(without_id).collect();
         self.covers.append(&mut covers);
@@ -414,4 +339,10 @@ pub(super) async fn with_retries<T, F: Future<Output = Result<T, CallError>>>(
         answer = send().await;
     }
     answer
+}
+
+impl From<CallError> for Stopped {
+    fn from(error: CallError) -> Self {
+        Self(Message::text(error))
+    }
 }

@@ -1,67 +1,22 @@
 //! The upload and import of one file from the desk: its data, progress and errors.
 
-use book_files::{Mapping, ReadOptions};
-use domain::message::{ImportError, Message, ValueError};
+use super::{CheckedFile, Tally, history, options};
+use book_files::ReadOptions;
+use domain::message::{ImportError, Message};
 use domain::{IdempotencyKey, Problem, ProblemKind};
-use serve::clock;
-use std::fs::{self, OpenOptions};
+use std::fs::OpenOptions;
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use uuid::Uuid;
-use wire::import::{ArchivedBooks, BadRow, Deletions, FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Status};
+use wire::import::{
+    ArchivedBooks, BadRow, Deletions, FileColumn, ImportOptions, MAX_BYTES, Phase, Status, Undo, UndoPhase,
+};
 
-use super::Tally;
-
-/// Maximum characters of a file's name.
-const MAX_NAME: usize = 200;
 /// Maximum messages that are kept about books without a stock-take, and about omitted fields.
 const MAX_MESSAGES: usize = 20;
-
-pub(super) fn check(options: &ImportOptions) -> Result<(), Problem> {
-    if options.is_typed {
-        return Err(Problem::definite(
-            503,
-            ProblemKind::CatalogUnavailable,
-            "Update this frontend to save the form of a book.",
-        ));
-    }
-    reading(options).map(drop)
-}
-
-/// Parses the options for reading the file.
-fn reading(options: &ImportOptions) -> Result<ReadOptions, Problem> {
-    let mapping = options.map.parse::<Mapping>().map_err(|error| Problem::invalid_value("map", error))?;
-    let currency = options.currency.trim();
-    let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
-    if !currency.is_empty() && !is_code {
-        return Err(Problem::invalid_value("currency", ValueError::Currency));
-    }
-    if options.name.chars().count() > MAX_NAME || options.name.chars().any(char::is_control) {
-        return Err(Problem::invalid("name", format!("the name of a file has at most {MAX_NAME} characters")));
-    }
-    let price = match options.price.trim() {
-        "" => None,
-        price => Some(price.replace(',', ".").parse().map_err(|_| Problem::invalid_value("price", ValueError::Price))?),
-    };
-    let currency = Some(currency.to_owned()).filter(|code| !code.is_empty());
-    let encoding = Some(options.encoding.trim()).filter(|name| !name.is_empty()).map(book_files::encoding);
-    let encoding = encoding.transpose().map_err(|reason| Problem::invalid_value("encoding", reason))?;
-    let today = book_files::day_of(clock::now_ms());
-    Ok(ReadOptions {
-        mapping,
-        encoding,
-
-        price,
-        currency,
-        shop_currency: None,
-        country: book_files::country(&options.country).ok(),
-        today,
-        with_stock: false,
-    })
-}
 
 /// The problem that a write error causes.
 pub(super) fn no_room(error: &io::Error) -> Problem {
@@ -86,7 +41,6 @@ fn written(file: &Path, end: u64, bytes: &[u8]) -> Result<(), Problem> {
 
 /// An uploaded file and its import.
 pub(super) struct Job {
-    pub(super) id: Uuid,
     /// The sign or code of the shop's currency, if one is recorded.
     shop_currency: Option<String>,
     cancelled: AtomicBool,
@@ -101,6 +55,8 @@ struct State {
     bad_rows: Vec<BadRow>,
     /// The time of the last upload.
     touched: Instant,
+    /// Whether the file is read with other options than it was sent with.
+    is_repeated: bool,
 }
 
 impl Job {
@@ -131,9 +87,14 @@ impl Job {
             columns: Vec::new(),
             preview: None,
             is_kept: false,
+            undo: None,
         };
-        let state = Mutex::new(State { status, bad_rows: Vec::new(), touched: Instant::now() });
-        Self { id, shop_currency: None, cancelled: AtomicBool::new(false), file: Mutex::new(path), state }
+        Self::from_status(status, path)
+    }
+
+    pub(super) fn from_status(status: Status, path: PathBuf) -> Self {
+        let state = Mutex::new(State { status, bad_rows: Vec::new(), touched: Instant::now(), is_repeated: false });
+        Self { shop_currency: None, cancelled: AtomicBool::new(false), file: Mutex::new(path), state }
     }
 
     /// The same import for a shop with this currency.
@@ -159,35 +120,38 @@ impl Job {
     }
 
     pub(super) fn is_over(&self) -> bool {
-        self.state().status.phase.is_over()
+        let status = &self.state().status;
+        status.phase.is_over() && !status.is_being_undone()
     }
 
-    /// Opens the uploaded file from its beginning. Blocks.
-    pub(super) fn books(&self) -> Result<book_files::Books, Message> {
-        let reading = reading(&self.status().options).map_err(|problem| problem.message())?;
-        let reading = ReadOptions { shop_currency: self.shop_currency.clone(), ..reading };
-        let file = self.file();
-        book_files::check_settings()?;
+    pub(super) fn path(&self) -> PathBuf {
+        self.file().clone()
+    }
 
-        book_files::open(&file, &reading)
+    pub(super) fn reading(&self) -> Result<ReadOptions, Message> {
+        book_files::check_settings()?;
+        let reading = options::reading(&self.status().options).map_err(|problem| problem.message())?;
+        Ok(ReadOptions { shop_currency: self.shop_currency.clone(), ..reading })
+    }
+
+    /// The columns of the file, if it can't be read without a mapping, or with the one chosen on its page. Blocks.
+    pub(super) fn unknown_columns(&self) -> Option<Vec<FileColumn>> {
+        let error = book_files::open(&self.path(), &self.reading().ok()?).err()?;
+        let map = self.status().options.map;
+        let columns = self.columns().filter(|_| map.is_empty() || self.state().is_repeated)?;
+        self.update(|status| status.notes.extend((!map.is_empty()).then_some(error)));
+        Some(columns)
+    }
+
+    /// The columns of the file, if it is a table. Blocks.
+    pub(super) fn columns(&self) -> Option<Vec<FileColumn>> {
+        book_files::columns(&self.path(), &self.reading().ok()?).filter(|columns| columns.len() > 1)
     }
 
     /// The key of the file, if it is a stock count. Blocks.
     pub(super) fn count_key(&self) -> Result<Option<IdempotencyKey>, Message> {
         let key = self.status().options.is_count.then(|| super::count_key(&self.file()));
         key.transpose().map_err(|error| super::run::read_error(error).0)
-    }
-
-    /// The columns of the file, if it can't be read without a mapping. Blocks.
-    pub(super) fn unknown_columns(&self) -> Option<Vec<FileColumn>> {
-        self.books().is_err().then(|| self.columns())?
-    }
-
-    /// The columns of the file, if it is a table and the operator has not mapped any. Blocks.
-    pub(super) fn columns(&self) -> Option<Vec<FileColumn>> {
-        let options = self.status().options;
-        let reading = reading(&options).ok().filter(|_| options.map.is_empty())?;
-        book_files::columns(&self.file(), &reading).filter(|columns| columns.len() > 1)
     }
 
     /// Appends a part to the file. Blocks.
@@ -237,7 +201,7 @@ impl Job {
         let name = state.status.options.name.clone();
         let new = Self::new(id, ImportOptions { name, ..options }, PathBuf::new(), began_ms);
         let status = Status { phase: Phase::Checking, bytes, ..new.status() };
-        *state = State { status, bad_rows: Vec::new(), touched: Instant::now() };
+        *state = State { status, bad_rows: Vec::new(), touched: Instant::now(), is_repeated: true };
         Ok(())
     }
 
@@ -292,50 +256,64 @@ impl Job {
         self.state().status.phase = phase;
     }
 
-    /// Removes the file if the import is over. Blocks.
+    /// Removes the files that an import no longer needs. Blocks.
     pub(super) fn tidy(&self) {
         let file = self.file();
-        if self.is_over()
-            && !self.status().is_kept
-            && let Err(error) = fs::remove_file(&*file)
-            && error.kind() != ErrorKind::NotFound
-        {
-            tracing::warn!(%error, file = %file.display(), "can't remove the file of a finished import");
+        let status = self.status();
+        if status.phase.is_over() && !status.is_kept {
+            history::remove_file(&file);
+            if status.undo.is_none() {
+                history::remove(&file);
+            }
         }
     }
 
-    /// Records the progress of the check: the bytes read, all good rows, and the new bad rows and omitted fields.
-    pub(super) fn found(&self, read: u64, good: u64, bad: &mut Vec<BadRow>, odd: &mut Vec<Message>) {
-        let mut state = self.state();
-        state.status.odd += odd.len() as u64;
-        let room = MAX_MESSAGES - state.status.left_out.len();
-        state.status.left_out.extend(odd.drain(..).take(room));
-        state.status.read = read;
-        state.status.good = good;
-        state.status.bad += bad.len() as u64;
-        let room = MAX_BAD - state.bad_rows.len();
-        state.bad_rows.extend(bad.drain(..).take(room));
+    /// Returns whether the undo has to be started: a repeated request finds it running or done.
+    pub(super) fn begin_undo(&self) -> Result<bool, Problem> {
+        let status = &mut self.state().status;
+        let undo = status.undo.as_mut().filter(|_| status.phase.is_over());
+        let undo =
+            undo.ok_or_else(|| Problem::from_message(409, ProblemKind::ImportBegun, ImportError::NothingToUndo))?;
+        let begins = matches!(undo.phase, UndoPhase::Possible | UndoPhase::Stopped);
+        if begins {
+            *undo = Undo { phase: UndoPhase::Running, ..Undo::default() };
+        }
+        Ok(begins)
     }
 
-    /// Records the progress of the import: `more` further books, and the results so far.
-    pub(super) fn went(&self, more: u64, tally: &Tally) {
+    /// Records the progress of the check after `read` bytes.
+    pub(super) fn record_check(&self, file: &CheckedFile, read: u64) {
+        let State { status, bad_rows, .. } = &mut *self.state();
+        let to_wire = |row: &book_files::BadRow| BadRow {
+            place: Message::Place(row.at.clone()),
+            field: row.field.clone().map_or_else(|| Message::text(""), Message::Field),
+            reason: row.reason.clone(),
+        };
+        bad_rows.extend(file.bad.first.iter().skip(bad_rows.len()).map(to_wire));
+        status.read = read;
+        status.good = file.good;
+        status.bad = file.bad.number;
+        status.odd = file.odd.number;
+        status.left_out = file.odd.first.iter().take(MAX_MESSAGES).map(book_files::BadRow::message).collect();
+        status.skipped = file.left_out.number;
+        status.skipped_rows = file.left_out.first.iter().map(book_files::BadRow::message).collect();
+        status.notes.clone_from(&file.notes);
+    }
+
+    /// Records the progress of the import after `done` rows.
+    pub(super) fn record_import(&self, file: &CheckedFile, done: u64, tally: &Tally) {
         let status = &mut self.state().status;
-        status.done += more;
+        status.done = done;
         (status.added, status.changed, status.recounted) = (tally.added, tally.changed, tally.count.changed);
         status.uncounted = tally.count.failures.len() as u64;
         status.not_counted = tally.count.failures.iter().take(MAX_MESSAGES).cloned().collect();
         status.not_recounted = tally.not_recounted;
         status.archived = tally.archived;
         status.deletions.clone_from(&tally.deletions);
-    }
-
-    /// Adds rows that brought no book, and notes about the file as a whole.
-    pub(super) fn skipped(&self, number: u64, rows: impl Iterator<Item = Message>, notes: Vec<Message>) {
-        let status = &mut self.state().status;
-        status.skipped += number;
-        let room = MAX_MESSAGES.saturating_sub(status.skipped_rows.len());
-        status.skipped_rows.extend(rows.take(room));
-        status.notes.extend(notes);
+        status.skipped = file.left_out.number + tally.left_out.number;
+        status.skipped_rows.truncate(file.left_out.first.len());
+        status.skipped_rows.extend_from_slice(&tally.left_out.first);
+        status.notes = [file.notes.clone(), tally.notes()].concat();
     }
 
     pub(super) fn update(&self, change: impl FnOnce(&mut Status)) {
@@ -359,7 +337,7 @@ mod tests {
         job.take(5, b"tle").expect("taken");
         job.take(5, b"tle").expect("known");
         assert_eq!(job.take(9, b"x").expect_err("a gap").status, 409);
-        assert_eq!(fs::read(&*job.file()).expect("there"), b"id,title");
+        assert_eq!(std::fs::read(&*job.file()).expect("there"), b"id,title");
         job.begin().expect("begun");
         assert_eq!((job.take(8, b"x").expect_err("begun").status, job.begin().expect_err("begun").status), (409, 409));
     }
@@ -389,25 +367,5 @@ mod tests {
         let _writing = job.file();
         job.cancel();
         assert_eq!((job.status().phase, job.bad_rows(1)), (Phase::Cancelled, Vec::new()));
-    }
-
-    #[test]
-    fn invalid_options_are_rejected_by_field() {
-        let options = |map: &str, currency: &str, name: &str| ImportOptions {
-            map: map.into(),
-            currency: currency.into(),
-            name: name.into(),
-            ..ImportOptions::default()
-        };
-        assert_eq!(check(&options("title=Titel", "EUR", "books.csv")), Ok(()));
-        let long = "x".repeat(201);
-        for (map, currency, name, field) in [
-            ("title", "", "", "map"),
-            ("", "euro", "", "currency"),
-            ("", "", long.as_str(), "name"),
-            ("", "", "\n", "name"),
-        ] {
-            assert_eq!(check(&options(map, currency, name)).expect_err(field).field.as_deref(), Some(field));
-        }
     }
 }

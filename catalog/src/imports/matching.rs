@@ -3,7 +3,7 @@
 use book_files::FiledBook;
 use cluster::Member;
 use domain::message::{BookKey, Position, RowRemark};
-use domain::{Isbn, ItemId, ItemState, offers};
+use domain::{Condition, Isbn, ItemId, ItemState, offers};
 use futures::future::try_join_all;
 use placement::home;
 use serve::{CallError, Caller};
@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
 use std::time::Duration;
 use wire::count::ShelfStock;
+use wire::import::SameIsbn;
 use wire::paths;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
@@ -39,12 +40,25 @@ pub(super) enum Match {
 pub(super) struct Matches {
     isbns: BTreeMap<Isbn, BTreeSet<ItemId>>,
     skus: BTreeMap<String, BTreeSet<ItemId>>,
-    /// The states of the books with these ISBNs, and of those that rows name by id.
+    /// The states of the books with these numbers, and of those that rows name by id.
     states: BTreeMap<ItemId, ItemState>,
-    /// New books that the file gives an id and an ISBN.
-    named: BTreeMap<Isbn, ItemId>,
+    pub(super) keys: FileKeys,
+}
+
+/// What the rows of a file say about the books of its other rows.
+#[derive(Debug, Default)]
+pub(super) struct FileKeys {
+    /// The ISBNs and own numbers that rows with an id give their books.
+    isbns: BTreeMap<Isbn, ItemId>,
+    skus: BTreeMap<String, ItemId>,
     /// The only row of each ISBN that may be about its book without a number.
     claims: BTreeMap<Isbn, Position>,
+}
+
+impl FileKeys {
+    pub(super) fn named(&self) -> usize {
+        self.isbns.len() + self.skus.len()
+    }
 }
 
 impl Fleet {
@@ -115,32 +129,47 @@ impl Fleet {
     }
 
     /// Finds the books of these rows.
-    pub(super) async fn matches(&self, books: &[FiledBook]) -> Result<Matches, CallError> {
+    pub(super) async fn find_books(&self, books: &[FiledBook]) -> Result<Matches, CallError> {
         let isbns = books.iter().filter_map(|book| book.fields.isbn).collect();
-        let skus = books.iter().filter_map(|book| book.fields.sku.as_deref()).flat_map(with_zeros).collect();
+        let skus = books
+            .iter()
+            .filter_map(|book| book.fields.sku.as_deref())
+            .filter(|sku| !sku.is_empty())
+            .flat_map(with_zeros)
+            .collect();
         let isbns = self.find(paths::READ_ISBNS, &isbns).await?;
         let skus = self.find(paths::READ_SKUS, &skus).await?;
-        let ids = books.iter().filter_map(|book| book.id).chain(isbns.values().flatten().copied());
+        let ids = books.iter().filter_map(|book| book.id).chain(isbns.values().chain(skus.values()).flatten().copied());
         let states = self.states(&ids.collect()).await?;
-        Ok(Matches { isbns, skus, states, ..Matches::default() }.with_rows(books))
+        Ok(Matches { isbns, skus, states, ..Matches::default() })
     }
 }
 
 impl Matches {
     /// Notes what rows say about the books of other rows.
-    fn with_rows(mut self, books: &[FiledBook]) -> Self {
+    pub(super) fn with_rows(mut self, books: &[FiledBook], keys: FileKeys) -> Self {
+        self.keys = keys;
+        let is_usable =
+            |book: &&FiledBook| book.id.is_some_and(|id| self.match_id(id, &book.fields) == Match::Known(id));
+        for book in books.iter().filter(is_usable).collect::<Vec<_>>() {
+            let Some(id) = book.id.filter(|id| book.is_complete() || self.states.contains_key(id)) else { continue };
+            if let Some(sku) = book.fields.sku.as_ref().filter(|sku| !self.skus.contains_key(*sku)) {
+                self.keys.skus.entry(sku.clone()).or_insert(id);
+            }
+            if let Some(isbn) = book.fields.isbn.filter(|_| !book.fields.is_used())
+                && self.states.get(&id).is_none_or(|stored| stored.is_new() && stored.isbn.value != Some(isbn))
+            {
+                self.keys.isbns.insert(isbn, id);
+            }
+        }
         for book in books.iter().filter(|book| !book.fields.is_used()) {
             let Some(isbn) = book.fields.isbn else { continue };
-            if let Some(id) = book.id
-                && self.states.get(&id).is_none_or(ItemState::is_new)
-            {
-                self.named.insert(isbn, id);
-            }
+
             match &book.fields.sku {
                 _ if !self.isbns.contains_key(&isbn) => {}
-                None => drop(self.claims.insert(isbn, book.at.clone())),
+                None => drop(self.keys.claims.insert(isbn, book.at.clone())),
                 Some(sku) if book.id.is_some() || self.by_sku(sku).is_some() || self.doubt(sku, book).is_some() => {}
-                Some(_) => drop(self.claims.entry(isbn).or_insert_with(|| book.at.clone())),
+                Some(_) => drop(self.keys.claims.entry(isbn).or_insert_with(|| book.at.clone())),
             }
         }
         self
@@ -155,8 +184,20 @@ impl Matches {
         }
     }
 
-    /// Keeps the leading zeros of a stored own number, which spreadsheets drop.
-    pub(super) fn keep_zeros(&self, book: &mut FiledBook) {
+    pub(super) fn state(&self, found: &Match) -> Option<&ItemState> {
+        if let Match::Known(id) = found { self.states.get(id) } else { None }
+    }
+
+    /// Keeps the leading zeros of a stored own number, which spreadsheets drop, and applies the answer about unclear copies.
+    pub(super) fn correct(&self, book: &mut FiledBook, answer: Option<SameIsbn>) {
+        if let Some(answer) = answer
+            && matches!(self.match_book(book), Match::Conflict(RowRemark::UnclearCopy(..)))
+        {
+            book.fields.condition = Some(match answer {
+                SameIsbn::UsedCopy => Condition::Used,
+                SameIsbn::SameBook => Condition::New,
+            });
+        }
         if book.id.is_none()
             && let Some(sku) = &mut book.fields.sku
             && let Some((stored, _)) = self.by_sku(sku)
@@ -179,7 +220,8 @@ impl Matches {
             return Match::Conflict(RowRemark::UsedWithoutNumber);
         }
         if let Some(sku) = fields.sku.as_ref().filter(|sku| **sku != stored.sku.value)
-            && let Some(other) = self.skus.get(sku).and_then(BTreeSet::first)
+            && let Some(other) =
+                self.skus.get(sku).and_then(BTreeSet::first).or(self.keys.skus.get(sku).filter(|other| **other != id))
         {
             return Match::Conflict(RowRemark::KeyTaken(BookKey::Sku(sku.clone()), *other));
         }
@@ -196,13 +238,13 @@ impl Matches {
 
     /// An unknown number goes to a stocked book without one, unless the row may be a used copy of it.
     fn match_sku(&self, sku: &str, book: &FiledBook) -> Match {
-        if let Some((_, id)) = self.by_sku(sku) {
+        if let Some(id) = self.by_sku(sku).map(|(_, id)| id).or(self.keys.skus.get(sku).copied()) {
             return Match::Known(id);
         }
         if let Some(doubt) = self.doubt(sku, book) {
             return Match::Conflict(doubt);
         }
-        let isbn = book.fields.isbn.filter(|isbn| self.claims.get(isbn) == Some(&book.at));
+        let isbn = book.fields.isbn.filter(|isbn| self.keys.claims.get(isbn) == Some(&book.at));
         isbn.and_then(|isbn| self.without_sku(isbn)).map_or(Match::None, |stocked| Match::Known(stocked.id))
     }
 
@@ -229,7 +271,7 @@ impl Matches {
         match offers::new_book(self.offers(isbn)) {
             Some(book) => Match::Known(book.id),
             None if self.offers(isbn).any(ItemState::is_new) => Match::Conflict(RowRemark::SeveralOffers(isbn)),
-            None => self.named.get(&isbn).copied().map_or(Match::None, Match::Known),
+            None => self.keys.isbns.get(&isbn).copied().map_or(Match::None, Match::Known),
         }
     }
 }
@@ -286,7 +328,11 @@ mod tests {
             (row(Some(6), ONE, ""), Match::Known(ItemId(6))),
             (row(None, "9780140449136", ""), Match::None),
         ] {
-            assert_eq!(matches().with_rows(std::slice::from_ref(&book)).match_book(&book), found, "{book:?}");
+            assert_eq!(
+                matches().with_rows(std::slice::from_ref(&book), FileKeys::default()).match_book(&book),
+                found,
+                "{book:?}"
+            );
         }
     }
 }

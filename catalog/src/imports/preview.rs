@@ -1,102 +1,169 @@
-//! Compares a file with the shop without changing anything.
+//! Sums up what the rows of a file would do to the shop, and decides what has to be asked first. Pure.
 
-use super::deletions;
-use super::matching::{Fleet, Match};
+use super::undo::ChangeRecord;
+use super::{CheckedFile, deletions};
+use crate::field_changes::field_changes;
 use book_files::FiledBook;
-use domain::message::{Message, RowRemark};
-use domain::{ItemId, ItemState};
-use serve::CallError;
-use std::collections::{BTreeMap, BTreeSet};
+use domain::message::{BookKey, Message, RowRemark};
+use domain::{ItemState, Money};
 use stock::command::brings_back;
-use wire::import::Preview;
+use wire::import::{BookChange, ColumnSubject, CopyChange, Excerpt, MAX_LISTED, NewTitle, Preview, Question};
 
-/// Maximum titles that are listed.
-const MAX_TITLES: usize = 50;
-
-impl Fleet {
-    /// Adds the next rows to a preview. The units of a stock count include the copies of unpacked orders.
-    pub(super) async fn compare(
-        &self,
-        books: &[FiledBook],
-        is_count: bool,
-        preview: &mut Preview,
-    ) -> Result<(), CallError> {
-        let matches = self.matches(books).await?;
-        let mut books = books.to_vec();
-        for book in &mut books {
-            matches.keep_zeros(book);
-        }
-        let found: Vec<(&FiledBook, Match)> = books.iter().map(|book| (book, matches.match_book(book))).collect();
-        let matched_id = |found: &(&FiledBook, Match)| if let Match::Known(id) = found.1 { Some(id) } else { None };
-        let ids: BTreeSet<ItemId> = found.iter().filter_map(matched_id).collect();
-        let states = self.states(&ids).await?;
-        let shelves = if is_count { self.shelves(&ids).await? } else { BTreeMap::new() };
-        for row in &found {
-            let ordered = matched_id(row).and_then(|id| shelves.get(&id)).map_or(0, |shelf| shelf.ordered);
-            let state = matched_id(row).and_then(|id| states.get(&id));
-            if let Match::Conflict(reason) = &row.1
-                && preview.conflicts.len() < MAX_TITLES
-            {
-                preview.conflicts.push(Message::at(&row.0.at, reason.clone()));
-            }
-            add(preview, row.0, state, ordered, matches!(row.1, Match::Conflict(_)));
-        }
-        Ok(())
-    }
+#[derive(Default)]
+pub(super) struct PreviewBuilder {
+    preview: Preview,
+    is_count: bool,
+    /// The size of each change in `preview.changes`.
+    factors: Vec<u64>,
+    tenfold: u64,
+    unclear: Excerpt<Message>,
+    /// Whether a row is about a book of the shop, or is a deletion.
+    has_known: bool,
+    digest: blake3::Hasher,
 }
 
-/// Adds a row to the preview. `state` is the known book, if there is one, and `ordered` of the row's units are sold.
-fn add(preview: &mut Preview, book: &FiledBook, state: Option<&ItemState>, ordered: u64, is_conflict: bool) {
-    let Some(state) = state.filter(|_| !is_conflict) else {
-        let is_new = book.is_complete() && !is_conflict && !book.withdrawn;
-        *(if is_new { &mut preview.new } else { &mut preview.unusable }) += 1;
-        return;
+/// The factor between two prices, in millionths.
+fn factor(one: Money, other: Money) -> u64 {
+    u64::from(one.max(other).cents()) * 1_000_000 / u64::from(one.min(other).cents().max(1))
+}
+
+/// Why an unknown book can't be added.
+fn incomplete(book: &FiledBook) -> RowRemark {
+    let key = match (book.id, &book.fields.sku, book.fields.isbn) {
+        (Some(id), ..) => return RowRemark::UnknownId(id),
+        (None, Some(sku), _) => BookKey::Sku(sku.clone()),
+        (None, None, Some(isbn)) => BookKey::Isbn(isbn),
+        (None, None, None) => BookKey::None,
     };
-    if book.withdrawn {
-        deletions::add(&mut preview.deletions, &book.at, state);
-        return;
-    }
-    if state.is_archived() && brings_back(book.units) {
-        preview.archived.brought_back += 1;
-    } else if state.is_archived() {
-        preview.archived.still_archived += 1;
-    }
-    let changes = book.fields.differing_from(state);
-    preview.changed += u64::from(!changes.is_empty());
-    preview.recounted += u64::from(book.units.is_some_and(|units| units != state.count() + ordered));
-    if let Some(title) = changes.title {
-        preview.retitled += 1;
-        if preview.titles.len() < MAX_TITLES {
-            preview.titles.push(Message::at(&book.at, RowRemark::Retitled(state.title.value.clone(), title)));
-        }
-    }
+    if book.fields.title.is_none() { RowRemark::NeedsTitle(key) } else { RowRemark::NeedsPrice(key) }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use book_files::Position;
-    use domain::Money;
-    use domain::item::{Register, Stamp};
-    use journal::ActorId;
-    use stock::Fields;
+impl PreviewBuilder {
+    pub(super) fn new(file: &CheckedFile, is_count: bool) -> Self {
+        Self { preview: Preview { off_sale: file.off_sale.clone(), ..Preview::default() }, is_count, ..Self::default() }
+    }
 
-    #[test]
-    fn new_changed_and_retitled_books_are_counted() {
-        let register = |text: &str| Register { value: text.to_owned(), stamp: Stamp(1, ActorId::from_bits(1)) };
-        let state = ItemState { title: register("Old"), ..ItemState::unknown(ItemId(1)) };
-        let fields = |title: Option<&str>| Fields { title: title.map(str::to_owned), ..Fields::default() };
-        let row = |fields| FiledBook { at: Position::Line(7), fields, units: Some(2), ..FiledBook::default() };
-        let priced = Fields { cost: Money::from_cents(900).ok(), ..fields(Some("New")) };
-        let mut preview = Preview::default();
-        add(&mut preview, &row(fields(Some("Old"))), Some(&state), 0, false);
-        add(&mut preview, &row(fields(Some("New"))), Some(&state), 0, false);
-        add(&mut preview, &row(priced), None, 0, false);
-        add(&mut preview, &row(fields(None)), None, 0, false);
-        assert_eq!(preview.titles.remove(0).to_string(), r#"line 7: "Old" becomes "New""#);
-        assert_eq!(
-            preview,
-            Preview { new: 1, changed: 1, recounted: 2, unusable: 1, retitled: 1, ..Preview::default() }
-        );
+    pub(super) fn leave_out(&mut self, book: &FiledBook, reason: RowRemark) {
+        if matches!(reason, RowRemark::UnclearCopy(..)) {
+            return self.unclear.add(|| Message::at(&book.at, reason));
+        }
+        self.preview.unusable += 1;
+        if self.preview.conflicts.len() < MAX_LISTED {
+            self.preview.conflicts.push(Message::at(&book.at, reason));
+        }
+    }
+
+    pub(super) fn add_deletion(&mut self, book: &FiledBook, stored: Option<&ItemState>) {
+        self.has_known = true;
+        match stored {
+            Some(stored) => deletions::add(&mut self.preview.deletions, &book.at, stored),
+            None => self.leave_out(book, RowRemark::DeletesUnknown),
+        }
+    }
+
+    pub(super) fn add_cover(&mut self) {
+        self.preview.covers += 1;
+    }
+
+    /// Adds a book that the shop does not have. Returns whether the row is enough to add it.
+    pub(super) fn add_new(&mut self, book: &FiledBook) -> bool {
+        let (Some(title), Some(price)) = (&book.fields.title, book.fields.cost) else {
+            self.leave_out(book, incomplete(book));
+            return false;
+        };
+        let copies = book.units.unwrap_or(0);
+        let tax_class = book.fields.tax_class.clone().unwrap_or_default();
+        let condition = book.fields.condition.unwrap_or_default();
+        self.digest.update(format!("{title} {price} {copies} {condition} {tax_class}").as_bytes());
+        self.preview.new += 1;
+        self.preview.new_copies += copies;
+        if self.preview.new_books.len() < MAX_LISTED {
+            self.preview.new_books.push(NewTitle { title: title.clone(), price, copies, condition, tax_class });
+        }
+        true
+    }
+
+    /// Adds a book of the shop, of which unpacked orders have `ordered` copies. Returns the change of its fields.
+    pub(super) fn add_known(&mut self, book: &FiledBook, stored: &ItemState, ordered: u64) -> Option<ChangeRecord> {
+        self.has_known = true;
+        let preview = &mut self.preview;
+        let item = stored.id;
+        let title = || stored.title.value.clone();
+        if let Some(units) = book.units {
+            let (before, after) = (stored.count(), units.saturating_sub(ordered));
+            preview.recounted += u64::from(before != if self.is_count { after } else { units });
+            if before != after {
+                preview.copies.add(|| CopyChange { item, title: title(), before, after });
+            }
+        }
+        let mut now = book.fields.differing_from(stored);
+        if stored.is_archived() && brings_back(book.units) {
+            now.archived = Some(false);
+            preview.archived.brought_back += 1;
+        } else if stored.is_archived() {
+            preview.archived.still_archived += 1;
+            preview.off_sale.add(|| Message::at(&book.at, RowRemark::StaysArchived(title())));
+        }
+        if let Some(new) = &now.title {
+            preview.retitled += 1;
+            if preview.titles.len() < MAX_LISTED {
+                preview.titles.push(Message::at(&book.at, RowRemark::Retitled(title(), new.clone())));
+            }
+        }
+        let change = (!now.is_empty()).then(|| ChangeRecord { item, was: now.inverse(stored), now })?;
+        self.add_change(&change, stored);
+        Some(change)
+    }
+
+    fn add_change(&mut self, change: &ChangeRecord, stored: &ItemState) {
+        let is_tenfold = change.now.cost.is_some_and(|price| stored.cost.value.differs_tenfold(price));
+        self.preview.changed += 1;
+        self.tenfold += u64::from(is_tenfold);
+        self.digest.update(change.to_line().as_bytes());
+        let factor = change.now.cost.map_or(0, |price| factor(price, stored.cost.value));
+        let place = self.factors.partition_point(|other| *other >= factor);
+        if place < MAX_LISTED {
+            let fields = field_changes(&change.was, &change.now);
+            self.preview
+                .changes
+                .insert(place, BookChange { item: stored.id, title: stored.title.value.clone(), fields, is_tenfold });
+            self.preview.changes.truncate(MAX_LISTED);
+            self.factors.insert(place, factor);
+            self.factors.truncate(MAX_LISTED);
+        }
+    }
+
+    /// Whether a question has no answer, and its answer would make a difference.
+    fn is_open(&self, question: &Question, file: &CheckedFile) -> bool {
+        let answers = &file.reading.answers;
+        let goes_on_sale = self.preview.new + self.preview.archived.brought_back > 0;
+        match question {
+            Question::DroppedColumn { subject, .. } => {
+                !answers.drop_columns
+                    && match subject {
+                        ColumnSubject::Price | ColumnSubject::Condition => true,
+                        ColumnSubject::Copies => goes_on_sale || self.is_count,
+                        ColumnSubject::Tax | ColumnSubject::Visibility => goes_on_sale,
+                    }
+            }
+            Question::TaxValues { .. } => !answers.drop_columns && goes_on_sale,
+            Question::TenfoldPrices(books) => !answers.allow_tenfold && *books > 0,
+            Question::UnclearCopies(rows) => rows.number > 0,
+            Question::NoBooks => {
+                let has_rows = file.good + file.left_out.number > 0;
+                !answers.allow_empty && has_rows && !self.has_known && self.preview.new + self.unclear.number == 0
+            }
+        }
+    }
+
+    pub(super) fn finish(self, file: &CheckedFile) -> Preview {
+        let about_shop =
+            [Question::NoBooks, Question::UnclearCopies(self.unclear.clone()), Question::TenfoldPrices(self.tenfold)];
+        let questions = about_shop
+            .into_iter()
+            .chain(file.questions.clone())
+            .filter(|question| self.is_open(question, file))
+            .collect();
+        Preview { questions, digest: self.digest.finalize().to_string(), ..self.preview }
     }
 }

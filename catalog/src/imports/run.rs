@@ -1,33 +1,32 @@
 //! Runs an import from the desk, from the check to the end.
 
 use super::job::Job;
-use super::{BATCH, Importer, Stopped, part};
+use super::undo::write_error;
+use super::{CheckedFile, Importer, Stopped, TaxRateSource, history};
 use crate::peers::Peers;
-use book_files::{FiledBook, Gaps, Repeated};
-use domain::message::{ImportError, Message, ReadingNote};
+use book_files::ReadOptions;
+use domain::message::{ImportError, Message};
 use domain::note::{ImportName, ImportTotals, Note};
-use domain::{Cause, ChangeKind, IdempotencyKey, ItemId};
+use domain::{Cause, ChangeKind, IdempotencyKey, OperatorName};
 use std::sync::Arc;
 use stock::command::Command;
 use tokio::task::spawn_blocking;
-use wire::import::{BadRow, Phase, Preview, Status};
-
-/// Rows between two checks for a cancellation.
-const CHECK_EVERY: u64 = 200;
+use wire::import::{Phase, Status, Undo, UndoPhase};
 
 /// Checks the file and imports it as requested. The job has the progress and the result.
-pub(super) async fn run(job: &Arc<Job>, peers: &Peers) {
+pub(super) async fn run(job: &Arc<Job>, peers: &Peers, tax_rates: &TaxRateSource) {
     if let Some(columns) = unknown_columns(job).await {
         // Keep the file before setting the phase, because the import's page stops updating at that phase.
         job.keep();
         job.update(|status| (status.columns, status.phase) = (columns, Phase::Columns));
         return;
     }
-    let done = Box::pin(check_and_import(job, peers)).await;
+    let done = Box::pin(check_and_import(job, peers, tax_rates)).await;
     let phase = final_phase(job, &done);
     if phase == Phase::Done && job.status().options.check_only {
         job.keep();
     }
+    save_result(job, Status { phase: phase.clone(), ..job.status() }).await;
     job.is(phase);
 }
 
@@ -40,35 +39,35 @@ fn final_phase(job: &Job, done: &Result<(), Stopped>) -> Phase {
     }
 }
 
-async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> {
+async fn check_and_import(job: &Arc<Job>, peers: &Peers, tax_rates: &TaxRateSource) -> Result<(), Stopped> {
+    let reading = ReadOptions { tax_rates: tax_rates.read().await, ..job.reading().map_err(Stopped)? };
     let checking = job.clone();
-    let Checked { highest, count_key, mut additions } =
-        spawn_blocking(move || check(&checking)).await.map_err(read_error)?.map_err(Stopped)?;
+    let (mut file, count_key) =
+        spawn_blocking(move || check(&checking, reading)).await.map_err(read_error)?.map_err(Stopped)?;
     if job.is_cancelled() {
         return Ok(());
     }
-    let members = peers.catalogs.clone();
-    let caller = peers.caller.clone();
-    let options = job.status().options;
-    let importer = Importer::connect(members, caller, highest, options.by.clone(), count_key).await;
-    if let Ok(importer) = &importer {
-        importer.mark_new(&mut additions.gaps).await?;
-        let mut bad: Vec<_> = additions.gaps.bad_rows().map(|row| to_wire_row(&row)).collect();
-        let Status { read, good, .. } = job.status();
-        job.found(read, good - bad.len() as u64, &mut bad, &mut Vec::new());
+    let Status { options, bytes, .. } = job.status();
+    let importer =
+        Importer::connect(peers.catalogs.clone(), peers.caller.clone(), file.highest, options.by, count_key).await;
+    match &importer {
+        Ok(importer) => importer.check_gaps(&mut file).await?,
+        Err(Stopped(reason)) => {
+            file.notes.extend(options.check_only.then(|| Message::NotCompared(Box::new(reason.clone()))));
+        }
     }
-    let status = job.status();
-    if status.bad > 0 && !options.check_only && !options.skip_bad {
-        return Err(Stopped(ImportError::BadRows.into()));
-    }
+    job.record_check(&file, bytes);
+    let file = Arc::new(file);
     if options.check_only {
-        match importer {
-            Ok(importer) => compare(job, &importer, additions).await?,
-            Err(error) => {
-                job.skipped(0, std::iter::empty(), vec![Message::NotCompared(Box::new(error.0))]);
-            }
+        if let Ok(importer) = importer
+            && let Some(plan) = importer.plan(&file, None, |_| !job.is_cancelled()).await?
+        {
+            job.update(|status| status.preview = Some(plan.preview));
         }
         return Ok(());
+    }
+    if file.bad.number > 0 && !options.skip_bad {
+        return Err(Stopped(ImportError::BadRows.into()));
     }
     let mut importer = importer?;
     let ticket = importer.ticket();
@@ -79,61 +78,95 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> 
     if !ticket.wait_for_turn(waits_on).await? {
         return Ok(());
     }
-    job.is(Phase::Importing);
-    note(job, peers, Note::ImportBegan(ImportName::new(&options.name), status.good)).await;
-    let done = ticket.hold_during(import_books(job, &mut importer, additions)).await;
-    // Include the batch in which the import stopped.
-    job.went(0, importer.tally());
-    let tally = importer.tally();
-    job.skipped(tally.left_out, tally.left_out_first.iter().cloned(), tally.count.notes());
-    // Written in any case, so that the history has an end for each start.
-    note(job, peers, ended(&job.status(), &final_phase(job, &done))).await;
+    job.is(Phase::Checking);
+    let done = ticket.hold_during(import(job, peers, &mut importer, &file)).await;
+    if job.status().phase == Phase::Importing {
+        // Include the batch in which the import stopped.
+        job.record_import(&file, job.status().done, importer.tally());
+        // Written in any case, so that the history has an end for each start.
+        note(job.status().options.by, peers, ended(&job.status(), &final_phase(job, &done))).await;
+    }
     done
 }
 
-/// Imports the good rows until the import is cancelled.
-async fn import_books(job: &Arc<Job>, importer: &mut Importer, additions: Additions) -> Result<(), Stopped> {
-    let mut books = books(job.clone(), additions).await?;
-    let (most, mut brought) = (BATCH * importer.replicas(), 0);
-    while !job.is_cancelled() {
-        let read = spawn_blocking(move || (part(&mut books, most), books)).await.map_err(read_error)?;
-        let found;
-        (found, books) = read;
-        if found.is_empty() {
-            importer.finish().await?;
-            let is_whole = brought == job.status().good;
-            return if is_whole { Ok(()) } else { Err(Stopped(ImportError::EndUnreadable.into())) };
-        }
-        let size = found.len() as u64;
-        importer.import(found).await?;
-        brought += size;
-        job.went(size, importer.tally());
+/// Reads the whole file. Returns it with its key as a stock count.
+fn check(job: &Job, reading: ReadOptions) -> Result<(CheckedFile, Option<IdempotencyKey>), Message> {
+    let goes_on = |file: &CheckedFile, read| {
+        job.record_check(file, read);
+        !job.is_cancelled()
+    };
+    let mut file = CheckedFile::read(&job.path(), reading, goes_on).map_err(|error| *error)?;
+    if let Some(row) = &file.broken {
+        return Err(Message::NothingImported(Box::new(row.message())));
     }
-    importer.finish().await
+    // Only the command fetches addresses, or reads files beside this one.
+    file.note_outside_covers();
+    if file.has_unknown_columns || job.status().options.map.contains('=') {
+        let columns = job.columns().unwrap_or_default();
+        job.update(|status| status.columns = columns);
+    }
+    Ok((file, job.count_key()?))
 }
 
-/// The good rows. Without covers: only the command line fetches their addresses or reads files beside this one.
-async fn books(job: Arc<Job>, additions: Additions) -> Result<impl Iterator<Item = FiledBook> + Send, Stopped> {
-    let books = spawn_blocking(move || job.books()).await.map_err(read_error)?.map_err(Stopped)?;
-    let Additions { repeated, gaps } = additions;
-    Ok(books.flatten().filter_map(move |book| Some(FiledBook { cover: None, ..gaps.fill(repeated.add_to(book))? })))
+/// Imports the file. It ends as a check instead if a question is open, or if the effect is not the one that was confirmed.
+async fn import(job: &Job, peers: &Peers, importer: &mut Importer, file: &Arc<CheckedFile>) -> Result<(), Stopped> {
+    let log = history::log_path(&file.path);
+    let Some(plan) = importer.plan(file, Some(&log), |_| !job.is_cancelled()).await? else { return Ok(()) };
+    let options = job.status().options;
+    let is_outdated = !options.digest.is_empty() && options.digest != plan.preview.digest;
+    if is_outdated || !plan.preview.questions.is_empty() {
+        job.update(|status| {
+            status.options.check_only = true;
+            status.preview = Some(plan.preview);
+            status.notes.extend(is_outdated.then(|| ImportError::ShopChanged.into()));
+        });
+        return Ok(());
+    }
+    if plan.preview.changed > 0 {
+        let after_crash = Status {
+            phase: Phase::Stopped(ImportError::Restarted.into()),
+            undo: Some(Undo::default()),
+            ..job.status()
+        };
+        history::save(&file.path, &after_crash).await.map_err(write_error)?;
+        job.update(|status| status.undo = after_crash.undo);
+    }
+    job.is(Phase::Importing);
+    note(options.by, peers, Note::ImportBegan(ImportName::new(&options.name), file.good)).await;
+    let goes_on = |done, tally: &_| {
+        job.record_import(file, done, tally);
+        !job.is_cancelled()
+    };
+    importer.import_file(file, plan, goes_on).await
 }
 
-/// Compares the good rows with the shop.
-async fn compare(job: &Arc<Job>, importer: &Importer, additions: Additions) -> Result<(), Stopped> {
-    let mut books = books(job.clone(), additions).await?;
-    let mut preview = Preview::default();
-    while !job.is_cancelled() {
-        let read = spawn_blocking(move || (part(&mut books, BATCH), books)).await.map_err(read_error)?;
-        let found;
-        (found, books) = read;
-        if found.is_empty() {
-            break;
-        }
-        importer.preview(&found, &mut preview).await?;
+/// Takes back the changes of an import, in its turn among the imports.
+pub(super) async fn undo(job: &Job, peers: &Peers, by: OperatorName) {
+    let work = async {
+        let mut importer =
+            Importer::connect(peers.catalogs.clone(), peers.caller.clone(), None, by.clone(), None).await?;
+        let ticket = importer.ticket();
+        ticket.wait_for_turn(|| true).await?;
+        let report = |undo: &Undo| job.update(|status| status.undo = Some(undo.clone()));
+        ticket.hold_during(importer.undo(&history::log_path(&job.path()), report)).await
+    };
+    let done = Box::pin(work).await.inspect_err(|error| tracing::warn!(%error, "the undo of an import has stopped"));
+    let phase = if done.is_ok() { UndoPhase::Done } else { UndoPhase::Stopped };
+    let undo = Undo { phase, ..job.status().undo.unwrap_or_default() };
+    if undo.phase == UndoPhase::Done {
+        note(by, peers, Note::ImportUndone(ImportName::new(&job.status().options.name), undo.restored)).await;
     }
-    job.update(|status| status.preview = Some(preview));
-    Ok(())
+    save_result(job, Status { undo: Some(undo.clone()), ..job.status() }).await;
+    job.update(|status| status.undo = Some(undo));
+}
+
+/// If this fails, a restart finds the status from before the import, which can be undone as well.
+async fn save_result(job: &Job, status: Status) {
+    if status.undo.is_some()
+        && let Err(error) = history::save(&job.path(), &status).await
+    {
+        tracing::warn!(%error, "can't save the result of an import");
+    }
 }
 
 /// The columns of the file, if they have to be chosen before it can be read.
@@ -145,66 +178,6 @@ async fn unknown_columns(job: &Arc<Job>) -> Option<Vec<wire::import::FileColumn>
 pub(super) fn read_error(error: impl std::fmt::Display) -> Stopped {
     tracing::error!(%error, "the file of an import can't be read");
     Stopped(ImportError::Unreadable.into())
-}
-
-/// The results of the check that the import needs.
-#[derive(Default)]
-struct Checked {
-    /// The highest id in the file.
-    highest: Option<ItemId>,
-    count_key: Option<IdempotencyKey>,
-    additions: Additions,
-}
-
-/// What other rows and the shop add to a row.
-#[derive(Default)]
-struct Additions {
-    repeated: Repeated,
-    gaps: Gaps,
-}
-
-/// Reads the whole file.
-fn check(job: &Job) -> Result<Checked, Message> {
-    let mut books = job.books()?;
-    let (mut good, mut rows, mut bad, mut odd) = (0, 0, Vec::new(), Vec::new());
-    let mut covers = 0;
-    while let Some(book) = books.next() {
-        match book {
-            Ok(book) => {
-                covers += u64::from(book.cover.is_some());
-                good += 1;
-                odd.extend(books.lost().iter().map(book_files::BadRow::message));
-            }
-            Err(row) if row.ends_file => return Err(Message::NothingImported(Box::new(row.message()))),
-            Err(row) => bad.push(to_wire_row(&row)),
-        }
-        rows += 1_u64;
-        if rows.is_multiple_of(CHECK_EVERY) {
-            job.found(books.bytes(), good, &mut bad, &mut odd);
-            if job.is_cancelled() {
-                return Ok(Checked::default());
-            }
-        }
-    }
-    job.found(job.status().bytes, good, &mut bad, &mut odd);
-    let mut notes = books.notes();
-    notes.extend((covers > 0).then(|| ReadingNote::PicturesNotImported(covers).into()));
-    let left_out = books.left_out();
-    job.skipped(left_out.number, left_out.first.iter().map(book_files::BadRow::message), notes);
-    if books.has_unknown_columns() && job.status().options.check_only {
-        let columns = job.columns().unwrap_or_default();
-        job.update(|status| status.columns = columns);
-    }
-    let additions = Additions { repeated: books.repeated().clone(), gaps: books.take_gaps() };
-    Ok(Checked { highest: books.highest(), count_key: job.count_key()?, additions })
-}
-
-fn to_wire_row(row: &book_files::BadRow) -> BadRow {
-    BadRow {
-        place: Message::Place(row.at.clone()),
-        field: row.field.clone().map_or_else(|| Message::text(""), Message::Field),
-        reason: row.reason.clone(),
-    }
 }
 
 /// The note about the end of the import.
@@ -223,8 +196,8 @@ fn ended(status: &Status, final_phase: &Phase) -> Note {
 }
 
 /// Writes a note into the history of changes. If that fails, the import continues, because each book has its own entry.
-async fn note(job: &Job, peers: &Peers, note: Note) {
-    let cause = Cause { by: job.status().options.by, way: ChangeKind::Import };
+async fn note(by: OperatorName, peers: &Peers, note: Note) {
+    let cause = Cause { by, way: ChangeKind::Import };
     if let Err(error) = peers.replica.execute(Command::note(None, note).caused(cause)).await {
         tracing::warn!(%error, "can't add an import to the record of changes");
     }

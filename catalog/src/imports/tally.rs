@@ -1,12 +1,8 @@
-//! The results of an import, and the words for rows that brought no book.
+//! The results of an import.
 
 use super::stock_count::CountReport;
-use book_files::{FiledBook, Position};
-use domain::message::{BookKey, Message, RowRemark};
-use wire::import::{ArchivedBooks, Deletions};
-
-/// Maximum rows without a book that are listed.
-const MAX_LEFT_OUT: usize = 50;
+use domain::message::{Message, ReadingNote};
+use wire::import::{ArchivedBooks, Deletions, Excerpt};
 
 /// The results of an import.
 #[derive(Clone, Debug, Default)]
@@ -19,31 +15,21 @@ pub(crate) struct Tally {
     pub(crate) deletions: Deletions,
     pub(crate) archived: ArchivedBooks,
     /// Rows that brought no book.
-    pub(crate) left_out: u64,
-    /// The first ones, with the reason.
-    pub(crate) left_out_first: Vec<Message>,
+    pub(crate) left_out: Excerpt<Message>,
+    /// The covers from the file's own archive.
+    pub(crate) covers: u64,
+    pub(crate) failed_covers: Excerpt<Message>,
 }
 
 impl Tally {
-    pub(super) fn leave_out(&mut self, at: &Position, reason: RowRemark) {
-        self.left_out += 1;
-        if self.left_out_first.len() < MAX_LEFT_OUT {
-            self.left_out_first.push(Message::at(at, reason));
-        }
-    }
-}
-
-/// Why an unknown book can't be added.
-pub(super) fn incomplete(book: &FiledBook) -> RowRemark {
-    if book.fields.title.is_none() { RowRemark::NeedsTitle(named(book)) } else { RowRemark::NeedsPrice(named(book)) }
-}
-
-/// The numbers of a book in a message.
-fn named(book: &FiledBook) -> BookKey {
-    match (&book.fields.sku, book.fields.isbn, book.id) {
-        (Some(sku), ..) => BookKey::Sku(sku.clone()),
-        (None, Some(isbn), _) => BookKey::Isbn(isbn),
-        (None, None, Some(id)) => BookKey::Id(id),
-        (None, None, None) => BookKey::None,
+    /// What is to say about the count and the covers.
+    pub(crate) fn notes(&self) -> Vec<Message> {
+        let failed = &self.failed_covers;
+        let mut notes = self.count.notes();
+        notes.extend(
+            (self.covers + failed.number > 0).then(|| ReadingNote::CoversImported(self.covers, failed.number).into()),
+        );
+        notes.extend_from_slice(&failed.first);
+        notes
     }
 }

@@ -20,6 +20,8 @@ pub struct FiledBook {
     pub cover: Option<String>,
     /// Whether the supplier has deleted its record of the book.
     pub withdrawn: bool,
+    /// Whether the tax class stands for a rate, which other classes may have too.
+    pub has_tax_rate: bool,
 }
 
 impl FiledBook {
@@ -46,6 +48,40 @@ impl FiledBook {
             ..Fields::default()
         };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }
+    }
+
+    /// Takes what a later row or record says about the same book.
+    #[must_use]
+    pub fn revise(self, later: Self) -> Self {
+        let (old, new) = (self.fields, later.fields);
+        let fields = Fields {
+            title: new.title.or(old.title),
+            authors: new.authors.or(old.authors),
+            year: new.year.or(old.year),
+            language: new.language.or(old.language),
+            topic: new.topic.or(old.topic),
+            cost: new.cost.or(old.cost),
+            isbn: new.isbn.or(old.isbn),
+            publisher: new.publisher.or(old.publisher),
+            published: new.published.or(old.published),
+            format: new.format.or(old.format),
+            description: new.description.or(old.description),
+            cover: old.cover,
+            sku: new.sku.or(old.sku),
+            condition: new.condition.or(old.condition),
+            condition_note: new.condition_note.or(old.condition_note),
+            tax_class: new.tax_class.or(old.tax_class),
+            shelf: new.shelf.or(old.shelf),
+            ..old
+        };
+        Self {
+            fields,
+            units: later.units.or(self.units),
+            cover: later.cover.or(self.cover),
+            withdrawn: later.withdrawn,
+            has_tax_rate: later.has_tax_rate || self.has_tax_rate,
+            ..self
+        }
     }
 
     /// Whether the shop can add this book if it does not have it.

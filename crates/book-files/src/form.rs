@@ -49,6 +49,11 @@ pub fn changed_fields(details: Vec<Detail>, stored: &ItemState) -> Result<Fields
     Ok(fields)
 }
 
+/// Returns the shop's code for a language that a library names, such as `de` for `ger`.
+pub fn language_code(name: &str) -> Option<String> {
+    values::language(name).0
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

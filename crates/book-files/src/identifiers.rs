@@ -39,39 +39,9 @@ impl Repeated {
         };
         match (self.units.get(&isbn), self.revisions.get(&isbn)) {
             (Some(more), _) => FiledBook { units: Some(book.units.unwrap_or(0) + more), ..book },
-            (None, Some(revision)) => revise(book, revision.clone()),
+            (None, Some(revision)) => book.revise(revision.clone()),
             (None, None) => book,
         }
-    }
-}
-
-/// Returns a book with the fields of a later record.
-fn revise(book: FiledBook, later: FiledBook) -> FiledBook {
-    let (old, new) = (book.fields, later.fields);
-    let fields = Fields {
-        title: new.title.or(old.title),
-        authors: new.authors.or(old.authors),
-        year: new.year.or(old.year),
-        language: new.language.or(old.language),
-        topic: new.topic.or(old.topic),
-        cost: new.cost.or(old.cost),
-        isbn: old.isbn,
-        publisher: new.publisher.or(old.publisher),
-        published: new.published.or(old.published),
-        format: new.format.or(old.format),
-        description: new.description.or(old.description),
-        cover: old.cover,
-        sku: old.sku,
-        tax_class: new.tax_class.or(old.tax_class),
-        shelf: new.shelf.or(old.shelf),
-        ..old
-    };
-    FiledBook {
-        fields,
-        units: later.units.or(book.units),
-        cover: later.cover.or(book.cover),
-        withdrawn: later.withdrawn,
-        ..book
     }
 }
 
@@ -98,6 +68,8 @@ fn content_hash(book: &FiledBook) -> u64 {
         condition_note: _,
         clears_isbn: _,
         clears_year: _,
+        clears_published: _,
+        clears_format: _,
     } = &book.fields;
     let mut hasher = DefaultHasher::new();
     (title, authors, year, language, topic, cost, publisher, description).hash(&mut hasher);
@@ -170,7 +142,7 @@ impl SeenIdentifiers {
             let reason = RowRemark::TooManyRevisions(isbn, first, MAX_REVISED).into();
             return Occurrence::Bad("isbn", reason);
         }
-        revisions.insert(isbn, revise(earlier, book.clone()));
+        revisions.insert(isbn, earlier.revise(book.clone()));
         Occurrence::Merged(RowRemark::Revision(isbn, first).into())
     }
 

@@ -3,8 +3,11 @@
 use crate::Mapping;
 use domain::message::{Message, ValueError};
 use domain::money::currency_code;
+use domain::tax::{TaxClass, TaxRate};
 use domain::{Money, Published};
 use encoding_rs::Encoding;
+use std::collections::BTreeMap;
+use wire::import::Answers;
 
 /// The options for reading a file.
 #[derive(Clone, Debug, Default)]
@@ -27,6 +30,9 @@ pub struct ReadOptions {
     /// Whether to use the stock on hand in an ONIX file as the shop's own units. This is not the default, because it is the
     /// suppliers' stock. The units of a table are always the shop's.
     pub with_stock: bool,
+    /// The rate of each tax class of the shop; `None` if they could not be read.
+    pub tax_rates: Option<BTreeMap<TaxClass, TaxRate>>,
+    pub answers: Answers,
 }
 
 impl ReadOptions {

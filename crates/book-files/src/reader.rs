@@ -6,13 +6,13 @@ use crate::source::{Content, Source};
 use crate::table::{Opened, Table};
 use crate::{BadRow, FiledBook, Gaps, Position, ReadOptions, Repeated, onix};
 use domain::ItemId;
-use domain::message::{FieldName, Message, ValueError};
+use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::money::check_price;
 use std::io::BufRead;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, LazyLock};
-use wire::import::FileColumn;
+use wire::import::{Excerpt, FileColumn, Question};
 
 enum Format {
     Table(Box<Table>),
@@ -26,31 +26,11 @@ pub struct Books {
     gaps: Gaps,
     /// The fields of the last book that were omitted or changed.
     lost: Vec<BadRow>,
-    left_out: LeftOut,
+    left_out: Excerpt<BadRow>,
+    off_sale: Excerpt<Message>,
     read: Arc<AtomicU64>,
     /// The sign or code of the shop's currency.
     currency: String,
-}
-
-/// Rows and records that are valid, but bring no book.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LeftOut {
-    /// How many there are.
-    pub number: u64,
-    /// The first ones.
-    pub first: Vec<BadRow>,
-}
-
-impl LeftOut {
-    /// Maximum rows that are kept.
-    const MAX: usize = 50;
-
-    fn add(&mut self, row: BadRow) {
-        self.number += 1;
-        if self.first.len() < Self::MAX {
-            self.first.push(row);
-        }
-    }
 }
 
 /// Opens a file of books: CSV, Excel or ONIX, also packed.
@@ -118,7 +98,8 @@ impl Books {
             identifiers: SeenIdentifiers::default(),
             gaps,
             lost: Vec::new(),
-            left_out: LeftOut::default(),
+            left_out: Excerpt::default(),
+            off_sale: Excerpt::default(),
             read,
             currency: reading.shop_sign().to_owned(),
         }
@@ -130,8 +111,21 @@ impl Books {
     }
 
     /// The rows so far that brought no book.
-    pub fn left_out(&self) -> &LeftOut {
+    pub fn left_out(&self) -> &Excerpt<BadRow> {
         &self.left_out
+    }
+
+    /// Those of them that another shop had hidden.
+    pub fn off_sale(&self) -> &Excerpt<Message> {
+        &self.off_sale
+    }
+
+    /// What is unclear about the columns, by the rows so far.
+    pub fn questions(&self) -> Vec<Question> {
+        match &self.format {
+            Format::Table(table) => table.questions(),
+            Format::Onix(_) => Vec::new(),
+        }
     }
 
     /// What further rows say about the books of earlier ones.
@@ -183,7 +177,7 @@ impl Books {
                 Some(Ok(book))
             }
             Occurrence::Merged(reason) => {
-                self.left_out.add(BadRow::at(at, reason));
+                self.left_out.add(|| BadRow::at(at, reason));
                 None
             }
             Occurrence::Bad(name, reason) => Some(Err(self.bad_field(name, at, reason))),
@@ -216,7 +210,13 @@ impl Iterator for Books {
                         return Some(book);
                     }
                 }
-                Found::LeftOut(wrong) => self.left_out.add(bad(wrong)),
+                Found::LeftOut(wrong) => {
+                    let row = bad(wrong);
+                    if matches!(row.reason, Message::Row(RowRemark::OffSale(..))) {
+                        self.off_sale.add(|| row.message());
+                    }
+                    self.left_out.add(|| row);
+                }
                 Found::Bad(wrong) => return Some(Err(bad(wrong))),
                 Found::Broken(reason) => return Some(Err(BadRow { ends_file: true, ..bad((None, reason)) })),
             }

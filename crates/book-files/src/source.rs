@@ -142,18 +142,11 @@ impl Source {
     }
 }
 
-/// Opens a zip archive: a workbook, or one packed file.
+/// Opens a zip archive: a workbook, or one packed file beside any number of pictures.
 fn archive(file: Input) -> Result<Unpacked, Message> {
     let damaged = |error: zip::result::ZipError| Message::from(FileError::ArchiveUnreadable(error.to_string()));
     let mut archive = ZipArchive::new(file).map_err(damaged)?;
-    let has = |name: &str| archive.index_for_name(name).is_some();
-    let kind = match () {
-        () if has("xl/workbook.xml") => Some(Kind::Xlsx),
-        () if has("xl/workbook.bin") => Some(Kind::Xlsb),
-        () if has("content.xml") && has("mimetype") => Some(Kind::Ods),
-        () => None,
-    };
-    if let Some(kind) = kind {
+    if let Some(kind) = workbook_kind(&archive) {
         return Ok(Unpacked::Workbook(Workbook { file: archive.into_inner(), kind }));
     }
     let names: Result<Vec<_>, _> = archive.file_names().map(|name| name.map(Cow::into_owned)).collect();
@@ -161,6 +154,21 @@ fn archive(file: Input) -> Result<Unpacked, Message> {
     let name = only_file(names.iter().map(String::as_str))?.to_owned();
     if archive.by_name(&name).map_err(damaged)?.encrypted() {
         return Err(FileError::ArchiveEncrypted.into());
+    }
+    if [".xlsx", ".xlsb", ".xls", ".ods"].iter().any(|end| name.to_lowercase().ends_with(end)) {
+        let mut bytes = Vec::new();
+        archive
+            .by_name(&name)
+            .map_err(damaged)?
+            .take(wire::import::MAX_BYTES)
+            .read_to_end(&mut bytes)
+            .map_err(io_message)?;
+        if bytes.starts_with(b"PK")
+            && ZipArchive::new(Cursor::new(&bytes)).ok().and_then(|inner| workbook_kind(&inner)).is_none()
+        {
+            return Err(FileError::NestedArchive(name).into());
+        }
+        return Source::Memory(bytes.into()).unpack(Arc::default());
     }
     let bytes = Worker::start(move |to| {
         let mut file = archive.by_name(&name).map_err(damaged)?;
@@ -176,12 +184,11 @@ fn archive(file: Input) -> Result<Unpacked, Message> {
 
 /// Returns the only file with data among these names of an archive.
 fn only_file<'a>(names: impl Iterator<Item = &'a str>) -> Result<&'a str, Message> {
-    let hidden =
-        |name: &str| name.starts_with("__MACOSX/") || name.rsplit('/').next().is_some_and(|n| n.starts_with('.'));
-    let files: Vec<&str> = names.filter(|name| !name.ends_with('/') && !hidden(name)).collect();
+    let files: Vec<&str> =
+        names.filter(|name| !name.ends_with('/') && !is_hidden(name) && !crate::pictures::is_picture(name)).collect();
     match files.as_slice() {
         [] => Err(FileError::ArchiveEmpty.into()),
-        [name] if [".zip", ".xlsx", ".ods"].iter().any(|end| name.to_lowercase().ends_with(end)) => {
+        [name] if Path::new(name).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("zip")) => {
             Err(FileError::NestedArchive(name.to_string()).into())
         }
         [name] => Ok(name),
@@ -190,6 +197,25 @@ fn only_file<'a>(names: impl Iterator<Item = &'a str>) -> Result<&'a str, Messag
             Err(FileError::SeveralFiles(many.len(), first).into())
         }
     }
+}
+
+pub(super) fn workbook_kind(archive: &ZipArchive<impl Read + Seek>) -> Option<Kind> {
+    let has = |name: &str| archive.index_for_name(name).is_some();
+    match () {
+        () if has("xl/workbook.xml") => Some(Kind::Xlsx),
+        () if has("xl/workbook.bin") => Some(Kind::Xlsb),
+        () if has("content.xml") && has("mimetype") => Some(Kind::Ods),
+        () => None,
+    }
+}
+
+/// Whether an operating system or an open spreadsheet has put this file into a folder.
+pub(super) fn is_hidden(path: &str) -> bool {
+    let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
+    path.starts_with("__MACOSX/")
+        || name.starts_with('.')
+        || name.starts_with("~$")
+        || matches!(name, "Thumbs.db" | "desktop.ini")
 }
 
 #[cfg(test)]

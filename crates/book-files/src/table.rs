@@ -2,11 +2,13 @@
 
 mod columns;
 mod delimited;
+mod dropped;
 mod header;
 mod names;
 mod products;
 mod row;
 mod systems;
+mod tax;
 mod write;
 
 pub(super) use columns::COLUMNS;
@@ -23,12 +25,14 @@ use crate::bad_row::io_message;
 use delimited::{Broken, Delimited};
 use domain::csv::unguarded;
 use domain::message::{FieldName, FileError, Message, ReadingNote, RowRemark, WorkbookError};
+use dropped::DroppedColumns;
 use header::Header;
 use products::Products;
 use row::{Layout, LazyOrder};
 use std::collections::VecDeque;
 use std::io::{BufRead, Chain, Cursor, Read};
-use wire::import::FileColumn;
+use tax::TaxColumns;
+use wire::import::{FileColumn, Question};
 
 /// Maximum characters of a sample.
 const MAX_SAMPLE: usize = 60;
@@ -73,6 +77,8 @@ pub(super) struct Table {
     /// The first row of a workbook with a cell to the right of the named columns.
     stray_line: Option<u64>,
     products: Products,
+    dropped: DroppedColumns,
+    taxes: TaxColumns,
     /// Whether the file can't be read any further.
     is_over: bool,
 }
@@ -162,14 +168,26 @@ impl Table {
             };
             BadRow::at(Position::Line(header.row.line), reason)
         })?;
+        let dropped = DroppedColumns::new(&columns, &names, reading);
+        let taxes = TaxColumns::new(&columns, &names, reading);
         let layout = Layout { columns, date_order };
-        Ok(Self { rows, layout, names, stray_line: None, products: Products::default(), is_over: false })
+        Ok(Self {
+            rows,
+            layout,
+            names,
+            stray_line: None,
+            products: Products::default(),
+            dropped,
+            taxes,
+            is_over: false,
+        })
     }
 
     /// Returns notes on how the file was read, and on what was ignored; empty if there are none.
     pub(super) fn notes(&mut self) -> Vec<ReadingNote> {
         let system = self.layout.columns.system.map(|system| ReadingNote::Export(system.name.to_string()));
-        let ignored = &self.layout.columns.ignored;
+        let ignored: Vec<_> =
+            self.layout.columns.ignored.iter().filter(|name| !self.taxes.has_read(name)).cloned().collect();
         let ignored = (!ignored.is_empty()).then(|| ReadingNote::IgnoredColumns(ignored.join(", ")));
         let stray = self.stray_line.map(ReadingNote::StrayCells);
         [system, self.rows.note(), ignored, stray].into_iter().flatten().collect()
@@ -178,6 +196,23 @@ impl Table {
     /// Whether columns are ignored that an operator could map.
     pub(super) fn has_unknown_columns(&self) -> bool {
         self.layout.columns.system.is_none() && !self.layout.columns.ignored.is_empty()
+    }
+
+    pub(super) fn questions(&self) -> Vec<Question> {
+        self.dropped.questions().chain(self.taxes.question()).collect()
+    }
+
+    fn book(&mut self, row: &Row) -> Found {
+        if let Some(cell) = self.dropped.watch(row) {
+            let title = products::cell(row, &self.layout.columns, "title");
+            return Found::LeftOut((None, RowRemark::OffSale(format!("{title:.100}"), cell).into()));
+        }
+        let mut found = row::book(row, &self.layout);
+        if let Found::Book(book, lost) = &mut found {
+            self.taxes.classify(book, row);
+            lost.retain(|(field, _)| book.fields.tax_class.is_none() || *field != self.column("tax_class"));
+        }
+        found
     }
 
     /// The name of a column in error messages.
@@ -244,7 +279,7 @@ impl Iterator for Table {
                     return Some((at, found));
                 }
             };
-            return Some((at, row::book(&row, &self.layout)));
+            return Some((at, self.book(&row)));
         }
     }
 }

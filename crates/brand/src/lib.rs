@@ -6,9 +6,11 @@
 mod accent;
 mod logo;
 mod metadata;
+mod photo;
 mod picture;
 
 pub use accent::{Accent, Rgb};
 pub use logo::{Logo, LogoHash, Rendition};
 pub use metadata::without_metadata;
+pub use photo::fit_cover;
 pub use picture::{Picture, PictureError};

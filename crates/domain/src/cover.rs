@@ -66,6 +66,8 @@ pub struct Cover {
 impl Cover {
     /// Maximum bytes of an image.
     pub const MAX_BYTES: usize = 512 << 10;
+    /// Maximum bytes of a photo, which is reduced before it is stored.
+    pub const MAX_PHOTO_BYTES: usize = 25 << 20;
     /// Maximum pixels of a side. A browser needs at most 64 MiB for such an image.
     pub const MAX_SIDE: u16 = 4096;
 }

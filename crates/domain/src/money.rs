@@ -172,6 +172,14 @@ pub fn shop_currency(sign: &str) -> Result<String, String> {
     }
 }
 
+impl Money {
+    /// Whether a change from this price to another one looks like a lost decimal sign, and has to be confirmed.
+    pub fn differs_tenfold(self, new: Self) -> bool {
+        let (old, new) = (self.cents(), new.cents());
+        old > 0 && old.max(new) / 10 >= old.min(new)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

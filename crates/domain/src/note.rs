@@ -55,6 +55,8 @@ pub enum Note {
     CartLeaving(String, String),
     #[error("{0} began: {1} books.")]
     ImportBegan(ImportName, u64),
+    #[error("{0} was undone. Books with their former values: {1}.")]
+    ImportUndone(ImportName, u64),
     #[error("{0}: {1}")]
     ImportEnded(ImportName, ImportTotals),
     #[error("{0} was cancelled: {1}")]

@@ -132,8 +132,8 @@ impl Book {
         join(&mut self.state.cost, fields.cost, stamp);
         join(&mut self.state.isbn, fields.isbn.map(Some).or(fields.clears_isbn.then_some(None)), stamp);
         join(&mut self.state.publisher, fields.publisher, stamp);
-        join(&mut self.state.published, fields.published.map(Some), stamp);
-        join(&mut self.state.format, fields.format.map(Some), stamp);
+        join(&mut self.state.published, fields.published.map(Some).or(fields.clears_published.then_some(None)), stamp);
+        join(&mut self.state.format, fields.format.map(Some).or(fields.clears_format.then_some(None)), stamp);
         join(&mut self.state.description, fields.description, stamp);
         join(&mut self.state.cover, fields.cover, stamp);
         join(&mut self.state.sku, fields.sku, stamp);
@@ -166,8 +166,8 @@ impl Book {
             cost: had(&state.cost, fields.cost.is_some()),
             isbn: had(&state.isbn, fields.isbn.is_some() || fields.clears_isbn).flatten(),
             publisher: had(&state.publisher, fields.publisher.is_some()),
-            published: had(&state.published, fields.published.is_some()).flatten(),
-            format: had(&state.format, fields.format.is_some()).flatten(),
+            published: had(&state.published, fields.published.is_some() || fields.clears_published).flatten(),
+            format: had(&state.format, fields.format.is_some() || fields.clears_format).flatten(),
             description: description.map(|text| text.chars().take(MAX_RECORDED_CHARS).collect()),
             cover: had(&state.cover, fields.cover.is_some()),
             sku: had(&state.sku, fields.sku.is_some()),
@@ -179,57 +179,5 @@ impl Book {
             condition_note: had(&state.condition_note, fields.condition_note.is_some()),
             ..Fields::default()
         }
-    }
-}
-
-impl Fields {
-    /// The fields whose values differ from those of a book.
-    #[must_use]
-    pub fn differing_from(&self, state: &ItemState) -> Fields {
-        fn other<T: Clone + PartialEq>(now: &T, target: Option<&T>) -> Option<T> {
-            target.filter(|target| *target != now).cloned()
-        }
-        Self {
-            title: other(&state.title.value, self.title.as_ref()),
-            authors: other(&state.authors.value, self.authors.as_ref()),
-            year: self.year.filter(|year| state.year.value != Some(*year)),
-            language: other(&state.language.value, self.language.as_ref()),
-            topic: other(&state.topic.value, self.topic.as_ref()),
-            cost: self.cost.filter(|cost| state.cost.value != *cost || state.cost.is_unset()),
-            isbn: self.isbn.filter(|isbn| state.isbn.value != Some(*isbn)),
-            publisher: other(&state.publisher.value, self.publisher.as_ref()),
-            published: self.published.filter(|date| state.published.value != Some(*date)),
-            format: self.format.filter(|format| state.format.value != Some(*format)),
-            description: other(&state.description.value, self.description.as_ref()),
-            cover: other(&state.cover.value, self.cover.as_ref()),
-            sku: other(&state.sku.value, self.sku.as_ref()),
-            tax_class: other(&state.tax_class.value, self.tax_class.as_ref()),
-            shelf: other(&state.shelf.value, self.shelf.as_ref()),
-            clears_isbn: self.clears_isbn && state.isbn.value.is_some(),
-            clears_year: self.clears_year && state.year.value.is_some(),
-            archived: self.archived.filter(|archived| *archived != state.is_archived()),
-            condition: other(&state.condition.value, self.condition.as_ref()),
-            condition_note: other(&state.condition_note.value, self.condition_note.as_ref()),
-        }
-    }
-
-    /// Whether they describe a used or damaged copy.
-    pub fn is_used(&self) -> bool {
-        self.condition.is_some_and(|condition| !condition.is_new())
-    }
-
-    /// Whether a book has an own number after these changes.
-    pub fn leave_sku(&self, book: &ItemState) -> bool {
-        !self.sku.as_ref().unwrap_or(&book.sku.value).is_empty()
-    }
-
-    /// Whether these changes make a book a used copy without an own number, which no scan could tell from others.
-    pub fn leave_used_without_sku(&self, book: &ItemState) -> bool {
-        !self.condition.unwrap_or(book.condition.value).is_new() && !self.leave_sku(book)
-    }
-
-    /// Whether no field is set.
-    pub fn is_empty(&self) -> bool {
-        *self == Self::default()
     }
 }

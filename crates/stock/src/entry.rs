@@ -198,6 +198,7 @@ impl From<Text> for String {
 /// The fields of a book that a [`Op::Set`] changes. Omitted fields keep their values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::struct_excessive_bools, reason = "each clears another field")]
 pub struct Fields {
     /// Title, never empty.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -221,10 +222,10 @@ pub struct Fields {
     pub isbn: Option<Isbn>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub publisher: Option<String>,
-    /// The publication date of this edition. It can be corrected, but not removed.
+    /// The publication date of this edition.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub published: Option<Published>,
-    /// The format of this edition. It can be corrected, but not removed.
+    /// The format of this edition.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub format: Option<Format>,
     /// The description, as plain text.
@@ -254,6 +255,10 @@ pub struct Fields {
     pub clears_isbn: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub clears_year: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub clears_published: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub clears_format: bool,
 }
 
 /// Distinguishes `null` from an omitted field.

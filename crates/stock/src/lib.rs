@@ -13,6 +13,7 @@ mod batch;
 mod book;
 pub mod command;
 mod entry;
+mod fields;
 mod fulfil;
 mod number;
 pub mod peer_sales;

@@ -1,5 +1,11 @@
 //! Imports at the desk: the request, the progress, and invalid rows.
 
+mod effect;
+mod questions;
+
+pub use effect::{BookChange, CopyChange, Excerpt, MAX_LISTED, NewTitle, Preview, Undo, UndoPhase};
+pub use questions::{Answers, ColumnSubject, Question, SameIsbn};
+
 use domain::OperatorName;
 use domain::message::Message;
 use serde::{Deserialize, Serialize};
@@ -43,6 +49,11 @@ pub struct ImportOptions {
     /// Marks the form of a book from a frontend of 0.3.0. It is refused: read as a file, its texts would change.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_typed: bool,
+    #[serde(default, skip_serializing_if = "Answers::is_empty")]
+    pub answers: Answers,
+    /// The [`Preview::digest`] that the operator has confirmed. If the effect is another one by now, the file is only checked.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub digest: String,
 }
 
 /// The books of the shop whose records a supplier has deleted. The shop keeps them and their copies.
@@ -70,30 +81,6 @@ pub struct FileColumn {
     pub sample: String,
     /// Our column for it, if the name is known; otherwise empty.
     pub ours: String,
-}
-
-/// The effect that an import of the file would have on the shop.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Preview {
-    pub new: u64,
-    /// Known books with another value in any field.
-    pub changed: u64,
-    /// Known books with another number of units.
-    pub recounted: u64,
-    /// Rows that can't be imported: unknown books without a title or a price, and rows whose numbers belong to two books.
-    pub unusable: u64,
-    /// The first of those that could change a book that they do not mean, with the reason.
-    #[serde(default)]
-    pub conflicts: Vec<Message>,
-    /// Known books with another title.
-    pub retitled: u64,
-    /// The first retitled books: the position, the old and the new title.
-    pub titles: Vec<Message>,
-    /// Known books whose records the file deletes.
-    #[serde(default)]
-    pub deletions: Deletions,
-    #[serde(default)]
-    pub archived: ArchivedBooks,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -184,9 +171,16 @@ pub struct Status {
     /// Whether the catalog still has the file, so that the import can go on with other options.
     #[serde(default)]
     pub is_kept: bool,
+    /// Set if the import has changed fields of known books.
+    #[serde(default)]
+    pub undo: Option<Undo>,
 }
 
 impl Status {
+    pub fn is_being_undone(&self) -> bool {
+        self.undo.as_ref().is_some_and(|undo| undo.phase == UndoPhase::Running)
+    }
+
     pub fn messages_mut(&mut self) -> impl Iterator<Item = &mut Message> {
         let reason = if let Phase::Stopped(reason) = &mut self.phase { Some(reason) } else { None };
         let lists = [

@@ -117,6 +117,7 @@ pub const BEGIN_IMPORT: &str = "/internal/imports/{id}/begin";
 /// Begins an import again, with other options.
 pub const REPEAT_IMPORT: &str = "/internal/imports/{id}/again";
 pub const CANCEL_IMPORT: &str = "/internal/imports/{id}/cancel";
+pub const UNDO_IMPORT: &str = "/internal/imports/{id}/undo";
 
 // Catalogs: retirements.
 
@@ -213,6 +214,8 @@ pub const EXCHANGE_LAYOUTS: &str = "/internal/layouts";
 pub const PUSH_ITEMS: &str = "/internal/items";
 /// Takes the ended desk sessions that another frontend knows, and returns its own.
 pub const EXCHANGE_SIGN_OUTS: &str = "/internal/sign-outs";
+/// Today's rate of each tax class at the shop's own place.
+pub const TAX_RATES: &str = "/internal/tax-rates";
 
 /// Returns [`ITEM`] with its parameter.
 pub fn item(id: ItemId) -> String {
@@ -267,6 +270,11 @@ pub fn repeat_import(id: Uuid) -> String {
 /// Returns [`CANCEL_IMPORT`] with its parameter.
 pub fn cancel_import(id: Uuid) -> String {
     fill(CANCEL_IMPORT, id)
+}
+
+/// Returns [`UNDO_IMPORT`] with its parameter.
+pub fn undo_import(id: Uuid) -> String {
+    fill(UNDO_IMPORT, id)
 }
 
 /// Returns [`RECEIPT`] with its parameter.

@@ -12,6 +12,7 @@ mod page;
 pub(crate) mod phone;
 mod row;
 mod sale;
+pub(crate) mod set_aside;
 mod stock;
 mod waiting;
 

@@ -72,17 +72,22 @@ pub(super) async fn show(
     let texts = visitor::texts(&request);
     let settings = shop.settings.current();
     let period = last_days(&settings, CHART_DAYS);
-    let (work, sales, sold_out, checklist, _) = futures::join!(
+    let (work, sales, sold_out, checklist, set_aside, _) = futures::join!(
         Work::load(&shop, texts),
         shop.order_reader.daily_sales(period.first, period.last),
         SoldOut::load(&shop, request.query_string() == "titles=all"),
         setup::checklist(&shop, texts),
+        shop.set_aside.list(),
         // Staff may be looking because a customer could not pay.
         shop.payments.current_status(),
     );
     let mut alarms = alarms(&shop, &operations, texts, work.as_ref().ok(), checklist.is_some()).await;
     if work.is_err() || sales.is_err() {
         alarms.push(Alarm::new(texts.desk_today().orders_unavailable()));
+    }
+    if let copies @ 1.. = set_aside.iter().flatten().map(|entry| u64::from(entry.copies)).sum::<u64>() {
+        let link = Some((crate::scan::set_aside::PATH.into(), texts.desk_scan().show_aside()));
+        alarms.push(Alarm { text: texts.desk_scan().were_set_aside(copies), link });
     }
     let weekday =
         texts.desk_today().weekdays()[usize::from(period.last.weekday().to_monday_zero_offset().unsigned_abs())];

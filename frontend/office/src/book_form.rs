@@ -3,9 +3,11 @@
 //! A field that is sent empty is cleared, and one that is not sent stays. So does one that the page showed with the same text,
 //! because an import or a colleague may have changed it since.
 
+mod lookup;
+mod parse;
 mod used_copy;
 
-use crate::book_price::{parse_price, tax_class_name};
+use crate::book_price::tax_class_name;
 use crate::books::archive::{format_ids, parse_ids};
 use crate::books::refusal;
 use actix_web::http::StatusCode;
@@ -16,7 +18,7 @@ use desk::access::{Administrator, AdministratorForm};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use domain::code::Code;
 use domain::tax::TaxClass;
-use domain::{BookField, Condition, Isbn, ItemId, ItemState, OperatorName, Problem};
+use domain::{BookField, Condition, Isbn, ItemId, ItemState, Problem};
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::browse::Book;
@@ -32,7 +34,7 @@ use web::form_fields::Fields;
 use web::page::{Frame, parse_book_id, private_page, see_other, status_of};
 use web::paths::is_under;
 use web::visitor;
-use wire::book::{BookEdit, BookEntry, CodeMatch, Detail, EntryOutcome};
+use wire::book::{BookEdit, BookEntry, CodeMatch, EntryOutcome};
 
 /// Maximum size of the form, in bytes.
 pub(super) const FORM_BYTES: usize = 64 * 1024;
@@ -65,6 +67,7 @@ struct BookFormPage<'a> {
     cards: Vec<(&'static str, Fields)>,
     /// The used copy that was entered last, with its description.
     last: Option<(ItemId, String)>,
+    lookup: Option<String>,
 }
 
 struct BookForm<'a> {
@@ -190,65 +193,9 @@ impl BookForm<'_> {
             notice: None,
             form: self,
             last: None,
+            lookup: None,
             cards: [words.book(), words.sale(), words.details()].into_iter().zip(cards).collect(),
         }
-    }
-
-    /// Parses the fields that were sent, or all of a new book. The catalog checks the texts.
-    fn parse(&self, by: &OperatorName) -> Result<BookEntry, Vec<Error>> {
-        let mut entry = BookEntry {
-            by: by.clone(),
-            units: self.original().is_some().into(),
-            original: self.original(),
-            ..BookEntry::default()
-        };
-        let errors: Vec<Error> = CARDS
-            .concat()
-            .into_iter()
-            .filter(|field| self.has(*field))
-            .filter_map(|field| {
-                let text = self.value(field).or(self.edited.is_none().then_some(""))?;
-                if self.shown().contains(&fingerprint(field.name(), text)) {
-                    return None;
-                }
-                Some(Error::in_field(field.name(), self.parse_into(&mut entry, field, text).err()?))
-            })
-            .collect();
-        if errors.is_empty() { Ok(entry) } else { Err(errors) }
-    }
-
-    fn parse_into(&self, entry: &mut BookEntry, field: BookField, text: &str) -> Result<(), &'static str> {
-        let words = self.texts.desk_books();
-        let needs_isbn = self.edited.is_none() && self.value(BookField::Sku).is_none_or(str::is_empty);
-        let code = Code::read(text);
-        let mut set = |detail| entry.details.push(detail);
-        match field {
-            _ if text.is_empty() && is_required(field) => return Err(words.required()),
-            BookField::Isbn if text.is_empty() && needs_isbn => return Err(words.no_key()),
-            BookField::Price => entry.price = parse_price(self.texts, &self.shop.currency, text)?,
-            BookField::Units => entry.units = text.parse().map_err(|_| words.invalid_count())?,
-            BookField::Isbn | BookField::Sku if code.has_other_layout() => {
-                return Err(self.texts.desk_scan().other_layout());
-            }
-            BookField::Isbn => set(Detail::Isbn(optional(&code.to_string(), words.invalid_isbn())?)),
-            BookField::Year => set(Detail::Year(optional(text, words.invalid_year())?.filter(|year| *year != 0))),
-            BookField::TaxClass => {
-                set(Detail::TaxClass(optional(text, words.invalid_tax_class())?.unwrap_or_default()));
-            }
-            BookField::Sku => set(Detail::Sku(code.text().into())),
-            BookField::Condition if text.is_empty() => set(Detail::Condition(Condition::New)),
-            BookField::Condition => set(Detail::Condition(Condition::from_name(text).ok_or(words.required())?)),
-            BookField::ConditionNote => set(Detail::ConditionNote(text.into())),
-            BookField::Title => set(Detail::Title(text.into())),
-            BookField::Authors => set(Detail::Authors(text.into())),
-            BookField::Shelf => set(Detail::Shelf(text.into())),
-            BookField::Topic => set(Detail::Topic(text.into())),
-            BookField::Publisher => set(Detail::Publisher(text.into())),
-            BookField::Language => set(Detail::Language(text.into())),
-            BookField::Description => set(Detail::Description(text.into())),
-            BookField::Id | BookField::Published | BookField::Format | BookField::Cover | BookField::Archived => (),
-        }
-        Ok(())
     }
 
     /// Stores the book, and returns the address of its page.
@@ -273,10 +220,6 @@ impl BookForm<'_> {
 
 const fn is_required(field: BookField) -> bool {
     matches!(field, BookField::Title | BookField::Price | BookField::Units)
-}
-
-fn optional<T: std::str::FromStr>(text: &str, error: &'static str) -> Result<Option<T>, &'static str> {
-    (!text.is_empty()).then(|| text.parse().map_err(|_| error)).transpose()
 }
 
 fn edited_book(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
@@ -364,12 +307,13 @@ pub(super) async fn show(
         details.retain(|name, _| !["sku", "shelf", "condition", "condition_note"].contains(&name.as_str()));
         form.values.append(&mut details);
     }
+    let lookup = Box::pin(form.fill_from_library()).await;
     let last = last.map(|book| {
         let book = book.state();
         let price = texts.money(book.cost.value.cents().into(), &shop.currency);
         (book.id, format!("{} · {} · {price}", texts.offer_title(book), book.sku.value))
     });
-    Ok(private_page(StatusCode::OK, &BookFormPage { last, ..form.page(&request, &session, &[]) }))
+    Ok(private_page(StatusCode::OK, &BookFormPage { last, lookup, ..form.page(&request, &session, &[]) }))
 }
 
 pub(super) async fn save(

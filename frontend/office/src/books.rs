@@ -30,8 +30,6 @@ use web::page::{Frame, cover_href, parse_book_id, private_page, see_other, statu
 use web::visitor;
 use wire::count::{BookCount, BookedCount, CountOutcome, ShelfStock};
 
-/// A price that changes by this factor is confirmed first: its decimal point may be missing.
-const SUSPICIOUS_FACTOR: u32 = 10;
 /// Maximum units that a form adds, removes or counts. A higher number is a typing error.
 const MAX_UNITS: i64 = 1_000_000;
 
@@ -98,9 +96,8 @@ pub(super) struct BookChangeForm {
 impl BookChangeForm {
     /// Returns the old and the new price in cents, if the operator still has to confirm this change.
     fn unconfirmed_prices(&self) -> Option<(u32, u32)> {
-        let (old, new) = (self.was?, Money::typed(&self.value).ok()?.cents());
-        (old > 0 && old.max(new) / SUSPICIOUS_FACTOR >= old.min(new) && self.confirmed != Some(new))
-            .then_some((old, new))
+        let (old, new) = (Money::from_cents(self.was?.into()).ok()?, Money::typed(&self.value).ok()?);
+        (old.differs_tenfold(new) && self.confirmed != Some(new.cents())).then_some((old.cents(), new.cents()))
     }
 }
 

@@ -1,6 +1,6 @@
 //! `/desk/changes`: the record of changes, latest first, of the whole shop or of one book; also as a CSV file.
 
-mod row;
+pub(crate) mod row;
 
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};

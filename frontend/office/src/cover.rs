@@ -10,6 +10,7 @@ use desk::access::{AdministratorUpload, check_token};
 use domain::{Cover, Problem, ProblemKind};
 use futures::StreamExt as _;
 use shop::Shop;
+use std::time::Duration;
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{parse_book_id, see_other};
@@ -17,6 +18,8 @@ use web::visitor;
 
 /// Maximum size of a field other than the picture, in bytes.
 const MAX_FIELD_BYTES: usize = 512;
+/// Time for a photo over a slow connection.
+const MAX_UPLOAD_TIME: Duration = Duration::from_mins(3);
 
 #[derive(Debug, Default, PartialEq, Eq)]
 struct CoverForm {
@@ -35,6 +38,7 @@ pub(super) async fn change(
     let item = parse_book_id(&id)?;
     let texts = visitor::texts(&request);
 
+    serve::arrives_within(&request, MAX_UPLOAD_TIME);
     let CoverForm { token, remove, picture } = match read(form, texts).await {
         Ok(form) => form,
         Err(problem) => return refused(&shop, &request, &session, item, problem).await,
@@ -60,12 +64,12 @@ async fn read(mut form: Multipart, texts: Texts) -> Result<CoverForm, Problem> {
     while let Some(part) = form.next().await {
         let mut part = part.map_err(|error| unreadable(texts, &error))?;
         let name = part.name().unwrap_or_default().to_owned();
-        let most = if name == "cover" { Cover::MAX_BYTES } else { MAX_FIELD_BYTES };
+        let most = if name == "cover" { Cover::MAX_PHOTO_BYTES } else { MAX_FIELD_BYTES };
         let mut bytes = Vec::new();
         while let Some(piece) = part.next().await {
             let piece = piece.map_err(|error| unreadable(texts, &error))?;
             if bytes.len() + piece.len() > most {
-                let detail = texts.desk_books().cover_too_large(Cover::MAX_BYTES >> 10);
+                let detail = texts.desk_books().cover_too_large(Cover::MAX_PHOTO_BYTES >> 20);
                 return Err(Problem { status: 413, ..Problem::invalid(&name, detail) });
             }
             bytes.extend_from_slice(&piece);

@@ -3,9 +3,11 @@
 //! The catalog that imports a file is named in the address of its page; the frontend stores nothing. The page works without
 //! JavaScript and reloads itself. With JavaScript, a server-sent event updates the progress every second.
 
+mod effect;
 mod encodings;
 pub(crate) mod example;
 mod progress;
+mod questions;
 mod status_text;
 
 use crate::upload;
@@ -166,7 +168,7 @@ pub(super) async fn show(
         frame: frame(&request, &upload.name),
         desk: DeskFrame::new(&shop, &session, Section::Books),
         upload,
-        over: has_ended(&status.phase),
+        over: has_ended(&status),
         progress,
     };
     Ok(private_page(StatusCode::OK, &page))
@@ -185,8 +187,19 @@ pub(super) async fn cancel(
 }
 
 /// Whether the page shows a result, or a question to the operator, and not a running import.
-fn has_ended(phase: &Phase) -> bool {
-    phase.is_over() || *phase == Phase::Columns
+fn has_ended(status: &Status) -> bool {
+    status.phase.is_over() && !status.is_being_undone() || status.phase == Phase::Columns
+}
+
+pub(super) async fn undo(
+    shop: Data<Shop>,
+    place: Path<(String, String)>,
+    request: HttpRequest,
+    AdministratorForm(session, _): AdministratorForm<NoFields>,
+) -> Result<HttpResponse, PageRefusal> {
+    let (catalog, id) = parse_place(&request, &place)?;
+    shop.imports.undo(catalog, id, session.who()).await.map_err(|problem| back(&request, problem))?;
+    Ok(see_other(&href(catalog, id)))
 }
 
 /// Checks or imports the uploaded file again, with the chosen columns or other options.
@@ -199,14 +212,17 @@ pub(super) async fn import_again(
     let value = |name: &str| form.get(name).map(String::as_str).unwrap_or_default();
     let (catalog, id) = parse_place(&request, &place)?;
     let status = shop.imports.status(catalog, id).await.map_err(|problem| back(&request, problem))?;
-    let map = if status.columns.is_empty() { status.options.map.clone() } else { mapping(&status.columns, &form) };
+    let has_columns = form.keys().any(|name| name.starts_with("column-"));
+    let map = if has_columns { mapping(&status.columns, &form) } else { status.options.map.clone() };
     let options = ImportOptions {
         by: session.who().clone(),
         map,
-        check_only: value("what") != "import",
+        check_only: value("what") != "import" || form.contains_key("ask_again"),
         skip_bad: !value("skip_bad").is_empty(),
         is_count: !value("is_count").is_empty(),
         price: value("price").trim().to_owned(),
+        answers: questions::read_answers(status.options.answers, &form),
+        digest: value("digest").into(),
         ..status.options
     };
     shop.imports.import_again(catalog, id, &options).await.map_err(|problem| back(&request, problem))?;
@@ -244,7 +260,7 @@ pub(super) async fn events(
         let Ok((status, progress)) = Progress::load(&shop, &session, texts, (&catalog, id)).await else {
             return LiveUpdate::Over;
         };
-        over = has_ended(&status.phase);
+        over = has_ended(&status);
         let name = if over { "over" } else { "picture" };
         progress.render().map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event(name, &html)))
     }))

@@ -8,6 +8,7 @@ mod book_price;
 mod books;
 mod changes;
 mod cover;
+mod export;
 mod imports;
 mod labels;
 mod routes;

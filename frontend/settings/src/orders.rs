@@ -24,6 +24,11 @@ impl ShopSettings {
         self.text(Setting::ShopMails) == YES
     }
 
+    /// Whether the form of a new book is filled from a library. A rehearsal calls no outside service.
+    pub fn looks_up_isbns(&self) -> bool {
+        self.text(Setting::IsbnLookup) == YES && !self.is_rehearsal()
+    }
+
     /// The language of the mails to the shop; by default that of its country.
     pub fn language(&self) -> Language {
         let speaks_german = self.country().is_some_and(|country| ["AT", "CH", "DE", "LI"].contains(&country.as_str()));
@@ -44,7 +49,8 @@ impl ShopSettings {
     pub(super) fn order_mistakes(&self, texts: Texts) -> Vec<SettingError> {
         let mut errors = Vec::new();
         let languages = Language::ALL.map(Language::tag);
-        let choices: [(Setting, &[&str]); 4] = [
+        let choices: [(Setting, &[&str]); 5] = [
+            (Setting::IsbnLookup, &[YES]),
             (Setting::InvoiceFor, &[EVERYONE, crate::payments::STAFF]),
             (Setting::OpenPurchases, &[EVERYONE, WITH_TOKEN]),
             (Setting::ShopMails, &[YES]),

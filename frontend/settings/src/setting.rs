@@ -82,6 +82,8 @@ settings! {
     OpenPurchases: "open_purchases", LINE;
     /// Whether the shop gets mails about its orders: [`YES`](crate::YES) or nothing.
     ShopMails: "shop_mails", LINE;
+    /// Whether unknown ISBNs are sent to library catalogues.
+    IsbnLookup: "isbn_lookup", LINE;
     /// The language of the mails to the shop.
     Language: "language", LINE;
     /// How customers pay an invoice, such as the bank account.

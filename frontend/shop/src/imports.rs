@@ -2,11 +2,13 @@
 
 pub use tier_clients::catalogs::importing::Sending;
 
-use domain::Problem;
+use domain::{ItemId, ItemState, OperatorName, Problem};
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
 use uuid::Uuid;
 use wire::import::{BadRow, ImportOptions, Status};
+
+const EXPORT_PAGE: usize = 500;
 
 /// The imports at all catalogs. An import is named by its catalog and its id.
 ///
@@ -43,6 +45,16 @@ impl Imports {
     /// Checks or imports an uploaded file again, with other options.
     pub async fn import_again(&self, catalog: &str, id: Uuid, options: &ImportOptions) -> Result<(), Problem> {
         self.catalogs.import_again(catalog, id, options).await
+    }
+
+    /// Starts to take back the fields that an import has changed.
+    pub async fn undo(&self, catalog: &str, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
+        self.catalogs.undo_import(catalog, id, by).await
+    }
+
+    /// Returns the next books of an export; none at its end. They do not go through the cache.
+    pub async fn export_page(&self, after: Option<ItemId>) -> Result<Vec<ItemState>, Problem> {
+        Ok(self.catalogs.books(None, false, after, EXPORT_PAGE).await?)
     }
 
     pub async fn cancel(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {

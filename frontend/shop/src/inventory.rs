@@ -8,6 +8,7 @@ use crate::browse::Browse;
 use crate::session::Seen;
 use bytes::Bytes;
 use cluster::Member;
+use domain::message::{CoverError, Message};
 use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
@@ -108,7 +109,11 @@ impl Inventory {
 
     /// Sets the cover of a book.
     pub async fn set_cover(&self, item: ItemId, picture: Bytes, by: &OperatorName) -> Result<ItemState, Problem> {
-        self.change(self.catalogs.set_cover(item, picture, by)).await
+        let picture = tokio::task::spawn_blocking(move || brand::fit_cover(picture.into()))
+            .await
+            .unwrap_or(Err(CoverError::NotWhole));
+        let picture = picture.map_err(|error| Problem::invalid_value("cover", Message::Cover(error)))?;
+        self.change(self.catalogs.set_cover(item, picture.into(), by)).await
     }
 
     /// Removes the uploaded cover of a book.

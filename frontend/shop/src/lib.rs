@@ -26,6 +26,7 @@ pub mod privacy;
 pub mod restore_notice;
 mod served_by;
 pub mod session;
+pub mod set_aside;
 pub mod setup;
 mod start;
 pub mod topics;
@@ -82,6 +83,8 @@ pub struct Shop {
     pub inventory: Inventory,
     /// Imports of files with books.
     pub imports: Imports,
+    pub libraries: libraries::Libraries,
+    pub set_aside: set_aside::SetAside,
     /// The record of changes to prices, stock and settings.
     pub changes: ChangeRecord,
     /// The notice about the last restore, if there was one.

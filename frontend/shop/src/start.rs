@@ -23,6 +23,7 @@ use crate::restore_notice::RestoreNotice;
 use crate::session::Signer;
 use crate::session::contexts::Contexts;
 use crate::session::rate_limiter::RateLimiter;
+use crate::set_aside::SetAside;
 use crate::settings::SettingsStore;
 use crate::watchers::{Most, Watchers};
 use crate::{ServedBy, Shop};
@@ -60,6 +61,7 @@ pub struct ShopConfig {
     pub url: Option<String>,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
+    pub library_api_url: Option<libraries::SimulationUrl>,
     /// The layout of the data directory.
     pub paths: Paths,
 }
@@ -141,6 +143,8 @@ impl Shop {
             payments,
             counter,
             inventory,
+            libraries: libraries::Libraries::new(config.library_api_url.as_ref()),
+            set_aside: SetAside::new(objects.clone()),
             imports: Imports::new(Arc::clone(catalogs)),
             changes,
             restore,

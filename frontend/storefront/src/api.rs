@@ -11,6 +11,7 @@ pub mod openapi;
 mod products;
 mod push;
 mod search;
+mod tax_rates;
 mod users;
 mod v1;
 mod whose;
@@ -65,6 +66,7 @@ fn internal_endpoints() -> Vec<Endpoint> {
             .post(push::sign_outs)
             .example(r#"{"since_s":9999999999,"ended":{}}"#),
         internal(paths::within_scope(INVITATION_PATH)).read(invitation::issue),
+        internal(paths::within_scope(paths::TAX_RATES)).read(tax_rates::read),
     ]
 }
 

@@ -33,6 +33,7 @@ async fn a_shop_sells_behind_a_proxy_that_hides_its_address_if_that_is_configure
                 url,
                 certificate: None,
                 stripe_api: payments::stripe::StripeApi::official(),
+                library_api_url: None,
             },
         )
         .await;
@@ -75,6 +76,7 @@ async fn with_an_encrypted_address_cookies_are_sent_by_encrypted_connections_onl
                 url,
                 certificate: None,
                 stripe_api: payments::stripe::StripeApi::official(),
+                library_api_url: None,
             },
         )
         .await;

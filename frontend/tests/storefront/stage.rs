@@ -165,6 +165,7 @@ impl Stage {
                 url: None,
                 certificate: None,
                 stripe_api: payments::stripe::StripeApi::official(),
+                library_api_url: None,
             },
         )
         .await;

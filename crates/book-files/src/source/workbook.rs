@@ -22,7 +22,7 @@ use std::sync::atomic::Ordering;
 
 /// The formats of workbooks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     /// Excel since 2007.
     Xlsx,
     /// The binary form of it.

@@ -129,6 +129,10 @@ impl Columns {
 }
 
 impl Mapping {
+    pub(super) fn names_columns(&self) -> bool {
+        !self.names.is_empty()
+    }
+
     /// The number of columns that are recognised in a row, if it is the header.
     pub(super) fn recognised(&self, row: &[String]) -> usize {
         let is_known = |name: &&String| match self {
@@ -153,8 +157,10 @@ impl Mapping {
                 }
                 // Owners add what the export of a library lacks.
                 for (place, name) in header.iter().enumerate() {
-                    if let Some((ours @ ("isbn" | "price" | "units"), _)) = usual(name)
+                    if let Some((ours @ ("isbn" | "price" | "units" | "condition"), _)) = usual(name)
                         && !columns.has(ours)
+// A library's conditions would turn the books of an earlier import into further copies.
+&& (ours != "condition" || columns.has("sku"))
                     {
                         columns.add(ours, place);
                     }

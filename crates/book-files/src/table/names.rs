@@ -187,7 +187,26 @@ const NAMES: [(&str, &[&str]); 18] = [
     ("shelf", &["shelflocation", "shelfmark", "binlocation", "regal", "regalfach", "lagerplatz", "lagerort"]),
     ("condition", &["zustand", "bookcondition", "itemcondition", "erhaltungszustand"]),
     ("condition_note", &["conditionnote", "conditionnotes", "conditiondescription", "zustandsbeschreibung"]),
-    ("cover", &["coverurl", "coverimage", "imageurl", "image", "bild", "coverbild"]),
+    (
+        "cover",
+        &[
+            "coverurl",
+            "coverimage",
+            "imageurl",
+            "image",
+            "bild",
+            "coverbild",
+            "titelbild",
+            "bilddatei",
+            "bildurl",
+            "images",
+            "imagefile",
+            "picture",
+            "pictureurl",
+            "photo",
+            "foto",
+        ],
+    ),
 ];
 
 /// Returns the letters and digits of a name in lower case.
@@ -221,6 +240,13 @@ pub(super) fn likely(name: &str, lacks: impl Fn(&str) -> bool) -> Option<&'stati
         () if has(&["title", "titel"]) && lacks("title") && !lacks("price") => Some("title"),
         () => COLUMNS.into_iter().find(is_typing_error),
     }
+}
+
+/// Whether a name has one of these words, or one that contains one of the `parts`.
+pub(super) fn mentions(name: &str, words: &[&str], parts: &[&str]) -> bool {
+    let whole = folded(name);
+    parts.iter().any(|part| whole.contains(part))
+        || name.to_lowercase().split(|letter: char| !letter.is_alphabetic()).any(|word| words.contains(&word))
 }
 
 #[cfg(test)]

@@ -33,7 +33,7 @@ fn cells<'a>(row: &'a Row, columns: &'a Columns, name: &str) -> impl Iterator<It
     columns.places(name).iter().map(|place| values::bare(&row.cells[*place]))
 }
 
-fn cell<'a>(row: &'a Row, columns: &'a Columns, name: &str) -> &'a str {
+pub(super) fn cell<'a>(row: &'a Row, columns: &'a Columns, name: &str) -> &'a str {
     cells(row, columns, name).find(|cell| !cell.is_empty()).unwrap_or_default()
 }
 

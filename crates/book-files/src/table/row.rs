@@ -190,6 +190,17 @@ impl<'a> Row<'a> {
             if values::is_nothing(cell) {
                 continue;
             }
+            // Other shops count below zero what they have sold without having it.
+            if self.columns.system.is_some() && cell.trim_start_matches('\'').parse::<i32>().is_ok_and(i32::is_negative)
+            {
+                let remark = Message::TakenAs(
+                    cell.into(),
+                    "0".into(),
+                    Box::new(ValueError::Units(stock::command::MAX_UNITS).into()),
+                );
+                units = self.noted("units", (units.or(Some(0)), Some(remark)));
+                continue;
+            }
             if self.numbers.contains(place) && cell.contains('.') {
                 return Err(self.bad("units", ValueError::FractionOfUnits(format!("{cell:.40}")).into()));
             }

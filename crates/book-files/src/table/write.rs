@@ -14,32 +14,46 @@ pub struct ExportOptions {
     pub semicolons: bool,
 }
 
+impl ExportOptions {
+    fn dialect(self) -> Dialect {
+        if self.semicolons { Dialect::Semicolon } else { Dialect::Comma }
+    }
+
+    fn columns(self) -> impl Iterator<Item = &'static str> {
+        COLUMNS.into_iter().filter(move |column| self.units || *column != "units")
+    }
+
+    pub fn header(self) -> String {
+        self.dialect().row(self.columns())
+    }
+
+    pub fn row(self, state: &ItemState, units: u64) -> String {
+        let book = FiledBook { units: Some(units), ..FiledBook::from_state(state) };
+        self.dialect().row(self.columns().map(|column| match column {
+            "price" => self.dialect().number(&cell(&book, column)),
+            "isbn" => isbn_cell(book.fields.isbn),
+            column => cell(&book, column),
+        }))
+    }
+}
+
 /// Writes the rows of an export.
 pub struct ExportWriter<W: Write> {
     to: BufWriter<W>,
-    columns: Vec<&'static str>,
-    dialect: Dialect,
+    form: ExportOptions,
 }
 
 impl<W: Write> ExportWriter<W> {
     /// Writes the header.
     pub fn begin(mut to: W, form: ExportOptions) -> io::Result<Self> {
         to.write_all(BYTE_ORDER_MARK.as_bytes())?;
-        let dialect = if form.semicolons { Dialect::Semicolon } else { Dialect::Comma };
-        let columns: Vec<_> = COLUMNS.into_iter().filter(|column| form.units || *column != "units").collect();
-        to.write_all(dialect.row(&columns).as_bytes())?;
-        Ok(Self { to: BufWriter::new(to), columns, dialect })
+        to.write_all(form.header().as_bytes())?;
+        Ok(Self { to: BufWriter::new(to), form })
     }
 
     /// Writes the row of a book with this number of units.
     pub fn write(&mut self, state: &ItemState, units: u64) -> io::Result<()> {
-        let book = FiledBook { units: Some(units), ..FiledBook::from_state(state) };
-        let cells = self.columns.iter().map(|column| match *column {
-            "price" => self.dialect.number(&cell(&book, column)),
-            "isbn" => isbn_cell(book.fields.isbn),
-            column => cell(&book, column),
-        });
-        self.to.write_all(self.dialect.row(cells).as_bytes())
+        self.to.write_all(self.form.row(state, units).as_bytes())
     }
 
     /// Completes the file.

@@ -210,4 +210,10 @@ pub enum ReadingNote {
     IgnoredColumns(String),
     #[error("Cells in columns without a name were not imported; the first is in line {0}")]
     StrayCells(u64),
+    #[error(
+        "Pictures in the archive that belong to no row: {0}, such as {1:?}. Name each after its ISBN, or in a column cover"
+    )]
+    UnusedPictures(usize, String),
+    #[error("{0} covers imported, {1} not.")]
+    CoversImported(u64, u64),
 }

@@ -39,6 +39,14 @@ pub enum ImportError {
     Interrupted(u64, String),
     #[error("An import is running. Save the book again when it is done.")]
     Running,
+    #[error("the file was changed after its check. Import the file again")]
+    FileChanged,
+    #[error("Books of this file were changed after its check, so nothing was imported. This is the new check.")]
+    ShopChanged,
+    #[error("The shop was restarted during this import. Send the file again to import the rest.")]
+    Restarted,
+    #[error("This import has no changes that can be undone now.")]
+    NothingToUndo,
 }
 
 /// The number by which a row names its book.
@@ -69,9 +77,7 @@ pub enum RowRemark {
     ProductGroup(String),
     #[error("{0:?} was not on sale in the other shop ({1})")]
     OffSale(String, String),
-    #[error(
-        "{0} has the ISBN of book {1}, which costs {2}. Add a column condition: \"new\" changes that book, and \"used\" adds a copy beside it"
-    )]
+    #[error("{0} has the ISBN of book {1}, which costs {2}")]
     UnclearCopy(String, ItemId, Money),
     #[error("several books have the ISBN {0}: name one by its number in a column sku")]
     SeveralOffers(Isbn),
@@ -117,6 +123,8 @@ pub enum RowRemark {
     Deleted(String, ItemId, u64),
     #[error("it deletes a book that this shop does not have")]
     DeletesUnknown,
+    #[error("{0:?} stays archived")]
+    StaysArchived(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

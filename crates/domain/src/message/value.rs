@@ -92,4 +92,8 @@ pub enum CoverError {
     NotWhole,
     #[error("its sides are not 1 to {0} pixels")]
     Sides(u32),
+    #[error("it has more than {0} MiB")]
+    PhotoTooLarge(usize),
+    #[error("save it as a JPEG or PNG file of at most 12 megapixels")]
+    NotReducible,
 }

@@ -4,7 +4,7 @@
 use super::{Catalogs, CatalogsError};
 use bytes::{Bytes, BytesMut};
 use cluster::Member;
-use domain::{Problem, ProblemKind};
+use domain::{OperatorName, Problem, ProblemKind};
 use serde::de::DeserializeOwned;
 use serve::CallError;
 use std::time::Duration;
@@ -64,6 +64,11 @@ impl Catalogs {
         let member = self.named(catalog)?;
         let path = paths::repeat_import(id);
         self.replicas.caller().post(member, &path, options, REQUEST_TIMEOUT).await.map_err(to_problem)
+    }
+
+    pub async fn undo_import(&self, catalog: &str, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
+        let member = self.named(catalog)?;
+        self.replicas.caller().post(member, &paths::undo_import(id), by, REQUEST_TIMEOUT).await.map_err(to_problem)
     }
 
     /// Stops an import.

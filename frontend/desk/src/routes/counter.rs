@@ -10,6 +10,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(scan::show)
             .post(scan::submit)
             .example("token=x&mode=receive&code=9780306406157"),
+        page_at(scan::set_aside::PATH)
+            .read(scan::set_aside::show)
+            .post(scan::set_aside::submit)
+            .example("token=x&entry=x"),
         page_at("/desk/scan/phone")
             .read(scan::phone::show)
             .post(scan::phone::place)

@@ -276,13 +276,16 @@ impl Visit<'_> {
             return Footer { lead, hint: texts.send_again_hint(), button, is_ready: true };
         }
         let items = self.texts.checkout().items().format(copies);
+        let sets_aside = self.list.lines.iter().any(|line| self.code_to_set_aside(line).is_some());
         let lead = match left_out {
             0 => String::new(),
+            _ if sets_aside => texts.will_set_aside().into(),
             _ if self.list.mode.is_sale() => texts.refused_left_out(left_out),
             _ => texts.unknown_stay(left_out),
         };
         let (hint, button, is_ready) = match self.list.mode {
             Mode::HandOver => (texts.no_money(), book(texts.hand_over_items(items)), copies > 0),
+            Mode::Receive if copies == 0 && sets_aside => ("", book(texts.send_aside().into()), true),
             Mode::Receive => (texts.receive_effect(), book(texts.receive_items(items)), copies > 0),
             Mode::Phone => (texts.phone_next(), book(texts.enter_customer().into()), copies > 0),
             Mode::Count if self.view.is_review => {

@@ -142,6 +142,8 @@ impl Visit<'_> {
         } else if may_enter {
             advice.text = texts.enter_hint().into();
             advice.links.push(self.link_to_new_book(if is_isbn { "isbn" } else { "sku" }, code));
+        } else if self.list.mode == Mode::Receive && self.shop.set_aside.is_possible() {
+            advice.text = texts.put_aside().into();
         } else {
             advice.text = texts.ask_to_enter().into();
         }

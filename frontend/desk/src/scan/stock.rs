@@ -17,9 +17,14 @@ const MAX_NAMED_TITLES: usize = 10;
 impl Visit<'_> {
     pub(super) async fn receive(&mut self) {
         let lines = copies_by_book(&self.list);
-        if lines.is_empty() {
-            return;
-        }
+        let texts = self.texts.desk_scan();
+        let aside = self.set_unknown_aside().await;
+        let remark = match aside {
+            Ok(0) if lines.is_empty() => return,
+            Ok(0) => None,
+            Ok(copies) => Some(texts.were_set_aside(copies)),
+            Err(_) => Some(texts.not_set_aside().into()),
+        };
         let results = self.shop.counter.receive(&self.list.key, &lines, self.session.who()).await;
         let (mut booked, mut rejected, mut waiting) = (BTreeSet::new(), Vec::new(), 0);
         for (item, result) in results {
@@ -37,13 +42,18 @@ impl Visit<'_> {
         booked.extend(&rejected);
         self.keep_rest(&booked, waiting);
 
-        let texts = self.texts.desk_scan();
-        let mut sentences = vec![texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64))];
+        let received = texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64));
+        let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();
         if !rejected.is_empty() {
             sentences.push(texts.received_before(self.name_titles(&rejected).await));
         }
         self.report = self.summary(texts.received(), sentences, waiting);
-        self.report.is_problem |= !rejected.is_empty();
+        self.report.is_problem |= !rejected.is_empty() || aside.is_err();
+        self.report.link = aside.is_ok_and(|copies| copies > 0).then(|| Link {
+            href: super::set_aside::PATH.into(),
+            label: texts.show_aside().into(),
+            new_tab: false,
+        });
         if waiting == 0 && !delivery.lines.is_empty() {
             let value = format!("undo-receipt {delivery}");
             self.report.button = Some(Button { value, label: texts.undo().into() });

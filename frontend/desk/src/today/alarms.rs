@@ -29,7 +29,7 @@ impl Alarm {
 
     /// Whether sellers may follow its link.
     pub(super) fn is_link_for_sellers(&self) -> bool {
-        self.link.as_ref().is_some_and(|(href, _)| href.starts_with("/desk/orders"))
+        self.link.as_ref().is_some_and(|(href, _)| href.starts_with("/desk/orders") || href.starts_with("/desk/scan"))
     }
 
     fn with_link(text: String, href: String, label: &'static str) -> Self {

@@ -24,11 +24,11 @@ pub(super) struct Row {
 
 /// A former and a new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Line {
+pub(crate) struct Line {
     /// `Price`; empty if the value needs no label.
-    pub(super) field: String,
-    pub(super) was: Option<String>,
-    pub(super) now: String,
+    pub(crate) field: String,
+    pub(crate) was: Option<String>,
+    pub(crate) now: String,
 }
 
 impl Line {
@@ -85,7 +85,7 @@ fn lines(what: Changed, texts: Texts, currency: &str) -> Vec<Line> {
     vec![line]
 }
 
-fn field_line(FieldChange { field, was, now }: &FieldChange, texts: Texts, currency: &str) -> Line {
+pub(crate) fn field_line(FieldChange { field, was, now }: &FieldChange, texts: Texts, currency: &str) -> Line {
     let words = texts.desk_changes();
     let show = |value: &str| {
         let shown = match field {

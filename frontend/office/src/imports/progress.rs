@@ -1,6 +1,8 @@
 //! The progress and the result of an import, which the open page updates.
 
+use super::effect::{BookTable, tables};
 use super::href;
+use super::questions::{Choice, choices};
 use super::status_text::{Findings, findings, more, percent, remarks, state};
 use crate::books::fields::FIELDS;
 use askama::Template;
@@ -9,7 +11,7 @@ use shop::Shop;
 use shop::desk::OperatorSession;
 use text::Texts;
 use uuid::Uuid;
-use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Status};
+use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Question, Status, UndoPhase};
 
 /// Maximum bad rows on a page. The CSV file has more.
 const MAX_SHOWN: usize = 50;
@@ -42,7 +44,14 @@ pub(super) struct Progress {
     is_imported: bool,
     /// Whether the shop still offers samples.
     has_samples: bool,
-    is_over: bool,
+    pub(super) is_over: bool,
+    can_undo: bool,
+    choices: Vec<Choice>,
+    /// The number of prices that need a tick.
+    tenfold: Option<u64>,
+    brings_nothing: bool,
+    digest: String,
+    tables: Vec<BookTable>,
     findings: Vec<Findings>,
     rows: Vec<[String; 3]>,
     /// Text about the bad rows that are not shown.
@@ -61,6 +70,11 @@ impl Progress {
         let rows = if status.bad > 0 { shop.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
         let columns = if status.is_kept { chosen_columns(&status.columns, &status.options.map) } else { Vec::new() };
         let is_imported = status.phase == Phase::Done && !status.options.check_only;
+        let preview = status.preview.as_ref().filter(|_| status.is_kept && status.phase == Phase::Done);
+        let questions = preview.map_or(&[][..], |preview| &preview.questions);
+        let choices = choices(texts, questions, &shop.settings.current().tax_classes());
+        let brings_nothing = questions.contains(&Question::NoBooks);
+        let undo = status.undo.as_ref().filter(|_| status.phase.is_over());
         let progress = Self {
             texts,
             token: shop.desk.gate.form_token(session),
@@ -74,7 +88,19 @@ impl Progress {
             columns,
             fields: FIELDS.map(|field| (field.name(), texts.book_field(field))).into(),
             options: status.options.clone(),
-            can_import: status.phase == Phase::Done && status.is_kept && status.good > 0,
+            can_import: status.phase == Phase::Done
+                && status.is_kept
+                && status.good > 0
+                && choices.is_empty()
+                && !brings_nothing,
+            choices,
+            brings_nothing,
+            tenfold: questions
+                .iter()
+                .find_map(|question| if let Question::TenfoldPrices(books) = question { Some(*books) } else { None }),
+            digest: preview.map(|preview| preview.digest.clone()).unwrap_or_default(),
+            tables: tables(texts, &shop.currency, &status),
+            can_undo: undo.is_some_and(|undo| matches!(undo.phase, UndoPhase::Possible | UndoPhase::Stopped)),
             may_be_count: status.options.is_count
                 || status.preview.as_ref().is_none_or(|preview| preview.recounted > 0),
             is_imported,
@@ -120,7 +146,11 @@ fn figures(texts: Texts, status: &Status) -> Vec<(&'static str, String)> {
         _ if status.good + status.bad == 0 => figures.clear(),
         Some(preview) => {
             figures.extend([(labels.new_books(), preview.new), (labels.with_changes(), preview.changed)]);
-            let rare = [(labels.with_other_copies(), preview.recounted), (labels.unusable(), preview.unusable)];
+            let rare = [
+                (labels.with_other_copies(), preview.recounted),
+                (labels.unusable(), preview.unusable),
+                (labels.covers(), preview.covers),
+            ];
             figures.extend(rare.into_iter().filter(|(_, number)| *number > 0));
         }
         None if status.options.check_only => (),

@@ -2,7 +2,7 @@
 
 use domain::message::Message;
 use text::Texts;
-use wire::import::{MAX_BAD, Phase, Status};
+use wire::import::{MAX_BAD, Phase, Question, Status, Undo, UndoPhase};
 
 /// A list of books or rows that need a look.
 #[derive(Debug, PartialEq, Eq)]
@@ -23,12 +23,21 @@ pub(super) fn file_name(texts: Texts, status: &Status) -> String {
 pub(super) fn state(texts: Texts, status: &Status) -> String {
     let (words, check_only) = (texts.desk_imports(), status.options.check_only);
     let books = |number| words.books().format(number);
+    match &status.undo {
+        Some(Undo { phase: UndoPhase::Running, restored, .. }) => return words.undoing(books(*restored)),
+        Some(Undo { phase: UndoPhase::Done, restored, .. }) => return words.undone(books(*restored)),
+        Some(Undo { phase: UndoPhase::Stopped, .. }) => return words.undo_stopped().into(),
+        Some(Undo { phase: UndoPhase::Possible, .. }) | None => (),
+    }
+    let questions = status.preview.as_ref().map_or(&[][..], |preview| &preview.questions);
     match &status.phase {
         Phase::Arriving => words.arriving(texts.number(status.bytes >> 10)),
         Phase::Columns => words.choose_columns().into(),
         Phase::Waiting => words.waiting().into(),
         Phase::Checking => words.checking(words.rows().format(status.good + status.bad)),
         Phase::Importing => words.importing(texts.number(status.done), texts.number(status.good)),
+        Phase::Done if questions.contains(&Question::NoBooks) => words.brings_nothing().into(),
+        Phase::Done if !questions.is_empty() => words.needs_answer().into(),
         Phase::Done if check_only && status.bad == 0 => words.all_good().format(status.good),
         Phase::Done if check_only => words.checked(words.good().format(status.good), words.bad().format(status.bad)),
         Phase::Done => words.imported(books(status.done)),
@@ -70,17 +79,17 @@ pub(super) fn findings(texts: Texts, status: &Status) -> Vec<Findings> {
     let preview = status.preview.clone().unwrap_or_default();
     let deleted = if status.preview.is_some() { &preview.deletions } else { &status.deletions };
     let conflicts = if preview.conflicts.is_empty() { 0 } else { preview.unusable };
+    let skipped_rows: Vec<_> =
+        status.skipped_rows.iter().filter(|row| !preview.off_sale.first.contains(row)).cloned().collect();
+    let skipped =
+        status.skipped.saturating_sub(preview.off_sale.number.saturating_sub(preview.archived.still_archived));
     let lists = [
+        (words.off_sale(), preview.off_sale.number, books(preview.off_sale.number) + ".", &preview.off_sale.first),
         (words.unusable(), conflicts, words.rows().format(conflicts) + ".", &preview.conflicts),
         (words.retitled(), preview.retitled, books(preview.retitled) + ".", &preview.titles),
         (words.deleted(), deleted.number, words.deleted_hint(books(deleted.number)), &deleted.first),
         (words.uncounted(), status.uncounted, words.uncounted_hint(books(status.uncounted)), &status.not_counted),
-        (
-            words.skipped(),
-            status.skipped,
-            words.skipped_hint(words.rows().format(status.skipped)),
-            &status.skipped_rows,
-        ),
+        (words.skipped(), skipped, words.skipped_hint(words.rows().format(skipped)), &skipped_rows),
         (words.left_out(), status.odd, words.left_out_hint().format(status.odd), &status.left_out),
     ];
     let describe = |(heading, number, summary, entries): (&'static str, u64, String, &Vec<Message>)| Findings {

@@ -1,6 +1,6 @@
 //! The routes of books, imports and the record of changes.
 
-use crate::{book_form, book_list, books, changes, cover, imports, labels};
+use crate::{book_form, book_list, books, changes, cover, export, imports, labels};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -37,5 +37,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .example("token=x&what=check&column-0=isbn"),
         page_at("/desk/imports/{catalog}/{id}/events").get(imports::events),
         page_at("/desk/imports/{catalog}/{id}/bad.csv").get(imports::bad_rows),
+        page_at("/desk/imports/{catalog}/{id}/undo").post(imports::undo).example("token=x"),
+        page_at("/desk/books.csv").get(export::download),
     ]
 }

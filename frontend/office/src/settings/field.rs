@@ -31,7 +31,7 @@ pub(crate) fn field(texts: Texts, setting: Setting) -> Field {
         | Setting::ReminderDays
         | Setting::PaymentDays
         | Setting::RetentionYears => Control::Keyboard("numeric"),
-        Setting::LapseDays | Setting::ShopMails => Control::Tick,
+        Setting::LapseDays | Setting::ShopMails | Setting::IsbnLookup => Control::Tick,
         _ if setting.is_secret() => Control::Password,
         _ if Setting::PAGES.contains(&setting) => Control::Lines(24),
         _ => Control::Line,
@@ -65,6 +65,7 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::LapseDays => words.lapse(),
         Setting::OpenPurchases => words.open_purchases(),
         Setting::ShopMails => words.shop_mails(),
+        Setting::IsbnLookup => texts.used_books().lookup(),
         Setting::Language => words.shop_language(),
         Setting::Bank => words.bank(),
         Setting::TaxNumber => words.tax_number(),
@@ -99,6 +100,7 @@ fn hint(texts: Texts, setting: Setting) -> String {
         Setting::LapseDays => words.lapse_hint().into(),
         Setting::OpenPurchases => words.open_purchases_hint().into(),
         Setting::ShopMails => words.shop_mails_hint().into(),
+        Setting::IsbnLookup => texts.used_books().lookup_hint().into(),
         Setting::Bank => words.bank_hint().into(),
         Setting::TaxNumber => texts.desk_documents().tax_number_hint().into(),
         Setting::PaymentDays => texts.desk_documents().payment_days_hint().into(),

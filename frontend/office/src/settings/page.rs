@@ -185,7 +185,11 @@ impl SectionView {
         };
         let half = |setting| entries.field(texts, setting).with_class("half");
         match section {
-            SettingsSection::Shop => (view.fields, view.hidden) = shop_fields::fields(shop, entries, lock, texts),
+            SettingsSection::Shop => {
+                (view.fields, view.hidden) = shop_fields::fields(shop, entries, lock, texts);
+                view.fields.push(entries.field(texts, Setting::IsbnLookup));
+                view.hidden.push(("shop.ticks".to_owned(), String::new()));
+            }
             SettingsSection::Delivery => view.add_table(Table::Delivery, shop, entries, texts),
             SettingsSection::Tax => {
                 view.fields = vec![tax_mode(entries, texts), half(Setting::TaxNumber)];

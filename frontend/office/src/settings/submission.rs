@@ -93,6 +93,9 @@ impl Submission {
         read_address(&mut fields);
         read_mail_server(&mut fields);
         read_order_ticks(&mut fields);
+        if fields.remove("shop.ticks").is_some() {
+            fields.entry(Setting::IsbnLookup.name().into()).or_default();
+        }
         let key = submission.read_key(&mut fields, shop, settings);
         payments::read_ticks(&mut fields, key);
         for (name, text) in fields {

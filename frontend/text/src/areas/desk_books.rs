@@ -114,9 +114,9 @@ texts! {
             en "The form is incomplete. Nothing was changed: send it again from this page.",
             de "Das Formular ist unvollständig. Nichts wurde geändert: Senden Sie es von dieser Seite noch einmal.";
         choose_cover: en "Choose a picture first: PNG, JPEG or WebP.", de "Wählen Sie zuerst ein Bild: PNG, JPEG oder WebP.";
-        cover_too_large(kib):
-            en "A cover has at most {kib} KiB. Choose a smaller picture.",
-            de "Ein Umschlag hat höchstens {kib} KiB. Wählen Sie ein kleineres Bild.";
+        cover_too_large(mib):
+            en "A cover has at most {mib} MiB. Choose a smaller picture.",
+            de "Ein Umschlag hat höchstens {mib} MiB. Wählen Sie ein kleineres Bild.";
         unreadable_form:
             en "The form could not be read. Open the page again, and send it from there.",
             de "Das Formular war nicht lesbar. Öffnen Sie die Seite neu und senden Sie es von dort.";
@@ -187,7 +187,7 @@ texts! {
             de "Die gezählte Menge ist eine ganze Zahl von 0 bis 1000000.";
         cover: en "Cover", de "Umschlag";
         cover_now: en "The cover as it is now", de "Der jetzige Umschlag";
-        cover_file: en "Picture (PNG, JPEG or WebP, up to 512 KiB)", de "Bild (PNG, JPEG oder WebP, bis 512 KiB)";
+        cover_file: en "Picture or photo (JPEG, PNG or WebP)", de "Bild oder Foto (JPEG, PNG oder WebP)";
         use_cover: en "Use this picture", de "Dieses Bild verwenden";
         remove_cover: en "Take the cover away", de "Umschlag entfernen";
         cover_set: en "The book has this cover now.", de "Das Buch hat jetzt diesen Umschlag.";

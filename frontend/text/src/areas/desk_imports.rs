@@ -59,9 +59,6 @@ texts! {
             de "Ein archiviertes Buch kommt zurück, wenn die Datei Exemplare davon nennt.";
         recent: en "Recent imports", de "Letzte Importe";
         no_imports: en "No file was sent since the shop was started.", de "Seit dem Start des Shops wurde keine Datei gesendet.";
-        recent_hint:
-            en "The last few files since the shop was started. Earlier imports are under Changes.",
-            de "Die letzten Dateien seit dem Start des Shops. Frühere Importe stehen unter Änderungen.";
         file_column: en "File", de "Datei";
         result: en "Result", de "Ergebnis";
 
@@ -218,5 +215,85 @@ texts! {
         file_has_all(shown, all):
             en "These are the first {shown} of {all}; the file has all.",
             de "Hier stehen die ersten {shown} von {all}; die Datei enthält alle.";
+
+        recent_hint:
+            en "The last 20 imports that changed books, and other files since the shop was started. All imports are under Changes.",
+            de "Die letzten 20 Importe, die Bücher geändert haben, und weitere Dateien seit dem Start des Shops. Alle Importe stehen unter Änderungen.";
+        covers_hint:
+            en "For covers, upload a zip archive of the sheet and its pictures, each named after its ISBN.",
+            de "Für Cover laden Sie ein Zip-Archiv mit der Tabelle und den Bildern hoch, jedes nach seiner ISBN benannt.";
+        covers: en "Covers", de "Cover";
+        export: en "Export", de "Export";
+        export_hint:
+            en "All books that are not archived, as a sheet that you can edit and import again.",
+            de "Alle nicht archivierten Bücher als Tabelle, die Sie bearbeiten und wieder importieren können.";
+        download_books: en "Download all books", de "Alle Bücher herunterladen";
+        with_copies: en "With the copies for sale", de "Mit dem verkäuflichen Bestand";
+
+        changes_hint: en "The largest changes of price come first.", de "Die größten Preisänderungen stehen oben.";
+        copies_hint:
+            en "Their copies for sale change only if you import the file as a stock count, and only the first time.",
+            de "Ihr verkäuflicher Bestand ändert sich nur, wenn Sie die Datei als Inventur importieren, und nur beim ersten Mal.";
+        new_copies(copies): en "Copies in all: {copies}.", de "Exemplare insgesamt: {copies}.";
+        off_sale: en "Stays off sale", de "Kommt nicht in den Verkauf";
+        tenfold: en "A factor of ten or more. Is a decimal sign missing?", de "Faktor zehn oder mehr. Fehlt ein Komma?";
+        needs_answer:
+            en "Checked: this file needs your answer, and nothing was imported yet",
+            de "Geprüft: Diese Datei braucht Ihre Antwort, noch wurde nichts importiert";
+        brings_nothing: en "Checked: no book of this file would come in", de "Geprüft: Kein Buch dieser Datei käme in den Shop";
+        nothing_hint:
+            en "The reasons are below. New books need a title and a price. If the file has no prices, enter one for all its books.",
+            de "Die Gründe stehen unten. Neue Bücher brauchen Titel und Preis. Hat die Datei keine Preise, geben Sie einen für alle ihre Bücher ein.";
+        check_again: en "Check again", de "Erneut prüfen";
+        ask_again: en "Change my answers", de "Antworten ändern";
+        hidden_rows(column, value):
+            en "The column “{column}” says “{value}”. Should such rows go on sale?",
+            de "In der Spalte „{column}“ steht „{value}“. Sollen solche Zeilen in den Verkauf?";
+        skip_hidden: en "No, leave them out", de "Nein, auslassen";
+        sell_hidden: en "Yes, import them like the others", de "Ja, wie die anderen importieren";
+        dropped_column(column, value):
+            en "The column “{column}” says “{value}”, and is not imported. Do you need it?",
+            de "In der Spalte „{column}“ steht „{value}“, und sie wird nicht importiert. Brauchen Sie sie?";
+        dropped_hint:
+            en "If you do, choose it under Columns, or rename it in the file: Price, Copies, Condition or Tax class.",
+            de "Wenn ja, ordnen Sie sie unter Spalten zu, oder benennen Sie sie in der Datei um: Preis, Bestand, Zustand oder Steuerklasse.";
+        drop_column: en "No, import the file without it", de "Nein, die Datei ohne sie importieren";
+        unclear_copies:
+            en "These rows have the ISBN of one of your books, with a new number and another price. What are they?",
+            de "Diese Zeilen haben die ISBN eines Ihrer Bücher, mit neuer Nummer und anderem Preis. Was sind sie?";
+        used_copies: en "Used copies: add them beside my books", de "Gebrauchte Exemplare: neben meinen Büchern anlegen";
+        same_books: en "The same books: change their numbers and prices", de "Dieselben Bücher: Nummern und Preise ändern";
+        tax_value(column, value):
+            en "How are the articles taxed that have “{value}” under “{column}”?",
+            de "Wie werden Artikel mit „{value}“ unter „{column}“ besteuert?";
+        empty_tax(column):
+            en "How are the articles taxed that have no ISBN, and nothing under “{column}”?",
+            de "Wie werden Artikel ohne ISBN besteuert, bei denen „{column}“ leer ist?";
+
+        confirm_tenfold:
+            en {
+                One: "1 price changes by a factor of ten or more. I have checked it below, and it is right.",
+                Other: "{n} prices change by a factor of ten or more. I have checked them below, and they are right.",
+            },
+            de {
+                One: "1 Preis ändert sich um den Faktor zehn oder mehr. Ich habe ihn unten geprüft, er stimmt.",
+                Other: "{n} Preise ändern sich um den Faktor zehn oder mehr. Ich habe sie unten geprüft, sie stimmen.",
+            };
+
+        undo: en "Undo the changes", de "Änderungen zurücknehmen";
+        undo_hint:
+            en "Prices and details go back. New books, copies, covers and later changes stay.",
+            de "Preise und Angaben werden zurückgesetzt. Neue Bücher, Bestand, Cover und spätere Änderungen bleiben.";
+        undoing(books): en "Undoing: {books} so far", de "Wird zurückgenommen: bisher {books}";
+        undone(books):
+            en "Undone: former values are back for {books}",
+            de "Zurückgenommen: frühere Werte für {books} wiederhergestellt";
+        undo_stopped:
+            en "The undo has stopped, because a part of the shop did not answer. Undo again when all parts run.",
+            de "Das Zurücknehmen wurde beendet, weil ein Teil des Shops nicht antwortet. Wiederholen Sie es, wenn alle Teile laufen.";
+        kept: en "Not undone", de "Nicht zurückgenommen";
+        kept_hint:
+            en "These values were changed after the import, or later changes depend on them. They stay.",
+            de "Diese Werte wurden nach dem Import geändert, oder spätere Änderungen hängen von ihnen ab. Sie bleiben.";
     }
 }

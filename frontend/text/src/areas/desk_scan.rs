@@ -325,5 +325,38 @@ texts! {
         just_collected(number): en "Order {number} was just handed over with this title.", de "Bestellung {number} wurde gerade mit diesem Titel ausgehändigt.";
         remove_order(number): en "Take the books of {number} off the list", de "Bücher von {number} aus der Liste nehmen";
         order_changed(number, state): en "Order {number} has changed ({state}). Open it.", de "Bestellung {number} hat sich geändert ({state}). Öffnen Sie sie.";
+
+        set_aside: en "Books set aside", de "Zurückgelegte Lieferungen";
+        show_aside: en "Show them", de "Anzeigen";
+        put_aside:
+            en "Put the book aside. When you book this list, an administrator is asked to enter it.",
+            de "Legen Sie das Buch beiseite. Wenn Sie die Liste buchen, wird ein Administrator gebeten, es zu erfassen.";
+        will_set_aside:
+            en "Unknown books are noted for an administrator.",
+            de "Unbekannte Bücher werden für einen Administrator vermerkt.";
+        send_aside: en "Note for an administrator", de "Für einen Administrator vermerken";
+        not_set_aside:
+            en "The unknown books could not be noted for an administrator. Try again later.",
+            de "Die unbekannten Bücher konnten nicht vermerkt werden. Versuchen Sie es später noch einmal.";
+        nothing_aside: en "No delivered book waits to be entered.", de "Kein geliefertes Buch wartet auf seine Erfassung.";
+        aside_hint:
+            en "These copies were delivered before the shop knew their books. An administrator enters each book; then receive it here.",
+            de "Diese Exemplare wurden geliefert, bevor der Shop ihre Bücher kannte. Ein Administrator erfasst jedes Buch; buchen Sie es dann hier ein.";
+        aside_stock(title, stock): en "{title}, now {stock} in stock", de "{title}, jetzt {stock} im Bestand";
+        remove_aside: en "Remove without receiving", de "Ohne Einbuchen entfernen";
+        aside_gone: en "These copies were received or removed before.", de "Diese Exemplare wurden schon eingebucht oder entfernt.";
+        aside_removed(copies, code):
+            en "Removed {copies} × {code}. If that was a slip, scan the copies again under Receive.",
+            de "{copies} × {code} entfernt. War das ein Versehen, scannen Sie die Exemplare im Wareneingang noch einmal.";
+
+        were_set_aside(copies):
+            en {
+                One: "1 delivered copy is set aside, and waits to be entered and received.",
+                Other: "{copies} delivered copies are set aside, and wait to be entered and received.",
+            },
+            de {
+                One: "1 geliefertes Exemplar ist zurückgelegt und muss noch erfasst und eingebucht werden.",
+                Other: "{copies} gelieferte Exemplare sind zurückgelegt und müssen noch erfasst und eingebucht werden.",
+            };
     }
 }

@@ -67,5 +67,22 @@ texts! {
         second_copy:
             en "The shop would have this used copy more than once. Was its label scanned twice? Enter another copy under Books.",
             de "So gäbe es dieses gebrauchte Exemplar mehrfach. Wurde sein Etikett doppelt gescannt? Ein weiteres legen Sie unter Bücher an.";
+
+        lookup: en "Fill in new books from library catalogues", de "Neue Bücher aus Bibliothekskatalogen ausfüllen";
+        lookup_hint:
+            en "Sends unknown ISBNs and the shop’s e-mail address to the German National Library and to Open Library.",
+            de "Sendet unbekannte ISBNs und die E-Mail-Adresse des Ladens an die Deutsche Nationalbibliothek und an Open Library.";
+        lookup_off:
+            en "A library catalogue can fill in this form. Switch that on under Settings → Shop.",
+            de "Ein Bibliothekskatalog kann dieses Formular ausfüllen. Schalten Sie das unter Einstellungen → Laden ein.";
+        filled_from(library):
+            en "Filled in from {library}. Compare it with the book, and add the price.",
+            de "Ausgefüllt, Quelle: {library}. Vergleichen Sie mit dem Buch, und ergänzen Sie den Preis.";
+        not_in_libraries:
+            en "The library catalogues do not know this ISBN. Type the details.",
+            de "Die Bibliothekskataloge kennen diese ISBN nicht. Tippen Sie die Angaben ein.";
+        libraries_unavailable:
+            en "A library catalogue did not answer. Type the details, or reload this page later.",
+            de "Ein Bibliothekskatalog hat nicht geantwortet. Tippen Sie die Angaben ein, oder laden Sie die Seite später neu.";
     }
 }

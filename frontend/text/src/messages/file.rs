@@ -143,6 +143,12 @@ wording! {
         IgnoredColumns(names): de "Nicht importierte Spalten: {names}";
         StrayCells(n): de "Zellen in Spalten ohne Namen wurden nicht importiert; die erste steht in Zeile {n}";
         PicturesNotImported(n):
-            de "Bilder, die die Datei nennt und die nicht importiert werden: {n}. `bookend catalog import --covers` importiert sie";
+            en "Pictures that the file names and that are not imported: {n}. To import them, upload a zip archive of the file and its pictures",
+            de "Bilder, die die Datei nennt und die nicht importiert werden: {n}. Laden Sie dafür ein Zip-Archiv mit der Datei und ihren Bildern hoch";
+        UnusedPictures(n, name):
+            de "Bilder im Archiv, die zu keiner Zeile gehören: {n}, etwa „{name}“. Benennen Sie jedes nach seiner ISBN, oder nennen Sie es in einer Spalte Cover";
+        CoversImported(n, failed):
+            en "Covers imported: {n}. Not imported: {failed}.",
+            de "Importierte Cover: {n}. Nicht importiert: {failed}.";
     }
 }

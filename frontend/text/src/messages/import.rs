@@ -39,6 +39,14 @@ wording! {
             en "The import stopped after {n} books. Import the file again: no book is added twice.",
             de "Der Import brach nach {n} Büchern ab. Importieren Sie die Datei noch einmal: Kein Buch entsteht doppelt.";
         Running: de "Ein Import läuft gerade. Speichern Sie das Buch noch einmal, wenn er fertig ist.";
+        FileChanged:
+            de "Die Datei wurde nach der Prüfung geändert. Importieren Sie sie noch einmal.";
+        ShopChanged:
+            de "Bücher dieser Datei wurden nach der Prüfung geändert, deshalb wurde nichts importiert. Dies ist die neue Prüfung.";
+        Restarted:
+            de "Der Shop wurde während dieses Imports neu gestartet. Senden Sie die Datei noch einmal, um den Rest zu importieren.";
+        NothingToUndo:
+            de "Dieser Import hat keine Änderungen, die sich jetzt zurücknehmen lassen.";
     }
 }
 
@@ -83,7 +91,7 @@ wording! {
         SeveralOffers(isbn):
             de "mehrere Bücher haben die ISBN {isbn}: Nennen Sie eines in einer Spalte Artikelnummer";
         UnclearCopy(sku, item, price):
-            de "{sku} hat die ISBN von Buch {item}, das {price} kostet. Ergänzen Sie eine Spalte Zustand: „neu“ ändert dieses Buch, „gebraucht“ legt ein Exemplar daneben an";
+            de "{sku} hat die ISBN von Buch {item}, das {price} kostet";
         OffSale(title, value):
             de "{title:?} war im anderen Shop nicht im Verkauf ({value})";
         ProductGroup(title):
@@ -92,6 +100,8 @@ wording! {
             de "der Angebotspreis {price} wird nicht übernommen: Das Buch bekommt seinen regulären Preis";
         SecondNumber(code):
             de "der Strichcode {code} ist keine ISBN, und der Artikel behält seine eigene Nummer. Zum Scannen machen Sie den Strichcode zu seiner Nummer";
+        StaysArchived(title):
+            de "„{title}“ bleibt archiviert";
     }
 }
 

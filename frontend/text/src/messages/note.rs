@@ -35,6 +35,7 @@ wording! {
             en "The server {name} hands its carts and lists to the others.",
             de "Der Server {name} gibt seine Warenkörbe und Listen an die anderen ab.";
         ImportBegan(name, n): de "{name} begonnen. Bücher: {n}.";
+        ImportUndone(name, n): de "{name} zurückgenommen. Bücher mit ihren früheren Werten: {n}.";
         ImportEnded(name, result): de "{name}: {result}";
         ImportCancelled(name, result): de "{name} abgebrochen: {result}";
         ImportStopped(name, result): de "{name} vorzeitig beendet: {result}";

@@ -55,5 +55,9 @@ wording! {
         OtherKind: de "Es ist weder PNG noch JPEG noch WebP";
         NotWhole: de "Es ist beschädigt oder unvollständig";
         Sides(n): de "Seine Seiten messen nicht 1 bis {n} Pixel";
+        PhotoTooLarge(mib):
+            de "es hat mehr als {mib} MiB";
+        NotReducible:
+            de "speichern Sie es als JPEG- oder PNG-Datei mit höchstens 12 Megapixeln";
     }
 }

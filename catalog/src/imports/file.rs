@@ -1,0 +1,138 @@
+//! Checks a whole file by itself, and reads its good rows again for the plan and for the import.
+
+use super::{Stopped, part};
+use book_files::{BadRow, FiledBook, Gaps, Pictures, ReadOptions, Repeated};
+use domain::ItemId;
+use domain::message::{ImportError, Message, ReadingNote};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use tokio::sync::mpsc;
+use wire::import::{Excerpt, MAX_BAD, Question};
+
+/// Rows between two reports of progress.
+const REPORT_EVERY: u64 = 200;
+
+#[derive(Default)]
+pub(crate) struct CheckedFile {
+    pub(crate) path: PathBuf,
+    pub(crate) reading: ReadOptions,
+    pub(crate) good: u64,
+    /// Up to [`MAX_BAD`] bad rows.
+    pub(crate) bad: Excerpt<BadRow>,
+    /// The fields of good rows that were omitted or changed.
+    pub(crate) odd: Excerpt<BadRow>,
+    /// Valid rows that bring no book.
+    pub(crate) left_out: Excerpt<BadRow>,
+    pub(super) off_sale: Excerpt<Message>,
+    /// Why the rest of the file could not be read.
+    pub(crate) broken: Option<BadRow>,
+    pub(crate) notes: Vec<Message>,
+    pub(super) questions: Vec<Question>,
+    pub(super) has_unknown_columns: bool,
+    /// The highest id in the file.
+    pub(crate) highest: Option<ItemId>,
+    pub(crate) pictures: Option<Arc<Pictures>>,
+    /// The rows that name a cover which is not among `pictures`.
+    pub(crate) outside_covers: u64,
+    pub(super) gaps: Gaps,
+    repeated: Repeated,
+}
+
+impl CheckedFile {
+    /// Reads the file. `goes_on` gets the results and the bytes so far, and may end the check. Blocks.
+    pub(crate) fn read(
+        path: &Path,
+        reading: ReadOptions,
+        mut goes_on: impl FnMut(&Self, u64) -> bool,
+    ) -> Result<Self, Box<Message>> {
+        let mut books = book_files::open(path, &reading)?;
+        let pictures = Pictures::open(path).map(Arc::new);
+        let mut unused = pictures.as_ref().map(|pictures| pictures.names().clone()).unwrap_or_default();
+        let mut file = Self { path: path.to_owned(), reading, pictures, ..Self::default() };
+        while let Some(book) = books.next() {
+            match book {
+                Ok(book) => {
+                    file.good += 1;
+                    match file.picture_of(&book) {
+                        Some(name) => drop(unused.take(name)),
+                        None => file.outside_covers += u64::from(book.cover.is_some()),
+                    }
+                    for field in books.lost() {
+                        file.odd.add(|| field.clone());
+                    }
+                }
+                Err(row) if row.ends_file => file.broken = Some(row),
+                Err(row) => file.add_bad(row),
+            }
+            if (file.good + file.bad.number).is_multiple_of(REPORT_EVERY) && !goes_on(&file, books.bytes()) {
+                break;
+            }
+        }
+        let mut notes = books.notes();
+        notes.extend(unused.first().map(|name| ReadingNote::UnusedPictures(unused.len(), name.clone()).into()));
+        Ok(Self {
+            left_out: books.left_out().clone(),
+            off_sale: books.off_sale().clone(),
+            notes,
+            questions: books.questions(),
+            has_unknown_columns: books.has_unknown_columns(),
+            highest: books.highest(),
+            repeated: books.repeated().clone(),
+            gaps: books.take_gaps(),
+            ..file
+        })
+    }
+
+    pub(super) fn add_bad(&mut self, row: BadRow) {
+        self.bad.number += 1;
+        if self.bad.first.len() < MAX_BAD {
+            self.bad.first.push(row);
+        }
+    }
+
+    pub(super) fn picture_of(&self, book: &FiledBook) -> Option<&String> {
+        self.pictures.as_ref()?.find(book)
+    }
+
+    /// Adds the note for an import that does not fetch covers.
+    pub(crate) fn note_outside_covers(&mut self) {
+        self.notes
+            .extend((self.outside_covers > 0).then(|| ReadingNote::PicturesNotImported(self.outside_covers).into()));
+    }
+
+    /// Reads the good rows on another thread, one batch ahead.
+    pub(super) fn batches(self: &Arc<Self>, size: usize) -> Batches {
+        let (sender, receiver) = mpsc::channel(1);
+        let file = self.clone();
+        tokio::task::spawn_blocking(move || {
+            let rows = book_files::open(&file.path, &file.reading).into_iter().flatten().flatten();
+            let mut books = rows
+                .filter_map(|book| file.gaps.fill(file.repeated.add_to(book)))
+                .map(|book| FiledBook { cover: file.picture_of(&book).cloned().or(book.cover), ..book });
+            loop {
+                let batch = part(&mut books, size);
+                if batch.is_empty() || sender.blocking_send(batch).is_err() {
+                    break;
+                }
+            }
+        });
+        Batches { receiver, rows_left: self.good }
+    }
+}
+
+pub(super) struct Batches {
+    receiver: mpsc::Receiver<Vec<FiledBook>>,
+    rows_left: u64,
+}
+
+impl Batches {
+    /// Fails if the file no longer has as many good rows as at its check.
+    pub(super) async fn next(&mut self) -> Result<Option<Vec<FiledBook>>, Stopped> {
+        let Some(batch) = self.receiver.recv().await else {
+            return if self.rows_left == 0 { Ok(None) } else { Err(Stopped(ImportError::EndUnreadable.into())) };
+        };
+        self.rows_left =
+            self.rows_left.checked_sub(batch.len() as u64).ok_or(Stopped(ImportError::FileChanged.into()))?;
+        Ok(Some(batch))
+    }
+}

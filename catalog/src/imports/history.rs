@@ -1,0 +1,45 @@
+//! The files that let an import be undone after a restart: `ID.json` has its status, and `ID.changes` its log of changes.
+
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+use wire::import::Status;
+
+/// The log of the import whose upload is at this path.
+pub(super) fn log_path(upload: &Path) -> PathBuf {
+    upload.with_extension("changes")
+}
+
+pub(super) async fn save(upload: &Path, status: &Status) -> io::Result<()> {
+    let draft = upload.with_extension("draft");
+    tokio::fs::write(&draft, serde_json::to_vec(status)?).await?;
+    tokio::fs::File::open(&draft).await?.sync_all().await?;
+    tokio::fs::rename(draft, upload.with_extension("json")).await
+}
+
+/// Returns the saved imports with the paths of their uploads, and removes all other files.
+pub(super) fn load(directory: &Path) -> Vec<(PathBuf, Status)> {
+    let mut imports = Vec::new();
+    for path in fs::read_dir(directory).into_iter().flatten().flatten().map(|entry| entry.path()) {
+        let status_path = path.with_extension("json");
+        match fs::read(&status_path).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok()) {
+            Some(status) if path == status_path => imports.push((path.with_extension(""), status)),
+            Some(_) if path == log_path(&path) => (),
+            _ => remove_file(&path),
+        }
+    }
+    imports
+}
+
+pub(super) fn remove(upload: &Path) {
+    remove_file(&upload.with_extension("json"));
+    remove_file(&log_path(upload));
+}
+
+pub(super) fn remove_file(path: &Path) {
+    if let Err(error) = fs::remove_file(path)
+        && error.kind() != ErrorKind::NotFound
+    {
+        tracing::warn!(%error, file = %path.display(), "can't remove a file of an import");
+    }
+}

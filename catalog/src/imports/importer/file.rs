@@ -1,0 +1,77 @@
+//! The steps of a file's import, which the desk and the command share.
+
+use super::{Importer, Stopped};
+use crate::covers::examined;
+use crate::imports::{BATCH, CheckedFile, Plan, Tally, part};
+use book_files::Pictures;
+use domain::ItemId;
+use domain::message::Message;
+use std::path::Path;
+use std::sync::Arc;
+use wire::import::Excerpt;
+
+impl Importer {
+    /// Counts the rows of new books without a title or a price as bad.
+    pub(crate) async fn check_gaps(&self, file: &mut CheckedFile) -> Result<(), Stopped> {
+        self.fleet.mark_new(&mut file.gaps).await?;
+        for row in file.gaps.bad_rows().collect::<Vec<_>>() {
+            file.good -= 1;
+            file.add_bad(row);
+        }
+        Ok(())
+    }
+
+    /// Compares a file with the shop. For an import, hold the [`Self::ticket`] from here on: another one could add the same books.
+    pub(crate) async fn plan(
+        &self,
+        file: &Arc<CheckedFile>,
+        log: Option<&Path>,
+        goes_on: impl FnMut(u64) -> bool,
+    ) -> Result<Option<Plan>, Stopped> {
+        Box::pin(self.fleet.plan(file, self.count_key.is_some(), log, goes_on)).await
+    }
+
+    /// Carries out a plan. `goes_on` gets the rows and the results so far, and may cancel.
+    pub(crate) async fn import_file(
+        &mut self,
+        file: &Arc<CheckedFile>,
+        mut plan: Plan,
+        mut goes_on: impl FnMut(u64, &Tally) -> bool,
+    ) -> Result<(), Stopped> {
+        self.tally.left_out = Excerpt { number: plan.preview.unusable, first: plan.preview.conflicts.clone() };
+        self.tally.deletions = plan.preview.deletions.clone();
+        let mut batches = file.batches(BATCH * self.fleet.members.len());
+        let mut rows = 0;
+        while let Some(batch) = batches.next().await? {
+            rows += batch.len() as u64;
+            self.import(plan.apply(batch).map_err(|error| Stopped(error.into()))?).await?;
+            if !goes_on(rows, &self.tally) {
+                return self.finish().await;
+            }
+        }
+        let mut merged = plan.merged.into_iter();
+        while !merged.as_slice().is_empty() {
+            self.import(part(&mut merged, BATCH)).await?;
+        }
+        self.finish().await?;
+        let Some(pictures) = &file.pictures else { return Ok(()) };
+        for (item, name) in self.covers.extract_if(.., |_, name| pictures.names().contains(name)).collect::<Vec<_>>() {
+            match self.import_picture(item, pictures.clone(), name.clone()).await {
+                Ok(()) => self.tally.covers += 1,
+                Err(reason) => self.tally.failed_covers.add(|| Message::Quoted(name, reason)),
+            }
+            if !goes_on(rows, &self.tally) {
+                break;
+            }
+        }
+        self.finish().await
+    }
+
+    async fn import_picture(&self, item: ItemId, pictures: Arc<Pictures>, name: String) -> Result<(), Box<Message>> {
+        let read = move || {
+            Ok::<_, Box<Message>>(brand::fit_cover(pictures.read(&name)?).and_then(examined).map_err(Message::Cover)?)
+        };
+        let image = tokio::task::spawn_blocking(read).await.map_err(Message::text)??;
+        Ok(self.cover(item, image.bytes.to_vec()).await.map_err(Message::text)?)
+    }
+}

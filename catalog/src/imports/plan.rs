@@ -1,0 +1,230 @@
+//! Decides for each row of a file which book it is about. The check shows this plan, and the import carries it out, so the two
+//! can't differ. A plan holds a few bytes for each row; the rows themselves are read again.
+
+use super::matching::{FileKeys, Fleet, Match};
+use super::preview::PreviewBuilder;
+use super::undo::ChangeLog;
+use super::{BATCH, CheckedFile, Stopped};
+use book_files::FiledBook;
+use domain::message::ImportError;
+use domain::tax::TaxClass;
+use domain::{Condition, ItemId, ItemState};
+use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::path::Path;
+use std::sync::Arc;
+use wire::import::Preview;
+
+pub(crate) struct Plan {
+    pub(crate) preview: Preview,
+    rows: VecDeque<RowPlan>,
+    /// The books that several rows are about, each merged into one. Later rows win.
+    pub(super) merged: Vec<FiledBook>,
+}
+
+struct RowPlan {
+    checksum: u64,
+    target: Target,
+    correction: Option<Box<Correction>>,
+}
+
+#[derive(Clone, Copy)]
+enum Target {
+    Id(ItemId),
+    FreeId,
+    None,
+}
+
+/// The fields of a row that depend on what the shop has.
+#[derive(PartialEq)]
+struct Correction {
+    sku: Option<String>,
+    condition: Option<Condition>,
+    tax_class: Option<TaxClass>,
+}
+
+impl Correction {
+    fn from_row(book: &FiledBook) -> Self {
+        Self {
+            sku: book.fields.sku.clone(),
+            condition: book.fields.condition,
+            tax_class: book.fields.tax_class.clone(),
+        }
+    }
+}
+
+/// Keeps a file that is saved again during its import from giving one book the row of another.
+fn checksum(book: &FiledBook) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    (book.id, book.fields.isbn, &book.fields.sku, book.fields.cost, book.units).hash(&mut hasher);
+    hasher.finish()
+}
+
+impl Plan {
+    /// Returns those of the next rows that bring a book. One without an id needs a free one.
+    pub(super) fn apply(&mut self, rows: Vec<FiledBook>) -> Result<Vec<FiledBook>, ImportError> {
+        let mut books = Vec::with_capacity(rows.len());
+        for mut book in rows {
+            let row =
+                self.rows.pop_front().filter(|row| row.checksum == checksum(&book)).ok_or(ImportError::FileChanged)?;
+            book.id = match row.target {
+                Target::Id(id) => Some(id),
+                Target::FreeId => None,
+                Target::None => continue,
+            };
+            if let Some(correction) = row.correction {
+                let Correction { sku, condition, tax_class } = *correction;
+                book.fields = stock::Fields { sku, condition, tax_class, ..book.fields };
+            }
+            books.push(book);
+        }
+        Ok(books)
+    }
+}
+
+/// One comparison of all rows with the shop.
+struct Pass<'a> {
+    fleet: &'a Fleet,
+    file: &'a CheckedFile,
+    preview: PreviewBuilder,
+    log: Option<ChangeLog>,
+    rows: VecDeque<RowPlan>,
+    seen: HashSet<ItemId>,
+    merged: BTreeMap<ItemId, FiledBook>,
+}
+
+impl Fleet {
+    /// Plans an import, and writes the changes of known books to `log`. `goes_on` gets the rows so far, and may cancel.
+    pub(super) async fn plan(
+        &self,
+        file: &Arc<CheckedFile>,
+        is_count: bool,
+        log: Option<&Path>,
+        mut goes_on: impl FnMut(u64) -> bool,
+    ) -> Result<Option<Plan>, Stopped> {
+        let mut keys = FileKeys::default();
+        let mut repeated = BTreeSet::new();
+        // A row may show that an earlier one was about the same book. Then the comparison begins again.
+        loop {
+            let log = match log {
+                Some(path) => Some(ChangeLog::create(path).await?),
+                None => None,
+            };
+            let preview = PreviewBuilder::new(file, is_count);
+            let mut pass = Pass {
+                fleet: self,
+                file,
+                preview,
+                log,
+                rows: VecDeque::new(),
+                seen: HashSet::new(),
+                merged: BTreeMap::new(),
+            };
+            let (keys_before, repeated_before) = (keys.named(), repeated.len());
+            let mut batches = file.batches(BATCH);
+            while let Some(books) = batches.next().await? {
+                keys = pass.add_batch(books, keys, &mut repeated).await?;
+                if !goes_on(pass.rows.len() as u64) {
+                    return Ok(None);
+                }
+            }
+            let may_match_more =
+                keys.named() > keys_before && pass.rows.iter().any(|row| !matches!(row.target, Target::Id(_)));
+            if repeated.len() == repeated_before && !may_match_more {
+                return pass.finish().await.map(Some);
+            }
+        }
+    }
+}
+
+impl Pass<'_> {
+    async fn add_batch(
+        &mut self,
+        mut books: Vec<FiledBook>,
+        keys: FileKeys,
+        repeated: &mut BTreeSet<ItemId>,
+    ) -> Result<FileKeys, Stopped> {
+        let originals: Vec<_> = books.iter().map(|book| (checksum(book), Correction::from_row(book))).collect();
+        let matches = self.fleet.find_books(&books).await?;
+        for book in &mut books {
+            matches.correct(book, self.file.reading.answers.same_isbn);
+        }
+        let matches = matches.with_rows(&books, keys);
+        let found: Vec<_> = books.iter().map(|book| matches.match_book(book)).collect();
+        let counted = books.iter().zip(&found).filter_map(|(book, found)| book.units.and(matches.state(found)));
+        let shelves = self.fleet.shelves(&counted.map(|stored| stored.id).collect()).await?;
+        for ((mut book, found), (checksum, original)) in books.into_iter().zip(found).zip(originals) {
+            let stored = matches.state(&found);
+            self.keep_tax_class(&mut book, stored);
+            let correction =
+                Some(Correction::from_row(&book)).filter(|correction| *correction != original).map(Box::new);
+            let target = match found {
+                Match::Conflict(reason) => {
+                    self.preview.leave_out(&book, reason);
+                    Target::None
+                }
+                Match::Known(id) if !self.seen.insert(id) || repeated.contains(&id) => {
+                    repeated.insert(id);
+                    let book = match self.merged.remove(&id) {
+                        Some(earlier) => earlier.revise(book),
+                        None => book,
+                    };
+                    self.merged.insert(id, FiledBook { id: Some(id), ..book });
+                    Target::None
+                }
+                Match::Known(id) => {
+                    book.id = Some(id);
+                    self.add(&book, stored, shelves.get(&id).map_or(0, |shelf| shelf.ordered)).await?
+                }
+                Match::None => self.add(&book, None, 0).await?,
+            };
+            self.rows.push_back(RowPlan { checksum, target, correction });
+        }
+        Ok(matches.keys)
+    }
+
+    /// A book keeps a class that has the file's rate.
+    fn keep_tax_class(&self, book: &mut FiledBook, stored: Option<&ItemState>) {
+        if let (true, Some(stored), Some(rates)) = (book.has_tax_rate, stored, &self.file.reading.tax_rates) {
+            book.fields.tax_class.take_if(|class| rates.get(class) == rates.get(&stored.tax_class.value));
+        }
+    }
+
+    async fn add(&mut self, book: &FiledBook, stored: Option<&ItemState>, ordered: u64) -> Result<Target, Stopped> {
+        if book.withdrawn {
+            self.preview.add_deletion(book, stored);
+            return Ok(Target::None);
+        }
+        if let Some(stored) = stored {
+            if let (Some(change), Some(log)) = (self.preview.add_known(book, stored, ordered), &mut self.log) {
+                log.append(&change).await?;
+            }
+        } else if !self.preview.add_new(book) {
+            return Ok(Target::None);
+        }
+        if self.file.picture_of(book).is_some() {
+            self.preview.add_cover();
+        }
+        Ok(book.id.map_or(Target::FreeId, Target::Id))
+    }
+
+    async fn finish(mut self) -> Result<Plan, Stopped> {
+        let mut merged = Vec::new();
+        for batch in Vec::from_iter(std::mem::take(&mut self.merged)).chunks(BATCH) {
+            let ids = batch.iter().map(|(id, _)| *id).collect();
+            let states = self.fleet.states(&ids).await?;
+            let shelves = self.fleet.shelves(&ids).await?;
+            for (id, book) in batch {
+                if let Target::Id(_) =
+                    self.add(book, states.get(id), shelves.get(id).map_or(0, |shelf| shelf.ordered)).await?
+                {
+                    merged.push(book.clone());
+                }
+            }
+        }
+        if let Some(log) = self.log {
+            log.close().await?;
+        }
+        Ok(Plan { preview: self.preview.finish(self.file), rows: self.rows, merged })
+    }
+}

@@ -1,0 +1,132 @@
+//! `/desk/scan/set-aside`: the unknown books of sellers' deliveries. An administrator enters each, and anyone receives it.
+
+use super::list::{Article, Mode, ScanLine};
+use super::{Visit, encode};
+use crate::access::{Seller, SellerForm, role};
+use crate::page::{DeskFrame, Notice, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::code::Code;
+use domain::{ItemId, ItemState, Problem};
+use futures::{StreamExt, TryStreamExt, stream};
+use serde::Deserialize;
+use shop::Shop;
+use shop::accounts::staff::Role;
+use shop::desk::OperatorSession;
+use shop::set_aside::WaitingCopies;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page};
+use web::visitor;
+
+pub(crate) const PATH: &str = "/desk/scan/set-aside";
+const CONCURRENT_LOOKUPS: usize = 8;
+
+#[derive(Template)]
+#[template(path = "pages/desk/set_aside.html")]
+struct SetAsidePage {
+    frame: Frame,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    rows: Vec<Row>,
+}
+
+struct Row {
+    entry: WaitingCopies,
+    books: Vec<ItemState>,
+    enter_href: String,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct EntryForm {
+    entry: String,
+    /// The book that gets the copies. Without one, the entry is only removed.
+    book: Option<String>,
+}
+
+impl Visit<'_> {
+    /// The code of a line that a booking sets aside. Administrators enter their books at once.
+    pub(super) fn code_to_set_aside<'a>(&self, line: &'a ScanLine) -> Option<&'a str> {
+        let Article::Unknown(code) = &line.article else { return None };
+        let is_seller = role(self.shop, &self.session) != Some(Role::Administrator);
+        let is_misread = Code::read(code).is_misread_isbn() || Code::read(code).has_other_layout();
+        (self.list.mode == Mode::Receive && is_seller && !is_misread && self.shop.set_aside.is_possible())
+            .then_some(code)
+    }
+
+    /// Stores those lines and takes them off the list. Returns their copies. If that fails, they stay on it.
+    pub(super) async fn set_unknown_aside(&mut self) -> Result<u64, Problem> {
+        let entry = |line: &ScanLine| {
+            Some(WaitingCopies {
+                code: self.code_to_set_aside(line)?.into(),
+                delivery: self.list.key.clone(),
+                copies: line.copies,
+                by: self.session.who().clone(),
+            })
+        };
+        let entries: Vec<_> = self.list.lines.iter().filter_map(entry).collect();
+        if !entries.is_empty() {
+            self.shop.set_aside.add(&entries).await?;
+            self.list.lines =
+                self.list.lines.iter().filter(|line| self.code_to_set_aside(line).is_none()).cloned().collect();
+        }
+        Ok(entries.iter().map(|entry| u64::from(entry.copies)).sum())
+    }
+}
+
+/// The books that a delivered code can mean by now.
+async fn books_of(shop: &Shop, code: &str) -> Result<Vec<ItemState>, Problem> {
+    let books = shop.browse.books_by_id(shop.browse.by_code(code).await?.items()).await?;
+    Ok(books
+        .iter()
+        .map(|book| book.state().clone())
+        .filter(|book| book.is_new() || Code::read(code).isbn().is_none())
+        .collect())
+}
+
+async fn page(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    notice: Option<Notice>,
+) -> Result<HttpResponse, PageRefusal> {
+    let row = async |entry: WaitingCopies| {
+        let enter_href = format!("/desk/books/new?code={}&next={}", encode(&entry.code), encode(PATH));
+        Ok::<_, Problem>(Row { books: books_of(shop, &entry.code).await?, entry, enter_href })
+    };
+    let rows = stream::iter(shop.set_aside.list().await?).map(row).buffered(CONCURRENT_LOOKUPS).try_collect().await?;
+    let frame = frame(request, visitor::texts(request).desk_scan().set_aside());
+    Ok(private_page(
+        StatusCode::OK,
+        &SetAsidePage { frame, desk: DeskFrame::new(shop, session, Section::Scan), notice, rows },
+    ))
+}
+
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    page(&shop, &request, &session, None).await
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    SellerForm(session, form): SellerForm<EntryForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let words = visitor::texts(&request).desk_scan();
+    let book = form.book.map(|id| id.parse::<ItemId>()).transpose().map_err(|_| Problem::invalid("book", ""))?;
+    let Some(entry) = shop.set_aside.list().await?.into_iter().find(|entry| entry.id() == form.entry) else {
+        return page(&shop, &request, &session, Some(Notice::done(words.aside_gone()))).await;
+    };
+    let lines = book.map(|item| (item, entry.copies)).into_iter().collect();
+    let text =
+        match shop.counter.receive(&entry.delivery, &lines, session.who()).await.into_values().next().transpose()? {
+            Some(book) => format!("{} {}", words.received(), words.copies_of(entry.copies.into(), book.title.value)),
+            None => words.aside_removed(entry.copies, &entry.code),
+        };
+    shop.set_aside.remove(&form.entry).await?;
+    page(&shop, &request, &session, Some(Notice::done(text))).await
+}

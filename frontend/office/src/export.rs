@@ -1,0 +1,38 @@
+//! `/desk/books.csv`: all books that are not archived, with the columns of an import.
+
+use actix_web::web::{Bytes, Data};
+use actix_web::{HttpRequest, HttpResponse};
+use book_files::ExportOptions;
+use desk::access::Administrator;
+use desk::csv;
+use domain::csv::Dialect;
+use futures::{StreamExt, stream};
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use std::io;
+use web::failure::PageRefusal;
+
+#[derive(Deserialize)]
+struct ExportQuery {
+    units: Option<String>,
+}
+
+pub(super) async fn download(
+    _: Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let query: ExportQuery = parse_pairs(request.query_string().as_bytes())?;
+    let options =
+        ExportOptions { units: query.units.is_some(), semicolons: csv::dialect(&request)? == Dialect::Semicolon };
+    // Read first, so that an outage shows a page and no broken download.
+    let first = shop.imports.export_page(None).await?;
+    let rows = stream::try_unfold((shop, first), move |(shop, books)| async move {
+        let Some(last) = books.last() else { return Ok(None) };
+        let next = shop.imports.export_page(Some(last.id)).await.map_err(io::Error::other)?;
+        let rows: String = books.iter().map(|book| options.row(book, book.count())).collect();
+        Ok(Some((Bytes::from(rows), (shop, next))))
+    });
+    Ok(csv::file("books.csv", stream::iter([Ok(Bytes::from(options.header()))]).chain(rows)))
+}
