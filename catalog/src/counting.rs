@@ -5,14 +5,14 @@
 use crate::seller::Seller;
 use crate::store::UnpackedOrders;
 use domain::note::Note;
-use domain::{Cause, ItemId, Problem, shortfall};
+use domain::{Cause, IdempotencyKey, ItemId, Problem, shortfall};
 use futures::future::try_join_all;
 use replica::ReadError;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use stock::command::Command;
 use tokio::sync::Mutex;
-use wire::count::{BookCount, BookedCount, CountOutcome, CountRequest, ShelfStock};
+use wire::count::{BookCount, BookedCount, BookedQuery, CountOutcome, CountRequest, ShelfStock};
 
 /// Compares counts with the stock, and books the differences. Cheap to clone.
 #[derive(Clone)]
@@ -34,6 +34,17 @@ impl Counting {
         self.seller.peers.store.shelves(unpacked, items).await
     }
 
+    pub(crate) async fn booked(&self, query: &BookedQuery) -> Result<Vec<ItemId>, ReadError> {
+        let references = query.counted.iter().map(|(item, counted)| (*item, reference(&query.key, *item, *counted)));
+        let used = self
+            .seller
+            .peers
+            .store
+            .used_references(references.clone().map(|(_, reference)| reference).collect())
+            .await?;
+        Ok(references.filter(|(_, reference)| used.contains(reference)).map(|(item, _)| item).collect())
+    }
+
     /// Books a count.
     ///
     /// # Errors
@@ -42,15 +53,15 @@ impl Counting {
         let CountRequest { key, books, force, cause } = request;
         let _turn = self.turn.lock().await;
         self.seller.read_all_journals(force).await?;
-        let reference = |item: ItemId, counted: u64| format!("count-{key}-{item}-{counted}");
-        let references = books.iter().map(|(item, count)| reference(*item, count.counted)).collect();
+
+        let references = books.iter().map(|(item, count)| reference(&key, *item, count.counted)).collect();
         let used = self.seller.peers.store.used_references(references).await?;
         let shelves = self.shelves(books.keys().copied().collect()).await?;
 
         let mut outcomes = BTreeMap::new();
         let mut commands = BTreeMap::new();
         for (item, count) in books {
-            let reference = reference(item, count.counted);
+            let reference = reference(&key, item, count.counted);
             let outcome = match shelves.get(&item) {
                 None => CountOutcome::Failed(Box::new(shortfall::no_such_item(item))),
                 Some(_) if used.contains(&reference) => CountOutcome::Repeated,
@@ -87,4 +98,8 @@ fn compare(count: BookCount, stock: ShelfStock) -> CountOutcome {
         return CountOutcome::Outdated;
     }
     CountOutcome::Booked(BookedCount { counted: count.counted, before: stock })
+}
+
+fn reference(key: &IdempotencyKey, item: ItemId, counted: u64) -> String {
+    format!("count-{key}-{item}-{counted}")
 }

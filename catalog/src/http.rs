@@ -135,6 +135,10 @@ fn sales() -> Vec<Endpoint> {
             .post(items::take_stock_here)
             .example(r#"{"item":4294967000,"count":1,"force":false}"#),
         internal(paths::COUNT_SHELF).post(counts::count).example(examples::COUNT),
+        internal(paths::READ_BOOKED_COUNTS)
+            .body_up_to(BATCH_BYTES)
+            .post(counts::booked)
+            .example(r#"{"key":"k","counted":{"1":2}}"#),
         internal(paths::READ_SHELVES).post(counts::shelves).example("[4294967000]"),
         internal(paths::ADJUST_STOCK)
             .post(items::adjust_here)

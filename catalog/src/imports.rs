@@ -8,6 +8,7 @@
 
 mod deletions;
 mod file;
+mod fleet;
 mod gaps;
 mod history;
 mod importer;

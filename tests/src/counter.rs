@@ -105,3 +105,13 @@ pub async fn wait_for_stock(shop: &Cluster, copies: &[u64]) {
         .await;
     }
 }
+
+/// Returns the barcodes in a PDF file, page by page, as a scanner would read them from paper.
+pub fn read_barcodes(pdf: &[u8]) -> Vec<String> {
+    let folder = tempfile::tempdir().expect("a folder");
+    std::fs::write(folder.path().join("labels.pdf"), pdf).expect("written");
+    let script = "pdftoppm -r 300 -gray labels.pdf page && zbarimg -q --raw --nodbus page*.pgm";
+    let scan = std::process::Command::new("sh").args(["-c", script]).current_dir(&folder).output().expect("a shell");
+    assert!(scan.status.success(), "{scan:?}");
+    String::from_utf8_lossy(&scan.stdout).lines().map(String::from).collect()
+}

@@ -47,7 +47,13 @@ pub(crate) async fn import(
     let first = configs.first().ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
     let caller = Caller::new(&first.secrets, &first.member.name);
     let tax_rates = TaxRateSource::new(&first.roster, caller.clone()).read().await;
-    let mut file = check(path, ReadOptions { tax_rates, ..reading })?;
+    let reading = ReadOptions { tax_rates, ..reading };
+    if let Some(class) = reading.answers.tax_classes.values().find(|class| reading.lacks_tax_class(class)) {
+        return Err(Fatal::Usage(format!(
+            "--tax-class: the shop has no class {class}. Save its rate under Settings first"
+        )));
+    }
+    let mut file = check(path, reading)?;
     if choices.task != Task::ImportWithCovers {
         file.note_outside_covers();
     }
@@ -127,7 +133,7 @@ async fn plan(file: &Arc<CheckedFile>, importer: &Importer) -> Result<Plan, Fata
     plan.ok_or_else(|| Fatal::Failed(format!("broken off. {AGAIN}")))
 }
 
-/// Prints what an import of the file would do. Fails if it would be refused.
+/// Prints what an import of the file would do. Fails if it has bad rows.
 async fn preview(file: &Arc<CheckedFile>, importer: Result<Importer, Stopped>, is_count: bool) -> Result<(), Fatal> {
     println!("{} good rows, {} bad ones. Nothing was imported.", file.good, file.bad.number);
     let mut questions = Vec::new();
@@ -140,7 +146,9 @@ async fn preview(file: &Arc<CheckedFile>, importer: Result<Importer, Stopped>, i
         }
     }
     report::print_file(file);
-    answers::ask(&questions)?;
+    if let Err(questions) = answers::ask(&questions) {
+        println!("{questions}");
+    }
     match file.bad.number {
         0 => Ok(()),
         bad => Err(Fatal::Failed(format!("{} has {bad} bad rows", file.path.display()))),

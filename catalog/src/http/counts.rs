@@ -6,7 +6,7 @@ use domain::{ItemId, Problem};
 use serve::{Insider, Refusal, input};
 use std::collections::BTreeMap;
 use stock::command::MAX_UNITS;
-use wire::count::{CountOutcome, CountRequest, MAX_BOOKS, ShelfStock};
+use wire::count::{BookedQuery, CountOutcome, CountRequest, MAX_BOOKS, ShelfStock};
 
 /// Books a count. The caller sends it to the home of its books.
 pub(super) async fn count(
@@ -29,4 +29,12 @@ pub(super) async fn shelves(
     items: input::Json<Vec<ItemId>>,
 ) -> Result<Json<BTreeMap<ItemId, ShelfStock>>, Refusal> {
     Ok(Json(app.counting.shelves(items.into_inner()).await?))
+}
+
+pub(super) async fn booked(
+    _: Insider,
+    app: Data<AppState>,
+    query: input::Json<BookedQuery>,
+) -> Result<Json<Vec<ItemId>>, Refusal> {
+    Ok(Json(app.counting.booked(&query.0).await?))
 }

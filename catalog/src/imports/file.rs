@@ -3,7 +3,7 @@
 use super::{Stopped, part};
 use book_files::{BadRow, FiledBook, Gaps, Pictures, ReadOptions, Repeated};
 use domain::ItemId;
-use domain::message::{ImportError, Message, ReadingNote};
+use domain::message::{ImportError, Message, ReadingNote, RowRemark};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use tokio::sync::mpsc;
@@ -32,7 +32,7 @@ pub(crate) struct CheckedFile {
     /// The highest id in the file.
     pub(crate) highest: Option<ItemId>,
     pub(crate) pictures: Option<Arc<Pictures>>,
-    /// The rows that name a cover which is not among `pictures`.
+    /// The rows that name a cover by its address, or as a file beside this one.
     pub(crate) outside_covers: u64,
     pub(super) gaps: Gaps,
     repeated: Repeated,
@@ -55,7 +55,7 @@ impl CheckedFile {
                     file.good += 1;
                     match file.picture_of(&book) {
                         Some(name) => drop(unused.take(name)),
-                        None => file.outside_covers += u64::from(book.cover.is_some()),
+                        None => file.add_outside_cover(&book),
                     }
                     for field in books.lost() {
                         file.odd.add(|| field.clone());
@@ -87,6 +87,16 @@ impl CheckedFile {
         self.bad.number += 1;
         if self.bad.first.len() < MAX_BAD {
             self.bad.first.push(row);
+        }
+    }
+
+    fn add_outside_cover(&mut self, book: &FiledBook) {
+        let Some(name) = &book.cover else { return };
+        if self.pictures.is_none() || name.contains("://") {
+            self.outside_covers += 1;
+        } else {
+            let reason = RowRemark::MissingPicture(name.clone()).into();
+            self.odd.add(|| BadRow { at: book.at.clone(), field: None, reason, ends_file: false });
         }
     }
 

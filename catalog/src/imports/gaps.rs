@@ -1,6 +1,7 @@
 //! Asks the shop which rows with an empty title or price are about new books.
 
-use super::matching::{FileKeys, Fleet};
+use super::fleet::Fleet;
+use super::matching::FileKeys;
 use super::{BATCH, part};
 use book_files::{FiledBook, Gaps};
 use serve::CallError;

@@ -7,7 +7,7 @@ mod entry;
 mod file;
 
 use super::Ticket;
-use super::matching::Fleet;
+use super::fleet::Fleet;
 use super::tally::Tally;
 use book_files::FiledBook;
 use cluster::Member;
@@ -46,7 +46,6 @@ pub(crate) struct Stopped(pub(crate) Message);
 pub(crate) struct Importer {
     pub(super) fleet: Fleet,
     by: OperatorName,
-
     /// The key of the file, if it is a stock count.
     count_key: Option<IdempotencyKey>,
     tally: Tally,

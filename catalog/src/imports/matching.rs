@@ -1,28 +1,13 @@
 //! Finds which books of a file the shop has: by id, by the shop's own number, or by ISBN.
 
+use super::fleet::Fleet;
 use book_files::FiledBook;
-use cluster::Member;
 use domain::message::{BookKey, Position, RowRemark};
 use domain::{Condition, Isbn, ItemId, ItemState, offers};
-use futures::future::try_join_all;
-use placement::home;
-use serve::{CallError, Caller};
+use serve::CallError;
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::Hash;
-use std::time::Duration;
-use wire::count::ShelfStock;
 use wire::import::SameIsbn;
 use wire::paths;
-
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
-
-/// All catalog replicas of the shop.
-#[derive(Clone)]
-pub(super) struct Fleet {
-    /// In the order of env.cfg.
-    pub(super) members: Vec<Member>,
-    pub(super) caller: Caller,
-}
 
 /// The book of the shop that a row is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,72 +47,6 @@ impl FileKeys {
 }
 
 impl Fleet {
-    pub(super) fn home_of(&self, item: ItemId) -> &Member {
-        let home = home::home_among(&item.key(), &self.members, |member| member.name.as_str());
-        home.expect("a shop has a catalog replica")
-    }
-
-    /// Asks all replicas for the books with these keys.
-    async fn find<K>(&self, path: &str, keys: &BTreeSet<K>) -> Result<BTreeMap<K, BTreeSet<ItemId>>, CallError>
-    where
-        K: Ord + Clone + Hash + serde::Serialize + serde::de::DeserializeOwned,
-    {
-        let mut found: BTreeMap<K, BTreeSet<ItemId>> = BTreeMap::new();
-        if keys.is_empty() {
-            return Ok(found);
-        }
-        let path = &format!("{path}?all=true");
-        let calls = self.members.iter().map(|member| async move {
-            let found: Result<BTreeMap<K, BTreeSet<ItemId>>, _> =
-                self.caller.post(member, path, keys, REQUEST_TIMEOUT).await;
-            found
-        });
-        for (key, items) in try_join_all(calls).await?.into_iter().flatten() {
-            found.entry(key).or_default().extend(items);
-        }
-        Ok(found)
-    }
-
-    /// Finds a book by the shop's own number if the fields have one, and otherwise the new book with their ISBN.
-    pub(super) async fn find_by_number(&self, fields: &stock::Fields) -> Result<Option<ItemId>, CallError> {
-        if let Some(sku) = &fields.sku {
-            return Ok(self.find(paths::READ_SKUS, &[sku.clone()].into()).await?.into_values().flatten().next());
-        }
-        let offers = self.find(paths::READ_ISBNS, &fields.isbn.into_iter().collect()).await?;
-        let offers = self.states(&offers.into_values().flatten().collect()).await?;
-        Ok(offers::new_book(offers.values()).map(|book| book.id))
-    }
-
-    /// The states of these books at their homes. Unknown books are omitted.
-    pub(super) async fn states(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, ItemState>, CallError> {
-        let states: Vec<Vec<Option<ItemState>>> = self.read_at_homes(paths::READ_ITEMS, items).await?;
-        let states = states.into_iter().flatten().flatten();
-        Ok(states.filter(|state| !state.title.is_unset()).map(|state| (state.id, state)).collect())
-    }
-
-    /// The copies on the shelf of these books. Unknown books are omitted.
-    pub(super) async fn shelves(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, ShelfStock>, CallError> {
-        let shelves: Vec<BTreeMap<ItemId, ShelfStock>> = self.read_at_homes(paths::READ_SHELVES, items).await?;
-        Ok(shelves.into_iter().flatten().collect())
-    }
-
-    /// Sends each home the ids of its books, and returns the responses.
-    async fn read_at_homes<T: serde::de::DeserializeOwned>(
-        &self,
-        path: &str,
-        items: &BTreeSet<ItemId>,
-    ) -> Result<Vec<T>, CallError> {
-        let mut homes: BTreeMap<&str, (&Member, Vec<ItemId>)> = BTreeMap::new();
-        for item in items {
-            let home = self.home_of(*item);
-            homes.entry(home.name.as_str()).or_insert((home, Vec::new())).1.push(*item);
-        }
-        let requests = homes
-            .into_values()
-            .map(|(home, items)| async move { self.caller.post(home, path, &items, REQUEST_TIMEOUT).await });
-        try_join_all(requests).await
-    }
-
     /// Finds the books of these rows.
     pub(super) async fn find_books(&self, books: &[FiledBook]) -> Result<Matches, CallError> {
         let isbns = books.iter().filter_map(|book| book.fields.isbn).collect();
@@ -213,6 +132,13 @@ impl Matches {
         self.isbns.get(&isbn).into_iter().flatten().filter_map(|id| self.states.get(id))
     }
 
+    /// Whether no scan could tell a book from another one after these changes.
+    pub(super) fn is_ambiguous(&self, book: &ItemState, fields: &stock::Fields) -> bool {
+        let is_taken = fields.sku.as_ref().is_some_and(|sku| self.skus.contains_key(sku));
+        let has_rival = !fields.leave_sku(book) && fields.isbn.and_then(|isbn| self.without_sku(isbn)).is_some();
+        is_taken || has_rival || fields.leave_used_without_sku(book)
+    }
+
     fn match_id(&self, id: ItemId, fields: &stock::Fields) -> Match {
         let unknown = ItemState::unknown(id);
         let stored = self.states.get(&id).unwrap_or(&unknown);
@@ -264,7 +190,10 @@ impl Matches {
             // Releases up to 0.3.0 have stored such a row by its ISBN.
             return book_files::is_system_number(sku).then_some(RowRemark::KeyTaken(BookKey::Isbn(isbn), stocked.id));
         }
-        book.fields.condition.is_none().then(|| RowRemark::UnclearCopy(sku.into(), stocked.id, stocked.cost.value))
+        book.fields
+            .condition
+            .is_none()
+            .then(|| RowRemark::UnclearCopy(sku.into(), stocked.title.value.clone(), stocked.cost.value))
     }
 
     fn match_isbn(&self, isbn: Isbn) -> Match {

@@ -33,7 +33,7 @@ pub(super) fn reading(options: &ImportOptions) -> Result<ReadOptions, Problem> {
     }
     let price = match options.price.trim() {
         "" => None,
-        price => Some(price.replace(',', ".").parse().map_err(|_| Problem::invalid_value("price", ValueError::Price))?),
+        price => Some(domain::Money::typed(price).map_err(|_| Problem::invalid_value("price", ValueError::Price))?),
     };
     let currency = Some(currency.to_owned()).filter(|code| !code.is_empty());
     let encoding = Some(options.encoding.trim()).filter(|name| !name.is_empty()).map(book_files::encoding);

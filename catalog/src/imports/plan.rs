@@ -1,14 +1,15 @@
 //! Decides for each row of a file which book it is about. The check shows this plan, and the import carries it out, so the two
 //! can't differ. A plan holds a few bytes for each row; the rows themselves are read again.
 
-use super::matching::{FileKeys, Fleet, Match};
+use super::fleet::Fleet;
+use super::matching::{FileKeys, Match};
 use super::preview::PreviewBuilder;
 use super::undo::ChangeLog;
 use super::{BATCH, CheckedFile, Stopped};
 use book_files::FiledBook;
 use domain::message::ImportError;
 use domain::tax::TaxClass;
-use domain::{Condition, ItemId, ItemState};
+use domain::{Condition, IdempotencyKey, ItemId, ItemState};
 use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
@@ -86,6 +87,7 @@ impl Plan {
 struct Pass<'a> {
     fleet: &'a Fleet,
     file: &'a CheckedFile,
+    count_key: Option<&'a IdempotencyKey>,
     preview: PreviewBuilder,
     log: Option<ChangeLog>,
     rows: VecDeque<RowPlan>,
@@ -98,7 +100,7 @@ impl Fleet {
     pub(super) async fn plan(
         &self,
         file: &Arc<CheckedFile>,
-        is_count: bool,
+        count_key: Option<&IdempotencyKey>,
         log: Option<&Path>,
         mut goes_on: impl FnMut(u64) -> bool,
     ) -> Result<Option<Plan>, Stopped> {
@@ -110,9 +112,10 @@ impl Fleet {
                 Some(path) => Some(ChangeLog::create(path).await?),
                 None => None,
             };
-            let preview = PreviewBuilder::new(file, is_count);
+            let preview = PreviewBuilder::new(file, count_key.is_some());
             let mut pass = Pass {
                 fleet: self,
+                count_key,
                 file,
                 preview,
                 log,
@@ -151,8 +154,9 @@ impl Pass<'_> {
         }
         let matches = matches.with_rows(&books, keys);
         let found: Vec<_> = books.iter().map(|book| matches.match_book(book)).collect();
-        let counted = books.iter().zip(&found).filter_map(|(book, found)| book.units.and(matches.state(found)));
-        let shelves = self.fleet.shelves(&counted.map(|stored| stored.id).collect()).await?;
+        let counted =
+            books.iter().zip(&found).filter_map(|(book, found)| Some((matches.state(found)?.id, book.units?)));
+        let ordered = self.ordered_copies(counted.collect()).await?;
         for ((mut book, found), (checksum, original)) in books.into_iter().zip(found).zip(originals) {
             let stored = matches.state(&found);
             self.keep_tax_class(&mut book, stored);
@@ -174,13 +178,23 @@ impl Pass<'_> {
                 }
                 Match::Known(id) => {
                     book.id = Some(id);
-                    self.add(&book, stored, shelves.get(&id).map_or(0, |shelf| shelf.ordered)).await?
+                    self.add(&book, stored, ordered.get(&id).copied()).await?
                 }
-                Match::None => self.add(&book, None, 0).await?,
+                Match::None => self.add(&book, None, None).await?,
             };
             self.rows.push_back(RowPlan { checksum, target, correction });
         }
         Ok(matches.keys)
+    }
+
+    /// The copies in unpacked orders, of those books that this file has not counted before.
+    async fn ordered_copies(&self, mut counted: BTreeMap<ItemId, u64>) -> Result<BTreeMap<ItemId, u64>, Stopped> {
+        if let Some(key) = self.count_key {
+            let booked = self.fleet.booked_counts(key, &counted).await?;
+            counted.retain(|item, _| !booked.contains(item));
+        }
+        let shelves = self.fleet.shelves(&counted.into_keys().collect()).await?;
+        Ok(shelves.into_iter().map(|(item, shelf)| (item, shelf.ordered)).collect())
     }
 
     /// A book keeps a class that has the file's rate.
@@ -190,7 +204,12 @@ impl Pass<'_> {
         }
     }
 
-    async fn add(&mut self, book: &FiledBook, stored: Option<&ItemState>, ordered: u64) -> Result<Target, Stopped> {
+    async fn add(
+        &mut self,
+        book: &FiledBook,
+        stored: Option<&ItemState>,
+        ordered: Option<u64>,
+    ) -> Result<Target, Stopped> {
         if book.withdrawn {
             self.preview.add_deletion(book, stored);
             return Ok(Target::None);
@@ -213,11 +232,10 @@ impl Pass<'_> {
         for batch in Vec::from_iter(std::mem::take(&mut self.merged)).chunks(BATCH) {
             let ids = batch.iter().map(|(id, _)| *id).collect();
             let states = self.fleet.states(&ids).await?;
-            let shelves = self.fleet.shelves(&ids).await?;
+            let ordered =
+                self.ordered_copies(batch.iter().filter_map(|(id, book)| Some((*id, book.units?))).collect()).await?;
             for (id, book) in batch {
-                if let Target::Id(_) =
-                    self.add(book, states.get(id), shelves.get(id).map_or(0, |shelf| shelf.ordered)).await?
-                {
+                if let Target::Id(_) = self.add(book, states.get(id), ordered.get(id).copied()).await? {
                     merged.push(book.clone());
                 }
             }

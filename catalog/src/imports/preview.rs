@@ -15,11 +15,13 @@ pub(super) struct PreviewBuilder {
     is_count: bool,
     /// The size of each change in `preview.changes`.
     factors: Vec<u64>,
-    tenfold: u64,
+
     unclear: Excerpt<Message>,
     /// Whether a row is about a book of the shop, or is a deletion.
     has_known: bool,
     digest: blake3::Hasher,
+    copies_digest: blake3::Hasher,
+    changes_tax: bool,
 }
 
 /// The factor between two prices, in millionths.
@@ -83,16 +85,23 @@ impl PreviewBuilder {
         true
     }
 
-    /// Adds a book of the shop, of which unpacked orders have `ordered` copies. Returns the change of its fields.
-    pub(super) fn add_known(&mut self, book: &FiledBook, stored: &ItemState, ordered: u64) -> Option<ChangeRecord> {
+    /// Adds a book of the shop, of which unpacked orders have `ordered` copies; `None` if this count was booked before.
+    /// Returns the change of its fields.
+    pub(super) fn add_known(
+        &mut self,
+        book: &FiledBook,
+        stored: &ItemState,
+        ordered: Option<u64>,
+    ) -> Option<ChangeRecord> {
         self.has_known = true;
         let preview = &mut self.preview;
         let item = stored.id;
         let title = || stored.title.value.clone();
-        if let Some(units) = book.units {
+        if let Some((units, ordered)) = book.units.zip(ordered) {
             let (before, after) = (stored.count(), units.saturating_sub(ordered));
             preview.recounted += u64::from(before != if self.is_count { after } else { units });
             if before != after {
+                self.copies_digest.update(format!("{item} {} ", i128::from(after) - i128::from(before)).as_bytes());
                 preview.copies.add(|| CopyChange { item, title: title(), before, after });
             }
         }
@@ -118,7 +127,8 @@ impl PreviewBuilder {
     fn add_change(&mut self, change: &ChangeRecord, stored: &ItemState) {
         let is_tenfold = change.now.cost.is_some_and(|price| stored.cost.value.differs_tenfold(price));
         self.preview.changed += 1;
-        self.tenfold += u64::from(is_tenfold);
+        self.changes_tax |= change.now.tax_class.is_some();
+        self.preview.tenfold += u64::from(is_tenfold);
         self.digest.update(change.to_line().as_bytes());
         let factor = change.now.cost.map_or(0, |price| factor(price, stored.cost.value));
         let place = self.factors.partition_point(|other| *other >= factor);
@@ -138,15 +148,17 @@ impl PreviewBuilder {
         let answers = &file.reading.answers;
         let goes_on_sale = self.preview.new + self.preview.archived.brought_back > 0;
         match question {
-            Question::DroppedColumn { subject, .. } => {
-                !answers.drop_columns
+            Question::DroppedColumn { subject, name, .. } => {
+                !answers.drops(name)
                     && match subject {
-                        ColumnSubject::Price | ColumnSubject::Condition => true,
+                        ColumnSubject::Price => goes_on_sale || !self.is_count,
+                        ColumnSubject::Condition => true,
                         ColumnSubject::Copies => goes_on_sale || self.is_count,
-                        ColumnSubject::Tax | ColumnSubject::Visibility => goes_on_sale,
+                        ColumnSubject::Tax => goes_on_sale || self.changes_tax,
+                        ColumnSubject::Visibility => goes_on_sale,
                     }
             }
-            Question::TaxValues { .. } => !answers.drop_columns && goes_on_sale,
+            Question::TaxValues { .. } => !answers.drop_columns && (goes_on_sale || self.changes_tax),
             Question::TenfoldPrices(books) => !answers.allow_tenfold && *books > 0,
             Question::UnclearCopies(rows) => rows.number > 0,
             Question::NoBooks => {
@@ -157,13 +169,20 @@ impl PreviewBuilder {
     }
 
     pub(super) fn finish(self, file: &CheckedFile) -> Preview {
-        let about_shop =
-            [Question::NoBooks, Question::UnclearCopies(self.unclear.clone()), Question::TenfoldPrices(self.tenfold)];
+        let about_shop = [
+            Question::NoBooks,
+            Question::UnclearCopies(self.unclear.clone()),
+            Question::TenfoldPrices(self.preview.tenfold),
+        ];
         let questions = about_shop
             .into_iter()
             .chain(file.questions.clone())
             .filter(|question| self.is_open(question, file))
             .collect();
-        Preview { questions, digest: self.digest.finalize().to_string(), ..self.preview }
+        Preview {
+            questions,
+            digest: format!("{} {}", self.digest.finalize(), self.copies_digest.finalize()),
+            ..self.preview
+        }
     }
 }

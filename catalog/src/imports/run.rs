@@ -113,7 +113,7 @@ async fn import(job: &Job, peers: &Peers, importer: &mut Importer, file: &Arc<Ch
     let log = history::log_path(&file.path);
     let Some(plan) = importer.plan(file, Some(&log), |_| !job.is_cancelled()).await? else { return Ok(()) };
     let options = job.status().options;
-    let is_outdated = !options.digest.is_empty() && options.digest != plan.preview.digest;
+    let is_outdated = !options.digest.is_empty() && !plan.preview.matches(&options.digest, options.is_count);
     if is_outdated || !plan.preview.questions.is_empty() {
         job.update(|status| {
             status.options.check_only = true;

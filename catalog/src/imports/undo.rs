@@ -102,7 +102,7 @@ impl Importer {
         for (change, row) in changes.iter().zip(&mut rows) {
             let book = matches.state(&Match::Known(change.item));
             row.fields = book.map(|book| change.restorable(book)).unwrap_or_default();
-            if let Match::Conflict(_) = matches.match_book(row) {
+            if book.is_some_and(|book| matches.is_ambiguous(book, &row.fields)) {
                 // Another book has taken the former number, or this one has become a used copy and needs its own.
                 row.fields = Fields { isbn: None, sku: None, condition: None, ..row.fields.clone() };
             }

@@ -36,6 +36,12 @@ pub struct ReadOptions {
 }
 
 impl ReadOptions {
+    /// Whether the shop charges tax, and has no such class.
+    pub fn lacks_tax_class(&self, class: &TaxClass) -> bool {
+        let is_own = !class.is_books() && *class != TaxClass::STANDARD;
+        is_own && self.tax_rates.as_ref().is_some_and(|rates| !rates.is_empty() && !rates.contains_key(class))
+    }
+
     /// The sign or code of the shop's currency.
     pub(crate) fn shop_sign(&self) -> &str {
         self.shop_currency.as_deref().unwrap_or(wire::currency::DEFAULT_SIGN)

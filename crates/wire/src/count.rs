@@ -83,3 +83,11 @@ impl BookedCount {
         0_i64.saturating_add_unsigned(self.for_sale()).saturating_sub_unsigned(self.before.for_sale)
     }
 }
+
+/// Asks for which of these books a count is booked already.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BookedQuery {
+    pub key: IdempotencyKey,
+    pub counted: BTreeMap<ItemId, u64>,
+}

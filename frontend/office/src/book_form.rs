@@ -307,13 +307,15 @@ pub(super) async fn show(
         details.retain(|name, _| !["sku", "shelf", "condition", "condition_note"].contains(&name.as_str()));
         form.values.append(&mut details);
     }
+    let is_misread = Code::read(form.text("isbn")).is_misread_isbn();
+    let errors = is_misread.then(|| Error::in_field("isbn", texts.desk_books().invalid_isbn()));
     let lookup = Box::pin(form.fill_from_library()).await;
     let last = last.map(|book| {
         let book = book.state();
         let price = texts.money(book.cost.value.cents().into(), &shop.currency);
         (book.id, format!("{} · {} · {price}", texts.offer_title(book), book.sku.value))
     });
-    Ok(private_page(StatusCode::OK, &BookFormPage { last, lookup, ..form.page(&request, &session, &[]) }))
+    Ok(private_page(StatusCode::OK, &BookFormPage { last, lookup, ..form.page(&request, &session, errors.as_slice()) }))
 }
 
 pub(super) async fn save(
@@ -327,22 +329,25 @@ pub(super) async fn save(
     if form.is_used() && form.value(BookField::Sku) == Some("") {
         form.values.insert("sku".into(), form.text("proposed").into());
     }
-    let (status, reason, errors) = match form.parse(session.who()) {
-        Err(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
-        Ok(entry) => match form.store(entry).await {
-            Ok(href) => return Ok(see_other(&form.next().unwrap_or(href))),
-            Err(problem) if problem.status == 404 => return Err(problem.into()),
-            Err(problem) => {
-                let reason = refusal(texts, &problem);
-                let field = problem.field.as_deref().and_then(BookField::from_name).filter(|field| form.has(*field));
-                let error =
-                    field.map(|field| Error::in_field(field.name(), format!("{}: {reason}.", texts.book_field(field))));
-                (status_of(&problem), error.is_none().then_some(reason), Vec::from_iter(error))
-            }
-        },
-    };
+    let stocked = StockedIsbn::load(&shop, form.original().and(form.isbn())).await?;
+    let (status, reason, errors) =
+        match form.parse(session.who()).and_then(|entry| form.confirm_price(entry, stocked.as_ref())) {
+            Err(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
+            Ok(entry) => match form.store(entry).await {
+                Ok(href) => return Ok(see_other(&form.next().unwrap_or(href))),
+                Err(problem) if problem.status == 404 => return Err(problem.into()),
+                Err(problem) => {
+                    let reason = refusal(texts, &problem);
+                    let field =
+                        problem.field.as_deref().and_then(BookField::from_name).filter(|field| form.has(*field));
+                    let error = field
+                        .map(|field| Error::in_field(field.name(), format!("{}: {reason}.", texts.book_field(field))));
+                    (status_of(&problem), error.is_none().then_some(reason), Vec::from_iter(error))
+                }
+            },
+        };
     let notice = Some(Notice::refusal(reason.unwrap_or_else(|| texts.desk().not_saved().into())));
-    Ok(match StockedIsbn::load(&shop, form.original().and(form.isbn())).await? {
+    Ok(match stocked {
         Some(stocked) => stocked.render(&form, &request, &session, status, notice, &errors),
         None => private_page(status, &BookFormPage { notice, ..form.page(&request, &session, &errors) }),
     })

@@ -31,7 +31,13 @@ pub(super) async fn download(
     let rows = stream::try_unfold((shop, first), move |(shop, books)| async move {
         let Some(last) = books.last() else { return Ok(None) };
         let next = shop.imports.export_page(Some(last.id)).await.map_err(io::Error::other)?;
-        let rows: String = books.iter().map(|book| options.row(book, book.count())).collect();
+        // With the copies of unpacked orders, because a count that is imported subtracts them.
+        let items: Vec<_> = books.iter().filter(|_| options.units).map(|book| book.id).collect();
+        let shelves = shop.counter.shelves(&items).await.map_err(io::Error::other)?;
+        let rows: String = books
+            .iter()
+            .map(|book| options.row(book, shelves.get(&book.id).map_or(book.count(), |shelf| shelf.copies())))
+            .collect();
         Ok(Some((Bytes::from(rows), (shop, next))))
     });
     Ok(csv::file("books.csv", stream::iter([Ok(Bytes::from(options.header()))]).chain(rows)))

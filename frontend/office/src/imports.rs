@@ -78,6 +78,7 @@ impl Listed {
 struct ImportPage {
     frame: Frame,
     desk: DeskFrame,
+    notice: Option<Notice>,
     upload: Listed,
     over: bool,
     progress: Progress,
@@ -158,20 +159,31 @@ pub(super) async fn show(
     place: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let (texts, (catalog, id)) = (visitor::texts(&request), parse_place(&request, &place)?);
-    let (status, progress) = match Progress::load(&shop, &session, texts, (catalog, id)).await {
+    Ok(import_page(&shop, &request, &session, parse_place(&request, &place)?, None).await)
+}
+
+async fn import_page(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    (catalog, id): (&str, Uuid),
+    refused: Option<Problem>,
+) -> HttpResponse {
+    let texts = visitor::texts(request);
+    let (status, progress) = match Progress::load(shop, session, texts, (catalog, id)).await {
         Ok(progress) => progress,
-        Err(problem) => return Ok(page(&shop, &request, &session, new_form(&shop, &session), Some(problem)).await),
+        Err(problem) => return page(shop, request, session, new_form(shop, session), Some(problem)).await,
     };
-    let upload = Listed::from_status(&shop, texts, catalog, &status);
+    let upload = Listed::from_status(shop, texts, catalog, &status);
     let page = ImportPage {
-        frame: frame(&request, &upload.name),
-        desk: DeskFrame::new(&shop, &session, Section::Books),
+        frame: frame(request, &upload.name),
+        desk: DeskFrame::new(shop, session, Section::Books),
+        notice: refused.as_ref().map(|problem| Notice::refusal(refusal(texts, problem))),
         upload,
         over: has_ended(&status),
         progress,
     };
-    Ok(private_page(StatusCode::OK, &page))
+    private_page(refused.as_ref().map_or(StatusCode::OK, status_of), &page)
 }
 
 pub(super) async fn cancel(
@@ -220,12 +232,14 @@ pub(super) async fn import_again(
         check_only: value("what") != "import" || form.contains_key("ask_again"),
         skip_bad: !value("skip_bad").is_empty(),
         is_count: !value("is_count").is_empty(),
-        price: value("price").trim().to_owned(),
+        price: if form.contains_key("ask_again") { String::new() } else { value("price").trim().to_owned() },
         answers: questions::read_answers(status.options.answers, &form),
         digest: value("digest").into(),
         ..status.options
     };
-    shop.imports.import_again(catalog, id, &options).await.map_err(|problem| back(&request, problem))?;
+    if let Err(problem) = shop.imports.import_again(catalog, id, &options).await {
+        return Ok(import_page(&shop, &request, &session, (catalog, id), Some(problem)).await);
+    }
     tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file is imported with other options");
     Ok(see_other(&href(catalog, id)))
 }

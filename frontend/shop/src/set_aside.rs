@@ -3,12 +3,14 @@
 //! They are the items of one object in the cart tier. Each keeps the key of its delivery and is received with it, so neither
 //! a repeated form nor two people can book it twice.
 
+use crate::counter::derived_key;
 use crdt::{Line, Lines, Object};
-use domain::{IdempotencyKey, OperatorName, Problem};
+use domain::{IdempotencyKey, ItemId, OperatorName, Problem};
 use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use wire::cart::Key;
 
 const BY: &str = "by";
+const LAST_BOOKED: &str = "last_booked";
 /// A field, because the counts of two concurrent repetitions would add up.
 const COPIES: &str = "copies";
 
@@ -17,11 +19,18 @@ pub struct WaitingCopies {
     pub code: String,
     pub copies: u32,
     pub by: OperatorName,
+    /// The highest id among the other books of the delivery. Books that are entered later have higher ones.
+    pub last_booked: ItemId,
 }
 
 impl WaitingCopies {
     pub fn id(&self) -> String {
         format!("{} {}", self.code, self.delivery)
+    }
+
+    /// The key with which a book gets these copies. The delivery's own is used up if it had that book under another code.
+    pub fn key_for(&self, book: ItemId) -> IdempotencyKey {
+        if book > self.last_booked { self.delivery.clone() } else { derived_key(&self.delivery, &self.code) }
     }
 
     fn from_line(id: &str, line: &Line) -> Option<Self> {
@@ -30,6 +39,7 @@ impl WaitingCopies {
             delivery: delivery.parse().ok()?,
             code: code.into(),
             copies: line.fields.get(COPIES)?.parse().ok()?,
+            last_booked: line.fields.get(LAST_BOOKED)?.parse().ok()?,
             by: line.fields.get(BY)?.parse().ok()?,
         })
     }
@@ -61,10 +71,20 @@ impl SetAside {
 
     pub async fn add(&self, entries: &[WaitingCopies]) -> Result<(), Problem> {
         let line = |entry: &WaitingCopies| Line {
-            fields: [(COPIES.into(), entry.copies.to_string()), (BY.into(), entry.by.to_string())].into(),
+            fields: [
+                (COPIES.into(), entry.copies.to_string()),
+                (LAST_BOOKED.into(), entry.last_booked.to_string()),
+                (BY.into(), entry.by.to_string()),
+            ]
+            .into(),
             ..Line::from_count(1)
         };
-        self.change(|lines| lines.extend(entries.iter().map(|entry| (entry.id(), line(entry))))).await
+        self.change(|lines| {
+            for entry in entries {
+                lines.entry(entry.id()).or_insert_with(|| line(entry));
+            }
+        })
+        .await
     }
 
     pub async fn remove(&self, id: &str) -> Result<(), Problem> {

@@ -9,3 +9,4 @@ mod lists;
 mod order;
 mod settings;
 mod today;
+mod used_books;

@@ -2,8 +2,7 @@
 
 use crate::small_shop;
 use serde_json::json;
-use std::process::Command;
-use tests::counter::{Clerk, TIMEOUT, lines_of, wait_for_stock};
+use tests::counter::{Clerk, TIMEOUT, lines_of, read_barcodes, wait_for_stock};
 use tests::imports::{start_import, wait_for_import};
 use tests::service::Service;
 use tests::{ApiClient, plain_text, wait_until};
@@ -35,16 +34,13 @@ async fn a_copy_is_entered_once_and_its_label_sells_it_with_zbar() {
     for _ in 0..2 {
         assert_eq!(enter(&sku, "4").await.has_status(303).header("location"), "/desk/books/new?entered=5");
     }
+    enter("U9", "400").await.has_status(422).has_text(&["ten times"]);
     for taken in [sku.as_str(), "u1", ""] {
         enter(taken, "5").await.has_status(422).has_text(&["Add a used copy"]);
     }
-    let folder = tempfile::tempdir().expect("a folder");
     for paper in ["roll", "sheet&first=5"] {
         let file = service.desk.download(&format!("/desk/books/labels?books=5&paper={paper}")).await;
-        std::fs::write(folder.path().join("labels.pdf"), file).expect("written");
-        let script = "pdftoppm -r 300 -gray -singlefile labels.pdf page && zbarimg -q --raw --nodbus page.pgm";
-        let scan = Command::new("sh").args(["-c", script]).current_dir(&folder).output().expect("a shell");
-        assert_eq!(String::from_utf8_lossy(&scan.stdout).trim(), sku, "{scan:?}");
+        assert_eq!(read_barcodes(&file), [sku.as_str()]);
     }
     let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
     clerk.presses(clerk.scans(&[&sku]).await.has_text(&["Emma (Used, acceptable)", "€4.00"]), "book").await;
@@ -94,14 +90,13 @@ async fn an_import_changes_only_the_offer_that_it_names() {
     let service = start().await;
     for (rows, remark) in [
         (format!("isbn,price\n{ISBN},25\n"), "Books changed 1"),
-        (format!("isbn,sku,title,price\n{ISBN},U5,Worn,4\n"), "U5 has the ISBN of book 2, which costs 25.00"),
         (format!("isbn,sku,title,price,Zustand\n{ISBN},007,Worn,4,gut\n"), "Books added 1"),
         ("id,sku,price\n5,7,4\n".into(), "Books changed 0"),
-        (format!("id,isbn,price\n4,{ISBN},20\n"), "is that of book 1"),
+        (format!("id,isbn,price\n3,,14\n4,{ISBN},20\n"), "is that of book 1"),
         ("id,sku,price\n4,036000291452,6\n".into(), "Books changed 1"),
         ("sku,title,price\n36000291452,Kim,5\n".into(), "Books changed 1"),
-        ("id,condition\n2,good\n".into(), "needs a number"),
-        ("id,sku,price\n2,U1,3\n".into(), "number U1 is that of book 1"),
+        ("id,condition\n1,good\n2,good\n".into(), "needs a number"),
+        ("id,sku,price\n3,,14\n2,U1,3\n".into(), "number U1 is that of book 1"),
     ] {
         let path = start_import(&service.desk, &[("what", "import")], rows).await;
         wait_for_import(&service.desk, &path, "Imported").await.has_text(&[remark]);

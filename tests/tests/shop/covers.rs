@@ -114,7 +114,7 @@ async fn what_is_no_cover_is_refused_and_changes_nothing() {
     let whole = picture("icon-512.png");
     let mut huge = whole.clone();
     huge[16..20].copy_from_slice(&100_000_u32.to_be_bytes());
-    let mut long = whole.clone();
+    let mut long = whole[..100].to_vec();
     long.resize(600 << 10, 0);
     let svg = br#"<svg xmlns="http://www.w3.org/2000/svg"><script>alert(document.cookie)</script></svg>"#;
     let behind = [&whole[..], b"<script>alert(1)</script>"].concat();
@@ -125,7 +125,7 @@ async fn what_is_no_cover_is_refused_and_changes_nothing() {
         ("what is cut off", whole[..whole.len() / 2].to_vec(), 422),
         ("what has a page behind it", behind, 422),
         ("what has sides without end", huge, 422),
-        ("what is too large", long, 413),
+        ("what is too large and can't be reduced", long, 422),
     ] {
         let sent = upload_at_desk(&browser, 1, "cover", &bytes).await;
         assert!(sent.status == status && !sent.text.contains("alert("), "{what}: {sent}");

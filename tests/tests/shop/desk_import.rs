@@ -123,7 +123,7 @@ async fn an_import_needs_every_catalog_and_ends_with_the_one_that_has_its_file()
     shop.restart("catalogA").await;
     browser.opens(&path).await.has_status(404);
     let left = shop.data_of("catalogA").join("imports");
-    assert!(!left.exists(), "no file is left behind");
+    assert_eq!(left.read_dir().expect("a folder").count(), 0, "no file is left behind");
 }
 
 #[tokio::test]

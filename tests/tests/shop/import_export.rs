@@ -89,7 +89,7 @@ async fn an_import_brings_new_books_and_changed_ones_to_the_frontend() {
         "{}\n1,Title 1,Author 1,1900,en,topic 1,12.50,9\n2,\"Two, or \"\"three\"\"\",Müller; 李白,-44,la,öffentlich,0.05,0\n3,三,,,,new,7,2\n",
         seed::HEADER
     );
-    let imported = import(&shop, &csv, &["--count"]).await;
+    let imported = import(&shop, &csv, &["--count", "--allow-tenfold"]).await;
     assert!(imported.status.success(), "{imported:?}");
     wait_until(Duration::from_secs(2), "the frontend shows what was imported", async || {
         let third = customer.looks_up(3).await.map_err(|answer| answer.to_string())?;
@@ -190,7 +190,7 @@ async fn what_a_file_says_of_a_book_last_holds_whichever_part_of_it_says_so() {
         let file = (101..101 + between).fold(first, |file, id| file + &format!("{id},New {id},novels,5,,1\n"));
         let file = file + ",One,novels,20,9780306406157,\n";
         let imported = import(&shop, &file, &[]).await;
-        let expected = format!("{} books added, 1 changed, 0 counted", between + 1);
+        let expected = format!("{} books added, 0 changed, 0 counted", between + 1);
         assert!(output_text(&imported).contains(&expected), "{imported:?}");
         let one = ["50", "20.00", "2", "9780306406157", "novels"].map(str::to_owned);
         assert_eq!(titled(&shop, "One").await, [one]);
@@ -281,7 +281,7 @@ async fn a_file_changes_only_what_it_names_and_never_brings_back_sold_copies() {
     assert!(checked.status.success() && output.contains("1 books are new, 1 known ones would change"), "{output}");
     assert!(output.contains("\"Wax Moon\" becomes \"Wax Sun\""), "{output}");
     assert_eq!(export(&shop, "catalogA").await, before);
-    let unknown = import(&shop, "isbn,price\n9780804429573,2\n", &[]).await;
+    let unknown = import(&shop, "isbn,price\n9780804429573,2\n", &["--allow-empty"]).await;
     assert!(
         output_text(&unknown).contains("no book has ISBN 9780804429573, and a new one needs a title"),
         "{unknown:?}"

@@ -10,6 +10,7 @@ mod connections;
 mod desk;
 mod failover;
 mod growth;
+mod imports;
 mod latency;
 #[cfg(target_os = "linux")]
 mod machines;
@@ -65,6 +66,8 @@ pub(crate) enum Name {
     Machines,
     /// A million titles: import, start and memory of a catalog, and searches compared with the index alone
     Million,
+    /// Import and searches of a million titles, compared with the baseline, and the check of a long price list
+    Imports,
     /// Today, lists and searches at the desk after 200,000 orders, compared with a new shop. Needs libfaketime
     Desk,
     /// Time and memory of backup and restore of the same two shops
@@ -131,6 +134,7 @@ pub(crate) async fn measure(
         Name::Baseline => baseline::measure(setting).await,
         #[cfg(target_os = "linux")]
         Name::Machines => machines::measure(setting).await,
+        Name::Imports => imports::measure(setting).await,
         Name::Million => million::measure(setting).await,
         Name::Desk => desk::measure(setting, shop_pair.get(setting).await?).await,
         Name::Backup => backup::measure(setting, shop_pair.get(setting).await?).await,

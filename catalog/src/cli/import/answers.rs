@@ -2,6 +2,7 @@
 
 use domain::tax::TaxClass;
 use serve::command_line::Fatal;
+use std::collections::BTreeSet;
 use wire::import::{Answers, ColumnSubject, Question, SameIsbn};
 
 #[derive(clap::Args)]
@@ -40,6 +41,7 @@ impl From<AnswerFlags> for Answers {
     fn from(flags: AnswerFlags) -> Self {
         Self {
             drop_columns: flags.drop_columns,
+            dropped: BTreeSet::new(),
             skip_hidden: flags.skip_hidden,
             tax_classes: flags.tax_class.into_iter().collect(),
             allow_tenfold: flags.allow_tenfold,
@@ -74,8 +76,9 @@ fn describe(question: &Question) -> String {
             format!("The column {name:?} says {value:?} and is not read. {advice}. --drop-columns imports without it.")
         }
         Question::TaxValues { columns, values } => format!(
-            "The column {columns:?} has values that are no tax rate or class of the shop: {values:?}. Add \
-             --tax-class 'VALUE=books' or 'VALUE=standard' for each. With --drop-columns they are taxed as books."
+            "The column {columns:?} has values that are no tax rate or class of the shop: {:?}. Add \
+             --tax-class 'VALUE=books' or 'VALUE=standard' for each. With --drop-columns they are taxed as books.",
+            values.keys()
         ),
         Question::TenfoldPrices(books) => {
             format!("Prices that change by a factor of ten or more: {books}. Correct them, or add --allow-tenfold.")

@@ -28,7 +28,7 @@ impl Importer {
         log: Option<&Path>,
         goes_on: impl FnMut(u64) -> bool,
     ) -> Result<Option<Plan>, Stopped> {
-        Box::pin(self.fleet.plan(file, self.count_key.is_some(), log, goes_on)).await
+        Box::pin(self.fleet.plan(file, self.count_key.as_ref(), log, goes_on)).await
     }
 
     /// Carries out a plan. `goes_on` gets the rows and the results so far, and may cancel.

@@ -155,12 +155,11 @@ impl Mapping {
                 for (ours, place) in system.columns(header) {
                     columns.add(ours, place);
                 }
-                // Owners add what the export of a library lacks.
+                // Owners add what the export of a library lacks. Conditions without numbers would add its books once more.
                 for (place, name) in header.iter().enumerate() {
                     if let Some((ours @ ("isbn" | "price" | "units" | "condition"), _)) = usual(name)
                         && !columns.has(ours)
-// A library's conditions would turn the books of an earlier import into further copies.
-&& (ours != "condition" || columns.has("sku"))
+                        && (ours != "condition" || columns.has("sku"))
                     {
                         columns.add(ours, place);
                     }

@@ -8,7 +8,7 @@ use wire::import::{ColumnSubject, Question};
 
 const YES: [&str; 8] = ["y", "yes", "true", "1", "x", "j", "ja", "wahr"];
 const NO: [&str; 7] = ["n", "no", "false", "0", "-1", "nein", "falsch"];
-const HIDDEN: [&str; 19] = [
+const HIDDEN: [&str; 26] = [
     "draft",
     "archived",
     "unlisted",
@@ -28,6 +28,13 @@ const HIDDEN: [&str; 19] = [
     "gesperrt",
     "gelöscht",
     "verkauft",
+    "vergriffen",
+    "reserviert",
+    "nicht lieferbar",
+    "reserved",
+    "discontinued",
+    "out of print",
+    "trash",
 ];
 
 /// Whether a cell in lower case would make a difference.
@@ -54,8 +61,8 @@ fn subject(name: &str, columns: &Columns) -> Option<(ColumnSubject, Matters)> {
     let is_later_price = mentions(name, &["sale", "special", "new", "neu", "neuer"], &["angebot", "sonder", "aktion"]);
     let copies =
         ["qty", "quantit", "stock", "inventory", "copies", "onhand", "bestand", "menge", "anzahl", "stück", "vorrat"];
-    let is_copies =
-        mentions(name, &["available", "lager", "stk"], &copies) && !mentions(name, &[], &["seiten", "carton"]);
+    let is_copies = mentions(name, &["available", "lager", "stk", "expl", "pcs"], &copies)
+        && !mentions(name, &[], &["seiten", "carton"]);
     let visibility = [
         "status",
         "active",
@@ -78,9 +85,14 @@ fn subject(name: &str, columns: &Columns) -> Option<(ColumnSubject, Matters)> {
         && !columns.has("condition")
     {
         (ColumnSubject::Condition, |cell| YES.contains(&cell))
-    } else if folded != "sold" && folded != "verkauft" && HIDDEN.contains(&folded.as_str()) {
+    } else if matches!(folded.as_str(), "sold" | "verkauft" | "reserved" | "reserviert") {
+        // These may also count copies.
+        (ColumnSubject::Visibility, |cell| cell != "1" && YES.contains(&cell))
+    } else if HIDDEN.contains(&folded.as_str()) {
         (ColumnSubject::Visibility, |cell| YES.contains(&cell))
-    } else if visibility.contains(&folded.as_str()) || mentions(name, &[], &["visib", "sichtbar"]) {
+    } else if visibility.contains(&folded.as_str())
+        || mentions(name, &[], &["visib", "sichtbar", "anzeigen", "imshop", "showin", "showon"])
+    {
         (ColumnSubject::Visibility, |cell| NO.contains(&cell) || HIDDEN.contains(&cell))
     } else {
         return None;
@@ -96,10 +108,12 @@ impl DroppedColumns {
             } else {
                 subject(name, columns).filter(|_| columns.ignored.contains(name))?
             };
+            // A browser would change line ends in an answer.
+            let name = crate::markup::line(name);
             // Whoever maps columns knows whether the price and the copies are among them.
-            let is_chosen =
-                reading.mapping.names_columns() && matches!(subject, ColumnSubject::Price | ColumnSubject::Copies);
-            (!is_chosen).then(|| Column { place, name: name.clone(), subject, matters, value: None })
+            let is_chosen = reading.answers.dropped.contains(&name)
+                || reading.mapping.names_columns() && matches!(subject, ColumnSubject::Price | ColumnSubject::Copies);
+            (!is_chosen).then_some(Column { place, name, subject, matters, value: None })
         };
         Self {
             columns: names.iter().enumerate().filter_map(column).collect(),

@@ -50,6 +50,12 @@ impl Products {
         let product =
             self.last.as_ref().filter(|last| cell(last, columns, "product") == cell(&row, columns, "product"));
         if let Some(product) = product.or_else(|| self.parents.get(cell(&row, columns, "parent"))) {
+            // `parent` stands for the product's tax class or stock. The variants share that stock, so none gets it.
+            for (place, cell) in row.cells.iter_mut().enumerate().filter(|(_, cell)| *cell == "parent") {
+                if !columns.places("units").contains(&place) {
+                    cell.clone_from(&product.cells[place]);
+                }
+            }
             for &place in INHERITED.iter().flat_map(|name| columns.places(name)) {
                 let hides = columns.places("status").contains(&place) && is_among(&product.cells[place], &OFF_SALE);
                 if hides || row.cells[place].trim().is_empty() {

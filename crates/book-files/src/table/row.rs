@@ -190,8 +190,9 @@ impl<'a> Row<'a> {
             if values::is_nothing(cell) {
                 continue;
             }
-            // Other shops count below zero what they have sold without having it.
-            if self.columns.system.is_some() && cell.trim_start_matches('\'').parse::<i32>().is_ok_and(i32::is_negative)
+            // Other shops count below zero what they have sold without having it, and let variants share a stock.
+            if self.columns.system.is_some()
+                && (cell == "parent" || cell.trim_start_matches('\'').parse::<i32>().is_ok_and(i32::is_negative))
             {
                 let remark = Message::TakenAs(
                     cell.into(),

@@ -5,28 +5,30 @@ use super::names::mentions;
 use crate::source::Row;
 use crate::{FiledBook, ReadOptions, values};
 use domain::tax::{TaxClass, TaxRate};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use wire::import::{ColumnSubject, Question};
 
 /// Maximum values that an operator is asked about. A column with more has amounts.
 const MAX_VALUES: usize = 12;
+/// Values that tell no goods apart if all rows have them.
+const NO_CLASS: [&str; 10] = ["", "true", "false", "taxable", "none", "yes", "no", "y", "ja", "wahr"];
 
 pub(super) struct TaxColumns {
     /// Their places and names.
     columns: Vec<(usize, String)>,
     /// Whether the file has a column with the names of our classes.
     has_classes: bool,
-    rates: Option<BTreeMap<TaxClass, TaxRate>>,
-    answers: BTreeMap<String, TaxClass>,
+    reading: ReadOptions,
     /// The value of the last row.
     last: Option<String>,
-    unclear: BTreeSet<String>,
+    /// The values without a class, each with the title of its first row.
+    unclear: BTreeMap<String, String>,
     /// Whether some rows may be taxed otherwise than books.
     has_other_goods: bool,
 }
 
 fn is_tax_column(name: &str) -> bool {
-    let parts = ["mwst", "steuer", "taxrate", "taxcode", "vatrate", "vatcode", "ustsatz"];
+    let parts = ["mwst", "steuer", "taxrate", "taxcode", "vatrate", "vatcode", "stsatz"];
     mentions(name, &["tax", "taxes", "taxable", "vat", "gst", "ust", "tva", "iva", "btw"], &parts)
         && !mentions(
             name,
@@ -35,11 +37,9 @@ fn is_tax_column(name: &str) -> bool {
         )
 }
 
-/// Parses `19`, `5,5 %`, and `0.19`, as which workbooks store 19 %. Returns thousandths of a percent.
+/// Parses `19` and `5,5 %`. Returns thousandths of a percent.
 fn rate(text: &str) -> Option<u32> {
-    let number = text.trim_end_matches('%').trim().replace(',', ".");
-    let thousandths = number.parse::<TaxRate>().ok()?.thousandths();
-    Some(if thousandths < 1000 && !text.ends_with('%') { thousandths * 100 } else { thousandths })
+    text.trim_end_matches('%').trim().replace(',', ".").parse().ok().map(TaxRate::thousandths)
 }
 
 impl TaxColumns {
@@ -49,16 +49,17 @@ impl TaxColumns {
             if has_classes {
                 columns.places("tax_class").contains(place)
             } else {
-                columns.ignored.contains(name) && is_tax_column(name)
+                columns.ignored.contains(name)
+                    && is_tax_column(name)
+                    && !reading.answers.dropped.contains(&crate::markup::line(name))
             }
         };
         Self {
             columns: names.iter().cloned().enumerate().filter(is_wanted).collect(),
             has_classes,
-            rates: reading.tax_rates.clone(),
-            answers: reading.answers.tax_classes.clone(),
+            reading: reading.clone(),
             last: None,
-            unclear: BTreeSet::new(),
+            unclear: BTreeMap::new(),
             has_other_goods: false,
         }
     }
@@ -81,40 +82,50 @@ impl TaxColumns {
     }
 
     fn class_with(&self, rate: u32) -> Option<TaxClass> {
-        let classes = self.rates.iter().flatten().filter(|(_, own)| own.thousandths() == rate).map(|(class, _)| class);
+        let classes = self
+            .reading
+            .tax_rates
+            .iter()
+            .flatten()
+            .filter(|(_, own)| own.thousandths() == rate)
+            .map(|(class, _)| class);
         classes.min_by_key(|class| (!class.is_books(), **class != TaxClass::STANDARD)).cloned()
     }
 
     /// Gives a book the class of its row, or remembers that it is unclear.
     pub(super) fn classify(&mut self, book: &mut FiledBook, row: &Row) {
-        if self.columns.is_empty() || book.fields.tax_class.is_some() {
-            return;
-        }
+        let Some((place, name)) = self.columns.first() else { return };
         let value = format!("{:.60}", crate::markup::line(&self.cells(row).collect::<Vec<_>>().join(" / ")));
         if value.is_empty() && (self.has_classes || book.fields.isbn.is_some()) {
             return;
         }
-        let rate = rate(&value);
+        // An export of ours may have classes whose rates are saved later. Other names, such as `reduced-rate`, are another system's.
+        let by_name =
+            book.fields.tax_class.take().filter(|class| name == "tax_class" || !self.reading.lacks_tax_class(class));
+        // Workbooks store 19 % as 0.19. In a text that may be an amount.
+        let may_be_fraction = (self.has_classes || row.numbers.contains(place)) && !value.ends_with('%');
+        let rate = rate(&value).map(|rate| if may_be_fraction && rate < 1000 { rate * 100 } else { rate });
         let by_rate = rate.and_then(|rate| self.class_with(rate));
         book.has_tax_rate = by_rate.is_some();
-        book.fields.tax_class = self.answers.get(&value).cloned().or(by_rate);
+        book.fields.tax_class = self.reading.answers.tax_classes.get(&value).cloned().or(by_name).or(by_rate);
         self.has_other_goods |= self.last.as_ref().is_some_and(|last| *last != value);
         if book.fields.tax_class.is_none() && self.unclear.len() <= MAX_VALUES {
-            let has_rates = self.rates.as_ref().is_none_or(|rates| !rates.is_empty());
-            self.has_other_goods |=
-                rate.is_some() && has_rates || book.fields.isbn.is_none() && (rate.is_some() || self.has_classes);
-            self.unclear.insert(value.clone());
+            let charges_tax =
+                self.reading.tax_rates.as_ref().is_none_or(|rates| rates.values().any(|rate| *rate != TaxRate::ZERO));
+            let names_class = !NO_CLASS.contains(&value.to_lowercase().as_str());
+            self.has_other_goods |= names_class && (charges_tax || book.fields.isbn.is_none());
+            self.unclear.entry(value.clone()).or_insert_with(|| book.fields.title.clone().unwrap_or_default());
         }
         self.last = Some(value);
     }
 
     pub(super) fn question(&self) -> Option<Question> {
-        let value = self.unclear.last().filter(|_| self.has_other_goods)?.clone();
+        let value = self.unclear.keys().next_back().filter(|_| self.has_other_goods)?.clone();
         let columns = self.columns.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>().join(" / ");
         Some(if self.unclear.len() > MAX_VALUES {
-            Question::DroppedColumn { name: columns, value, subject: ColumnSubject::Tax }
+            Question::DroppedColumn { name: crate::markup::line(&columns), value, subject: ColumnSubject::Tax }
         } else {
-            Question::TaxValues { columns, values: self.unclear.iter().cloned().collect() }
+            Question::TaxValues { columns, values: self.unclear.clone() }
         })
     }
 }

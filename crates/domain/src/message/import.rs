@@ -77,8 +77,8 @@ pub enum RowRemark {
     ProductGroup(String),
     #[error("{0:?} was not on sale in the other shop ({1})")]
     OffSale(String, String),
-    #[error("{0} has the ISBN of book {1}, which costs {2}")]
-    UnclearCopy(String, ItemId, Money),
+    #[error("{0} has the ISBN of {1:?}, which costs {2}")]
+    UnclearCopy(String, String, Money),
     #[error("several books have the ISBN {0}: name one by its number in a column sku")]
     SeveralOffers(Isbn),
     #[error("a used or damaged copy needs a number of the shop's own (sku)")]
@@ -125,6 +125,8 @@ pub enum RowRemark {
     DeletesUnknown,
     #[error("{0:?} stays archived")]
     StaysArchived(String),
+    #[error("the archive has no picture {0:?}")]
+    MissingPicture(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

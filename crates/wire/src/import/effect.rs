@@ -63,6 +63,8 @@ pub struct Preview {
     pub new_copies: u64,
     /// The first changed books: those whose price changes by the largest factor.
     pub changes: Vec<BookChange>,
+    /// Books whose price changes by a factor of ten or more.
+    pub tenfold: u64,
     /// The books whose copies change if the file is a stock count.
     pub copies: Excerpt<CopyChange>,
     /// Rows that another shop had hidden, and books that stay archived.
@@ -71,7 +73,7 @@ pub struct Preview {
     pub covers: u64,
     /// What has to be answered before the import.
     pub questions: Vec<Question>,
-    /// Identifies the new books and all changes of fields. Sales do not change it.
+    /// Identifies the new books and all changes of fields, and after a space the differences of copies.
     pub digest: String,
 }
 
@@ -120,4 +122,11 @@ pub enum UndoPhase {
     Done,
     /// It can be started again.
     Stopped,
+}
+
+impl Preview {
+    /// Whether an earlier check showed the same effect. Sales since then matter only to a stock count.
+    pub fn matches(&self, digest: &str, is_count: bool) -> bool {
+        if is_count { self.digest == digest } else { self.digest.split(' ').next() == digest.split(' ').next() }
+    }
 }

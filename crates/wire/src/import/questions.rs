@@ -4,15 +4,15 @@ use super::Excerpt;
 use domain::message::Message;
 use domain::tax::TaxClass;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Question {
     /// A column is not read, although it seems to decide about something. `value` is a cell that shows it.
     DroppedColumn { name: String, value: String, subject: ColumnSubject },
-    /// These cells of the tax columns name no tax class.
-    TaxValues { columns: String, values: Vec<String> },
+    /// These cells of the tax columns name no tax class. Each has the title of its first row.
+    TaxValues { columns: String, values: BTreeMap<String, String> },
     /// The price of this many books changes by a factor of ten or more.
     TenfoldPrices(u64),
     /// Rows that may be a stocked book with a new number and price, or a used copy of it.
@@ -36,6 +36,8 @@ pub enum ColumnSubject {
 #[expect(clippy::struct_excessive_bools, reason = "each answers another question")]
 pub struct Answers {
     pub drop_columns: bool,
+    /// The same for these columns only.
+    pub dropped: BTreeSet<String>,
     /// Leave out the rows that a column of visibility hides.
     pub skip_hidden: bool,
     /// The classes for the values of [`Question::TaxValues`].
@@ -46,6 +48,10 @@ pub struct Answers {
 }
 
 impl Answers {
+    pub fn drops(&self, column: &str) -> bool {
+        self.drop_columns || self.dropped.contains(column)
+    }
+
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }

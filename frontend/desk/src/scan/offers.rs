@@ -49,7 +49,7 @@ impl Visit<'_> {
         }
         for line in self.list.lines.iter().filter(|line| line.copies > 0) {
             if let Article::Unknown(code) = &line.article
-                && matches!(self.shop.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)))
+                && matches!(self.shop.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)) | Err(_))
             {
                 return true;
             }

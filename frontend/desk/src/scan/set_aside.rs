@@ -57,11 +57,13 @@ impl Visit<'_> {
 
     /// Stores those lines and takes them off the list. Returns their copies. If that fails, they stay on it.
     pub(super) async fn set_unknown_aside(&mut self) -> Result<u64, Problem> {
+        let last_booked = self.list.items().into_iter().max().unwrap_or(ItemId(0));
         let entry = |line: &ScanLine| {
             Some(WaitingCopies {
                 code: self.code_to_set_aside(line)?.into(),
                 delivery: self.list.key.clone(),
                 copies: line.copies,
+                last_booked,
                 by: self.session.who().clone(),
             })
         };
@@ -121,12 +123,17 @@ pub(crate) async fn submit(
     let Some(entry) = shop.set_aside.list().await?.into_iter().find(|entry| entry.id() == form.entry) else {
         return page(&shop, &request, &session, Some(Notice::done(words.aside_gone()))).await;
     };
-    let lines = book.map(|item| (item, entry.copies)).into_iter().collect();
-    let text =
-        match shop.counter.receive(&entry.delivery, &lines, session.who()).await.into_values().next().transpose()? {
-            Some(book) => format!("{} {}", words.received(), words.copies_of(entry.copies.into(), book.title.value)),
-            None => words.aside_removed(entry.copies, &entry.code),
-        };
+    let mut text = words.aside_removed(entry.copies, &entry.code);
+    if let Some(item) = book {
+        for book in shop
+            .counter
+            .receive(&entry.key_for(item), &[(item, entry.copies)].into(), session.who())
+            .await
+            .into_values()
+        {
+            text = format!("{} {}", words.received(), words.copies_of(entry.copies.into(), book?.title.value));
+        }
+    }
     shop.set_aside.remove(&form.entry).await?;
     page(&shop, &request, &session, Some(Notice::done(text))).await
 }

@@ -40,7 +40,8 @@ impl Visit<'_> {
         let mut delivery = ScanList { is_sent: false, ..self.list.clone() };
         delivery.lines.retain(|line| line.item().is_some_and(|item| booked.contains(&item)));
         booked.extend(&rejected);
-        self.keep_rest(&booked, waiting);
+        // Unknown books may have been stored despite an error, so their list keeps its key too.
+        self.keep_rest(&booked, waiting + u64::from(aside.is_err()));
 
         let received = texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64));
         let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();

@@ -15,6 +15,7 @@ use web::field::Field;
 use web::form_error::Error;
 use web::form_fields::Fields;
 use web::page::{Frame, cover_href, private_page};
+use wire::book::BookEntry;
 
 /// The fields below the grades.
 pub(super) const FIELDS: [BookField; 4] =
@@ -105,5 +106,24 @@ impl UsedCopyPage<'_> {
         let name = if book.sku.value.is_empty() { texts.authors(&book.authors.value) } else { book.sku.value.clone() };
         let place = (!book.shelf().is_empty()).then(|| texts.desk_scan().on_shelf(book.shelf()));
         [name].into_iter().chain(place).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+    }
+}
+
+impl BookForm<'_> {
+    /// Asks once if a copy is to cost ten times as much as the book. A tenth is usual.
+    pub(super) fn confirm_price(
+        &mut self,
+        entry: BookEntry,
+        stocked: Option<&StockedIsbn>,
+    ) -> Result<BookEntry, Vec<Error>> {
+        let price = entry.price.to_string();
+        let usual = stocked.map(|stocked| stocked.original().cost.value);
+        if self.text("confirmed") == price
+            || !usual.is_some_and(|usual| usual < entry.price && usual.differs_tenfold(entry.price))
+        {
+            return Ok(entry);
+        }
+        self.values.insert("confirmed".into(), price);
+        Err(vec![Error::in_field("price", self.texts.used_books().tenfold_price())])
     }
 }

@@ -4,7 +4,7 @@ use domain::{BookField, ItemState};
 use text::Texts;
 
 /// The fields of files, in the order in which staff choose among them.
-pub(crate) const FIELDS: [BookField; 18] = [
+pub(crate) const FIELDS: [BookField; 19] = [
     BookField::Isbn,
     BookField::Sku,
     BookField::Id,
@@ -23,6 +23,7 @@ pub(crate) const FIELDS: [BookField; 18] = [
     BookField::Description,
     BookField::Condition,
     BookField::ConditionNote,
+    BookField::Cover,
 ];
 
 /// Returns the labels and values of what is known about the edition.

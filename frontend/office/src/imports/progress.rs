@@ -95,9 +95,7 @@ impl Progress {
                 && !brings_nothing,
             choices,
             brings_nothing,
-            tenfold: questions
-                .iter()
-                .find_map(|question| if let Question::TenfoldPrices(books) = question { Some(*books) } else { None }),
+            tenfold: preview.map(|preview| preview.tenfold).filter(|books| *books > 0),
             digest: preview.map(|preview| preview.digest.clone()).unwrap_or_default(),
             tables: tables(texts, &shop.currency, &status),
             can_undo: undo.is_some_and(|undo| matches!(undo.phase, UndoPhase::Possible | UndoPhase::Stopped)),

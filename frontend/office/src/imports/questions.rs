@@ -8,7 +8,8 @@ use wire::import::{Answers, ColumnSubject, Question, SameIsbn};
 
 /// The beginning of a field's name, before the value that gets a tax class.
 const TAX: &str = "tax:";
-const DROP: &str = "drop";
+/// The beginning of an answer, before the name of its column.
+const DROP: &str = "drop:";
 const SKIP: &str = "skip";
 const USED: &str = "used";
 const SAME: &str = "same";
@@ -37,14 +38,14 @@ pub(super) fn choices(texts: Texts, questions: &[Question], classes: &[TaxClass]
                 choices.push(choice(
                     words.hidden_rows(name, value),
                     Vec::new(),
-                    &[(SKIP, words.skip_hidden()), (DROP, words.sell_hidden())],
+                    &[(SKIP, words.skip_hidden()), (&format!("{DROP}{name}"), words.sell_hidden())],
                 ));
             }
             Question::DroppedColumn { name, value, .. } => {
                 choices.push(choice(
                     words.dropped_column(name, value),
                     vec![words.dropped_hint().into()],
-                    &[(DROP, words.drop_column())],
+                    &[(&format!("{DROP}{name}"), words.drop_column())],
                 ));
             }
             Question::UnclearCopies(rows) => {
@@ -59,10 +60,10 @@ pub(super) fn choices(texts: Texts, questions: &[Question], classes: &[TaxClass]
                     &[(USED, words.used_copies()), (SAME, words.same_books())],
                 ));
             }
-            Question::TaxValues { columns, values } => choices.extend(values.iter().map(|value| Choice {
+            Question::TaxValues { columns, values } => choices.extend(values.iter().map(|(value, title)| Choice {
                 name: format!("{TAX}{value}"),
                 question: if value.is_empty() { words.empty_tax(columns) } else { words.tax_value(columns, value) },
-                details: Vec::new(),
+                details: vec![words.for_example(title)],
                 options: classes.iter().map(|class| (class.to_string(), tax_class_name(texts, class))).collect(),
             })),
             // The page has a tick for the one, and advice for the other.
@@ -81,11 +82,10 @@ pub(super) fn read_answers(earlier: Answers, form: &BTreeMap<String, String>) ->
             answers.tax_classes.insert(cell.into(), class);
         } else if name.starts_with("answer-") {
             match value.as_str() {
-                DROP => answers.drop_columns = true,
                 SKIP => answers.skip_hidden = true,
                 USED => answers.same_isbn = Some(SameIsbn::UsedCopy),
                 SAME => answers.same_isbn = Some(SameIsbn::SameBook),
-                _ => (),
+                other => answers.dropped.extend(other.strip_prefix(DROP).map(String::from)),
             }
         }
     }

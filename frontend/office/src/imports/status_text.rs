@@ -84,7 +84,12 @@ pub(super) fn findings(texts: Texts, status: &Status) -> Vec<Findings> {
     let skipped =
         status.skipped.saturating_sub(preview.off_sale.number.saturating_sub(preview.archived.still_archived));
     let lists = [
-        (words.off_sale(), preview.off_sale.number, books(preview.off_sale.number) + ".", &preview.off_sale.first),
+        (
+            words.off_sale(),
+            preview.off_sale.number,
+            words.off_sale_hint(books(preview.off_sale.number)),
+            &preview.off_sale.first,
+        ),
         (words.unusable(), conflicts, words.rows().format(conflicts) + ".", &preview.conflicts),
         (words.retitled(), preview.retitled, books(preview.retitled) + ".", &preview.titles),
         (words.deleted(), deleted.number, words.deleted_hint(books(deleted.number)), &deleted.first),

@@ -228,7 +228,7 @@ texts! {
             en "All books that are not archived, as a sheet that you can edit and import again.",
             de "Alle nicht archivierten Bücher als Tabelle, die Sie bearbeiten und wieder importieren können.";
         download_books: en "Download all books", de "Alle Bücher herunterladen";
-        with_copies: en "With the copies for sale", de "Mit dem verkäuflichen Bestand";
+        with_copies: en "With the copies on the shelf, for a stock count", de "Mit dem Bestand im Regal, für eine Inventur";
 
         changes_hint: en "The largest changes of price come first.", de "Die größten Preisänderungen stehen oben.";
         copies_hint:
@@ -295,5 +295,10 @@ texts! {
         kept_hint:
             en "These values were changed after the import, or later changes depend on them. They stay.",
             de "Diese Werte wurden nach dem Import geändert, oder spätere Änderungen hängen von ihnen ab. Sie bleiben.";
+
+        for_example(title): en "For example: {title}", de "Zum Beispiel: {title}";
+        off_sale_hint(books):
+            en "{books}. If you sell one of them already, it stays on sale.",
+            de "{books}. Was Sie davon schon verkaufen, bleibt im Verkauf.";
     }
 }

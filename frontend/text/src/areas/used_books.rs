@@ -84,5 +84,9 @@ texts! {
         libraries_unavailable:
             en "A library catalogue did not answer. Type the details, or reload this page later.",
             de "Ein Bibliothekskatalog hat nicht geantwortet. Tippen Sie die Angaben ein, oder laden Sie die Seite später neu.";
+
+        tenfold_price:
+            en "That is ten times the book’s price or more. Correct it, or add the copy again if it is right.",
+            de "Das ist mindestens der zehnfache Preis des Buchs. Korrigieren Sie ihn, oder legen Sie das Exemplar erneut an, wenn er stimmt.";
     }
 }

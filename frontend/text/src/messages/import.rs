@@ -90,8 +90,8 @@ wording! {
             de "ein gebrauchtes oder beschädigtes Exemplar braucht eine eigene Nummer";
         SeveralOffers(isbn):
             de "mehrere Bücher haben die ISBN {isbn}: Nennen Sie eines in einer Spalte Artikelnummer";
-        UnclearCopy(sku, item, price):
-            de "{sku} hat die ISBN von Buch {item}, das {price} kostet";
+        UnclearCopy(sku, title, price):
+            de "{sku} hat die ISBN von {title:?}, das {price} kostet";
         OffSale(title, value):
             de "{title:?} war im anderen Shop nicht im Verkauf ({value})";
         ProductGroup(title):
@@ -102,6 +102,8 @@ wording! {
             de "der Strichcode {code} ist keine ISBN, und der Artikel behält seine eigene Nummer. Zum Scannen machen Sie den Strichcode zu seiner Nummer";
         StaysArchived(title):
             de "„{title}“ bleibt archiviert";
+        MissingPicture(name):
+            de "das Archiv hat kein Bild {name:?}";
     }
 }
 

@@ -39,18 +39,8 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let directory = tempfile::Builder::new().prefix("titles-").tempdir_in(&setting.place.scratch);
     let directory = directory.during("making a directory")?;
     let file = directory.path().join("titles.csv");
-    eprintln!("  generating {} titles", setting.sizes.titles);
-    let number = setting.sizes.titles.to_string();
-    shop.catalog(&["generate".as_ref(), number.as_ref(), "--output".as_ref(), file.as_os_str()]).await?;
-    let began = Instant::now();
-    shop.catalog(&["import".as_ref(), file.as_os_str()]).await?;
-    let imported = float(setting.sizes.titles) / began.elapsed().as_secs_f64();
-    eprintln!("  waiting for the search index");
-    let all = format!("{} titles", setting.sizes.titles + u64::from(TITLES));
-    wait_for_index(&shop, &all).await?;
-    for replica in [REPLICA, OTHER] {
-        wait_for_merge(&shop.data().join(replica).join("search")).await?;
-    }
+    let imported = import_titles(setting, &shop, &file).await?;
+    let all = all_titles(setting);
     let memory_after_import = shop.memory(REPLICA)?;
     // The files are complete only after the process has ended.
     shop.stop(REPLICA).await?;
@@ -252,4 +242,33 @@ fn copy_files(from: &Path, to: &PathBuf) -> Result<(), BenchError> {
         fs::copy(&path, to.join(name)).during("copying the search index")?;
     }
     Ok(())
+}
+
+/// Generates `file`, imports it and waits for the index. Returns the imported titles per second.
+pub(super) async fn import_titles(setting: &Setting, shop: &Shop, file: &Path) -> Result<f64, BenchError> {
+    eprintln!("  generating {} titles", setting.sizes.titles);
+    let number = setting.sizes.titles.to_string();
+    shop.catalog(&["generate".as_ref(), number.as_ref(), "--output".as_ref(), file.as_os_str()]).await?;
+    let began = Instant::now();
+    shop.catalog(&["import".as_ref(), file.as_os_str()]).await?;
+    let imported = float(setting.sizes.titles) / began.elapsed().as_secs_f64();
+    eprintln!("  waiting for the search index");
+    wait_for_index(shop, &all_titles(setting)).await?;
+    for replica in [REPLICA, OTHER] {
+        wait_for_merge(&shop.data().join(replica).join("search")).await?;
+    }
+    Ok(imported)
+}
+
+/// What a catalog reports when its index is complete.
+fn all_titles(setting: &Setting) -> String {
+    format!("{} titles", setting.sizes.titles + u64::from(TITLES))
+}
+
+/// Returns the searches per second for the titles of `file`, after a run that reads the index from disk.
+pub(super) async fn search_rate(setting: &Setting, shop: &Shop, file: &Path) -> Result<f64, BenchError> {
+    let questions = Arc::new(Questions::from_file(file, setting.sizes.titles)?);
+    let span = setting.span * 3;
+    search_shop(&shop.origin(), &questions, 0, span).await?;
+    Ok(float(search_shop(&shop.origin(), &questions, 1, span).await?.len() as u64) / span.as_secs_f64())
 }

@@ -1,0 +1,164 @@
+//! ISBNs that the shop does not know: the lookup in libraries, and a seller's delivery.
+
+use crate::small_shop;
+use std::sync::{Arc, Mutex};
+use tests::counter::{Clerk, lines_of, list_of, wait_for_stock};
+use tests::desk::signs_in_as;
+use tests::service::{Service, until_status};
+use tests::{assert_has, hidden};
+use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+use tokio::net::TcpListener;
+
+const STOCK: &str = "id,isbn,title,topic,price,units\n1,9780804429573,Kim,novels,10,1\n";
+const GERMAN: &str = "9783161484100";
+const ENGLISH: &str = "9780306406157";
+
+/// A shop whose libraries give these replies in turn, and then stay silent. Returns the heads of their requests too.
+async fn start(replies: Vec<(&'static str, String)>) -> (Service, Arc<Mutex<String>>) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let url = format!("http://{}", listener.local_addr().expect("an address"));
+    let requests = Arc::new(Mutex::new(String::new()));
+    let log = requests.clone();
+    tokio::spawn(async move {
+        for (status, body) in replies {
+            let mut stream = BufReader::new(listener.accept().await.expect("a request").0);
+            let mut head = String::new();
+            while stream.read_line(&mut head).await.expect("a line") > 2 {}
+            log.lock().expect("a log").push_str(&head);
+            let response =
+                format!("HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: {}\r\n\r\n{body}", body.len());
+            stream.write_all(response.as_bytes()).await.expect("written");
+        }
+        std::future::pending::<()>().await;
+    });
+    (
+        Service::start_with_settings(small_shop().variable("LIBRARY_API_URL", &url), STOCK, &[("isbn_lookup", "yes")])
+            .await,
+        requests,
+    )
+}
+
+async fn form(service: &Service, isbn: &str, remark: &str) -> String {
+    let page = service.desk.opens(&format!("/desk/books/new?code={isbn}")).await;
+    page.has_text(&[remark]);
+    ["title", "authors", "publisher", "year", "language", "price"]
+        .map(|name| {
+            page.text
+                .split(&format!(r#"name="{name}" value=""#))
+                .nth(1)
+                .and_then(|rest| rest.split('"').next())
+                .expect(name)
+        })
+        .join("|")
+}
+
+fn search_response(content: &str) -> (&'static str, String) {
+    (
+        "200 OK",
+        format!(r#"<searchRetrieveResponse xmlns="http://www.loc.gov/zing/srw/">{content}</searchRetrieveResponse>"#),
+    )
+}
+
+fn marc_record(isbn: &str, year: &str) -> String {
+    let fields = [
+        ("020", [("a", isbn), ("c", "EUR 9.00")]),
+        ("041", [("a", "ger"), ("h", "eng")]),
+        ("100", [("a", "Mu\u{308}ller, Ann"), ("4", "aut")]),
+        ("245", [("a", "&#152;Der&#156; Bleimond"), ("b", "Roman")]),
+        ("264", [("b", "Zinn"), ("c", year)]),
+        ("700", [("a", "Ray, Ben"), ("4", "aut")]),
+        ("700", [("a", "Lee, Cy"), ("4", "trl")]),
+    ];
+    let fields = fields
+        .map(|(tag, parts)| {
+            let parts = parts.map(|(code, text)| format!(r#"<subfield code="{code}">{text}</subfield>"#)).concat();
+            format!(r#"<datafield tag="{tag}">{parts}</datafield>"#)
+        })
+        .concat();
+    format!(
+        r#"<record><recordData><record xmlns="http://www.loc.gov/MARC21/slim">{fields}</record></recordData></record>"#
+    )
+}
+
+#[tokio::test]
+async fn libraries_fill_the_form_while_the_owner_allows_it() {
+    let records = [marc_record(GERMAN, "[2021]"), marc_record(GERMAN, "2019"), marc_record(ENGLISH, "2024")].concat();
+    let edition = r#"{"title": "Tin Sun", "publishers": ["Tin"], "publish_date": "May 4, 1999",
+        "languages": [{"key": "/languages/eng"}], "works": [{"key": "/works/OL1W"}]}"#;
+    let (service, requests) = start(vec![
+        search_response(&format!("<records>{records}</records>")),
+        ("302 Found\r\nlocation: /books/OL1M.json", String::new()),
+        ("200 OK", edition.into()),
+        ("200 OK", r#"{"authors": [{"author": {"key": "/authors/OL1A"}}]}"#.into()),
+        ("200 OK", r#"{"name": "Ann Lee"}"#.into()),
+    ])
+    .await;
+    // The second answer comes from the cache.
+    for _ in 0..2 {
+        assert_eq!(
+            form(&service, GERMAN, "Nationalbibliothek").await,
+            "Der Bleimond|Ann Müller; Ben Ray|Zinn|2021|de|"
+        );
+    }
+    assert_eq!(form(&service, ENGLISH, "Open Library").await, "Tin Sun|Ann Lee|Tin|1999|en|");
+    assert_has(
+        &requests.lock().expect("a log"),
+        &[
+            "query=num%3D9783161484100 ",
+            "GET /isbn/9780306406157.json",
+            "GET /authors/OL1A.json",
+            "Bookend (shop@example.org)",
+        ],
+    );
+    service.submits("/desk/settings", &[("shop.ticks", "")]).await;
+    assert_eq!(form(&service, GERMAN, "Switch that on").await, "|||||");
+}
+
+#[tokio::test]
+async fn the_form_stays_empty_if_no_library_helps() {
+    let none = || search_response("<numberOfRecords>0</numberOfRecords>");
+    let page = |status| (status, "<html><body>Sorry</body></html>".to_owned());
+    let replies = vec![
+        none(),
+        page("404 Not Found"),
+        page("403 Forbidden"),
+        page("429 Too Many Requests"),
+        page("200 OK"),
+        page("200 OK"),
+        search_response("<diagnostics><diagnostic/></diagnostics>"),
+        page("404 Not Found"),
+        none(),
+    ];
+    let (service, _) = start(replies).await;
+    assert_eq!(form(&service, GERMAN, "do not know this ISBN").await, "|||||");
+    for _ in 0..4 {
+        assert_eq!(form(&service, GERMAN, "did not answer").await, "|||||");
+    }
+}
+
+#[tokio::test]
+async fn a_sellers_unknown_books_wait_in_the_shop_and_are_received_once() {
+    const PATH: &str = "/desk/scan/set-aside";
+    const PASSWORD: &str = "a dusty shelf of atlases";
+    let service = Service::start_with_stock(small_shop(), STOCK).await;
+    until_status(303, async || {
+        service
+            .posts("/desk/staff", &[("name", "Bo"), ("password", PASSWORD), ("role", "seller"), ("new", "true")])
+            .await
+    })
+    .await;
+    let seller = service.shop.customer();
+    signs_in_as(&seller, "Bo", PASSWORD).await.has_status(303);
+    let clerk = Clerk::new(seller, "receive").await;
+    let list = list_of(&clerk.scans(&[ENGLISH, ENGLISH, "9780804429573"]).await);
+    for _ in 0..2 {
+        assert_eq!(lines_of(clerk.books(&list).await.has_text(&["2 delivered copies are set aside"])), "");
+        service.shows("/desk/today", "2 delivered copies are set aside").await;
+        service
+            .submits("/desk/books/new", &[("isbn", ENGLISH), ("title", "Emma"), ("price", "9"), ("next", PATH)])
+            .await;
+        let entry = hidden(&service.shows(PATH, "Emma, now").await.text, "entry").expect("an entry");
+        service.posts(PATH, &[("entry", &entry), ("book", "2")]).await.has_text(&["No delivered book waits"]);
+        wait_for_stock(&service.shop, &[2, 2]).await;
+    }
+}
