@@ -174,6 +174,13 @@ impl Matches {
         isbn.and_then(|isbn| self.without_sku(isbn)).map_or(Match::None, |stocked| Match::Known(stocked.id))
     }
 
+    /// Releases up to 0.3.0 have added the copies of a used variant without a number to the book of its ISBN.
+    pub(super) fn may_be_in_stock(&self, book: &FiledBook) -> bool {
+        book.fields.is_used()
+            && book.fields.sku.as_deref().is_some_and(book_files::is_system_number)
+            && book.fields.isbn.and_then(|isbn| self.without_sku(isbn)).is_some_and(|stocked| stocked.count() > 0)
+    }
+
     fn by_sku(&self, sku: &str) -> Option<(String, ItemId)> {
         with_zeros(sku).find_map(|sku| self.skus.get(&sku)?.first().map(|id| (sku, *id)))
     }

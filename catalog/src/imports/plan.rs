@@ -180,7 +180,10 @@ impl Pass<'_> {
                     book.id = Some(id);
                     self.add(&book, stored, ordered.get(&id).copied()).await?
                 }
-                Match::None => self.add(&book, None, None).await?,
+                Match::None => {
+                    self.preview.used_beside_stock += u64::from(matches.may_be_in_stock(&book));
+                    self.add(&book, None, None).await?
+                }
             };
             self.rows.push_back(RowPlan { checksum, target, correction });
         }

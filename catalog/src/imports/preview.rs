@@ -4,7 +4,7 @@ use super::undo::ChangeRecord;
 use super::{CheckedFile, deletions};
 use crate::field_changes::field_changes;
 use book_files::FiledBook;
-use domain::message::{BookKey, Message, RowRemark};
+use domain::message::{BookKey, Message, ReadingNote, RowRemark};
 use domain::{ItemState, Money};
 use stock::command::brings_back;
 use wire::import::{BookChange, ColumnSubject, CopyChange, Excerpt, MAX_LISTED, NewTitle, Preview, Question};
@@ -22,6 +22,8 @@ pub(super) struct PreviewBuilder {
     digest: blake3::Hasher,
     copies_digest: blake3::Hasher,
     changes_tax: bool,
+    taxed_as_books: u64,
+    pub(super) used_beside_stock: u64,
 }
 
 /// The factor between two prices, in millionths.
@@ -78,6 +80,8 @@ impl PreviewBuilder {
         let condition = book.fields.condition.unwrap_or_default();
         self.digest.update(format!("{title} {price} {copies} {condition} {tax_class}").as_bytes());
         self.preview.new += 1;
+        self.taxed_as_books +=
+            u64::from(book.fields.isbn.is_none() && book.fields.tax_class.is_none() && condition.is_new());
         self.preview.new_copies += copies;
         if self.preview.new_books.len() < MAX_LISTED {
             self.preview.new_books.push(NewTitle { title: title.clone(), price, copies, condition, tax_class });
@@ -179,8 +183,16 @@ impl PreviewBuilder {
             .chain(file.questions.clone())
             .filter(|question| self.is_open(question, file))
             .collect();
+        let has_classes =
+            file.reading.tax_rates.as_ref().is_some_and(|rates| rates.values().min() != rates.values().max());
+        let warnings = [
+            (has_classes && self.taxed_as_books > 0).then_some(ReadingNote::TaxedAsBooks(self.taxed_as_books)),
+            (!self.is_count && self.used_beside_stock > 0)
+                .then_some(ReadingNote::UsedBesideStock(self.used_beside_stock)),
+        ];
         Preview {
             questions,
+            warnings: warnings.into_iter().flatten().map(Message::from).collect(),
             digest: format!("{} {}", self.digest.finalize(), self.copies_digest.finalize()),
             ..self.preview
         }

@@ -9,6 +9,7 @@ use wire::import::{ArchivedBooks, Deletions, Excerpt};
 pub(crate) struct Tally {
     pub(crate) added: u64,
     pub(crate) changed: u64,
+    pub(crate) warnings: Vec<Message>,
     pub(crate) count: CountReport,
     /// Known books whose units differ from those in the file, which is no stock count.
     pub(crate) not_recounted: u64,
@@ -22,10 +23,10 @@ pub(crate) struct Tally {
 }
 
 impl Tally {
-    /// What is to say about the count and the covers.
+    /// What is to say about new books, the count and the covers.
     pub(crate) fn notes(&self) -> Vec<Message> {
         let failed = &self.failed_covers;
-        let mut notes = self.count.notes();
+        let mut notes = [self.warnings.clone(), self.count.notes()].concat();
         notes.extend(
             (self.covers + failed.number > 0).then(|| ReadingNote::CoversImported(self.covers, failed.number).into()),
         );

@@ -91,6 +91,13 @@ async fn a_saved_rate_names_its_class_and_a_book_keeps_one_with_that_rate() {
     ] {
         check(&service, file).await.1.has_text(&["Books with changes 0", "Tax class Other goods", "Import this file"]);
     }
+    let path = start_import(
+        &service.desk,
+        &[("map", "tax_class=Satz")],
+        "Artikelnummer;Titel;Preis;Satz\nK;Calendar;9;19%\nM;Mug;5;\n",
+    )
+    .await;
+    wait_for_import(&service.desk, &path, "Checked").await.has_text(&["Tax class Other goods", "taxed as books: 1"]);
 }
 
 #[tokio::test]

@@ -31,6 +31,9 @@ pub(super) fn print_preview(preview: &Preview, is_count: bool) {
     print_list(&format!("{retitled} known books would get another title:"), *retitled, preview.titles.iter());
     list_deletions(&preview.deletions);
     list_archived(preview.archived);
+    for warning in &preview.warnings {
+        println!("{warning}");
+    }
     if *covers > 0 {
         println!("Covers from the archive: {covers}");
     }

@@ -40,6 +40,7 @@ impl Importer {
     ) -> Result<(), Stopped> {
         self.tally.left_out = Excerpt { number: plan.preview.unusable, first: plan.preview.conflicts.clone() };
         self.tally.deletions = plan.preview.deletions.clone();
+        self.tally.warnings.clone_from(&plan.preview.warnings);
         let mut batches = file.batches(BATCH * self.fleet.members.len());
         let mut rows = 0;
         while let Some(batch) = batches.next().await? {

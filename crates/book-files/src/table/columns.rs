@@ -5,7 +5,7 @@ use super::names::{folded, likely, own, usual};
 use super::systems::{SYSTEMS, System};
 use crate::values;
 use domain::message::{ColumnError, FieldName, Message};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 
 /// The columns, in output order.
@@ -129,8 +129,9 @@ impl Columns {
 }
 
 impl Mapping {
-    pub(super) fn names_columns(&self) -> bool {
-        !self.names.is_empty()
+    /// Whether it names all columns that are to be imported.
+    pub(super) fn is_complete(&self) -> bool {
+        KEYS.iter().any(|key| self.names.contains_key(key))
     }
 
     /// The number of columns that are recognised in a row, if it is the header.
@@ -183,9 +184,16 @@ impl Mapping {
             }
             columns.add(ours, place);
         }
-        if !KEYS.iter().any(|key| self.names.contains_key(key)) {
-            let others = (0..header.len()).filter_map(|place| Some((own(&header[place])?, place)));
-            for (ours, place) in others.filter(|(ours, _)| *ours != "id") {
+        if !self.is_complete() {
+            // Who maps only a detail, such as the tax class, relies on the usual names. A mapped price list must not retitle books.
+            let maps_details = !["title", "price", "units"].iter().any(|ours| self.names.contains_key(ours));
+            let other = |(place, name): (usize, &String)| {
+                let is_free = maps_details && !self.names.values().any(|theirs| same(theirs, name));
+                let (ours, rank) = own(name).map(|ours| (ours, 0)).or(usual(name).filter(|_| is_free))?;
+                Some((rank, place, ours))
+            };
+            let others: BTreeSet<_> = header.iter().enumerate().filter_map(other).collect();
+            for (_, place, ours) in others.into_iter().filter(|(.., ours)| *ours != "id") {
                 if !columns.has(ours) {
                     columns.add(ours, place);
                 }

@@ -112,7 +112,7 @@ impl DroppedColumns {
             let name = crate::markup::line(name);
             // Whoever maps columns knows whether the price and the copies are among them.
             let is_chosen = reading.answers.dropped.contains(&name)
-                || reading.mapping.names_columns() && matches!(subject, ColumnSubject::Price | ColumnSubject::Copies);
+                || reading.mapping.is_complete() && matches!(subject, ColumnSubject::Price | ColumnSubject::Copies);
             (!is_chosen).then_some(Column { place, name, subject, matters, value: None })
         };
         Self {

@@ -216,4 +216,12 @@ pub enum ReadingNote {
     UnusedPictures(usize, String),
     #[error("{0} covers imported, {1} not.")]
     CoversImported(u64, u64),
+    #[error(
+        "New articles without an ISBN and a tax class, which are taxed as books: {0}. Give other goods their class"
+    )]
+    TaxedAsBooks(u64),
+    #[error(
+        "Used variants that come beside a stocked book: {0}. If an earlier import has added them to its copies, import this file as a stock count"
+    )]
+    UsedBesideStock(u64),
 }

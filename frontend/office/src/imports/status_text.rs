@@ -69,7 +69,8 @@ pub(super) fn remarks(texts: Texts, status: &Status) -> Vec<String> {
         (words.not_recounted(), status.not_recounted),
     ];
     let counted = counted.into_iter().filter(|(_, books)| *books > 0).map(|(text, books)| text.format(books));
-    counted.chain(status.notes.iter().map(|note| texts.message(note))).collect()
+    let warnings = status.preview.iter().flat_map(|preview| &preview.warnings);
+    counted.chain(warnings.chain(&status.notes).map(|note| texts.message(note))).collect()
 }
 
 /// Returns the lists that have entries.

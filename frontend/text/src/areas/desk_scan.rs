@@ -358,5 +358,7 @@ texts! {
                 One: "1 geliefertes Exemplar ist zurückgelegt und muss noch erfasst und eingebucht werden.",
                 Other: "{copies} gelieferte Exemplare sind zurückgelegt und müssen noch erfasst und eingebucht werden.",
             };
+
+        scanned_by(name): en "scanned by {name}", de "gescannt von {name}";
     }
 }

@@ -150,5 +150,9 @@ wording! {
         CoversImported(n, failed):
             en "Covers imported: {n}. Not imported: {failed}.",
             de "Importierte Cover: {n}. Nicht importiert: {failed}.";
+        TaxedAsBooks(n):
+            de "Neue Artikel ohne ISBN und Steuerklasse, die wie Bücher besteuert werden: {n}. Geben Sie anderen Waren ihre Klasse";
+        UsedBesideStock(n):
+            de "Gebrauchte Varianten, die neben ein vorrätiges Buch kommen: {n}. Hat ein früherer Import sie zu dessen Bestand gezählt, importieren Sie diese Datei als Inventur";
     }
 }
