@@ -1,6 +1,6 @@
-//! Imports the books of a file into the running shop: finds or assigns their ids, and sends them to their home replicas.
+//! Imports the books of a file into the running shop: assigns their ids, and sends them to their home replicas.
 //!
-//! `matching` finds the known books. This module assigns an id to each new one. Only a book's home replica adds it.
+//! `plan` has found the known books. This module assigns an id to each new one. Only a book's home replica adds it.
 //! If another book has taken the id meanwhile, the home reports that, and the book gets another one.
 
 mod entry;

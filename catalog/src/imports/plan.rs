@@ -131,6 +131,10 @@ impl Fleet {
                     return Ok(None);
                 }
             }
+            // Also before another pass: a pending write would reach the file after that has emptied it.
+            if let Some(log) = &mut pass.log {
+                log.sync().await?;
+            }
             let may_match_more =
                 keys.named() > keys_before && pass.rows.iter().any(|row| !matches!(row.target, Target::Id(_)));
             if repeated.len() == repeated_before && !may_match_more {
@@ -243,8 +247,8 @@ impl Pass<'_> {
                 }
             }
         }
-        if let Some(log) = self.log {
-            log.close().await?;
+        if let Some(log) = &mut self.log {
+            log.sync().await?;
         }
         Ok(Plan { preview: self.preview.finish(self.file), rows: self.rows, merged })
     }

@@ -23,7 +23,7 @@ pub(crate) struct Tally {
 }
 
 impl Tally {
-    /// What is to say about new books, the count and the covers.
+    /// Notes about new books, the count and the covers.
     pub(crate) fn notes(&self) -> Vec<Message> {
         let failed = &self.failed_covers;
         let mut notes = [self.warnings.clone(), self.count.notes()].concat();

@@ -65,7 +65,7 @@ impl ChangeLog {
         self.0.write_all(change.to_line().as_bytes()).await.map_err(write_error)
     }
 
-    pub(super) async fn close(mut self) -> Result<(), Stopped> {
+    pub(super) async fn sync(&mut self) -> Result<(), Stopped> {
         self.0.flush().await.map_err(write_error)?;
         self.0.get_ref().sync_all().await.map_err(write_error)
     }

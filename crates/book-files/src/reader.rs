@@ -115,12 +115,12 @@ impl Books {
         &self.left_out
     }
 
-    /// Those of them that another shop had hidden.
+    /// The left-out rows that another shop had hidden.
     pub fn off_sale(&self) -> &Excerpt<Message> {
         &self.off_sale
     }
 
-    /// What is unclear about the columns, by the rows so far.
+    /// Questions about the columns, from the rows so far.
     pub fn questions(&self) -> Vec<Question> {
         match &self.format {
             Format::Table(table) => table.questions(),

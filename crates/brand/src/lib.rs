@@ -1,5 +1,5 @@
 //! A shop's logo and accent colour: turns what an owner uploads and chooses into pictures and shades that work everywhere.
-//! Also removes the metadata of covers.
+//! Also reduces photos for covers, and removes their metadata.
 //!
 //! This crate does no I/O. Reading a large picture takes seconds, so async code calls it on a blocking thread.
 

@@ -17,7 +17,7 @@ impl Library {
     }
 }
 
-/// What is unknown is empty.
+/// The details of an edition. Unknown ones are empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
     pub title: String,

@@ -5,7 +5,7 @@
 
 use crate::counter::derived_key;
 use crdt::{Line, Lines, Object};
-use domain::{IdempotencyKey, ItemId, OperatorName, Problem};
+use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
 use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use wire::cart::Key;
 
@@ -28,9 +28,14 @@ impl WaitingCopies {
         format!("{} {}", self.code, self.delivery)
     }
 
-    /// The key with which a book gets these copies. The delivery's own is used up if it had that book under another code.
-    pub fn key_for(&self, book: ItemId) -> IdempotencyKey {
-        if book > self.last_booked { self.delivery.clone() } else { derived_key(&self.delivery, &self.code) }
+    /// The key with which a book gets these copies. A delivery may have one book under two codes, and its key books only one of them.
+    pub fn key_for(&self, book: &ItemState) -> IdempotencyKey {
+        let is_main_code = book.isbn.value == self.code.parse().ok();
+        if book.id > self.last_booked && is_main_code {
+            self.delivery.clone()
+        } else {
+            derived_key(&self.delivery, &self.code)
+        }
     }
 
     fn from_line(id: &str, line: &Line) -> Option<Self> {

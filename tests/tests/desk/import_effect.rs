@@ -93,8 +93,8 @@ async fn a_saved_rate_names_its_class_and_a_book_keeps_one_with_that_rate() {
     }
     let path = start_import(
         &service.desk,
-        &[("map", "tax_class=Satz")],
-        "Artikelnummer;Titel;Preis;Satz\nK;Calendar;9;19%\nM;Mug;5;\n",
+        &[("map", "tax_class=MwSt")],
+        "Artikelnummer;Titel;Preis;MwSt\nK;Calendar;9;19%\nM;Mug;5;\n",
     )
     .await;
     wait_for_import(&service.desk, &path, "Checked").await.has_text(&["Tax class Other goods", "taxed as books: 1"]);
@@ -178,4 +178,18 @@ async fn a_sale_after_the_check_stops_a_count_but_no_other_import() {
         .await
         .has_text(&["Emma Copies 2 → 3"]);
     again(&service, &path, &[("what", "import"), ("digest", &digest)], "Imported").await;
+}
+
+#[tokio::test]
+async fn a_mapped_detail_changes_no_other_field() {
+    let service = start().await;
+    let path = start_import(
+        &service.desk,
+        &[("map", "shelf=Fach"), ("what", "import")],
+        "isbn;Titel;Fach\n9780306406157;Other;B2\n",
+    )
+    .await;
+    wait_for_import(&service.desk, &path, "Imported")
+        .await
+        .has_text(&["Books changed 1", "Columns not imported: Titel"]);
 }

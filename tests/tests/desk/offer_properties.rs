@@ -67,7 +67,7 @@ async fn work_on_one_offer_changes_no_other() {
             ),
             "add" => import(format!("{new_sku},Worn,{price},1,fair")).await,
             "import" => import(format!("{sku},Title {step},{price},{},", rng.random_range(1..4))).await,
-            // Nobody can hold a new copy then, and the ISBN rightly means another offer.
+            // The shelf has no new copy then, so the ISBN rightly means another offer.
             "hand-over" | "count" if sku.is_empty() && before[&id]["units"] == "0" => continue,
             mode => {
                 let clerk = Clerk::at_desk(&service.shop, mode).await;

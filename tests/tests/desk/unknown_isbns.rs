@@ -150,15 +150,21 @@ async fn a_sellers_unknown_books_wait_in_the_shop_and_are_received_once() {
     let seller = service.shop.customer();
     signs_in_as(&seller, "Bo", PASSWORD).await.has_status(303);
     let clerk = Clerk::new(seller, "receive").await;
-    let list = list_of(&clerk.scans(&[ENGLISH, ENGLISH, "9780804429573"]).await);
+    let list = list_of(&clerk.scans(&[ENGLISH, ENGLISH, "4006381333931", "4006381333931", "9780804429573"]).await);
     for _ in 0..2 {
-        assert_eq!(lines_of(clerk.books(&list).await.has_text(&["2 delivered copies are set aside"])), "");
-        service.shows("/desk/today", "2 delivered copies are set aside").await;
+        assert_eq!(lines_of(clerk.books(&list).await.has_text(&["4 delivered copies are set aside"])), "");
+        service.shows("/desk/today", "4 delivered copies are set aside").await;
         service
-            .submits("/desk/books/new", &[("isbn", ENGLISH), ("title", "Emma"), ("price", "9"), ("next", PATH)])
+            .submits(
+                "/desk/books/new",
+                &[("isbn", ENGLISH), ("sku", "4006381333931"), ("title", "Emma"), ("price", "9"), ("next", PATH)],
+            )
             .await;
-        let entry = hidden(&service.shows(PATH, "Emma, now").await.text, "entry").expect("an entry");
-        service.posts(PATH, &[("entry", &entry), ("book", "2")]).await.has_text(&["No delivered book waits"]);
-        wait_for_stock(&service.shop, &[2, 2]).await;
+        for result in ["Received", "No delivered book waits"] {
+            let entry = hidden(&service.shows(PATH, "Emma, now").await.text, "entry").expect("an entry");
+            service.posts(PATH, &[("entry", &entry), ("book", "1")]).await.has_text(&["nothing was received"]);
+            service.posts(PATH, &[("entry", &entry), ("book", "2")]).await.has_text(&[result]);
+        }
+        wait_for_stock(&service.shop, &[2, 4]).await;
     }
 }

@@ -41,7 +41,7 @@ pub(crate) fn by_isbn(from: &dyn Data, isbns: &[Isbn]) -> sql::Result<BTreeMap<I
 /// The books of ISBNs that have several.
 pub(crate) type SharedIsbns = BTreeMap<Isbn, Vec<ItemState>>;
 
-/// Those of these ISBNs that several books have.
+/// The given ISBNs that several books have.
 pub(crate) fn shared_isbns(from: &dyn Data, isbns: &[Isbn]) -> sql::Result<SharedIsbns> {
     let ids: Vec<ItemId> = by_isbn(from, isbns)?.into_values().filter(|ids| ids.len() > 1).flatten().collect();
     let mut shared = SharedIsbns::new();

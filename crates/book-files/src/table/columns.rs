@@ -185,11 +185,12 @@ impl Mapping {
             columns.add(ours, place);
         }
         if !self.is_complete() {
-            // Who maps only a detail, such as the tax class, relies on the usual names. A mapped price list must not retitle books.
-            let maps_details = !["title", "price", "units"].iter().any(|ours| self.names.contains_key(ours));
+            // Scripts rely on a mapping to ignore the usual names. A column of rates is read anyway, so its mapping changes nothing.
+            let maps_only_rates = self.names.iter().all(|(ours, theirs)| {
+                *ours == "tax_class" && super::tax::is_tax_column(theirs) && usual(theirs).is_none()
+            });
             let other = |(place, name): (usize, &String)| {
-                let is_free = maps_details && !self.names.values().any(|theirs| same(theirs, name));
-                let (ours, rank) = own(name).map(|ours| (ours, 0)).or(usual(name).filter(|_| is_free))?;
+                let (ours, rank) = own(name).map(|ours| (ours, 0)).or(usual(name).filter(|_| maps_only_rates))?;
                 Some((rank, place, ours))
             };
             let others: BTreeSet<_> = header.iter().enumerate().filter_map(other).collect();

@@ -110,7 +110,7 @@ impl DroppedColumns {
             };
             // A browser would change line ends in an answer.
             let name = crate::markup::line(name);
-            // Whoever maps columns knows whether the price and the copies are among them.
+            // A complete mapping omits the price or the copies on purpose.
             let is_chosen = reading.answers.dropped.contains(&name)
                 || reading.mapping.is_complete() && matches!(subject, ColumnSubject::Price | ColumnSubject::Copies);
             (!is_chosen).then_some(Column { place, name, subject, matters, value: None })

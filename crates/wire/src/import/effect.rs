@@ -72,7 +72,7 @@ pub struct Preview {
     /// Books that get a picture of the archive as their cover.
     pub covers: u64,
     pub warnings: Vec<Message>,
-    /// What has to be answered before the import.
+    /// The open questions, which stop the import.
     pub questions: Vec<Question>,
     /// Identifies the new books and all changes of fields, and after a space the differences of copies.
     pub digest: String,

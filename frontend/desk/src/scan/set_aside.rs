@@ -125,9 +125,12 @@ pub(crate) async fn submit(
     };
     let mut text = words.aside_removed(entry.copies, &entry.code);
     if let Some(item) = book {
+        let Some(book) = books_of(&shop, &entry.code).await?.into_iter().find(|book| book.id == item) else {
+            return page(&shop, &request, &session, Some(Notice::refusal(words.aside_changed()))).await;
+        };
         for book in shop
             .counter
-            .receive(&entry.key_for(item), &[(item, entry.copies)].into(), session.who())
+            .receive(&entry.key_for(&book), &[(item, entry.copies)].into(), session.who())
             .await
             .into_values()
         {

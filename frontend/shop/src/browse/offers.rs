@@ -24,7 +24,7 @@ impl Title {
         self.others.iter().chain([&self.book]).map(|book| book.state()).filter(|book| !book.is_archived())
     }
 
-    /// Those with copies, the best condition first.
+    /// The offers with copies, the best condition first.
     pub fn available(&self) -> Vec<&ItemState> {
         let mut available: Vec<_> = self.offers().filter(|book| book.count() > 0).collect();
         available.sort_by_key(|book| (book.condition.value, book.cost.value.cents(), book.id));

@@ -360,5 +360,9 @@ texts! {
             };
 
         scanned_by(name): en "scanned by {name}", de "gescannt von {name}";
+
+        aside_changed:
+            en "That book no longer has this code, so nothing was received.",
+            de "Dieses Buch hat diese Nummer nicht mehr, deshalb wurde nichts eingebucht.";
     }
 }
