@@ -131,6 +131,7 @@ fn sales() -> Vec<Endpoint> {
             .post(sales::read)
             .example(r#"["00000000-0000-4000-8000-000000000001"]"#),
         internal(paths::ADVANCE_SALE).post(sales::advance_order).example(examples::STEP),
+        internal(paths::SERVE_SALE).post(sales::serve_order).example(examples::FILL),
         internal(paths::TAKE_STOCK)
             .post(items::take_stock_here)
             .example(r#"{"item":4294967000,"count":1,"force":false}"#),
@@ -184,6 +185,7 @@ mod examples {
     pub(super) const SALE: &str = r#"{"order":"00000000-0000-4000-8000-000000000001","buyer":"","basket":[{"item":4294967000,"quantity":1}],"request_id":"r"}"#;
     pub(super) const SALES: &str = r#"[{"order":"00000000-0000-4000-8000-000000000001","buyer":"","basket":[{"item":4294967000,"quantity":1}],"request_id":"r"}]"#;
     pub(super) const STEP: &str = r#"{"order":"00000000-0000-4000-8000-000000000001","from":"placed","to":"packed"}"#;
+    pub(super) const FILL: &str = r#"{"order":"00000000-0000-4000-8000-000000000001","action":{"fill":{"item":1,"total":1}},"by":"x","steps":[],"only_sale":null,"cents":1}"#;
     pub(super) const TRANSFERS: &str = r#"[{"item":4294967000,"to":"00000000000000000000000000000001","at_least":1,"mode":"sale"},{"item":4294967000,"to":"00000000000000000000000000000001","at_least":1,"mode":{"balance":{"keep":1}}}]"#;
     pub(super) const COUNT: &str = r#"{"key":"k","books":{"4294967000":{"counted":3,"expected":2}},"force":false,"cause":{"by":"x","way":"edit"}}"#;
     pub(super) const BOOKS: &str = r#"[{"id":4294967000,"fields":{"title":"A title","authors":"B","year":1900,"language":"en","topic":"c","cost":12.5},"units":1}]"#;

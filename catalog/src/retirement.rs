@@ -17,9 +17,9 @@ pub(crate) use replaced::{ReplacedData, retire_replaced};
 pub(crate) use takeover::Takeover;
 
 use crate::peers::Peers;
+use crate::store::Adoption;
 use cluster::Member;
-use domain::sale::RecordedSale;
-use domain::{Fulfilment, Problem, ProblemKind};
+use domain::{Problem, ProblemKind};
 use gone::{Answers, UnusedActors};
 use journal::ActorId;
 use plan::{Plan, TakeoverInputs, plan};
@@ -27,6 +27,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Mutex;
+use wire::evidence::one_for_each_order;
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Maximum wait for another retirement at this replica: one call takes about two seconds.
@@ -81,7 +82,11 @@ impl Retirements {
         let mut done = Done { actors, lost_deliveries, ..Done::default() };
         let ends = gone.ends.iter().filter(|(actor, _)| gone.group.contains(actor));
         let ends = ends.map(|(actor, end)| (*actor, *end)).collect();
-        let last = last.into_iter().filter(|placed| gone.group.contains(&placed.at.actor)).collect();
+        let last = last
+            .into_iter()
+            .map(|adoption| adoption.placed)
+            .filter(|placed| gone.group.contains(&placed.at.actor))
+            .collect();
         Takeover { replica: &self.peers.replica, store: &self.peers.store }
             .run(&ends, last, &request.by, &mut done)
             .await?;
@@ -89,7 +94,7 @@ impl Retirements {
     }
 
     /// Reads the last sales again after the order replicas have stopped accepting sales of these actors, and plans with them.
-    async fn final_sales(&self, gone: &UnusedActors) -> Result<(Vec<RecordedSale>, Plan), Problem> {
+    async fn final_sales(&self, gone: &UnusedActors) -> Result<(Vec<Adoption>, Plan), Problem> {
         let last = async {
             let last = self.last_sales(gone, true).await?;
             self.planned(gone, &last).await.map(|plan| (last, plan))
@@ -113,17 +118,17 @@ impl Retirements {
         gone::stranded(&self.peers).await
     }
 
-    async fn planned(&self, gone: &UnusedActors, last: &[RecordedSale]) -> Result<Plan, Problem> {
+    async fn planned(&self, gone: &UnusedActors, last: &[Adoption]) -> Result<Plan, Problem> {
         let me = self.peers.replica.published().me.ok_or_else(starting)?;
         let unused: BTreeSet<ActorId> = gone.ends.keys().copied().collect();
-        let items: BTreeSet<_> = last.iter().flat_map(|placed| &placed.sale.lines).map(|line| line.item).collect();
+        let items: BTreeSet<_> = last.iter().flat_map(|adoption| &adoption.lines).map(|line| line.item).collect();
         let (rights, own) = self.peers.store.rights(unused, items, me).await?;
         let inputs = TakeoverInputs { group: &gone.group, rights: &rights, sales: last, own: &own };
         plan(&inputs).map_err(|error| refused(format!("nothing was taken over: {error}")))
     }
 
     /// The sales of all unused actors that orders name but no catalog holds, without those already adopted.
-    async fn last_sales(&self, gone: &UnusedActors, close: bool) -> Result<Vec<RecordedSale>, Problem> {
+    async fn last_sales(&self, gone: &UnusedActors, close: bool) -> Result<Vec<Adoption>, Problem> {
         let pairs = gone.ends.iter().flat_map(|end| self.orders.iter().map(move |order| (end, order)));
         let answers = pairs.map(|((actor, end), order)| {
             let close = close && gone.group.contains(actor);
@@ -131,18 +136,7 @@ impl Retirements {
         });
         // At the same time: a shop that often lost data has many former actors.
         let answers = futures::future::try_join_all(answers).await?;
-        let mut found = std::collections::BTreeMap::new();
-        for placed in answers.into_iter().flatten() {
-            found.entry(placed.sale.order).or_insert(placed);
-        }
-        let (sales, steps) = self.peers.store.sales_and_steps(found.keys().copied().collect()).await?;
-        // A cancelled order is not sold again, so it needs no units.
-        let cancelled = steps.iter().filter(|(_, step)| step.to == Fulfilment::Cancelled);
-        let cancelled: BTreeSet<_> = cancelled.map(|(order, _)| *order).collect();
-        for sale in sales.iter().filter(|recorded| recorded.live || cancelled.contains(&recorded.sale.order)) {
-            found.remove(&sale.sale.order);
-        }
-        Ok(found.into_values().collect())
+        Ok(self.peers.store.adoptions(one_for_each_order(answers.concat())).await?)
     }
 
     /// Tells the order replicas to accept sales of these actors again, because nothing was written. A replica that misses this

@@ -1,12 +1,13 @@
-//! Executes sales, stock changes and fulfilment steps. Fetches units from peers when this replica has too few.
+//! Executes sales and stock changes. Fetches units from peers when this replica has too few.
 //!
 //! Executes the steps of `stock::peer_sales`.
 
+mod steps;
+
 use crate::peers::Peers;
-use domain::fulfilment::AdvanceOrder;
 use domain::message::StockRemark;
 use domain::sale::{CommittedSale, Purchase, Refused};
-use domain::{Cause, ChangeKind, ItemId, OrderId, Problem, ProblemKind, RecordedSale};
+use domain::{Cause, ItemId, OrderId, Problem, ProblemKind};
 use futures::future::join_all;
 use journal::ActorId;
 use replica::WriteError;
@@ -15,7 +16,7 @@ use std::collections::BTreeMap;
 use std::time::Instant;
 use stock::command::{Command, Lack, NotSold, TransferAnswer};
 use stock::peer_sales::{Ask, ForwardOutcome, Gathered, Gathering, PeerSaleStep, SaleWithPeers};
-use stock::{AdjustError, AdvanceError, TransferMode};
+use stock::{AdjustError, TransferMode};
 use wire::paths;
 
 /// Maximum attempts of a stock change while units move between replicas.
@@ -180,61 +181,6 @@ impl Seller {
         Ok(())
     }
 
-    /// Advances an order. The catalog that sold it decides. For a retired one it is the order's home, after it has read all
-    /// journals, because a replica that can't be asked may have decided before.
-    ///
-    /// # Errors
-    /// The reason. Nothing has changed.
-    pub(crate) async fn advance_order(&self, request: AdvanceOrder) -> Result<RecordedSale, Problem> {
-        let seller = match self.try_advance_here(&request, None).await? {
-            Ok(standing) => return Ok(standing),
-            Err(seller) => seller,
-        };
-        if !self.peers.replica.published().held.retired.contains_key(&seller) {
-            return Err(elsewhere(&self.peers.name_of(seller).await));
-        }
-        let home = self.peers.home_of_key(request.order.0.as_bytes());
-        if home.name != self.peers.me.name {
-            return Err(elsewhere(home.name.as_str()));
-        }
-        for peer in self.peers.fleet.members() {
-            if self.peers.links.catch_up_with(peer).await.is_err() {
-                let detail = format!(
-                    "the order was sold by a replica that is retired, and {} does not answer, which may have decided \
-                     about it; try again when it is up",
-                    peer.name
-                );
-                return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));
-            }
-        }
-        self.try_advance_here(&request, Some(seller)).await?.map_err(|_| elsewhere("another replica"))
-    }
-
-    /// Advances the order here, or returns the actor that decides.
-    async fn try_advance_here(
-        &self,
-        AdvanceOrder { order, from, to, by, lines }: &AdvanceOrder,
-        instead_of: Option<ActorId>,
-    ) -> Result<Result<RecordedSale, ActorId>, Problem> {
-        let command = if lines.is_empty() {
-            Command::Advance { order: *order, from: *from, to: *to, instead_of }
-        } else {
-            Command::CancelLines { order: *order, from: *from, lines: lines.clone(), instead_of }
-        };
-        let cause = Cause { by: by.clone(), way: ChangeKind::Order };
-        let result = self.peers.replica.execute(command.caused(cause)).await;
-        match result.map_err(|error| error.problem())?.advanced() {
-            Ok(standing) => Ok(Ok(standing)),
-            Err(AdvanceError::DecidedBy(seller)) => Ok(Err(seller)),
-            Err(error @ AdvanceError::Unknown) => {
-                Err(Problem::definite(404, ProblemKind::NoSuchOrder, error.to_string()))
-            }
-            Err(error @ AdvanceError::NoSuchStep { .. }) => {
-                Err(Problem::definite(409, ProblemKind::StepNotAllowed, error.to_string()).at("to"))
-            }
-        }
-    }
-
     async fn adjust_one(&self, item: ItemId, command: Command) -> Result<(), Problem> {
         self.adjust_all(BTreeMap::from([(item, command)])).await.remove(&item).map_or(Ok(()), Err)
     }
@@ -303,11 +249,4 @@ impl Seller {
         let holders = book.map_or_else(Vec::new, |book| book.holders(me));
         Ok(Lack { item, held, required, holders })
     }
-}
-
-/// Returns the error for an order that another replica decides. It omits the order's id, because the id gives access to the
-/// order and the desk shows refusals.
-fn elsewhere(who: &str) -> Problem {
-    let detail = format!("only {who}, which sold the order, can change its state");
-    Problem::definite(421, ProblemKind::DecidedElsewhere, detail)
 }

@@ -10,7 +10,7 @@ mod tables;
 
 use crate::store::tables::{books, changes, covers, found_by, ids, ledger, listing, news, stranded, topics};
 use domain::item::TopicCount;
-use domain::sale::ListedSale;
+use domain::sale::{ListedSale, RecordedSale, SoldLine};
 use domain::{FulfilmentStep, Isbn, ItemId, ItemState, OrderId};
 use journal::{ActorId, Hash, Heads};
 use replica::{Fact, ReadError, Readers, Replica};
@@ -35,6 +35,14 @@ pub(crate) use tables::news::BookChanges;
 pub(crate) use tables::stranded::Rights;
 pub(crate) use tables::unpacked::UnpackedOrders;
 pub(crate) use tables::{CatalogTables, JOURNALLED};
+
+/// A sale, fill or release that only an order names.
+#[derive(Debug)]
+pub(crate) struct Adoption {
+    pub(crate) placed: RecordedSale,
+    /// The copies that no journal has as sold.
+    pub(crate) lines: Vec<SoldLine>,
+}
 
 /// Reads committed data. Each method sees one snapshot. Cheap to clone.
 ///
@@ -237,6 +245,16 @@ impl Store {
                 Ok(units.filter(|lines| !lines.is_empty()).collect())
             })
             .await
+    }
+
+    /// The lost sales that still need an adoption, each with the copies that it takes.
+    pub(crate) async fn adoptions(&self, lost: Vec<RecordedSale>) -> Result<Vec<Adoption>, ReadError> {
+        let orders: Vec<OrderId> = lost.iter().map(|placed| placed.sale.order).collect();
+        let sales = self.0.read(move |data| ledger::shelf_of_orders(data, &orders)).await?;
+        Ok(lost
+            .into_iter()
+            .filter_map(|placed| Some(Adoption { lines: sales.lines_to_adopt(&placed)?, placed }))
+            .collect())
     }
 
     /// The sales of these orders, and their fulfilment steps.

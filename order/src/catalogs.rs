@@ -3,13 +3,13 @@
 //! Executes the steps of `order_rules::selling`.
 
 use cluster::{Member, ReplicaName};
-use domain::fulfilment::AdvanceOrder;
 use domain::sale::{CommittedSale, Purchase, Refused};
 use domain::{OrderId, Problem, ProblemKind, RecordedSale};
 use order_rules::Pace;
 use order_rules::selling::{Selling, SellingStep, Wait};
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
+use serde::Serialize;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -114,17 +114,17 @@ impl Catalogs {
     ///
     /// # Errors
     /// The refusal of the deciding catalog, or that it does not answer.
-    pub(crate) async fn advance_order(&self, request: AdvanceOrder) -> Result<RecordedSale, Problem> {
+    pub(crate) async fn advance_order(&self, path: &str, request: &impl Serialize) -> Result<RecordedSale, Problem> {
         let mut last_error =
             Problem::definite(503, ProblemKind::SellerUnavailable, "no catalog replica answers; try again in a moment");
         for catalog in self.fleet.ready() {
-            match self.caller.post(&catalog, paths::ADVANCE_SALE, &request, PATIENT_TIMEOUT).await {
+            match self.caller.post(&catalog, path, request, PATIENT_TIMEOUT).await {
                 Ok(recorded) => return Ok(recorded),
                 Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::DecidedElsewhere => {
                     let detail = format!("{}; it does not answer now, try again when it is up", problem.detail);
                     last_error = Problem::definite(503, ProblemKind::DecidedElsewhere, detail);
                 }
-                // It does not know the sale yet.
+                // It does not know the sale or its release yet.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => (),
                 Err(CallError::Refused { problem, .. }) => return Err(*problem),
                 Err(error) => {

@@ -29,7 +29,7 @@ pub(crate) struct Coordinator {
     /// Catalog actors whose sales are refused.
     pub(crate) closed_actors: ClosedActors,
     /// Repeated purchases wait here for the first one.
-    locks: KeyedLock<OrderId>,
+    pub(crate) locks: KeyedLock<OrderId>,
     full_disk: FullDisk,
     customer_copies: CustomerCopies,
 }

@@ -97,6 +97,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .put(customers::put)
             .example("sealed"),
         internal(paths::ORDER_STEP).post(orders::advance_order).example(r#"{"to":"packed"}"#),
+        internal(paths::ORDER_SERVE).post(orders::serve_order).example(r#"[{"fill":{"item":1,"total":1}},"Ann"]"#),
         internal(paths::EVIDENCE_SALES)
             .post(evidence::sales)
             .example(r#"{"actor":"00000000000000000000000000000001","after":7,"from":0,"close":false}"#),
@@ -115,6 +116,7 @@ fn listing_endpoints() -> Vec<Endpoint> {
             .post(listing::list)
             .example(r#"{"query":{"filter":{"tab":"to-pack"},"page":{"number":1,"size":10}}}"#),
         internal(paths::COUNT_ORDERS).post(listing::counts).example(r#"{"query":null}"#),
+        internal(paths::DEMAND).post(listing::demand).example(r#"{"query":null}"#),
         internal(paths::SEARCH_ORDERS)
             .post(listing::search)
             .example(r#"{"query":{"search":{"number":27,"customers":[[1,2]]},"page":{"number":1,"size":10}}}"#),

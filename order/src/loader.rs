@@ -1,7 +1,6 @@
 //! The order replicas' part of `bookend restore`. One replica gets the journals and the customers. It is a new actor, so its
 //! documents begin a new series.
 
-use crate::http::evidence::made_by;
 use crate::store::{JOURNALLED, OrderTables, SoldBy, Store};
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use backup::Row;
@@ -11,7 +10,9 @@ use domain::sale::RecordedSale;
 use futures::future::try_join_all;
 use journal::{Heads, Run};
 use order_rules::Command;
+use order_rules::evidence::lost_sale;
 use replica::Copied;
+use wire::evidence::one_for_each_order;
 
 /// Sales per read.
 const PAGE_SIZE: u32 = 1000;
@@ -58,13 +59,12 @@ impl OrderLoader {
             while let Some(after) = from {
                 let SoldBy { orders, next } = copied.wait(store.sold_by(actor, after, PAGE_SIZE))?;
                 let open = orders.iter().filter(|stored| stored.order.fulfilment() != Fulfilment::Cancelled);
-                last_sales.extend(open.filter_map(|stored| made_by(stored, actor, end)));
+                last_sales.extend(open.filter_map(|stored| lost_sale(stored, actor, end)));
                 from = next;
             }
         }
         // An order is in two pages if its sale is in one and a step in the other.
-        last_sales.sort_by_key(|placed| placed.sale.order);
-        last_sales.dedup_by_key(|placed| placed.sale.order);
+        let last_sales = one_for_each_order(last_sales);
         let orders = copied.wait(store.count())?;
         copied.close();
         Ok(LoadedOrders { orders, last_sales })

@@ -1,11 +1,14 @@
-//! Packs, ships or cancels an order: passes the step to the catalog that sold it, and stores the result.
+//! Fills, releases, packs, ships or cancels an order: passes the step to the catalog that sold it, and stores the result.
 
 use crate::coordinator::Coordinator;
 use domain::fulfilment::{AdvanceOrder, Fulfilment, Remainder};
-use domain::order::Receipt;
+use domain::order::{Order, Receipt};
+use domain::sale::RecordedSale;
+use domain::waiting::WaitingAction;
 use domain::{OperatorName, Problem, ProblemKind};
-use order_rules::StoredOrder;
 use order_rules::step_obstacle::{Prohibition, prohibition};
+use order_rules::{StoredOrder, waiting};
+use wire::paths;
 
 impl Coordinator {
     /// Advances an order: the catalog that sold it decides. The step is stored here and copied to the peers.
@@ -25,8 +28,24 @@ impl Coordinator {
             Some(prohibition) => return Err(prohibition.into()),
         }
         let order = stored.order.id;
-        let recorded =
-            self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines }).await?;
+        let request = AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines };
+        self.store_step(self.catalogs.advance_order(paths::ADVANCE_SALE, &request).await?).await
+    }
+
+    /// Like [`Self::advance_order`], for a waiting order. The returned order shows how far the action got.
+    pub(crate) async fn serve_order(
+        &self,
+        stored: StoredOrder,
+        action: WaitingAction,
+        by: OperatorName,
+    ) -> Result<Order, Problem> {
+        let Some(request) = waiting::request(&stored, action, by) else { return Ok(stored.order) };
+        let step = async { self.store_step(self.catalogs.advance_order(paths::SERVE_SALE, &request).await?).await };
+        // A release promises copies as a sale does, so evidence has to wait for it too.
+        Ok(self.locks.run_locked(request.order, step).await?.order)
+    }
+
+    async fn store_step(&self, recorded: RecordedSale) -> Result<Receipt, Problem> {
         // The step is in the catalog's journal, where an order replica will find it.
         let unsure = |reason: String| {
             Problem::uncertain(503, ProblemKind::StepNotStored, format!("{reason}; look at the order again"))

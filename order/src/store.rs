@@ -16,6 +16,7 @@ use order_rules::listing::messages::{ChangesQuery, ListQuery, SearchQuery, TopSe
 use order_rules::listing::{Count, DaySales};
 use order_rules::report::{Period, Report};
 use order_rules::tasks::Task;
+use order_rules::waiting::Demand;
 use replica::{ReadError, Readers, Replica};
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::{BTreeMap, BTreeSet};
@@ -81,6 +82,10 @@ impl Store {
     /// The sizes of the lists that have orders, by name.
     pub(crate) async fn counts(&self) -> Result<BTreeMap<String, Count>, ReadError> {
         self.0.read(pages::counts).await
+    }
+
+    pub(crate) async fn demand(&self) -> Result<Demand, ReadError> {
+        self.0.read(pages::demand).await
     }
 
     /// A page of the orders that a search finds.

@@ -31,6 +31,7 @@ pub mod seed;
 pub mod service;
 pub mod settings;
 mod shop;
+pub mod special_orders;
 pub mod trade;
 mod waiting;
 mod zookeeper;

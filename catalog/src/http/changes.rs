@@ -58,6 +58,8 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
         | Op::Sell(_)
         | Op::Void { .. }
         | Op::CancelLine { .. }
+        | Op::Fill { .. }
+        | Op::Release { .. }
         | Op::Skip { .. }
         | Op::Inherit { .. } => Changed::Note("An entry of another kind.".into()),
     };

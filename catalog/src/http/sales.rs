@@ -4,6 +4,7 @@ use super::AppState;
 use actix_web::web::{Data, Json};
 use domain::fulfilment::AdvanceOrder;
 use domain::sale::{CommittedSale, ListedSale, Purchase, RecordedSale, Refused, SaleRef};
+use domain::waiting::WaitingRequest;
 use domain::{FulfilmentStep, OrderId};
 use futures::future::join_all;
 use journal::ActorId;
@@ -103,4 +104,13 @@ pub(super) async fn advance_order(
     request: input::Json<AdvanceOrder>,
 ) -> Result<Json<RecordedSale>, Refusal> {
     app.seller.advance_order(request.0).await.map(Json).map_err(Refusal)
+}
+
+/// Fills or releases an order, if this replica decides about it.
+pub(super) async fn serve_order(
+    _: Insider,
+    app: Data<AppState>,
+    request: input::Json<WaitingRequest>,
+) -> Result<Json<RecordedSale>, Refusal> {
+    app.seller.serve_order(request.0).await.map(Json).map_err(Refusal)
 }

@@ -7,9 +7,9 @@
 //! A lost actor may also have sold from a delivery that no replica has read. Then its last sales need more units than it seems to
 //! have had. Such a book must not block the takeover of all others: the missing units are added, and the operator counts it.
 
-use crate::store::Rights;
+use crate::store::{Adoption, Rights};
 use domain::ItemId;
-use domain::sale::RecordedSale;
+
 use journal::ActorId;
 use std::collections::{BTreeMap, BTreeSet};
 use stock::ConservationError;
@@ -22,7 +22,7 @@ pub(super) struct TakeoverInputs<'a> {
     /// The remaining units of all unused actors, including those of `group`.
     pub(super) rights: &'a [Rights],
     /// Their sales that orders name but no catalog holds.
-    pub(super) sales: &'a [RecordedSale],
+    pub(super) sales: &'a [Adoption],
     /// The units that the replica that takes over can sell, of the books in those sales.
     pub(super) own: &'a BTreeMap<ItemId, u64>,
 }
@@ -105,13 +105,13 @@ pub(super) fn plan(inputs: &TakeoverInputs<'_>) -> Result<Plan, PlanError> {
     for Rights { item, actor, units } in inputs.rights {
         *books.entry(*item).or_default().left.entry(*actor).or_default() += i128::from(*units);
     }
-    for RecordedSale { sale, at, .. } in inputs.sales {
-        for line in &sale.lines {
+    for Adoption { placed, lines } in inputs.sales {
+        for line in lines {
             let units = i128::from(line.quantity.units());
-            *books.entry(line.item).or_default().sold.entry(at.actor).or_default() += units;
+            *books.entry(line.item).or_default().sold.entry(placed.at.actor).or_default() += units;
         }
     }
-    let taken = |at: &&RecordedSale| inputs.group.contains(&at.at.actor);
+    let taken = |adoption: &&Adoption| inputs.group.contains(&adoption.placed.at.actor);
     let mut plan = Plan { sales: inputs.sales.iter().filter(taken).count() as u64, ..Plan::default() };
     for (item, sums) in &books {
         let units = remaining_units(inputs, *item, sums)?;
@@ -162,7 +162,7 @@ mod tests {
         Rights { item: BOOK, actor, units }
     }
 
-    fn sold(actor: ActorId, units: u64) -> RecordedSale {
+    fn sold(actor: ActorId, units: u64) -> Adoption {
         let quantity = units.try_into().expect("a quantity");
         let sale = Sale {
             order: OrderId(uuid::Uuid::from_u128(u128::from(units))),
@@ -173,10 +173,10 @@ mod tests {
             terms: None,
             taxes: None,
         };
-        RecordedSale::new(sale, SaleRef { actor, seq: 9 })
+        Adoption { lines: sale.lines.clone(), placed: domain::RecordedSale::new(sale, SaleRef { actor, seq: 9 }) }
     }
 
-    fn planned(group: &[ActorId], rights: &[Rights], sales: &[RecordedSale], own: u64) -> Result<Plan, PlanError> {
+    fn planned(group: &[ActorId], rights: &[Rights], sales: &[Adoption], own: u64) -> Result<Plan, PlanError> {
         let (group, own) = (group.iter().copied().collect(), BTreeMap::from([(BOOK, own)]));
         plan(&TakeoverInputs { group: &group, rights, sales, own: &own })
     }

@@ -46,6 +46,7 @@ impl Order {
             at_ms: self.created_ms,
             cancelled_line: Some(remainder.item),
             remaining: remainder.copies,
+            waiting: None,
         };
         let mut order = self.clone();
         order.advances.extend(remainders.iter().map(step));

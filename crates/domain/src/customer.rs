@@ -8,6 +8,7 @@ use crate::characters::{is_invisible, is_stray};
 use crate::follow_up::FollowUp;
 use crate::order::Order;
 use crate::tax::TaxRate;
+use crate::waiting::AwaitedLine;
 use crate::{Buyer, Isbn, Money, NotValid};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -121,6 +122,9 @@ pub struct Terms {
     /// Whether the book was chosen from a gift list, which counts it as given until the order is cancelled.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_gift: bool,
+    /// The lines that take no units at the sale.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub awaited: Vec<AwaitedLine>,
 }
 
 /// The buyer of everything that staff hand over at the counter. Sessions and accounts are UUIDs, so none has this name.

@@ -150,6 +150,8 @@ pub enum Mail {
     Reminder,
     /// The order was cancelled because it was not collected in time.
     Uncollected,
+    /// All awaited books are in the shop.
+    Arrived,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -6,6 +6,7 @@
 //! report the same state.
 
 use crate::sale::{SaleRef, SoldLine};
+use crate::waiting::WaitingStep;
 use crate::{ItemId, OperatorName, OrderId, range};
 use serde::{Deserialize, Serialize};
 
@@ -80,6 +81,9 @@ pub struct FulfilmentStep {
     /// The copies of that line that remain ordered.
     #[serde(default, skip_serializing_if = "range::is_zero")]
     pub remaining: u32,
+    /// A fill or a release. The order stays placed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub waiting: Option<WaitingStep>,
 }
 
 /// The copies of a line that remain after a cancellation or a withdrawal.

@@ -147,6 +147,11 @@ impl ItemState {
         self.condition.value.is_new()
     }
 
+    /// Whether more copies can come. A used one is the only one of its kind.
+    pub fn can_be_reordered(&self) -> bool {
+        self.is_new() && !self.is_archived()
+    }
+
     /// The number by which staff tell it from other books: the ISBN of a new book, or else its own number.
     pub fn number(&self) -> String {
         self.isbn.value.filter(|_| self.is_new()).map_or_else(|| self.sku.value.clone(), String::from)

@@ -44,6 +44,7 @@ pub mod tax;
 pub mod topic;
 pub mod tracking;
 mod uncertainty;
+pub mod waiting;
 pub mod whole;
 pub mod withdrawal;
 

@@ -154,8 +154,11 @@ impl Order {
         self.terms.as_ref().is_some_and(|terms| terms.payment.is_online()) && self.sold_cents() > 0
     }
 
-    /// The total at the time of the sale, in cents. A payment page asks for this amount, also after copies were cancelled.
+    /// The total at the sale or the release, in cents. A payment page asks for this amount, also after copies were cancelled.
     pub fn sold_cents(&self) -> u64 {
+        if let Some((_, release)) = self.release() {
+            return release.cents;
+        }
         let delivery = self.terms.as_ref().map(|terms| terms.delivery).unwrap_or_default();
         let taxes = self.sold_taxes.as_deref().cloned().unwrap_or_default();
         taxes.amounts(&self.lines, delivery).total_cents()
@@ -196,6 +199,9 @@ impl Order {
 
     /// Whether sales figures include the order. One that is to be paid online needs real money that has not all gone back.
     pub fn counts_as_sale(&self) -> bool {
+        if self.lacks_release() {
+            return false;
+        }
         !self.is_paid_online()
             || self.has_payment_by_hand()
             || self.charges().iter().any(|charge| !charge.is_test)

@@ -62,7 +62,7 @@ impl Order {
         let last = self.fulfilment();
         self.advances
             .iter()
-            .filter(|advance| advance.to == last && advance.cancelled_line.is_none())
+            .filter(|advance| advance.to == last && advance.cancelled_line.is_none() && advance.waiting.is_none())
             .map(|advance| advance.at_ms)
             .min()
             .unwrap_or(self.created_ms)

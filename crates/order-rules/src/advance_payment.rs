@@ -10,9 +10,9 @@ pub(crate) const CLOCK_MARGIN_MS: u64 = 60_000;
 /// Time in which staff can record the right amount after they have reversed a wrong one.
 const CORRECTION_MS: u64 = DAY_MS;
 
-/// The end of the time for the payment, in Unix milliseconds; `None` unless the order is paid in advance.
+/// The end of the time for the payment, in Unix milliseconds; `None` unless the order is paid in advance, and has its books.
 pub fn deadline_ms(order: &Order) -> Option<u64> {
-    order.terms.as_ref()?.pay_by_ms
+    if order.awaited_lines().is_empty() { order.terms.as_ref()?.pay_by_ms } else { order.release()?.1.pay_by_ms }
 }
 
 /// Whether the order can't be packed because money is missing.

@@ -65,7 +65,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Booked(_) | EventKind::ShopMailRequested(_) if order.is_counter_sale() => false,
         EventKind::Booked(booking) | EventKind::Reversed(booking) if booking.method == Some(Method::Online) => false,
         EventKind::Booked(booking) if !online_payment::takes_booking(order, booking.direction) => false,
-        EventKind::Paid(_) | EventKind::Refunded(_) if order.is_paid_online() => false,
+        EventKind::Paid(_) | EventKind::Refunded(_) if order.is_paid_online() || order.is_waiting() => false,
         EventKind::Online(event) => online_payment::accepts(order, event),
         EventKind::Booked(Booking { before, direction, cents, .. }) => {
             let is_possible = match direction {

@@ -78,14 +78,14 @@ pub fn sale_of(order: &Order) -> RecordedSale {
     RecordedSale::new(Sale { order: id, number, buyer, lines, at_ms: created_ms, terms, taxes }, at)
 }
 
-/// Merges another sale and its steps into an order. A sale that was confirmed to a customer is preferred, then the sale of
-/// the smaller actor.
+/// Merges another sale and its steps into an order. A sale without awaited lines is preferred, because it is a promise. Then
+/// comes one that was confirmed to a customer, and then that of the smaller actor.
 pub fn join(other: Order, new: Order) -> Order {
     let numbers: BTreeSet<OrderNumber> =
         [other.number, new.number].into_iter().chain(other.also.iter().copied()).collect();
     let advances: BTreeSet<FulfilmentStep> = other.advances.iter().chain(&new.advances).copied().collect();
     let events: BTreeSet<Event> = other.events.iter().chain(&new.events).cloned().collect();
-    let rank = |order: &Order| (!order.confirmed, order.sale);
+    let rank = |order: &Order| (!order.awaited_lines().is_empty(), !order.confirmed, order.sale);
     let mut stands = if rank(&new) < rank(&other) { new } else { other };
     stands.advances = advances.into_iter().collect();
     stands.events = events.into_iter().collect();
@@ -241,6 +241,7 @@ mod tests {
             at_ms: 100 + nth as u64,
             cancelled_line: None,
             remaining: 0,
+            waiting: None,
         }
     }
 

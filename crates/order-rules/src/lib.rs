@@ -11,6 +11,7 @@ pub mod comparison;
 pub mod corrections;
 mod customer_key;
 pub mod events;
+pub mod evidence;
 pub mod ledger;
 pub mod listing;
 pub mod online_payment;
@@ -25,6 +26,7 @@ pub mod tasks;
 mod tests;
 mod unanswered;
 pub mod uncollected;
+pub mod waiting;
 pub mod withdrawals;
 
 pub use batch::{Batch, Command, Rows};

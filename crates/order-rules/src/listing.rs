@@ -28,6 +28,8 @@ pub enum Tab {
     ToCollect,
     /// Orders that wait for their payment in advance, by transfer or online, or whose online payment has gone back.
     OnHold,
+    /// Orders that wait for books, in the sequence in which they get them.
+    Waiting,
     /// Orders with a withdrawal whose copies are not back.
     Withdrawals,
     /// Orders that are shipped, handed over or cancelled.
@@ -40,8 +42,16 @@ pub enum Tab {
 
 impl Tab {
     /// The tabs of the desk, in their order.
-    pub const MAIN: [Self; 7] =
-        [Self::All, Self::ToPack, Self::ToShip, Self::ToCollect, Self::OnHold, Self::Withdrawals, Self::Closed];
+    pub const MAIN: [Self; 8] = [
+        Self::All,
+        Self::ToPack,
+        Self::ToShip,
+        Self::ToCollect,
+        Self::Waiting,
+        Self::OnHold,
+        Self::Withdrawals,
+        Self::Closed,
+    ];
 
     pub fn all() -> impl Iterator<Item = Self> {
         Self::MAIN.into_iter().chain(Fulfilment::ALL.map(Self::State)).chain(ToDo::ALL.map(Self::ToDo))
@@ -55,6 +65,7 @@ impl Tab {
             Self::ToShip => "to-ship",
             Self::ToCollect => "to-collect",
             Self::OnHold => "on-hold",
+            Self::Waiting => "waiting",
             Self::Withdrawals => "withdrawals",
             Self::Closed => "closed",
             Self::State(state) => state.as_str(),
@@ -72,7 +83,13 @@ impl Tab {
         match self {
             Self::All | Self::Closed => false,
             Self::State(state) => !state.next().is_empty(),
-            Self::ToPack | Self::ToShip | Self::ToCollect | Self::OnHold | Self::Withdrawals | Self::ToDo(_) => true,
+            Self::ToPack
+            | Self::ToShip
+            | Self::ToCollect
+            | Self::OnHold
+            | Self::Waiting
+            | Self::Withdrawals
+            | Self::ToDo(_) => true,
         }
     }
 
@@ -83,7 +100,8 @@ impl Tab {
             || order.lines.iter().any(|line| order.wanted_units(line.item) > 0) && !Self::OnHold.contains(order);
         match self {
             Self::All => true,
-            Self::ToPack => state == Fulfilment::Placed && is_wanted(),
+            Self::ToPack => state == Fulfilment::Placed && is_wanted() && !order.is_waiting(),
+            Self::Waiting => order.is_waiting(),
             Self::ToShip => state == Fulfilment::Packed && is_wanted() && order.is_delivery(),
             Self::ToCollect => state == Fulfilment::Packed && is_wanted() && !order.is_delivery(),
             Self::OnHold => advance_payment::is_awaited(order) || online_payment::is_paid_back(order),
@@ -94,9 +112,14 @@ impl Tab {
         }
     }
 
-    /// The position of an order in this list: by its last step or event for a to-do, otherwise by its sale.
+    /// The position of an order in this list: by its last step or event for a to-do, by its release for packing, otherwise by
+    /// its sale.
     pub fn position(self, order: &Order) -> WorkPosition {
-        let since_ms = if matches!(self, Self::ToDo(_)) { last_activity_ms(order) } else { order.created_ms };
+        let since_ms = match self {
+            Self::ToDo(_) => last_activity_ms(order),
+            Self::ToPack | Self::OnHold => order.complete_ms(),
+            _ => order.created_ms,
+        };
         WorkPosition { since_ms, number: order.number }
     }
 }

@@ -150,7 +150,7 @@ impl Report {
     }
 
     fn add_sale(&mut self, order: &Order, period: &Period) {
-        let day = period.zone.day(order.created_ms);
+        let day = period.zone.day(order.complete_ms());
         if !period.contains(day) || !order.counts_as_sale() {
             return;
         }

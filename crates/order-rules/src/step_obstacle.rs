@@ -25,6 +25,8 @@ pub enum Prohibition {
     Packed,
     #[error("This order is not packed yet. Pack it first.")]
     NotPacked,
+    #[error("This order waits for books, and can't be packed until all of them are here.")]
+    Waiting,
     #[error("This order is to be paid in advance, and can't be packed until its payment is recorded in full.")]
     Unpaid,
     #[error("This order is to be paid online, and can't be packed until the payment provider has the money.")]
@@ -69,6 +71,7 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         (Packed, Placed) => forbid(Prohibition::Packed),
         (Placed, Shipped) => forbid(Prohibition::NotPacked),
         (Placed, Packed) if is_undeliverable(order) => forbid(Prohibition::AddressErased),
+        (Placed, Packed) if order.is_waiting() => forbid(Prohibition::Waiting),
         (Placed, Packed) if advance_payment::is_awaited(order) && awaits_cancellation(order) => {
             forbid(Prohibition::UnpaidAndWithdrawn)
         }

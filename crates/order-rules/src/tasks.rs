@@ -180,6 +180,10 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     let has_late_tracking = order.tracking_changes().last().is_some_and(|last| last.is_late && last.tracking.is_some());
     let of_steps = [
         (Mail::Changed(cancelled), cancelled > 0),
+        (
+            Mail::Arrived,
+            order.release().is_some() && (state == Fulfilment::Placed || order.mail_outcome(Mail::Arrived).is_some()),
+        ),
         (Mail::Ready, has_been_packed && !order.is_delivery()),
         (Mail::Reminder, state == Fulfilment::Packed && order.has_event(&EventKind::Reminded)),
         (Mail::Sent, state == Fulfilment::Shipped && order.is_delivery()),
@@ -264,7 +268,8 @@ pub fn missed_mails(order: &Order) -> Vec<Mail> {
 
 /// Whether staff can send a mail once more that the customer has got, but lost.
 pub fn is_repeatable(order: &Order, mail: Mail) -> bool {
-    let is_outdated = mail == Mail::Ready && order.fulfilment() != Fulfilment::Packed;
+    let is_outdated = mail == Mail::Ready && order.fulfilment() != Fulfilment::Packed
+        || mail == Mail::Arrived && order.fulfilment() != Fulfilment::Placed;
     !is_outdated && order.mail_outcome(mail) == Some(MailOutcome::Accepted) && mails(order).contains(&mail)
 }
 

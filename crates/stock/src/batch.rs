@@ -3,8 +3,10 @@
 //! Pure. The rows come through [`Rows`]: from a database in the catalog tier, from a map in a simulation.
 
 mod import;
+mod waiting;
 
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
+use crate::waiting::delivery_reference;
 use crate::{
     AdjustError, Adjusted, AdvanceError, Book, ConservationError, Fields, Granted, KnownSale, Missing, Numbers, Op,
     Provenance, Reference, Shelf, Sold,
@@ -102,6 +104,12 @@ impl Batch {
         seq
     }
 
+    fn write_each(&mut self, entry_writer: &mut EntryWriter<Op>, ops: Vec<Op>) {
+        for op in ops {
+            self.write(entry_writer, op);
+        }
+    }
+
     /// Adds the cause and the previous values to `op`.
     fn add_cause(&self, op: &mut Op) {
         let Some(cause) = &self.cause else { return };
@@ -130,6 +138,8 @@ impl Batch {
             | Op::Sell(_)
             | Op::Void { .. }
             | Op::CancelLine { .. }
+            | Op::Fill { .. }
+            | Op::Release { .. }
             | Op::Inherit { .. }
             | Op::Skip { .. }
             | Op::Note { .. } => (),
@@ -142,9 +152,7 @@ impl Batch {
         adjusted: Result<Adjusted, AdjustError>,
     ) -> Result<(), AdjustError> {
         if let Adjusted::Now(ops) = adjusted? {
-            for op in ops {
-                self.write(entry_writer, op);
-            }
+            self.write_each(entry_writer, ops);
         }
         Ok(())
     }
@@ -177,9 +185,7 @@ impl Batch {
         steps: Result<Vec<Op>, AdvanceError>,
         entry_writer: &mut EntryWriter<Op>,
     ) -> Result<RecordedSale, AdvanceError> {
-        for op in steps? {
-            self.write(entry_writer, op);
-        }
+        self.write_each(entry_writer, steps?);
         let KnownSale { sale, at, .. } = self.shelf.sale_for_replay(order).ok_or(AdvanceError::Unknown)?.clone();
         Ok(RecordedSale { sale, at, advances: self.shelf.advances(order) })
     }
@@ -197,9 +203,7 @@ impl Batch {
         let held =
             |batch: &Self| -> u64 { items.iter().filter_map(|i| batch.shelf.book(*i)).map(|b| b.units_of(me)).sum() };
         let before = held(self);
-        for op in ops {
-            self.write(entry_writer, op);
-        }
+        self.write_each(entry_writer, ops);
         Ok(held(self) - before)
     }
 
@@ -214,10 +218,10 @@ impl Batch {
         let mut adopted = 0;
         for placed in sales {
             let ops = self.shelf.adopt(placed, from, lost_deliveries)?;
-            adopted += u64::from(!ops.is_empty());
-            for op in ops {
-                self.write(entry_writer, op);
-            }
+            let is_new = !ops.is_empty();
+            self.write_each(entry_writer, ops);
+            let is_released = self.adopt_waiting(placed, from, lost_deliveries, entry_writer)?;
+            adopted += u64::from(is_new || is_released);
         }
         Ok(adopted)
     }
@@ -252,8 +256,8 @@ impl Machine for Batch {
             sold.extend(op.order());
             self.shelf.apply(actor, seq, op);
         }
-        for void in self.shelf.voids(sold) {
-            self.write(entry_writer, void);
+        for order in sold {
+            self.settle(order, entry_writer);
         }
     }
 
@@ -292,6 +296,9 @@ impl Machine for Batch {
             Command::CancelLines { order, from, lines, instead_of } => {
                 let steps = self.shelf.cancel_lines(order, (from, &lines), instead_of, self.now_ms);
                 Reply::Advanced(self.write_steps(order, steps, entry_writer))
+            }
+            Command::Serve { request, instead_of, has_all_journals } => {
+                Reply::Advanced(self.serve(&request, instead_of, has_all_journals, entry_writer))
             }
             Command::Cover { item, image } => Reply::Adjusted(self.cover(item, image, entry_writer)),
             Command::Keep(image) => {
@@ -352,6 +359,10 @@ impl Touched {
             }
             Command::Set { item, .. } | Command::Cover { item, .. } => drop(self.items.insert(*item)),
             Command::Advance { order, .. } | Command::CancelLines { order, .. } => drop(self.orders.insert(*order)),
+            Command::Serve { request, .. } => {
+                self.orders.insert(request.order);
+                self.references.extend(delivery_reference(request));
+            }
             Command::Retire { .. } | Command::Keep(_) | Command::SkipNumbers | Command::Note { .. } => (),
             Command::Caused { command, .. } => self.command(command),
             Command::Inherit { items, .. } => self.items.extend(items),

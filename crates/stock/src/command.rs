@@ -4,6 +4,7 @@ use domain::fulfilment::Remainder;
 use domain::message::ValueError;
 use domain::note::Note;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
+use domain::waiting::WaitingRequest;
 use domain::{Cause, Condition, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Head};
 use serde::{Deserialize, Serialize};
@@ -67,6 +68,14 @@ pub enum Command {
         lines: Vec<Remainder>,
         /// The retired actor for which this replica decides, if any.
         instead_of: Option<ActorId>,
+    },
+    /// Fill or release a waiting order.
+    Serve {
+        request: WaitingRequest,
+        /// The retired actor for which this replica decides, if any.
+        instead_of: Option<ActorId>,
+        /// Whether this replica has just read the journals of all others.
+        has_all_journals: bool,
     },
     /// Set or remove a book's own cover. The image is stored with the entry that names it.
     Cover {

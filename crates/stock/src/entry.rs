@@ -3,6 +3,7 @@
 use domain::note::Note;
 use domain::sale::{Sale, SaleRef};
 use domain::tax::TaxClass;
+use domain::waiting::{Fill, Release, WaitingStep};
 use domain::{
     Cause, Condition, Cover, Format, Fulfilment, FulfilmentStep, Isbn, ItemId, Money, NotValid, OrderId, Published,
     range,
@@ -87,6 +88,20 @@ pub enum Op {
         #[serde(default, skip_serializing_if = "range::is_zero")]
         remaining: u32,
         /// The time in Unix milliseconds, by the writer's clock. It is only shown to people.
+        #[serde(deserialize_with = "range::moment")]
+        at_ms: u64,
+    },
+    /// Takes units of the writer for an awaited line.
+    Fill {
+        order: OrderId,
+        fill: Fill,
+        #[serde(deserialize_with = "range::moment")]
+        at_ms: u64,
+    },
+    /// Ends the wait of an order.
+    Release {
+        order: OrderId,
+        release: Release,
         #[serde(deserialize_with = "range::moment")]
         at_ms: u64,
     },
@@ -282,6 +297,7 @@ impl Op {
             // A note about a book does not change it.
             Self::Open { .. }
             | Self::Void { .. }
+            | Self::Release { .. }
             | Self::Advance { .. }
             | Self::Retire { .. }
             | Self::Skip { .. }
@@ -292,6 +308,7 @@ impl Op {
             | Self::CancelLine { item, .. }
             | Self::Inherit { item, .. }
             | Self::Set { item, .. } => vec![*item],
+            Self::Fill { fill, .. } => vec![fill.item],
             Self::Sell(sale) => sale.lines.iter().map(|line| line.item).collect(),
         }
     }
@@ -311,23 +328,39 @@ impl Op {
 
     /// The fulfilment step that this operation is as the entry `at`, with its order.
     pub fn step(&self, at: SaleRef) -> Option<(OrderId, FulfilmentStep)> {
-        match *self {
-            Self::Advance { order, to, at_ms, .. } => {
-                Some((order, FulfilmentStep { at, to, at_ms, cancelled_line: None, remaining: 0 }))
+        let placed = |at_ms| FulfilmentStep {
+            at,
+            to: Fulfilment::Placed,
+            at_ms,
+            cancelled_line: None,
+            remaining: 0,
+            waiting: None,
+        };
+        let step = match *self {
+            Self::Advance { to, at_ms, .. } => FulfilmentStep { to, ..placed(at_ms) },
+            Self::CancelLine { item, remaining, at_ms, .. } => {
+                FulfilmentStep { cancelled_line: Some(item), remaining, ..placed(at_ms) }
             }
-            Self::CancelLine { order, item, remaining, at_ms } => Some((
-                order,
-                FulfilmentStep { at, to: Fulfilment::Placed, at_ms, cancelled_line: Some(item), remaining },
-            )),
-            _ => None,
-        }
+            Self::Fill { fill, at_ms, .. } => {
+                FulfilmentStep { waiting: Some(WaitingStep::Fill(fill)), ..placed(at_ms) }
+            }
+            Self::Release { release, at_ms, .. } => {
+                FulfilmentStep { waiting: Some(WaitingStep::Release(release)), ..placed(at_ms) }
+            }
+            _ => return None,
+        };
+        Some((self.order()?, step))
     }
 
     /// The order this operation is about, if any.
     pub fn order(&self) -> Option<OrderId> {
         match self {
             Self::Sell(sale) => Some(sale.order),
-            Self::Void { order } | Self::Advance { order, .. } | Self::CancelLine { order, .. } => Some(*order),
+            Self::Void { order }
+            | Self::Advance { order, .. }
+            | Self::CancelLine { order, .. }
+            | Self::Fill { order, .. }
+            | Self::Release { order, .. } => Some(*order),
             _ => None,
         }
     }

@@ -2,10 +2,11 @@
 //!
 //! Only the replica that made the valid sale decides, so an order is never both shipped and cancelled. Two sales of one order
 //! exist only if replicas could not communicate. Then both may have taken steps. A shipped sale is the valid one, because its
-//! books have left the shop. Otherwise a cancellation ends the order. Otherwise the sale of the smaller actor is valid. Each
-//! actor cancels its own sales that are not valid, so every copy that was sold is one that leaves the shop, and all others are
-//! in stock.
+//! books have left the shop. Otherwise a cancellation ends the order. Otherwise a sale that waits for no book is valid, and
+//! among equals that of the smaller actor. Each actor cancels its own sales that are not valid, so every copy that was sold is one
+//! that leaves the shop, and all others are in stock.
 
+use crate::waiting::held_line;
 use crate::{KnownSale, Op, Reference, Shelf};
 use domain::fulfilment::{Remainder, open_line};
 use domain::sale::SoldLine;
@@ -22,6 +23,14 @@ pub enum AdvanceError {
     /// Another actor made the valid sale, and decides.
     #[error("another replica sold this order")]
     DecidedBy(ActorId),
+    /// The release may be in a journal that this replica has not read yet.
+    #[error("this order still waits for books, as far as known here")]
+    NotReleased,
+    /// The catalog of another sale may have booked the same delivery.
+    #[error("this order has several sales, so all journals have to be read first")]
+    SeveralSales,
+    #[error("this delivery was booked before, with another number of copies")]
+    OtherDelivery,
     /// The order can't take this step from its current state.
     #[error("an order that is {now} can't become {to}")]
     NoSuchStep {
@@ -47,7 +56,7 @@ impl Shelf {
         self.steps(order).filter(|step| step.cancelled_line == Some(item)).min_by_key(|step| step.remaining)
     }
 
-    fn open_lines<'a>(&'a self, stored: &'a KnownSale) -> impl Iterator<Item = SoldLine> {
+    pub(crate) fn open_lines<'a>(&'a self, stored: &'a KnownSale) -> impl Iterator<Item = SoldLine> {
         stored.sale.lines.iter().filter_map(|line| open_line(line, self.steps(stored.sale.order)))
     }
 
@@ -57,10 +66,11 @@ impl Shelf {
     }
 
     /// The lines of `order` whose copies are sold but still stand on the shelf. An order that two actors sold has them twice,
-    /// until one takes its sale back.
-    pub fn unpacked_lines(&self, order: OrderId) -> Vec<SoldLine> {
+    /// until one takes its sale back. An awaited line may have 0.
+    pub fn unpacked_lines(&self, order: OrderId) -> Vec<(ItemId, u32)> {
+        let copies = |sale| self.open_lines(sale).map(move |line| (line.item, self.held_units(sale, line)));
         match self.fulfilment(order) {
-            Fulfilment::Placed => self.live_sales(order).into_iter().flat_map(|sale| self.open_lines(sale)).collect(),
+            Fulfilment::Placed => self.live_sales(order).into_iter().flat_map(copies).collect(),
             Fulfilment::Packed | Fulfilment::Cancelled | Fulfilment::Shipped => Vec::new(),
         }
     }
@@ -71,9 +81,9 @@ impl Shelf {
     }
 
     /// The sales of `order` that are not cancelled; the valid one first.
-    fn live_sales(&self, order: OrderId) -> Vec<&KnownSale> {
+    pub(crate) fn live_sales(&self, order: OrderId) -> Vec<&KnownSale> {
         let mut live: Vec<&KnownSale> = self.sales.get(&order).into_iter().flatten().filter(|sale| sale.live).collect();
-        live.sort_by_key(|sale| (!self.shipped_by(order, sale.at.actor), sale.at));
+        live.sort_by_key(|sale| (!self.shipped_by(order, sale.at.actor), !self.is_complete(sale), sale.at));
         live
     }
 
@@ -125,7 +135,7 @@ impl Shelf {
     /// The references under which units of a retired actor's sale may have returned to the stock.
     pub fn return_references(&self, order: OrderId, actor: ActorId) -> BTreeSet<String> {
         let is_valid = self.live_sales(order).first().is_some_and(|sale| sale.at.actor == actor);
-        let whole_lines = self.sold_lines(order, actor).into_iter().map(|line| (line.item, 0));
+        let whole_lines = self.lines_of_retired(order, actor).into_iter().map(|line| (line.item, 0));
         let reductions = self.steps(order).filter_map(|step| Some((step.cancelled_line?, step.remaining)));
         let mut references = BTreeSet::new();
         for (item, remaining) in whole_lines.chain(reductions) {
@@ -149,7 +159,13 @@ impl Shelf {
             let delta = i64::from(quantity.units()) - i64::from(remaining) - earlier.map(|one| one.delta).sum::<i64>();
             (delta > 0).then(|| (second_sale_reference(order, item, actor, remaining), Reference { item, delta }))
         };
-        self.sold_lines(order, actor).into_iter().filter_map(addition).collect()
+        self.lines_of_retired(order, actor).into_iter().filter_map(addition).collect()
+    }
+
+    /// Like [`Self::sold_lines`], with the copies that others have filled in place of the actor.
+    fn lines_of_retired(&self, order: OrderId, actor: ActorId) -> Vec<SoldLine> {
+        let Some(sale) = self.live_sale_of(order, actor) else { return Vec::new() };
+        self.uncancelled_lines(sale).filter_map(|line| held_line(sale, line, self.steps(order))).collect()
     }
 
     /// Cancels the copies of the own sale that were cancelled in another sale of the order. Books that are packed here stay
@@ -162,7 +178,11 @@ impl Shelf {
             let FulfilmentStep { remaining, at_ms, .. } = *self.cancellation(order, item)?;
             (remaining < quantity.units()).then_some(Op::CancelLine { order, item, remaining, at_ms })
         };
-        self.sold_lines(order, self.me).into_iter().filter_map(follow).collect()
+        self.live_sale_of(order, self.me)
+            .into_iter()
+            .flat_map(|sale| self.uncancelled_lines(sale))
+            .filter_map(follow)
+            .collect()
     }
 
     /// Advances `order`. The returned entries have to be written next; there are none if it took the step before.
@@ -186,9 +206,12 @@ impl Shelf {
         if !now.next().contains(&to) {
             return Err(AdvanceError::NoSuchStep { now, to });
         }
+        if to != Fulfilment::Cancelled && !self.is_complete(stands) {
+            return Err(AdvanceError::NotReleased);
+        }
         let mut ops = vec![Op::Advance { order, to, at_ms: now_ms, provenance: None }];
         if to == Fulfilment::Cancelled && seller != self.me {
-            ops.extend(self.open_lines(stands).map(|line| mint_cancelled(order, &line, 0)));
+            ops.extend(self.open_lines(stands).filter_map(|line| self.mint_cancelled(stands, line, 0)));
         }
         Ok(ops)
     }
@@ -224,21 +247,22 @@ impl Shelf {
         let mints = chosen
             .iter()
             .filter(|_| seller != self.me)
-            .map(|(line, remaining)| mint_cancelled(order, line, *remaining));
+            .filter_map(|(line, remaining)| self.mint_cancelled(stands, *line, *remaining));
         Ok(cancellations.chain(mints).collect())
     }
 
     /// Returns the seller, if this replica decides for it.
-    fn decider(&self, sale: &KnownSale, instead_of: Option<ActorId>) -> Result<ActorId, AdvanceError> {
+    pub(crate) fn decider(&self, sale: &KnownSale, instead_of: Option<ActorId>) -> Result<ActorId, AdvanceError> {
         let seller = sale.at.actor;
         if seller == self.me || Some(seller) == instead_of { Ok(seller) } else { Err(AdvanceError::DecidedBy(seller)) }
     }
-}
 
-/// Adds the units of a line that a retired actor has sold, except for the `remaining` ones.
-fn mint_cancelled(order: OrderId, line: &SoldLine, remaining: u32) -> Op {
-    let reference = cancellation_reference(order, line.item, remaining);
-    Op::Mint { item: line.item, n: (line.quantity.units() - remaining).into(), reference, provenance: None }
+    /// Adds the units that a retired actor's sale holds of a line, except for the `remaining` ones.
+    fn mint_cancelled(&self, sale: &KnownSale, line: SoldLine, remaining: u32) -> Option<Op> {
+        let reference = cancellation_reference(sale.sale.order, line.item, remaining);
+        let n = self.held_units(sale, line).saturating_sub(remaining).into();
+        (n > 0).then_some(Op::Mint { item: line.item, n, reference, provenance: None })
+    }
 }
 
 fn cancellation_reference(order: OrderId, item: ItemId, remaining: u32) -> String {

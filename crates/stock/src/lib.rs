@@ -23,6 +23,7 @@ mod share;
 mod shelf;
 mod sweep;
 mod transfer;
+mod waiting;
 
 pub use account::{Account, Accounts};
 pub use adjust::{AdjustError, Adjusted, Reference};

@@ -3,9 +3,11 @@
 //! Only an operator can know that. If the actor is alive after all, it may sell units that were taken over, until it reads of
 //! its retirement. The excess is limited to those units, and every replica reports entries after the end ([`journal::Held`]).
 
-use crate::{Op, Shelf};
-use domain::ItemId;
-use domain::sale::{RecordedSale, Sale};
+use crate::{KnownSale, Op, Shelf};
+use domain::fulfilment::open_line;
+use domain::sale::{RecordedSale, SoldLine};
+use domain::waiting::Release;
+use domain::{Fulfilment, FulfilmentStep, ItemId};
 use journal::ActorId;
 use std::collections::BTreeSet;
 
@@ -66,42 +68,114 @@ impl Shelf {
         from: &[ActorId],
         lost_deliveries: &BTreeSet<ItemId>,
     ) -> Result<Vec<Op>, ConservationError> {
-        let Sale { order, lines, .. } = &placed.sale;
-        if self.sale_for_replay(*order).is_some() {
+        let order = &placed.sale.order;
+        if !self.needs_new_sale(placed) {
             return Ok(Vec::new());
         }
         let mut ops = Vec::new();
-        for line in lines {
-            let (item, required) = (line.item, u64::from(line.quantity.units()));
-            let mut missing = required;
-            let sold_it = |actor: &&ActorId| **actor == placed.at.actor;
-            let others = from.iter().filter(|actor| !sold_it(actor) && **actor != self.me);
-            for actor in from.iter().filter(sold_it).take(1).chain(others) {
-                let Some(book) = self.book(item) else { break };
-                let units = book.units_of(*actor).min(missing);
-                if units > 0 {
-                    ops.push(Op::Inherit {
-                        item,
-                        from: *actor,
-                        cum: book.given(*actor, self.me).saturating_add(units),
-                    });
-                    missing -= units;
-                }
-            }
-            let own = self.book(item).map_or(0, |book| book.units_of(self.me));
-            if own < missing {
-                if !lost_deliveries.contains(&item) {
-                    return Err(ConservationError::Oversold { item, required, held: required - missing + own });
-                }
-                let reference = format!("{LOST_DELIVERY_PREFIX}{order}-{item}");
-                ops.push(Op::Mint { item, n: missing - own, reference, provenance: None });
-            }
+        for line in placed.sale.stocked_lines() {
+            ops.extend(self.take_units(placed, (line.item, line.quantity.units().into()), from, lost_deliveries)?);
         }
         ops.push(Op::Sell(placed.sale.clone()));
         // Only the seller's own cancellations: it may have packed copies that were cancelled at another catalog.
         for step in placed.advances.iter().filter(|step| step.at.actor == placed.at.actor) {
             let (remaining, at_ms) = (step.remaining, step.at_ms);
             ops.extend(step.cancelled_line.map(|item| Op::CancelLine { order: *order, item, remaining, at_ms }));
+        }
+        Ok(ops)
+    }
+
+    /// Whether the customer has a promise that no known sale keeps.
+    fn lacks_promise(&self, placed: &RecordedSale) -> bool {
+        let order = placed.sale.order;
+        placed.is_promise()
+            && self.fulfilment(order) != Fulfilment::Cancelled
+            && self.sale_for_replay(order).is_none_or(|sale| !self.is_complete(sale))
+    }
+
+    /// The waiting sale that has to keep a lost promise: the one that was released, or else this replica's own.
+    pub(crate) fn sale_to_complete(&self, placed: &RecordedSale) -> Option<&KnownSale> {
+        let order = placed.sale.order;
+        let release = placed.advances.iter().find_map(FulfilmentStep::release);
+        let released =
+            self.live_sales(order).into_iter().find(|sale| release.is_some_and(|release| release.sale == sale.at));
+        released.or_else(|| self.live_sale_of(order, self.me)).filter(|_| self.lacks_promise(placed))
+    }
+
+    fn needs_new_sale(&self, placed: &RecordedSale) -> bool {
+        self.sale_for_replay(placed.sale.order).is_none()
+            || self.lacks_promise(placed) && self.sale_to_complete(placed).is_none()
+    }
+
+    /// The copies that an adoption would take; `None` if it would write nothing.
+    pub fn lines_to_adopt(&self, placed: &RecordedSale) -> Option<Vec<SoldLine>> {
+        let open = |line: &SoldLine| open_line(line, &placed.advances);
+        if self.needs_new_sale(placed) {
+            let filled = placed.sale.lines.iter().filter(|line| placed.is_promise() && placed.sale.awaits(line.item));
+            return Some(placed.sale.stocked_lines().copied().chain(filled.filter_map(open)).collect());
+        }
+        if let Some(sale) = self.sale_to_complete(placed) {
+            let missing = |line: SoldLine| {
+                let units = open(&line)?.quantity.units().saturating_sub(self.held_units(sale, line));
+                Some(SoldLine { quantity: u64::from(units).try_into().ok()?, ..line })
+            };
+            return Some(self.open_lines(sale).filter_map(missing).collect());
+        }
+        let valid = self.sale_for_replay(placed.sale.order)?;
+        (!self.corrections(valid, &placed.advances, 0).is_empty()).then(Vec::new)
+    }
+
+    /// Fills and releases the [sale that keeps a lost promise](Self::sale_to_complete), with units as in [`Self::adopt`].
+    pub(crate) fn adopt_release(
+        &self,
+        sale: &KnownSale,
+        placed: &RecordedSale,
+        from: &[ActorId],
+        lost_deliveries: &BTreeSet<ItemId>,
+    ) -> Result<Vec<Op>, ConservationError> {
+        let order = placed.sale.order;
+        let lost = placed.advances.iter().find_map(|step| Some((step.at_ms, step.release()?)));
+        // Without a release, the lost sale has awaited nothing. The order then takes its amount and deadline from that sale.
+        let (at_ms, release) =
+            lost.unwrap_or((placed.sale.at_ms, Release { sale: sale.at, cents: 0, pay_by_ms: None }));
+        let mut ops = Vec::new();
+        for line in self.open_lines(sale) {
+            if let units @ 1.. = line.quantity.units() - self.held_units(sale, line) {
+                ops.extend(self.take_units(placed, (line.item, units.into()), from, lost_deliveries)?);
+                ops.push(Op::Fill { order, fill: self.next_fill(sale, line, units, &placed.advances), at_ms });
+            }
+        }
+        ops.push(Op::Release { order, release: Release { sale: sale.at, ..release }, at_ms });
+        Ok(ops)
+    }
+
+    fn take_units(
+        &self,
+        placed: &RecordedSale,
+        (item, required): (ItemId, u64),
+        from: &[ActorId],
+        lost_deliveries: &BTreeSet<ItemId>,
+    ) -> Result<Vec<Op>, ConservationError> {
+        let order = placed.sale.order;
+        let mut ops = Vec::new();
+        let mut missing = required;
+        let sold_it = |actor: &&ActorId| **actor == placed.at.actor;
+        let others = from.iter().filter(|actor| !sold_it(actor) && **actor != self.me);
+        for actor in from.iter().filter(sold_it).take(1).chain(others) {
+            let Some(book) = self.book(item) else { break };
+            let units = book.units_of(*actor).min(missing);
+            if units > 0 {
+                ops.push(Op::Inherit { item, from: *actor, cum: book.given(*actor, self.me).saturating_add(units) });
+                missing -= units;
+            }
+        }
+        let own = self.book(item).map_or(0, |book| book.units_of(self.me));
+        if own < missing {
+            if !lost_deliveries.contains(&item) {
+                return Err(ConservationError::Oversold { item, required, held: required - missing + own });
+            }
+            let reference = format!("{LOST_DELIVERY_PREFIX}{order}-{item}");
+            ops.push(Op::Mint { item, n: missing - own, reference, provenance: None });
         }
         Ok(ops)
     }

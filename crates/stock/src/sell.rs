@@ -52,11 +52,11 @@ impl Shelf {
                 Sold::Refused(Refused::OtherBasket { order: purchase.order })
             };
         }
-        let missing = self.missing(&purchase.basket);
+        let missing = self.missing(purchase);
         let lines = match self.price(purchase) {
             Some(lines) if missing.is_empty() => lines,
             _ => {
-                let lines = self.shortfalls(&purchase.basket);
+                let lines = self.shortfalls(purchase);
                 return if lines.is_empty() {
                     Sold::NeedsUnits(missing)
                 } else {
@@ -106,22 +106,27 @@ impl Shelf {
         lines.collect()
     }
 
-    fn missing(&self, basket: &Basket) -> Vec<Missing> {
-        let lines = basket.lines().iter().map(|line| {
+    fn missing(&self, purchase: &Purchase) -> Vec<Missing> {
+        let lines = purchase.basket.lines().iter().map(|line| {
             let held = self.book(line.item).map_or(0, |book| book.units_of(self.me));
-            Missing { item: line.item, held, required: line.quantity.units().into() }
+            Missing { item: line.item, held, required: required_units(purchase, *line) }
         });
         lines.filter(|line| line.held < line.required).collect()
     }
 
     /// Each line that no replica can sell, as far as known here. An archived book counts as one that the shop does not have.
-    fn shortfalls(&self, basket: &Basket) -> Vec<Shortfall> {
+    fn shortfalls(&self, purchase: &Purchase) -> Vec<Shortfall> {
         let short = |line: &Line| {
             let book = self.book(line.item).filter(|book| book.is_offered());
             let left = book.map(|book| book.accounts.values().map(Account::units).sum::<u64>());
             let shortfall = Shortfall { item: line.item, requested: line.quantity, left };
-            left.is_none_or(|left| left < line.quantity.units().into()).then_some(shortfall)
+            left.is_none_or(|left| left < required_units(purchase, *line)).then_some(shortfall)
         };
-        basket.lines().iter().filter_map(short).collect()
+        purchase.basket.lines().iter().filter_map(short).collect()
     }
+}
+
+fn required_units(purchase: &Purchase, line: Line) -> u64 {
+    let is_awaited = purchase.terms.as_ref().is_some_and(|terms| terms.awaits(line.item));
+    if is_awaited { 0 } else { line.quantity.units().into() }
 }

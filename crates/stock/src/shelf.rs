@@ -1,9 +1,11 @@
 //! The books and sales of one batch, and how journal entries change them.
 
+use crate::waiting::held_line;
 use crate::{Book, KnownSale, Numbers, Op, Reference};
 use domain::change::ChangePlace;
 use domain::fulfilment::open_line;
 use domain::sale::{Sale, SaleRef, SoldLine};
+use domain::waiting::Fill;
 use domain::{ChangeKind, Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -158,7 +160,7 @@ impl Shelf {
             Op::Inherit { item, from, cum } => self.touch(item).give(from, actor, cum),
             Op::Sell(sale) => self.apply_sale(at, sale),
             Op::Void { order } => self.cancel_sale(at, order),
-            Op::Advance { .. } | Op::CancelLine { .. } => {
+            Op::Advance { .. } | Op::CancelLine { .. } | Op::Fill { .. } | Op::Release { .. } => {
                 if let Some((order, step)) = op.step(at) {
                     self.apply_step(order, step);
                 }
@@ -189,7 +191,7 @@ impl Shelf {
     }
 
     fn apply_sale(&mut self, at: SaleRef, sale: Sale) {
-        for line in &sale.lines {
+        for line in sale.stocked_lines() {
             let units = u64::from(line.quantity.units());
             self.touch(line.item).post(at.actor, at.seq, |account| account.sold = account.sold.saturating_add(units));
         }
@@ -203,6 +205,9 @@ impl Shelf {
         if let Some(line) = self.sold_lines(order, at.actor).iter().find(|line| Some(line.item) == step.cancelled_line)
         {
             self.restock(at, line.item, line.quantity.units().saturating_sub(step.remaining));
+        }
+        if let Some(Fill { item, units: units @ 1.., .. }) = step.fill() {
+            self.touch(item).post(at.actor, at.seq, |account| account.sold = account.sold.saturating_add(units.into()));
         }
         self.load_advance(order, step);
         self.new_advances.push((order, at));
@@ -226,10 +231,21 @@ impl Shelf {
     /// The lines of `order` whose units `actor` has sold and not taken back. This depends on its own journal only, so all
     /// replicas agree in whatever order they read the journals.
     pub fn sold_lines(&self, order: OrderId, actor: ActorId) -> Vec<SoldLine> {
-        let mut sales = self.sales.get(&order).into_iter().flatten();
-        let Some(sale) = sales.find(|sale| sale.at.actor == actor && sale.live) else { return Vec::new() };
-        let own_steps = || self.steps(order).filter(|step| step.at.actor == actor && step.at > sale.at);
-        sale.sale.lines.iter().filter_map(|line| open_line(line, own_steps())).collect()
+        let Some(sale) = self.live_sale_of(order, actor) else { return Vec::new() };
+        self.uncancelled_lines(sale).filter_map(|line| held_line(sale, line, self.own_steps(sale))).collect()
+    }
+
+    pub(crate) fn live_sale_of(&self, order: OrderId, actor: ActorId) -> Option<&KnownSale> {
+        self.sales.get(&order)?.iter().find(|sale| sale.at.actor == actor && sale.live)
+    }
+
+    /// The lines of a sale, less the copies that its own writer has cancelled.
+    pub(crate) fn uncancelled_lines<'a>(&'a self, sale: &'a KnownSale) -> impl Iterator<Item = SoldLine> {
+        sale.sale.lines.iter().filter_map(|line| open_line(line, self.own_steps(sale)))
+    }
+
+    fn own_steps<'a>(&'a self, sale: &'a KnownSale) -> impl Iterator<Item = &'a FulfilmentStep> {
+        self.steps(sale.sale.order).filter(|step| step.at.actor == sale.at.actor && step.at > sale.at)
     }
 
     fn restock(&mut self, at: SaleRef, item: ItemId, units: u32) {

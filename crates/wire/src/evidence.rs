@@ -3,6 +3,7 @@
 use domain::sale::RecordedSale;
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
 
 /// A request for the sales of an actor after an entry, as far as orders contain them.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -25,4 +26,11 @@ pub struct LastSales {
     pub sales: Vec<RecordedSale>,
     /// The next position; `None` at the end.
     pub next: Option<u64>,
+}
+
+/// Keeps one of several reports about an order: a promise if there is one, and then the one with most steps.
+pub fn one_for_each_order(mut sales: Vec<RecordedSale>) -> Vec<RecordedSale> {
+    sales.sort_by_key(|placed| (placed.sale.order, Reverse((placed.is_promise(), placed.advances.len()))));
+    sales.dedup_by_key(|placed| placed.sale.order);
+    sales
 }

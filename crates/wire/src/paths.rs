@@ -84,6 +84,8 @@ pub const SALES: &str = "/internal/sales";
 pub const READ_SALES: &str = "/internal/sales/read";
 /// Writes a fulfilment step of an order into the catalog's journal.
 pub const ADVANCE_SALE: &str = "/internal/orders/take-on";
+/// Fills or releases a waiting order in the catalog's journal.
+pub const SERVE_SALE: &str = "/internal/orders/serve";
 /// Gives units to another catalog.
 pub const TRANSFERS: &str = "/internal/transfers";
 /// Lists the replicas that hold units of a book.
@@ -145,6 +147,8 @@ pub const RECEIPT: &str = "/internal/orders/{id}";
 pub const ORDER_STEP: &str = "/internal/orders/{id}/step";
 /// Cancels an order if its payment in advance is overdue.
 pub const ORDER_LAPSE: &str = "/internal/orders/{id}/lapse";
+/// Fills or releases a waiting order.
+pub const ORDER_SERVE: &str = "/internal/orders/{id}/serve";
 /// Adds an event to an order.
 pub const ORDER_EVENT: &str = "/internal/orders/{id}/event";
 /// Adds an event to each of several orders.
@@ -169,6 +173,8 @@ pub const CHANGED_ORDERS: &str = "/internal/listing/changes";
 pub const DAILY_SALES: &str = "/internal/listing/sales";
 /// Returns the most sold books of a period.
 pub const TOP_SELLERS: &str = "/internal/listing/top-sellers";
+/// Returns what all waiting orders need.
+pub const DEMAND: &str = "/internal/listing/demand";
 /// The net value of deliveries by country.
 pub const DELIVERED_SALES: &str = "/internal/listing/delivered-sales";
 /// Returns customers whose search terms are missing.
@@ -286,6 +292,11 @@ pub fn receipt(order: impl Display) -> String {
 /// Returns [`ORDER_STEP`] with its parameter.
 pub fn order_step(number: OrderNumber) -> String {
     fill(ORDER_STEP, number)
+}
+
+/// Returns [`ORDER_SERVE`] with its parameter.
+pub fn order_serve(number: OrderNumber) -> String {
+    fill(ORDER_SERVE, number)
 }
 
 /// Returns [`ORDER_LAPSE`] with its parameter.

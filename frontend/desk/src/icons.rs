@@ -21,6 +21,7 @@ pub enum Icon {
     Done,
     Open,
     Document,
+    Bookmark,
 }
 
 impl Icon {
@@ -46,6 +47,7 @@ impl Icon {
             Self::Next => "M9.5 6.5L15 12l-5.5 5.5",
             Self::Done => "M3 12a9 9 0 1018 0 9 9 0 10-18 0M8 12.5l3 3 5-6.5",
             Self::Open => "M3 12a9 9 0 1018 0 9 9 0 10-18 0",
+            Self::Bookmark => "M7 4h10v16l-5-4-5 4z",
             Self::Document => "M6 3h8l4 4v14H6zM14 3v4h4M9 12h6M9 16h6",
         }
     }

@@ -11,6 +11,7 @@ pub mod csv;
 pub mod icons;
 mod orders;
 pub mod page;
+pub mod price;
 mod refusal;
 mod reports;
 mod routes;

@@ -1,34 +1,39 @@
-//! `/desk/scan`: staff scan books onto a list, and hand them over, receive them, count them, or order them for a caller.
+//! `/desk/scan`: staff scan books onto a list, and hand them over, receive them, count them, or order them for a customer.
 //!
 //! The list travels in the form (`list`). A request changes it or books it, and answers with the whole page. The same request
 //! again has no further effect, so nothing here needs a redirect. `static/desk-scan.js` sends the same requests from a queue.
 
+mod claims;
 mod code;
 mod form;
+mod line;
 mod list;
 mod lookup;
+pub(crate) mod new_title;
 mod offers;
+mod packed;
 mod page;
 pub(crate) mod phone;
 mod row;
 mod sale;
 pub(crate) mod set_aside;
 mod stock;
-mod waiting;
 
 use crate::access::{Seller, SellerForm, needs_administrator, role};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{IdempotencyKey, Problem};
+use domain::{IdempotencyKey, ItemId, Problem};
 use form::{Action, ScanForm, View};
-use list::{Article, ListError, Mode, ScanLine, ScanList};
+use line::{Article, ScanLine};
+use list::{ListError, Mode, ScanList};
 use page::{Button, Link, Report};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::accounts::staff::Role;
 use shop::desk::OperatorSession;
+use std::collections::BTreeMap;
 use text::Texts;
 use uuid::Uuid;
 use web::failure::PageRefusal;
@@ -45,6 +50,8 @@ struct Visit<'a> {
     session: OperatorSession,
     texts: Texts,
     list: ScanList,
+    /// The copies of each book for which it is decided whether they go to an order.
+    assigned: BTreeMap<ItemId, u32>,
     view: View,
     report: Report,
 }
@@ -75,7 +82,8 @@ pub(crate) async fn submit(
 ) -> Result<HttpResponse, PageRefusal> {
     let form = ScanForm::from_fields(fields)?;
     let mut visit = Visit::new(&shop, &request, session, &form)?;
-    let is_as_shown = visit.take_typed_copies(&form.copies);
+    let is_valid = visit.take_typed_copies(&form.copies);
+    let is_as_shown = !visit.assign_new_copies().await && is_valid;
     match form.action {
         // Staff see what a scan has added before anything is booked.
         _ if !form.codes.is_empty() => visit.scan_all(&form.codes).await,
@@ -105,7 +113,16 @@ impl<'a> Visit<'a> {
             return Err(needs_administrator());
         }
         let list = parse_list(form.mode, &form.list)?;
-        Ok(Self { shop, request, session, texts, list, view: form.view.clone(), report: Report::default() })
+        Ok(Self {
+            shop,
+            request,
+            session,
+            texts,
+            assigned: list.copies_by_book(),
+            list,
+            view: form.view.clone(),
+            report: Report::default(),
+        })
     }
 
     /// Applies the fields for copies. Returns false if one is wrong, or makes a sale refuse copies that the page did not.
@@ -130,7 +147,10 @@ impl<'a> Visit<'a> {
             (Action::Fewer(article), _) => self.step_copies(&article, -1),
             (Action::Remove(article), _) => self.change(|list| list.remove(&article)),
             (Action::Clear, _) => self.clear(),
-            (Action::Restore(text), _) if self.list.lines.is_empty() => self.list = parse_list(mode, &text)?,
+            (Action::Restore(text), _) if self.list.lines.is_empty() => {
+                self.list = parse_list(mode, &text)?;
+                self.assigned = self.list.copies_by_book();
+            }
             (Action::Page(from), _) => self.view.from = from,
             (Action::ShowAll, _) => self.show_all(),
             (Action::Review(after), Mode::Count) => {

@@ -89,8 +89,7 @@ pub(super) async fn show(
         let link = Some((crate::scan::set_aside::PATH.into(), texts.desk_scan().show_aside()));
         alarms.push(Alarm { text: texts.desk_scan().were_set_aside(copies), link });
     }
-    let weekday =
-        texts.desk_today().weekdays()[usize::from(period.last.weekday().to_monday_zero_offset().unsigned_abs())];
+    let weekday = texts.weekday(period.last);
     let restored_ms = shop.restore.as_ref().and_then(RestoreNotice::shown_ms);
     let page = TodayPage {
         frame: frame(&request, texts.desk().today()),

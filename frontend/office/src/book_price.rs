@@ -1,16 +1,9 @@
 //! The price and the tax class of a book, as the desk's forms show and read them.
 
 use domain::Money;
-use domain::money::{check_price, has_decimals};
+use domain::money::has_decimals;
 use domain::tax::TaxClass;
 use text::Texts;
-
-/// Parses a new price. The error is the message for the operator.
-pub(super) fn parse_price(texts: Texts, currency: &str, text: &str) -> Result<Money, &'static str> {
-    let message =
-        if has_decimals(currency) { texts.desk_books().invalid_price() } else { texts.desk_books().whole_price() };
-    Money::typed(text).ok().filter(|price| check_price(*price, currency).is_ok()).ok_or(message)
-}
 
 /// Returns a price as the content of a field: `12.50`, or `1250` in a currency without decimals.
 pub(super) fn format_price(texts: Texts, currency: &str, price: Money) -> String {
@@ -34,6 +27,7 @@ pub(super) fn tax_class_name(texts: Texts, class: &TaxClass) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use desk::price::parse_price;
     use text::ENGLISH;
 
     #[test]

@@ -9,13 +9,14 @@ pub(crate) mod samples;
 
 pub(crate) use refusal::refusal;
 
-use crate::book_price::{format_price, parse_price, tax_class_name};
+use crate::book_price::{format_price, tax_class_name};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use desk::access::{AdministratorForm, Seller};
 use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::price::parse_price;
 use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::parse_pairs;

@@ -8,8 +8,9 @@ use text::Language;
 pub struct MailTexts(Vec<(&'static str, Language, String)>);
 
 impl MailTexts {
-    pub const NAMES: [&str; 16] = [
+    pub const NAMES: [&str; 17] = [
         "received",
+        "arrived",
         "paid",
         "reversed",
         "changed",

@@ -165,6 +165,11 @@ impl ShopSettings {
             // Providers count whole seconds.
             return Some((serve::clock::trusted_ms() + PAYMENT_WINDOW_MS).next_multiple_of(1000));
         }
+        self.advance_deadline_ms(method)
+    }
+
+    /// The end of the days for a payment that is asked for today, in Unix milliseconds; `None` unless it comes before packing.
+    pub fn advance_deadline_ms(&self, method: Payment) -> Option<u64> {
         payment::is_in_advance(method).then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
     }
 

@@ -6,6 +6,7 @@ use domain::billing::Tariff;
 use domain::customer::{CustomerId, Handover, Payment, Terms};
 use domain::follow_up::FollowUp;
 use domain::tax::Taxes;
+use domain::waiting::AwaitedLine;
 use domain::{Money, Problem, ProblemKind};
 use pricing::{Destination, NoDelivery};
 use public_api::customer::Customer;
@@ -38,6 +39,7 @@ impl ShopSettings {
             pay_by_ms: self.pay_by_ms(payment),
             follow_up: self.follow_up(handover),
             is_gift: false,
+            awaited: Vec::new(),
         })
     }
 
@@ -119,6 +121,8 @@ pub struct Recipient {
     pay_by_ms: Option<u64>,
     follow_up: FollowUp,
     is_gift: bool,
+    /// The lines for which the customer has agreed to wait.
+    pub awaited: Vec<AwaitedLine>,
 }
 
 impl Recipient {
@@ -139,7 +143,7 @@ impl Recipient {
             customer: id,
             handover: if self.tariff.is_some() { Handover::Delivery } else { Handover::Collection },
             payment: self.payment,
-            pay_by_ms: self.pay_by_ms,
+            pay_by_ms: self.pay_by_ms.filter(|_| self.awaited.is_empty()),
             follow_up: self.follow_up,
             delivery: self.tariff.as_ref().map_or(Money::default(), |tariff| tariff.price_for(goods_cents)),
             tariff: self.tariff.clone().filter(|tariff| !tariff.steps.is_empty()),
@@ -148,6 +152,7 @@ impl Recipient {
             books: Vec::new(),
             no_mail: self.customer.email.is_none(),
             is_gift: self.is_gift,
+            awaited: self.awaited.clone(),
         }
     }
 }

@@ -14,8 +14,10 @@ mod titles;
 use crate::session::Seen;
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem, ProblemKind};
-use futures::StreamExt as _;
+use futures::StreamExt;
+
 use journal::Hash;
+use std::collections::{BTreeMap, BTreeSet};
 use std::future::Future;
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
@@ -259,6 +261,14 @@ impl Browse {
     pub async fn books_by_id(&self, items: impl IntoIterator<Item = ItemId>) -> Result<Vec<Arc<Book>>, Problem> {
         let load = async |item| Ok(self.book(item, &Seen::default()).await?.value);
         futures::future::try_join_all(items.into_iter().map(load)).await
+    }
+
+    /// Like [`Self::books_by_id`], for any number of books. Omits those that can't be read now.
+    pub async fn readable_books(&self, items: BTreeSet<ItemId>) -> BTreeMap<ItemId, Arc<Book>> {
+        const CONCURRENT_LOOKUPS: usize = 256;
+        let load = |item| async move { Some((item, self.book(item, &Seen::default()).await.ok()?.value)) };
+        let books: Vec<_> = futures::stream::iter(items).map(load).buffer_unordered(CONCURRENT_LOOKUPS).collect().await;
+        books.into_iter().flatten().collect()
     }
 
     /// Fetches a book even if its cached state is fresh, because the caller knows that it has changed.

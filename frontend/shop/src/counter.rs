@@ -3,8 +3,10 @@
 //! Everything is made of operations that have an idempotency key or can be repeated. So a call that was interrupted is completed
 //! by the same call, and nothing is stored about a list of scanned books.
 
+mod claims;
 mod stock;
 
+pub use claims::{Claim, ClaimOutcome, DeliveredTitle};
 pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 
 use crate::browse::Book;
@@ -229,7 +231,9 @@ impl Counter {
         if !is_as_shown && !self.checkout.has_order(&purchase).await? {
             return Ok(None);
         }
-        Ok(Some(self.checkout.buy(&purchase, &mut seen).await?.receipt.order))
+        let order = self.checkout.buy(&purchase, &mut seen).await?.receipt.order;
+        self.orders.serve_books_of(&order).await;
+        Ok(Some(order))
     }
 }
 

@@ -20,6 +20,7 @@ pub mod progress;
 mod reader;
 mod reports;
 mod shop_mails;
+mod waiting;
 pub mod withdrawals;
 pub mod without_link;
 

@@ -34,6 +34,7 @@ mod desk_settings;
 mod desk_stripe;
 mod desk_system;
 mod desk_today;
+mod desk_waiting;
 mod desk_withdrawals;
 mod documents;
 mod failures;
@@ -56,6 +57,7 @@ mod shop_mails;
 mod status;
 mod tax;
 mod used_books;
+mod waiting;
 mod withdrawal;
 
 pub use accounts::AccountTexts;

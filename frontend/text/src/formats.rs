@@ -101,7 +101,7 @@ impl Texts {
         }
     }
 
-    fn month(self, month: u8) -> &'static str {
+    pub(crate) fn month(self, month: u8) -> &'static str {
         self.formats().months().get(usize::from(month).wrapping_sub(1)).copied().unwrap_or_default()
     }
 

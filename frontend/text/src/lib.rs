@@ -18,10 +18,12 @@ mod names;
 mod plural;
 mod stock;
 pub mod typed_amounts;
+mod waiting;
 
 pub use language::Language;
 pub use plural::{Plural, PluralCategory};
 pub use stock::StockWords;
+pub use waiting::Whereabouts;
 
 /// The font of covers and invoices.
 pub static FONT_FILE: &[u8] = include_bytes!("../../fonts/DejaVuSerifCondensed.ttf");

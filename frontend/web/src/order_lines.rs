@@ -19,6 +19,7 @@ pub struct OrderLine {
     pub is_cancelled: bool,
     /// `cancelled`, `withdrawn`, `1 cancelled, 1 returned`, or empty.
     pub remark: String,
+    pub whereabouts: Option<text::Whereabouts>,
 }
 
 impl OrderLine {
@@ -40,6 +41,7 @@ impl OrderLine {
                 sum: texts.money(if is_cancelled { 0 } else { line.cost.times(quantity) }, &shop.currency),
                 is_cancelled,
                 remark: remark(texts, order, line),
+                whereabouts: texts.whereabouts(order, item),
             }
         });
         lines.collect()

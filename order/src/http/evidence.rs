@@ -5,10 +5,8 @@ use super::AppState;
 use crate::store::SoldBy;
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json, Path};
-use domain::sale::RecordedSale;
 use journal::ActorId;
-use order_rules::StoredOrder;
-use order_rules::ledger::sale_of;
+use order_rules::evidence::lost_sale;
 use replica::Evidence;
 use serve::{Insider, Refusal, input};
 use wire::evidence::{LastSales, LastSalesRequest};
@@ -34,14 +32,7 @@ pub(super) async fn sales(
         app.coordinator.replica.settled().await?;
     }
     let SoldBy { orders, next } = app.coordinator.store.sold_by(actor, after.max(from), MAX_SALES).await?;
-    Ok(Json(LastSales { sales: orders.iter().filter_map(|order| made_by(order, actor, after)).collect(), next }))
-}
-
-/// The sale of an order by `actor` after entry `after`, with the order's number and prices, and its cancelled copies.
-pub(crate) fn made_by(stored: &StoredOrder, actor: ActorId, after: u64) -> Option<RecordedSale> {
-    let at = stored.sales.keys().find(|at| at.actor == actor && at.seq > after)?;
-    let advances = stored.order.advances.iter().filter(|step| step.cancelled_line.is_some()).copied().collect();
-    Some(RecordedSale { at: *at, advances, ..sale_of(&stored.order) })
+    Ok(Json(LastSales { sales: orders.iter().filter_map(|order| lost_sale(order, actor, after)).collect(), next }))
 }
 
 /// Accepts sales of an actor again that was not retired after all.

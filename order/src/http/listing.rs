@@ -12,6 +12,7 @@ use order_rules::listing::messages::{
 use order_rules::listing::{Count, DaySales};
 use order_rules::report::Period;
 use order_rules::search::CustomerTerms;
+use order_rules::waiting::Demand;
 use serve::{Insider, Refusal, input};
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -46,6 +47,11 @@ pub(super) async fn counts(
 ) -> Answer<BTreeMap<String, Count>> {
     let ((), state) = begin(&app, request.into_inner()).await?;
     Ok(state.answer(app.coordinator.store.counts().await?))
+}
+
+pub(super) async fn demand(_: Insider, app: Data<AppState>, request: input::Json<Request<()>>) -> Answer<Demand> {
+    let ((), state) = begin(&app, request.into_inner()).await?;
+    Ok(state.answer(app.coordinator.store.demand().await?))
 }
 
 pub(super) async fn search(

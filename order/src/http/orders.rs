@@ -3,8 +3,9 @@
 use super::AppState;
 use actix_web::web::{Bytes, Data, Json, Path};
 use actix_web::{HttpRequest, HttpResponse, http::header::ContentType};
-use domain::order::{ClassicOrder, Latest, OrdersOf, Receipt};
-use domain::{OrderId, OrderNumber, Problem, ProblemKind};
+use domain::order::{ClassicOrder, Latest, Order, OrdersOf, Receipt};
+use domain::waiting::WaitingAction;
+use domain::{OperatorName, OrderId, OrderNumber, Problem, ProblemKind};
 use order_rules::StoredOrder;
 use replica::ReadError;
 use serve::params::Params;
@@ -135,6 +136,16 @@ pub(super) async fn advance_order(
     let stored = find(&app, &name).await.map_err(Refusal)?;
     let StepRequest { to, by, lines } = step.into_inner();
     app.coordinator.advance_order(stored, to, by, lines).await.map(Json).map_err(Refusal)
+}
+
+pub(super) async fn serve_order(
+    _: Insider,
+    app: Data<AppState>,
+    name: Path<String>,
+    request: input::Json<(WaitingAction, OperatorName)>,
+) -> Result<Json<Order>, Refusal> {
+    let (action, by) = request.into_inner();
+    Ok(Json(app.coordinator.serve_order(find(&app, &name).await?, action, by).await?))
 }
 
 pub(super) async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Problem> {

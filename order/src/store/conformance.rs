@@ -48,6 +48,7 @@ impl Opened {
             books: Vec::new(),
             no_mail: false,
             is_gift: false,
+            awaited: Vec::new(),
         }));
         let placed = self.replica.execute(Command::Place { recorded, confirmed: true }).await;
         placed.expect("written").expect("the order").order.id

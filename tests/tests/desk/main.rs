@@ -21,6 +21,7 @@ mod outbox;
 mod page_text;
 mod reports;
 mod settings;
+mod special_orders;
 mod steps;
 mod today;
 mod trade;

@@ -1,7 +1,11 @@
 //! A catalog replica in memory: runs the product's batches on maps instead of database tables.
 
 use crate::disk::Tables;
-use domain::{FulfilmentStep, ItemId, OrderId};
+use domain::customer::{CustomerId, Handover, Payment, Terms};
+use domain::follow_up::FollowUp;
+use domain::order::Purchase;
+use domain::waiting::{AwaitedLine, Expectation};
+use domain::{FulfilmentStep, ItemId, Money, OrderId};
 use journal::{ActorId, Arrived};
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
@@ -43,6 +47,12 @@ pub enum Fault {
     HastyRefusal,
     /// An order replica answers the customer before it stores the order, and never looks for missed sales.
     TellBeforeKeeping,
+    /// An order counts as complete as soon as it shows all fills.
+    NoRelease,
+    /// Of two sales, that of the smaller actor stays even if only the other one is released.
+    NoRankByRelease,
+    /// A retirement adopts lost sales, but no lost releases.
+    NoAdoptedRelease,
 }
 
 /// The state computed from the catalogs' journals.
@@ -61,6 +71,16 @@ pub struct Shop {
     pub highest: u64,
     /// Units that other actors promised and whose entries have not been read. Only faults count them.
     pub promised: u64,
+}
+
+impl Shop {
+    /// The actors with a sale of an order; first the one whose sale has to stay.
+    pub(crate) fn live_sellers(&self, order: OrderId) -> Vec<ActorId> {
+        let releases = || self.advances.get(&order).into_iter().flatten().filter_map(FulfilmentStep::release);
+        let mut live: Vec<_> = self.sales.get(&order).into_iter().flatten().filter(|sale| sale.live).collect();
+        live.sort_by_key(|sale| (releases().all(|release| release.sale != sale.at), sale.at));
+        live.iter().map(|sale| sale.at.actor).collect()
+    }
 }
 
 impl Tables for Catalog {
@@ -154,7 +174,8 @@ impl Rows for Seen<'_> {
         let stored = orders
             .iter()
             .flat_map(|order| self.shop.advances.get(order).into_iter().flatten().map(|step| (*order, *step)));
-        Ok(stored.collect())
+        let hides_releases = self.catalog.fault == Fault::NoRankByRelease && self.reading;
+        Ok(stored.filter(|(_, step)| !hides_releases || step.release().is_none()).collect())
     }
 
     fn books(&self, items: &BTreeSet<ItemId>) -> Result<Vec<Book>, Infallible> {
@@ -174,4 +195,24 @@ impl Rows for Seen<'_> {
         let stored = names.iter().filter_map(|name| Some((name.clone(), *self.shop.references.get(name)?)));
         Ok(stored.collect())
     }
+}
+
+/// Returns the purchase of a customer who waits for its first line.
+pub(crate) fn awaiting(purchase: Purchase) -> Purchase {
+    let terms = Terms {
+        customer: CustomerId(purchase.order.0),
+        handover: Handover::Collection,
+        payment: Payment::OnReceipt,
+        pay_by_ms: None,
+        follow_up: FollowUp::default(),
+        delivery: Money::default(),
+        tariff: None,
+        vat: None,
+        language: String::new(),
+        books: Vec::new(),
+        no_mail: true,
+        is_gift: false,
+        awaited: vec![AwaitedLine { item: purchase.basket.first(), expectation: Expectation::NoDate }],
+    };
+    Purchase { terms: Some(Box::new(terms)), ..purchase }
 }

@@ -9,6 +9,7 @@
 mod action;
 mod model;
 mod steps;
+mod waiting;
 mod world;
 
 pub use action::Action;

@@ -45,6 +45,9 @@ enum Command {
         /// Number of orders.
         #[arg(long, default_value_t = 3)]
         orders: usize,
+        /// How many of the orders wait for their copy.
+        #[arg(long, default_value_t = 0)]
+        waiting: usize,
         /// Time limit in seconds.
         #[arg(long, default_value_t = 90)]
         seconds: u64,
@@ -102,9 +105,17 @@ fn main() -> ExitCode {
         Command::Simulate { seed: Some(seed), .. } => print_life(seed),
         Command::Simulate { lives, from, seed: None } => simulate(from, lives),
         Command::Explore { subject: Some(Subject::Payments(arguments)), .. } => check_payments(&arguments),
-        Command::Explore { subject: None, replicas, units, orders, seconds } => {
-            let budget = Budget { gives: 2, kills: 1, put_backs: 1, losses: 1, retirements: 1 };
-            let model = Model { replicas: replicas.into(), units, orders, budget, ..Model::default() };
+        Command::Explore { subject: None, replicas, units, orders, waiting, seconds } => {
+            let budget =
+                Budget { gives: 2, kills: 1, put_backs: 1, losses: 1, retirements: 1, deliveries: 2, cancellations: 1 };
+            let model = Model {
+                replicas: replicas.into(),
+                units,
+                orders,
+                waiting: waiting.min(orders),
+                budget,
+                ..Model::default()
+            };
             run_checker(model, Duration::from_secs(seconds))
         }
     }

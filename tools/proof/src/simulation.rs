@@ -18,6 +18,7 @@ mod many;
 mod network;
 mod order;
 mod replica;
+mod waiting;
 mod world;
 
 pub use life::{Life, WORTH_REACHING, live};

@@ -90,6 +90,8 @@ impl Stage {
             Op::Give { to, cum, .. } => format!("give {} {cum} in all", self.name(*to)),
             Op::Sell(sale) => format!("sell {}", number(&sale.order)),
             Op::Void { order } => format!("void {}", number(order)),
+            Op::Fill { order, fill, .. } => format!("{} holds {} of {}", number(order), fill.total, fill.item),
+            Op::Release { order, .. } => format!("release {}", number(order)),
             Op::CancelLine { order, item, remaining, .. } => format!("{} keeps {remaining} of {item}", number(order)),
             Op::Advance { order, to, .. } => format!("{} is {to}", number(order)),
             Op::Set { .. } => "set".into(),

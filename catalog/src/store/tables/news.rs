@@ -101,6 +101,7 @@ impl BookChanges {
             Op::Mint { item, .. } | Op::Burn { item, .. } | Op::CancelLine { item, .. } => {
                 self.counted.insert(*item);
             }
+            Op::Fill { fill, .. } => drop(self.counted.insert(fill.item)),
             Op::Sell(sale) => self.counted.extend(sale.lines.iter().map(|line| line.item)),
             Op::Void { order } | Op::Advance { order, to: Fulfilment::Cancelled, .. } => {
                 taken_back.insert(*order);
@@ -108,6 +109,7 @@ impl BookChanges {
             // The number of units for sale stays the same.
             Op::Open { .. }
             | Op::Advance { .. }
+            | Op::Release { .. }
             | Op::Give { .. }
             | Op::Retire { .. }
             | Op::Inherit { .. }

@@ -79,8 +79,8 @@ fn unpacked_lines(data: &dyn Data, orders: &[OrderId]) -> sql::Result<Vec<Unpack
     for orders in orders.chunks(PAGE_SIZE) {
         let shelf = ledger::shelf_of_orders(data, orders)?;
         for &order in orders {
-            for line in shelf.unpacked_lines(order) {
-                lines.push(UnpackedLine { order, item: line.item, copies: line.quantity.units().into() });
+            for (item, copies) in shelf.unpacked_lines(order) {
+                lines.push(UnpackedLine { order, item, copies: copies.into() });
             }
         }
     }

@@ -5,6 +5,7 @@
 
 use super::{HandoverFilter, OrderFilter, PaymentFilter, Tab};
 use crate::report::{Period, written_off};
+use crate::waiting::{is_releasable, missing_lines};
 use domain::customer::{Country, CustomerId};
 use domain::event::EventKind;
 use domain::order::Order;
@@ -26,6 +27,11 @@ pub const GROSS: &str = "sales:cents";
 pub const DELIVERED: &str = "sales:delivered";
 /// The tally of copies that were sold and have not returned to the shelf. Its parts are books.
 pub const COPIES: &str = "sales:copies";
+
+/// The tally of copies that waiting orders lack. Its parts are books.
+pub const MISSING: &str = "waiting:missing";
+/// The tally of orders that lack only their release. Its parts are their awaited books.
+pub const COMPLETE: &str = "waiting:complete";
 
 const VERSION: u8 = 1;
 
@@ -54,6 +60,13 @@ pub struct Entry {
     /// The country and the net value of a delivery that is not tax-free.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     delivered: Option<(Country, i64)>,
+    /// The time of its release, from which it counts as a sale.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    released_ms: Option<u64>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    missing: Vec<(ItemId, u32)>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    complete: Vec<ItemId>,
     /// The customer by whom a search finds it.
     pub customer: Option<CustomerId>,
 }
@@ -83,6 +96,7 @@ impl Entry {
         let is_erased = order.has_event(&EventKind::Erased);
         let payments = order.charges().into_iter().filter(|_| !is_erased).map(|charge| charge.payment.0.as_str());
         let references = payments.chain(order.tracking().map(Tracking::number)).filter_map(reference_list);
+        let is_releasable = is_releasable(order);
         let is_sale = order.counts_as_sale();
         let amounts = order.payable_amounts();
         let taxes = (is_sale && order.is_delivery()).then(|| order.taxes()).filter(|taxes| taxes.exemption.is_none());
@@ -103,6 +117,9 @@ impl Entry {
             gross_cents: amounts.total_cents(),
             written_off: written_off(order).filter(|_| is_sale).collect(),
             delivered: taxes.and_then(|taxes| Some((taxes.country?, amounts.net()))),
+            released_ms: order.release().map(|(at_ms, _)| at_ms),
+            missing: missing_lines(order).collect(),
+            complete: order.awaited_lines().iter().filter(|_| is_releasable).map(|line| line.item).collect(),
             customer: order.customer_id().filter(|_| !is_erased),
         }
     }
@@ -131,6 +148,13 @@ impl Entry {
             add(name, ALL_TIMES, self.kind, 1);
             add(name, slot, self.kind, 1);
         }
+        for (item, copies) in &self.missing {
+            add(MISSING, ALL_TIMES, item.0, i64::from(*copies));
+        }
+        for item in &self.complete {
+            add(COMPLETE, ALL_TIMES, item.0, 1);
+        }
+        let slot = signed(self.released_ms.unwrap_or(self.created_ms) / SLOT_MS);
         if !self.sold.is_empty() {
             add(SALES, slot, 0, 1);
             add(GROSS, slot, 0, signed(self.gross_cents));

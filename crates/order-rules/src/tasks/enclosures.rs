@@ -26,7 +26,8 @@ pub const fn is_carrier(mail: Mail) -> bool {
         | Mail::Paid(_)
         | Mail::Reversed(_)
         | Mail::Tracking(_)
-        | Mail::Reminder => false,
+        | Mail::Reminder
+        | Mail::Arrived => false,
     }
 }
 

@@ -42,9 +42,7 @@ impl Batch {
                 Ok(Adjusted::Before) | Err(_) => Vec::new(),
             };
             shelved.changed += u64::from(exists && !ops.is_empty());
-            for op in ops {
-                self.write(entry_writer, op);
-            }
+            self.write_each(entry_writer, ops);
             if !exists {
                 shelved.added += 1;
                 let delta = i64::try_from(units.unwrap_or(0)).unwrap_or(i64::MAX);

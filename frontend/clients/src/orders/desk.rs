@@ -15,6 +15,7 @@ use order_rules::listing::messages::{
 use order_rules::listing::{Count, DaySales};
 use order_rules::report::Period;
 use order_rules::search::CustomerTerms;
+use order_rules::waiting::Demand;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -38,6 +39,10 @@ impl Orders {
     /// Returns the sizes of the lists that have orders, by name.
     pub async fn counts(&self) -> Result<Reading<BTreeMap<String, Count>>, Problem> {
         self.read(paths::COUNT_ORDERS, &()).await
+    }
+
+    pub async fn demand(&self) -> Result<Reading<Demand>, Problem> {
+        self.read(paths::DEMAND, &()).await
     }
 
     /// Returns a page of the orders that a search finds.

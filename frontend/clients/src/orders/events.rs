@@ -7,6 +7,7 @@ use super::{OrderLookupError, Orders, PATIENT_TIMEOUT};
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::{Order, Receipt};
+use domain::waiting::WaitingAction;
 use domain::{Fulfilment, OperatorName, OrderNumber, Problem, ProblemKind};
 use order_rules::events::EventRequest;
 use order_rules::report::{Period, Report};
@@ -51,6 +52,16 @@ impl Orders {
     /// Cancels an order if its payment in advance is overdue, and returns it.
     pub async fn lapse_order(&self, number: OrderNumber) -> Result<Order, Problem> {
         self.at_first(&paths::order_lapse(number), &(), PATIENT_TIMEOUT).await
+    }
+
+    /// Fills or releases a waiting order. The returned order shows how far that got.
+    pub async fn serve_order(
+        &self,
+        number: OrderNumber,
+        action: WaitingAction,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
+        self.at_first(&paths::order_serve(number), &(action, by), PATIENT_TIMEOUT).await
     }
 
     /// Adds an event to an order.

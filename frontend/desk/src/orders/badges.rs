@@ -25,7 +25,7 @@ pub(crate) struct Badge {
 }
 
 impl Badge {
-    fn new(label: impl Into<String>, classes: &'static str) -> Self {
+    pub(crate) fn new(label: impl Into<String>, classes: &'static str) -> Self {
         Self { label: label.into(), classes, test_mark: None }
     }
 }
@@ -44,6 +44,7 @@ pub(crate) fn state_badge(texts: Texts, order: &Order) -> Badge {
         }
         Fulfilment::Packed if order.is_delivery() => (words.to_ship(), "badge state good half"),
         Fulfilment::Packed => (words.to_collect(), "badge state good half"),
+        Fulfilment::Placed if order.is_waiting() => (texts.desk_waiting().waiting(), "badge state wait"),
         Fulfilment::Placed if online_payment::is_awaited(order) => (words.on_hold(), "badge state"),
         Fulfilment::Placed if advance_payment::is_awaited(order) => (words.on_hold(), "badge state wait"),
         Fulfilment::Placed => (words.to_pack(), "badge state work"),
@@ -87,6 +88,9 @@ fn balance_badge(texts: Texts, order: &Order, settings: &ShopSettings) -> Badge 
     let words = texts.desk_badges();
     if order.is_counter_sale() {
         return Badge::new(if is_all_back(order) { words.nothing_due() } else { words.at_the_till() }, "badge");
+    }
+    if order.is_waiting() {
+        return Badge::new(texts.desk_waiting().not_due(), "badge");
     }
     if order.refund_due_cents() > 0 {
         return Badge::new(words.refund_due(), "badge bad");

@@ -5,6 +5,7 @@ use super::times::Times;
 use super::{online, payments, recipient, withdrawal};
 use domain::event::{Disposal, Event, EventKind, Mail, MailOutcome};
 use domain::order::Order;
+use domain::waiting::{Fill, WaitingStep};
 use domain::{Fulfilment, FulfilmentStep, ItemId, OperatorName};
 use order_rules::tasks::enclosures::enclosed;
 use order_rules::tasks::is_repeatable;
@@ -76,6 +77,21 @@ impl History<'_> {
             let what =
                 format!("{}: {} × {}", texts.desk_orders().cancelled(), order.cancelled_units(step), self.title(item));
             return self.entry(step.at_ms, what, [customer()]);
+        }
+        match step.waiting {
+            Some(WaitingStep::Fill(Fill { item, units, total, .. })) => {
+                let words = texts.desk_waiting();
+                let what = if units > 0 {
+                    words.filled(units, self.title(item))
+                } else {
+                    words.fill_corrected(total, self.title(item))
+                };
+                return self.entry(step.at_ms, what, []);
+            }
+            Some(WaitingStep::Release(_)) => {
+                return Entry { is_step: true, ..self.entry(step.at_ms, texts.waiting().books_here().into(), []) };
+            }
+            None => (),
         }
         let name = |by: &OperatorName| if by.is_anonymous() { customer() } else { by.to_string() };
         let what = step_name(texts, order, step.to).into();

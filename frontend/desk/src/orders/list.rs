@@ -204,6 +204,7 @@ const fn empty_text(texts: Texts, query: &ListQuery) -> FailureText {
         Tab::ToShip => words.none_to_ship(),
         Tab::ToCollect => words.none_to_collect(),
         Tab::OnHold => words.none_on_hold(),
+        Tab::Waiting => words.none_waiting(),
         Tab::Withdrawals => words.no_withdrawals(),
         Tab::ToDo(ToDo::UnevenPayment) => texts.desk_online().all_even(),
         Tab::All | Tab::Closed | Tab::State(_) | Tab::ToDo(_) => words.none_in_list(),

@@ -25,6 +25,7 @@ pub(crate) enum NextAction {
     Book(Direction),
     /// Nothing, until the customer has paid online.
     AwaitOnlinePayment,
+    AwaitBooks,
     /// Wait for the refund to the customer's card, or try it again.
     FollowRefund,
     Pack,
@@ -46,6 +47,7 @@ impl NextAction {
             _ if online_payment::is_paid_back(order) => Self::CancelPaidBack,
             (Fulfilment::Placed, _) => match prohibition(order, Fulfilment::Packed) {
                 None => Self::Pack,
+                Some(Prohibition::Waiting) => Self::AwaitBooks,
                 Some(Prohibition::UnpaidOnline) => Self::AwaitOnlinePayment,
                 Some(Prohibition::Unpaid) => Self::Book(Direction::Payment),
                 Some(_) => Self::Nothing,

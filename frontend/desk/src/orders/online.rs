@@ -125,6 +125,7 @@ pub(super) fn check_booking(texts: Texts, order: &Order, direction: Direction) -
         return Ok(());
     }
     Err(Rejection::conflict(match direction {
+        Direction::Payment if order.is_waiting() => texts.desk_waiting().takes_no_payment(),
         Direction::Payment => texts.desk_online().takes_no_payment(),
         Direction::Refund => texts.desk_online().takes_no_refund(),
     }))

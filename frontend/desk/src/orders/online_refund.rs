@@ -107,6 +107,7 @@ pub(super) fn after_cancellation(order: &Order) -> Option<u64> {
         at_ms: last_activity_ms(order),
         cancelled_line: None,
         remaining: 0,
+        waiting: None,
     });
     added_refund(order, &changed)
 }

@@ -73,13 +73,26 @@ pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<ProgressS
     let state = order.fulfilment();
     let packed = taken(Fulfilment::Packed).filter(|_| !order.is_counter_sale());
     let last = taken(state).filter(|_| state.next().is_empty());
-    let mut steps: Vec<ProgressStep> = [taken(Fulfilment::Placed), paid, packed, last].into_iter().flatten().collect();
+    let released = order.release().map(|(ms, _)| ProgressStep {
+        name: texts.waiting().books_here(),
+        detail: times.at(ms).shown,
+        status: StepStatus::Taken,
+    });
+    let mut steps: Vec<ProgressStep> =
+        [taken(Fulfilment::Placed), released, paid, packed, last].into_iter().flatten().collect();
 
     let current = |name, detail| ProgressStep { name, detail, status: StepStatus::Current };
     let to_come = |name| ProgressStep { name, detail: String::new(), status: StepStatus::ToCome };
     let leaving = step_name(texts, order, Fulfilment::Shipped);
     let awaited = if order.is_paid_online() { texts.desk_online().awaited() } else { texts.desk_payments().awaited() };
     match state {
+        Fulfilment::Placed if order.is_waiting() => {
+            steps.extend([
+                current(texts.waiting().state(), String::new()),
+                to_come(texts.desk_orders().packed()),
+                to_come(leaving),
+            ]);
+        }
         Fulfilment::Placed if advance_payment::is_awaited(order) => {
             steps.extend([current(awaited, String::new()), to_come(texts.desk_orders().packed()), to_come(leaving)]);
         }

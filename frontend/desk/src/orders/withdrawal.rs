@@ -192,6 +192,7 @@ mod tests {
     fn staff_read_why_a_withdrawal_may_be_late() {
         let order: Order = serde_json::from_str(ORDER).expect("an order");
         let line = OrderLine {
+            whereabouts: None,
             item: ItemId(1),
             title: "Emma".into(),
             quantity: 3,

@@ -14,6 +14,7 @@ pub(crate) fn heading(texts: Texts, tab: Tab) -> &'static str {
         Tab::ToCollect => texts.desk_badges().to_collect(),
         Tab::OnHold => texts.desk_badges().on_hold(),
         Tab::Withdrawals | Tab::ToDo(ToDo::Withdrawal) => texts.desk_lists().withdrawals(),
+        Tab::Waiting => texts.desk_waiting().waiting(),
         Tab::Closed => texts.desk_lists().closed(),
         Tab::State(Fulfilment::Placed) => texts.desk_lists().not_packed(),
         Tab::State(Fulfilment::Packed) => texts.desk_lists().packed(),
@@ -41,7 +42,9 @@ pub(crate) fn href(tab: Tab) -> String {
 pub(super) fn parameter(tab: Tab) -> Option<(&'static str, &'static str)> {
     let name = match tab {
         Tab::All => return None,
-        Tab::ToPack | Tab::ToShip | Tab::ToCollect | Tab::OnHold | Tab::Withdrawals | Tab::Closed => "tab",
+        Tab::ToPack | Tab::ToShip | Tab::ToCollect | Tab::OnHold | Tab::Waiting | Tab::Withdrawals | Tab::Closed => {
+            "tab"
+        }
         Tab::State(_) => "state",
         Tab::ToDo(_) => "to_do",
     };

@@ -14,6 +14,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(scan::set_aside::show)
             .post(scan::set_aside::submit)
             .example("token=x&entry=x"),
+        page_at(scan::new_title::PATH)
+            .read(scan::new_title::show)
+            .post(scan::new_title::submit)
+            .example("token=x&isbn=9780306406157&title=&price=9"),
         page_at("/desk/scan/phone")
             .read(scan::phone::show)
             .post(scan::phone::place)

@@ -1,6 +1,7 @@
 //! The fields of the scanning page. This module does no I/O.
 
-use super::list::{Article, Mode, ScanLine};
+use super::line::{Article, ScanLine};
+use super::list::Mode;
 use domain::{IdempotencyKey, ItemId, OrderNumber, Problem};
 
 /// Maximum scans of a request. The script sends those that have queued up together.

@@ -3,18 +3,17 @@
 //! The shop stores no list. What a list books follows from its text alone, never from the present stock, so that the same form
 //! always asks for the same thing.
 
-use super::code::is_keepable;
+use super::line::{Article, ScanLine};
 use domain::order::Order;
 use domain::sale::{Basket, Line};
-use domain::{IdempotencyKey, ItemId, NotValid, Quantity};
+use domain::{IdempotencyKey, ItemId, ItemState, NotValid, Quantity};
 use shop::counter::{MAX_COPIES, MAX_RECEIVED_TITLES};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
-use std::str::FromStr;
 
 /// Maximum titles of a count. The browser sends the whole list with every scan.
 pub(super) const MAX_COUNTED_TITLES: usize = 5_000;
-const INVALID: NotValid = NotValid("this is not a list of scanned books");
+pub(super) const INVALID: NotValid = NotValid("this is not a list of scanned books");
 
 /// What a list is for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -67,77 +66,6 @@ impl Mode {
     }
 }
 
-/// What a line is about.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Article {
-    Book(ItemId),
-    /// A code that no book had.
-    Unknown(String),
-}
-
-/// `12`, or `?9780306406157`.
-impl fmt::Display for Article {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Book(item) => write!(to, "{item}"),
-            Self::Unknown(code) => write!(to, "?{code}"),
-        }
-    }
-}
-
-impl FromStr for Article {
-    type Err = NotValid;
-    fn from_str(text: &str) -> Result<Self, NotValid> {
-        match text.strip_prefix('?') {
-            Some(code) if is_keepable(code) => Ok(Self::Unknown(code.into())),
-            Some(_) => Err(INVALID),
-            None => text.parse().map(Self::Book),
-        }
-    }
-}
-
-/// The scanned copies of one article.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct ScanLine {
-    pub(super) article: Article,
-    pub(super) copies: u32,
-    /// For a sale, the copies for sale that the page showed. For a count, the expected copies at the first scan.
-    pub(super) stock: Option<u64>,
-}
-
-impl ScanLine {
-    pub(super) const fn item(&self) -> Option<ItemId> {
-        match self.article {
-            Article::Book(item) => Some(item),
-            Article::Unknown(_) => None,
-        }
-    }
-
-    /// The copies that a sale includes. The others are refused.
-    pub(super) fn sellable(&self) -> u32 {
-        let stock = self.stock.map_or(u32::MAX, |stock| u32::try_from(stock).unwrap_or(u32::MAX));
-        if self.item().is_some() { self.copies.min(stock) } else { 0 }
-    }
-}
-
-/// Copies, stock and article: `2:5:12`, or `1::?9780306406157`.
-impl fmt::Display for ScanLine {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let stock = self.stock.map(|stock| stock.to_string()).unwrap_or_default();
-        write!(to, "{}:{stock}:{}", self.copies, self.article)
-    }
-}
-
-impl FromStr for ScanLine {
-    type Err = NotValid;
-    fn from_str(text: &str) -> Result<Self, NotValid> {
-        let (copies, rest) = text.split_once(':').ok_or(INVALID)?;
-        let (stock, article) = rest.split_once(':').ok_or(INVALID)?;
-        let stock = if stock.is_empty() { None } else { Some(stock.parse().map_err(|_| INVALID)?) };
-        Ok(Self { article: article.parse()?, copies: copies.parse().map_err(|_| INVALID)?, stock })
-    }
-}
-
 /// Why a list does not take a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ListError {
@@ -178,7 +106,10 @@ impl ScanList {
         let copies = u32::from(!mode.is_count())..=mode.max_copies();
         let is_valid = articles.len() == lines.len()
             && (1..=mode.max_lines()).contains(&lines.len())
-            && lines.iter().all(|line| copies.contains(&line.copies));
+            && lines.iter().all(|line| copies.contains(&line.copies))
+            && lines
+                .iter()
+                .all(|line| (!line.waits || mode == Mode::Phone) && (line.claims.is_empty() || mode == Mode::Receive));
         if is_valid { Ok(Self { mode, key: key.parse()?, is_sent, lines }) } else { Err(INVALID) }
     }
 
@@ -190,12 +121,25 @@ impl ScanList {
         self.lines.iter().filter_map(ScanLine::item).collect()
     }
 
+    pub(super) fn copies_by_book(&self) -> BTreeMap<ItemId, u32> {
+        self.lines.iter().filter_map(|line| Some((line.item()?, line.copies))).collect()
+    }
+
+    /// Lets the line of a customer's order wait if the shop lacks copies, and can get them. Returns whether it waits.
+    pub(super) fn decide_wait(&mut self, book: &ItemState) -> bool {
+        let can_wait = self.mode == Mode::Phone && book.can_be_reordered();
+        let Some(line) = self.lines.iter_mut().find(|line| line.item() == Some(book.id)) else { return false };
+        line.waits = can_wait && line.stock.is_some_and(|stock| stock < line.copies.into());
+        line.waits
+    }
+
     /// Adds copies, and moves their line to the top. A line that exists keeps its `stock`.
     pub(super) fn add(&mut self, mut line: ScanLine) -> Result<(), ListError> {
         let position = self.lines.iter().position(|other| other.article == line.article);
         if let Some(earlier) = position.map(|position| &self.lines[position]) {
             line.copies = line.copies.saturating_add(earlier.copies);
             line.stock = earlier.stock.or(line.stock);
+            line.claims.clone_from(&earlier.claims);
         }
         self.check_copies(line.copies)?;
         match position {
@@ -225,7 +169,7 @@ impl ScanList {
         if copies == 0 && !self.mode.is_count() {
             self.lines.remove(position);
         } else {
-            self.lines[position].copies = copies;
+            self.lines[position].set_copies(copies);
         }
         Ok(())
     }

@@ -2,7 +2,8 @@
 
 use super::Visit;
 use super::code::{is_keepable, to_keep};
-use super::list::{Article, ListError, Mode, ScanLine};
+use super::line::{Article, ScanLine};
+use super::list::{ListError, Mode};
 use super::offers::Meaning;
 use super::page::{Choice, Report};
 use actix_web::http::StatusCode;
@@ -59,7 +60,7 @@ impl Visit<'_> {
                 return None;
             }
             let stock = visit.stock_of(item).await.ok()??;
-            Some((line.article, ScanLine { article: Article::Book(item), copies: line.copies, stock: Some(stock) }))
+            Some((line.article, ScanLine::new(Article::Book(item), line.copies, Some(stock))))
         };
         let unknown = visit.list.lines.iter().filter(|line| line.item().is_none()).cloned();
         let found: Vec<_> = futures::stream::iter(unknown.map(identify)).buffered(CONCURRENT_LOOKUPS).collect().await;
@@ -85,9 +86,7 @@ impl Visit<'_> {
             Meaning::Choice(_) => {
                 let words = self.texts.used_books();
                 self.report = Report::problem(StatusCode::OK, words.which_copy(), words.choose_on_list());
-                self.change(|list| {
-                    list.add(ScanLine { article: Article::Unknown(code.to_string()), copies: 1, stock: None })
-                });
+                self.change(|list| list.add(ScanLine::new(Article::Unknown(code.to_string()), 1, None)));
                 return Ok(());
             }
             Meaning::OnlyUsed | Meaning::Unknown => {}
@@ -96,9 +95,7 @@ impl Visit<'_> {
         if code.has_other_layout() {
             self.report = Report::problem(StatusCode::OK, texts.nothing_found(), texts.other_layout());
             if is_keepable(code.text()) {
-                self.change(|list| {
-                    list.add(ScanLine { article: Article::Unknown(code.text().into()), copies: 1, stock: None })
-                });
+                self.change(|list| list.add(ScanLine::new(Article::Unknown(code.text().into()), 1, None)));
             }
             return Ok(());
         }
@@ -107,7 +104,7 @@ impl Visit<'_> {
         }
         if let Some(code) = to_keep(code) {
             self.report = Report::problem(StatusCode::OK, texts.scan_unknown(), texts.keep_scanning(&code));
-            self.change(|list| list.add(ScanLine { article: Article::Unknown(code), copies: 1, stock: None }));
+            self.change(|list| list.add(ScanLine::new(Article::Unknown(code), 1, None)));
         } else {
             self.report = Report::problem(StatusCode::OK, texts.nothing_found(), texts.try_other_words(typed.trim()));
         }
@@ -128,19 +125,20 @@ impl Visit<'_> {
             return Ok(());
         };
         let copies = self.list.line(&article).map_or(0, |line| u64::from(line.copies)) + u64::from(added);
-        let is_refused = self.list.mode.is_sale() && (copies > stock || self.is_archived(item).await);
+        let is_refused = self.list.mode.is_sale() && self.refuses(item, copies > stock).await;
         self.report = if is_refused {
             Report::problem(StatusCode::OK, texts.scan_refused(), texts.keep_scanning(title))
         } else {
             Report::success(texts.added(), texts.on_list(copies, title))
         };
-        self.change(|list| list.add(ScanLine { article, copies: added, stock: Some(stock) }));
+        self.change(|list| list.add(ScanLine::new(article, added, Some(stock))));
         Ok(())
     }
 
-    async fn is_archived(&self, item: ItemId) -> bool {
-        let book = self.shop.browse.book(item, &Seen::default()).await;
-        book.is_ok_and(|found| found.value.state().is_archived())
+    async fn refuses(&self, item: ItemId, lacks_copies: bool) -> bool {
+        let Some(book) = self.book(Some(item)).await else { return lacks_copies };
+        let can_wait = self.list.mode == Mode::Phone && book.state().can_be_reordered();
+        !can_wait && (lacks_copies || book.state().is_archived())
     }
 
     /// Offers the books with these words, and returns whether there are any.

@@ -1,7 +1,8 @@
 //! Scans of an ISBN that has several offers. A scan that needs a choice stays on the list as its code, so staff can keep scanning.
 
 use super::Visit;
-use super::list::{Article, Mode};
+use super::line::Article;
+use super::list::Mode;
 use super::page::Button;
 use super::row::{Advice, Row};
 use domain::{ItemId, ItemState, Problem, offers};
@@ -11,7 +12,7 @@ use wire::book::CodeMatch;
 pub(super) enum Meaning {
     Book(ItemId),
     Choice(Vec<ItemState>),
-    /// A delivery has an ISBN of which the shop has no new book.
+    /// A delivery or an order has an ISBN of which the shop has no new book.
     OnlyUsed,
     Unknown,
 }
@@ -34,7 +35,18 @@ impl Visit<'_> {
                     None => Meaning::Choice(new),
                 })
             }
-            Mode::HandOver | Mode::Count | Mode::Phone => {
+            Mode::Phone => {
+                let stocked = self.shop.counter.stocked_offers(&items).await?;
+                let new = offers::new_book(stocked.iter().map(|offer| &offer.book)).map(|book| book.id);
+                let wanted = stocked.into_iter().filter(|offer| offer.copies > 0 || Some(offer.book.id) == new);
+                let books: Vec<ItemState> = wanted.map(|offer| offer.book).collect();
+                Ok(match &books[..] {
+                    [] => Meaning::OnlyUsed,
+                    [book] => Meaning::Book(book.id),
+                    _ => Meaning::Choice(books),
+                })
+            }
+            Mode::HandOver | Mode::Count => {
                 let stocked = self.shop.counter.stocked_offers(&items).await?;
                 let choice = || Meaning::Choice(offers::candidates(&stocked).cloned().collect());
                 Ok(offers::copy_in_hand(&stocked).map_or_else(choice, Meaning::Book))

@@ -1,7 +1,8 @@
 //! The scanning page: the result of the last request, a part of the list, and the button that books it.
 
 use super::Visit;
-use super::list::{Article, Mode, ScanLine};
+use super::line::{Article, ScanLine};
+use super::list::Mode;
 use super::row::{Caption, Row, is_outdated, numbers};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::HttpResponse;
@@ -68,6 +69,8 @@ pub(super) struct Report {
     pub(super) link: Option<Link>,
     pub(super) button: Option<Button>,
     pub(super) choices: Vec<Choice>,
+    /// For each copy that has just been given to an order: what to do with it, and its title.
+    pub(super) asides: Vec<(String, String)>,
     /// The lines that the catalog has just refused.
     pub(super) shortfalls: Vec<Shortfall>,
     /// A scan that stays in the field.
@@ -160,6 +163,7 @@ impl Visit<'_> {
     pub(super) async fn render(mut self) -> HttpResponse {
         let mode = self.list.mode;
         self.view.is_review &= mode.is_count() && !self.list.is_sent;
+        self.assign_new_copies().await;
         let shelves = self.read_shelves().await;
         if mode.is_sale() && !self.list.is_sent {
             self.refresh_sale(&shelves).await;
@@ -229,7 +233,10 @@ impl Visit<'_> {
         let for_sale = |((item, shelf), book): ((&ItemId, &ShelfStock), Option<Arc<Book>>)| {
             (*item, if book.is_some_and(|book| book.state().is_archived()) { 0 } else { shelf.for_sale })
         };
-        self.note_stock(shelves.iter().zip(books).map(for_sale));
+        self.note_stock(shelves.iter().zip(books.clone()).map(for_sale));
+        for book in books.iter().flatten() {
+            self.list.decide_wait(book.state());
+        }
     }
 
     /// Returns the heading of the list, and the text for one without rows.
@@ -277,7 +284,9 @@ impl Visit<'_> {
         }
         let items = self.texts.checkout().items().format(copies);
         let sets_aside = self.list.lines.iter().any(|line| self.code_to_set_aside(line).is_some());
+        let claimed: u64 = self.list.lines.iter().map(|line| u64::from(line.claimed())).sum();
         let lead = match left_out {
+            0 if claimed > 0 => self.texts.desk_waiting().aside_and_shelf(claimed, copies.saturating_sub(claimed)),
             0 => String::new(),
             _ if sets_aside => texts.will_set_aside().into(),
             _ if self.list.mode.is_sale() => texts.refused_left_out(left_out),
@@ -286,6 +295,11 @@ impl Visit<'_> {
         let (hint, button, is_ready) = match self.list.mode {
             Mode::HandOver => (texts.no_money(), book(texts.hand_over_items(items)), copies > 0),
             Mode::Receive if copies == 0 && sets_aside => ("", book(texts.send_aside().into()), true),
+            Mode::Receive if claimed > 0 => {
+                let hint =
+                    self.shop.settings.current().sender().map_or("", |_| self.texts.desk_waiting().mail_follows());
+                (hint, book(texts.receive_items(items)), true)
+            }
             Mode::Receive => (texts.receive_effect(), book(texts.receive_items(items)), copies > 0),
             Mode::Phone => (texts.phone_next(), book(texts.enter_customer().into()), copies > 0),
             Mode::Count if self.view.is_review => {
@@ -312,7 +326,7 @@ impl Visit<'_> {
             title: self.texts.offer_title(book),
             numbers: numbers(self, book),
             expected: self.expected_copies(*shelf),
-            line: ScanLine { article: Article::Book(book.id), copies: 0, stock: Some(shelf.copies()) }.to_string(),
+            line: ScanLine::new(Article::Book(book.id), 0, Some(shelf.copies())).to_string(),
         });
         let rows: Vec<UnscannedRow> = rows.collect();
         let mut buttons = Vec::new();

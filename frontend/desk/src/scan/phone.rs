@@ -1,5 +1,6 @@
-//! `/desk/scan/phone`: the customer of an order by phone, and its total. The form has the checkout's fields and its script.
+//! `/desk/scan/phone`: the customer of an order that staff enter, and its total. The form has the checkout's fields and its script.
 
+use super::line::ScanLine;
 use super::list::{Mode, ScanList};
 use super::{encode, parse_list};
 use crate::access::{Seller, SellerForm};
@@ -11,6 +12,7 @@ use askama::Template;
 use domain::billing::Amounts;
 use domain::customer::{Country, Handover, Payment};
 use domain::sale::{Basket, Refused};
+use domain::waiting::{AwaitedLine, Expectation};
 use domain::{OrderNumber, Problem};
 use pricing::Destination;
 use public_api::customer::Customer;
@@ -56,10 +58,17 @@ struct PhonePage {
     /// The value and the name of each way to pay, and whether it is chosen.
     payments: Vec<(&'static str, &'static str, bool)>,
     extras: Fields,
-    /// The copies, the title and the price of each line.
-    lines: Vec<(u32, String, String)>,
+
+    lines: Vec<SummaryLine>,
     /// The total in cents, with its rows; `None` if a price is not known.
     total: Option<(u64, Totals)>,
+}
+
+struct SummaryLine {
+    copies: u32,
+    title: String,
+    price: String,
+    expectation: Option<Expectation>,
 }
 
 /// The fields besides those of the customer.
@@ -141,7 +150,8 @@ impl<'a> PhoneOrder<'a> {
 
     async fn place(&mut self, basket: Basket) -> Result<OrderNumber, (StatusCode, Vec<Error>)> {
         let texts = self.texts.desk_scan();
-        let recipient = self.recipient().map_err(|errors| (StatusCode::UNPROCESSABLE_ENTITY, errors))?;
+        let mut recipient = self.recipient().map_err(|errors| (StatusCode::UNPROCESSABLE_ENTITY, errors))?;
+        recipient.awaited = self.awaited();
         let result = match self.form.amount.parse() {
             Ok(cents) => self.shop.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,
             Err(_) => Ok(None),
@@ -151,11 +161,22 @@ impl<'a> PhoneOrder<'a> {
             Ok(None) => (StatusCode::CONFLICT, texts.check_total().into()),
             Err(PurchaseError::Refused(Refused::Short { lines })) => {
                 let mut titles = Vec::new();
+                let mut do_all_wait = true;
                 for line in lines {
                     self.list.set_stock(line.item, line.left.unwrap_or(0));
+                    let book = self.shop.browse.book(line.item, &Seen::default()).await;
+                    do_all_wait &= book.is_ok_and(|found| self.list.decide_wait(found.value.state()));
                     titles.push(title_of(self.shop, self.texts, line.item).await);
                 }
-                (StatusCode::CONFLICT, texts.sold_meanwhile(titles.join("; ")))
+                let titles = titles.join("; ");
+                (
+                    StatusCode::CONFLICT,
+                    if do_all_wait {
+                        self.texts.desk_waiting().waits_now(titles)
+                    } else {
+                        texts.sold_meanwhile(titles)
+                    },
+                )
             }
             Err(PurchaseError::Refused(Refused::OtherBasket { .. })) => {
                 self.list.key = derived_key(&self.list.key, "again");
@@ -164,6 +185,11 @@ impl<'a> PhoneOrder<'a> {
             Err(_) => (StatusCode::SERVICE_UNAVAILABLE, texts.order_again().into()),
         };
         Err((status, vec![Error::in_field("", reason)]))
+    }
+
+    fn awaited(&self) -> Vec<AwaitedLine> {
+        let items = self.list.lines.iter().filter(|line| line.waits).filter_map(ScanLine::item);
+        items.map(|item| AwaitedLine { item, expectation: Expectation::NoDate }).collect()
     }
 
     fn recipient(&self) -> Result<Recipient, Vec<Error>> {
@@ -211,13 +237,20 @@ impl<'a> PhoneOrder<'a> {
     }
 
     /// Returns the lines of the page, and the amounts of the order.
-    async fn quote(&self) -> Option<(Vec<(u32, String, String)>, Amounts)> {
+    async fn quote(&self) -> Option<(Vec<SummaryLine>, Amounts)> {
         let (basket, currency) = (self.list.basket()?, &self.shop.currency);
         let quoted = self.shop.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
+        let awaited = self.awaited();
         let mut lines = Vec::new();
         for line in quoted.iter().map(|quote| quote.line) {
             let (copies, title) = (line.quantity.units(), title_of(self.shop, self.texts, line.item).await);
-            lines.push((copies, title, self.texts.money(line.cost.times(copies), currency)));
+            let expectation = awaited.iter().find(|awaited| awaited.item == line.item).map(|line| line.expectation);
+            lines.push(SummaryLine {
+                copies,
+                title,
+                price: self.texts.money(line.cost.times(copies), currency),
+                expectation,
+            });
         }
         Some((
             lines,

@@ -1,11 +1,14 @@
 //! A line of the list as the page shows it: the book, what the stock says about it, and the way out of a refusal.
 
-use super::list::{Article, Mode, ScanLine};
+use super::line::{Article, ScanLine};
+use super::list::Mode;
 use super::offers::Meaning;
 use super::page::{Button, Link};
 use super::{Visit, encode, fresh_key, href};
 use crate::access::role;
+use crate::scan::claims::ClaimRow;
 use domain::code::Code;
+use domain::waiting::Expectation;
 use domain::{Fulfilment, Isbn, ItemId, ItemState};
 use shop::accounts::staff::Role;
 use shop::browse::Book;
@@ -65,6 +68,9 @@ pub(super) struct Row {
     pub(super) copies: u32,
     /// What the stock says, in a few words.
     pub(super) stock: String,
+    /// A second line about the stock. With it, the first one stands out.
+    pub(super) remark: String,
+    pub(super) claims: Vec<ClaimRow>,
     /// Whether staff have to look at it.
     pub(super) is_marked: bool,
     /// Whether it has no field for its copies, because none of them can be booked.
@@ -100,6 +106,12 @@ impl Visit<'_> {
         }
         let is_archived = book.is_some_and(|book| book.state().is_archived());
         let row = match (self.list.mode, standing) {
+            _ if !line.claims.is_empty() => self.claimed_row(item, line, row).await,
+            _ if line.waits => Row {
+                stock: self.texts.desk_waiting().to_be_ordered().into(),
+                remark: self.texts.wait_date(Expectation::NoDate),
+                ..row
+            },
             (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row).await,
             (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, standing, row).await,
             (Mode::Receive, Some(standing)) => {
@@ -139,6 +151,10 @@ impl Visit<'_> {
             advice.text = texts.misread().into();
         } else if Code::read(code).has_other_layout() {
             advice.text = texts.other_layout().into();
+        } else if self.list.mode == Mode::Phone && is_isbn {
+            advice.text = self.texts.desk_waiting().enter_hint().into();
+            let label = self.texts.desk_waiting().enter_title().into();
+            advice.links.push(Link { href: super::new_title::href(code, &self.list), label, new_tab: false });
         } else if may_enter {
             advice.text = texts.enter_hint().into();
             advice.links.push(self.link_to_new_book(if is_isbn { "isbn" } else { "sku" }, code));

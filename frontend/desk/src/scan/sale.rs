@@ -1,7 +1,7 @@
 //! Hands over the books of a list, and takes that back.
 
 use super::Visit;
-use super::list::{Article, ScanLine};
+use super::line::{Article, ScanLine};
 use super::page::{Button, Link, Report};
 use actix_web::http::StatusCode;
 use domain::order::Order;
@@ -116,10 +116,8 @@ impl Visit<'_> {
             Ok(order) => {
                 // The list of the next customer stays as it is.
                 if self.list.basket().is_none() {
-                    let line = |line: &SoldLine| ScanLine {
-                        article: Article::Book(line.item),
-                        copies: line.quantity.units(),
-                        stock: Some(line.quantity.into()),
+                    let line = |line: &SoldLine| {
+                        ScanLine::new(Article::Book(line.item), line.quantity.units(), Some(line.quantity.into()))
                     };
                     order.lines.iter().rev().map(line).for_each(|line| self.change(|list| list.add(line)));
                 }

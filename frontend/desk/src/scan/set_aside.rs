@@ -1,6 +1,7 @@
 //! `/desk/scan/set-aside`: the unknown books of sellers' deliveries. An administrator enters each, and anyone receives it.
 
-use super::list::{Article, Mode, ScanLine};
+use super::line::{Article, ScanLine};
+use super::list::Mode;
 use super::{Visit, encode};
 use crate::access::{Seller, SellerForm, role};
 use crate::page::{DeskFrame, Notice, Section, frame};

@@ -1,12 +1,13 @@
 //! Books a list as a delivery or as a count. Each title is booked by itself, and leaves the list when it is.
 
 use super::Visit;
-use super::list::{ScanLine, ScanList};
+use super::line::ScanLine;
+use super::list::ScanList;
 use super::page::{Button, Link, Report};
 use actix_web::http::StatusCode;
 use domain::ItemId;
 use futures::future::join_all;
-use shop::counter::derived_key;
+use shop::counter::{DeliveredTitle, derived_key};
 use std::collections::{BTreeMap, BTreeSet};
 use web::page::title_of;
 use wire::count::{BookCount, CountOutcome};
@@ -16,7 +17,10 @@ const MAX_NAMED_TITLES: usize = 10;
 
 impl Visit<'_> {
     pub(super) async fn receive(&mut self) {
-        let lines = copies_by_book(&self.list);
+        let title = |line: &ScanLine| {
+            Some((line.item()?, DeliveredTitle { for_shelf: line.for_shelf(), claims: line.claims.clone() }))
+        };
+        let lines: BTreeMap<_, _> = self.list.lines.iter().filter_map(title).collect();
         let texts = self.texts.desk_scan();
         let aside = self.set_unknown_aside().await;
         let remark = match aside {
@@ -25,11 +29,13 @@ impl Visit<'_> {
             Ok(copies) => Some(texts.were_set_aside(copies)),
             Err(_) => Some(texts.not_set_aside().into()),
         };
-        let results = self.shop.counter.receive(&self.list.key, &lines, self.session.who()).await;
+        let results = self.shop.counter.receive_with_claims(&self.list.key, &lines, self.session.who()).await;
         let (mut booked, mut rejected, mut waiting) = (BTreeSet::new(), Vec::new(), 0);
+        let mut claims = Vec::new();
         for (item, result) in results {
             match result {
-                Ok(_) => {
+                Ok(outcomes) => {
+                    claims.extend(outcomes.into_iter().map(|outcome| (item, outcome)));
                     booked.insert(item);
                 }
                 // The key was used for another number of copies, or the book is gone. No repetition changes that.
@@ -45,17 +51,19 @@ impl Visit<'_> {
 
         let received = texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64));
         let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();
+        sentences.extend(self.describe_claims(&claims));
         if !rejected.is_empty() {
             sentences.push(texts.received_before(self.name_titles(&rejected).await));
         }
         self.report = self.summary(texts.received(), sentences, waiting);
-        self.report.is_problem |= !rejected.is_empty() || aside.is_err();
+        self.report.is_problem |=
+            !rejected.is_empty() || aside.is_err() || claims.iter().any(|(_, outcome)| outcome.surplus > 0);
         self.report.link = aside.is_ok_and(|copies| copies > 0).then(|| Link {
             href: super::set_aside::PATH.into(),
             label: texts.show_aside().into(),
             new_tab: false,
         });
-        if waiting == 0 && !delivery.lines.is_empty() {
+        if waiting == 0 && delivery.lines.iter().any(|line| line.for_shelf() > 0) {
             let value = format!("undo-receipt {delivery}");
             self.report.button = Some(Button { value, label: texts.undo().into() });
         }
@@ -64,13 +72,20 @@ impl Visit<'_> {
     /// Takes a delivery back, and puts its books on the list again so that staff can correct it.
     pub(super) async fn undo_receipt(&mut self, mut delivery: ScanList) {
         let texts = self.texts.desk_scan();
-        let lines = copies_by_book(&delivery);
+        let has_claims = delivery.lines.iter().any(|line| !line.claims.is_empty());
+        let shelved =
+            delivery.lines.iter().map(|line| ScanLine::new(line.article.clone(), line.for_shelf(), line.stock));
+        delivery.lines = shelved.filter(|line| line.copies > 0).collect();
+        let lines = delivery.copies_by_book();
         let results = self.shop.counter.undo_receipt(&delivery.key, &lines, self.session.who()).await;
         let failed: Vec<ItemId> = results.iter().filter(|(_, result)| result.is_err()).map(|(item, _)| *item).collect();
         if self.list.lines.is_empty() {
             self.list.key = derived_key(&delivery.key, "again");
         }
         self.report = Report::success(texts.undone(), texts.receipt_undone());
+        if has_claims {
+            self.report.text = format!("{} {}", self.report.text, self.texts.desk_waiting().undo_spares());
+        }
         let has_failed = |line: &ScanLine| line.item().is_some_and(|item| failed.contains(&item));
         for line in delivery.lines.iter().rev().filter(|line| !has_failed(line)) {
             self.change(|list| list.add(line.clone()));
@@ -149,8 +164,4 @@ impl Visit<'_> {
             more => self.texts.desk_scan().and_more(titles, more),
         }
     }
-}
-
-fn copies_by_book(list: &ScanList) -> BTreeMap<ItemId, u32> {
-    list.lines.iter().filter_map(|line| Some((line.item()?, line.copies))).collect()
 }

@@ -69,12 +69,17 @@ impl Work {
         let others = ToDo::ALL.into_iter().filter(|to_do| is_listed_apart(*to_do) && lists.size(Tab::ToDo(*to_do)) > 0);
         let rows = OrderRow::all(shop, texts, &oldest.orders).await;
         let waiting = rows.into_iter().zip(&oldest.orders).map(|(row, listed)| {
-            let minutes = minutes_since(listed.order.created_ms);
+            let minutes = minutes_since(listed.order.complete_ms());
             WaitingOrder { row, waited: waited(texts, minutes), is_late: minutes >= LATE_HOURS * 60 }
         });
         Ok(Self {
             tiles: TILES.map(list).into(),
-            others: others.map(Tab::ToDo).map(list).collect(),
+            others: Some(Tab::Waiting)
+                .filter(|tab| lists.size(*tab) > 0)
+                .into_iter()
+                .chain(others.map(Tab::ToDo))
+                .map(list)
+                .collect(),
             oldest: waiting.collect(),
             to_pack: (work_lists::href(Tab::ToPack), texts.number(oldest.total)),
             has_waiting_mails: has_orders(ToDo::WaitingMail),

@@ -1,7 +1,7 @@
 //! Parses the texts of the form.
 
 use super::{BookForm, CARDS, fingerprint, is_required};
-use crate::book_price::parse_price;
+use desk::price::parse_price;
 use domain::code::Code;
 use domain::{BookField, Condition, OperatorName};
 use web::form_error::Error;

@@ -48,16 +48,23 @@ impl Counter {
         lines: &BTreeMap<ItemId, u32>,
         by: &OperatorName,
     ) -> BTreeMap<ItemId, Result<ItemState, Problem>> {
-        let receive = async |item, copies| {
-            let book = self.add_delivered(key, item, copies, by).await?;
-            if !book.is_archived() {
-                return Ok(book);
-            }
-            self.inventory.bring_back(item, by).await?;
-            // The repetition adds nothing, and returns the book as its home has it now.
-            self.add_delivered(key, item, copies, by).await
-        };
-        self.for_each_title(lines, receive).await
+        self.for_each_title(lines, async |item, copies| self.receive_title(key, item, copies, by).await).await
+    }
+
+    pub(super) async fn receive_title(
+        &self,
+        key: &IdempotencyKey,
+        item: ItemId,
+        copies: u32,
+        by: &OperatorName,
+    ) -> Result<ItemState, Problem> {
+        let book = self.add_delivered(key, item, copies, by).await?;
+        if !book.is_archived() {
+            return Ok(book);
+        }
+        self.inventory.bring_back(item, by).await?;
+        // The repetition adds nothing, and returns the book as its home has it now.
+        self.add_delivered(key, item, copies, by).await
     }
 
     /// Takes back the delivery that was received with this key and these lines. A repetition changes nothing.
@@ -87,11 +94,11 @@ impl Counter {
         self.inventory.add_units(item, copies.into(), Some(&key), by).await
     }
 
-    async fn for_each_title(
+    pub(super) async fn for_each_title<T>(
         &self,
         lines: &BTreeMap<ItemId, u32>,
-        change: impl AsyncFn(ItemId, u32) -> Result<ItemState, Problem>,
-    ) -> BTreeMap<ItemId, Result<ItemState, Problem>> {
+        change: impl AsyncFn(ItemId, u32) -> Result<T, Problem>,
+    ) -> BTreeMap<ItemId, Result<T, Problem>> {
         let began = Instant::now();
         let change = &change;
         let in_time = |(&item, &copies): (&ItemId, &u32)| async move {

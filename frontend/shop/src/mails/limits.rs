@@ -69,7 +69,8 @@ impl RecipientLimits {
 const fn is_counted(mail: Mail) -> bool {
     match mail {
         Mail::Received | Mail::Changed(_) | Mail::Cancelled | Mail::Lapsed | Mail::Withdrawn(_) => true,
-        Mail::Ready
+        Mail::Arrived
+        | Mail::Ready
         | Mail::Sent
         | Mail::Paid(_)
         | Mail::Reversed(_)

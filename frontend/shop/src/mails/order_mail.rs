@@ -8,6 +8,7 @@ use crate::orders::progress::online;
 use crate::orders::{document_text, progress};
 use crate::settings::{Setting, ShopSettings, legal_text};
 use crate::totals::Totals;
+use domain::ItemId;
 use domain::billing::Document;
 use domain::booking::Method;
 use domain::calendar::Zone;
@@ -25,6 +26,7 @@ pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &
     match mail {
         Mail::Received => ("received", texts.mails().received_subject(), texts.mails().received_text()),
         Mail::Changed(_) => ("changed", texts.mails().changed_subject(), texts.mails().changed_text()),
+        Mail::Arrived => ("arrived", texts.waiting().arrived_subject(), texts.waiting().arrived_text()),
         Mail::Ready => ("ready", texts.mails().ready_subject(), texts.mails().ready_text()),
         Mail::Sent => ("sent", texts.mails().sent_subject(), texts.mails().sent_text()),
         Mail::Cancelled => ("cancelled", texts.mails().cancelled_subject(), texts.mails().cancelled_text()),
@@ -53,6 +55,11 @@ impl<'a> Opening<'a> {
     fn new(settings: &'a ShopSettings, texts: Texts, order: &Order, mail: Mail) -> Self {
         let (name, subject, default) = wording(texts, mail);
         let words = texts.payments();
+        let subject = if mail == Mail::Arrived && progress::awaits_payment(order) {
+            texts.waiting().pay_subject()
+        } else {
+            subject
+        };
         let is_payable = online::invites_payment(order);
         let button = if is_payable { words.pay_now() } else { texts.mails().order_link() };
         let is_unpaid = order.is_paid_online() && order.charges().is_empty();
@@ -63,8 +70,12 @@ impl<'a> Opening<'a> {
                 .any(|one| one.booking.before == before && one.booking.method == Some(Method::Online))
         };
         match mail {
-            Mail::Received if is_payable => Self { subject: words.unpaid_subject(), text: words.unpaid_text(), button },
-            Mail::Received if is_unpaid => Self { subject, text: words.never_paid_text(), button },
+            Mail::Received if is_payable && order.awaited_lines().is_empty() => {
+                Self { subject: words.unpaid_subject(), text: words.unpaid_text(), button }
+            }
+            Mail::Received if is_unpaid && order.awaited_lines().is_empty() => {
+                Self { subject, text: words.never_paid_text(), button }
+            }
             Mail::Lapsed if is_unpaid && order.is_gift() => Self { subject, text: words.lapsed_gift_text(), button },
             Mail::Lapsed if is_unpaid => Self { subject, text: words.lapsed_text(), button: words.order_again() },
             Mail::Reversed(before) if is_online(before) => Self { subject, text: words.refund_failed_text(), button },
@@ -128,6 +139,14 @@ pub(super) fn book_row(texts: Texts, currency: &str, line: &SoldLine, title: &st
     format!("{units} × {}\t{}", one_line(title), texts.money(line.cost.times(units), currency))
 }
 
+pub(super) fn title_with_whereabouts(texts: Texts, order: &Order, item: ItemId) -> String {
+    let title = texts.sold_title(order, item);
+    match texts.whereabouts(order, item) {
+        Some(place) => format!("{title} ({})", place.text),
+        None => title,
+    }
+}
+
 /// Returns the tracking, if this mail is about the parcel.
 fn tracking(order: &Order, mail: Mail) -> Option<&Tracking> {
     order.tracking().filter(|_| matches!(mail, Mail::Sent | Mail::Tracking(_)))
@@ -143,7 +162,7 @@ fn address(heading: &str, lines: &[String]) -> String {
 
 /// Returns the books and amounts that a mail is about, line by line.
 fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail) -> Vec<String> {
-    let book = |line: &SoldLine| book_row(texts, currency, line, &texts.sold_title(order, line.item));
+    let book = |line: &SoldLine| book_row(texts, currency, line, &title_with_whereabouts(texts, order, line.item));
     match mail {
         // The paragraph about the payment has the amount.
         Mail::Refunded(_) if order.online_refunded_cents() == order.refunded_cents() => Vec::new(),
@@ -157,6 +176,7 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
             lines
         }
         Mail::Received
+        | Mail::Arrived
         | Mail::Paid(_)
         | Mail::Reversed(_)
         | Mail::Changed(_)
@@ -183,7 +203,8 @@ fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -
             format!("{} {}", texts.mails().collect_by(texts.day(day)), texts.order_page().lapses())
         }
         (Mail::Ready | Mail::Reminder, Some(day)) => texts.mails().collect_by(texts.day(day)),
-        (Mail::Paid(_), _) => progress::outlook(settings, texts, order).join(" "),
+        (Mail::Received, _) if order.is_waiting() => progress::outlook(settings, texts, order).join(" "),
+        (Mail::Paid(_) | Mail::Arrived, _) => progress::outlook(settings, texts, order).join(" "),
         _ => String::new(),
     }
 }

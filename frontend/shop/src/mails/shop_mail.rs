@@ -4,6 +4,7 @@ use super::Draft;
 use super::order_mail::{book_row, message_id};
 use crate::browse::Book;
 use crate::customers::one_line;
+use crate::mails::order_mail::title_with_whereabouts;
 use crate::payment;
 use crate::settings::{Setting, ShopSettings};
 use domain::ItemId;
@@ -42,7 +43,7 @@ pub(crate) fn shop_mail(
             order.lines.iter().zip(books).find(|(line, _)| line.item == item).and_then(|(_, book)| book.as_ref());
         let current = current.filter(|_| order.sold_book(item).is_none());
         current.map_or_else(
-            || texts.sold_title(order, item),
+            || title_with_whereabouts(texts, order, item),
             |book| texts.with_condition(&book.state().title.value, order.sold_condition(item)),
         )
     };

@@ -177,6 +177,7 @@ impl Trade {
             at_ms: self.now_ms,
             cancelled_line,
             remaining,
+            waiting: None,
         });
     }
 

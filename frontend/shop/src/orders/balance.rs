@@ -41,7 +41,7 @@ impl Balance {
         ];
         Self {
             settled: settled.into_iter().flatten().collect(),
-            payment_due: fact(texts.payments().due(), order.payment_due_cents()),
+            payment_due: fact(texts.payments().due(), order.payment_due_cents()).filter(|_| !order.is_waiting()),
             refund_due: fact(texts.payments().refund_due(), order.refund_due_cents()),
         }
     }

@@ -39,6 +39,13 @@ pub struct ListedOrder {
     pub customer: Option<Customer>,
 }
 
+impl ListedOrder {
+    /// The customer's name; empty without one.
+    pub fn name(&self) -> &str {
+        self.customer.as_ref().map_or("", |customer| customer.name.as_str())
+    }
+}
+
 /// A page of a list or of a search.
 #[derive(Clone, Debug, Default)]
 pub struct OrderPage {

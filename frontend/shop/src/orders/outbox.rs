@@ -25,6 +25,7 @@ impl OrderService {
     pub(crate) async fn run_outbox(self: Arc<Self>) {
         serve::task::spawn(Arc::clone(&self).run_mail_queue());
         serve::task::spawn(Arc::clone(&self).follow_settings());
+        serve::task::spawn(Arc::clone(&self).keep_serving());
         loop {
             tokio::time::sleep(POLL_INTERVAL).await;
             while self.do_due_tasks().await {}
@@ -84,7 +85,11 @@ impl OrderService {
             Task::Issue(_) => return self.documents.issue_document(order).await,
             Task::Remind | Task::Lapse if self.is_switched_off(order, task).await? => EventKind::Kept,
             Task::Remind => EventKind::Reminded,
-            Task::Lapse => return self.orders.lapse_order(order.number).await,
+            Task::Lapse => {
+                let lapsed = self.orders.lapse_order(order.number).await?;
+                self.serve_books_of(&lapsed).await;
+                return Ok(lapsed);
+            }
             // `mail_queue` and `queue_payment` do these.
             Task::Mail(_) | Task::ShopMail(_) | Task::Collect | Task::Refund | Task::Review => return Ok(order.clone()),
             Task::Restock(one) => self.restock(order, one).await.map(|()| EventKind::Restocked(one))?,

@@ -3,8 +3,10 @@
 pub mod online;
 
 use super::packing::{lapses_uncollected, last_day_to_collect};
+use crate::payment;
 use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
+use domain::customer::Payment;
 use domain::event::MailOutcome;
 use domain::order::Order;
 use order_rules::step_obstacle::{awaits_cancellation, is_undeliverable};
@@ -28,7 +30,9 @@ pub fn awaits_payment(order: &Order) -> bool {
 
 /// Returns the state of an order in a few words.
 pub fn state(texts: Texts, order: &Order) -> &'static str {
-    if advance_payment::is_awaited(order) {
+    if order.is_waiting() {
+        texts.waiting().state()
+    } else if advance_payment::is_awaited(order) {
         texts.order_page().awaits_payment()
     } else if online_payment::is_paid_back(order) {
         texts.desk_badges().on_hold()
@@ -51,6 +55,9 @@ pub fn milestones(texts: Texts, order: &Order) -> Vec<Milestone> {
         (texts.orders().ready(), texts.orders().collected())
     };
     let mut steps = vec![(texts.order_page().ordered(), true)];
+    if !order.awaited_lines().is_empty() {
+        steps.push((texts.waiting().books_here(), !order.is_waiting()));
+    }
     if advance_payment::deadline_ms(order).is_some() {
         steps.push((
             texts.payments().paid(),
@@ -97,6 +104,12 @@ fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
     let page = texts.order_page();
     let packing = if advance_payment::is_awaited(order) { page.packs_when_paid() } else { page.packs() };
     let gets_mails = settings.sender().is_some() && !mails(order).is_empty() && !is_mail_refused(order);
+    if let Some(terms) = order.terms.as_ref().filter(|_| order.is_waiting()) {
+        return vec![
+            format!("{}.", texts.waiting().nothing_due()),
+            waiting_terms(settings, texts, terms.payment, gets_mails),
+        ];
+    }
     let news = match (gets_mails, order.is_delivery()) {
         (true, true) => page.writes_when_sent(),
         (true, false) => page.writes_when_ready(),
@@ -107,6 +120,18 @@ fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
         order.terms.as_ref().and_then(|terms| terms.follow_up.lapse_days).unwrap_or_else(|| settings.collection_days());
     let keeping = (!order.is_delivery()).then(|| page.keeps(days.into()));
     [packing.to_owned(), news.to_owned()].into_iter().chain(keeping).collect()
+}
+
+/// Returns what a customer who waits for books can expect.
+pub fn waiting_terms(settings: &ShopSettings, texts: Texts, method: Payment, gets_mails: bool) -> String {
+    let words = texts.waiting();
+    let keeping = if gets_mails { words.keeps_and_writes() } else { words.keeps_and_shows() };
+    let then = if payment::is_in_advance(method) {
+        words.then_pay(settings.advance_days().into())
+    } else {
+        words.can_cancel().into()
+    };
+    format!("{keeping} {then}")
 }
 
 /// Whether a mail to the customer's current address was refused.

@@ -18,6 +18,7 @@ impl OrderService {
         if changed.fulfilment() == Fulfilment::Cancelled && order.fulfilment() != Fulfilment::Cancelled {
             self.record_author(changed.clone(), OperatorName::default()).await;
         }
+        self.serve_books_of(&changed).await;
         self.online_payments.follow_payment(changed).await;
         Ok(())
     }

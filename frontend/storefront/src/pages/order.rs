@@ -122,7 +122,7 @@ pub(super) async fn order(
         state: progress::state(texts, order),
         state_style: match order.fulfilment() {
             Fulfilment::Cancelled => "ended",
-            _ if progress::awaits_payment(order) => "waiting",
+            _ if progress::awaits_payment(order) || order.is_waiting() => "waiting",
             Fulfilment::Placed | Fulfilment::Packed | Fulfilment::Shipped => "",
         },
         is_open: !order.fulfilment().next().is_empty(),

@@ -82,5 +82,7 @@ texts! {
             de "Weitere Bestellungen sind offen: Drucken Sie die nächste Liste, wenn diese gepackt sind.";
         more(count): en "{count} more", de "{count} weitere";
         notes: en "Notes from customers", de "Anmerkungen der Kundschaft";
+
+        is_waiting: en "It waits for books.", de "Sie wartet auf Bücher.";
     }
 }

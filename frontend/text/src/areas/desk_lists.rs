@@ -77,6 +77,9 @@ texts! {
         none_to_collect:
             en ("Nothing waits for collection", "Packed orders wait here until their customers come."),
             de ("Nichts wartet auf Abholung", "Gepackte Bestellungen warten hier, bis sie abgeholt werden.");
+        none_waiting:
+            en ("No order waits for books", "Orders wait here until all their books have come."),
+            de ("Keine Bestellung wartet auf Bücher", "Hier warten Bestellungen, bis alle ihre Bücher da sind.");
         none_on_hold:
             en ("No order is on hold", "Orders that are paid in advance wait here for their money."),
             de ("Keine Bestellung wartet", "Bestellungen mit Vorkasse warten hier auf ihre Zahlung.");

@@ -11,8 +11,8 @@ texts! {
         receive_hint: en "Add a delivery to the stock", de "Eine Lieferung einbuchen";
         count: en "Count", de "Zählen";
         count_hint: en "Check a shelf against the stock", de "Ein Regal mit dem Bestand vergleichen";
-        phone: en "Phone order", de "Per Telefon";
-        phone_hint: en "Order for a customer", de "Für Kundschaft bestellen";
+        phone: en "Order for a customer", de "Kundenbestellung";
+        phone_hint: en "At the counter or by phone", de "Im Laden oder per Telefon";
 
         // Scanning
         code: en "Scan a barcode, or type an ISBN or title", de "Barcode scannen oder ISBN oder Titel eingeben";
@@ -275,7 +275,9 @@ texts! {
 
         // Orders by phone
         to_order: en "To order", de "Zum Bestellen";
-        empty_phone: en "Add the books that the caller wants.", de "Nehmen Sie die gewünschten Bücher auf.";
+        empty_phone:
+            en "Add the books that the customer wants, also those that you have to order.",
+            de "Nehmen Sie die gewünschten Bücher auf, auch solche, die Sie bestellen müssen.";
         phone_next: en "You see the total before you place the order.", de "Sie sehen die Summe, bevor Sie bestellen.";
         enter_customer: en "Enter the customer", de "Kundendaten eingeben";
         customer: en "Customer", de "Kundendaten";

@@ -7,7 +7,6 @@ texts! {
         weekdays:
             en ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"],
             de ["Montag", "Dienstag", "Mittwoch", "Donnerstag", "Freitag", "Samstag", "Sonntag"];
-        phone_order: en "New phone order", de "Neue Telefonbestellung";
         waiting_work: en "Waiting work", de "Offene Arbeit";
         longest_wait(time): en "Oldest: {time}", de "Älteste: {time}";
         none_waiting: en "Nothing is waiting", de "Nichts liegt an";

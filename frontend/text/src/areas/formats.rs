@@ -26,5 +26,7 @@ texts! {
         hours: en "h", de "Std.";
         days: en "days", de "Tagen";
         titles: en { One: "{n} title", Other: "{n} titles" }, de { One: "{n} Titel", Other: "{n} Titel" };
+
+        day_of_month(day, month): en "{day} {month}", de "{day}. {month}";
     }
 }

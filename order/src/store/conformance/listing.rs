@@ -61,7 +61,14 @@ impl Opened {
         let mut recorded = order(number);
         for to in steps {
             let at = SaleRef { actor: CATALOG, seq: 1000 * number + *to as u64 };
-            recorded.advances.push(FulfilmentStep { at, to: *to, at_ms: 0, cancelled_line: None, remaining: 0 });
+            recorded.advances.push(FulfilmentStep {
+                at,
+                to: *to,
+                at_ms: 0,
+                cancelled_line: None,
+                remaining: 0,
+                waiting: None,
+            });
         }
         self.execute(Command::Place { recorded, confirmed: true }).await;
     }

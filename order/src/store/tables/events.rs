@@ -71,7 +71,12 @@ pub(super) fn save(to: &dyn Data, ledger: &Ledger) -> sql::Result<()> {
 fn report_times(order: &Order) -> impl Iterator<Item = u64> {
     let of_documents =
         order.documents().map(|(at_ms, document)| Zone::default().start_ms(document.day_of_issue(at_ms)));
-    order.events.iter().map(|event| event.clock_ms.unwrap_or(event.at_ms)).chain(of_documents)
+    order
+        .events
+        .iter()
+        .map(|event| event.clock_ms.unwrap_or(event.at_ms))
+        .chain(of_documents)
+        .chain(order.release().map(|(at_ms, _)| at_ms))
 }
 
 /// The day of a time in Unix milliseconds, counted from 1970.

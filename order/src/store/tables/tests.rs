@@ -136,7 +136,7 @@ fn an_order_is_listed_by_how_far_it_has_come_and_check_notices_where_it_is_not()
     for (nth, to) in [(2, Fulfilment::Packed), (3, Fulfilment::Packed), (3, Fulfilment::Cancelled)] {
         let Op::Place { mut recorded, confirmed } = placed(nth.into(), &ada, 10 * nth) else { panic!("a Place") };
         let at = SaleRef { actor: ActorId::from_bits(7), seq: 100 + to as u64 };
-        recorded.advances.push(FulfilmentStep { at, to, at_ms: 50, cancelled_line: None, remaining: 0 });
+        recorded.advances.push(FulfilmentStep { at, to, at_ms: 50, cancelled_line: None, remaining: 0, waiting: None });
         ledger.apply(actor, 10 + nth + to as u64, Op::Place { recorded, confirmed });
     }
     save(&database.writer, &ledger, &BTreeMap::new(), &Entries::new()).expect("saved");
@@ -189,6 +189,7 @@ fn the_orders_of_earlier_sales_are_known_after_an_update() {
         at_ms: 50,
         cancelled_line: None,
         remaining: 0,
+        waiting: None,
     });
     let (sale, mut ledger) = (recorded.at, Ledger::default());
     ledger.apply(ActorId::from_bits(9), 1, Op::Place { recorded, confirmed });

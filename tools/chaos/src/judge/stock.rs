@@ -11,6 +11,7 @@ use crate::closing::CatalogView;
 use crate::fault::Replica;
 use crate::ledger::{Answer, Ask};
 use domain::Fulfilment;
+use domain::sale::SoldLine;
 use journal::ActorId;
 use std::collections::{BTreeMap, BTreeSet};
 use stock::{LOST_DELIVERY_PREFIX, Op};
@@ -55,9 +56,10 @@ impl<'a> Folded<'a> {
             Op::Give { item, to, cum } => self.give(actor, *to, item.0, *cum),
             Op::Inherit { item, from, cum } => self.give(*from, actor, item.0, *cum),
             Op::Sell(sale) => {
-                let lines = sale.lines.iter().map(|line| (line.item.0, line.quantity.into()));
+                let held = |line: &SoldLine| if sale.awaits(line.item) { 0 } else { line.quantity.into() };
+                let lines = sale.lines.iter().map(|line| (line.item.0, held(line)));
                 self.live.insert((actor, sale.order.0), lines.collect());
-                for line in &sale.lines {
+                for line in sale.stocked_lines() {
                     *self.rights.entry((actor, line.item.0)).or_default() -= signed(line.quantity.into());
                 }
             }
@@ -74,7 +76,19 @@ impl<'a> Folded<'a> {
                     *self.rights.entry((actor, item.0)).or_default() += signed(cancelled);
                 }
             }
-            Op::Advance { .. } | Op::Set { .. } | Op::Retire { .. } | Op::Skip { .. } | Op::Note { .. } => {}
+            Op::Fill { order, fill, .. } => {
+                *self.rights.entry((actor, fill.item.0)).or_default() -= i64::from(fill.units);
+                let mut lines = self.live.get_mut(&(actor, order.0)).into_iter().flatten();
+                if let Some((_, units)) = lines.find(|(title, _)| *title == fill.item.0) {
+                    *units += u64::from(fill.units);
+                }
+            }
+            Op::Release { .. }
+            | Op::Advance { .. }
+            | Op::Set { .. }
+            | Op::Retire { .. }
+            | Op::Skip { .. }
+            | Op::Note { .. } => {}
         }
     }
 

@@ -45,6 +45,14 @@ pub enum Action {
         /// The actor that wrote the journal.
         actor: ActorId,
     },
+    /// A replica is asked for a step of a waiting order.
+    Serve {
+        at: usize,
+        order: usize,
+        step: Service,
+        /// Whether the order replica gets the answer.
+        is_answered: bool,
+    },
     /// A copy of a replica's data is made.
     Save(usize),
     /// The process is killed and that copy is restored. The witness file stays as it is.
@@ -69,4 +77,12 @@ pub enum Action {
         /// The actor to retire.
         actor: ActorId,
     },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Service {
+    Fill,
+    Receive,
+    Release,
+    Cancel,
 }

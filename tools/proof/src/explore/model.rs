@@ -14,6 +14,8 @@ pub struct Model {
     /// Initial units of the book, all at the first catalog.
     pub units: u64,
     pub orders: usize,
+    /// How many of the orders wait for their copy.
+    pub waiting: usize,
     /// Maximum number of events of each kind.
     pub budget: Budget,
     /// Whether each new actor sorts before all earlier ones. If two actors sell one order, the larger takes its sale back,
@@ -31,6 +33,7 @@ impl Default for Model {
             replicas: 2,
             units: 2,
             orders: 3,
+            waiting: 0,
             budget: Budget { gives: 2, ..Budget::default() },
             descending: false,
             retire_the_living: false,
@@ -79,6 +82,9 @@ impl stateright::Model for Model {
             }),
             sometimes("everything was sold", |model: &Self, world: &World| world.confirmed() == model.units),
         ];
+        if self.waiting > 0 {
+            properties.extend(self.waiting_properties());
+        }
         if self.units > 1 {
             properties.push(sometimes("both sides sold one order", |_, world| {
                 world.confirmed.values().any(|sales| sales.len() > 1)

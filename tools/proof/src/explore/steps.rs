@@ -3,9 +3,9 @@
 use super::action::Action;
 use super::model::Model;
 use super::world::{BOOK, Reached, Replica, World};
-use crate::catalog::{Catalog, Fault};
+use crate::catalog::{Catalog, Fault, awaiting};
 use crate::disk::{Committed, Disk};
-use domain::sale::{Basket, Purchase, RecordedSale, SaleRef};
+use domain::sale::{Basket, Purchase, RecordedSale};
 use domain::{Buyer, Money, OrderId, Quantity};
 use journal::{ActorId, Claim, Rejoin, Verdict, Witness, judge, rejoin};
 use std::collections::{BTreeMap, BTreeSet};
@@ -37,6 +37,11 @@ impl Model {
             replicas: (0..self.replicas).map(replica).collect(),
             answers: BTreeMap::new(),
             confirmed: BTreeMap::new(),
+            steps: BTreeMap::new(),
+            promised: BTreeSet::new(),
+            cancelled: BTreeSet::new(),
+            boxes: BTreeSet::new(),
+            stocked: self.units,
             actors: 0,
             left: self.budget,
             bounded: 0,
@@ -67,7 +72,7 @@ impl Model {
     }
 
     /// Commits and writes the witness, as the product does before it sends any reply.
-    fn commit(&self, world: &mut World, at: usize, commands: Vec<Command>) -> Option<Vec<Reply>> {
+    pub(super) fn commit(&self, world: &mut World, at: usize, commands: Vec<Command>) -> Option<Vec<Reply>> {
         self.commit_with(world, at, &[], commands, true)
     }
 
@@ -99,7 +104,7 @@ impl Model {
         }
     }
 
-    fn read_all(&self, world: &mut World, from: usize, to: usize) {
+    pub(super) fn read_all(&self, world: &mut World, from: usize, to: usize) {
         let theirs = world.replicas[from].disk.held.heads.clone();
         let asks = world.replicas[to].disk.held.pull_positions();
         let runs = theirs.keys().filter_map(|actor| {
@@ -112,6 +117,7 @@ impl Model {
 
     fn sell(&self, world: &mut World, at: usize, order: usize, witnessed: bool) -> Option<RecordedSale> {
         let purchase = Purchase::new(order_id(order), Buyer::default(), Basket::single(BOOK, Quantity::ONE));
+        let purchase = if order < self.waiting { awaiting(purchase) } else { purchase };
         let reply = self.commit_with(world, at, &[], vec![Command::Sell(purchase)], witnessed)?.pop()?;
         let reserved = reply.sold().ok()?;
         Some(RecordedSale::new(reserved.sale, reserved.at))
@@ -196,9 +202,7 @@ impl Model {
             return None;
         }
         let living: BTreeSet<_> = world.replicas.iter().filter_map(|replica| replica.disk.identity).collect();
-        let late = |at: &SaleRef| !living.contains(&at.actor) && at.seq > held.head(at.actor).seq;
-        let evidence = world.confirmed.values().flatten().filter(|(at, _)| late(at) && self.fault != Fault::NoEvidence);
-        let last: Vec<RecordedSale> = evidence.map(|(_, placed)| placed.clone()).collect();
+        let last = self.lost_sales(world, &living, held);
         let units = world.replicas[at].disk.fold.books.get(&BOOK).map_or(0, |book| book.units_of(actor));
         if living.contains(&actor) {
             world.bounded += units;
@@ -250,6 +254,9 @@ impl Model {
                 let run = world.replicas[from].disk.run_after(actor, held, 1)?;
                 self.commit_with(world, to, &[run], Vec::new(), true);
             }
+            Action::Serve { at, order, step, is_answered } => {
+                self.serve(world, at, order_id(order), step, is_answered)?;
+            }
             Action::Save(at) => world.replicas[at].saved = Some(world.replicas[at].disk.clone()),
             Action::PutBack(at) => {
                 world.left.put_backs -= 1;
@@ -297,6 +304,7 @@ impl Model {
             return;
         }
         actions.extend((0..self.orders).map(|order| Action::Sell { at, order }));
+        self.possible_services(world, at, actions);
         if left.gives > 0 {
             let to_itself = self.fault == Fault::SelfGive;
             let others = (0..self.replicas).filter(|to| *to != at || to_itself);
@@ -334,7 +342,12 @@ fn others_confirm_identity(world: &World, at: usize, actor: ActorId) -> bool {
         let mine = theirs.and_then(|theirs| disk.hash_at(actor, theirs.seq));
         Some(Claim::from_heads(theirs, mine, other.disk.held.has_ended(actor)))
     });
-    let sales = world.confirmed.values().flat_map(BTreeMap::keys).filter(|sale| sale.actor == actor);
+    let sales = world
+        .confirmed
+        .values()
+        .flat_map(BTreeMap::keys)
+        .chain(world.steps.values().flatten().map(|step| &step.at))
+        .filter(|sale| sale.actor == actor);
     let orders = Claim { seq: sales.map(|sale| sale.seq).max().unwrap_or(0), agrees: true };
     let claims: Vec<_> = peers.chain([Some(orders)]).collect();
     judge(disk.held.head(actor), &claims) == Verdict::Same

@@ -3,12 +3,11 @@
 use crate::catalog::Catalog;
 use crate::disk::Disk;
 use domain::sale::{RecordedSale, SaleRef};
-use domain::{ItemId, OrderId};
+use domain::{Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::{ActorId, Held, Witness};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
-use stock::Op;
 
 /// The only book.
 pub(super) const BOOK: ItemId = ItemId(1);
@@ -32,6 +31,15 @@ pub struct World {
     pub answers: BTreeMap<SaleRef, RecordedSale>,
     /// Confirmed sales by order: the data of the order tier.
     pub confirmed: BTreeMap<OrderId, BTreeMap<SaleRef, RecordedSale>>,
+    /// The steps that the order tier knows.
+    pub steps: BTreeMap<OrderId, BTreeSet<FulfilmentStep>>,
+    /// The waiting orders whose customers were told that their copy is here.
+    pub promised: BTreeSet<OrderId>,
+    pub cancelled: BTreeSet<OrderId>,
+    /// The orders for which a delivery has come.
+    pub boxes: BTreeSet<OrderId>,
+    /// Units that have really come into the shop.
+    pub stocked: u64,
     /// Number of actors so far.
     pub actors: u32,
     /// The remaining budget.
@@ -53,6 +61,8 @@ pub struct Budget {
     pub put_backs: u8,
     pub losses: u8,
     pub retirements: u8,
+    pub deliveries: u8,
+    pub cancellations: u8,
 }
 
 /// Situations that a complete run must reach.
@@ -102,6 +112,8 @@ impl Hash for World {
             order.hash(to);
             sales.keys().collect::<Vec<_>>().hash(to);
         }
+        self.steps.values().flatten().for_each(|step| step.at.hash(to));
+        (&self.promised, &self.cancelled, &self.boxes).hash(to);
         (self.actors, self.left, self.bounded, &self.reached, self.broken.is_some()).hash(to);
     }
 }
@@ -133,38 +145,17 @@ impl std::fmt::Debug for World {
 }
 
 impl World {
-    /// Returns the longest copy of each actor's journal: everything that was written.
-    pub fn union(&self) -> BTreeMap<ActorId, Vec<Op>> {
-        let mut union: BTreeMap<ActorId, &Vec<journal::Entry>> = BTreeMap::new();
-        for (actor, entries) in self.replicas.iter().flat_map(|replica| &replica.disk.journals) {
-            let longest = union.entry(*actor).or_insert(entries);
-            if entries.len() > longest.len() {
-                *longest = entries;
-            }
-        }
-        let read = |entry: &journal::Entry| entry.body.read().expect("the product wrote it");
-        union.into_iter().map(|(actor, entries)| (actor, entries.iter().map(read).collect())).collect()
-    }
-
-    /// Returns the net units that were stocked, by the union of the journals.
-    pub fn stocked(&self) -> u64 {
-        let ops = self.union().into_values().flatten();
-        let net = ops.map(|op| match op {
-            Op::Mint { n, .. } => i128::from(n),
-            Op::Burn { n, .. } => -i128::from(n),
-            _ => 0,
-        });
-        u64::try_from(net.sum::<i128>()).unwrap_or(0)
-    }
-
-    /// Returns the units in confirmed orders; each order has one unit.
+    /// Returns the units that customers were promised; each order has one unit.
     pub fn confirmed(&self) -> u64 {
-        self.confirmed.len() as u64
+        let is_promised = |(order, sales): &(&OrderId, &BTreeMap<SaleRef, RecordedSale>)| {
+            self.promised.contains(order) || sales.values().any(RecordedSale::is_promise)
+        };
+        self.confirmed.iter().filter(is_promised).filter(|(order, _)| !self.cancelled.contains(order)).count() as u64
     }
 
     /// Whether confirmed orders need no more units than were stocked, plus those that may be oversold.
     pub fn nothing_is_oversold(&self) -> bool {
-        self.confirmed() <= self.stocked() + self.bounded
+        self.confirmed() <= self.stocked + self.bounded
     }
 
     /// Whether no two replicas have different entries with the same number.
@@ -185,21 +176,26 @@ impl World {
         true
     }
 
+    /// Returns a replica if all are up and have the same journals.
+    pub(super) fn at_rest(&self) -> Option<&Replica> {
+        let first = &self.replicas[0];
+        self.replicas
+            .iter()
+            .all(|replica| replica.up && replica.disk.held.heads == first.disk.held.heads)
+            .then_some(first)
+    }
+
     /// Whether, once all replicas have the same journals, each confirmed order has one live sale and all replicas show the
     /// same books. A second live sale may remain if its actor is gone: only that actor could have taken it back. Its unit is
     /// never sold again.
     pub fn equal_journals_mean_one_live_sale_an_order(&self) -> bool {
-        let heads = |replica: &Replica| replica.disk.held.heads.clone();
-        let first = &self.replicas[0];
-        if !self.replicas.iter().all(|replica| replica.up && heads(replica) == heads(first)) {
-            return true;
-        }
+        let Some(first) = self.at_rest() else { return true };
         let writes = |actor: ActorId| self.replicas.iter().any(|replica| replica.disk.identity == Some(actor));
         let one = |order: &OrderId| {
-            let sales = first.disk.fold.sales.get(order).map(Vec::as_slice).unwrap_or_default();
-            let mut live: Vec<_> = sales.iter().filter(|sale| sale.live).map(|sale| sale.at.actor).collect();
-            live.sort_unstable();
-            !live.is_empty() && !live[1..].iter().any(|actor| writes(*actor))
+            let steps = first.disk.fold.advances.get(order).map(Vec::as_slice).unwrap_or_default();
+            let live = first.disk.fold.live_sellers(*order);
+            let valid = usize::from(domain::fulfilment::reached(steps) != Fulfilment::Cancelled);
+            live.len() >= valid && !live[valid..].iter().any(|actor| writes(*actor))
         };
         // The sale of a lost disk is only in the orders until another actor adopts it.
         let gone = |at: &SaleRef| first.disk.held.head(at.actor).seq < at.seq;

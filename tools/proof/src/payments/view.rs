@@ -69,7 +69,14 @@ impl Knowledge {
     fn to_order(&self) -> Order {
         let at_ms = self.sale.at_ms;
         let sale = SaleRef { actor: ActorId::from_bits(self.sale.catalog.into()), seq: 1 };
-        let step = |to, cancelled_line, remaining| FulfilmentStep { at: sale, to, at_ms, cancelled_line, remaining };
+        let step = |to, cancelled_line, remaining| FulfilmentStep {
+            at: sale,
+            to,
+            at_ms,
+            cancelled_line,
+            remaining,
+            waiting: None,
+        };
         let Progress { state, is_copy_cancelled } = self.progress;
         let reduction = is_copy_cancelled.then(|| step(Fulfilment::Placed, Some(BOOK), COPIES - 1));
         let advance = (state != Fulfilment::Placed).then(|| step(state, None, 0));
@@ -113,6 +120,7 @@ fn terms(sale: Sale) -> Terms {
         books: Vec::new(),
         no_mail: false,
         is_gift: false,
+        awaited: Vec::new(),
     }
 }
 

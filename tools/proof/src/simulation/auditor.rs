@@ -23,6 +23,8 @@ pub(super) struct Auditor {
     /// The last adoption of each sale that is in no journal: its actor and entry.
     adopted: BTreeMap<(ActorId, OrderId), (ActorId, u64)>,
     confirmed: BTreeMap<OrderId, Order>,
+    /// The confirmed orders that wait for no book.
+    promised: BTreeSet<OrderId>,
     confirmed_units: BTreeMap<ItemId, i128>,
     /// Orders whose customers were told that nothing was bought.
     refused: BTreeSet<OrderId>,
@@ -90,7 +92,7 @@ impl Auditor {
         match op {
             Op::Mint { item, n, .. } => *self.stocked.entry(*item).or_default() += sign * i128::from(*n),
             Op::Burn { item, n, .. } => *self.stocked.entry(*item).or_default() -= sign * i128::from(*n),
-            Op::Sell(sale) if sign > 0 => self.sell(actor, sale.order, sale.lines.clone()),
+            Op::Sell(sale) if sign > 0 => self.sell(actor, sale.order, sale.stocked_lines().copied().collect()),
             Op::Sell(sale) => self.take_back(actor, sale.order),
             Op::Void { order } | Op::Advance { order, to: Fulfilment::Cancelled, .. } if sign > 0 => {
                 self.take_back(actor, *order);
@@ -102,6 +104,8 @@ impl Auditor {
             }
             Op::Open { .. }
             | Op::Give { .. }
+            | Op::Fill { .. }
+            | Op::Release { .. }
             | Op::Inherit { .. }
             | Op::Set { .. }
             | Op::Skip { .. }
@@ -154,10 +158,18 @@ impl Auditor {
             }
             return;
         }
+        self.confirmed.insert(order.id, order.clone());
+        self.record_promise(order);
+    }
+
+    /// Counts the units of an order once, as soon as it waits for no book.
+    pub(super) fn record_promise(&mut self, order: &Order) {
+        if order.lacks_release() || !self.promised.insert(order.id) {
+            return;
+        }
         for line in &order.lines {
             *self.confirmed_units.entry(line.item).or_default() += i128::from(line.quantity.units());
         }
-        self.confirmed.insert(order.id, order.clone());
         self.check_units();
     }
 

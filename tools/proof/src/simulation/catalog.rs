@@ -39,7 +39,7 @@ impl CatalogNode {
         }
     }
 
-    async fn decide(&self, world: &Rc<World>, command: Command) -> Result<Reply, NotWritten> {
+    pub(super) async fn decide(&self, world: &Rc<World>, command: Command) -> Result<Reply, NotWritten> {
         Ok(self.replica.commit(world, Vec::new(), vec![command]).await?.pop().expect("one reply for each command"))
     }
 
@@ -111,7 +111,7 @@ impl CatalogNode {
         name.map_or_else(|| format!("actor {actor}"), |(_, name)| name.to_owned())
     }
 
-    async fn transfer(
+    pub(super) async fn transfer(
         &self,
         world: &Rc<World>,
         from: ActorId,
@@ -245,7 +245,19 @@ impl CatalogNode {
         let (disk, shown) = (self.replica.disk.borrow(), self.replica.shown());
         let stored = orders.iter().filter_map(|order| disk.fold.sales.get(order)).flatten();
         let stored = stored.filter(|sale| sale.at.seq <= shown.head(sale.at.actor).seq);
-        stored.map(|sale| RecordedSale::new(sale.sale.clone(), sale.at)).collect()
+        let steps = |order| {
+            disk.fold
+                .advances
+                .get(&order)
+                .into_iter()
+                .flatten()
+                .filter(|step| step.at.seq <= shown.head(step.at.actor).seq)
+                .copied()
+                .collect()
+        };
+        stored
+            .map(|sale| RecordedSale { sale: sale.sale.clone(), at: sale.at, advances: steps(sale.sale.order) })
+            .collect()
     }
 }
 
@@ -263,14 +275,19 @@ impl Tier for CatalogNode {
             Ask::Transfer(requests) => self.give(world, requests).await,
             Ask::SalesAfter(actor, after) => {
                 let (disk, upto) = (self.replica.disk.borrow(), self.replica.shown().head(actor).seq);
-                let of =
-                    |sale: &&stock::KnownSale| sale.at.actor == actor && sale.at.seq > after && sale.at.seq <= upto;
-                let sales = disk.fold.sales.values().flatten().filter(of);
-                let mut listed: Vec<_> = sales.map(|s| ListedSale { seq: s.at.seq, order: s.sale.order }).collect();
+                let sales = disk.fold.sales.values().flatten().map(|sale| (sale.at, sale.sale.order));
+                let steps =
+                    disk.fold.advances.iter().flat_map(|(order, steps)| steps.iter().map(|step| (step.at, *order)));
+                let entries =
+                    sales.chain(steps).filter(|(at, _)| at.actor == actor && at.seq > after && at.seq <= upto);
+                let mut listed: Vec<_> = entries.map(|(at, order)| ListedSale { seq: at.seq, order }).collect();
                 listed.sort_by_key(|sale| sale.seq);
                 Answer::Listed(listed)
             }
             Ask::SalesOf(orders) => Answer::Sales(self.sales(&orders)),
+            Ask::Serve(request) => {
+                self.serve(world, request).await.map_or(Answer::No, |sale| Answer::Sales(vec![sale]))
+            }
             Ask::Show(item) => {
                 let disk = self.replica.disk.borrow();
                 let book = disk.fold.books.get(&item).filter(|book| book.exists());

@@ -29,7 +29,7 @@ pub(super) async fn shop(world: Rc<World>, number: u64) {
             continue;
         }
         let order = OrderId(Uuid::from_u128(u128::from(number) << 64 | purchase));
-        buy(&world, number, order, &mut seen).await;
+        buy(&world, number, Purchase::new(order, Buyer::default(), basket(&world)), &mut seen).await;
     }
 }
 
@@ -41,8 +41,8 @@ fn basket(world: &World) -> Basket {
     Basket::try_from(lines.into_iter().map(line).collect::<Vec<_>>()).expect("a book is named once")
 }
 
-async fn buy(world: &Rc<World>, number: u64, order: OrderId, seen: &mut Seen) {
-    let purchase = Purchase::new(order, Buyer::default(), basket(world));
+pub(super) async fn buy(world: &Rc<World>, number: u64, purchase: Purchase, seen: &mut Seen) {
+    let order = purchase.order;
     // Half of the customers retry at the same frontend, the others at the other one.
     let stays = number.is_multiple_of(2);
     let mut doubted = false;

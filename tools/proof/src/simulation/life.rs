@@ -7,6 +7,7 @@ use super::order::OrderNode;
 use super::replica::Phase;
 use super::world::World;
 use crate::catalog::{Catalog, Fault};
+use crate::simulation::waiting::{check_rest, order_and_wait};
 use domain::{ItemId, Money};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -14,13 +15,13 @@ use std::time::Duration;
 use stock::Fields;
 use stock::command::{Command, NewBook};
 
-const FAULT_TIME: Duration = Duration::from_secs(15);
+pub(super) const FAULT_TIME: Duration = Duration::from_secs(15);
 /// Time after the faults until all replicas must agree.
 const RECOVERY_TIME: Duration = Duration::from_secs(30);
 const CUSTOMERS: u64 = 4;
 
 /// Situations that the simulations must reach. If one never occurs, its handling was not tested.
-pub const WORTH_REACHING: [&str; 33] = [
+pub const WORTH_REACHING: [&str; 35] = [
     "a basket fell short of several lines",
     "a basket of several lines needed help with more than one",
     "a basket of several lines was sold",
@@ -39,6 +40,8 @@ pub const WORTH_REACHING: [&str; 33] = [
     "a sale was sent to the holder",
     "a sale was taken back",
     "a third catalog joined",
+    "a waiting order was released",
+    "a waiting order was served in place of its retired seller",
     "a witness was lost",
     "after a commit, before its answer",
     "an actor was retired",
@@ -85,6 +88,9 @@ pub fn live(seed: u64, fault: Fault, traced: bool) -> Life {
     for customer in 0..CUSTOMERS {
         world.executor.spawn(World::CUSTOMERS, shop(world.clone(), customer));
     }
+    if world.has_waiting_orders {
+        world.executor.spawn(World::CUSTOMERS, order_and_wait(world.clone()));
+    }
     world.executor.spawn(World::FATE, fate::strike(world.clone(), FAULT_TIME));
     let broken = || !world.auditor.borrow().breaches.is_empty();
     let mut steps = world.executor.run(FAULT_TIME + RECOVERY_TIME / 3, broken);
@@ -94,6 +100,7 @@ pub fn live(seed: u64, fault: Fault, traced: bool) -> Life {
     }
     if !broken() {
         check_final_state(&world);
+        check_rest(&world);
     }
     let orders = world.auditor.borrow().orders().len();
     let breaches = world.auditor.borrow().breaches.clone();
@@ -116,10 +123,10 @@ fn open(world: &Rc<World>) {
                 cost: Money::from_cents(100).ok(),
                 ..Fields::default()
             };
-            let units = [2, 6, 40][usize::try_from(id).unwrap_or(0) % 3];
+            let units = [2, 6, 40, 6][usize::try_from(id).unwrap_or(0)];
             NewBook::counted(ItemId(id), fields, units)
         };
-        let books = (0..BOOKS).map(book).collect();
+        let books = (0..BOOKS + u32::from(shop.has_waiting_orders)).map(book).collect();
         drop(first.replica.commit(&shop, Vec::new(), vec![Command::Shelve(books)]).await);
     });
 }
@@ -159,9 +166,7 @@ fn check_final_state(world: &Rc<World>) {
     }
     let writes = |actor| catalogs.iter().any(|catalog| catalog.replica.me() == Some(actor));
     for (id, confirmed) in auditor.orders() {
-        let sales = first.fold.sales.get(id).map(Vec::as_slice).unwrap_or_default();
-        let mut live: Vec<_> = sales.iter().filter(|sale| sale.live).map(|sale| sale.at.actor).collect();
-        live.sort_unstable();
+        let live = first.fold.live_sellers(*id);
         let lost = confirmed.sale.seq > first.held.head(confirmed.sale.actor).seq;
         if live.is_empty() && !lost {
             breaches.push(format!("order {id} has no live sale"));

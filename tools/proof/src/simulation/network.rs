@@ -6,6 +6,7 @@ use super::executor::{Node, Slot};
 use super::world::World;
 use domain::order::{Outcome, Purchase};
 use domain::sale::{CommittedSale, ListedSale, RecordedSale, Refused};
+use domain::waiting::WaitingRequest;
 use domain::{ItemId, ItemState, OrderId};
 use journal::{ActorId, Held, Run};
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,6 +37,8 @@ pub(super) enum Ask {
     /// The entry numbers of this actor's sales after this entry.
     SalesAfter(ActorId, u64),
     SalesOf(Vec<OrderId>),
+    /// Fill or release a waiting order.
+    Serve(WaitingRequest),
     /// The sales behind the replica's orders that are after these entries, except those of actors in use.
     SalesBeyond(BTreeMap<ActorId, u64>, BTreeSet<ActorId>),
     /// Buy, if it can be decided quickly.
@@ -74,7 +77,7 @@ pub(super) enum Answer {
     Transferred(Vec<TransferAnswer>),
     /// To [`Ask::SalesAfter`].
     Listed(Vec<ListedSale>),
-    /// To [`Ask::SalesOf`] and [`Ask::SalesBeyond`].
+    /// To [`Ask::SalesOf`], [`Ask::Serve`] and [`Ask::SalesBeyond`].
     Sales(Vec<RecordedSale>),
     /// To [`Ask::Buy`] and [`Ask::BuyPatiently`].
     Bought(Box<Outcome>),

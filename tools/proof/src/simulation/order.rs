@@ -12,6 +12,7 @@ use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
 use journal::{ActorId, Arrived};
 use order_rules::comparison::{Comparison, is_complete, missing};
+use order_rules::evidence::lost_sale;
 use order_rules::selling::{Selling, SellingStep};
 use order_rules::{
     Batch, Command, Op, Pace, PurchaseRequests, PurchaseStep, Rows, StoredOrder, Unanswered, purchase_step,
@@ -93,6 +94,9 @@ impl OrderNode {
     pub(super) async fn run(self: Rc<Self>, world: Rc<World>) {
         self.unanswered.take();
         self.replica.clone().start(world.clone()).await;
+        if world.has_waiting_orders {
+            world.executor.spawn(self.replica.node, self.clone().serve_waiting(world.clone()));
+        }
         let mut comparison = Comparison::from(BTreeMap::new());
         loop {
             world.executor.sleep(Duration::from_secs(1)).await;
@@ -146,17 +150,19 @@ impl OrderNode {
         Some(())
     }
 
-    async fn store_sale(
+    pub(super) async fn store_sale(
         &self,
         world: &Rc<World>,
         placed: RecordedSale,
         confirmed: bool,
     ) -> Result<StoredOrder, Refused> {
-        let at = placed.at;
+        let entries: Vec<SaleRef> = placed.advances.iter().map(|step| step.at).chain([placed.at]).collect();
         let stored = self.replica.commit(world, Vec::new(), vec![Command::Place { recorded: placed, confirmed }]).await;
         let unsure = |error: NotWritten| Refused::Unsure { reason: format!("{error:?}") };
         let stored = stored.map_err(unsure)?.pop().flatten().expect("the writer answers a Place with the order");
-        world.auditor.borrow_mut().seen(at.actor, at.seq);
+        for at in entries {
+            world.auditor.borrow_mut().seen(at.actor, at.seq);
+        }
         Ok(stored)
     }
 
@@ -327,11 +333,13 @@ impl Tier for OrderNode {
                 let orders = disk.fold.orders.values();
                 let held = |at: &SaleRef| heads.get(&at.actor).copied().unwrap_or(0) >= at.seq;
                 let late = |at: &&SaleRef| !living.contains(&at.actor) && !held(at) && world.fault != Fault::NoEvidence;
-                let sales = orders.filter_map(|stored| {
-                    let at = *stored.sales.keys().find(late)?;
-                    let mut placed = order_rules::ledger::sale_of(&stored.order);
-                    placed.at = at;
-                    Some(placed)
+                let sales = orders.flat_map(|stored| {
+                    let steps = stored.order.advances.iter().map(|step| &step.at).filter(late);
+                    let writers: BTreeSet<ActorId> =
+                        stored.sales.keys().find(late).into_iter().chain(steps).map(|at| at.actor).collect();
+                    writers
+                        .into_iter()
+                        .filter_map(|actor| lost_sale(stored, actor, heads.get(&actor).copied().unwrap_or(0)))
                 });
                 Answer::Sales(sales.collect())
             }

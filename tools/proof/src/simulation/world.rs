@@ -28,6 +28,8 @@ pub(super) struct World {
     pub(super) auditor: RefCell<Auditor>,
     /// The fault that is injected.
     pub(super) fault: Fault,
+    /// True in every fifth life.
+    pub(super) has_waiting_orders: bool,
     reached: RefCell<BTreeSet<&'static str>>,
     chance: RefCell<SmallRng>,
     conditions: Cell<NetworkConditions>,
@@ -55,6 +57,7 @@ impl World {
             frontends: FrontendNode::all(),
             auditor: RefCell::default(),
             fault,
+            has_waiting_orders: seed % 5 == 4,
             reached: RefCell::default(),
             chance: RefCell::new(SmallRng::seed_from_u64(seed)),
             conditions: Cell::new(NetworkConditions { lost: 0, doubled: 0, slowest_ms: 5 }),

@@ -53,6 +53,7 @@ pub(crate) enum OmissionCause {
     Packed,
     Shipped,
     Cancelled,
+    Waiting,
     Unpaid,
     UnpaidOnline,
     PaidBack,
@@ -65,10 +66,11 @@ pub(crate) enum OmissionCause {
 }
 
 impl OmissionCause {
-    const ALL: [Self; 12] = [
+    const ALL: [Self; 13] = [
         Self::Packed,
         Self::Shipped,
         Self::Cancelled,
+        Self::Waiting,
         Self::Unpaid,
         Self::UnpaidOnline,
         Self::PaidBack,
@@ -89,6 +91,7 @@ impl OmissionCause {
                 Prohibition::Packed => Self::Packed,
                 Prohibition::NotPacked => Self::Changed,
                 Prohibition::UnpaidAndWithdrawn => Self::Withdrawn,
+                Prohibition::Waiting => Self::Waiting,
                 Prohibition::Unpaid => Self::Unpaid,
                 Prohibition::UnpaidOnline => Self::UnpaidOnline,
                 Prohibition::PaidBack => Self::PaidBack,
@@ -135,6 +138,7 @@ impl OmissionCause {
             Self::Packed => "packed",
             Self::Shipped => "shipped",
             Self::Cancelled => "cancelled",
+            Self::Waiting => "waiting",
             Self::Unpaid => "unpaid",
             Self::UnpaidOnline => "unpaid-online",
             Self::PaidBack => "paid-back",
@@ -166,6 +170,7 @@ impl Omission {
             OmissionCause::Packed => texts.desk_bulk().is_packed(),
             OmissionCause::Shipped => texts.desk_bulk().has_left(),
             OmissionCause::Cancelled => texts.desk_bulk().is_cancelled(),
+            OmissionCause::Waiting => texts.desk_bulk().is_waiting(),
             OmissionCause::Unpaid => texts.desk_bulk().is_unpaid(),
             OmissionCause::UnpaidOnline => texts.desk_online().is_unpaid(),
             OmissionCause::PaidBack => texts.desk_online().is_paid_back(),

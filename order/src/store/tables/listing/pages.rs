@@ -6,11 +6,12 @@ use domain::customer::{Country, CustomerId};
 use domain::{ItemId, OrderId};
 use order_rules::StoredOrder;
 use order_rules::listing::entry::{
-    ALL_TIMES, COPIES, DELIVERED, GROSS, SALES, SLOT_MS, book_list, kind_mask, part_country, slots,
+    ALL_TIMES, COMPLETE, COPIES, DELIVERED, GROSS, MISSING, SALES, SLOT_MS, book_list, kind_mask, part_country, slots,
 };
 use order_rules::listing::messages::{ListQuery, SealedOrder, SealedPage};
 use order_rules::listing::{Count, DaySales, OrderFilter, Tab};
 use order_rules::report::Period;
+use order_rules::waiting::Demand;
 use sql::{Data, Row, Value, Valued as _, all, first, of_each, only, parsed, signed};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -112,7 +113,11 @@ impl Selection {
     fn from_filter(filter: &OrderFilter) -> Self {
         let times = filter.period.as_ref().map_or(0..u64::MAX, Period::times);
         let created = signed(times.start)..signed(times.end);
-        let since = if matches!(filter.tab, Tab::ToDo(_)) { 0..i64::MAX } else { created.clone() };
+        let since = if matches!(filter.tab, Tab::ToDo(_) | Tab::ToPack | Tab::OnHold | Tab::Waiting) {
+            0..i64::MAX
+        } else {
+            created.clone()
+        };
         let tab = filter.tab.name().to_owned();
         // The list that is likely to be the shorter one is read.
         let (list, also) = match filter.book.map(book_list) {
@@ -210,5 +215,17 @@ pub(crate) fn delivered_sales(from: &dyn Data, period: &Period) -> sql::Result<V
     all(from, TOP_PARTS, (DELIVERED, slots.start, slots.end, u32::MAX), |row| {
         let country = part_country(row.get("part")?).ok_or_else(|| sql::damaged("part", "it is no country"))?;
         Ok((country, row.get("total")?))
+    })
+}
+
+pub(crate) fn demand(from: &dyn Data) -> sql::Result<Demand> {
+    let read = |name| {
+        all(from, TOP_PARTS, (name, ALL_TIMES, 0_i64, u32::MAX), |row| {
+            Ok((ItemId(row.get("part")?), row.get::<u64>("total")?))
+        })
+    };
+    Ok(Demand {
+        missing: read(MISSING)?.into_iter().collect(),
+        complete: read(COMPLETE)?.into_iter().map(|(item, _)| item).collect(),
     })
 }

@@ -1,7 +1,8 @@
 //! A scanned title of which a packed copy waits for its customer: names the order, and hands it over in place of a new sale.
 
 use super::Visit;
-use super::list::{ListError, ScanLine};
+use super::line::ScanLine;
+use super::list::ListError;
 use super::page::{Button, Link, Report};
 use super::row::{Advice, MAX_NAMED_ORDERS};
 use crate::orders::badges::state_badge;

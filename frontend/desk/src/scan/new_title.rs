@@ -1,0 +1,136 @@
+//! `/desk/scan/title`: a seller enters the title and price of an unknown ISBN that a customer wants. The book gets no copies.
+
+use super::list::{Mode, ScanList};
+use super::{encode, parse_list};
+use crate::access::{Seller, SellerForm};
+use crate::orders::outcome::refusal;
+use crate::page::{DeskFrame, Section, frame};
+use crate::price::parse_price;
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{BookField, Isbn, OperatorName, Problem};
+use libraries::Lookup;
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::settings::Setting;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::field::Field;
+use web::form_error::Error;
+use web::form_fields::Fields;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+use wire::book::{BookEntry, Detail};
+
+pub(crate) const PATH: &str = "/desk/scan/title";
+
+#[derive(Template)]
+#[template(path = "pages/desk/scan_title.html")]
+struct TitlePage {
+    frame: Frame,
+    desk: DeskFrame,
+    form: TitleForm,
+    back: String,
+    errors: Vec<Error>,
+    fields: Fields,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct TitleForm {
+    list: String,
+    isbn: String,
+    title: String,
+    authors: String,
+    price: String,
+}
+
+impl TitleForm {
+    fn list_href(&self) -> Result<String, Problem> {
+        Ok(super::href(&parse_list(Mode::Phone, &self.list)?))
+    }
+
+    fn entry(&self, isbn: Isbn, texts: Texts, currency: &str, by: &OperatorName) -> Result<BookEntry, Error> {
+        if self.title.trim().is_empty() {
+            return Err(Error::in_field("title", texts.desk_waiting().needs_title()));
+        }
+        let price = parse_price(texts, currency, &self.price).map_err(|reason| Error::in_field("price", reason))?;
+        let details =
+            vec![Detail::Isbn(Some(isbn)), Detail::Title(self.title.clone()), Detail::Authors(self.authors.clone())];
+        Ok(BookEntry { details, price, units: 0, original: None, by: by.clone() })
+    }
+}
+
+pub(super) fn href(isbn: &str, list: &ScanList) -> String {
+    format!("{PATH}?isbn={}&list={}", encode(isbn), encode(&list.to_string()))
+}
+
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let mut form: TitleForm = parse_pairs(request.query_string().as_bytes())?;
+    let Ok(isbn) = form.isbn.parse() else { return Ok(see_other(&form.list_href()?)) };
+    let settings = shop.settings.current();
+    if settings.looks_up_isbns()
+        && let Lookup::Found(_, record) = shop.libraries.look_up(isbn, settings.text(Setting::Email)).await
+    {
+        form.title = record.title;
+        form.authors = record.authors;
+    }
+    render(&shop, &request, &session, form, Vec::new())
+}
+
+/// Enters the book, and returns to the list. A book that has the ISBN by now stays as it is.
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    SellerForm(session, form): SellerForm<TitleForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let back = form.list_href()?;
+    let isbn = form.isbn.parse().map_err(|_| Problem::invalid("isbn", ""))?;
+    let error = match form.entry(isbn, texts, &shop.currency, session.who()) {
+        Ok(entry) => match shop.inventory.enter_book(&entry).await {
+            Ok(_) => return Ok(see_other(&back)),
+            Err(problem) => Error::in_field("", refusal(texts, &problem)),
+        },
+        Err(error) => error,
+    };
+    render(&shop, &request, &session, form, vec![error])
+}
+
+fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    form: TitleForm,
+    errors: Vec<Error>,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(request);
+    let field = |field: BookField, value: &str| Field {
+        value: value.into(),
+        max: 1000,
+        ..Field::new(field.name(), texts.book_field(field))
+    };
+    let fields = vec![
+        field(BookField::Title, &form.title),
+        Field { is_optional: true, ..field(BookField::Authors, &form.authors) },
+        Field { class: "third", ..field(BookField::Price, &form.price) },
+    ];
+    let status = if errors.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    let page = TitlePage {
+        frame: frame(request, texts.desk_waiting().enter_title()),
+        desk: DeskFrame::new(shop, session, Section::Scan),
+        back: form.list_href()?,
+        fields: Fields::new(texts, fields, &errors).without_autocomplete(),
+        form,
+        errors,
+    };
+    Ok(private_page(status, &page))
+}

@@ -1,0 +1,63 @@
+//! What staff read about orders that wait for books.
+
+use crate::macros::texts;
+
+texts! {
+    desk_waiting: DeskWaitingTexts {
+        waiting: en "Waiting", de "Wartet";
+        not_due: en "Not due yet", de "Noch nicht fällig";
+        next_hint:
+            en "Scan the missing books under Receive when they come. The order then goes on by itself.",
+            de "Scannen Sie die fehlenden Bücher im Wareneingang, wenn sie kommen. Die Bestellung läuft dann von selbst weiter.";
+        takes_no_payment:
+            en "This order waits for books. Record its payment when all of them are here.",
+            de "Diese Bestellung wartet auf Bücher. Tragen Sie die Zahlung ein, wenn alle da sind.";
+        filled(copies, title): en "Put aside: {copies} × {title}", de "Zurückgelegt: {copies} × {title}";
+        fill_corrected(copies, title):
+            en "Corrected after a technical fault: the order has {copies} × {title}",
+            de "Nach einer Störung korrigiert: Die Bestellung hat {copies} × {title}";
+
+        to_be_ordered: en "To be ordered", de "Wird bestellt";
+        enter_hint:
+            en "Enter its title and price to order it for the customer.",
+            de "Geben Sie Titel und Preis ein, um es für die Kundschaft zu bestellen.";
+        enter_title: en "Enter title and price", de "Titel und Preis eingeben";
+        title_hint:
+            en "The book joins the catalogue without copies. Customers can’t order it themselves.",
+            de "Das Buch kommt ohne Exemplare in den Katalog. Die Kundschaft kann es nicht selbst bestellen.";
+        needs_title: en "Enter the title.", de "Geben Sie den Titel ein.";
+        add_to_order: en "Add to the order", de "Zur Bestellung hinzufügen";
+        waits_now(titles):
+            en "Sold meanwhile, and now to be ordered: {titles}. Tell the customer, and place the order again.",
+            de "Inzwischen verkauft, wird nun bestellt: {titles}. Sagen Sie es der Kundschaft, und bestellen Sie erneut.";
+
+        put_aside_for(order): en "For order {order}: put it aside", de "Für Bestellung {order}: zurücklegen";
+        to_put_aside(copies): en "{copies} to put aside", de "{copies} zurücklegen";
+        for_shelf(copies): en "{copies} for the shelf", de "{copies} fürs Regal";
+        none_for_shelf: en "None for the shelf", de "Keines fürs Regal";
+        copies_for(copies):
+            en { One: "1 copy for", Other: "{copies} copies for" },
+            de { One: "1 Exemplar für", Other: "{copies} Exemplare für" };
+        completes: en "Completes the order", de "Macht die Bestellung vollständig";
+        still_waits(copies):
+            en { One: "Still waits for 1 book", Other: "Still waits for {copies} books" },
+            de { One: "Wartet noch auf 1 Buch", Other: "Wartet noch auf {copies} Bücher" };
+        waits_no_more: en "No longer waits for it", de "Wartet nicht mehr darauf";
+        aside_and_shelf(aside, shelf):
+            en "To put aside: {aside}. For sale: {shelf}.",
+            de "Zurückzulegen: {aside}. In den Verkauf: {shelf}.";
+        mail_follows:
+            en "Customers get a mail when their order is complete.",
+            de "Die Kundschaft bekommt eine E-Mail, sobald ihre Bestellung vollständig ist.";
+        were_put_aside(orders): en "Put aside for {orders}.", de "Zurückgelegt für {orders}.";
+        went_on_sale(order, copies, title):
+            en "Order {order} no longer needs {copies} × {title}: put it on the shelf.",
+            de "Bestellung {order} braucht {copies} × {title} nicht mehr: Stellen Sie es ins Regal.";
+        tell_yourself(orders):
+            en "Complete, but the customer gets no mail, so please ring: {orders}.",
+            de "Vollständig, aber ohne E-Mail an die Kundschaft. Bitte anrufen: {orders}.";
+        undo_spares:
+            en "Copies that were put aside stay with their orders.",
+            de "Zurückgelegte Exemplare bleiben bei ihren Bestellungen.";
+    }
+}

@@ -1,0 +1,95 @@
+//! Orders that wait for books: staff take them, and receive their copies.
+
+use crate::{page_text::assert_page, replicated_shop, small_shop};
+use tests::counter::{Clerk, STOCK, lines_of, list_of, wait_for_stock};
+use tests::service::Service;
+use tests::special_orders::{BADGER, COMMA, LEDGER, cancels, orders_for, receives};
+
+#[tokio::test]
+async fn a_box_serves_the_oldest_orders_once() {
+    let service = Service::start_with_stock(replicated_shop(), STOCK).await;
+    let first = orders_for(&service, "elif", &[LEDGER, BADGER], &[]).await;
+    let second = orders_for(&service, "tom", &[BADGER, BADGER], &[]).await;
+    service.mail("elif@example.org", "We order it for you. No date yet").await;
+    service.posts(&first, &[("to", "packed")]).await.has_status(409);
+    wait_for_stock(&service.shop, &[4, 1, 3, 0]).await;
+
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    let scanned = clerk.scans(&[BADGER, BADGER, COMMA]).await;
+    scanned.has_text(&["elif: put it aside", "Completes the order", "Still waits for 1 book"]);
+    for _ in 0..2 {
+        // A reload of the stored list must not give its copies to anybody else.
+        let reloaded = clerk.sends(&list_of(&scanned), &[]).await;
+        clerk.books(&list_of(&reloaded)).await.has_text(&["Put aside for"]);
+    }
+    wait_for_stock(&service.shop, &[4, 2, 3, 0]).await;
+    service.mail("elif@example.org", "All books of your order have reached us").await;
+    service.shows(&second, "1 of 2 are here").await;
+    service.submits(&first, &[("to", "packed")]).await;
+
+    cancels(&service, &first).await;
+    service.mail("tom@example.org", "All books of your order have reached us").await;
+    wait_for_stock(&service.shop, &[5, 2, 3, 0]).await;
+}
+
+#[tokio::test]
+async fn a_line_with_too_few_copies_keeps_those_that_are_there() {
+    let service = Service::start_with_stock(small_shop(), STOCK).await;
+    let order = orders_for(&service, "elif", &[COMMA, COMMA, COMMA, BADGER], &[]).await;
+    service.mail("elif@example.org", "Nothing is due yet").await;
+    service.shows(&order, "1 of 3 are here").await;
+    service.posts(&format!("{order}/record"), &[("what", "paid"), ("cents", "4700")]).await.has_status(409);
+    let counter = Clerk::new(service.desk.clone(), "count").await;
+    assert_eq!(lines_of(&counter.scans(&[COMMA, BADGER]).await), "open 1:0:4 1:1:2");
+    receives(&service, &[BADGER]).await;
+    assert_eq!(lines_of(&counter.scans(&[BADGER]).await), "open 1:1:4");
+    cancels(&service, &order).await;
+    wait_for_stock(&service.shop, &[5, 1, 3, 1]).await;
+}
+
+#[tokio::test]
+async fn the_copy_of_an_order_that_is_cancelled_during_scanning_goes_on_sale() {
+    let service = Service::start_with_stock(small_shop(), STOCK).await;
+    let order = orders_for(&service, "elif", &[BADGER], &[]).await;
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    let scanned = clerk.scans(&[BADGER]).await;
+    cancels(&service, &order).await;
+    clerk.presses(&scanned, "book").await.has_text(&["no longer needs 1 × Badger Learns to Read"]);
+    wait_for_stock(&service.shop, &[5, 1, 3, 1]).await;
+}
+
+#[tokio::test]
+async fn undoing_a_box_spares_what_was_put_aside() {
+    let service = Service::start_with_stock(small_shop(), STOCK).await;
+    let order = orders_for(&service, "elif", &[BADGER, BADGER], &[]).await;
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    // A typed number that gives the order another copy is shown before it is booked.
+    let typed = clerk.sends(&list_of(&clerk.scans(&[BADGER]).await), &[("copies-4", "5"), ("do", "book")]).await;
+    assert_page("box-with-claim", &typed.text);
+    let booked = clerk.presses(&typed, "book").await;
+    wait_for_stock(&service.shop, &[5, 1, 3, 3]).await;
+    assert_eq!(lines_of(&clerk.presses(&booked, "undo-receipt").await), "open 3:0:4");
+    wait_for_stock(&service.shop, &[5, 1, 3, 0]).await;
+    service.submits(&order, &[("to", "packed")]).await;
+}
+
+#[tokio::test]
+async fn an_unknown_isbn_is_ordered_and_paid_in_advance_when_it_is_here() {
+    const ISBN: &str = "9783161484100";
+    let service = Service::start_with_settings(small_shop(), STOCK, &[("collection_payments", "in-advance")]).await;
+    let clerk = Clerk::new(service.desk.clone(), "phone").await;
+    let list = list_of(clerk.scans(&[ISBN]).await.has_text(&["Enter title and price"]));
+    let form = |price| [("list", list.as_str()), ("isbn", ISBN), ("title", "The Orchard Almanac"), ("price", price)];
+    service.posts("/desk/scan/title", &form("dear")).await.has_status(422);
+    for _ in 0..2 {
+        service.follows("/desk/scan/title", &form("19,90")).await.has_text(&["The Orchard Almanac", "To be ordered"]);
+    }
+    let order = orders_for(&service, "elif", &[ISBN], &[("payment", "in-advance")]).await;
+    let mail = service.mail("elif@example.org", "You then have 7 days to pay").await;
+    assert_page("waiting-order", &service.desk.opens(&service.link(&mail)).await.text);
+    receives(&service, &[ISBN]).await;
+    service.mail("elif@example.org", "Pay to account 12345").await;
+    assert!(service.subjects("elif@example.org")[1].starts_with("Your books are here, please pay"));
+    service.posts(&order, &[("to", "packed")]).await.has_status(409);
+    wait_for_stock(&service.shop, &[5, 1, 3, 0, 0]).await;
+}
