@@ -27,4 +27,9 @@ document.addEventListener('keydown', (event) => {
   event.preventDefault();
   document.getElementById('desk-search')?.focus();
 });
+// A sum that the server has computed is wrong once its form changes.
+document.addEventListener('input', ({ target }) => {
+  if (target instanceof HTMLInputElement) target.form?.querySelector('[data-outdated-by-input]')?.classList.add('outdated');
+});
+
 document.documentElement.dataset.ready = '';

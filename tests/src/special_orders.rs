@@ -34,3 +34,20 @@ pub async fn receives(service: &Service, codes: &[&str]) -> Answer {
 pub async fn cancels(service: &Service, order: &str) {
     service.submits(order, &[("to", "cancelled"), ("sure", "yes")]).await;
 }
+
+/// The setting of a shop with two suppliers.
+pub const SUPPLIERS: (&str, &str) = ("suppliers", "Example Wholesale; orders@example.org; ; 2\nSample Press; ; ; 5");
+/// The fields of a delivery that is paid by invoice.
+pub const BY_POST: [(&str, &str); 6] = [
+    ("handover", "delivery"),
+    ("payment", "invoice"),
+    ("country", "DE"),
+    ("street", "Weg 1"),
+    ("postal_code", "10115"),
+    ("city", "Berlin"),
+];
+
+/// The number in the address of an order.
+pub fn number_in(order: &str) -> &str {
+    order.rsplit('/').next().expect("a number")
+}

@@ -52,10 +52,15 @@ pub fn goods_cents(lines: &[SoldLine]) -> u64 {
 
 impl Order {
     /// The open lines and the delivery. After a cancellation, the delivery costs what it would have cost for the remaining lines.
+    /// Copies that the shop has taken out still count for that.
     pub fn ordered(&self) -> Charges {
         let lines: Vec<SoldLine> = self.open_lines().collect();
         let delivery = self.terms.as_ref().map(|terms| match &terms.tariff {
-            Some(tariff) if lines != self.lines => tariff.price_for(goods_cents(&lines)),
+            Some(tariff) if self.lines.iter().any(|line| self.self_cancelled_units(line) > 0) => {
+                let kept_cents =
+                    |line: &SoldLine| line.cost.times(line.quantity.units() - self.self_cancelled_units(line));
+                tariff.price_for(self.lines.iter().map(kept_cents).sum())
+            }
             _ => terms.delivery,
         });
         Charges { lines, delivery: delivery.unwrap_or_default() }

@@ -23,9 +23,10 @@ impl Order {
         self.advances.iter().any(|step| step.cancelled_line == Some(item) && step.remaining == 0)
     }
 
-    /// The number of times that a line was reduced. Two catalogs that record the same cancellation count once.
+    /// The number of times that the customer reduced a line. Two catalogs that record the same cancellation count once.
     pub fn cancellation_count(&self) -> usize {
-        let remainders = self.advances.iter().filter_map(|step| Some((step.cancelled_line?, step.remaining)));
+        let steps = self.advances.iter().filter(|step| !self.is_reduction(step));
+        let remainders = steps.filter_map(|step| Some((step.cancelled_line?, step.remaining)));
         remainders.collect::<BTreeSet<_>>().len()
     }
 

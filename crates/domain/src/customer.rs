@@ -5,6 +5,7 @@
 
 use crate::billing::Tariff;
 use crate::characters::{is_invisible, is_stray};
+use crate::delay::SplitOrigin;
 use crate::follow_up::FollowUp;
 use crate::order::Order;
 use crate::tax::TaxRate;
@@ -125,6 +126,8 @@ pub struct Terms {
     /// The lines that take no units at the sale.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub awaited: Vec<AwaitedLine>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub origin: Option<SplitOrigin>,
 }
 
 /// The buyer of everything that staff hand over at the counter. Sessions and accounts are UUIDs, so none has this name.

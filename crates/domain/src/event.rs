@@ -6,12 +6,14 @@
 use crate::billing::{Document, Hold};
 use crate::booking::Booking;
 use crate::correction::Correction;
+use crate::delay::Reduction;
 use crate::follow_up::ShopMail;
 use crate::mail_detail::MailDetail;
 use crate::online_payment::PaymentEvent;
 use crate::order::Order;
 use crate::tax::{Exemption, Taxes};
 use crate::tracking::TrackingChange;
+use crate::waiting::AwaitedLine;
 use crate::withdrawal::Withdrawal;
 use crate::{Fulfilment, ItemId, OperatorName, Quantity, range};
 use serde::{Deserialize, Serialize};
@@ -90,6 +92,14 @@ pub enum EventKind {
     ShopMailed(ShopMail, MailOutcome),
     /// Something happened to the online payment.
     Online(Box<PaymentEvent>),
+    /// An awaited line has a new date.
+    Postponed(AwaitedLine),
+    /// The time came to mail the customer about the first so many new dates.
+    DelayAnnounced(usize),
+    /// These awaited copies can't be had.
+    Unobtainable(Reduction),
+    /// These awaited copies follow in a second order.
+    Split(Vec<Reduction>),
 }
 
 /// A return of copies of one line.
@@ -152,6 +162,10 @@ pub enum Mail {
     Uncollected,
     /// All awaited books are in the shop.
     Arrived,
+    /// Books have new dates; the number is that of [`EventKind::DelayAnnounced`].
+    Postponed(usize),
+    /// This book can't be had.
+    Unobtainable(ItemId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -183,12 +183,15 @@ impl Order {
 
     /// The copies of a book that the shop still has to get for this order.
     pub fn missing_units(&self, item: ItemId) -> u32 {
-        if self.is_waiting() { self.wanted_units(item).saturating_sub(self.held_units(item)) } else { 0 }
+        let remainders = self.reductions().filter(|line| line.item == item).map(|line| line.remaining);
+        let wanted = remainders.fold(self.wanted_units(item), u32::min);
+        if self.is_waiting() { wanted.saturating_sub(self.held_units(item)) } else { 0 }
     }
 
     /// When a book is expected; `None` unless it is an open awaited line of a waiting order.
     pub fn expectation(&self, item: ItemId) -> Option<Expectation> {
-        let line = self.awaited_lines().iter().find(|line| line.item == item)?;
+        let dates = self.awaited_lines().iter().copied().chain(self.postponements().map(|(_, line)| line));
+        let line = dates.filter(|line| line.item == item).last()?;
         (self.is_waiting() && self.open_units(item) > 0).then_some(line.expectation)
     }
 }

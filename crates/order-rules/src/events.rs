@@ -3,12 +3,13 @@
 use crate::tasks::ToDo;
 use crate::tasks::enclosures::unenclosed;
 use crate::withdrawals::{WithdrawalRequest, undoable};
-use crate::{corrections, online_payment, uncollected};
+use crate::{corrections, delays, online_payment, uncollected};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction, Method};
 use domain::event::{EventKind, Return};
 use domain::order::Order;
 use domain::tax::Taxes;
+use domain::waiting::Expectation;
 use domain::{Fulfilment, ItemId, OperatorName};
 use serde::{Deserialize, Serialize};
 
@@ -35,6 +36,11 @@ impl EventRequest {
                 order.document_hold().is_some_and(|(_, recorded)| recorded == *reason)
             }
             Self::Record(EventKind::Tracked(change), _) => change.tracking.as_ref() == order.tracking(),
+            // "No date yet" may be said again, which gives the line more time.
+            Self::Record(EventKind::Postponed(line), _) if line.expectation == Expectation::NoDate => {
+                order.events.last().is_some_and(|event| event.kind == EventKind::Postponed(*line))
+            }
+            Self::Record(EventKind::Postponed(line), _) => order.expectation(line.item) == Some(line.expectation),
             Self::Record(kind, _) => order.has_event(kind),
             Self::Issue(draft) => order.valid_document(draft.due.index).is_some(),
         }
@@ -108,6 +114,10 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Tracked(change) => {
             takes_tracking(order) && change.is_late == (order.fulfilment() == Fulfilment::Shipped)
         }
+        EventKind::Postponed(line) => order.expectation(line.item).is_some(),
+        EventKind::DelayAnnounced(count) => *count <= order.postponements().count(),
+        EventKind::Unobtainable(line) => delays::accepts_reduction(order, *line),
+        EventKind::Split(lines) => delays::accepts_split(order, lines),
         EventKind::Reminded => uncollected::reminder_ms(order).is_some(),
         EventKind::Kept => order.fulfilment() == Fulfilment::Packed && !order.is_delivery(),
         EventKind::Reshelved => ToDo::Reshelve.applies_to(order),

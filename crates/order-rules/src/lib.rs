@@ -10,6 +10,7 @@ pub mod buying;
 pub mod comparison;
 pub mod corrections;
 mod customer_key;
+pub mod delays;
 pub mod events;
 pub mod evidence;
 pub mod ledger;

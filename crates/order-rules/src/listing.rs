@@ -118,6 +118,7 @@ impl Tab {
         let since_ms = match self {
             Self::ToDo(_) => last_activity_ms(order),
             Self::ToPack | Self::OnHold => order.complete_ms(),
+            Self::Waiting => order.queued_ms(),
             _ => order.created_ms,
         };
         WorkPosition { since_ms, number: order.number }

@@ -6,14 +6,14 @@ pub mod enclosures;
 pub mod leases;
 pub mod shop_mails;
 
-use crate::{advance_payment, online_payment, uncollected};
-use domain::Fulfilment;
+use crate::{advance_payment, delays, online_payment, uncollected};
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::{Direction, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::follow_up::ShopMail;
 use domain::online_payment::PaymentEvent;
 use domain::order::Order;
+use domain::{Fulfilment, ItemId};
 use serde::{Deserialize, Serialize};
 
 /// One day in milliseconds.
@@ -51,13 +51,17 @@ pub enum Task {
     Erase,
     /// Erase the address on the invoice.
     EraseInvoiceAddress,
+    /// Cancel the copies that the shop takes out, beginning with this book. A split places its second order first.
+    Reduce(ItemId),
+    /// Put the mail about this many new dates into the outbox.
+    AnnounceDelay(usize),
 }
 
 impl Task {
     /// The queues that need the mail server.
     pub const MAIL_QUEUES: [&str; 2] = ["mail", "shop-mail"];
     /// The other queues. Each kind of task has its own, so that tasks which fail block no other kind.
-    pub const OTHER_QUEUES: [&str; 6] = ["issue", "restock", "provider", "review", "lapse", "erase"];
+    pub const OTHER_QUEUES: [&str; 7] = ["issue", "restock", "reduce", "provider", "review", "lapse", "erase"];
 
     /// The queues whose tasks wait for a date, and can't be undone. Those of the others wait for seconds at most.
     pub const DATED_QUEUES: [&str; 3] = ["review", "lapse", "erase"];
@@ -70,7 +74,8 @@ impl Task {
             Self::Restock(_) => "restock",
             Self::Collect | Self::Refund => "provider",
             Self::Review => "review",
-            Self::Remind | Self::Lapse => "lapse",
+            Self::Reduce(_) => "reduce",
+            Self::AnnounceDelay(_) | Self::Remind | Self::Lapse => "lapse",
             Self::Erase | Self::EraseInvoiceAddress => "erase",
         }
     }
@@ -188,7 +193,7 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         (Mail::Reminder, state == Fulfilment::Packed && order.has_event(&EventKind::Reminded)),
         (Mail::Sent, state == Fulfilment::Shipped && order.is_delivery()),
         (Mail::Tracking(order.tracking_changes().count()), has_late_tracking),
-        (cancellation_mail(order), state == Fulfilment::Cancelled),
+        (cancellation_mail(order), state == Fulfilment::Cancelled && !delays::is_unobtainable(order)),
     ];
     let of_events = order.events.iter().filter_map(|event| match event.kind {
         EventKind::Withdrawn(_) if !order.has_event(&EventKind::WithdrawalUndone(event.at_ms)) => {
@@ -197,6 +202,7 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         _ => None,
     });
     let mut mails = vec![Mail::Received];
+    mails.extend(delays::mails(order));
     mails.extend(reversal_mails(order));
     mails.extend(payment_mails(order));
     mails.extend(of_steps.into_iter().filter_map(|(mail, is_due)| is_due.then_some(mail)));
@@ -300,7 +306,15 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     let lapse = reminder.or_else(|| lapse_ms(order).map(|due_ms| (Task::Lapse, due_ms)));
     let provider = provider_task(order).map(|task| (task, 0));
     let review = online_payment::review::due_ms(order).map(|due_ms| (Task::Review, due_ms));
-    at_once.chain(provider).chain(review).chain(mail).chain(shop_mail).chain(lapse).chain(erasure(order)).collect()
+    at_once
+        .chain(provider)
+        .chain(review)
+        .chain(mail)
+        .chain(shop_mail)
+        .chain(lapse)
+        .chain(delays::task(order))
+        .chain(erasure(order))
+        .collect()
 }
 
 fn provider_task(order: &Order) -> Option<Task> {

@@ -1,5 +1,6 @@
 //! Decides what a waiting order needs, and which order gets a copy. [`domain::waiting`] defines its steps.
 
+use crate::delays::open_reductions;
 use crate::ledger::StoredOrder;
 use crate::step_obstacle::awaits_cancellation;
 use domain::order::Order;
@@ -30,6 +31,7 @@ pub fn missing_lines(order: &Order) -> impl Iterator<Item = (ItemId, u32)> {
 pub fn is_releasable(order: &Order) -> bool {
     order.is_waiting()
         && !awaits_cancellation(order)
+        && open_reductions(order).is_empty()
         && order.open_lines().all(|line| order.held_units(line.item) == line.quantity.units())
 }
 

@@ -99,7 +99,7 @@ impl Shelf {
     /// The lines at their confirmed or else current prices; `None` if the shop does not offer one of the books.
     fn price(&self, purchase: &Purchase) -> Option<Vec<SoldLine>> {
         let lines = purchase.basket.lines().iter().map(|line| {
-            let book = self.book(line.item).filter(|book| book.is_offered())?;
+            let book = self.book(line.item).filter(|book| is_offered(book, purchase))?;
             let cost = purchase.quoted(line.item).map_or(book.state.cost.value, |one| one.line.cost);
             Some(SoldLine { item: line.item, quantity: line.quantity, cost, condition: book.state.condition.value })
         });
@@ -117,7 +117,7 @@ impl Shelf {
     /// Each line that no replica can sell, as far as known here. An archived book counts as one that the shop does not have.
     fn shortfalls(&self, purchase: &Purchase) -> Vec<Shortfall> {
         let short = |line: &Line| {
-            let book = self.book(line.item).filter(|book| book.is_offered());
+            let book = self.book(line.item).filter(|book| is_offered(book, purchase));
             let left = book.map(|book| book.accounts.values().map(Account::units).sum::<u64>());
             let shortfall = Shortfall { item: line.item, requested: line.quantity, left };
             left.is_none_or(|left| left < required_units(purchase, *line)).then_some(shortfall)
@@ -129,4 +129,9 @@ impl Shelf {
 fn required_units(purchase: &Purchase, line: Line) -> u64 {
     let is_awaited = purchase.terms.as_ref().is_some_and(|terms| terms.awaits(line.item));
     if is_awaited { 0 } else { line.quantity.units().into() }
+}
+
+/// The second part of a split order keeps a book that was archived meanwhile.
+fn is_offered(book: &crate::Book, purchase: &Purchase) -> bool {
+    book.is_offered() || book.exists() && purchase.terms.as_ref().is_some_and(|terms| terms.origin.is_some())
 }

@@ -15,7 +15,10 @@ pub(super) async fn show(
     operations: Data<Operations>,
     request: HttpRequest,
 ) -> HttpResponse {
-    let to_pack = shop.order_reader.counts().await.ok().map(|counts| counts.get(Tab::ToPack).orders);
+    let (counts, to_order) = futures::join!(shop.order_reader.counts(), shop.purchasing.titles_to_order());
+    let to_pack = counts.ok().map(|counts| counts.get(Tab::ToPack).orders);
     let alarms = operations.alarms.overview(visitor::texts(&request)).faults.len();
-    no_store(HttpResponse::Ok().json(serde_json::json!({ "orders": to_pack, "system": alarms })))
+    no_store(
+        HttpResponse::Ok().json(serde_json::json!({ "orders": to_pack, "system": alarms, "to_order": to_order.ok() })),
+    )
 }

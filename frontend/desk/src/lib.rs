@@ -17,6 +17,7 @@ mod reports;
 mod routes;
 mod scan;
 pub mod sign_in;
+mod to_order;
 mod today;
 
 pub use refusal::{as_desk_pages, failure_text};

@@ -26,6 +26,7 @@ pub(super) mod record;
 pub(crate) mod row;
 mod search;
 pub(super) mod slip;
+pub(crate) mod split;
 mod steps;
 mod times;
 pub(super) mod tracking;
@@ -35,6 +36,7 @@ pub(super) mod work_lists;
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber, Problem, ProblemKind};
 use shop::Shop;
+use std::collections::BTreeSet;
 
 /// Parses a state of fulfilment; an empty text means all orders.
 fn parse_state(state: &str) -> Result<Option<Fulfilment>, Problem> {
@@ -58,6 +60,12 @@ fn href(order: &Order) -> String {
 
 fn parsed(number: &str) -> Result<OrderNumber, Problem> {
     number.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchOrder, "There is no order of this number."))
+}
+
+/// Returns `A1, B2`; `None` without an order.
+pub(crate) fn order_numbers<'a>(orders: impl Iterator<Item = &'a Order>) -> Option<String> {
+    let numbers: BTreeSet<OrderNumber> = orders.map(|order| order.number).collect();
+    (!numbers.is_empty()).then(|| numbers.iter().map(|number| number.short()).collect::<Vec<_>>().join(", "))
 }
 
 #[cfg(test)]

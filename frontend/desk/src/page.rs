@@ -17,6 +17,7 @@ use web::visitor;
 pub enum Section {
     Today,
     Orders,
+    ToOrder,
     Scan,
     Books,
     Reports,
@@ -25,21 +26,33 @@ pub enum Section {
 }
 
 impl Section {
-    const ALL: [Self; 7] =
-        [Self::Today, Self::Orders, Self::Scan, Self::Books, Self::Reports, Self::Settings, Self::System];
+    const ALL: [Self; 8] = [
+        Self::Today,
+        Self::Orders,
+        Self::ToOrder,
+        Self::Scan,
+        Self::Books,
+        Self::Reports,
+        Self::Settings,
+        Self::System,
+    ];
 
     const fn is_for_sellers(self) -> bool {
         match self {
-            Self::Today | Self::Orders | Self::Scan | Self::Books => true,
+            Self::Today | Self::Orders | Self::ToOrder | Self::Scan | Self::Books => true,
             Self::Reports | Self::Settings | Self::System => false,
         }
     }
 
     fn link(self, texts: Texts, current: Self) -> MenuLink {
+        let supply = texts.desk_supply();
         let texts = texts.desk();
         let (href, name, icon, badge) = match self {
             Self::Today => ("/desk/today", texts.today(), Icon::Today, None),
             Self::Orders => ("/desk/orders", texts.orders(), Icon::Orders, Some(("orders", texts.orders_badge()))),
+            Self::ToOrder => {
+                (crate::to_order::PATH, supply.to_order(), Icon::Parcel, Some(("to_order", supply.badge())))
+            }
             Self::Scan => ("/desk/scan", texts.scan(), Icon::Scan, None),
             Self::Books => ("/desk/books", texts.books(), Icon::Book, None),
             Self::Reports => ("/desk/reports", texts.reports(), Icon::Chart, None),

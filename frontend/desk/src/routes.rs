@@ -4,6 +4,7 @@ mod access;
 mod counter;
 mod lists;
 mod order;
+mod to_order;
 mod today;
 
 use serve::endpoint::Endpoint;
@@ -11,6 +12,13 @@ use serve::endpoint::Endpoint;
 /// Returns the routes of the desk. They need [`shop::Shop`] as application data.
 pub fn endpoints() -> Vec<Endpoint> {
     // The first match wins: `/desk/orders/pick` has to come before `/desk/orders/{id}`.
-    let areas = [today::endpoints(), lists::endpoints(), order::endpoints(), counter::endpoints(), access::endpoints()];
+    let areas = [
+        today::endpoints(),
+        lists::endpoints(),
+        order::endpoints(),
+        counter::endpoints(),
+        to_order::endpoints(),
+        access::endpoints(),
+    ];
     areas.into_iter().flatten().collect()
 }

@@ -33,6 +33,7 @@ use serve::input::parse_pairs;
 use shop::Shop;
 use shop::accounts::staff::Role;
 use shop::desk::OperatorSession;
+use shop::purchasing::OrderBook;
 use std::collections::BTreeMap;
 use text::Texts;
 use uuid::Uuid;
@@ -52,6 +53,8 @@ struct Visit<'a> {
     list: ScanList,
     /// The copies of each book for which it is decided whether they go to an order.
     assigned: BTreeMap<ItemId, u32>,
+    /// What is on order, for the rows of a delivery.
+    ordered: OrderBook,
     view: View,
     report: Report,
 }
@@ -120,6 +123,7 @@ impl<'a> Visit<'a> {
             texts,
             assigned: list.copies_by_book(),
             list,
+            ordered: OrderBook::default(),
             view: form.view.clone(),
             report: Report::default(),
         })
@@ -229,6 +233,6 @@ fn href(list: &ScanList) -> String {
     format!("/desk/scan?mode={}&list={}", list.mode.name(), encode(&list.to_string()))
 }
 
-fn encode(text: &str) -> String {
+pub(crate) fn encode(text: &str) -> String {
     utf8_percent_encode(text, NON_ALPHANUMERIC).to_string()
 }

@@ -31,6 +31,7 @@ mod typed;
 
 use domain::calendar::{Date, Zone};
 use domain::customer::Country;
+use domain::supplier::Supplier;
 use domain::tax::TaxClass;
 use pricing::{DeliveryCosts, Pricing};
 use serve::clock;
@@ -74,6 +75,7 @@ pub struct ShopSettings {
     pub pricing: Pricing,
     zone: Zone,
     mails: MailTexts,
+    suppliers: Vec<Supplier>,
     /// Whether the shop has a key for online payments, but a currency that can't be named to the provider.
     has_unclear_currency: bool,
     is_rehearsal: bool,
@@ -154,6 +156,19 @@ impl ShopSettings {
     /// What deliveries cost. There are none if the shop does not deliver.
     pub fn delivery(&self) -> &DeliveryCosts {
         &self.pricing.delivery
+    }
+
+    /// The suppliers, the usual one first.
+    pub fn suppliers(&self) -> &[Supplier] {
+        &self.suppliers
+    }
+
+    pub fn supplier(&self, name: &str) -> Option<&Supplier> {
+        self.suppliers.iter().find(|supplier| supplier.is_named(name))
+    }
+
+    pub fn now(&self) -> domain::calendar::ZonedDateTime {
+        self.zone.local_time(clock::now_ms())
     }
 
     pub fn country(&self) -> Option<Country> {

@@ -8,9 +8,11 @@ use text::Language;
 pub struct MailTexts(Vec<(&'static str, Language, String)>);
 
 impl MailTexts {
-    pub const NAMES: [&str; 17] = [
+    pub const NAMES: [&str; 19] = [
         "received",
         "arrived",
+        "postponed",
+        "unobtainable",
         "paid",
         "reversed",
         "changed",

@@ -41,6 +41,7 @@ impl ShopSettings {
             other => Err(texts.setup().no_tax_mode_value(other)),
         });
         let mails = reader.read(Setting::Mails, |text| text.parse().map_err(|line| texts.setup().no_mail_name(line)));
+        let suppliers = reader.read(Setting::Suppliers, |text| crate::rows::suppliers::read(text, texts));
         reader.check_mail_server(texts);
         reader.check_document_periods(texts);
         if !reader.errors.is_empty() {
@@ -52,6 +53,7 @@ impl ShopSettings {
             pricing: Pricing { home, delivery, tax_rates, adds_tax },
             zone,
             mails,
+            suppliers,
             has_unclear_currency: false,
             is_rehearsal: false,
         })

@@ -153,6 +153,7 @@ impl Recipient {
             no_mail: self.customer.email.is_none(),
             is_gift: self.is_gift,
             awaited: self.awaited.clone(),
+            origin: None,
         }
     }
 }

@@ -2,6 +2,7 @@
 
 mod delivery;
 mod mails;
+pub(crate) mod suppliers;
 mod tax;
 
 use crate::Setting;
@@ -19,6 +20,7 @@ pub enum Table {
     Tax,
     /// The shop's own texts in mails.
     Mails,
+    Suppliers,
 }
 
 /// A column of a [`Table`].
@@ -45,6 +47,10 @@ pub enum Column {
     Mail,
     Language,
     Text,
+    Name,
+    Email,
+    CutOff,
+    WorkingDays,
 }
 
 impl Column {
@@ -64,6 +70,10 @@ impl Column {
             Self::Mail => "mail",
             Self::Language => "language",
             Self::Text => "text",
+            Self::Name => "name",
+            Self::Email => "email",
+            Self::CutOff => "cut_off",
+            Self::WorkingDays => "working_days",
         }
     }
 }
@@ -129,7 +139,7 @@ impl CellErrors {
 }
 
 impl Table {
-    pub const ALL: [Self; 3] = [Self::Delivery, Self::Tax, Self::Mails];
+    pub const ALL: [Self; 4] = [Self::Delivery, Self::Tax, Self::Mails, Self::Suppliers];
 
     /// The setting that stores it.
     pub const fn setting(self) -> Setting {
@@ -137,6 +147,7 @@ impl Table {
             Self::Delivery => Setting::Delivery,
             Self::Tax => Setting::Vat,
             Self::Mails => Setting::Mails,
+            Self::Suppliers => Setting::Suppliers,
         }
     }
 
@@ -144,6 +155,7 @@ impl Table {
         match self {
             Self::Delivery => &[Column::Country, Column::Price, Column::Minimum, Column::FreeFrom],
             Self::Tax => &[Column::Place, Column::Class, Column::Rate, Column::Reason, Column::Start, Column::NewClass],
+            Self::Suppliers => &[Column::Name, Column::Email, Column::CutOff, Column::WorkingDays],
             Self::Mails => &[Column::Mail, Column::Language, Column::Text],
         }
     }
@@ -153,6 +165,7 @@ impl Table {
         match self {
             Self::Delivery => delivery::to_rows(text, currency, texts),
             Self::Tax => tax::to_rows(text, texts),
+            Self::Suppliers => Some(suppliers::to_rows(text)),
             Self::Mails => mails::to_rows(text),
         }
     }
@@ -167,6 +180,7 @@ impl Table {
         let lines = match self {
             Self::Delivery => delivery::to_lines(&rows, currency, texts, &mut errors),
             Self::Tax => tax::to_lines(&rows, texts, &mut errors),
+            Self::Suppliers => suppliers::to_lines(&rows, texts, &mut errors),
             Self::Mails => mails::to_lines(&rows, texts, &mut errors),
         };
         if errors.0.is_empty() { Ok(lines.join("\n")) } else { Err(errors.0) }

@@ -84,6 +84,8 @@ settings! {
     ShopMails: "shop_mails", LINE;
     /// Whether unknown ISBNs are sent to library catalogues.
     IsbnLookup: "isbn_lookup", LINE;
+    /// A supplier on each line: `name; e-mail; cut-off; working days`.
+    Suppliers: "suppliers", TABLE;
     /// The language of the mails to the shop.
     Language: "language", LINE;
     /// How customers pay an invoice, such as the bank account.

@@ -14,7 +14,7 @@ mod titles;
 use crate::session::Seen;
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem, ProblemKind};
-use futures::StreamExt;
+use futures::{StreamExt, TryStreamExt};
 
 use journal::Hash;
 use std::collections::{BTreeMap, BTreeSet};
@@ -263,12 +263,19 @@ impl Browse {
         futures::future::try_join_all(items.into_iter().map(load)).await
     }
 
-    /// Like [`Self::books_by_id`], for any number of books. Omits those that can't be read now.
-    pub async fn readable_books(&self, items: BTreeSet<ItemId>) -> BTreeMap<ItemId, Arc<Book>> {
+    /// Like [`Self::books_by_id`], for any number of books. Omits those that no catalog knows.
+    pub async fn known_books(&self, items: BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, Arc<Book>>, Problem> {
         const CONCURRENT_LOOKUPS: usize = 256;
-        let load = |item| async move { Some((item, self.book(item, &Seen::default()).await.ok()?.value)) };
-        let books: Vec<_> = futures::stream::iter(items).map(load).buffer_unordered(CONCURRENT_LOOKUPS).collect().await;
-        books.into_iter().flatten().collect()
+        let load = |item| async move {
+            match self.book(item, &Seen::default()).await.map_err(Problem::from) {
+                Ok(found) => Ok(Some((item, found.value))),
+                Err(problem) if problem.status == 404 => Ok(None),
+                Err(problem) => Err(problem),
+            }
+        };
+        let books: Vec<_> =
+            futures::stream::iter(items).map(load).buffer_unordered(CONCURRENT_LOOKUPS).try_collect().await?;
+        Ok(books.into_iter().flatten().collect())
     }
 
     /// Fetches a book even if its cached state is fresh, because the caller knows that it has changed.

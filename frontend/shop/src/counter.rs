@@ -15,6 +15,7 @@ use crate::inventory::Inventory;
 use crate::orders::OrderService;
 use crate::orders::listing::{HandoverFilter, ListedOrder, OrderFilter, Page, Tab};
 use crate::orders::packing::StaffStep;
+use crate::purchasing::Purchasing;
 use crate::session::Seen;
 use crate::settings::Recipient;
 use domain::event::{Disposal, Return};
@@ -61,6 +62,7 @@ pub struct Counter {
     pub(crate) checkout: Arc<Checkout>,
     pub(crate) orders: Arc<OrderService>,
     pub(crate) inventory: Inventory,
+    pub(crate) purchasing: Purchasing,
     pub(crate) catalogs: Arc<Catalogs>,
 }
 

@@ -23,11 +23,13 @@ pub mod mails;
 pub mod orders;
 pub mod payments;
 pub mod privacy;
+pub mod purchasing;
 pub mod restore_notice;
 mod served_by;
 pub mod session;
 pub mod set_aside;
 pub mod setup;
+mod shop_object;
 mod start;
 pub mod topics;
 pub mod totals;
@@ -83,6 +85,7 @@ pub struct Shop {
     pub inventory: Inventory,
     /// Imports of files with books.
     pub imports: Imports,
+    pub purchasing: purchasing::Purchasing,
     pub libraries: libraries::Libraries,
     pub set_aside: set_aside::SetAside,
     /// The record of changes to prices, stock and settings.

@@ -6,6 +6,7 @@
 mod agreement;
 pub mod balance;
 pub mod corrections;
+mod delays;
 pub mod document_text;
 mod documents;
 pub mod listing;

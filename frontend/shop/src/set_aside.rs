@@ -4,10 +4,10 @@
 //! a repeated form nor two people can book it twice.
 
 use crate::counter::derived_key;
-use crdt::{Line, Lines, Object};
+use crate::shop_object::ShopObject;
+use crdt::Line;
 use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
-use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
-use wire::cart::Key;
+use tier_clients::objects::Objects;
 
 const BY: &str = "by";
 const LAST_BOOKED: &str = "last_booked";
@@ -51,27 +51,21 @@ impl WaitingCopies {
 }
 
 pub struct SetAside {
-    objects: Objects,
-}
-
-fn key() -> Key {
-    Key::from_parts("shop", "set-aside").expect("a valid key")
+    object: ShopObject,
 }
 
 impl SetAside {
-    pub(crate) const fn new(objects: Objects) -> Self {
-        Self { objects }
+    pub(crate) fn new(objects: Objects) -> Self {
+        Self { object: ShopObject::new(objects, "set-aside") }
     }
 
     /// Whether the shop has cart replicas to store them.
     pub fn is_possible(&self) -> bool {
-        !self.objects.is_none()
+        self.object.is_possible()
     }
 
     pub async fn list(&self) -> Result<Vec<WaitingCopies>, Problem> {
-        let object = if self.is_possible() { self.objects.read(&key()).await? } else { None };
-        let Some(Object::Counters(map)) = object else { return Ok(Vec::new()) };
-        Ok(map.lines().iter().filter_map(|(id, line)| WaitingCopies::from_line(id, line)).collect())
+        Ok(self.object.lines().await?.iter().filter_map(|(id, line)| WaitingCopies::from_line(id, line)).collect())
     }
 
     pub async fn add(&self, entries: &[WaitingCopies]) -> Result<(), Problem> {
@@ -84,26 +78,16 @@ impl SetAside {
             .into(),
             ..Line::from_count(1)
         };
-        self.change(|lines| {
-            for entry in entries {
-                lines.entry(entry.id()).or_insert_with(|| line(entry));
-            }
-        })
-        .await
+        self.object
+            .change(|lines| {
+                for entry in entries {
+                    lines.entry(entry.id()).or_insert_with(|| line(entry));
+                }
+            })
+            .await
     }
 
     pub async fn remove(&self, id: &str) -> Result<(), Problem> {
-        self.change(|lines| drop(lines.remove(id))).await
-    }
-
-    async fn change(&self, change: impl FnOnce(&mut Lines)) -> Result<(), Problem> {
-        let edit = |object: &mut Object, Author { actor, stamp }: Author| {
-            let map = counters(object)?;
-            let mut lines = map.lines();
-            change(&mut lines);
-            map.put(actor, &map.context(), &lines, stamp).map(drop).map_err(|_| ObjectsError::Unreachable)
-        };
-        self.objects.change(&key(), empty_map, edit).await?;
-        Ok(())
+        self.object.change(|lines| drop(lines.remove(id))).await
     }
 }

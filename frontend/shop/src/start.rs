@@ -19,6 +19,7 @@ use crate::mails::Mailer;
 use crate::orders::lookups::Lookups;
 use crate::orders::{Documents, OnlinePayments, OrderReader, OrderService, UnfinishedMails};
 use crate::payments::Payments;
+use crate::purchasing::Purchasing;
 use crate::restore_notice::RestoreNotice;
 use crate::session::Signer;
 use crate::session::contexts::Contexts;
@@ -123,7 +124,9 @@ impl Shop {
             online_payments: Arc::new(OnlinePayments::new(&reader, &currency, Arc::clone(&payments))),
             reader,
         });
+        let purchasing = Purchasing::new(objects.clone(), Arc::clone(&order_service.reader));
         let counter = Counter {
+            purchasing: purchasing.clone(),
             checkout: Arc::clone(&checkout),
             orders: Arc::clone(&order_service),
             inventory: inventory.clone(),
@@ -142,6 +145,7 @@ impl Shop {
             orders: order_service,
             payments,
             counter,
+            purchasing,
             inventory,
             libraries: libraries::Libraries::new(config.library_api_url.as_ref()),
             set_aside: SetAside::new(objects.clone()),

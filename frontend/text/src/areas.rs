@@ -32,6 +32,7 @@ mod desk_reports;
 mod desk_scan;
 mod desk_settings;
 mod desk_stripe;
+mod desk_supply;
 mod desk_system;
 mod desk_today;
 mod desk_waiting;

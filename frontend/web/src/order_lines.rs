@@ -61,9 +61,9 @@ impl OrderLine {
 /// Returns what has become of the copies of a line.
 fn remark(texts: Texts, order: &Order, line: &SoldLine) -> String {
     let open = order.open_units(line.item);
-    let cancelled = match line.quantity.units() - open {
+    let cancelled = match order.self_cancelled_units(line) {
         0 => None,
-        _ if open == 0 => Some(texts.orders().line_cancelled().into()),
+        copies if copies == line.quantity.units() => Some(texts.orders().line_cancelled().into()),
         copies => Some(texts.withdrawal().copies_cancelled(copies)),
     };
     let withdrawn = match order.withdrawn_units(line.item) {
@@ -75,5 +75,14 @@ fn remark(texts: Texts, order: &Order, line: &SoldLine) -> String {
         0 => None,
         copies => Some(texts.orders().line_returned(copies)),
     };
-    [cancelled, withdrawn, returned].into_iter().flatten().collect::<Vec<String>>().join(", ")
+    let unobtainable = order
+        .unobtainable_lines()
+        .find(|one| one.item == line.item)
+        .map(|one| texts.waiting().copies_unobtainable(one.copies.units()));
+    let moved = order
+        .split_lines()
+        .iter()
+        .find(|one| one.item == line.item)
+        .map(|one| texts.waiting().copies_follow(one.copies.units()));
+    [cancelled, unobtainable, moved, withdrawn, returned].into_iter().flatten().collect::<Vec<String>>().join(", ")
 }

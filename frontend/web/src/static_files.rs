@@ -61,7 +61,8 @@ const FILES: &[(&str, &str, &[u8])] = &[
         "desk.css",
         STYLE,
         desk_sheet!(
-            "base", "frame", "today", "lists", "order", "counter", "books", "settings", "brand", "access", "system"
+            "base", "frame", "today", "lists", "order", "counter", "supply", "books", "settings", "brand", "access",
+            "system"
         ),
     ),
     ("document.css", STYLE, include_bytes!("../../static/document.css")),

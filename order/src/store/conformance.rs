@@ -49,6 +49,7 @@ impl Opened {
             no_mail: false,
             is_gift: false,
             awaited: Vec::new(),
+            origin: None,
         }));
         let placed = self.replica.execute(Command::Place { recorded, confirmed: true }).await;
         placed.expect("written").expect("the order").order.id

@@ -181,7 +181,7 @@ async fn the_last_administrator_stays_and_changes_of_access_are_listed() {
 }
 
 fn is_for_sellers(method: &Method, route: &str) -> bool {
-    let areas = ["/desk/today", "/desk/orders", "/desk/scan", "/desk/badges", "/desk/sign-out"];
+    let areas = ["/desk/today", "/desk/to-order", "/desk/orders", "/desk/scan", "/desk/badges", "/desk/sign-out"];
     match route {
         // `/desk` leads them to Today.
         "/desk" | "/desk/books" | "/desk/books/labels" | "/desk/books/{id}" => method.is_safe(),

@@ -23,6 +23,7 @@ mod reports;
 mod settings;
 mod special_orders;
 mod steps;
+mod to_order;
 mod today;
 mod trade;
 mod unknown_isbns;

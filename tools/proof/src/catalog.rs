@@ -213,6 +213,7 @@ pub(crate) fn awaiting(purchase: Purchase) -> Purchase {
         no_mail: true,
         is_gift: false,
         awaited: vec![AwaitedLine { item: purchase.basket.first(), expectation: Expectation::NoDate }],
+        origin: None,
     };
     Purchase { terms: Some(Box::new(terms)), ..purchase }
 }

@@ -27,7 +27,9 @@ pub const fn is_carrier(mail: Mail) -> bool {
         | Mail::Reversed(_)
         | Mail::Tracking(_)
         | Mail::Reminder
-        | Mail::Arrived => false,
+        | Mail::Arrived
+        | Mail::Postponed(_)
+        | Mail::Unobtainable(_) => false,
     }
 }
 

@@ -43,8 +43,12 @@ impl Orders {
     }
 
     /// Reduces at least one line of an order that is not packed.
-    pub async fn cancel_lines(&self, number: OrderNumber, lines: &[Remainder]) -> Result<Receipt, Problem> {
-        let by = "the customer".parse().expect("it is a short line");
+    pub async fn cancel_lines(
+        &self,
+        number: OrderNumber,
+        lines: &[Remainder],
+        by: OperatorName,
+    ) -> Result<Receipt, Problem> {
         let step = StepRequest { to: Fulfilment::Cancelled, by, lines: lines.to_vec() };
         self.at_first(&paths::order_step(number), &step, PATIENT_TIMEOUT).await
     }

@@ -17,6 +17,7 @@ use super::withdrawal::WithdrawalSection;
 use super::{href, load};
 use crate::access::Seller;
 use crate::icons::Icon;
+use crate::orders::split::SplitPart;
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -52,6 +53,7 @@ struct OrderPage<'a> {
     document_warnings: Vec<DocumentWarning>,
     steps: Vec<ProgressStep>,
     next: NextAction,
+    split: SplitPart,
     step_button: Option<StepButton>,
     tracking: Option<TrackingFields>,
     /// Whether a reminder or a lapse is ahead, which staff can stop.
@@ -225,6 +227,7 @@ async fn render(
         document_warnings,
         steps: steps(texts, &times, order),
         next,
+        split: SplitPart::load(shop, texts, order).await,
         step_button: StepButton::new(texts, order, next),
         tracking,
         can_keep: uncollected::reminder_ms(order).or_else(|| uncollected::lapse_ms(order)).is_some(),

@@ -76,7 +76,7 @@ impl History<'_> {
         if let Some(item) = step.cancelled_line {
             let what =
                 format!("{}: {} × {}", texts.desk_orders().cancelled(), order.cancelled_units(step), self.title(item));
-            return self.entry(step.at_ms, what, [customer()]);
+            return self.entry(step.at_ms, what, (!order.is_reduction(step)).then(customer));
         }
         match step.waiting {
             Some(WaitingStep::Fill(Fill { item, units, total, .. })) => {
@@ -177,12 +177,20 @@ impl History<'_> {
                 Some(tracking) => format!("{}: {}", words.tracking(), tracking.label()),
                 None => words.tracking_removed().into(),
             },
+            EventKind::Postponed(line) => {
+                texts.desk_waiting().postponed(self.title(line.item), texts.wait_date(line.expectation))
+            }
+            EventKind::Unobtainable(line) => {
+                texts.waiting().unobtainable_book(line.copies.units(), self.title(line.item))
+            }
+            EventKind::Split(_) => texts.desk_waiting().was_split().into(),
             EventKind::Kept => texts.desk_collections().kept().into(),
             EventKind::Reshelved => texts.desk_collections().reshelved().into(),
             EventKind::Enclosed(..)
             | EventKind::Online(_)
             | EventKind::Stepped(_)
             | EventKind::Reminded
+            | EventKind::DelayAnnounced(_)
             | EventKind::ShopMailRequested(_)
             | EventKind::ShopMailed(_, MailOutcome::NoServer) => return None,
         })

@@ -35,11 +35,13 @@ pub(super) enum Done {
     Tracked,
     Kept,
     Reshelved,
+    Split,
     Erased,
 }
 
 impl Done {
-    const EVENTS: [Self; 15] = [
+    const EVENTS: [Self; 16] = [
+        Self::Split,
         Self::Booked,
         Self::Reversed,
         Self::RefundRetried,
@@ -74,6 +76,7 @@ impl Done {
             Self::WithdrawalUndone => "undone",
             Self::Tracked => "tracked",
             Self::Kept => "kept",
+            Self::Split => "split",
             Self::Reshelved => "reshelved",
             Self::Erased => "erased",
         }
@@ -123,6 +126,7 @@ impl Done {
                 order.tracking().map_or_else(|| words.untracked().into(), |one| words.tracked(one.label()))
             }
             Self::Kept => order.has_event(&EventKind::Kept).then(|| texts.desk_collections().kept().into())?,
+            Self::Split => order.split_lines().first().map(|_| texts.desk_waiting().was_split().into())?,
             Self::Reshelved => texts.desk_collections().reshelved().into(),
             Self::Erased => order.has_event(&EventKind::Erased).then(|| texts.desk_orders().erased().into())?,
         };

@@ -30,6 +30,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(orders::detail::show)
             .post(orders::tracking::submit)
             .example("token=x&carrier=DHL&number=00340434161094042557"),
+        page_at("/desk/orders/{id}/split")
+            .read(orders::split::confirm)
+            .post(orders::split::submit)
+            .example("token=x&copies=1"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
         page_at("/desk/orders/{id}/customer")
             .read(orders::correction::show)

@@ -9,12 +9,12 @@ use super::list::Mode;
 use super::row::Row;
 use crate::icons::Icon;
 use crate::orders::badges::{Badge, handover};
+use crate::orders::order_numbers;
+use domain::ItemId;
 use domain::order::Order;
-use domain::{ItemId, OrderNumber};
 use order_rules::waiting::{missing_lines, share_out};
 use shop::counter::{Claim, ClaimOutcome};
 use shop::orders::listing::ListedOrder;
-use std::collections::BTreeSet;
 
 pub(super) struct ClaimRow {
     pub(super) claim: Claim,
@@ -69,7 +69,9 @@ impl Visit<'_> {
                 badge: queue.is_some().then(|| self.claim_badge(order.filter(|order| order.missing_units(item) > 0))),
             }
         };
+        let to_come = self.ordered.on_order(item).saturating_sub(line.copies.into());
         let remark = match line.for_shelf() {
+            0 if to_come > 0 => words.more_on_order(to_come),
             0 => words.none_for_shelf().into(),
             copies => words.for_shelf(copies),
         };
@@ -104,9 +106,4 @@ impl Visit<'_> {
         }
         sentences
     }
-}
-
-fn order_numbers<'a>(orders: impl Iterator<Item = &'a Order>) -> Option<String> {
-    let numbers: BTreeSet<OrderNumber> = orders.map(|order| order.number).collect();
-    (!numbers.is_empty()).then(|| numbers.iter().map(|number| number.short()).collect::<Vec<_>>().join(", "))
 }

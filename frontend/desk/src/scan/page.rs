@@ -164,6 +164,9 @@ impl Visit<'_> {
         let mode = self.list.mode;
         self.view.is_review &= mode.is_count() && !self.list.is_sent;
         self.assign_new_copies().await;
+        if self.list.lines.iter().any(|line| !line.claims.is_empty()) {
+            self.ordered = self.shop.purchasing.order_book().await.unwrap_or_default();
+        }
         let shelves = self.read_shelves().await;
         if mode.is_sale() && !self.list.is_sent {
             self.refresh_sale(&shelves).await;

@@ -52,6 +52,9 @@ impl Visit<'_> {
         let received = texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64));
         let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();
         sentences.extend(self.describe_claims(&claims));
+        if self.shop.purchasing.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
+            sentences.push(self.texts.desk_waiting().still_on_order().into());
+        }
         if !rejected.is_empty() {
             sentences.push(texts.received_before(self.name_titles(&rejected).await));
         }
@@ -73,10 +76,8 @@ impl Visit<'_> {
     pub(super) async fn undo_receipt(&mut self, mut delivery: ScanList) {
         let texts = self.texts.desk_scan();
         let has_claims = delivery.lines.iter().any(|line| !line.claims.is_empty());
-        let shelved =
-            delivery.lines.iter().map(|line| ScanLine::new(line.article.clone(), line.for_shelf(), line.stock));
-        delivery.lines = shelved.filter(|line| line.copies > 0).collect();
-        let lines = delivery.copies_by_book();
+        delivery.lines.retain(|line| line.for_shelf() > 0);
+        let lines = delivery.lines.iter().filter_map(|line| Some((line.item()?, line.for_shelf()))).collect();
         let results = self.shop.counter.undo_receipt(&delivery.key, &lines, self.session.who()).await;
         let failed: Vec<ItemId> = results.iter().filter(|(_, result)| result.is_err()).map(|(item, _)| *item).collect();
         if self.list.lines.is_empty() {
@@ -87,8 +88,13 @@ impl Visit<'_> {
             self.report.text = format!("{} {}", self.report.text, self.texts.desk_waiting().undo_spares());
         }
         let has_failed = |line: &ScanLine| line.item().is_some_and(|item| failed.contains(&item));
+        let mut kept = BTreeMap::new();
         for line in delivery.lines.iter().rev().filter(|line| !has_failed(line)) {
-            self.change(|list| list.add(line.clone()));
+            self.change(|list| list.add(ScanLine::new(line.article.clone(), line.for_shelf(), line.stock)));
+            kept.extend(line.item().map(|item| (item, line.claimed())));
+        }
+        if let Err(error) = self.shop.purchasing.record_receipt(&delivery.key, &kept).await {
+            tracing::warn!(%error, "the copies of an undone delivery are not listed as on order again");
         }
         delivery.lines.retain(has_failed);
         if !failed.is_empty() {

@@ -2,12 +2,14 @@
 
 use crate::orders::row::OrderRow;
 use crate::orders::work_lists;
+use crate::to_order::SupplyTab;
 use domain::Problem;
 use order_rules::online_payment::automatic_refund;
 use order_rules::tasks::ToDo;
 use serve::clock;
 use shop::Shop;
 use shop::orders::listing::{Counts, ListedOrder, OrderFilter, Page, Tab};
+use shop::purchasing::lines_by_book;
 use text::Texts;
 
 /// The number of orders to pack that the page names.
@@ -72,6 +74,7 @@ impl Work {
             let minutes = minutes_since(listed.order.complete_ms());
             WaitingOrder { row, waited: waited(texts, minutes), is_late: minutes >= LATE_HOURS * 60 }
         });
+        let supply = supply_lists(shop, texts, lists.size(Tab::Waiting) > 0).await;
         Ok(Self {
             tiles: TILES.map(list).into(),
             others: Some(Tab::Waiting)
@@ -79,6 +82,7 @@ impl Work {
                 .into_iter()
                 .chain(others.map(Tab::ToDo))
                 .map(list)
+                .chain(supply)
                 .collect(),
             oldest: waiting.collect(),
             to_pack: (work_lists::href(Tab::ToPack), texts.number(oldest.total)),
@@ -133,6 +137,22 @@ impl Lists<'_> {
             None => texts.desk_today().none_waiting().into(),
         }
     }
+}
+
+/// The titles to order and the overdue ones, as far as there are any.
+async fn supply_lists(shop: &Shop, texts: Texts, has_waiting_orders: bool) -> Vec<WorkList> {
+    let settings = shop.settings.current();
+    let queue = if has_waiting_orders { shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
+    let late = shop::purchasing::overdue(&lines_by_book(&queue, settings.zone()), settings.today()).len();
+    let sizes =
+        [(SupplyTab::ToOrder, shop.purchasing.titles_to_order().await.unwrap_or(0)), (SupplyTab::Overdue, late)];
+    let list = |(tab, titles): (SupplyTab, usize)| WorkList {
+        name: tab.label(texts),
+        href: tab.href().into(),
+        orders: texts.titles(titles as u64),
+        note: String::new(),
+    };
+    sizes.into_iter().filter(|(_, titles)| *titles > 0).map(list).collect()
 }
 
 fn minutes_since(ms: u64) -> u64 {

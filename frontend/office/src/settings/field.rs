@@ -22,7 +22,7 @@ pub(super) fn draft_field(texts: Texts, setting: Setting, draft: &Draft, errors:
 pub(crate) fn field(texts: Texts, setting: Setting) -> Field {
     let control = match setting {
         Setting::Address | Setting::Hours | Setting::Bank | Setting::Notice => Control::Lines(3),
-        Setting::Delivery | Setting::Vat | Setting::Mails => Control::Lines(6),
+        Setting::Delivery | Setting::Vat | Setting::Suppliers | Setting::Mails => Control::Lines(6),
         Setting::Email => Control::Keyboard("email"),
         Setting::Phone => Control::Keyboard("tel"),
         Setting::Url => Control::Keyboard("url"),
@@ -76,6 +76,7 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::SmtpUser => words.smtp_user(),
         Setting::SmtpPassword => words.smtp_password(),
         Setting::Mails => words.mails(),
+        Setting::Suppliers => texts.desk_supply().suppliers(),
         Setting::Imprint | Setting::Terms | Setting::Privacy | Setting::Shipping | Setting::Withdrawal => {
             setting.page_title(texts)
         }

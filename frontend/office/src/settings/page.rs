@@ -191,6 +191,7 @@ impl SectionView {
                 view.hidden.push(("shop.ticks".to_owned(), String::new()));
             }
             SettingsSection::Delivery => view.add_table(Table::Delivery, shop, entries, texts),
+            SettingsSection::Suppliers => view.add_table(Table::Suppliers, shop, entries, texts),
             SettingsSection::Tax => {
                 view.fields = vec![tax_mode(entries, texts), half(Setting::TaxNumber)];
                 view.add_table(Table::Tax, shop, entries, texts);

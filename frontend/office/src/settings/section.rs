@@ -11,13 +11,14 @@ pub(super) enum SettingsSection {
     Tax,
     Payment,
     Orders,
+    Suppliers,
     Mail,
     Legal,
 }
 
 impl SettingsSection {
-    pub(super) const ALL: [Self; 7] =
-        [Self::Shop, Self::Delivery, Self::Tax, Self::Payment, Self::Orders, Self::Mail, Self::Legal];
+    pub(super) const ALL: [Self; 8] =
+        [Self::Shop, Self::Delivery, Self::Tax, Self::Payment, Self::Orders, Self::Suppliers, Self::Mail, Self::Legal];
 
     /// Its name in forms, and its anchor.
     pub(super) const fn name(self) -> &'static str {
@@ -27,12 +28,14 @@ impl SettingsSection {
             Self::Tax => "vat",
             Self::Payment => "payment",
             Self::Orders => "orders",
+            Self::Suppliers => "suppliers",
             Self::Mail => "mail",
             Self::Legal => "legal",
         }
     }
 
     pub(super) const fn title(self, texts: Texts) -> &'static str {
+        let supply = texts.desk_supply();
         let texts = texts.desk_settings();
         match self {
             Self::Shop => texts.shop_title(),
@@ -40,6 +43,7 @@ impl SettingsSection {
             Self::Tax => texts.tax_title(),
             Self::Payment => texts.payment_title(),
             Self::Orders => texts.orders_title(),
+            Self::Suppliers => supply.suppliers(),
             Self::Mail => texts.mail_title(),
             Self::Legal => texts.legal_title(),
         }
@@ -47,6 +51,7 @@ impl SettingsSection {
 
     /// What it decides, and the label of its button.
     pub(super) const fn wording(self, texts: Texts) -> [&'static str; 2] {
+        let supply = texts.desk_supply();
         let texts = texts.desk_settings();
         match self {
             Self::Shop => texts.shop_section(),
@@ -54,6 +59,7 @@ impl SettingsSection {
             Self::Tax => texts.tax_section(),
             Self::Payment => texts.payment_section(),
             Self::Orders => texts.orders_section(),
+            Self::Suppliers => supply.section(),
             Self::Mail => texts.mail_section(),
             Self::Legal => texts.legal_section(),
         }

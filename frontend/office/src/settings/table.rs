@@ -1,4 +1,4 @@
-//! The rows of delivery prices, tax rates and mail texts, as the page shows them.
+//! The rows of delivery prices, tax rates, suppliers and mail texts, as the page shows them.
 
 use super::choices::{self};
 use super::page::Entries;
@@ -79,6 +79,7 @@ impl TableView {
         let (empty, add_label) = match table {
             Table::Delivery => (words.no_deliveries(), words.add_delivery()),
             Table::Tax => (words.no_rates(), words.add_rate()),
+            Table::Suppliers => (texts.desk_supply().no_suppliers(), texts.desk_supply().add_supplier()),
             Table::Mails => (words.no_mail_texts(), words.add_mail_text()),
         };
         Some(Self {
@@ -135,9 +136,10 @@ impl Columns {
         };
         let (first, list) = &self.lists[0];
         let subject = list.iter().flat_map(|group| &group.choices).find(|one| one.value == row.get(*first));
-        let subject = subject.filter(|choice| !choice.value.is_empty());
+        let subject = subject.filter(|choice| !choice.value.is_empty()).map(|choice| choice.label.as_str());
+        let subject = subject.or(Some(row.get(Column::Name)).filter(|name| !name.is_empty()));
         RowView {
-            title: subject.map_or(self.texts.desk_settings().new_row(), |choice| choice.label.as_str()).to_owned(),
+            title: subject.unwrap_or(self.texts.desk_settings().new_row()).to_owned(),
             cells: self.lists.iter().map(cell).collect(),
             name,
         }
@@ -154,7 +156,9 @@ fn control(column: Column, value: &str, list: Vec<ChoiceGroup>) -> Control {
         Column::Start if value.is_empty() || parse_day(value).is_some_and(|day| day.to_string() == value) => {
             Control::Day
         }
-        Column::Start | Column::NewClass => Control::Line,
+        Column::Email => Control::Keyboard("email"),
+        Column::WorkingDays => Control::Keyboard("numeric"),
+        Column::Name | Column::CutOff | Column::Start | Column::NewClass => Control::Line,
         Column::Text => Control::Lines(3),
     }
 }
@@ -194,6 +198,10 @@ fn list(column: Column, rows: &[Row], settings: &ShopSettings, texts: Texts) -> 
         | Column::NewClass
         | Column::Rate
         | Column::Start
+        | Column::Name
+        | Column::Email
+        | Column::CutOff
+        | Column::WorkingDays
         | Column::Text => Vec::new(),
     }
 }
@@ -214,6 +222,10 @@ const fn label(column: Column, texts: Texts) -> &'static str {
         Column::Mail => words.mail_title(),
         Column::Language => words.mail_language(),
         Column::Text => words.mail_text(),
+        Column::Name => texts.desk_supply().name(),
+        Column::Email => texts.desk_supply().email(),
+        Column::CutOff => texts.desk_supply().cut_off(),
+        Column::WorkingDays => texts.desk_supply().working_days(),
     }
 }
 

@@ -48,7 +48,13 @@ impl Counter {
         lines: &BTreeMap<ItemId, u32>,
         by: &OperatorName,
     ) -> BTreeMap<ItemId, Result<ItemState, Problem>> {
-        self.for_each_title(lines, async |item, copies| self.receive_title(key, item, copies, by).await).await
+        let results =
+            self.for_each_title(lines, async |item, copies| self.receive_title(key, item, copies, by).await).await;
+        let received = lines.iter().filter(|(item, _)| results[*item].is_ok()).map(|(item, copies)| (*item, *copies));
+        if let Err(error) = self.purchasing.record_receipt(key, &received.collect()).await {
+            tracing::warn!(%error, "delivered copies are still listed as on order");
+        }
+        results
     }
 
     pub(super) async fn receive_title(

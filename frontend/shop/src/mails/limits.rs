@@ -70,6 +70,8 @@ const fn is_counted(mail: Mail) -> bool {
     match mail {
         Mail::Received | Mail::Changed(_) | Mail::Cancelled | Mail::Lapsed | Mail::Withdrawn(_) => true,
         Mail::Arrived
+        | Mail::Postponed(_)
+        | Mail::Unobtainable(_)
         | Mail::Ready
         | Mail::Sent
         | Mail::Paid(_)

@@ -8,7 +8,6 @@ use crate::orders::progress::online;
 use crate::orders::{document_text, progress};
 use crate::settings::{Setting, ShopSettings, legal_text};
 use crate::totals::Totals;
-use domain::ItemId;
 use domain::billing::Document;
 use domain::booking::Method;
 use domain::calendar::Zone;
@@ -16,6 +15,7 @@ use domain::event::Mail;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use domain::tracking::Tracking;
+use domain::{Fulfilment, ItemId};
 use mail::Letter;
 use order_rules::tasks::enclosures::enclosed;
 use public_api::customer::Customer;
@@ -27,6 +27,10 @@ pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &
         Mail::Received => ("received", texts.mails().received_subject(), texts.mails().received_text()),
         Mail::Changed(_) => ("changed", texts.mails().changed_subject(), texts.mails().changed_text()),
         Mail::Arrived => ("arrived", texts.waiting().arrived_subject(), texts.waiting().arrived_text()),
+        Mail::Postponed(_) => ("postponed", texts.waiting().postponed_subject(), texts.waiting().postponed_text()),
+        Mail::Unobtainable(_) => {
+            ("unobtainable", texts.waiting().unobtainable_subject(), texts.waiting().unobtainable_text())
+        }
         Mail::Ready => ("ready", texts.mails().ready_subject(), texts.mails().ready_text()),
         Mail::Sent => ("sent", texts.mails().sent_subject(), texts.mails().sent_text()),
         Mail::Cancelled => ("cancelled", texts.mails().cancelled_subject(), texts.mails().cancelled_text()),
@@ -70,6 +74,12 @@ impl<'a> Opening<'a> {
                 .any(|one| one.booking.before == before && one.booking.method == Some(Method::Online))
         };
         match mail {
+            Mail::Received if order.split_origin().is_some() => {
+                Self { subject: texts.waiting().rest_subject(), text: texts.waiting().rest_text(), button }
+            }
+            Mail::Arrived if order.reductions().next().is_some() => {
+                Self { subject, text: texts.waiting().ahead_text(), button }
+            }
             Mail::Received if is_payable && order.awaited_lines().is_empty() => {
                 Self { subject: words.unpaid_subject(), text: words.unpaid_text(), button }
             }
@@ -175,8 +185,11 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
             }
             lines
         }
+        Mail::Unobtainable(_) if order.fulfilment() == Fulfilment::Cancelled => Vec::new(),
         Mail::Received
         | Mail::Arrived
+        | Mail::Postponed(_)
+        | Mail::Unobtainable(_)
         | Mail::Paid(_)
         | Mail::Reversed(_)
         | Mail::Changed(_)
@@ -203,6 +216,16 @@ fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -
             format!("{} {}", texts.mails().collect_by(texts.day(day)), texts.order_page().lapses())
         }
         (Mail::Ready | Mail::Reminder, Some(day)) => texts.mails().collect_by(texts.day(day)),
+        (Mail::Unobtainable(item), _) => {
+            let copies =
+                order.unobtainable_lines().find(|line| line.item == item).map_or(0, |line| line.copies.units());
+            let rest = if order.fulfilment() == Fulfilment::Cancelled {
+                texts.mails().cancelled_text()
+            } else {
+                texts.waiting().rest_stays()
+            };
+            format!("{} {rest}", texts.waiting().unobtainable_book(copies, one_line(&texts.sold_title(order, item))))
+        }
         (Mail::Received, _) if order.is_waiting() => progress::outlook(settings, texts, order).join(" "),
         (Mail::Paid(_) | Mail::Arrived, _) => progress::outlook(settings, texts, order).join(" "),
         _ => String::new(),

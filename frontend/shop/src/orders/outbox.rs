@@ -64,7 +64,7 @@ impl OrderService {
     /// Issues documents, restocks returns and pays back online at once, so that the next page shows them. The outbox repeats what fails.
     pub(super) async fn do_visible_tasks(&self, order: &Order) {
         for (task, _) in tasks(order) {
-            if matches!(task, Task::Issue(_) | Task::Restock(_)) {
+            if matches!(task, Task::Issue(_) | Task::Restock(_) | Task::Reduce(_)) {
                 self.try_task(order, task).await;
             }
         }
@@ -85,6 +85,8 @@ impl OrderService {
             Task::Issue(_) => return self.documents.issue_document(order).await,
             Task::Remind | Task::Lapse if self.is_switched_off(order, task).await? => EventKind::Kept,
             Task::Remind => EventKind::Reminded,
+            Task::AnnounceDelay(count) => EventKind::DelayAnnounced(count),
+            Task::Reduce(_) => return Box::pin(self.reduce(order)).await,
             Task::Lapse => {
                 let lapsed = self.orders.lapse_order(order.number).await?;
                 self.serve_books_of(&lapsed).await;

@@ -95,7 +95,11 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
             None => page.kept(order.number.short()),
         },
         Fulfilment::Placed if is_undeliverable(order) => page.undeliverable().into(),
-        Fulfilment::Placed => return placed(settings, texts, order),
+        Fulfilment::Placed => {
+            let origin = order.split_origin().map(|origin| texts.waiting().rest_of(origin.number.short()));
+            let rest = order.split_lines().first().map(|_| texts.waiting().rest_follows().into());
+            return origin.into_iter().chain(placed(settings, texts, order)).chain(rest).collect();
+        }
     };
     vec![sentence]
 }

@@ -50,7 +50,7 @@ impl OrderService {
         let Demand { missing, complete } = self.orders.demand().await?.value;
         let mut items: BTreeSet<ItemId> = missing.keys().chain(&complete).copied().collect();
         items.retain(|item| books.as_ref().is_none_or(|books| books.contains(item)));
-        for book in self.browse.readable_books(items).await.into_values() {
+        for book in self.browse.known_books(items).await?.into_values() {
             let book = book.state();
             if missing.contains_key(&book.id) && book.count() > 0 || complete.contains(&book.id) {
                 self.serve_queue(book.id).await?;

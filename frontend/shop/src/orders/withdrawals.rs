@@ -14,7 +14,8 @@ impl OrderService {
     /// Cancels copies of an order. Fails with 409 if it is packed.
     pub async fn cancel_copies(&self, order: &Order, lines: &[Remainder]) -> Result<(), Problem> {
         self.request_shop_mail(order, shop_mails::for_cancellation(order, lines)).await?;
-        let changed = self.orders.cancel_lines(order.number, lines).await?.order;
+        let by = "the customer".parse().expect("it is a short line");
+        let changed = self.orders.cancel_lines(order.number, lines, by).await?.order;
         if changed.fulfilment() == Fulfilment::Cancelled && order.fulfilment() != Fulfilment::Cancelled {
             self.record_author(changed.clone(), OperatorName::default()).await;
         }

@@ -208,6 +208,9 @@ fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Optio
 fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, String)> {
     let (texts, base) = (visitor::texts(request), format!("/orders/{}", order.id));
     let mut links = document::links(texts, order, &base);
+    if order.split_lines().iter().any(|line| order.open_units(line.item) <= line.remaining) {
+        links.push((format!("/orders/{}", order.split_id()), texts.waiting().second_order().into()));
+    }
     for (undo, path) in [(Undo::Cancel, "cancel"), (Undo::Withdraw, "withdraw")] {
         if !undo.books(shop, request, order).is_empty() {
             links.push((format!("{base}/{path}"), undo.title(texts, order).into()));

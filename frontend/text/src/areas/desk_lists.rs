@@ -5,7 +5,6 @@ use crate::macros::texts;
 texts! {
     desk_lists: DeskListTexts {
         export: en "Export CSV", de "Als CSV exportieren";
-        phone_order: en "New phone order", de "Neue Telefonbestellung";
         stale:
             en "A part of the shop does not answer: the latest orders may be missing here.",
             de "Ein Teil des Shops antwortet nicht: Die neuesten Bestellungen fehlen hier vielleicht.";

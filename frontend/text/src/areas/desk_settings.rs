@@ -126,12 +126,14 @@ texts! {
         no_mail_texts: en "All e-mails have their standard texts.", de "Alle E-Mails haben ihre Standardtexte.";
         mail_names:
             en [
-                "Order received", "Books are here", "Payment received", "Payment reversed", "Order changed", "Ready to collect",
+                "Order received", "Books are here", "New date", "Can’t be had",
+                "Payment received", "Payment reversed", "Order changed", "Ready to collect",
                 "Reminder to collect", "Cancelled: not collected", "Order sent", "Tracking number", "Order cancelled",
                 "Cancelled: not paid", "Withdrawal received", "Refund made", "Invoice", "Credit note", "New password",
             ],
             de [
-                "Bestellung eingegangen", "Bücher sind da", "Zahlung eingegangen", "Zahlung zurückgenommen", "Bestellung geändert", "Abholbereit",
+                "Bestellung eingegangen", "Bücher sind da", "Neuer Termin", "Nicht lieferbar",
+                "Zahlung eingegangen", "Zahlung zurückgenommen", "Bestellung geändert", "Abholbereit",
                 "Erinnerung an die Abholung", "Storniert: nicht abgeholt", "Bestellung versandt", "Sendungsnummer",
                 "Bestellung storniert", "Storniert: nicht bezahlt", "Widerruf eingegangen", "Erstattung erfolgt", "Rechnung",
                 "Rechnungskorrektur", "Neues Passwort",

@@ -59,5 +59,23 @@ texts! {
         undo_spares:
             en "Copies that were put aside stay with their orders.",
             de "Zurückgelegte Exemplare bleiben bei ihren Bestellungen.";
+
+        postponed(title, date): en "New date for {title}: {date}", de "Neuer Termin für {title}: {date}";
+        was_split:
+            en "The missing books were moved to a second order.",
+            de "Die fehlenden Bücher wurden in eine zweite Bestellung verschoben.";
+        send_ahead: en "Send what is here", de "Vorhandenes vorab liefern";
+        send_ahead_effect:
+            en "This order goes on without the copies below. They get a second order with the same prices and place in the queue, and free delivery. This can’t be undone.",
+            de "Diese Bestellung läuft ohne die folgenden Exemplare weiter. Sie bekommen eine zweite Bestellung mit denselben Preisen, demselben Platz in der Warteschlange und kostenloser Lieferung. Das lässt sich nicht rückgängig machen.";
+        keep_together: en "Keep the books together", de "Bücher zusammenhalten";
+        nothing_to_split:
+            en "The order has changed, so nothing was moved. Please look at it again.",
+            de "Die Bestellung hat sich geändert, daher wurde nichts verschoben. Bitte sehen Sie sie noch einmal an.";
+        change_line: en "New date, can’t be had, or cancel", de "Neuer Termin, nicht lieferbar oder stornieren";
+        more_on_order(copies): en "{copies} more on order", de "{copies} weitere bestellt";
+        still_on_order:
+            en "The list “On order” could not be updated: remove these titles there.",
+            de "Die Liste „Bestellt“ ließ sich nicht aktualisieren: Entfernen Sie diese Titel dort.";
     }
 }

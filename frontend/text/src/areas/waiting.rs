@@ -32,5 +32,30 @@ texts! {
         arrived_text:
             en "All books of your order have reached us.",
             de "alle Bücher Ihrer Bestellung sind bei uns eingetroffen.";
+
+        postponed_subject: en "New date for your order", de "Neuer Termin für Ihre Bestellung";
+        postponed_text:
+            en "The date for your books has changed. If you would rather not wait, you can cancel on the page of your order, at no cost.",
+            de "der Termin für Ihre Bücher hat sich geändert. Wenn Sie nicht warten möchten, können Sie auf der Seite Ihrer Bestellung kostenlos stornieren.";
+        unobtainable_subject: en "A book cannot be had", de "Ein Buch ist nicht lieferbar";
+        unobtainable_text:
+            en "We are sorry: we can’t get a book that you have ordered. You pay nothing for it.",
+            de "leider können wir ein Buch, das Sie bestellt haben, nicht besorgen. Sie zahlen dafür nichts.";
+        unobtainable_book(copies, title): en "Can’t be had: {copies} × {title}.", de "Nicht lieferbar: {copies} × {title}.";
+        rest_stays: en "These books remain:", de "Diese Bücher bleiben:";
+        copies_unobtainable(copies): en "{copies} can’t be had", de "{copies} nicht lieferbar";
+        copies_follow(copies): en "{copies} in a second order", de "{copies} in einer zweiten Bestellung";
+        rest_follows:
+            en "The other books follow in a second order, at no extra cost.",
+            de "Die übrigen Bücher folgen in einer zweiten Bestellung, ohne Mehrkosten.";
+        ahead_text:
+            en "We are getting the books ready that are here already.",
+            de "wir machen die Bücher fertig, die schon da sind.";
+        rest_subject: en "The rest of your order", de "Der Rest Ihrer Bestellung";
+        rest_text:
+            en "The books that are still to come now have an order of their own, at no extra cost.",
+            de "die Bücher, die noch fehlen, haben nun eine eigene Bestellung, ohne Mehrkosten.";
+        rest_of(order): en "This is the rest of order {order}.", de "Dies ist der Rest der Bestellung {order}.";
+        second_order: en "The second order", de "Die zweite Bestellung";
     }
 }

@@ -121,6 +121,7 @@ fn terms(sale: Sale) -> Terms {
         no_mail: false,
         is_gift: false,
         awaited: Vec::new(),
+        origin: None,
     }
 }
 

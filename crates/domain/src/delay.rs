@@ -1,0 +1,91 @@
+//! What staff do about awaited books that are late: name a new date, give a line up, or send the rest ahead.
+
+use crate::event::EventKind;
+use crate::fulfilment::FulfilmentStep;
+use crate::order::Order;
+use crate::sale::SoldLine;
+use crate::waiting::AwaitedLine;
+use crate::{Fulfilment, ItemId, OrderId, OrderNumber, Quantity, range};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use uuid::Uuid;
+
+/// Copies that the shop takes out of an order. The event comes first, and a task then cancels them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Reduction {
+    pub item: ItemId,
+    pub copies: Quantity,
+    /// The copies that stay in the order.
+    pub remaining: u32,
+}
+
+/// The order from which another one was split off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct SplitOrigin {
+    pub number: OrderNumber,
+    /// Its place in the queues, which both share, in Unix milliseconds.
+    #[serde(deserialize_with = "range::moment")]
+    pub queued_ms: u64,
+}
+
+impl Order {
+    /// The copies that follow in a second order. Of two splits, the first one counts.
+    pub fn split_lines(&self) -> &[Reduction] {
+        let split = self.events.iter().find_map(|event| match &event.kind {
+            EventKind::Split(lines) => Some(lines.as_slice()),
+            _ => None,
+        });
+        split.unwrap_or_default()
+    }
+
+    /// The id of that second order.
+    pub fn split_id(&self) -> OrderId {
+        OrderId(Uuid::new_v5(&self.id.0, b"split"))
+    }
+
+    pub fn split_origin(&self) -> Option<SplitOrigin> {
+        self.terms.as_ref()?.origin
+    }
+
+    /// The time by which it has its place among the waiting orders, in Unix milliseconds.
+    pub fn queued_ms(&self) -> u64 {
+        self.split_origin().map_or(self.created_ms, |origin| origin.queued_ms)
+    }
+
+    pub fn unobtainable_lines(&self) -> impl Iterator<Item = Reduction> {
+        self.events.iter().filter_map(|event| match event.kind {
+            EventKind::Unobtainable(line) => Some(line),
+            _ => None,
+        })
+    }
+
+    pub fn reductions(&self) -> impl Iterator<Item = Reduction> {
+        self.unobtainable_lines().chain(self.split_lines().iter().copied())
+    }
+
+    /// Whether the copies of a reduction are cancelled.
+    pub fn is_reduced(&self, reduction: Reduction) -> bool {
+        self.fulfilment() == Fulfilment::Cancelled || self.open_units(reduction.item) <= reduction.remaining
+    }
+
+    /// Whether a step cancels copies for the shop, not for the customer.
+    pub fn is_reduction(&self, step: &FulfilmentStep) -> bool {
+        self.reductions().any(|line| step.cancelled_line == Some(line.item) && step.remaining == line.remaining)
+    }
+
+    /// The copies of a line that the customer has cancelled.
+    pub fn self_cancelled_units(&self, line: &SoldLine) -> u32 {
+        let open = self.open_units(line.item);
+        let reductions: BTreeSet<_> =
+            self.reductions().filter(|one| one.item == line.item && open <= one.remaining).collect();
+        (line.quantity.units() - open).saturating_sub(reductions.iter().map(|one| one.copies.units()).sum())
+    }
+
+    /// The new dates, each with its time in Unix milliseconds.
+    pub fn postponements(&self) -> impl Iterator<Item = (u64, AwaitedLine)> {
+        self.events.iter().filter_map(|event| match event.kind {
+            EventKind::Postponed(line) => Some((event.at_ms, line)),
+            _ => None,
+        })
+    }
+}

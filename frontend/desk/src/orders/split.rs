@@ -1,0 +1,87 @@
+//! `/desk/orders/{number}/split`: "Send what is here" moves the copies that have yet to come into a second order.
+
+use super::detail::show_result;
+use super::outcome::{Done, Rejection};
+use super::question::ask;
+use super::{href, load};
+use crate::access::{Seller, SellerForm};
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::OrderNumber;
+use domain::delay::Reduction;
+use domain::order::Order;
+use serde::Deserialize;
+use shop::Shop;
+use text::Texts;
+use web::dialog::Dialog;
+use web::failure::PageRefusal;
+use web::page::see_other;
+use web::visitor;
+
+/// What the page of an order shows of this.
+pub(super) struct SplitPart {
+    pub(super) is_possible: bool,
+    /// The other parts of the same purchase, each with the text of its link.
+    pub(super) relatives: Vec<(OrderNumber, String)>,
+}
+
+impl SplitPart {
+    pub(super) async fn load(shop: &Shop, texts: Texts, order: &Order) -> Self {
+        let words = texts.waiting();
+        let mut relatives =
+            Vec::from_iter(order.split_origin().map(|origin| (origin.number, words.rest_of(origin.number.short()))));
+        if !order.split_lines().is_empty()
+            && let Ok(second) = shop.order_reader.by_link(&order.split_id().to_string()).await
+        {
+            relatives.push((second.order.number, format!("{}: {}", words.second_order(), second.order.number.short())));
+        }
+        Self { is_possible: shop.orders.split_proposal(order).is_some(), relatives }
+    }
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct SplitForm {
+    /// The number of copies that the question has named.
+    copies: u32,
+}
+
+fn copies(lines: &[Reduction]) -> u32 {
+    lines.iter().map(|line| line.copies.units()).sum()
+}
+
+pub(crate) async fn confirm(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let order = load(&shop, &number).await?;
+    let Some(lines) = shop.orders.split_proposal(&order) else { return Ok(see_other(&href(&order))) };
+    let texts = visitor::texts(&request);
+    let words = texts.desk_waiting();
+    let moved = lines.iter().map(|line| format!("{} × {}", line.copies.units(), texts.sold_title(&order, line.item)));
+    let dialog = Dialog {
+        paragraphs: std::iter::once(words.send_ahead_effect().into()).chain(moved).collect(),
+        action: format!("{}/split", href(&order)),
+        hidden: vec![("token", shop.desk.gate.form_token(&session)), ("copies", copies(&lines).to_string())],
+        button: words.send_ahead().into(),
+        ..Dialog::new(&request, words.send_ahead(), (&href(&order), words.keep_together()))
+    };
+    Ok(ask(&shop, &request, &session, &order, dialog))
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    SellerForm(session, form): SellerForm<SplitForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let order = load(&shop, &number).await?;
+    let result = match shop.orders.split_proposal(&order).filter(|lines| copies(lines) == form.copies) {
+        Some(lines) => shop.orders.split(&order, lines, session.who()).await.map_err(Into::into),
+        None if !order.split_lines().is_empty() => Ok(order),
+        None => Err(Rejection::conflict(visitor::texts(&request).desk_waiting().nothing_to_split())),
+    };
+    show_result(&shop, &request, &session, &number, result, Done::Split).await
+}

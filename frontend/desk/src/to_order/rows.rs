@@ -1,0 +1,158 @@
+//! The parts of the page "To order". This module does no I/O.
+
+use super::form::SupplyForm;
+use crate::orders::badges::Badge;
+use askama::Template;
+use domain::supplier::Supplier;
+use domain::{ItemId, Money};
+use shop::Shop;
+use shop::browse::Book;
+use shop::purchasing::{OrderBook, Proposal, WaitingLine};
+use std::collections::BTreeMap;
+use text::Texts;
+use uuid::Uuid;
+use web::page::cover_href;
+
+/// Maximum orders that a row names. The page of the title has all.
+const MAX_NAMED_ORDERS: usize = 3;
+
+/// The first orders that wait for a title.
+#[derive(Template)]
+#[template(path = "parts/desk_waiting_orders.html")]
+pub(super) struct WaitingOrders<'a> {
+    texts: Texts,
+    item: ItemId,
+    named: Vec<WaitingLine<'a>>,
+    others: u64,
+}
+
+impl<'a> WaitingOrders<'a> {
+    pub(super) fn new(texts: Texts, item: ItemId, lines: &[WaitingLine<'a>]) -> Self {
+        let (named, others) = lines.split_at(lines.len().min(MAX_NAMED_ORDERS));
+        Self { texts, item, named: named.into(), others: others.len() as u64 }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "parts/desk_supply_book.html")]
+pub(super) struct BookCell {
+    pub(super) item: ItemId,
+    pub(super) title: String,
+    cover: String,
+    details: String,
+}
+
+impl BookCell {
+    pub(super) fn new(texts: Texts, book: &Book) -> Self {
+        let state = book.state();
+        let details: Vec<_> =
+            [texts.authors(&state.authors.value), state.number()].into_iter().filter(|part| !part.is_empty()).collect();
+        Self {
+            item: state.id, title: state.title.value.clone(), cover: cover_href(book), details: details.join(" · ")
+        }
+    }
+}
+
+pub(super) struct ProposalRow<'a> {
+    pub(super) book: BookCell,
+    pub(super) orders: WaitingOrders<'a>,
+    /// Why it is proposed for the shelf.
+    pub(super) reason: Option<String>,
+    /// Whether staff have added it.
+    pub(super) is_added: bool,
+    pub(super) availability: Badge,
+    pub(super) price_change: Option<String>,
+    pub(super) on_order: u64,
+    pub(super) is_ticked: bool,
+    pub(super) copies: String,
+}
+
+/// The form of one supplier.
+pub(super) struct SupplierCard<'a> {
+    pub(super) supplier: String,
+    pub(super) hint: String,
+    pub(super) key: Uuid,
+    pub(super) code: String,
+    pub(super) rows: Vec<ProposalRow<'a>>,
+    /// The ticked titles and copies.
+    pub(super) sum: String,
+}
+
+/// What the rows are made from.
+pub(super) struct RowSource<'a> {
+    pub(super) shop: &'a Shop,
+    pub(super) texts: Texts,
+    pub(super) ordered: &'a OrderBook,
+    pub(super) waiting: &'a BTreeMap<ItemId, Vec<WaitingLine<'a>>>,
+    pub(super) form: &'a SupplyForm,
+}
+
+impl<'a> RowSource<'a> {
+    fn lines(&self, item: ItemId) -> &'a [WaitingLine<'a>] {
+        self.waiting.get(&item).map_or(&[], Vec::as_slice)
+    }
+
+    pub(super) fn orders(&self, item: ItemId) -> WaitingOrders<'a> {
+        WaitingOrders::new(self.texts, item, self.lines(item))
+    }
+
+    /// A shop without suppliers has one card for all titles.
+    pub(super) fn card(&self, supplier: Option<&Supplier>, proposals: &[Proposal]) -> SupplierCard<'a> {
+        let name = supplier.map_or("", |supplier| &supplier.name);
+        let rows: Vec<_> =
+            proposals.iter().filter(|proposal| proposal.supplier == name).map(|proposal| self.row(proposal)).collect();
+        let is_sent = self.form.supplier == name && !self.form.key.is_nil();
+        SupplierCard {
+            supplier: name.into(),
+            hint: supplier
+                .map_or_else(|| self.texts.desk_supply().set_suppliers().into(), |supplier| self.hint(supplier)),
+            key: if is_sent { self.form.key } else { Uuid::new_v4() },
+            code: if is_sent { self.form.code.clone() } else { String::new() },
+            sum: sum(
+                self.texts,
+                &rows.iter().filter(|row| row.is_ticked).map(|row| row.copies.parse().unwrap_or(0)).collect::<Vec<_>>(),
+            ),
+            rows,
+        }
+    }
+
+    fn hint(&self, supplier: &Supplier) -> String {
+        let words = self.texts.desk_supply();
+        let now = self.shop.settings.current().now();
+        let day = self.texts.near_day(supplier.delivery_day(&now));
+        if supplier.cut_off.is_some() && supplier.takes_orders(&now) {
+            words.order_by(supplier.cut_off_text(), day)
+        } else {
+            words.order_for(day)
+        }
+    }
+
+    fn row(&self, proposal: &Proposal) -> ProposalRow<'a> {
+        let words = self.texts.desk_supply();
+        let book = proposal.book.state();
+        let money = |price: Money| self.texts.money(price.cents().into(), &self.shop.currency);
+        let mut sold = self.lines(book.id).iter().flat_map(|line| &line.listed.order.lines);
+        let other_price = sold.find(|line| line.item == book.id && line.cost != book.cost.value);
+        let typed = self.form.copies.get(&book.id);
+        ProposalRow {
+            book: BookCell::new(self.texts, &proposal.book),
+            orders: self.orders(book.id),
+            reason: proposal.is_reorder.then(|| words.sold_out(proposal.copies)),
+            is_added: self.ordered.wishes.get(&book.id).is_some_and(|wish| wish.copies > 0),
+            availability: Badge::new(words.not_known(), "badge"),
+            price_change: other_price.map(|line| words.price_changed(money(line.cost), money(book.cost.value))),
+            on_order: self.ordered.on_order(book.id),
+            is_ticked: typed.map_or(!proposal.is_reorder, |_| self.form.ticks.contains(&book.id)),
+            copies: typed.cloned().unwrap_or_else(|| proposal.copies.to_string()),
+        }
+    }
+}
+
+/// Returns `3 titles, 6 copies`.
+pub(super) fn sum(texts: Texts, copies: &[u32]) -> String {
+    format!(
+        "{}, {}",
+        texts.titles(copies.len() as u64),
+        texts.used_books().copies().format(copies.iter().copied().map(u64::from).sum())
+    )
+}

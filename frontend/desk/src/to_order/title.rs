@@ -1,0 +1,270 @@
+//! `/desk/to-order/titles/{id}`: the orders that wait for one title, and what staff do when it is late.
+
+use crate::access::{Seller, SellerForm};
+use crate::orders::order_numbers;
+use crate::orders::outcome::refusal;
+use crate::page::{DeskFrame, Notice, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::calendar::{add_days, parse_day};
+use domain::waiting::{AwaitedLine, Expectation};
+use domain::{ItemId, OrderNumber, Problem, ProblemKind};
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::orders::listing::ListedOrder;
+use shop::purchasing::Wish;
+use shop::session::Seen;
+use std::collections::BTreeSet;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other, title_of};
+use web::visitor;
+
+/// A later day is a typing error.
+const MAX_DAYS_AHEAD: i32 = 5 * 366;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Remedy {
+    #[default]
+    Date,
+    Supplier,
+    Unobtainable,
+    Cancel,
+}
+
+impl Remedy {
+    const ALL: [Self; 4] = [Self::Date, Self::Supplier, Self::Unobtainable, Self::Cancel];
+    pub(super) const FOR_OVERDUE: [Self; 3] = [Self::Date, Self::Supplier, Self::Unobtainable];
+
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Date => "date",
+            Self::Supplier => "supplier",
+            Self::Unobtainable => "unobtainable",
+            Self::Cancel => "cancel",
+        }
+    }
+
+    /// Its label, its effect, and its button.
+    pub(super) const fn wording(self, frame: &Frame) -> [&'static str; 3] {
+        let words = frame.texts.desk_supply();
+        match self {
+            Self::Date => [words.new_date(), words.date_hint(), words.save_date()],
+            Self::Supplier => [words.other_supplier(), words.supplier_hint(), words.move_title()],
+            Self::Unobtainable => [words.unobtainable(), words.unobtainable_hint(), words.cancel_copies()],
+            Self::Cancel => [words.customer_cancels(), words.cancel_hint(), words.cancel_copies()],
+        }
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct TitleQuery {
+    what: Remedy,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/to_order_title.html")]
+struct TitlePage {
+    frame: Frame,
+    desk: DeskFrame,
+    item: ItemId,
+    title: String,
+    what: Remedy,
+    notice: Option<Notice>,
+    day: String,
+    suppliers: Vec<String>,
+    orders: Vec<OrderChoice>,
+}
+
+struct OrderChoice {
+    number: OrderNumber,
+    name: String,
+    details: String,
+    is_ticked: bool,
+}
+
+/// A request about one title.
+struct TitleVisit<'a> {
+    shop: &'a Shop,
+    request: &'a HttpRequest,
+    session: OperatorSession,
+    item: ItemId,
+    what: Remedy,
+    /// The form that was sent; `None` for an empty one.
+    fields: Option<Vec<(String, String)>>,
+}
+
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    TitleVisit::new(&shop, &request, session, &id).await?.render(None).await
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
+) -> Result<HttpResponse, PageRefusal> {
+    let visit = TitleVisit { fields: Some(fields), ..TitleVisit::new(&shop, &request, session, &id).await? };
+    if visit.what == Remedy::Supplier {
+        visit.change_supplier().await?;
+        return Ok(see_other(super::PATH));
+    }
+    let notice = Box::pin(visit.change_orders()).await?;
+    visit.render(Some(notice)).await
+}
+
+impl<'a> TitleVisit<'a> {
+    async fn new(
+        shop: &'a Shop,
+        request: &'a HttpRequest,
+        session: OperatorSession,
+        id: &str,
+    ) -> Result<Self, Problem> {
+        let TitleQuery { what } = parse_pairs(request.query_string().as_bytes())?;
+        let item = id.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchItem, ""))?;
+        shop.browse.book(item, &Seen::default()).await?;
+        Ok(Self { shop, request, session, item, what, fields: None })
+    }
+
+    fn values(&self, name: &'static str) -> impl Iterator<Item = &str> {
+        self.fields.iter().flatten().filter(move |(other, _)| other == name).map(|(_, value)| value.trim())
+    }
+
+    fn value(&self, name: &'static str) -> &str {
+        self.values(name).next().unwrap_or_default()
+    }
+
+    fn ticks(&self) -> BTreeSet<OrderNumber> {
+        self.values("order").filter_map(|number| number.parse().ok()).collect()
+    }
+
+    /// The orders that lack copies, also withdrawn ones: those have to be cancelled before the rest can leave.
+    async fn queue(&self) -> Result<Vec<ListedOrder>, Problem> {
+        let mut queue = self.shop.order_reader.queue(Some(self.item)).await?;
+        queue.retain(|listed| listed.order.held_units(self.item) < listed.order.open_units(self.item));
+        Ok(queue)
+    }
+
+    async fn change_supplier(&self) -> Result<(), Problem> {
+        let settings = self.shop.settings.current();
+        let supplier =
+            settings.supplier(self.value("supplier")).ok_or_else(|| Problem::invalid("supplier", ""))?.name.clone();
+        let missing: u64 =
+            self.queue().await?.iter().map(|listed| u64::from(listed.order.missing_units(self.item))).sum();
+        self.shop
+            .purchasing
+            .change(|book| {
+                let for_shelf = u32::try_from(book.on_order(self.item).saturating_sub(missing)).unwrap_or(0);
+                let copies = for_shelf + book.wishes.get(&self.item).map_or(0, |wish| wish.copies);
+                book.remove_title(self.item);
+                book.wishes.insert(self.item, Wish { supplier, copies });
+            })
+            .await
+    }
+
+    fn expectation(&self) -> Option<Expectation> {
+        let today = self.shop.settings.current().today();
+        match self.value("day") {
+            "" => Some(Expectation::NoDate),
+            text => parse_day(text)
+                .filter(|day| (today..=add_days(today, MAX_DAYS_AHEAD)).contains(day))
+                .map(Expectation::By),
+        }
+    }
+
+    async fn change_orders(&self) -> Result<Notice, Problem> {
+        let Self { shop, item, .. } = *self;
+        let texts = visitor::texts(self.request);
+        let words = texts.desk_supply();
+        let Some(expectation) = self.expectation() else { return Ok(Notice::refusal(words.invalid_day())) };
+        let ticks = self.ticks();
+        let (ticked, others): (Vec<_>, Vec<_>) =
+            self.queue().await?.into_iter().map(|listed| listed.order).partition(|order| ticks.contains(&order.number));
+        if ticked.is_empty() {
+            return Ok(Notice::refusal(words.tick_order()));
+        }
+        let by = self.session.who();
+        let mut changed = Vec::new();
+        let mut failures = Vec::new();
+        for order in &ticked {
+            let result = match self.what {
+                Remedy::Date | Remedy::Supplier => {
+                    shop.orders.postpone(order, AwaitedLine { item, expectation }, by).await
+                }
+                Remedy::Unobtainable => shop.orders.give_up(order, item, by).await,
+                Remedy::Cancel => shop.orders.cancel_missing(order, item, by).await,
+            };
+            match result {
+                Ok(_) => changed.push(order),
+                Err(problem) => failures.push(words.not_changed(order.number.short(), refusal(texts, &problem))),
+            }
+        }
+        if self.what == Remedy::Unobtainable
+            && others.is_empty()
+            && failures.is_empty()
+            && shop.purchasing.give_up(item).await.is_err()
+        {
+            failures.push(texts.desk_waiting().still_on_order().into());
+        }
+        let sends_mails = shop.settings.current().sender().is_some();
+        let untold = changed
+            .iter()
+            .copied()
+            .filter(|order| self.what != Remedy::Cancel && !(sends_mails && order.has_email_address()));
+        let sentences = [
+            order_numbers(changed.iter().copied()).map(|numbers| words.changed(numbers)),
+            order_numbers(untold).map(|numbers| words.ring(numbers)),
+        ];
+        Ok(Notice {
+            refused: !failures.is_empty(),
+            text: sentences.into_iter().flatten().chain(failures).collect::<Vec<_>>().join(" "),
+        })
+    }
+
+    async fn render(&self, notice: Option<Notice>) -> Result<HttpResponse, PageRefusal> {
+        let Self { shop, item, what, .. } = *self;
+        let texts = visitor::texts(self.request);
+        let ticks = self.ticks();
+        let choice = |listed: &ListedOrder| {
+            let order = &listed.order;
+            let copies = texts.used_books().copies().format((order.open_units(item) - order.held_units(item)).into());
+            OrderChoice {
+                number: order.number,
+                name: listed.name().into(),
+                details: format!(
+                    "{copies} · {}",
+                    texts.wait_date(order.expectation(item).unwrap_or(Expectation::NoDate))
+                ),
+                is_ticked: if self.fields.is_some() { ticks.contains(&order.number) } else { what != Remedy::Cancel },
+            }
+        };
+        let title = title_of(shop, texts, item).await;
+        let status = if notice.as_ref().is_some_and(|notice| notice.refused) {
+            StatusCode::UNPROCESSABLE_ENTITY
+        } else {
+            StatusCode::OK
+        };
+        let page = TitlePage {
+            frame: frame(self.request, &title),
+            desk: DeskFrame::new(shop, &self.session, Section::ToOrder),
+            item,
+            title,
+            what,
+            notice,
+            day: self.value("day").into(),
+            suppliers: shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
+            orders: self.queue().await?.iter().map(choice).collect(),
+        };
+        Ok(private_page(status, &page))
+    }
+}

@@ -1,0 +1,65 @@
+//! Staff postpone an awaited line, give it up, or split its order. `order_rules::delays` decides.
+
+use super::{OrderLookupError, OrderService};
+use domain::delay::Reduction;
+use domain::event::EventKind;
+use domain::fulfilment::Remainder;
+use domain::order::Order;
+use domain::waiting::AwaitedLine;
+use domain::{ItemId, OperatorName, Problem};
+use order_rules::delays;
+
+impl OrderService {
+    pub async fn postpone(&self, order: &Order, line: AwaitedLine, by: &OperatorName) -> Result<Order, Problem> {
+        self.orders.add_event(order, EventKind::Postponed(line), by.clone()).await
+    }
+
+    /// Cancels the missing copies of a book that can't be had.
+    pub async fn give_up(&self, order: &Order, item: ItemId, by: &OperatorName) -> Result<Order, Problem> {
+        let Some(line) = delays::reduction(order, item, order.held_units(item)) else {
+            return self.cancel_missing(order, item, by).await;
+        };
+        self.record_reduction(order, EventKind::Unobtainable(line), by).await
+    }
+
+    /// Cancels the missing copies of a book at the customer's wish.
+    pub async fn cancel_missing(&self, order: &Order, item: ItemId, by: &OperatorName) -> Result<Order, Problem> {
+        let line = Remainder { item, copies: order.held_units(item) };
+        Ok(self.release(self.orders.cancel_lines(order.number, &[line], by.clone()).await?.order).await)
+    }
+
+    /// Returns the copies that "Send what is here" would move; `None` if the order can't be split.
+    pub fn split_proposal(&self, order: &Order) -> Option<Vec<Reduction>> {
+        delays::split_proposal(order, |_| true)
+    }
+
+    pub async fn split(&self, order: &Order, lines: Vec<Reduction>, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_reduction(order, EventKind::Split(lines), by).await
+    }
+
+    async fn record_reduction(&self, order: &Order, event: EventKind, by: &OperatorName) -> Result<Order, Problem> {
+        let order = self.orders.add_event(order, event, by.clone()).await?;
+        self.do_visible_tasks(&order).await;
+        Ok(order)
+    }
+
+    /// Cancels the copies that the shop takes out. Those of a split are in their second order first, so a crash loses none.
+    pub(super) async fn reduce(&self, order: &Order) -> Result<Order, Problem> {
+        let lines = delays::open_reductions(order);
+        if lines.is_empty() {
+            return Ok(order.clone());
+        }
+        if order.split_lines().iter().any(|line| !order.is_reduced(*line)) && !order.has_event(&EventKind::Erased) {
+            // A copy of the data, because each order erases its own.
+            let customer = self.reader.customer(order).await.map(|customer| self.customers.seal(&customer));
+            let purchase = customer
+                .and_then(|customer| delays::second_purchase(order, customer))
+                .ok_or(OrderLookupError::Unreachable)?;
+            self.orders.buy(&purchase).await.map_err(|error| Problem::from(&error))?;
+        }
+        let by = "the shop".parse().expect("it is a short line");
+        let reduced = self.orders.cancel_lines(order.number, &lines, by).await?.order;
+        self.serve_books_of(&reduced).await;
+        Ok(reduced)
+    }
+}

@@ -1,0 +1,166 @@
+//! [`Purchasing`]: what the shop should order from its suppliers, what is on order, and what is overdue.
+
+mod order_book;
+
+pub use order_book::{OrderBook, SupplierLine, Wish};
+
+use crate::browse::Book;
+use crate::counter::derived_key;
+use crate::orders::OrderReader;
+use crate::orders::listing::{ListedOrder, TopSeller};
+use crate::shop_object::ShopObject;
+use domain::calendar::{Date, Zone, add_days};
+use domain::{IdempotencyKey, ItemId, ItemState, Problem};
+use order_rules::delays;
+use order_rules::waiting::missing_lines;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use tier_clients::objects::Objects;
+
+/// The days whose sales decide which sold-out titles are proposed for the shelf.
+const REORDER_DAYS: i32 = 7;
+
+#[derive(Clone)]
+pub struct Purchasing {
+    object: ShopObject,
+    reader: Arc<OrderReader>,
+}
+
+/// Copies of a title that the shop could order.
+#[derive(Debug)]
+pub struct Proposal {
+    pub book: Arc<Book>,
+    /// The name of the supplier; empty if the shop has none.
+    pub supplier: String,
+    pub copies: u64,
+    /// Whether it only replaces the copies that were sold in the last days.
+    pub is_reorder: bool,
+}
+
+/// The missing copies of a book in one order.
+#[derive(Clone, Copy, Debug)]
+pub struct WaitingLine<'a> {
+    pub listed: &'a ListedOrder,
+    pub copies: u32,
+    /// The last day on which they are in time.
+    pub last_day: Date,
+}
+
+/// Groups the missing lines of a queue by book, and keeps their sequence.
+pub fn lines_by_book<'a>(queue: &'a [ListedOrder], zone: &Zone) -> BTreeMap<ItemId, Vec<WaitingLine<'a>>> {
+    let mut lines: BTreeMap<ItemId, Vec<_>> = BTreeMap::new();
+    for listed in queue {
+        for (item, copies) in missing_lines(&listed.order) {
+            let last_day = delays::last_day(&listed.order, item, zone);
+            lines.entry(item).or_default().extend(last_day.map(|last_day| WaitingLine { listed, copies, last_day }));
+        }
+    }
+    lines
+}
+
+/// Keeps the overdue lines. The book that has been late for longest comes first.
+pub fn overdue<'a>(
+    lines: &BTreeMap<ItemId, Vec<WaitingLine<'a>>>,
+    today: Date,
+) -> Vec<(Date, ItemId, Vec<WaitingLine<'a>>)> {
+    let late = lines.iter().filter_map(|(item, lines)| {
+        let late: Vec<_> = lines.iter().filter(|line| line.last_day < today).copied().collect();
+        Some((late.iter().map(|line| line.last_day).min()?, *item, late))
+    });
+    let mut late: Vec<_> = late.collect();
+    late.sort_by_key(|(day, ..)| *day);
+    late
+}
+
+impl Purchasing {
+    pub(crate) fn new(objects: Objects, reader: Arc<OrderReader>) -> Self {
+        Self { object: ShopObject::new(objects, "on-order"), reader }
+    }
+
+    pub async fn order_book(&self) -> Result<OrderBook, Problem> {
+        Ok(OrderBook::from_stored(&self.object.lines().await?))
+    }
+
+    pub async fn change(&self, change: impl FnOnce(&mut OrderBook)) -> Result<(), Problem> {
+        let today = self.reader.settings.current().today();
+        self.object
+            .change(|lines| {
+                let mut book = OrderBook::from_stored(lines);
+                change(&mut book);
+                *lines = book.to_stored(today);
+            })
+            .await
+    }
+
+    /// Takes the copies of a delivery off those on order. The same key again replaces its numbers.
+    pub async fn record_receipt(&self, key: &IdempotencyKey, titles: &BTreeMap<ItemId, u32>) -> Result<(), Problem> {
+        let today = self.reader.settings.current().today();
+        let delivery = derived_key(key, "receipt").to_string();
+        let record = |book: &mut OrderBook| {
+            for (item, copies) in titles {
+                book.set_receipt(&delivery, *item, *copies, today);
+            }
+        };
+        let before = self.order_book().await?;
+        let mut after = before.clone();
+        record(&mut after);
+        if after == before { Ok(()) } else { self.change(record).await }
+    }
+
+    /// Returns the copies that customers wait for and staff have added, less free ones and those on order.
+    pub async fn needs(&self, ordered: &OrderBook) -> Result<Vec<Proposal>, Problem> {
+        let missing = self.reader.orders.demand().await?.value.missing;
+        let uncovered =
+            |item: ItemId| missing.get(&item).map_or(0, |copies| copies.saturating_sub(ordered.on_order(item)));
+        let items: BTreeSet<ItemId> =
+            missing.keys().filter(|item| uncovered(**item) > 0).chain(ordered.wishes.keys()).copied().collect();
+        let proposals = self.reader.browse.known_books(items).await?.into_iter().map(|(item, book)| {
+            let for_shelf = ordered.wishes.get(&item).map_or(0, |wish| wish.copies.into());
+            let copies = uncovered(item).saturating_sub(book.state().count()) + for_shelf;
+            Proposal { supplier: self.supplier_of(book.state(), ordered), book, copies, is_reorder: false }
+        });
+        Ok(proposals.filter(|proposal| proposal.copies > 0).collect())
+    }
+
+    /// Returns the [needs](Self::needs), and then the titles that have sold out in the last days.
+    pub async fn proposals(&self, ordered: &OrderBook) -> Result<Vec<Proposal>, Problem> {
+        let today = self.reader.settings.current().today();
+        let (mut proposals, sold) = futures::try_join!(
+            self.needs(ordered),
+            self.reader.top_sellers(add_days(today, 1 - REORDER_DAYS), today, u32::MAX)
+        )?;
+        let needed: BTreeSet<ItemId> = proposals.iter().map(|proposal| proposal.book.id()).collect();
+        for TopSeller { item, book, copies } in sold {
+            if let Some(book) = book
+                && book.state().count() == 0
+                && book.state().can_be_reordered()
+                && ordered.on_order(item) == 0
+                && !needed.contains(&item)
+            {
+                proposals.push(Proposal {
+                    supplier: self.supplier_of(book.state(), ordered),
+                    book,
+                    copies,
+                    is_reorder: true,
+                });
+            }
+        }
+        Ok(proposals)
+    }
+
+    /// Forgets what was ordered of a title that can't be had.
+    pub async fn give_up(&self, item: ItemId) -> Result<(), Problem> {
+        if self.object.is_possible() { self.change(|book| book.remove_title(item)).await } else { Ok(()) }
+    }
+
+    /// The number of titles that customers or staff need.
+    pub async fn titles_to_order(&self) -> Result<usize, Problem> {
+        Ok(self.needs(&self.order_book().await?).await?.len())
+    }
+
+    fn supplier_of(&self, book: &ItemState, ordered: &OrderBook) -> String {
+        let settings = self.reader.settings.current();
+        let wished = ordered.wishes.get(&book.id).and_then(|wish| settings.supplier(&wish.supplier));
+        wished.or(settings.suppliers().first()).map(|supplier| supplier.name.clone()).unwrap_or_default()
+    }
+}

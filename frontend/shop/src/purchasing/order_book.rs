@@ -1,0 +1,171 @@
+//! What the shop has ordered from its suppliers, and its form in the cart tier. This module does no I/O.
+//!
+//! Lines name titles, not customers, so the copy of a cancelled order serves the next one. Each receipt is a field under the key of
+//! its delivery: a repeated one counts once, and concurrent ones merge.
+
+use crdt::{Line, Lines};
+use domain::ItemId;
+use domain::calendar::{Date, add_days};
+use order_rules::waiting::share_out;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use uuid::Uuid;
+
+const CONTENT: &str = "line";
+/// Stands in place of a form's key in the id of a wish.
+const WISH: &str = "wish";
+/// Days for which a delivered line is kept, so that its delivery can be undone or repeated.
+const KEPT_DAYS: i32 = 3;
+
+/// Copies of a title that staff have ordered.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SupplierLine {
+    pub supplier: String,
+    pub copies: u32,
+    pub day: Date,
+    /// The copies of the wish that it has replaced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    wish: Option<u32>,
+    /// The copies and the day of each delivery.
+    #[serde(skip)]
+    receipts: BTreeMap<String, (u32, Date)>,
+}
+
+impl SupplierLine {
+    pub fn open_copies(&self) -> u32 {
+        self.copies.saturating_sub(self.receipts.values().map(|(copies, _)| copies).sum())
+    }
+}
+
+/// Staff want a title from this supplier, with so many copies for the shelf.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Wish {
+    pub supplier: String,
+    pub copies: u32,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct OrderBook {
+    /// The lines of each title, by the key of the form that has ordered them.
+    lines: BTreeMap<ItemId, BTreeMap<String, SupplierLine>>,
+    pub wishes: BTreeMap<ItemId, Wish>,
+}
+
+impl OrderBook {
+    /// Maximum open lines. Every change writes all of them.
+    pub const MAX_LINES: usize = 5_000;
+
+    pub(super) fn from_stored(stored: &Lines) -> Self {
+        let mut book = Self::default();
+        for (id, line) in stored {
+            book.read_line(id, line);
+        }
+        book
+    }
+
+    fn read_line(&mut self, id: &str, stored: &Line) -> Option<()> {
+        let (item, key) = id.split_once(' ')?;
+        let (item, content) = (item.parse().ok()?, stored.fields.get(CONTENT)?);
+        if key == WISH {
+            self.wishes.insert(item, serde_json::from_str(content).ok()?);
+        } else {
+            let receipts = stored
+                .fields
+                .iter()
+                .filter_map(|(name, value)| Some((name.clone(), serde_json::from_str(value).ok()?)));
+            let line = SupplierLine { receipts: receipts.collect(), ..serde_json::from_str(content).ok()? };
+            self.lines.entry(item).or_default().insert(key.into(), line);
+        }
+        Some(())
+    }
+
+    pub(super) fn to_stored(&self, today: Date) -> Lines {
+        fn field(name: &str, value: &impl Serialize) -> (String, String) {
+            (name.into(), serde_json::to_string(value).expect("it has a JSON form"))
+        }
+        let stored = |item, key: &str, fields| (format!("{item} {key}"), Line { fields, ..Line::from_count(1) });
+        let is_kept = |line: &SupplierLine| {
+            line.open_copies() > 0 || line.receipts.values().any(|(_, day)| today <= add_days(*day, KEPT_DAYS))
+        };
+        let lines = self.lines().filter(|(.., line)| is_kept(line)).map(|(item, key, line)| {
+            let receipts = line.receipts.iter().map(|(delivery, receipt)| field(delivery, receipt));
+            stored(item, key, receipts.chain([field(CONTENT, line)]).collect())
+        });
+        lines.chain(self.wishes.iter().map(|(item, wish)| stored(*item, WISH, [field(CONTENT, wish)].into()))).collect()
+    }
+
+    fn lines(&self) -> impl Iterator<Item = (ItemId, &str, &SupplierLine)> {
+        self.lines.iter().flat_map(|(item, lines)| lines.iter().map(|(key, line)| (*item, key.as_str(), line)))
+    }
+
+    /// The lines of which copies have yet to come, with their titles and keys.
+    pub fn open_lines(&self) -> impl Iterator<Item = (ItemId, &str, &SupplierLine)> {
+        self.lines().filter(|(.., line)| line.open_copies() > 0)
+    }
+
+    pub fn on_order(&self, item: ItemId) -> u64 {
+        self.lines.get(&item).into_iter().flat_map(BTreeMap::values).map(|line| u64::from(line.open_copies())).sum()
+    }
+
+    /// Records an order. The same key again corrects the numbers, and adds nothing twice.
+    pub fn mark_ordered(&mut self, key: Uuid, supplier: &str, titles: &BTreeMap<ItemId, u32>, day: Date) {
+        for (&item, &copies) in titles {
+            let wish = self.wishes.remove(&item).map(|wish| wish.copies);
+            let new = SupplierLine { supplier: supplier.into(), copies, day, wish, receipts: BTreeMap::new() };
+            self.lines.entry(item).or_default().entry(key.to_string()).or_insert(new).copies = copies;
+        }
+    }
+
+    pub fn undo_order(&mut self, key: Uuid) {
+        for (item, lines) in &mut self.lines {
+            if let Some(SupplierLine { supplier, wish: Some(copies), .. }) = lines.remove(&key.to_string()) {
+                self.wishes.insert(*item, Wish { supplier, copies });
+            }
+        }
+    }
+
+    pub fn remove_line(&mut self, item: ItemId, key: &str) {
+        if let Some(lines) = self.lines.get_mut(&item) {
+            lines.remove(key);
+        }
+    }
+
+    pub fn remove_title(&mut self, item: ItemId) {
+        self.lines.remove(&item);
+        self.wishes.remove(&item);
+    }
+
+    /// Sets the copies of a title that a delivery has brought. The oldest line gets them first.
+    pub(super) fn set_receipt(&mut self, delivery: &str, item: ItemId, copies: u32, day: Date) {
+        let mut lines: Vec<_> = self.lines.get_mut(&item).into_iter().flat_map(BTreeMap::values_mut).collect();
+        lines.sort_by_key(|line| (!line.receipts.contains_key(delivery), line.day));
+        let needs = lines.into_iter().map(|line| {
+            line.receipts.remove(delivery);
+            let open = line.open_copies();
+            (line, open)
+        });
+        for (line, share) in share_out(copies.into(), needs) {
+            line.receipts.insert(delivery.into(), (share, day));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_receipt_counts_once_and_can_be_undone() {
+        let (item, day) = (ItemId(1), Date::new(2027, 1, 12).expect("a day"));
+        let mut book = OrderBook::default();
+        for key in [1, 1, 2] {
+            book.mark_ordered(Uuid::from_u128(key), "A", &[(item, 2)].into(), day);
+        }
+        for (delivery, copies, open) in [("a", 3, 1), ("a", 3, 1), ("a", 0, 4), ("b", 9, 0)] {
+            book.set_receipt(delivery, item, copies, day);
+            book = OrderBook::from_stored(&book.to_stored(day));
+            assert_eq!(book.on_order(item), open);
+        }
+        assert!(book.to_stored(add_days(day, KEPT_DAYS + 1)).is_empty());
+    }
+}

@@ -1,0 +1,87 @@
+//! Orders from suppliers, and books that are late.
+
+use crate::small_shop;
+use tests::counter::{Clerk, STOCK, wait_for_stock};
+use tests::service::Service;
+use tests::special_orders::{BADGER, BY_POST, COMMA, LEDGER, SUPPLIERS, cancels, number_in, orders_for, receives};
+use tests::{assert_has, hidden};
+
+const PAGE: &str = "/desk/to-order";
+
+async fn start() -> Service {
+    Service::start_with_settings(small_shop(), STOCK, &[SUPPLIERS, ("delivery", "DE 3.90; 0.00 from 30.00")]).await
+}
+
+async fn assert_tabs(service: &Service, to_order: u32, on_order: u32) {
+    let page = tests::plain_text(&service.desk.opens(PAGE).await.text);
+    assert_has(&page, &[&format!("To order {to_order} On order {on_order} Overdue 0")]);
+}
+
+#[tokio::test]
+async fn an_ordered_title_stays_on_order_until_its_copies_come() {
+    let service = start().await;
+    let first = orders_for(&service, "elif", &[BADGER, BADGER], &[]).await;
+    orders_for(&service, "tom", &[COMMA], &[]).await;
+    let page = service.desk.opens(PAGE).await;
+    page.has_text(&["Example Wholesale", "elif", "Sold out, 1 sold this week", "1 title, 2 copies"]);
+    let key = hidden(&page.text, "key").expect("a key");
+    let form = |action, copies| {
+        [("key", key.as_str()), ("supplier", "Example Wholesale"), ("pick", "4"), ("copies-4", copies), ("do", action)]
+    };
+    service.posts(PAGE, &form("mark", "many")).await.has_status(422).has_text(&["Enter 1 to 9999 copies"]);
+    assert_eq!(
+        service.posts(PAGE, &form("download", "3")).await.text.trim_start_matches('\u{feff}'),
+        "isbn,quantity,reference\r\n9791034304776,3,A1\r\n"
+    );
+    service.posts(PAGE, &form("mail", "3")).await.has_text(&["3 × 9791034304776 Badger Learns to Read"]);
+    for (action, to_order, on_order) in [("mark", 0, 1), ("undo", 1, 0), ("mark", 0, 1), ("mark", 0, 1)] {
+        service.submits(PAGE, &form(action, "3")).await;
+        assert_tabs(&service, to_order, on_order).await;
+    }
+
+    cancels(&service, &first).await;
+    orders_for(&service, "noor", &[BADGER], &[]).await;
+    assert_tabs(&service, 0, 1).await;
+    let booked = receives(&service, &[BADGER; 3]).await;
+    assert_tabs(&service, 0, 0).await;
+    Clerk::new(service.desk.clone(), "receive").await.presses(&booked, "undo-receipt").await;
+    assert_tabs(&service, 0, 1).await;
+    let moved = service.follows("/desk/to-order/titles/4?what=supplier", &[("supplier", "Sample Press")]).await;
+    assert_has(moved.text.split_once("Sample Press").expect("a card").1, &["1 title, 2 copies"]);
+}
+
+#[tokio::test]
+async fn a_title_that_cannot_be_had_leaves_the_delivery_free() {
+    let service = start().await;
+    let mixed = orders_for(&service, "elif", &[LEDGER, BADGER], &BY_POST).await;
+    let single = orders_for(&service, "tom", &[BADGER], &[]).await;
+    let orders = [("order", number_in(&mixed)), ("order", number_in(&single))];
+    service.posts("/desk/to-order/titles/4", &[orders[0], ("day", "2020-01-01")]).await.has_status(422);
+    service.posts("/desk/to-order/titles/4", &orders[..1]).await.has_text(&["Saved for A1."]);
+    service.mail("elif@example.org", "The date for your books has changed").await;
+    service.posts("/desk/to-order/titles/4?what=unobtainable", &orders).await.has_text(&["Saved for A1, A2."]);
+    service.mail("tom@example.org", "Your order is cancelled").await;
+    assert_eq!(service.subjects("tom@example.org"), ["Order received: A2", "A book cannot be had: A2"]);
+    let packed = service.follows(&mixed, &[("to", "packed")]).await;
+    assert_has(&tests::plain_text(&packed.text), &["1 can’t be had", "Total €24.00"]);
+    wait_for_stock(&service.shop, &[4, 1, 3, 0]).await;
+}
+
+#[tokio::test]
+async fn the_second_part_of_a_split_keeps_its_place_and_costs_no_delivery() {
+    let service = start().await;
+    let first = orders_for(&service, "elif", &[BADGER, BADGER], &BY_POST).await;
+    orders_for(&service, "tom", &[BADGER], &[]).await;
+    receives(&service, &[BADGER]).await;
+    let split = format!("{first}/split");
+    service.posts(&split, &[("copies", "2")]).await.has_status(409);
+    for _ in 0..2 {
+        let page = service.follows(&split, &[("copies", "1")]).await;
+        assert_has(&tests::plain_text(&page.text), &["The second order: A3", "Total €17.90", "To pack"]);
+    }
+    let mail = service.mail("elif@example.org", "This is the rest of order A1").await;
+    assert_has(&tests::plain_text(&service.desk.opens(&service.link(&mail)).await.text), &["Total €14.00"]);
+    receives(&service, &[BADGER]).await.has_text(&["Put aside for A3."]);
+    let file = service.desk.opens("/desk/to-order/waiting.csv").await.text;
+    assert_eq!(file.lines().skip(1).map(|row| &row[..3]).collect::<Vec<_>>(), ["A2,"]);
+}
