@@ -45,6 +45,9 @@ impl FiledBook {
             shelf: text(&state.shelf.value),
             condition: Some(state.condition.value),
             condition_note: text(&state.condition_note.value),
+            supply: text(&state.supply.value),
+            expected: state.expected.value.map(Some),
+            on_sale: state.on_sale.value.map(Some),
             ..Fields::default()
         };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }
@@ -70,6 +73,9 @@ impl FiledBook {
             sku: new.sku.or(old.sku),
             condition: new.condition.or(old.condition),
             condition_note: new.condition_note.or(old.condition_note),
+            supply: new.supply.or(old.supply),
+            expected: new.expected.or(old.expected),
+            on_sale: new.on_sale.or(old.on_sale),
             tax_class: new.tax_class.or(old.tax_class),
             shelf: new.shelf.or(old.shelf),
             ..old

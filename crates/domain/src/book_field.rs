@@ -26,6 +26,9 @@ pub enum BookField {
     Archived,
     Condition,
     ConditionNote,
+    Supply,
+    Expected,
+    OnSale,
 }
 
 impl BookField {
@@ -51,6 +54,9 @@ impl BookField {
             Self::Archived => "archived",
             Self::Condition => "condition",
             Self::ConditionNote => "condition_note",
+            Self::Supply => "supply",
+            Self::Expected => "expected",
+            Self::OnSale => "on_sale",
         }
     }
 

@@ -1,5 +1,6 @@
 //! What distinguishes editions of a book, besides the ISBN: the publication date and the format.
 
+use crate::calendar::Date;
 use crate::message::ValueError;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
@@ -50,6 +51,11 @@ impl Published {
     /// The day of the month, if known.
     pub fn day(self) -> Option<u8> {
         Some(self.day).filter(|day| *day > 0)
+    }
+
+    /// The first day that it can mean.
+    pub fn first_day(self) -> Option<Date> {
+        Date::new(self.year.cast_signed(), self.month.max(1).cast_signed(), self.day.max(1).cast_signed()).ok()
     }
 }
 

@@ -25,13 +25,17 @@ macro_rules! with_registers {
             shelf,
             archived,
             condition,
-            condition_note
+            condition_note,
+            supply,
+            expected,
+            on_sale
         )
     };
 }
 
 mod written;
 
+use crate::calendar::Date;
 use crate::tax::TaxClass;
 use crate::{Condition, Cover, Format, Isbn, ItemId, Money, Published};
 use journal::ActorId;
@@ -123,6 +127,12 @@ pub struct ItemState {
     pub condition: Register<Condition>,
     /// What customers should know about a used copy; may be empty.
     pub condition_note: Register<String>,
+    /// The name of the supplier that has it, or [`NO_SUPPLIER`](crate::supply::NO_SUPPLIER); empty if staff have said nothing.
+    pub supply: Register<String>,
+    /// When that supplier expects it, if it has none now.
+    pub expected: Register<Option<Date>>,
+    /// The first day on which it may be sold.
+    pub on_sale: Register<Option<Date>>,
     /// How each actor changed the stock.
     pub parts: BTreeMap<ActorId, Part>,
 }
@@ -145,6 +155,11 @@ impl ItemState {
     /// Whether its copies are neither used nor damaged.
     pub const fn is_new(&self) -> bool {
         self.condition.value.is_new()
+    }
+
+    /// The first day of sale, if that is still ahead.
+    pub fn embargo(&self, today: Date) -> Option<Date> {
+        self.on_sale.value.filter(|day| today < *day)
     }
 
     /// Whether more copies can come. A used one is the only one of its kind.

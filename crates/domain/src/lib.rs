@@ -42,6 +42,7 @@ pub mod schema;
 pub mod shelf;
 pub mod shortfall;
 pub mod supplier;
+pub mod supply;
 pub mod tax;
 pub mod topic;
 pub mod tracking;

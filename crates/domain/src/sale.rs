@@ -3,6 +3,7 @@
 //! The sale is the commit of an order and contains all data of the order. So every order replica that reads it stores the same
 //! order, and nothing is left unfinished if a process fails in between.
 
+use crate::calendar::Date;
 use crate::customer::{SealedCustomer, Terms};
 use crate::fulfilment::FulfilmentStep;
 use crate::tax::{TaxClass, Taxes};
@@ -15,7 +16,6 @@ use serde::{Deserialize, Serialize};
 
 /// One line of a basket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Line {
     /// The book.
@@ -199,6 +199,9 @@ pub struct Purchase {
     /// if the selling catalog has others by now, or not yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub quote: Vec<QuoteLine>,
+    /// The day in the shop, for books with a first day of sale. Without it, the catalog takes that of UTC.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub day: Option<Date>,
 }
 
 impl Purchase {
@@ -220,6 +223,7 @@ impl Purchase {
             customer: None,
             terms: None,
             taxes: None,
+            day: None,
         }
     }
 }
@@ -281,7 +285,7 @@ pub enum Refused {
 impl Refused {
     /// A refusal because of one line.
     pub fn short(item: ItemId, requested: Quantity, left: Option<u64>) -> Self {
-        Self::Short { lines: vec![Shortfall { item, requested, left }] }
+        Self::Short { lines: vec![Shortfall { item, requested, left, on_sale: None }] }
     }
 
     /// Whether the remaining units belong to lost data of a catalog. Trying again does not help: they can be sold after an

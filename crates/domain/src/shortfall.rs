@@ -3,6 +3,7 @@
 //! All lines of a basket are sold or none, so a refusal names each line with too few units: the customer corrects the basket
 //! once. One line is described in the words of the published API. [`crate::sale::Refused`] has the other reasons.
 
+use crate::calendar::Date;
 use crate::{ItemId, Problem, ProblemKind, Quantity, range};
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +20,10 @@ pub struct Shortfall {
     #[serde(deserialize_with = "range::count_if_any")]
     #[cfg_attr(feature = "openapi", schema(required = true))]
     pub left: Option<u64>,
+    /// The first day of sale, if the book must not be sold yet. `left` is 0 then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, format = Date, nullable = false))]
+    pub on_sale: Option<Date>,
 }
 
 impl Shortfall {
@@ -27,6 +32,7 @@ impl Shortfall {
         let Self { item, left, .. } = self;
         match left {
             None => no_such_item(*item),
+            Some(0) if self.on_sale.is_some() => Problem::definite(404, ProblemKind::SoldOut, self.words()),
             Some(0) => {
                 let detail = format!("The item with id {item} is no longer present in the catalog server");
                 Problem::definite(404, ProblemKind::SoldOut, detail)
@@ -39,7 +45,10 @@ impl Shortfall {
     }
 
     fn words(&self) -> String {
-        let Self { item, requested, left } = self;
+        let Self { item, requested, left, on_sale } = self;
+        if let Some(day) = on_sale {
+            return format!("item {item} is not on sale before {day}");
+        }
         match left {
             None => format!("there is no item with id {item}"),
             Some(0) => format!("item {item} is sold out"),
@@ -87,7 +96,7 @@ mod tests {
     use serde_json::json;
 
     fn short(item: u32, left: Option<u64>) -> Shortfall {
-        Shortfall { item: ItemId(item), requested: Quantity::try_from(3).expect("a quantity"), left }
+        Shortfall { item: ItemId(item), requested: Quantity::try_from(3).expect("a quantity"), left, on_sale: None }
     }
 
     #[test]

@@ -23,6 +23,17 @@ pub enum Expectation {
     NoDate,
 }
 
+impl Expectation {
+    /// The last day that it includes.
+    pub fn last_day(self) -> Option<Date> {
+        match self {
+            Self::By(day) | Self::OnSale(day) => Some(day),
+            Self::Month(day) => Some(day.last_of_month()),
+            Self::NoDate => None,
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct AwaitedLine {
     pub item: ItemId,
@@ -72,8 +83,9 @@ pub enum WaitingAction {
     Fill { item: ItemId, total: u32 },
     /// Add delivered copies to the stock, and put aside those that the line lacks.
     Receive { item: ItemId, copies: u32, delivery: Uuid },
-    /// Release the order, if it is complete.
+    /// Release the order, if it is complete and its books may be sold on this day.
     Release {
+        day: Date,
         #[serde(deserialize_with = "range::count_if_any")]
         pay_by_ms: Option<u64>,
     },
@@ -155,6 +167,11 @@ impl Order {
     pub fn release(&self) -> Option<(u64, Release)> {
         let releases = self.advances.iter().filter_map(|step| Some((step.at_ms, step.release()?)));
         releases.min().filter(|_| !self.awaited_lines().is_empty())
+    }
+
+    /// The end of the time for a payment in advance or online, in Unix milliseconds. A waiting order has none.
+    pub fn pay_by_ms(&self) -> Option<u64> {
+        if self.awaited_lines().is_empty() { self.terms.as_ref()?.pay_by_ms } else { self.release()?.1.pay_by_ms }
     }
 
     /// Whether the order waits for books, or was cancelled while it did.

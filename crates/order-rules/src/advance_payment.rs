@@ -12,7 +12,7 @@ const CORRECTION_MS: u64 = DAY_MS;
 
 /// The end of the time for the payment, in Unix milliseconds; `None` unless the order is paid in advance, and has its books.
 pub fn deadline_ms(order: &Order) -> Option<u64> {
-    if order.awaited_lines().is_empty() { order.terms.as_ref()?.pay_by_ms } else { order.release()?.1.pay_by_ms }
+    order.pay_by_ms()
 }
 
 /// Whether the order can't be packed because money is missing.

@@ -19,12 +19,18 @@ const ANNOUNCEMENT_GAP_MS: u64 = 7 * DAY_MS;
 
 /// The last day on which the missing copies of a book are in time; `None` if none are missing.
 pub fn last_day(order: &Order, item: ItemId, zone: &Zone) -> Option<Date> {
-    Some(match order.expectation(item).filter(|_| order.missing_units(item) > 0)? {
-        Expectation::By(day) | Expectation::OnSale(day) => day,
-        Expectation::Month(day) => day.last_of_month(),
-        Expectation::NoDate => {
-            let last = order.postponements().filter(|(_, line)| line.item == item).last();
-            add_days(zone.day(last.map_or(order.queued_ms(), |(at_ms, _)| at_ms)), UNDATED_DAYS)
+    order.expectation(item).filter(|_| order.missing_units(item) > 0)?.last_day().or_else(|| {
+        let last = order.postponements().filter(|(_, line)| line.item == item).last();
+        Some(add_days(zone.day(last.map_or(order.queued_ms(), |(at_ms, _)| at_ms)), UNDATED_DAYS))
+    })
+}
+
+/// Whether the customer has to learn that a book goes on sale on this day. A later date by staff stays.
+pub fn needs_sale_day(order: &Order, item: ItemId, day: Date) -> bool {
+    order.expectation(item).is_some_and(|expectation| match expectation {
+        Expectation::OnSale(other) => other != day,
+        Expectation::By(_) | Expectation::Month(_) | Expectation::NoDate => {
+            expectation.last_day().is_some_and(|last| last < day)
         }
     })
 }

@@ -8,4 +8,5 @@ mod schema;
 pub mod shop;
 pub mod tax;
 pub mod v1;
+pub mod waiting;
 mod whole;

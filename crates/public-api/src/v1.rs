@@ -5,10 +5,11 @@
 use crate::customer::Customer;
 use crate::given::given;
 use crate::tax::OrderTax;
+use crate::waiting::{AwaitedBook, BookSupply, NewLines};
 use crdt::{Actor, Content, CounterMap, Delta, Limits, VersionVector};
 use domain::fulfilment::{Fulfilment, open_line};
 use domain::order::{OrderState, Receipt};
-use domain::sale::{Basket, Line};
+use domain::sale::Line;
 use domain::tax::TaxClass;
 use domain::tracking::Tracking;
 use domain::{Condition, Format, Isbn, ItemId, ItemState, OrderId, OrderNumber, Published, Quantity};
@@ -66,6 +67,10 @@ pub struct Book {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub offers: Option<Vec<Offer>>,
+    /// Whether the shop can order more copies. Omitted if it takes no such orders for this book.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub supply: Option<BookSupply>,
 }
 
 impl From<&ItemState> for Book {
@@ -89,6 +94,7 @@ impl From<&ItemState> for Book {
             offers: None,
             condition: state.condition.value,
             condition_note: non_empty(&state.condition_note.value),
+            supply: None,
         }
     }
 }
@@ -157,8 +163,8 @@ pub struct Suggestions {
 #[serde(deny_unknown_fields)]
 pub struct NewOrder {
     /// The lines, each for a different book.
-    #[cfg_attr(feature = "openapi", schema(value_type = Vec<Line>, min_items = 1, max_items = 100))]
-    pub lines: Basket,
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<crate::waiting::NewLine>, min_items = 1, max_items = 100))]
+    pub lines: NewLines,
     /// The customer, with the delivery and the payment. An order without a customer is collected by its number.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
@@ -229,6 +235,9 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub tracking: Option<OrderTracking>,
+    /// The books for which the order waits. Omitted once it can be paid and packed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub awaited: Vec<AwaitedBook>,
 }
 
 /// The tracking of a parcel. It has a number or a link.
@@ -320,7 +329,8 @@ impl Order {
             total_cents: amounts.total_cents(),
             paid_cents: order.paid_cents(),
             due_cents: order.payment_due_cents(),
-            pay_by_ms: order.terms.as_ref().and_then(|terms| terms.pay_by_ms),
+            pay_by_ms: order.pay_by_ms(),
+            awaited: AwaitedBook::all(order),
             payment_url: None,
             test_payment: order.has_test_payment(),
             delivery_cents: delivery.map(domain::Money::cents),

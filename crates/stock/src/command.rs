@@ -4,6 +4,7 @@ use domain::fulfilment::Remainder;
 use domain::message::ValueError;
 use domain::note::Note;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
+use domain::supplier::Supplier;
 use domain::waiting::WaitingRequest;
 use domain::{Cause, Condition, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Head};
@@ -16,6 +17,7 @@ use crate::{AdjustError, AdvanceError, ConservationError, Fields, Text, Transfer
 
 /// One command. Commands of a batch are executed in their order.
 #[derive(Clone, Debug)]
+#[expect(clippy::large_enum_variant, reason = "commands live only until their batch is written")]
 pub enum Command {
     /// Sell from this replica's own units.
     Sell(Purchase),
@@ -230,6 +232,7 @@ impl Fields {
         long("topic", self.topic.as_deref(), MAX_TOPIC)?;
         long("publisher", self.publisher.as_deref(), MAX_PUBLISHER)?;
         long("sku", self.sku.as_deref(), MAX_SKU)?;
+        long("supply", self.supply.as_deref(), Supplier::MAX_NAME)?;
         long("shelf", self.shelf.as_deref(), MAX_SHELF)?;
         long("condition_note", self.condition_note.as_deref(), Condition::MAX_NOTE)?;
         let bytes = self.description.as_ref().map_or(0, String::len);

@@ -1,5 +1,6 @@
 //! The operations in a catalog's journal.
 
+use domain::calendar::Date;
 use domain::note::Note;
 use domain::sale::{Sale, SaleRef};
 use domain::tax::TaxClass;
@@ -265,6 +266,14 @@ pub struct Fields {
     pub condition: Option<Condition>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub condition_note: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub supply: Option<String>,
+    /// `null` removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    pub expected: Option<Option<Date>>,
+    /// `null` removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    pub on_sale: Option<Option<Date>>,
     /// A flag, because an earlier release would read `null` as an omitted field, and silently keep the value.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub clears_isbn: bool,

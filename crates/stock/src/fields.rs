@@ -33,6 +33,9 @@ impl Fields {
             archived: self.archived.filter(|archived| *archived != state.is_archived()),
             condition: other(&state.condition.value, self.condition.as_ref()),
             condition_note: other(&state.condition_note.value, self.condition_note.as_ref()),
+            supply: other(&state.supply.value, self.supply.as_ref()),
+            expected: other(&state.expected.value, self.expected.as_ref()),
+            on_sale: other(&state.on_sale.value, self.on_sale.as_ref()),
         }
     }
 
@@ -74,6 +77,9 @@ impl Fields {
             archived: Some(book.archived.value),
             condition: Some(book.condition.value),
             condition_note: Some(book.condition_note.value.clone()),
+            supply: Some(book.supply.value.clone()),
+            expected: Some(book.expected.value),
+            on_sale: Some(book.on_sale.value),
             isbn: book.isbn.value,
             clears_isbn: book.isbn.value.is_none(),
             year: book.year.value,
@@ -108,6 +114,9 @@ impl Fields {
             archived: self.archived.filter(|_| other.archived.is_none()),
             condition: self.condition.filter(|_| other.condition.is_none()),
             condition_note: self.condition_note.filter(|_| other.condition_note.is_none()),
+            supply: self.supply.filter(|_| other.supply.is_none()),
+            expected: self.expected.filter(|_| other.expected.is_none()),
+            on_sale: self.on_sale.filter(|_| other.on_sale.is_none()),
             isbn: self.isbn.filter(|_| keeps_isbn),
             clears_isbn: self.clears_isbn && keeps_isbn,
             year: self.year.filter(|_| keeps_year),

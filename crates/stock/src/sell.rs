@@ -1,6 +1,7 @@
 //! Selling: repeats a known sale, sells from this replica's own units, or reports missing units.
 
 use crate::{Account, Op, Shelf};
+use domain::calendar::{Date, Zone};
 use domain::customer::{SoldBook, Terms};
 use domain::sale::{Basket, Line, Purchase, Refused, Sale, SaleRef, SoldLine};
 use domain::tax::Taxes;
@@ -43,7 +44,7 @@ pub enum Sold {
 impl Shelf {
     /// Sells all lines of `purchase` from this replica's own units, or none. A purchase that was sold before gets the same answer.
     ///
-    /// `now_ms` becomes the time of the order, in Unix milliseconds. It does not affect whether the sale is made.
+    /// `now_ms` becomes the time of the order, in Unix milliseconds. It affects the sale only if the purchase names no day.
     pub fn sell(&mut self, purchase: &Purchase, now_ms: u64) -> Sold {
         if let Some(stored) = self.sale_for_replay(purchase.order) {
             return if stored.sale.matches_basket(&purchase.basket) {
@@ -53,10 +54,11 @@ impl Shelf {
             };
         }
         let missing = self.missing(purchase);
+        let is_early = purchase.basket.lines().iter().any(|line| self.embargo(purchase, *line, now_ms).is_some());
         let lines = match self.price(purchase) {
-            Some(lines) if missing.is_empty() => lines,
+            Some(lines) if missing.is_empty() && !is_early => lines,
             _ => {
-                let lines = self.shortfalls(purchase);
+                let lines = self.shortfalls(purchase, now_ms);
                 return if lines.is_empty() {
                     Sold::NeedsUnits(missing)
                 } else {
@@ -106,6 +108,12 @@ impl Shelf {
         lines.collect()
     }
 
+    /// The first day of sale of a line that comes too early, and does not wait.
+    fn embargo(&self, purchase: &Purchase, line: Line, now_ms: u64) -> Option<Date> {
+        let book = self.book(line.item).filter(|_| required_units(purchase, line) > 0)?;
+        book.state.embargo(purchase.day.unwrap_or_else(|| Zone::UTC.day(now_ms)))
+    }
+
     fn missing(&self, purchase: &Purchase) -> Vec<Missing> {
         let lines = purchase.basket.lines().iter().map(|line| {
             let held = self.book(line.item).map_or(0, |book| book.units_of(self.me));
@@ -115,11 +123,13 @@ impl Shelf {
     }
 
     /// Each line that no replica can sell, as far as known here. An archived book counts as one that the shop does not have.
-    fn shortfalls(&self, purchase: &Purchase) -> Vec<Shortfall> {
+    fn shortfalls(&self, purchase: &Purchase, now_ms: u64) -> Vec<Shortfall> {
         let short = |line: &Line| {
             let book = self.book(line.item).filter(|book| is_offered(book, purchase));
             let left = book.map(|book| book.accounts.values().map(Account::units).sum::<u64>());
-            let shortfall = Shortfall { item: line.item, requested: line.quantity, left };
+            let on_sale = self.embargo(purchase, *line, now_ms);
+            let left = left.map(|left| if on_sale.is_some() { 0 } else { left });
+            let shortfall = Shortfall { item: line.item, requested: line.quantity, left, on_sale };
             left.is_none_or(|left| left < required_units(purchase, *line)).then_some(shortfall)
         };
         purchase.basket.lines().iter().filter_map(short).collect()

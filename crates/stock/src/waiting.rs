@@ -91,10 +91,12 @@ impl Shelf {
                     Err(AdjustError::NoSuchItem { .. } | AdjustError::Short { .. }) => Err(AdvanceError::Unknown),
                 }
             }
-            WaitingAction::Release { pay_by_ms } => {
+            WaitingAction::Release { day, pay_by_ms } => {
                 let is_here = |line: SoldLine| self.held_units(sale, line) == line.quantity.units();
+                let is_on_sale =
+                    |line: SoldLine| self.book(line.item).is_some_and(|book| book.state.embargo(day).is_none());
                 let release = Release { sale: sale.at, cents: request.cents, pay_by_ms };
-                let is_due = is_waiting && self.open_lines(sale).all(is_here);
+                let is_due = is_waiting && self.open_lines(sale).all(|line| is_here(line) && is_on_sale(line));
                 Ok(Vec::from_iter(is_due.then_some(Op::Release { order, release, at_ms })))
             }
         }

@@ -1,5 +1,6 @@
 //! Staff enter a book, correct its details, or scan it.
 
+use domain::calendar::Date;
 use domain::tax::TaxClass;
 use domain::{Condition, Isbn, ItemId, Money, OperatorName};
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,9 @@ pub enum Detail {
     Description(String),
     Condition(Condition),
     ConditionNote(String),
+    Supply(String),
+    Expected(Option<Date>),
+    OnSale(Option<Date>),
 }
 
 /// Changes the named fields of a book. The others stay.

@@ -9,6 +9,7 @@ mod used_copy;
 
 use crate::book_price::tax_class_name;
 use crate::books::archive::{format_ids, parse_ids};
+use crate::books::fields::supply_name;
 use crate::books::refusal;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -40,7 +41,7 @@ use wire::book::{BookEdit, BookEntry, CodeMatch, EntryOutcome};
 pub(super) const FORM_BYTES: usize = 64 * 1024;
 
 /// The fields on each card of the page.
-const CARDS: [&[BookField]; 3] = [
+const CARDS: [&[BookField]; 4] = [
     &[BookField::Isbn, BookField::Sku, BookField::Title, BookField::Authors],
     &[
         BookField::Price,
@@ -51,6 +52,7 @@ const CARDS: [&[BookField]; 3] = [
         BookField::ConditionNote,
     ],
     &[BookField::Topic, BookField::Publisher, BookField::Year, BookField::Language, BookField::Description],
+    &[BookField::Supply, BookField::Expected, BookField::OnSale],
 ];
 
 /// The texts of the form, by the names of their fields.
@@ -161,6 +163,17 @@ impl BookForm<'_> {
                 let grades = Condition::ALL.map(|grade| (grade.to_string(), self.texts.condition(grade).into()));
                 ("half", self.texts.used_books().condition_hint(), Control::from_choices(grades.into(), value))
             }
+            BookField::Supply => {
+                let settings = self.shop.settings.current();
+                let mut names: Vec<&str> = settings.suppliers().iter().map(|supplier| supplier.name.as_str()).collect();
+                names.push(domain::supply::NO_SUPPLIER);
+                names.extend(Some(value).filter(|value| !value.is_empty() && !names.contains(value)));
+                let labelled = names.into_iter().map(|name| (name.to_owned(), supply_name(self.texts, name)));
+                let choices = std::iter::once((String::new(), "–".into())).chain(labelled).collect();
+                ("", self.texts.desk_supply().supply_hint(), Control::from_choices(choices, value))
+            }
+            BookField::Expected => ("half", self.texts.desk_supply().expected_hint(), Control::Day),
+            BookField::OnSale => ("half", self.texts.desk_supply().on_sale_hint(), Control::Day),
             BookField::TaxClass => {
                 let classes = tax_class_options(self.shop, self.texts, value);
                 ("half", words.tax_class_hint(), Control::from_choices(classes, value))
@@ -194,7 +207,10 @@ impl BookForm<'_> {
             form: self,
             last: None,
             lookup: None,
-            cards: [words.book(), words.sale(), words.details()].into_iter().zip(cards).collect(),
+            cards: [words.book(), words.sale(), words.details(), self.texts.desk_supply().ordering()]
+                .into_iter()
+                .zip(cards)
+                .collect(),
         }
     }
 
@@ -253,6 +269,9 @@ fn values_of(book: ItemState) -> Values {
         ("condition", book.condition.value.to_string()),
         ("condition_note", book.condition_note.value),
         ("authors", book.authors.value),
+        ("supply", book.supply.value),
+        ("expected", book.expected.value.map(|day| day.to_string()).unwrap_or_default()),
+        ("on_sale", book.on_sale.value.map(|day| day.to_string()).unwrap_or_default()),
         ("topic", text::shown_topic(&book.topic.value).to_owned()),
         ("publisher", book.publisher.value),
         ("year", book.year.value.map(|year| year.to_string()).unwrap_or_default()),
@@ -304,7 +323,9 @@ pub(super) async fn show(
             return Ok(stocked.render(&form, &request, &session, StatusCode::OK, None, &[]));
         }
         let mut details = values_of(stocked.original().clone());
-        details.retain(|name, _| !["sku", "shelf", "condition", "condition_note"].contains(&name.as_str()));
+        details.retain(|name, _| {
+            !["sku", "shelf", "condition", "condition_note", "supply", "expected"].contains(&name.as_str())
+        });
         form.values.append(&mut details);
     }
     let is_misread = Code::read(form.text("isbn")).is_misread_isbn();

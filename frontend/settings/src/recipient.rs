@@ -5,6 +5,7 @@ use crate::{payment, payments};
 use domain::billing::Tariff;
 use domain::customer::{CustomerId, Handover, Payment, Terms};
 use domain::follow_up::FollowUp;
+use domain::sale::Basket;
 use domain::tax::Taxes;
 use domain::waiting::AwaitedLine;
 use domain::{Money, Problem, ProblemKind};
@@ -131,19 +132,21 @@ impl Recipient {
         self.payment.is_online()
     }
 
-    /// The same customer, who orders from a gift list.
+    /// The same customer, who orders from a gift list. A gift does not wait.
     #[must_use]
     pub fn for_gift(&self) -> Self {
-        Self { is_gift: true, ..self.clone() }
+        Self { is_gift: true, awaited: Vec::new(), ..self.clone() }
     }
 
     /// The terms of an order whose goods cost this many cents.
-    pub fn terms(&self, id: CustomerId, goods_cents: u64) -> Terms {
+    pub fn terms(&self, id: CustomerId, goods_cents: u64, basket: &Basket) -> Terms {
+        let mut awaited = self.awaited.clone();
+        awaited.retain(|awaited| basket.lines().iter().any(|line| line.item == awaited.item));
         Terms {
             customer: id,
             handover: if self.tariff.is_some() { Handover::Delivery } else { Handover::Collection },
             payment: self.payment,
-            pay_by_ms: self.pay_by_ms.filter(|_| self.awaited.is_empty()),
+            pay_by_ms: self.pay_by_ms.filter(|_| awaited.is_empty()),
             follow_up: self.follow_up,
             delivery: self.tariff.as_ref().map_or(Money::default(), |tariff| tariff.price_for(goods_cents)),
             tariff: self.tariff.clone().filter(|tariff| !tariff.steps.is_empty()),
@@ -152,7 +155,7 @@ impl Recipient {
             books: Vec::new(),
             no_mail: self.customer.email.is_none(),
             is_gift: self.is_gift,
-            awaited: self.awaited.clone(),
+            awaited,
             origin: None,
         }
     }

@@ -27,6 +27,7 @@ pub use snapshot::CartSnapshot;
 use crate::browse::{self, Browse};
 use crate::checkout::Checkout;
 use crate::session::{Seen, Session};
+use crate::sourcing::Sourcing;
 use crdt::{CounterMap, EditError, Object};
 use domain::sale::Basket;
 use domain::{Buyer, ItemId, ItemState, Problem, ProblemKind, Quantity};
@@ -99,6 +100,7 @@ pub struct Carts {
     /// Reads from every holder, and so repairs a cart that only one of them has. For carts that are merged or erased.
     all_holders: Objects,
     checkout: Arc<Checkout>,
+    sourcing: Sourcing,
 }
 
 /// Returns the key of this customer's cart.
@@ -123,8 +125,8 @@ impl Carts {
     }
 
     /// Creates the carts, stored in `objects`. `checkout` buys them.
-    pub(crate) fn new(browse: Browse, objects: &Objects, checkout: Arc<Checkout>) -> Self {
-        Self { browse, objects: objects.with_fewer_calls(), all_holders: objects.clone(), checkout }
+    pub(crate) fn new(browse: Browse, objects: &Objects, checkout: Arc<Checkout>, sourcing: Sourcing) -> Self {
+        Self { browse, objects: objects.with_fewer_calls(), all_holders: objects.clone(), checkout, sourcing }
     }
 
     /// Returns the cart of this customer.
@@ -194,6 +196,22 @@ impl Carts {
     /// [`CartError`], also if the book is sold out as far as the catalogs know.
     pub async fn add(&self, buyer: &Buyer, item: ItemId, quantity: Quantity, seen: &Seen) -> Result<Cart, CartError> {
         let book = self.available_book(item, seen).await?;
+        let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, book.state(), quantity);
+        self.changed_and_shown(buyer, edit, seen).await
+    }
+
+    /// Like [`Self::add`], also for a book that the shop has to order.
+    pub async fn add_or_wait(
+        &self,
+        buyer: &Buyer,
+        item: ItemId,
+        quantity: Quantity,
+        seen: &Seen,
+    ) -> Result<Cart, CartError> {
+        let book = self.browse.offered_book(item, seen).await.map_err(CartError::Book)?.value;
+        if self.sourcing.awaited_line(book.state()).is_none() {
+            return self.add(buyer, item, quantity, seen).await;
+        }
         let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, book.state(), quantity);
         self.changed_and_shown(buyer, edit, seen).await
     }
@@ -306,7 +324,7 @@ impl Carts {
             let found = self.browse.book(item, seen).await.ok();
             let is_archived = found.as_ref().is_some_and(|found| found.value.state().is_archived());
             let book = found.map(|found| {
-                let book = Book::from(found.value.state());
+                let book = self.sourcing.api_book(found.value.state());
                 if is_archived { Book { available: 0, ..book } } else { book }
             });
             let put_in_at_cents = cart.field(&item.to_string(), PRICE_CENTS).and_then(|cents| cents.parse().ok());

@@ -185,7 +185,7 @@ impl Checkout {
         let id = sealed.id;
         let purchase = Purchase {
             customer: Some(Box::new(sealed)),
-            terms: Some(Box::new(recipient.terms(id, books_cents))),
+            terms: Some(Box::new(recipient.terms(id, books_cents, &purchase.basket))),
             taxes: Some(Box::new(recipient.taxes.clone())),
             ..purchase
         };
@@ -205,7 +205,7 @@ impl Checkout {
     async fn execute(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
         let asked_at = Instant::now();
         let request_id = request_id::current().unwrap_or_else(RequestId::fresh).to_string();
-        let purchase = Purchase { request_id, ..purchase };
+        let purchase = Purchase { request_id, day: Some(self.settings.current().today()), ..purchase };
         let outcome = self.orders.buy(&purchase).await;
         metrics::counter!("frontend_buys_total", "outcome" => outcome_name(&outcome)).increment(1);
         if let Err(PurchaseError::Refused(Refused::Short { lines })) = &outcome {

@@ -30,6 +30,7 @@ pub mod session;
 pub mod set_aside;
 pub mod setup;
 mod shop_object;
+pub mod sourcing;
 mod start;
 pub mod topics;
 pub mod totals;
@@ -85,6 +86,7 @@ pub struct Shop {
     pub inventory: Inventory,
     /// Imports of files with books.
     pub imports: Imports,
+    pub sourcing: sourcing::Sourcing,
     pub purchasing: purchasing::Purchasing,
     pub libraries: libraries::Libraries,
     pub set_aside: set_aside::SetAside,

@@ -6,16 +6,19 @@ pub use order_book::{OrderBook, SupplierLine, Wish};
 
 use crate::browse::Book;
 use crate::counter::derived_key;
+use crate::inventory::Inventory;
 use crate::orders::OrderReader;
 use crate::orders::listing::{ListedOrder, TopSeller};
 use crate::shop_object::ShopObject;
+use crate::sourcing::Sourcing;
 use domain::calendar::{Date, Zone, add_days};
-use domain::{IdempotencyKey, ItemId, ItemState, Problem};
+use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
 use order_rules::delays;
 use order_rules::waiting::missing_lines;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use tier_clients::objects::Objects;
+use wire::book::{BookEdit, Detail};
 
 /// The days whose sales decide which sold-out titles are proposed for the shelf.
 const REORDER_DAYS: i32 = 7;
@@ -24,6 +27,8 @@ const REORDER_DAYS: i32 = 7;
 pub struct Purchasing {
     object: ShopObject,
     reader: Arc<OrderReader>,
+    sourcing: Sourcing,
+    inventory: Inventory,
 }
 
 /// Copies of a title that the shop could order.
@@ -73,8 +78,8 @@ pub fn overdue<'a>(
 }
 
 impl Purchasing {
-    pub(crate) fn new(objects: Objects, reader: Arc<OrderReader>) -> Self {
-        Self { object: ShopObject::new(objects, "on-order"), reader }
+    pub(crate) fn new(objects: Objects, reader: Arc<OrderReader>, sourcing: Sourcing, inventory: Inventory) -> Self {
+        Self { object: ShopObject::new(objects, "on-order"), reader, sourcing, inventory }
     }
 
     pub async fn order_book(&self) -> Result<OrderBook, Problem> {
@@ -148,8 +153,10 @@ impl Purchasing {
         Ok(proposals)
     }
 
-    /// Forgets what was ordered of a title that can't be had.
-    pub async fn give_up(&self, item: ItemId) -> Result<(), Problem> {
+    /// Forgets what was ordered of a title that can't be had, and stops offering it to customers.
+    pub async fn give_up(&self, item: ItemId, by: &OperatorName) -> Result<(), Problem> {
+        let details = vec![Detail::Supply(domain::supply::NO_SUPPLIER.into())];
+        self.inventory.edit_book(&BookEdit { item, details, by: by.clone() }).await?;
         if self.object.is_possible() { self.change(|book| book.remove_title(item)).await } else { Ok(()) }
     }
 
@@ -161,6 +168,7 @@ impl Purchasing {
     fn supplier_of(&self, book: &ItemState, ordered: &OrderBook) -> String {
         let settings = self.reader.settings.current();
         let wished = ordered.wishes.get(&book.id).and_then(|wish| settings.supplier(&wish.supplier));
-        wished.or(settings.suppliers().first()).map(|supplier| supplier.name.clone()).unwrap_or_default()
+        let known = wished.or_else(|| self.sourcing.source(book, &settings)?.supplier);
+        known.or(settings.suppliers().first()).map(|supplier| supplier.name.clone()).unwrap_or_default()
     }
 }

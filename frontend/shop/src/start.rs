@@ -26,6 +26,7 @@ use crate::session::contexts::Contexts;
 use crate::session::rate_limiter::RateLimiter;
 use crate::set_aside::SetAside;
 use crate::settings::SettingsStore;
+use crate::sourcing::Sourcing;
 use crate::watchers::{Most, Watchers};
 use crate::{ServedBy, Shop};
 use cluster::{Member, Paths, ReplicaName, Secrets};
@@ -83,6 +84,7 @@ impl Shop {
         let inventory = Inventory::new(Arc::clone(catalogs), Arc::clone(cache), browse.clone());
         let currency = Arc::new(Currency::new(catalogs.fleet().clone(), caller.clone(), config.currency));
         let settings = Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency), is_rehearsal));
+        let sourcing = Sourcing::new(Arc::clone(&settings));
         let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
         // All frontends have to name the same address to the provider.
         let default_url = config.url.or_else(|| config.frontends.first().map(Member::url)).unwrap_or_default();
@@ -124,7 +126,8 @@ impl Shop {
             online_payments: Arc::new(OnlinePayments::new(&reader, &currency, Arc::clone(&payments))),
             reader,
         });
-        let purchasing = Purchasing::new(objects.clone(), Arc::clone(&order_service.reader));
+        let purchasing =
+            Purchasing::new(objects.clone(), Arc::clone(&order_service.reader), sourcing.clone(), inventory.clone());
         let counter = Counter {
             purchasing: purchasing.clone(),
             checkout: Arc::clone(&checkout),
@@ -137,7 +140,8 @@ impl Shop {
         let sign_outs = SignOuts::open(config.name.clone(), config.frontends, config.sign_outs, caller, census.clone());
         let members = if secrets.encrypt { config.members } else { Vec::new() };
         Self {
-            carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout)),
+            carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
+            sourcing,
             checkout,
             order_reader: Arc::clone(&order_service.reader),
             documents: Arc::clone(&order_service.documents),

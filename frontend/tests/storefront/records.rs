@@ -142,7 +142,10 @@ async fn units_at_a_catalog_that_is_down_are_shown_as_held_at_the_other_branch()
     let holders =
         [(ItemId(1), held("catalogB")), (ItemId(2), held("catalogA")), (ItemId(3), held("the lost data of catalogB"))];
     stage.world.holders.lock().expect("no panic").extend(holders);
-    assert!(Browser::new(&stage).opens("/books/1").await.body.contains("In stock"), "another catalog's units count");
+    assert!(
+        Browser::new(&stage).opens("/books/1").await.body.contains("In the shop now"),
+        "another catalog's units count"
+    );
     stage.stop("catalogB").await;
     stage.until("catalogB", "down").await;
     let mut browser = Browser::new(&stage);

@@ -33,6 +33,9 @@ impl Texts {
             BookField::Cover => words.cover(),
             BookField::Archived => words.archived(),
             BookField::Condition => self.used_books().condition(),
+            BookField::Supply => self.desk_supply().supplier(),
+            BookField::Expected => self.desk_supply().expected(),
+            BookField::OnSale => self.desk_supply().on_sale(),
             BookField::ConditionNote => self.used_books().note(),
         }
     }

@@ -2,6 +2,9 @@
 
 use crate::Texts;
 use domain::ItemState;
+use domain::calendar::Date;
+use domain::supply::Supply;
+use domain::waiting::Expectation;
 
 /// Minimum units of a book that is shown as in stock, without their number.
 const MIN_IN_STOCK: u64 = 4;
@@ -21,6 +24,12 @@ pub enum StockWords {
     HeldElsewhere,
     /// The shop no longer sells the book.
     Archived,
+    /// No unit can be sold now, but customers can wait for one.
+    Orderable(Expectation),
+    Unobtainable,
+    /// It can't be ordered before this day.
+    Embargoed(Date),
+    Unpublished,
 }
 
 impl StockWords {
@@ -34,14 +43,26 @@ impl StockWords {
         }
     }
 
-    /// Returns the wording for a book, which may be archived.
-    pub fn from_book(book: &ItemState) -> Self {
-        if book.is_archived() { Self::Archived } else { Self::from_units(book.count()) }
+    pub fn from_book(book: &ItemState, supply: Supply, today: Date) -> Self {
+        match (supply, book.embargo(today)) {
+            _ if book.is_archived() => Self::Archived,
+            (_, None) if book.count() > 0 => Self::from_units(book.count()),
+            (Supply::Orderable(expectation), _) => Self::Orderable(expectation),
+            (_, Some(day)) => Self::Embargoed(day),
+            (Supply::Unobtainable, None) => Self::Unobtainable,
+            (Supply::Unknown, None) if book.future_publication(today).is_some() => Self::Unpublished,
+            (Supply::Unknown, None) => Self::SoldOut,
+        }
+    }
+
+    /// When a customer who orders now can expect the book; `None` unless they have to wait.
+    pub const fn expectation(&self) -> Option<Expectation> {
+        if let Self::Orderable(expectation) = self { Some(*expectation) } else { None }
     }
 
     /// Whether a customer can buy the book.
     pub fn can_buy(&self) -> bool {
-        !matches!(self, Self::SoldOut | Self::Archived)
+        !matches!(self, Self::SoldOut | Self::Archived | Self::Unobtainable | Self::Embargoed(_) | Self::Unpublished)
     }
 
     /// Whether only replicas that do not answer have units.
@@ -49,10 +70,11 @@ impl StockWords {
         matches!(self, Self::HeldElsewhere)
     }
 
-    /// Returns the name of the CSS class: `out`, `last`, `few`, `in` or `held`.
+    /// Returns the name of the CSS class: `out`, `last`, `few`, `in`, `awaited` or `held`.
     pub fn style(&self) -> &'static str {
         match self {
-            Self::SoldOut | Self::Archived => "out",
+            Self::SoldOut | Self::Archived | Self::Unobtainable | Self::Embargoed(_) | Self::Unpublished => "out",
+            Self::Orderable(_) => "awaited",
             Self::LastCopy => "last",
             Self::Few(_) => "few",
             Self::InStock => "in",
@@ -67,6 +89,10 @@ impl Texts {
         match stock {
             StockWords::SoldOut => self.book().sold_out().into(),
             StockWords::Archived => self.book().archived().into(),
+            StockWords::Orderable(expectation) => self.wait_label(*expectation).into(),
+            StockWords::Unobtainable => self.waiting().unobtainable().into(),
+            StockWords::Embargoed(day) => self.wait_date(Expectation::OnSale(*day)),
+            StockWords::Unpublished => self.waiting().unpublished().into(),
             StockWords::LastCopy => self.book().last_copy().into(),
             StockWords::Few(left) => self.book().few_left(left),
             StockWords::InStock => self.book().in_stock().into(),
@@ -89,8 +115,8 @@ mod tests {
             (1, "Last copy", "Letztes Exemplar"),
             (2, "Only 2 left", "Nur noch 2 da"),
             (3, "Only 3 left", "Nur noch 3 da"),
-            (4, "In stock", "Vorrätig"),
-            (500, "In stock", "Vorrätig"),
+            (4, "In the shop now", "Jetzt im Laden"),
+            (500, "In the shop now", "Jetzt im Laden"),
         ] {
             let stock = StockWords::from_units(units);
             assert_eq!(

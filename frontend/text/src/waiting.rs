@@ -72,7 +72,7 @@ impl Whereabouts {
     pub fn new(texts: Texts, expectation: Option<Expectation>) -> Self {
         match expectation {
             Some(expectation) => Self { text: texts.wait_words(expectation), style: "awaited" },
-            None => Self { text: texts.waiting().in_shop().into(), style: "here" },
+            None => Self { text: texts.book().in_stock().into(), style: "here" },
         }
     }
 }

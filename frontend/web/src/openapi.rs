@@ -284,5 +284,5 @@ pub fn customer() -> Customer {
 /// Example of a line that asks for two copies.
 /// Example of a line with too little stock.
 pub fn short(item: u32, left: Option<u64>) -> Shortfall {
-    Shortfall { item: ItemId(item), requested: Quantity::try_from(2).expect("a quantity"), left }
+    Shortfall { item: ItemId(item), requested: Quantity::try_from(2).expect("a quantity"), left, on_sale: None }
 }

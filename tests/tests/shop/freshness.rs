@@ -176,6 +176,6 @@ async fn open_page_shows_sell_out_and_restock() {
     shop.customer_at("frontend").buys(1, 1).await.expect("sold");
     hears("Sold out").await;
     shop.operator().puts("catalogA", 1, &json!({"delta": 9})).await.has_status(201);
-    hears("In stock").await;
+    hears("In the shop now").await;
     assert_eq!(shop.get("frontend", "/books/99/events").await.status, 404);
 }

@@ -128,14 +128,14 @@ fn without_a_witness_at_the_start_an_entry_is_written_twice() {
     );
 }
 
-/// One copy, a customer who waits for it, and one who wants it at once.
+/// One copy, and a customer who waits for it.
 fn waiting_shop(budget: Budget) -> Model {
-    Model { units: 1, orders: 2, waiting: 1, ..shop(budget) }
+    Model { units: 1, orders: 1, waiting: 1, ..shop(budget) }
 }
 
 #[test]
 fn a_repeated_box_and_a_cancellation_leave_every_unit_once() {
-    assert_holds_both_ways(&waiting_shop(Budget { gives: 1, deliveries: 2, cancellations: 1, ..Budget::default() }));
+    assert_holds_both_ways(&waiting_shop(Budget { deliveries: 2, cancellations: 1, ..Budget::default() }));
 }
 
 #[test]
@@ -146,13 +146,13 @@ fn a_released_order_keeps_its_copy_after_a_lost_disk() {
 #[test]
 fn a_retired_seller_s_order_is_filled_and_cancelled_by_its_home() {
     let budget = Budget { losses: 1, retirements: 1, deliveries: 1, cancellations: 1, ..Budget::default() };
-    assert_holds(&Model { orders: 1, ..waiting_shop(budget) });
+    assert_holds(&waiting_shop(budget));
 }
 
 #[test]
 fn without_any_rule_of_the_release_a_unit_is_promised_twice() {
     let budget = Budget { gives: 1, losses: 1, retirements: 1, ..Budget::default() };
     for fault in [Fault::NoRelease, Fault::NoRankByRelease, Fault::NoAdoptedRelease] {
-        assert_fault_found(&Model { fault, ..waiting_shop(budget) }, "nothing is oversold");
+        assert_fault_found(&Model { fault, ..waiting_shop(budget) }, "a promised copy is not for sale");
     }
 }

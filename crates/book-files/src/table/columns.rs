@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 
 /// The columns, in output order.
-pub(crate) const COLUMNS: [&str; 18] = [
+pub(crate) const COLUMNS: [&str; 21] = [
     "id",
     "title",
     "authors",
@@ -28,13 +28,17 @@ pub(crate) const COLUMNS: [&str; 18] = [
     "shelf",
     "condition",
     "condition_note",
+    "supply",
+    "expected",
+    "on_sale",
 ];
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
 /// The columns that an export may lack: units are written on request, and earlier versions had fewer.
-const OPTIONAL_IN_EXPORTS: [&str; 5] = ["units", "tax_class", "shelf", "condition", "condition_note"];
+const OPTIONAL_IN_EXPORTS: [&str; 8] =
+    ["units", "tax_class", "shelf", "condition", "condition_note", "supply", "expected", "on_sale"];
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::columns::{COLUMNS, COVER};
 
 /// The names, by our column, in lower case and without anything but letters and digits. Of several columns, the first name
 /// here counts.
-const NAMES: [(&str, &[&str]); 18] = [
+const NAMES: [(&str, &[&str]); 20] = [
     (
         "isbn",
         &[
@@ -186,6 +186,8 @@ const NAMES: [(&str, &[&str]); 18] = [
     ),
     ("shelf", &["shelflocation", "shelfmark", "binlocation", "regal", "regalfach", "lagerplatz", "lagerort"]),
     ("condition", &["zustand", "bookcondition", "itemcondition", "erhaltungszustand"]),
+    ("expected", &["expecteddate", "duedate", "lieferbarab"]),
+    ("on_sale", &["onsaledate", "embargodate", "erstverkaufstag"]),
     ("condition_note", &["conditionnote", "conditionnotes", "conditiondescription", "zustandsbeschreibung"]),
     (
         "cover",
@@ -221,8 +223,8 @@ pub(super) fn own(name: &str) -> Option<&'static str> {
 
 /// Returns our column for a name in common use, and how far down the list it is; 0 for our own name.
 pub(super) fn usual(name: &str) -> Option<(&'static str, usize)> {
-    let name = folded(name);
-    own(&name).map(|own| (own, 0)).or_else(|| {
+    let (exact, name) = (own(name), folded(name));
+    exact.or_else(|| own(&name)).map(|own| (own, 0)).or_else(|| {
         NAMES.iter().find_map(|(ours, names)| {
             names.iter().position(|candidate| *candidate == name).map(|place| (*ours, place + 1))
         })
@@ -233,7 +235,9 @@ pub(super) fn usual(name: &str) -> Option<(&'static str, usize)> {
 pub(super) fn likely(name: &str, lacks: impl Fn(&str) -> bool) -> Option<&'static str> {
     let name = folded(name);
     let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
-    let is_typing_error = |ours: &&str| ours.len() > 4 && lacks(ours) && strsim::osa_distance(ours, &name) == 1;
+    // In other shops, "On sale" marks a reduced price.
+    let is_typing_error =
+        |ours: &&str| ours.len() > 4 && *ours != "on_sale" && lacks(ours) && strsim::osa_distance(ours, &name) == 1;
     match () {
         () if has(&["isbn"]) && lacks("isbn") && lacks("sku") => Some("isbn"),
         () if has(&["price", "preis", "prix"]) && lacks("price") && !lacks("title") => Some("price"),

@@ -5,8 +5,10 @@ use super::systems::Authors;
 use crate::optional::{self, Taken};
 use crate::values::DateOrder;
 use crate::{FiledBook, Found, MAX_PLACE, Wrong, markup, source, values};
+use domain::calendar::Date;
 use domain::code::Code;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
+use domain::supplier::Supplier;
 use domain::{Isbn, ItemId, Money, topic};
 use std::sync::LazyLock;
 use stock::Fields;
@@ -73,6 +75,9 @@ impl<'a> Row<'a> {
             description: self.optional("description", optional::description),
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
+            supply: self.optional("supply", |text| optional::short(text, Supplier::MAX_NAME)),
+            expected: self.day("expected", layout).map(Some),
+            on_sale: self.day("on_sale", layout).map(Some),
             shelf: self.optional("shelf", |text| optional::short(text, MAX_SHELF)),
             condition,
             condition_note: self.noted("condition_note", values::condition_note([other_words.flatten(), note])),
@@ -101,6 +106,11 @@ impl<'a> Row<'a> {
         cells.map(|cell| values::bare(cell)).find(|cell| !cell.is_empty()).unwrap_or("")
     }
 
+    /// A month stands for its first day.
+    fn day(&mut self, name: &'static str, layout: &Layout) -> Option<Date> {
+        self.optional(name, |text| optional::date(text, || *layout.date_order))?.first_day()
+    }
+
     /// Returns the parsed value, and records the message about it.
     fn noted<T>(&mut self, name: &'static str, (value, message): Taken<T>) -> Option<T> {
         let wrong = message.map(|message| self.bad(name, message));
@@ -110,7 +120,8 @@ impl<'a> Row<'a> {
 
     /// Parses an optional field as far as possible. An empty field returns `None`, which leaves a known book's value unchanged.
     fn optional<T>(&mut self, name: &'static str, read: impl FnOnce(&str) -> Taken<T>) -> Option<T> {
-        let text = Some(self.get(name)).filter(|text| !values::is_nothing(text))?;
+        let text = Some(self.get(name))
+            .filter(|text| !values::is_nothing(text) || (name, *text) == ("supply", domain::supply::NO_SUPPLIER))?;
         let text = match name {
             "description" if self.columns.system.is_some_and(|system| system.escapes_line_ends) => {
                 markup::text(&with_line_ends(text))

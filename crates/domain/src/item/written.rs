@@ -7,6 +7,7 @@
 //! That form can still be read.
 
 use super::{ItemState, Part, Register, Stamp};
+use crate::calendar::Date;
 use crate::tax::TaxClass;
 use crate::{Condition, Cover, Format, Isbn, ItemId, Money, Published};
 use journal::ActorId;
@@ -49,7 +50,7 @@ impl ItemState {
 impl Serialize for ItemState {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let common = self.common_stamp();
-        let mut state = to.serialize_struct("ItemState", 21)?;
+        let mut state = to.serialize_struct("ItemState", 24)?;
         state.serialize_field("id", &self.id)?;
         state.serialize_field("t", &common)?;
         macro_rules! fields {
@@ -154,6 +155,12 @@ struct Read {
     condition: Field<Condition>,
     #[serde(default)]
     condition_note: Field<String>,
+    #[serde(default)]
+    supply: Field<String>,
+    #[serde(default)]
+    expected: Field<Option<Date>>,
+    #[serde(default)]
+    on_sale: Field<Option<Date>>,
     parts: BTreeMap<ActorId, Part>,
 }
 

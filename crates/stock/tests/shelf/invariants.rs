@@ -115,10 +115,10 @@ impl Replica {
         let short = |line: &Line| {
             let book = self.shelf.book(line.item).expect("the opening stock is known");
             if book.state.is_archived() {
-                return Some(Shortfall { item: line.item, requested: line.quantity, left: None });
+                return Some(Shortfall { item: line.item, requested: line.quantity, left: None, on_sale: None });
             }
             let left: u64 = (10..13).map(|actor| book.units_of(ActorId::from_bits(actor))).sum();
-            let shortfall = Shortfall { item: line.item, requested: line.quantity, left: Some(left) };
+            let shortfall = Shortfall { item: line.item, requested: line.quantity, left: Some(left), on_sale: None };
             (left < line.quantity.units().into()).then_some(shortfall)
         };
         basket.lines().iter().filter_map(short).collect()

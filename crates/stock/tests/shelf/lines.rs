@@ -71,7 +71,8 @@ impl Shop {
 fn every_line_that_falls_short_is_named_and_no_other() {
     let mut shop = Shop::with(&[(1, 5, 0), (2, 1, 1), (3, 0, 0), (4, 0, 9)]);
     let purchase = purchase(&[(1, 5), (2, 3), (3, 1), (4, 9), (99, 2)]);
-    let short = |item, requested, left| Shortfall { item: ItemId(item), requested: units(requested), left };
+    let short =
+        |item, requested, left| Shortfall { item: ItemId(item), requested: units(requested), left, on_sale: None };
     let lines = vec![short(2, 3, Some(2)), short(3, 1, Some(0)), short(99, 2, None)];
     for shelf in [&mut shop.a, &mut shop.b] {
         assert_eq!(shelf.sell(&purchase, 0), Sold::Refused(Refused::Short { lines: lines.clone() }));
@@ -139,7 +140,7 @@ fn a_basket_that_falls_short_after_units_were_gathered_leaves_them_on_the_shelf(
     let other = Purchase { order: OrderId(Uuid::from_u128(2)), ..purchase(&[(2, 1)]) };
     let Sold::Now(sell) = shop.a.sell(&other, 0) else { panic!("A has it") };
     shop.write(A, &sell);
-    let short = vec![Shortfall { item: ItemId(2), requested: Quantity::ONE, left: Some(0) }];
+    let short = vec![Shortfall { item: ItemId(2), requested: Quantity::ONE, left: Some(0), on_sale: None }];
     assert_eq!(shop.a.sell(&purchase(&[(1, 1), (2, 1)]), 0), Sold::Refused(Refused::Short { lines: short }));
     assert_eq!(shop.count(1), 1);
 }

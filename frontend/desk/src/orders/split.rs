@@ -35,7 +35,7 @@ impl SplitPart {
         {
             relatives.push((second.order.number, format!("{}: {}", words.second_order(), second.order.number.short())));
         }
-        Self { is_possible: shop.orders.split_proposal(order).is_some(), relatives }
+        Self { is_possible: shop.orders.split_proposal(order).await.is_some(), relatives }
     }
 }
 
@@ -57,7 +57,7 @@ pub(crate) async fn confirm(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let order = load(&shop, &number).await?;
-    let Some(lines) = shop.orders.split_proposal(&order) else { return Ok(see_other(&href(&order))) };
+    let Some(lines) = shop.orders.split_proposal(&order).await else { return Ok(see_other(&href(&order))) };
     let texts = visitor::texts(&request);
     let words = texts.desk_waiting();
     let moved = lines.iter().map(|line| format!("{} × {}", line.copies.units(), texts.sold_title(&order, line.item)));
@@ -78,7 +78,7 @@ pub(crate) async fn submit(
     SellerForm(session, form): SellerForm<SplitForm>,
 ) -> Result<HttpResponse, PageRefusal> {
     let order = load(&shop, &number).await?;
-    let result = match shop.orders.split_proposal(&order).filter(|lines| copies(lines) == form.copies) {
+    let result = match shop.orders.split_proposal(&order).await.filter(|lines| copies(lines) == form.copies) {
         Some(lines) => shop.orders.split(&order, lines, session.who()).await.map_err(Into::into),
         None if !order.split_lines().is_empty() => Ok(order),
         None => Err(Rejection::conflict(visitor::texts(&request).desk_waiting().nothing_to_split())),

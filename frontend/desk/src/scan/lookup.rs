@@ -138,7 +138,7 @@ impl Visit<'_> {
     async fn refuses(&self, item: ItemId, lacks_copies: bool) -> bool {
         let Some(book) = self.book(Some(item)).await else { return lacks_copies };
         let can_wait = self.list.mode == Mode::Phone && book.state().can_be_reordered();
-        !can_wait && (lacks_copies || book.state().is_archived())
+        !can_wait && (lacks_copies || book.state().is_archived() || self.shop.sourcing.embargo(book.state()).is_some())
     }
 
     /// Offers the books with these words, and returns whether there are any.

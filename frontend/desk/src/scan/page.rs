@@ -233,8 +233,16 @@ impl Visit<'_> {
 
     async fn refresh_sale(&mut self, shelves: &Shelves) {
         let books = join_all(shelves.keys().map(|item| self.book(Some(*item)))).await;
+        let sourcing = &self.shop.sourcing;
         let for_sale = |((item, shelf), book): ((&ItemId, &ShelfStock), Option<Arc<Book>>)| {
-            (*item, if book.is_some_and(|book| book.state().is_archived()) { 0 } else { shelf.for_sale })
+            (
+                *item,
+                if book.is_some_and(|book| book.state().is_archived() || sourcing.embargo(book.state()).is_some()) {
+                    0
+                } else {
+                    shelf.for_sale
+                },
+            )
         };
         self.note_stock(shelves.iter().zip(books.clone()).map(for_sale));
         for book in books.iter().flatten() {

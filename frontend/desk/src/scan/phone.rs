@@ -151,7 +151,7 @@ impl<'a> PhoneOrder<'a> {
     async fn place(&mut self, basket: Basket) -> Result<OrderNumber, (StatusCode, Vec<Error>)> {
         let texts = self.texts.desk_scan();
         let mut recipient = self.recipient().map_err(|errors| (StatusCode::UNPROCESSABLE_ENTITY, errors))?;
-        recipient.awaited = self.awaited();
+        recipient.awaited = self.awaited().await;
         let result = match self.form.amount.parse() {
             Ok(cents) => self.shop.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,
             Err(_) => Ok(None),
@@ -187,9 +187,13 @@ impl<'a> PhoneOrder<'a> {
         Err((status, vec![Error::in_field("", reason)]))
     }
 
-    fn awaited(&self) -> Vec<AwaitedLine> {
+    async fn awaited(&self) -> Vec<AwaitedLine> {
         let items = self.list.lines.iter().filter(|line| line.waits).filter_map(ScanLine::item);
-        items.map(|item| AwaitedLine { item, expectation: Expectation::NoDate }).collect()
+        let books = self.shop.browse.known_books(items.clone().collect()).await.unwrap_or_default();
+        let expectation = |item| {
+            books.get(&item).map_or(Expectation::NoDate, |book| self.shop.sourcing.staff_expectation(book.state()))
+        };
+        items.map(|item| AwaitedLine { item, expectation: expectation(item) }).collect()
     }
 
     fn recipient(&self) -> Result<Recipient, Vec<Error>> {
@@ -240,7 +244,7 @@ impl<'a> PhoneOrder<'a> {
     async fn quote(&self) -> Option<(Vec<SummaryLine>, Amounts)> {
         let (basket, currency) = (self.list.basket()?, &self.shop.currency);
         let quoted = self.shop.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
-        let awaited = self.awaited();
+        let awaited = self.awaited().await;
         let mut lines = Vec::new();
         for line in quoted.iter().map(|quote| quote.line) {
             let (copies, title) = (line.quantity.units(), title_of(self.shop, self.texts, line.item).await);

@@ -7,7 +7,9 @@ use super::page::{Button, Link};
 use super::{Visit, encode, fresh_key, href};
 use crate::access::role;
 use crate::scan::claims::ClaimRow;
+use domain::calendar::Date;
 use domain::code::Code;
+use domain::supply::Supply;
 use domain::waiting::Expectation;
 use domain::{Fulfilment, Isbn, ItemId, ItemState};
 use shop::accounts::staff::Role;
@@ -105,13 +107,10 @@ impl Visit<'_> {
             return Row { stock: self.texts.desk_scan().awaits_confirmation().into(), ..row };
         }
         let is_archived = book.is_some_and(|book| book.state().is_archived());
+        let embargo = book.and_then(|book| self.shop.sourcing.embargo(book.state()));
         let row = match (self.list.mode, standing) {
             _ if !line.claims.is_empty() => self.claimed_row(item, line, row).await,
-            _ if line.waits => Row {
-                stock: self.texts.desk_waiting().to_be_ordered().into(),
-                remark: self.texts.wait_date(Expectation::NoDate),
-                ..row
-            },
+            _ if line.waits => self.awaited_row(book, row),
             (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row).await,
             (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, standing, row).await,
             (Mode::Receive, Some(standing)) => {
@@ -120,9 +119,33 @@ impl Visit<'_> {
             (Mode::Count, Some(standing)) => self.count_row(item, line, standing, row).await,
             (Mode::Receive | Mode::Count, None) => row,
         };
+        let row = embargo.into_iter().fold(row, |row, day| self.early_row(day, row));
         match standing.filter(|_| book.is_some_and(|book| !book.state().is_new())) {
             Some(standing) => self.warn_of_second_copy(standing.copies(), row),
             None => row,
+        }
+    }
+
+    fn awaited_row(&self, book: Option<&Book>, row: Row) -> Row {
+        let sourcing = &self.shop.sourcing;
+        let remark = match book.map(Book::state) {
+            Some(book) if sourcing.supply(book) == Supply::Unobtainable => self.texts.waiting().unobtainable().into(),
+            book => self.texts.wait_date(book.map_or(Expectation::NoDate, |book| sourcing.staff_expectation(book))),
+        };
+        Row { stock: self.texts.desk_waiting().to_be_ordered().into(), remark, ..row }
+    }
+
+    /// Changes the row of a book that must not be sold before `day`.
+    fn early_row(&self, day: Date, row: Row) -> Row {
+        let words = self.texts.desk_waiting();
+        let date = self.texts.wait_date(Expectation::OnSale(day));
+        let advice = |text| Some(Advice { text, ..Advice::default() });
+        match self.list.mode {
+            Mode::HandOver => {
+                Row { stock: date, is_marked: true, is_void: true, advice: advice(words.too_early().into()), ..row }
+            }
+            Mode::Receive => Row { advice: advice(format!("{date}. {}", words.keep_back())), ..row },
+            Mode::Count | Mode::Phone => row,
         }
     }
 

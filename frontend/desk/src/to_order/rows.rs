@@ -4,7 +4,9 @@ use super::form::SupplyForm;
 use crate::orders::badges::Badge;
 use askama::Template;
 use domain::supplier::Supplier;
-use domain::{ItemId, Money};
+use domain::supply::Supply;
+use domain::waiting::Expectation;
+use domain::{ItemId, ItemState, Money};
 use shop::Shop;
 use shop::browse::Book;
 use shop::purchasing::{OrderBook, Proposal, WaitingLine};
@@ -127,6 +129,17 @@ impl<'a> RowSource<'a> {
         }
     }
 
+    fn availability(&self, book: &ItemState) -> Badge {
+        let words = self.texts.desk_supply();
+        let settings = self.shop.settings.current();
+        match Supply::new(book, self.shop.sourcing.source(book, &settings), &settings.now()) {
+            Supply::Orderable(Expectation::By(_)) => Badge::new(words.available(), "badge state good full"),
+            Supply::Orderable(expectation) => Badge::new(self.texts.wait_date(expectation), "badge state wait"),
+            Supply::Unobtainable => Badge::new(words.unobtainable(), "badge state bad"),
+            Supply::Unknown => Badge::new(words.not_known(), "badge"),
+        }
+    }
+
     fn row(&self, proposal: &Proposal) -> ProposalRow<'a> {
         let words = self.texts.desk_supply();
         let book = proposal.book.state();
@@ -139,7 +152,7 @@ impl<'a> RowSource<'a> {
             orders: self.orders(book.id),
             reason: proposal.is_reorder.then(|| words.sold_out(proposal.copies)),
             is_added: self.ordered.wishes.get(&book.id).is_some_and(|wish| wish.copies > 0),
-            availability: Badge::new(words.not_known(), "badge"),
+            availability: self.availability(book),
             price_change: other_price.map(|line| words.price_changed(money(line.cost), money(book.cost.value))),
             on_order: self.ordered.on_order(book.id),
             is_ticked: typed.map_or(!proposal.is_reorder, |_| self.form.ticks.contains(&book.id)),

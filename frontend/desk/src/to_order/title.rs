@@ -212,7 +212,7 @@ impl<'a> TitleVisit<'a> {
         if self.what == Remedy::Unobtainable
             && others.is_empty()
             && failures.is_empty()
-            && shop.purchasing.give_up(item).await.is_err()
+            && shop.purchasing.give_up(item, by).await.is_err()
         {
             failures.push(texts.desk_waiting().still_on_order().into());
         }

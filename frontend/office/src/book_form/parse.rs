@@ -2,6 +2,7 @@
 
 use super::{BookForm, CARDS, fingerprint, is_required};
 use desk::price::parse_price;
+use domain::calendar::parse_day;
 use domain::code::Code;
 use domain::{BookField, Condition, OperatorName};
 use web::form_error::Error;
@@ -35,6 +36,7 @@ impl BookForm<'_> {
         let words = self.texts.desk_books();
         let needs_isbn = self.edited.is_none() && self.value(BookField::Sku).is_none_or(str::is_empty);
         let code = Code::read(text);
+        let day = || (!text.is_empty()).then(|| parse_day(text).ok_or(self.texts.desk_supply().no_day())).transpose();
         let mut set = |detail| entry.details.push(detail);
         match field {
             _ if text.is_empty() && is_required(field) => return Err(words.required()),
@@ -53,6 +55,9 @@ impl BookForm<'_> {
             BookField::Condition if text.is_empty() => set(Detail::Condition(Condition::New)),
             BookField::Condition => set(Detail::Condition(Condition::from_name(text).ok_or(words.required())?)),
             BookField::ConditionNote => set(Detail::ConditionNote(text.into())),
+            BookField::Supply => set(Detail::Supply(text.into())),
+            BookField::Expected => set(Detail::Expected(day()?)),
+            BookField::OnSale => set(Detail::OnSale(day()?)),
             BookField::Title => set(Detail::Title(text.into())),
             BookField::Authors => set(Detail::Authors(text.into())),
             BookField::Shelf => set(Detail::Shelf(text.into())),

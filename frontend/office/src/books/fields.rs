@@ -4,7 +4,7 @@ use domain::{BookField, ItemState};
 use text::Texts;
 
 /// The fields of files, in the order in which staff choose among them.
-pub(crate) const FIELDS: [BookField; 19] = [
+pub(crate) const FIELDS: [BookField; 22] = [
     BookField::Isbn,
     BookField::Sku,
     BookField::Id,
@@ -23,6 +23,9 @@ pub(crate) const FIELDS: [BookField; 19] = [
     BookField::Description,
     BookField::Condition,
     BookField::ConditionNote,
+    BookField::Supply,
+    BookField::Expected,
+    BookField::OnSale,
     BookField::Cover,
 ];
 
@@ -33,6 +36,9 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, Stri
         (BookField::Sku, Some(book.sku.value.clone())),
         (BookField::ConditionNote, Some(book.condition_note.value.clone())),
         (BookField::Shelf, Some(book.shelf().to_owned())),
+        (BookField::Supply, Some(supply_name(texts, &book.supply.value))),
+        (BookField::Expected, book.expected.value.map(|day| texts.day(day))),
+        (BookField::OnSale, book.on_sale.value.map(|day| texts.day(day))),
         (BookField::Topic, Some(text::shown_topic(&book.topic.value).to_owned())),
         (BookField::Publisher, Some(book.publisher.value.clone())),
         (BookField::Published, book.published.value.map(|date| texts.date(date))),
@@ -43,4 +49,8 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, Stri
     ];
     let known = details.into_iter().filter_map(|(field, value)| Some((texts.book_field(field), value?)));
     known.filter(|(_, value)| !value.is_empty()).collect()
+}
+
+pub(crate) fn supply_name(texts: Texts, supply: &str) -> String {
+    if supply == domain::supply::NO_SUPPLIER { texts.waiting().unobtainable() } else { supply }.into()
 }

@@ -54,7 +54,10 @@ impl Carts {
             Err(BrowseError::NoSuchItem(_)) => None,
             Err(error @ BrowseError::Catalogs(_)) => return Err(CartError::Book(error.into())),
         };
-        let stock = book.as_ref().map_or(0, |book| u32::try_from(book.state().count()).unwrap_or(u32::MAX));
+        let stock = book.as_ref().map_or(0, |book| match self.sourcing.awaited_line(book.state()) {
+            Some(_) => u32::MAX,
+            None => u32::try_from(book.state().count()).unwrap_or(u32::MAX),
+        });
         Ok(Offer { line, book, units: stock.min(line.quantity.units()) })
     }
 }

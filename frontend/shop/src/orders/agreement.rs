@@ -17,9 +17,9 @@ use domain::customer::CustomerId;
 use domain::event::{Disposal, Event, EventKind, Mail, Return};
 use domain::online_payment::{Charge, OnlineRefund, PaymentEvent, ProviderId};
 use domain::order::Order;
-use domain::sale::SoldLine;
+use domain::sale::{Basket, SoldLine};
 use domain::tax::{Exemption, Tax, Taxes};
-use domain::{Fulfilment, FulfilmentStep, ItemId, Money, OperatorName};
+use domain::{Fulfilment, FulfilmentStep, ItemId, Money, OperatorName, Quantity};
 use order_rules::events::{EventRequest, returnable};
 use order_rules::online_payment::{automatic_refund, is_awaited};
 use order_rules::report::{Period, Report, TaxedAmount};
@@ -128,7 +128,7 @@ impl Trade {
         let order = json!({
             "id": id, "number": 26, "buyer": "", "created_ms": 0, "told": true, "lines": sold,
             "sale": {"actor": "00000000000000000000000000000001", "seq": 1},
-            "terms": recipient.terms(CustomerId(id), domain::billing::goods_cents(&sold)),
+            "terms": recipient.terms(CustomerId(id), domain::billing::goods_cents(&sold), &Basket::single(ItemId(1), Quantity::ONE)),
             "sold_taxes": Taxes { classes, ..recipient.taxes.clone() },
         });
         let order: Order = serde_json::from_str(&order.to_string()).expect("an order");
@@ -183,7 +183,7 @@ impl Trade {
 
     fn return_copy(&mut self, item: ItemId, is_credited: bool) {
         let before = self.order.returned_units(item);
-        let quantity = domain::Quantity::ONE;
+        let quantity = Quantity::ONE;
         self.record(EventKind::Returned(Return { item, before, quantity, disposal: Disposal::Shelf, is_credited }));
     }
 

@@ -29,8 +29,12 @@ impl OrderService {
     }
 
     /// Returns the copies that "Send what is here" would move; `None` if the order can't be split.
-    pub fn split_proposal(&self, order: &Order) -> Option<Vec<Reduction>> {
-        delays::split_proposal(order, |_| true)
+    pub async fn split_proposal(&self, order: &Order) -> Option<Vec<Reduction>> {
+        let books = self.browse.books_by_id(order.awaited_lines().iter().map(|line| line.item)).await.ok()?;
+        let today = self.settings.current().today();
+        delays::split_proposal(order, |item| {
+            books.iter().any(|book| book.id() == item && book.state().embargo(today).is_none())
+        })
     }
 
     pub async fn split(&self, order: &Order, lines: Vec<Reduction>, by: &OperatorName) -> Result<Order, Problem> {

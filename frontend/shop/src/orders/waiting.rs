@@ -2,17 +2,23 @@
 
 use super::listing::{ListedOrder, OrderFilter, Page, Tab};
 use super::{OrderReader, OrderService};
+use domain::calendar::Date;
 use domain::order::Order;
-use domain::waiting::WaitingAction;
-use domain::{ItemId, OperatorName, OrderId, Problem};
+use domain::waiting::{AwaitedLine, Expectation, WaitingAction};
+use domain::{ItemId, ItemState, OperatorName, OrderId, Problem};
 use futures::future::join_all;
+use order_rules::delays::needs_sale_day;
 use order_rules::waiting::{Demand, is_releasable, share_out};
+use serve::clock;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
 /// Time between two looks for free copies.
 const SWEEP_INTERVAL: Duration = Duration::from_secs(15);
+
+/// Maximum time that a request spends on queues.
+const REQUEST_SHARE: Duration = Duration::from_secs(3);
 
 impl OrderReader {
     /// Returns all waiting orders, or those with one book, in the sequence in which they get copies.
@@ -32,31 +38,48 @@ impl OrderReader {
 }
 
 impl OrderService {
+    /// Serves all queues as long as the frontend runs, and so repeats what a request has left undone.
     pub(super) async fn keep_serving(self: Arc<Self>) {
+        let mut announced = BTreeMap::new();
         loop {
             tokio::time::sleep(SWEEP_INTERVAL).await;
-            self.serve_waiting(None).await;
+            if let Err(error) = self.sweep(&mut announced).await {
+                tracing::debug!(%error, "can't serve waiting orders; will retry");
+            }
         }
     }
 
-    /// Serves the orders that wait for these books, or for any. The next sweep repeats what fails.
-    pub(crate) async fn serve_waiting(&self, books: Option<BTreeSet<ItemId>>) {
-        if let Err(error) = Box::pin(self.try_serve_waiting(books)).await {
-            tracing::debug!(%error, "can't serve waiting orders; will retry");
-        }
-    }
-
-    async fn try_serve_waiting(&self, books: Option<BTreeSet<ItemId>>) -> Result<(), Problem> {
-        let Demand { missing, complete } = self.orders.demand().await?.value;
-        let mut items: BTreeSet<ItemId> = missing.keys().chain(&complete).copied().collect();
-        items.retain(|item| books.as_ref().is_none_or(|books| books.contains(item)));
-        for book in self.browse.known_books(items).await?.into_values() {
-            let book = book.state();
-            if missing.contains_key(&book.id) && book.count() > 0 || complete.contains(&book.id) {
-                self.serve_queue(book.id).await?;
+    /// `announced` has the first days of sale that the orders know already.
+    async fn sweep(&self, announced: &mut BTreeMap<ItemId, Date>) -> Result<(), Problem> {
+        let demand = self.orders.demand().await?.value;
+        let books = self.browse.known_books(demand.missing.keys().chain(&demand.complete).copied().collect()).await?;
+        announced.retain(|item, _| books.contains_key(item));
+        for (item, book) in books {
+            self.serve_book(book.state(), &demand).await?;
+            if let Some(day) = book.state().embargo(self.settings.current().today())
+                && announced.get(&item) != Some(&day)
+            {
+                self.announce_sale_day(item, day).await?;
+                announced.insert(item, day);
             }
         }
         Ok(())
+    }
+
+    async fn announce_sale_day(&self, item: ItemId, day: Date) -> Result<(), Problem> {
+        let line = AwaitedLine { item, expectation: Expectation::OnSale(day) };
+        for ListedOrder { order, .. } in self.reader.queue(Some(item)).await? {
+            if needs_sale_day(&order, item, day) {
+                self.postpone(&order, line, &OperatorName::default()).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn serve_book(&self, book: &ItemState, demand: &Demand) -> Result<(), Problem> {
+        let can_fill = demand.missing.contains_key(&book.id) && book.count() > 0;
+        let can_release = demand.complete.contains(&book.id) && book.embargo(self.settings.current().today()).is_none();
+        if can_fill || can_release { Box::pin(self.serve_queue(book.id)).await } else { Ok(()) }
     }
 
     async fn serve_queue(&self, item: ItemId) -> Result<(), Problem> {
@@ -78,12 +101,21 @@ impl OrderService {
     }
 
     /// Serves the queues of the books that an order has just given back, or has begun to wait for.
-    pub(crate) async fn serve_books_of(&self, order: &Order) {
-        let books: BTreeSet<ItemId> = order.awaited_lines().iter().map(|line| line.item).collect();
-        if !books.is_empty() {
-            let refills: Vec<_> = books.iter().map(|item| self.browse.refill(*item)).collect();
-            join_all(refills).await;
-            self.serve_waiting(Some(books)).await;
+    pub async fn serve_books_of(&self, order: &Order) {
+        let items: BTreeSet<ItemId> = order.awaited_lines().iter().map(|line| line.item).collect();
+        if items.is_empty() {
+            return;
+        }
+        join_all(items.iter().map(|item| self.browse.refill(*item)).collect::<Vec<_>>()).await;
+        let serve = async {
+            let demand = self.orders.demand().await?.value;
+            for book in self.browse.known_books(items).await?.into_values() {
+                self.serve_book(book.state(), &demand).await?;
+            }
+            Ok::<_, Problem>(())
+        };
+        if !matches!(tokio::time::timeout(REQUEST_SHARE, Box::pin(serve)).await, Ok(Ok(()))) {
+            tracing::debug!(number = %order.number, "waiting orders are left to the next sweep");
         }
     }
 
@@ -91,7 +123,12 @@ impl OrderService {
     pub(crate) async fn release(&self, order: Order) -> Order {
         let Some(terms) = order.terms.as_ref().filter(|_| is_releasable(&order)) else { return order };
         let Ok(settings) = self.settings.loaded().await else { return order };
-        let release = WaitingAction::Release { pay_by_ms: settings.advance_deadline_ms(terms.payment) };
+        // A clock that has jumped would release preorders early, or set a wrong deadline.
+        if clock::jump().is_some() {
+            return order;
+        }
+        let release =
+            WaitingAction::Release { day: settings.today(), pay_by_ms: settings.advance_deadline_ms(terms.payment) };
         self.try_action(order, release).await
     }
 

@@ -68,6 +68,7 @@ struct BookPage {
     stock: StockWords,
     /// Maximum copies that the customer can choose; `None` if there is no choice.
     most: Option<u64>,
+    cut_off: Option<String>,
     buy: String,
     put_on_list: String,
     key: String,
@@ -282,7 +283,7 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
     related.retain(|other| title.offers().all(|offer| offer.id != other.book.id()));
     PageExtras {
         title,
-        related: related.iter().map(|book| Card::from_title(texts, book, &shop.currency)).collect(),
+        related: related.iter().map(|book| Card::from_title(texts, book, shop)).collect(),
         stock,
         origin: visitor::origin(request),
     }
@@ -290,8 +291,8 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
 
 /// Returns the stock in words. It differs if no catalog with copies of the book answers.
 pub(super) async fn stock_of(shop: &Shop, state: &ItemState) -> StockWords {
-    let stock = StockWords::from_book(state);
-    let held = stock.can_buy() && shop.browse.is_held_elsewhere(state.id).await;
+    let stock = shop.sourcing.stock_words(state);
+    let held = stock.can_buy() && stock.expectation().is_none() && shop.browse.is_held_elsewhere(state.id).await;
     if held { StockWords::HeldElsewhere } else { stock }
 }
 
@@ -317,7 +318,7 @@ fn render(
 ) -> HttpResponse {
     let texts = visitor::texts(request);
     let PageExtras { title, related, stock, origin } = extras;
-    let choices = CopyChoice::all(texts, &title, &shop.currency);
+    let choices = CopyChoice::all(texts, &title, shop);
     let canonical = title
         .lead()
         .filter(|_| !title.is_lead())
@@ -326,7 +327,7 @@ fn render(
     let origin = origin.as_deref();
     let state = found.value.state();
     let title = &state.title.value;
-    let count = state.count();
+    let count = if shop.sourcing.awaited_line(state).is_some() { u64::MAX } else { state.count() };
     page(
         status,
         &BookPage {
@@ -353,6 +354,7 @@ fn render(
             script: &BOOK_SCRIPT_HREF,
             stock,
             most: Some(count.min(Quantity::MAX.into())).filter(|most| *most > 1),
+            cut_off: shop.sourcing.cut_off(state),
             buy: format!("/books/{}/checkout", state.id),
             put_on_list: format!("/lists?book={}", state.id),
             key: key.map_or_else(|| Uuid::new_v4().to_string(), |key| key.to_string()),

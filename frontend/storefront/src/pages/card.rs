@@ -1,6 +1,7 @@
 //! A book as a card in a list: cover, title, price and stock.
 
 use domain::{ItemState, offers};
+use shop::Shop;
 use shop::browse::Title;
 use text::{StockWords, Texts};
 use web::page::cover_href;
@@ -31,7 +32,8 @@ pub(super) struct Card {
 
 impl Card {
     /// The card leads to the new book while it has copies, and otherwise to the cheapest offer.
-    pub(super) fn from_title(texts: Texts, title: &Title, currency: &str) -> Self {
+    pub(super) fn from_title(texts: Texts, title: &Title, shop: &Shop) -> Self {
+        let currency = &shop.currency;
         let book = &title.book;
         let state = book.state();
         let money = |book: &ItemState| texts.money(book.cost.value.cents().into(), currency);
@@ -51,7 +53,7 @@ impl Card {
             language: state.language.value.clone(),
             authors: texts.authors(&state.authors.value),
             price: money(offer),
-            stock: StockWords::from_units(if offer.is_new() { offer.count() } else { used_copies }),
+            stock: if offer.is_new() { shop.sourcing.stock_words(offer) } else { StockWords::from_units(used_copies) },
             used: used.unwrap_or_default(),
             is_used: !offer.is_new(),
             in_sight: false,

@@ -170,7 +170,7 @@ pub(super) async fn add(
     if let Err(error) = visitor::newcomer_with_cart(&request, &shop, &session) {
         return Err(PageRefusal::from(Problem::from(error)).with_retry(retry));
     }
-    let cart = shop.carts.add(&session.buyer(), item, quantity, &session.seen).await;
+    let cart = shop.carts.add_or_wait(&session.buyer(), item, quantity, &session.seen).await;
     let to = format!("/cart?added={item}&copies={}{from}", quantity.units());
     changed(&shop, &request, session, item, cart, &to, retry).await
 }
@@ -353,7 +353,7 @@ async fn render_page(
     let texts = visitor::texts(request);
     let title = if is_wrong { texts.cart().not_changed() } else { texts.layout().your_cart() };
     let frame = Frame::titled(request, title).unlisted().with_session(shop, session);
-    let words = CartWords::from_cart(shop, texts, cart, &[]).await;
+    let words = CartWords::from_cart(shop, texts, cart, &[], true).await;
     let joined = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
     let merged = words.describe_merge(texts, cart, joined);
     let delivery = delivery(shop, texts, CartSnapshot::from(cart).total.unwrap_or_default());

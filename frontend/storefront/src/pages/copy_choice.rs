@@ -1,6 +1,7 @@
 //! "Choose a copy" on a book's page. Each choice links to the page of its offer, which buys that one.
 
 use domain::{ItemId, ItemState};
+use shop::Shop;
 use shop::browse::Title;
 use text::Texts;
 
@@ -13,9 +14,12 @@ pub(super) struct CopyChoice {
 }
 
 impl CopyChoice {
-    /// Returns the offers with copies, unless there is nothing to choose or to know.
-    pub(super) fn all(texts: Texts, title: &Title, currency: &str) -> Vec<Self> {
-        let (chosen, offers) = (title.book.state(), title.available());
+    /// Returns the offers that can be bought, unless there is nothing to choose or to know.
+    pub(super) fn all(texts: Texts, title: &Title, shop: &Shop) -> Vec<Self> {
+        let currency = &shop.currency;
+        let chosen = title.book.state();
+        let orderable = title.offers().filter(|book| book.count() == 0 && shop.sourcing.awaited_line(book).is_some());
+        let offers: Vec<_> = orderable.chain(title.available()).collect();
         if offers.iter().all(|book| book.id == chosen.id && book.is_new() && book.condition_note.value.is_empty()) {
             return Vec::new();
         }
@@ -25,7 +29,11 @@ impl CopyChoice {
         let choice = |book: &ItemState| Self {
             item: book.id,
             name: if is_ungraded(book) { &book.title.value } else { texts.condition(book.condition.value) }.into(),
-            note: book.condition_note.value.clone(),
+            note: shop
+                .sourcing
+                .stock_words(book)
+                .expectation()
+                .map_or_else(|| book.condition_note.value.clone(), |expectation| texts.wait_words(expectation)),
             price: texts.money(book.cost.value.cents().into(), currency),
             is_chosen: book.id == chosen.id,
         };

@@ -1,6 +1,7 @@
 //! The edition of a book for people and machines: facts in words, Open Graph and schema.org.
 
 use domain::money::currency_code;
+use domain::waiting::Expectation;
 use domain::{Condition, ItemState};
 use serde_json::{Value, json};
 use shop::browse::Book;
@@ -89,7 +90,10 @@ pub(super) fn linked_data(state: &ItemState, stock: StockWords, currency: &str, 
     let people: Vec<Value> = state.author_names().map(|name| json!({"@type": "Person", "name": name})).collect();
     let available = match stock {
         StockWords::SoldOut => "SoldOut",
-        StockWords::Archived => "Discontinued",
+        StockWords::Orderable(Expectation::OnSale(_)) => "PreOrder",
+        StockWords::Orderable(_) => "BackOrder",
+        StockWords::Embargoed(_) | StockWords::Unpublished => "OutOfStock",
+        StockWords::Unobtainable | StockWords::Archived => "Discontinued",
         StockWords::LastCopy | StockWords::Few(_) | StockWords::HeldElsewhere => "LimitedAvailability",
         StockWords::InStock => "InStock",
     };

@@ -66,7 +66,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         let search = SearchRequest { limit: PAGE, by_title: true, ..chosen.to_request()? };
         let results = shop.browse.search(search, &visit.session.seen).await?.value;
         let titles = shop.browse.with_offers(&results.books, &visit.session.seen).await;
-        FindPage::from_results(&request, texts, &chosen, &results, &titles, &shop.currency)
+        FindPage::from_results(&request, texts, &chosen, &results, &titles, &shop)
     };
     found.frame = found.frame.with_session(&shop, &visit.session);
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &found)))
@@ -97,7 +97,7 @@ impl FindPage {
         chosen: &Chosen,
         results: &Results,
         titles: &[Title],
-        currency: &str,
+        shop: &Shop,
     ) -> Self {
         let query = chosen.q.trim().to_owned();
         let title = if query.is_empty() { texts.search().books() } else { &query };
@@ -111,8 +111,8 @@ impl FindPage {
             frame: Frame::titled(request, title).searching(&query).unlisted(),
             has_query: true,
             total: texts.titles(results.total),
-            books: titles.iter().map(|book| Card::from_title(texts, book, currency)).collect(),
-            facets: choices::facets(texts, chosen, &results.facets, currency),
+            books: titles.iter().map(|book| Card::from_title(texts, book, shop)).collect(),
+            facets: choices::facets(texts, chosen, &results.facets, &shop.currency),
             sorting: choices::sorting(texts, chosen),
             meant,
             partial: results.partial,

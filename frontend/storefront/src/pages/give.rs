@@ -12,6 +12,7 @@ use crate::anonymous::check_anonymous_form;
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::sale::Line;
+use domain::supply::Supply;
 use domain::{ItemId, Problem, Quantity};
 use futures::future::join_all;
 use shop::Shop;
@@ -103,7 +104,13 @@ fn given_in_words(texts: Texts, given: Option<u64>, requested: u64) -> String {
 async fn offer(shop: &Shop, texts: Texts, book: ItemId, session: &Session) -> Option<Offer> {
     let found = shop.browse.book(book, &session.seen).await.ok()?;
     let state = found.value.state();
-    Some(Offer::from_state(shop, texts, state, StockWords::from_book(state), form_of(book)))
+    Some(Offer::from_state(
+        shop,
+        texts,
+        state,
+        StockWords::from_book(state, Supply::Unknown, shop.settings.current().today()),
+        form_of(book),
+    ))
 }
 
 /// Returns the id of the form that buys a book of the list.

@@ -55,8 +55,7 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let mut picks = shop.browse.with_offers(&picks, seen).await;
     picks.retain(|pick| pick.lead().is_some());
     let books = picks.iter().chain(&newest).enumerate();
-    let mut cards =
-        books.map(|(at, book)| Card { in_sight: at < IN_SIGHT, ..Card::from_title(texts, book, &shop.currency) });
+    let mut cards = books.map(|(at, book)| Card { in_sight: at < IN_SIGHT, ..Card::from_title(texts, book, &shop) });
     let headline = settings.text(Setting::Headline);
     let title = if headline.is_empty() { settings.name().into() } else { format!("{} · {headline}", settings.name()) };
     let home = Home {

@@ -4,6 +4,7 @@
 //! catalogs reject it.
 
 use domain::tax::TaxClass;
+use domain::waiting::Expectation;
 use domain::{Quantity, Shortfall};
 use futures::future::join_all;
 use pricing::QuoteLine;
@@ -12,7 +13,7 @@ use shop::Shop;
 use shop::cart::{CartMerge, CartSnapshot, MergedTitle};
 use shop::session::Seen;
 use text::Texts;
-use web::page::cover_href;
+use web::page::{Frame, cover_href};
 
 #[derive(Debug)]
 pub(super) struct CartWords {
@@ -49,6 +50,8 @@ pub(super) struct LineWords {
     pub(super) before: Option<String>,
     /// Why the line can't be bought as it is.
     pub(super) short: Option<Short>,
+    /// When the book is expected, if the line has to wait for it.
+    pub(super) expectation: Option<Expectation>,
 }
 
 /// Too little stock for a line.
@@ -72,8 +75,16 @@ pub(super) struct MergeWords {
 
 impl CartWords {
     /// Returns the cart in words. `refused` are lines that a catalog has just rejected; their stock is more recent.
-    pub(super) async fn from_cart(shop: &Shop, texts: Texts, cart: &Cart, refused: &[Shortfall]) -> Self {
-        let line = |line| LineWords::from_line(shop, texts, line, refused.iter().find(|short| short.item == line.item));
+    pub(super) async fn from_cart(
+        shop: &Shop,
+        texts: Texts,
+        cart: &Cart,
+        refused: &[Shortfall],
+        may_wait: bool,
+    ) -> Self {
+        let line = |line| {
+            LineWords::from_line(shop, texts, line, refused.iter().find(|short| short.item == line.item), may_wait)
+        };
         let lines = join_all(cart.lines.iter().map(line)).await;
         let total = CartSnapshot::from(cart).total.map(|cents| texts.money(cents, &shop.currency));
         let copies =
@@ -101,6 +112,25 @@ impl CartWords {
         merge.still_in(cart).filter_map(words).collect()
     }
 
+    /// The ids of the books that have to come first, with spaces between them.
+    pub(super) fn awaited_ids(&self) -> String {
+        self.lines
+            .iter()
+            .filter(|line| line.expectation.is_some())
+            .map(|line| line.item.as_str())
+            .collect::<Vec<_>>()
+            .join(" ")
+    }
+
+    pub(super) fn waits(&self) -> bool {
+        self.lines.iter().any(|line| line.expectation.is_some())
+    }
+
+    /// Says where the book of a line is, if any line waits.
+    pub(super) fn whereabouts(&self, frame: &Frame, line: &LineWords) -> Option<text::Whereabouts> {
+        (self.waits() && line.short.is_none()).then(|| text::Whereabouts::new(frame.texts, line.expectation))
+    }
+
     /// Whether a price has changed since the book was added.
     pub(super) fn has_new_prices(&self) -> bool {
         self.lines.iter().any(|line| line.before.is_some())
@@ -108,7 +138,13 @@ impl CartWords {
 }
 
 impl LineWords {
-    async fn from_line(shop: &Shop, texts: Texts, line: &CartLine, refused: Option<&Shortfall>) -> Self {
+    async fn from_line(
+        shop: &Shop,
+        texts: Texts,
+        line: &CartLine,
+        refused: Option<&Shortfall>,
+        may_wait: bool,
+    ) -> Self {
         let CartLine { item, quantity, put_in_at_cents, ref book, is_archived } = *line;
         // The cover need not be as recent as the session requires.
         let lookup = shop.browse.book(item, &Seen::default()).await.ok();
@@ -119,8 +155,16 @@ impl LineWords {
             (texts.money(cents, &shop.currency), sum)
         });
         let before = book.as_ref().and_then(|book| put_in_at_cents.filter(|cents| *cents != book.price_cents));
+        let state = lookup.as_ref().map(|found| found.value.state());
+        let embargo = state.and_then(|state| shop.sourcing.embargo(state));
+        let available = book.as_ref().map(|book| book.available);
+        let lacks_copies =
+            embargo.is_some() || refused.map_or(available, |short| short.left).is_some_and(|left| left < quantity);
+        let expectation =
+            state.filter(|_| may_wait && lacks_copies).and_then(|state| shop.sourcing.supply(state).expectation());
         Self {
             item: item.to_string(),
+            expectation,
             href: format!("/books/{item}"),
             cover: lookup.as_ref().map(|found| cover_href(&found.value)),
             title: book
@@ -135,8 +179,12 @@ impl LineWords {
             before: before.map(|cents| texts.cart().previous_price(texts.money(cents.into(), &shop.currency))),
             short: if lookup.as_ref().is_some_and(|found| found.value.state().is_archived()) {
                 Some(Short { text: texts.cart().no_longer_sold().into(), instead: None })
+            } else if expectation.is_some() {
+                short(texts, quantity, None, None)
+            } else if let Some(day) = embargo {
+                Some(Short { text: texts.wait_date(Expectation::OnSale(day)), instead: None })
             } else {
-                short(texts, quantity, refused, book.as_ref().map(|book| book.available))
+                short(texts, quantity, refused, available)
             },
         }
     }
@@ -185,7 +233,7 @@ mod tests {
 
     #[test]
     fn the_answer_of_a_catalog_overrides_the_known_stock() {
-        let refused = |left| Shortfall { item: ItemId(1), requested: Quantity::ONE, left };
+        let refused = |left| Shortfall { item: ItemId(1), requested: Quantity::ONE, left, on_sale: None };
         let describe = |left| short(ENGLISH, 1, Some(&refused(left)), Some(9)).map(|short| short.text);
         assert!(describe(Some(0)).is_some_and(|text| text.contains("Sold out")));
         assert!(describe(None).is_some_and(|text| text.contains("no longer")));

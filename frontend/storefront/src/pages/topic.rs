@@ -79,7 +79,7 @@ pub(super) async fn topic(
             below: topics.map_or_else(|_| Vec::new(), |topics| below(texts, &topics.value, &topic)),
             topic: domain::topic::name(label).to_owned(),
             more: texts.browse().more_of_topic(domain::topic::name(label)),
-            books: titles.iter().map(|book| Card::from_title(texts, book, &shop.currency)).collect(),
+            books: titles.iter().map(|book| Card::from_title(texts, book, &shop)).collect(),
             next: next.map(|last| format!("{href}?cursor={}", Cursor(last))),
             first: after.map(|_| href),
         },

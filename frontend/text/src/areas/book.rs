@@ -8,7 +8,7 @@ texts! {
         archived: en "No longer sold", de "Nicht mehr im Sortiment";
         last_copy: en "Last copy", de "Letztes Exemplar";
         few_left(left): en "Only {left} left", de "Nur noch {left} da";
-        in_stock: en "In stock", de "Vorrätig";
+        in_stock: en "In the shop now", de "Jetzt im Laden";
         held_elsewhere: en "Held at the other branch", de "In der anderen Filiale";
 
         see_order: en "See that order", de "Zu dieser Bestellung";

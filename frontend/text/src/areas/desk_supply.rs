@@ -99,8 +99,8 @@ texts! {
             en "The title goes back to “To order”, under this supplier. If it is on order, cancel it with the former one yourself.",
             de "Der Titel steht wieder unter „Zu bestellen“, bei diesem Lieferanten. Ist er schon bestellt, stornieren Sie ihn beim bisherigen selbst.";
         unobtainable_hint:
-            en "The missing copies of the ticked orders are cancelled, and the customers get a mail. The rest of each order keeps its delivery price. This can’t be undone.",
-            de "Die fehlenden Exemplare der angekreuzten Bestellungen werden storniert, und die Kundschaft bekommt eine E-Mail. Der Rest jeder Bestellung behält seine Versandkosten. Das lässt sich nicht rückgängig machen.";
+            en "The missing copies of the ticked orders are cancelled, and the customers get a mail. The storefront stops offering the title. The rest of each order keeps its delivery price. This can’t be undone.",
+            de "Die fehlenden Exemplare der angekreuzten Bestellungen werden storniert, und die Kundschaft bekommt eine E-Mail. Der Shop bietet den Titel nicht mehr an. Der Rest jeder Bestellung behält seine Versandkosten. Das lässt sich nicht rückgängig machen.";
         cancel_hint:
             en "The missing copies of the ticked orders are cancelled at the customer’s wish. A smaller order can lose its free delivery. This can’t be undone.",
             de "Die fehlenden Exemplare der angekreuzten Bestellungen werden auf Wunsch der Kundschaft storniert. Eine kleinere Bestellung kann die kostenlose Lieferung verlieren. Das lässt sich nicht rückgängig machen.";
@@ -121,5 +121,22 @@ texts! {
         ring(orders):
             en "No mail goes out for {orders}, so please ring.",
             de "Für {orders} geht keine E-Mail hinaus. Bitte rufen Sie an.";
+
+        ordering: en "Ordering", de "Bestellen";
+        expected: en "Supplier expects it on", de "Beim Lieferanten erwartet am";
+        on_sale: en "First day of sale", de "Erstverkaufstag";
+        supply_hint:
+            en "With a supplier, customers can order the book when you have no copy.",
+            de "Mit einem Lieferanten kann die Kundschaft das Buch bestellen, wenn Sie keines haben.";
+        expected_hint:
+            en "Only while the supplier has no copies. Customers see the month.",
+            de "Nur solange der Lieferant keine Exemplare hat. Die Kundschaft sieht den Monat.";
+        on_sale_hint:
+            en "Until then the book can only be preordered, also at the counter.",
+            de "Bis dahin lässt sich das Buch nur vorbestellen, auch im Laden.";
+        no_day:
+            en "Enter a day such as 2027-03-02, or leave the field empty.",
+            de "Geben Sie einen Tag wie 2.3.2027 ein, oder lassen Sie das Feld leer.";
+        available: en "Available", de "Lieferbar";
     }
 }

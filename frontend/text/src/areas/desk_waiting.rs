@@ -77,5 +77,13 @@ texts! {
         still_on_order:
             en "The list “On order” could not be updated: remove these titles there.",
             de "Die Liste „Bestellt“ ließ sich nicht aktualisieren: Entfernen Sie diese Titel dort.";
+
+        too_early:
+            en "This book must not be sold yet. Use “Order for a customer” to preorder it.",
+            de "Dieses Buch darf noch nicht verkauft werden. Mit „Kundenbestellung“ können Sie es vorbestellen.";
+        keep_back: en "Keep it out of the shop until then.", de "Halten Sie es bis dahin zurück.";
+        awaits_day:
+            en "All books are here. The order goes on by itself as soon as they may be sold.",
+            de "Alle Bücher sind da. Die Bestellung läuft von selbst weiter, sobald sie verkauft werden dürfen.";
     }
 }

@@ -4,7 +4,6 @@ use crate::macros::texts;
 
 texts! {
     waiting: WaitingTexts {
-        in_shop: en "In the shop now", de "Jetzt im Laden";
         we_order: en "We order it for you", de "Wir bestellen es für Sie";
         preorder: en "Preorder", de "Vorbestellung";
         expected_by(day): en "Expected by {day}", de "Erwartet bis {day}";
@@ -57,5 +56,24 @@ texts! {
             de "die Bücher, die noch fehlen, haben nun eine eigene Bestellung, ohne Mehrkosten.";
         rest_of(order): en "This is the rest of order {order}.", de "Dies ist der Rest der Bestellung {order}.";
         second_order: en "The second order", de "Die zweite Bestellung";
+
+        unobtainable: en "Can’t be had any more", de "Nicht mehr lieferbar";
+        unpublished: en "Not published yet", de "Noch nicht erschienen";
+        order_today_by(time): en "Order today by {time}.", de "Bestellen Sie heute bis {time} Uhr.";
+        pay_when_here:
+            en "You pay only when the book is in our shop.",
+            de "Sie zahlen erst, wenn das Buch bei uns im Laden ist.";
+        order_now: en "Order now", de "Jetzt bestellen";
+        order_and_pay_later(total): en "Order now, pay {total} later", de "Zahlungspflichtig bestellen, {total} später zahlen";
+        when_books_are_here: en "When your books are here", de "Sobald Ihre Bücher da sind";
+        waits_now:
+            en "A book is no longer in the shop. Please confirm that you will wait for it.",
+            de "Ein Buch ist nicht mehr im Laden. Bitte bestätigen Sie, dass Sie darauf warten.";
+        ask_us:
+            en "We may be able to get the book for you. Ask us:",
+            de "Vielleicht können wir das Buch für Sie besorgen. Fragen Sie uns:";
+        ask_in_shop:
+            en "We may be able to get the book for you. Ask us in the shop.",
+            de "Vielleicht können wir das Buch für Sie besorgen. Fragen Sie uns im Laden.";
     }
 }

@@ -3,10 +3,11 @@
 use super::action::{Action, Service};
 use super::model::Model;
 use super::steps::order_id;
-use super::world::{BOOK, World};
+use super::world::{BOOK, Replica, World};
 use crate::catalog::Fault;
+use domain::calendar::Date;
 use domain::sale::RecordedSale;
-use domain::waiting::WaitingAction;
+use domain::waiting::{WaitingAction, newest_fill};
 use domain::{Fulfilment, OperatorName, OrderId};
 use journal::{ActorId, Held};
 use order_rules::evidence::lost_sale;
@@ -18,6 +19,9 @@ use stock::command::Command;
 use stock::{AdvanceError, KnownSale};
 use uuid::Uuid;
 use wire::evidence::one_for_each_order;
+
+/// Two catalogs that never hear of each other could correct each other's fills for ever.
+const MAX_REVISION: u32 = 1;
 
 impl Model {
     pub(super) fn possible_services(&self, world: &World, at: usize, actions: &mut Vec<Action>) {
@@ -48,7 +52,7 @@ impl Model {
             let action = match step {
                 Service::Fill => WaitingAction::Fill { item: BOOK, total: 1 },
                 Service::Receive => WaitingAction::Receive { item: BOOK, copies: 1, delivery: Uuid::nil() },
-                Service::Release => WaitingAction::Release { pay_by_ms: None },
+                Service::Release => WaitingAction::Release { day: Date::MAX, pay_by_ms: None },
                 Service::Cancel => {
                     return Some(Command::Advance {
                         order,
@@ -78,6 +82,9 @@ impl Model {
                 self.commit(world, at, vec![command(instead_of, true)?])?.pop()?.advanced().ok()?
             }
         };
+        if newest_fill(&recorded.advances, BOOK).is_some_and(|fill| fill.revision > MAX_REVISION) {
+            return None;
+        }
         match step {
             // Each order has one box, which may be sent several times.
             Service::Receive => {
@@ -123,12 +130,12 @@ impl Model {
     pub(super) fn waiting_properties(&self) -> Vec<Property<Self>> {
         let mut properties = vec![
             Property::sometimes("an order was released", |_, world: &World| !world.promised.is_empty()),
-            Property::always("free and held units are no more than were received", |_, world: &World| {
-                world.units_at_rest().is_none_or(|units| units <= world.stocked)
+            Property::always("a promised copy is not for sale", |_, world: &World| {
+                world.units_for_sale() + world.confirmed() <= world.stocked
             }),
         ];
         if self.budget.losses + self.budget.put_backs == 0 {
-            properties.push(Property::always("no unit is lost", |_, world: &World| {
+            properties.push(Property::always("free and held units add up", |_, world: &World| {
                 world.units_at_rest().is_none_or(|units| units == world.stocked)
             }));
         }
@@ -145,6 +152,11 @@ impl World {
             ledger.apply(sale.at.actor, 1, order_rules::Op::Place { recorded, confirmed: true });
         }
         ledger.orders.remove(&order)
+    }
+
+    fn units_for_sale(&self) -> u64 {
+        let own = |replica: &Replica| Some(replica.disk.fold.books.get(&BOOK)?.units_of(replica.disk.identity?));
+        self.replicas.iter().filter(|replica| replica.up).filter_map(own).sum()
     }
 
     /// The free units plus those that orders would show as theirs, once all replicas have the same journals.

@@ -7,6 +7,7 @@ use super::order::OrderNode;
 use super::world::World;
 use crate::catalog::awaiting;
 use crate::simulation::life::FAULT_TIME;
+use domain::calendar::Date;
 use domain::order::Purchase;
 use domain::sale::{Basket, RecordedSale};
 use domain::waiting::{WaitingAction, WaitingRequest};
@@ -42,7 +43,7 @@ impl OrderNode {
             for stored in self.waiting_orders() {
                 let item = AWAITED_BOOK;
                 let action = if waiting::is_releasable(&stored.order) {
-                    WaitingAction::Release { pay_by_ms: None }
+                    WaitingAction::Release { day: Date::MAX, pay_by_ms: None }
                 } else if world.executor.now() < FAULT_TIME && world.chance(100) {
                     WaitingAction::Receive { item, copies: 1, delivery: Uuid::nil() }
                 } else {

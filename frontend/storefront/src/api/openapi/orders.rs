@@ -6,8 +6,10 @@ use domain::shortfall::not_enough;
 use domain::{Fulfilment, ItemId, OrderId, OrderNumber, ProblemKind, Quantity};
 use public_api::tax::OrderTax;
 use public_api::v1::{NewOrder, Order, OrderLine, Orders};
+use public_api::waiting::NewLines;
 use serde_json::json;
 use serve::params::MAX_LIMIT;
+use std::collections::BTreeSet;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 use uuid::Uuid;
 use web::cursor::OrderCursor;
@@ -19,7 +21,8 @@ fn quantity(units: u64) -> Quantity {
 
 fn example_new_order() -> NewOrder {
     let line = |item, units| Line { item: ItemId(item), quantity: quantity(units) };
-    NewOrder { lines: Basket::try_from(vec![line(1, 2), line(44, 1)]).expect("a basket"), customer: Some(customer()) }
+    let basket = Basket::try_from(vec![line(1, 2), line(44, 1)]).expect("a basket");
+    NewOrder { lines: NewLines { basket, may_wait: BTreeSet::new() }, customer: Some(customer()) }
 }
 
 pub(super) fn order() -> Order {
@@ -55,6 +58,7 @@ pub(super) fn order() -> Order {
         vat_percent: None,
         customer: None,
         tracking: None,
+        awaited: Vec::new(),
     }
 }
 

@@ -19,6 +19,7 @@ use public_api::v1::{
     Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderLine,
     OrderTracking, Orders, Suggestions,
 };
+use public_api::waiting::{AwaitedBook, BookSupply, NewLine, SupplyState};
 use serde_json::{Value, json};
 use serve::certificate::{CertificateFault, CertificateStatus};
 use serve::clock::ClockJump;
@@ -68,7 +69,10 @@ pub(super) fn components(more: &[fn() -> NamedSchema]) -> Components {
         named_schema::<PaymentMethods>,
         named_schema::<DeliveryPrice>,
         named_schema::<DeliveryStep>,
-        named_schema::<Line>,
+        named_schema::<NewLine>,
+        named_schema::<BookSupply>,
+        named_schema::<SupplyState>,
+        named_schema::<AwaitedBook>,
         named_schema::<Order>,
         named_schema::<OrderLine>,
         named_schema::<OrderTax>,

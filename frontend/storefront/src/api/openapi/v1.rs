@@ -30,6 +30,7 @@ pub(super) fn novel() -> Book {
         price_cents: 1250,
         tax_class: domain::tax::TaxClass::default(),
         available: 15,
+        supply: None,
     }
 }
 

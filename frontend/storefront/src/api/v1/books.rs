@@ -26,7 +26,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) ->
     let (limit, after) = (params.limit()?.unwrap_or(DEFAULT_LIMIT), params.parsed("cursor")?.map(|Cursor(id)| id));
     let seen = visitor::seen(&request, &shop.signer);
     let found = shop.browse.books_below(params.text("topic")?, after, limit, &seen).await.map_err(Problem::from)?;
-    let books = found.value.books.iter().map(|book| Book::from(book.state())).collect();
+    let books = found.value.books.iter().map(|book| shop.sourcing.api_book(book.state())).collect();
     let next = found.value.next.map(|last| Cursor(last).to_string());
     Ok(response(&shop, found.hit, found.stale, &Books { books, next, ..Books::default() }))
 }
@@ -48,7 +48,7 @@ async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<H
     let found = shop.browse.search(query, &visitor::seen(request, &shop.signer)).await?;
     let results = found.value;
     let body = Books {
-        books: results.books.iter().map(|book| Book::from(book.state())).collect(),
+        books: results.books.iter().map(|book| shop.sourcing.api_book(book.state())).collect(),
         next: results.next,
         total: Some(results.total),
         facets: Some(results.facets),
@@ -82,5 +82,5 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>, request: HttpReques
     answer.insert_header((web::headers::SERVED_BY, shop.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
     let offers = shop.browse.title(&found.value, &seen).await.available().into_iter().map(Into::into).collect();
-    Ok(answer.json(Book { offers: Some(offers), ..Book::from(found.value.state()) }))
+    Ok(answer.json(Book { offers: Some(offers), ..shop.sourcing.api_book(found.value.state()) }))
 }

@@ -10,10 +10,12 @@ use actix_web::http::header::LOCATION;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::order::Receipt;
+use domain::waiting::AwaitedLine;
 use domain::{IdempotencyKey, Problem, ProblemKind};
 use futures::future::{join, join_all};
 use public_api::customer::Customer;
 use public_api::v1::{NewOrder, Order, Orders};
+use public_api::waiting::NewLines;
 use serve::input::Json;
 use serve::params::Params;
 use serve::{ErrorStyle, Refusal};
@@ -54,9 +56,12 @@ async fn create_order(
     let buyer = session.as_ref().map(Session::buyer).unwrap_or_default();
     let mut unseen = Seen::default();
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
-    let recipient = recipient(shop, request, order.customer).await?;
+    let mut recipient = recipient(shop, request, order.customer).await?;
+    if let Some(recipient) = &mut recipient {
+        recipient.awaited = awaited_lines(shop, &order.lines).await?;
+    }
 
-    let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient, quote: Vec::new() };
+    let purchase = KeyedPurchase { basket: order.lines.basket, buyer, key, recipient, quote: Vec::new() };
     let check = shop
         .checkout
         .check_online_payment(&shop.payments, purchase.basket.lines(), purchase.recipient.as_ref(), seen)
@@ -66,7 +71,18 @@ async fn create_order(
         check?;
     }
     let bought = shop.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
+    shop.orders.serve_books_of(&bought.receipt.order).await;
     Ok(created_response(shop, request, bought, session.as_ref()).await)
+}
+
+/// Returns the lines that may wait, and have to.
+async fn awaited_lines(shop: &Shop, lines: &NewLines) -> Result<Vec<AwaitedLine>, Problem> {
+    let books = shop.browse.known_books(lines.may_wait.clone()).await?;
+    let awaited = lines.basket.lines().iter().filter_map(|line| {
+        let book = books.get(&line.item)?.state();
+        shop.sourcing.awaited_line(book).filter(|_| shop.sourcing.copies_for_sale(book) < line.quantity.into())
+    });
+    Ok(awaited.collect())
 }
 
 /// Returns the customer with the shop's terms, or checks that the caller may order without one. Mails and invoices are in the language of the request.

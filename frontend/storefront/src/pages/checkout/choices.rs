@@ -68,6 +68,7 @@ pub(super) fn payment_choices(
     handover: Handover,
     payment: Payment,
     provider: ProviderState<'_>,
+    waits: bool,
 ) -> Vec<PaymentChoice> {
     let delivers = !settings.delivery().all().is_empty();
     let offer = |method: Payment, with: Handover| {
@@ -76,7 +77,11 @@ pub(super) fn payment_choices(
         let choice = (is_possible && methods.contains(&method)).then(|| PaymentChoice {
             value: Some(payment::form_value(method)),
             label: payment::label(method, with, texts),
-            hint: payment::checkout_hint(method, with, settings, texts),
+            hint: if waits && payment::is_in_advance(method) {
+                texts.waiting().when_books_are_here().into()
+            } else {
+                payment::checkout_hint(method, with, settings, texts)
+            },
             warning: "",
             class: class(with),
             is_chosen: method == payment && with == handover,

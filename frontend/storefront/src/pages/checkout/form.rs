@@ -1,6 +1,7 @@
 //! The fields of the checkout's form, and the choices that they stand for. This module does no I/O.
 
 use domain::customer::{Handover, Payment};
+use domain::sale::Basket;
 use domain::{IdempotencyKey, ItemId, Problem, Quantity};
 use pricing::{DeliveryCost, Destination};
 use public_api::customer::Customer;
@@ -8,6 +9,7 @@ use serde::Deserialize;
 use shop::cart::CartSnapshot;
 use shop::payment;
 use shop::settings::ShopSettings;
+use std::collections::BTreeSet;
 use web::customer_form::CustomerForm;
 
 /// Value of `handover` for books that are collected in the shop.
@@ -33,6 +35,8 @@ pub(super) struct CheckoutForm {
     pub(super) amount: String,
     /// A short hash of the prices of deliveries. It protects a form without `amount`.
     pub(super) prices: String,
+    /// The ids of the books that the page has shown as still to come.
+    pub(super) awaited: String,
     #[serde(skip)]
     pub(super) customer: CustomerForm,
     pub(super) handover: String,
@@ -107,6 +111,7 @@ impl CheckoutForm {
             ("total", self.total.map(|cents| cents.to_string()).unwrap_or_default()),
             ("amount", self.amount),
             ("prices", self.prices),
+            ("awaited", self.awaited),
             ("handover", self.handover),
             ("payment", self.payment),
             ("note", self.note),
@@ -134,6 +139,10 @@ impl CheckoutForm {
         let wrong = || Problem::invalid("quantity", "The number of copies is not valid.".to_owned());
         let change = Some(self.correction.as_str()).filter(|correction| !correction.is_empty());
         change.map(|correction| correction.split_once(' ').and_then(read).ok_or_else(wrong)).transpose()
+    }
+
+    pub(super) fn awaited_items(&self) -> BTreeSet<ItemId> {
+        self.awaited.split(' ').take(Basket::MAX_LINES).filter_map(|id| id.parse().ok()).collect()
     }
 
     pub(super) const fn is_update(&self) -> bool {

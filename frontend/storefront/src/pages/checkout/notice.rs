@@ -99,6 +99,7 @@ impl Comparison<'_> {
         let errors = occasion.errors().iter().map(|error| Point::new(error.field, &error.text));
         let problems = [
             (texts.not_enough_copies_refused().format(count), short),
+            (self.texts.waiting().waits_now().into(), self.new_waits().collect()),
             (texts.cart_changed().into(), lines.into_iter().collect()),
             (texts.price_changed().into(), self.new_price().into_iter().collect()),
             (self.texts.layout().check_form().into(), errors.collect()),
@@ -118,6 +119,16 @@ impl Comparison<'_> {
             target: format!("mend-{}", line.item),
             link: line.title.clone(),
             rest: format!(": {}", short.text),
+        })
+    }
+
+    fn new_waits(&self) -> impl Iterator<Item = Point> {
+        let unseen = self.cart.lines.iter().filter(|line| self.form.awaited.split(' ').all(|id| id != line.item));
+        unseen.filter_map(|line| {
+            Some(Point {
+                rest: format!(": {}", self.texts.wait_words(line.expectation?)),
+                ..Point::new("in-cart", &line.title)
+            })
         })
     }
 

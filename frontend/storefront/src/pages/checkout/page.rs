@@ -13,6 +13,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use public_api::v1::Cart;
 use shop::Shop;
 use shop::cart::CartSnapshot;
+use shop::orders::progress::waiting_terms;
 use shop::payments::{Status, unmet_minimum};
 use shop::settings::{Setting, ShopSettings};
 use text::Texts;
@@ -45,6 +46,8 @@ struct CheckoutPage<'a> {
     is_delivery: bool,
     payments: Vec<PaymentChoice>,
     cart: CartWords,
+    /// What follows from an order that has to wait for books.
+    waiting_terms: Option<String>,
     summary: Summary,
     /// What the form sends back of the summary: the lines, the total, and a hash of the prices of deliveries.
     snapshot: CartSnapshot,
@@ -175,7 +178,10 @@ impl CheckoutVisit<'_> {
                 .delivery_cost(settings)
                 .map(|cost| DeliveryChoice::new(texts, currency, cost, snapshot.total)),
             is_delivery: matches!(handover, Handover::Delivery),
-            payments: payment_choices(settings, texts, handover, form.payment(settings), provider),
+            payments: payment_choices(settings, texts, handover, form.payment(settings), provider, words.waits()),
+            waiting_terms: words
+                .waits()
+                .then(|| waiting_terms(settings, texts, form.payment(settings), settings.sender().is_some())),
             cart: words,
             amount: summary.total_cents.map_or_else(|| OPEN.into(), |cents| cents.to_string()),
             summary,
@@ -189,7 +195,14 @@ impl CheckoutVisit<'_> {
 
     async fn words(&self, cart: &Cart, occasion: &Occasion) -> CartWords {
         let texts = visitor::texts(self.request);
-        let mut words = CartWords::from_cart(self.shop, texts, cart, occasion.shortfalls()).await;
+        let mut words = CartWords::from_cart(
+            self.shop,
+            texts,
+            cart,
+            occasion.shortfalls(),
+            !matches!(self.source, Source::Gift(_)),
+        )
+        .await;
         // The usual sentence speaks of the cart.
         if self.source.single_line().is_some()
             && let Some(Short { text, instead: Some((left, _)) }) =

@@ -71,7 +71,7 @@ impl CheckoutVisit<'_> {
             Err(error) => return Err(self.retry_page(in_words(error.into()))),
         };
         let texts = visitor::texts(self.request);
-        let Details { email, recipient } = match self.form.details(&settings, texts, &self.shop.currency) {
+        let Details { email, mut recipient } = match self.form.details(&settings, texts, &self.shop.currency) {
             Ok(details) => details,
             Err(DetailsError::Fields(errors)) => return self.show(Occasion::Errors(errors)).await,
             Err(DetailsError::PaymentNotOffered) => return self.show(Occasion::Review).await,
@@ -86,8 +86,17 @@ impl CheckoutVisit<'_> {
         {
             return self.show(Occasion::Errors(vec![Error { field: "payment", text }])).await;
         }
-        if recipient.is_some() {
+        if let Some(recipient) = &mut recipient {
             visitor::limit_orders(self.request, self.shop).map_err(|error| self.retry_page(error.into()))?;
+            // The form decides, not the stock, so that a repetition asks for the same sale.
+            let books = self
+                .shop
+                .browse
+                .known_books(self.form.awaited_items())
+                .await
+                .map_err(|problem| self.retry_page(problem))?;
+            recipient.awaited =
+                books.values().filter_map(|book| self.shop.sourcing.awaited_line(book.state())).collect();
         } else {
             check_anonymous_form(self.shop, self.request, &self.source.href()).await?;
         }
@@ -100,6 +109,7 @@ impl CheckoutVisit<'_> {
             Ok(receipt) => receipt.order,
             Err(failure) => return self.explain(failure).await,
         };
+        self.shop.orders.serve_books_of(&order).await;
         let is_findable = match &email {
             Some(email) => self.shop.orders.make_findable(&order, email).await,
             None => false,

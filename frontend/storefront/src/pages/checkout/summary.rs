@@ -73,10 +73,11 @@ impl Summary {
     }
 
     /// Returns the text of the button. Without a total, the button orders nothing and does not claim to.
-    pub(super) fn button(&self, texts: Texts, is_short: bool) -> String {
+    pub(super) fn button(&self, texts: Texts, is_short: bool, waits: bool) -> String {
         match self.total_cents {
             None => texts.checkout().show_total().into(),
             Some(_) if is_short => texts.checkout().order_anyway(&self.total.amount),
+            Some(_) if waits => texts.waiting().order_and_pay_later(&self.total.amount),
             Some(_) => texts.checkout().place_order(&self.total.amount),
         }
     }

@@ -1,0 +1,84 @@
+//! Decides whether customers can order copies that the shop does not have, and when they can expect them.
+
+use crate::calendar::{Date, ZonedDateTime};
+use crate::supplier::Supplier;
+use crate::waiting::Expectation;
+use crate::{ItemState, Published};
+use serde::{Deserialize, Serialize};
+
+/// The `supply` of a book that can't be had any more.
+pub const NO_SUPPLIER: &str = "none";
+
+/// What a supplier says about a book, the best answer first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Availability {
+    Available,
+    Expected(Date),
+    NoDate,
+    Discontinued,
+}
+
+/// Where a book comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Source<'a> {
+    /// `None` if staff have given the book up.
+    pub supplier: Option<&'a Supplier>,
+    pub availability: Availability,
+}
+
+impl<'a> Source<'a> {
+    /// What staff have entered for a book; `None` unless it names one of these suppliers, or [`NO_SUPPLIER`].
+    pub fn from_book(book: &ItemState, suppliers: &'a [Supplier], today: Date) -> Option<Self> {
+        let name = Some(&book.supply.value).filter(|name| !name.is_empty())?;
+        if name.eq_ignore_ascii_case(NO_SUPPLIER) {
+            return Some(Self { supplier: None, availability: Availability::Discontinued });
+        }
+        let supplier = suppliers.iter().find(|supplier| supplier.is_named(name))?;
+        let day = book.expected.value.or_else(|| book.future_publication(today));
+        Some(Self {
+            supplier: Some(supplier),
+            availability: day.map_or(Availability::Available, Availability::Expected),
+        })
+    }
+}
+
+impl ItemState {
+    pub fn future_publication(&self, today: Date) -> Option<Date> {
+        self.published.value.and_then(Published::first_day).filter(|day| today < *day)
+    }
+}
+
+/// Whether more copies of a book can be ordered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Supply {
+    Orderable(Expectation),
+    Unobtainable,
+    Unknown,
+}
+
+impl Supply {
+    pub fn new(book: &ItemState, source: Option<Source<'_>>, now: &ZonedDateTime) -> Self {
+        if !book.can_be_reordered() {
+            return Self::Unknown;
+        }
+        let delivery_day = source.and_then(|source| source.supplier).map(|supplier| supplier.delivery_day(now));
+        Self::Orderable(match (source.map(|source| source.availability), book.embargo(now.date())) {
+            (Some(Availability::Discontinued), _) => return Self::Unobtainable,
+            (_, Some(day)) => Expectation::OnSale(day),
+            (None, None) => return Self::Unknown,
+            (Some(Availability::Available), None) => delivery_day.map_or(Expectation::NoDate, Expectation::By),
+            (Some(Availability::Expected(day)), None) if now.date() <= day.last_of_month() => {
+                Expectation::Month(day.max(delivery_day.unwrap_or(day)))
+            }
+            (Some(Availability::Expected(_) | Availability::NoDate), None) => Expectation::NoDate,
+        })
+    }
+
+    pub const fn expectation(self) -> Option<Expectation> {
+        match self {
+            Self::Orderable(expectation) => Some(expectation),
+            Self::Unobtainable | Self::Unknown => None,
+        }
+    }
+}
