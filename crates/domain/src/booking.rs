@@ -241,6 +241,7 @@ const fn movement(event: &PaymentEvent) -> Option<(&ProviderId, Direction, u64)>
         },
         PaymentEvent::Opened(_)
         | PaymentEvent::Ended(..)
+        | PaymentEvent::RoundEnded(_)
         | PaymentEvent::RefundPending(_)
         | PaymentEvent::Reviewed(_)
         | PaymentEvent::NotReviewed(_)

@@ -36,6 +36,8 @@ pub enum PaymentEvent {
     Charged(Charge),
     /// This session can't be paid any more. Without one, the provider has none and will make none.
     Ended(Option<ProviderId>, Ending),
+    /// The round that ends at this time can't be paid any more, and another one follows.
+    RoundEnded(u64),
     /// The provider has accepted a refund, and has not paid it yet.
     RefundPending(OnlineRefund),
     /// The provider has paid money back.
@@ -60,6 +62,9 @@ pub struct PaymentPage {
     pub session: ProviderId,
     /// Its address; `None` if the session had ended when the shop found it.
     pub url: Option<String>,
+    /// The end of its round, in Unix milliseconds, if the order is paid in rounds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub round_ms: Option<u64>,
     /// Whether it takes only test cards.
     pub is_test: bool,
 }
@@ -156,9 +161,11 @@ impl Order {
 
     /// The total at the sale or the release, in cents. A payment page asks for this amount, also after copies were cancelled.
     pub fn sold_cents(&self) -> u64 {
-        if let Some((_, release)) = self.release() {
-            return release.cents;
-        }
+        self.release().map_or_else(|| self.first_total_cents(), |(_, release)| release.cents)
+    }
+
+    /// The total at the sale, in cents.
+    pub fn first_total_cents(&self) -> u64 {
         let delivery = self.terms.as_ref().map(|terms| terms.delivery).unwrap_or_default();
         let taxes = self.sold_taxes.as_deref().cloned().unwrap_or_default();
         taxes.amounts(&self.lines, delivery).total_cents()
@@ -210,15 +217,16 @@ impl Order {
 
     /// The page whose session has no recorded result.
     pub fn pending_page(&self) -> Option<&PaymentPage> {
-        let has_result = |session: &ProviderId| {
+        let has_result = |PaymentPage { session, round_ms, .. }: &PaymentPage| {
             self.payment_events().any(|event| match event {
                 PaymentEvent::Charged(charge) => charge.session == *session,
+                PaymentEvent::RoundEnded(end_ms) => *round_ms == Some(*end_ms),
                 PaymentEvent::Ended(ended, _) => ended.as_ref() == Some(session),
                 _ => false,
             })
         };
         self.payment_events().find_map(|event| match event {
-            PaymentEvent::Opened(page) if !has_result(&page.session) => Some(page),
+            PaymentEvent::Opened(page) if !has_result(page) => Some(page),
             _ => None,
         })
     }

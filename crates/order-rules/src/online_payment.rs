@@ -4,6 +4,7 @@
 //! `tools/proof` checks them.
 
 pub mod review;
+pub mod rounds;
 pub mod steps;
 
 use crate::advance_payment;
@@ -13,9 +14,11 @@ use domain::online_payment::{Charge, DisputeState, Ending, Obstacle, OnlineRefun
 use domain::order::Order;
 use std::collections::BTreeSet;
 
-/// The name of the order at the provider, from which the idempotency key of its session follows. It gives no access to the order.
+/// The name of the order or its round at the provider, from which the idempotency key of its session follows.
+/// It gives no access to the order.
 pub fn reference(order: &Order) -> String {
-    order.id.without_secret().to_string()
+    let name = order.id.without_secret();
+    rounds::current_ms(order).map_or_else(|| name.to_string(), |end_ms| format!("{name}-{}", end_ms / 1000))
 }
 
 /// Whether the provider has yet to say if the customer paid. A cancellation does not end this: they may be paying right now.
@@ -40,7 +43,11 @@ pub fn is_payable(order: &Order, now_ms: u64) -> bool {
 
 /// The address of the payment page while the customer can pay at this time, in Unix milliseconds.
 pub fn payment_url(order: &Order, now_ms: u64) -> Option<&str> {
-    order.pending_page().filter(|_| is_payable(order, now_ms))?.url.as_deref()
+    order
+        .pending_page()
+        .filter(|page| is_payable(order, now_ms) && page.round_ms.is_none_or(|end_ms| now_ms < end_ms))?
+        .url
+        .as_deref()
 }
 
 /// Whether the order is to be cancelled, because the provider has said that it will never be paid.
@@ -196,6 +203,7 @@ pub(crate) fn accepts(order: &Order, event: &PaymentEvent) -> bool {
         PaymentEvent::Opened(_)
         | PaymentEvent::Charged(_)
         | PaymentEvent::Ended(..)
+        | PaymentEvent::RoundEnded(_)
         | PaymentEvent::RefundPending(_)
         | PaymentEvent::Disputed(_)
         | PaymentEvent::Reviewed(_)

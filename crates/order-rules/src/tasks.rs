@@ -39,6 +39,8 @@ pub enum Task {
     Restock(Return),
     /// Ask the payment provider until it says whether the customer has paid.
     Collect,
+    /// The same at longer intervals, for an order that has days to be paid.
+    CollectRound,
     /// Pay money back through the payment provider.
     Refund,
     /// Read the refunds and disputes of the online payment again.
@@ -72,7 +74,7 @@ impl Task {
             Self::ShopMail(_) => "shop-mail",
             Self::Issue(_) => "issue",
             Self::Restock(_) => "restock",
-            Self::Collect | Self::Refund => "provider",
+            Self::Collect | Self::CollectRound | Self::Refund => "provider",
             Self::Review => "review",
             Self::Reduce(_) => "reduce",
             Self::AnnounceDelay(_) | Self::Remind | Self::Lapse => "lapse",
@@ -319,7 +321,11 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
 
 fn provider_task(order: &Order) -> Option<Task> {
     if online_payment::is_undecided(order) {
-        Some(Task::Collect)
+        Some(if order.release().is_some() && online_payment::is_awaited(order) {
+            Task::CollectRound
+        } else {
+            Task::Collect
+        })
     } else {
         online_payment::automatic_refund(order).map(|_| Task::Refund)
     }

@@ -170,9 +170,6 @@ impl ShopSettings {
 
     /// The end of the days for a payment that is asked for today, in Unix milliseconds; `None` unless it comes before packing.
     pub fn advance_deadline_ms(&self, method: Payment) -> Option<u64> {
-        if method.is_online() {
-            return self.pay_by_ms(method);
-        }
         payment::is_in_advance(method).then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
     }
 

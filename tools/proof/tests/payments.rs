@@ -45,6 +45,16 @@ fn assert_needed(rule: Rule, story: Story, property: &'static str) {
 }
 
 #[test]
+fn one_of_two_rounds_is_paid() {
+    assert_holds(Story::Rounds);
+}
+
+#[test]
+fn a_cancelled_order_finds_the_payment_of_any_round() {
+    assert_holds(Story::CancelledRounds);
+}
+
+#[test]
 fn payment_and_lapse_survive_a_lost_disk() {
     assert_holds(Story::Payment);
 }

@@ -9,9 +9,11 @@
 //! 4. If the session can't be opened, it is searched. "None" counts only after the deadline, by the provider's clock.
 //! 5. The session of a cancelled order is closed. If it is paid first, the payment is recorded and refunded.
 //! 6. The provider's refunds are listed before one is requested, and its key contains their number.
+//!
+//! For an order with [`rounds`], rules 1 to 4 hold for each round.
 
 use super::review::{news, refund_event};
-use super::{automatic_refund, is_awaited, is_cleared, is_undecided, obstacles, open_refund, pending_cents};
+use super::{automatic_refund, is_awaited, is_cleared, is_undecided, obstacles, open_refund, pending_cents, rounds};
 use crate::advance_payment::deadline_ms;
 use domain::online_payment::provider::{Failure, Refund, RefundRequest, Search, Session, SessionState};
 use domain::online_payment::{
@@ -51,6 +53,8 @@ pub enum Call {
         /// Why it could not be opened.
         cause: Failure,
     },
+    /// Search the session of a round without opening it. The answer is [`Answer::Search`].
+    Probe { since_ms: u64 },
     /// Read a session. The answer is [`Answer::Session`].
     Read(ProviderId),
     /// Let a session expire now. The answer is [`Answer::Session`].
@@ -80,6 +84,9 @@ pub enum Answer {
 pub fn first(order: &Order) -> PaymentStep {
     if let Some(page) = order.pending_page() {
         PaymentStep::Call(Call::Read(page.session.clone()))
+    } else if is_undecided(order) && !is_awaited(order) && order.release().is_some() {
+        // Opening and closing would go through all rounds. A session that is opened later is recorded before its page is shown.
+        PaymentStep::Call(Call::Probe { since_ms: search_start_ms(order, SEARCH_MARGIN_MS) })
     } else if is_undecided(order) {
         // Also for a cancelled order: another frontend may be opening the session, and only one that exists can be closed.
         PaymentStep::Call(Call::Open)
@@ -98,10 +105,18 @@ pub fn next(order: &Order, call: Call, answer: Result<Answer, Failure>, now_ms: 
     match (call, answer) {
         // A repeated request gets the first answer again, so the state of the session is read afterwards.
         (Call::Open, Ok(Answer::Session(session)))
-        | (Call::Find { .. }, Ok(Answer::Search(Search { session: Some(session), .. }))) => record_page(session),
-        (Call::Find { cause, .. }, Ok(Answer::Search(Search { session: None, provider_ms }))) => {
-            if is_past_deadline(order, provider_ms) { record_ending(order, None) } else { PaymentStep::Retry(cause) }
+        | (Call::Find { .. } | Call::Probe { .. }, Ok(Answer::Search(Search { session: Some(session), .. }))) => {
+            record_page(order, session)
         }
+        (Call::Find { .. } | Call::Probe { .. }, Ok(Answer::Search(Search { provider_ms, .. })))
+            if rounds::session_end_ms(order).is_none_or(|end_ms| end_ms < provider_ms) =>
+        {
+            record_ending(order, None)
+        }
+        (Call::Probe { .. }, Ok(Answer::Search(_))) => {
+            PaymentStep::Record(PaymentEvent::Ended(None, Ending::Cancellation))
+        }
+        (Call::Find { cause, .. }, Ok(Answer::Search(_))) => PaymentStep::Retry(cause),
         (Call::Read(_), Ok(Answer::Session(Session { id, state: SessionState::Open { .. }, .. })))
             if !is_awaited(order) =>
         {
@@ -120,7 +135,7 @@ fn after_failure(order: &Order, call: Call, failure: Failure, now_ms: u64) -> Pa
         (_, failure @ Failure::BadKey(_)) => PaymentStep::Retry(failure),
         (Call::Open, cause) => {
             let margin_ms = if cause == Failure::KeyUsed { USED_KEY_MARGIN_MS } else { SEARCH_MARGIN_MS };
-            let since_ms = deadline_ms(order).unwrap_or(order.created_ms).saturating_sub(PAYMENT_WINDOW_MS + margin_ms);
+            let since_ms = search_start_ms(order, margin_ms);
             PaymentStep::Call(Call::Find { since_ms, cause })
         }
         // Real money may be in the other account, so only staff give such an order up.
@@ -129,7 +144,9 @@ fn after_failure(order: &Order, call: Call, failure: Failure, now_ms: u64) -> Pa
         {
             PaymentStep::Record(PaymentEvent::Ended(Some(session), Ending::OtherAccount))
         }
-        (Call::Find { .. }, Failure::Unknown) if is_past_deadline(order, now_ms) && !is_awaited(order) => {
+        (Call::Find { .. } | Call::Probe { .. }, Failure::Unknown)
+            if is_past_deadline(order, now_ms) && !is_awaited(order) =>
+        {
             PaymentStep::Record(PaymentEvent::Ended(None, Ending::OtherAccount))
         }
         // The session has ended since it was read.
@@ -158,12 +175,23 @@ fn is_past_deadline(order: &Order, time_ms: u64) -> bool {
     deadline_ms(order).is_none_or(|deadline_ms| deadline_ms < time_ms)
 }
 
-fn record_page(Session { id, state, is_test }: Session) -> PaymentStep {
+/// A round can begin early, if the session before it was closed.
+fn search_start_ms(order: &Order, margin_ms: u64) -> u64 {
+    let life_ms = if order.release().is_some() { 2 * rounds::ROUND_MS } else { PAYMENT_WINDOW_MS };
+    rounds::session_end_ms(order).unwrap_or(order.created_ms).saturating_sub(life_ms + margin_ms)
+}
+
+fn record_page(order: &Order, Session { id, state, is_test }: Session) -> PaymentStep {
     let url = match state {
         SessionState::Open { url } => Some(url),
         SessionState::Processing | SessionState::Paid { .. } | SessionState::Expired => None,
     };
-    PaymentStep::Record(PaymentEvent::Opened(PaymentPage { session: id, url, is_test }))
+    PaymentStep::Record(PaymentEvent::Opened(PaymentPage {
+        session: id,
+        url,
+        is_test,
+        round_ms: rounds::current_ms(order),
+    }))
 }
 
 fn follow_session(order: &Order, Session { id, state, is_test }: Session) -> PaymentStep {
@@ -177,6 +205,11 @@ fn follow_session(order: &Order, Session { id, state, is_test }: Session) -> Pay
 }
 
 fn record_ending(order: &Order, session: Option<ProviderId>) -> PaymentStep {
+    // Also for a cancelled order: the record of a later round's payment may be lost.
+    let round_ms = order.pending_page().map_or_else(|| rounds::current_ms(order), |page| page.round_ms);
+    if let Some(end_ms) = round_ms.filter(|_| round_ms < deadline_ms(order)) {
+        return PaymentStep::Record(PaymentEvent::RoundEnded(end_ms));
+    }
     PaymentStep::Record(PaymentEvent::Ended(
         session,
         if is_awaited(order) { Ending::Lapse } else { Ending::Cancellation },

@@ -16,6 +16,8 @@ use std::time::Duration;
 
 /// The duration of an offer and of a claim. It is also the delay before a failed task is tried again, unless it is deferred.
 const LEASE: Duration = Duration::from_secs(15);
+/// The duration of an offer of [`Task::CollectRound`]. The order's page asks the provider at once.
+const ROUND_LEASE: Duration = Duration::from_mins(10);
 /// Time between two renewals of a claim. One of them may get lost.
 pub const RENEWAL_INTERVAL: Duration = Duration::from_secs(4);
 
@@ -70,7 +72,8 @@ impl Leases {
     /// Offers at most `limit` of these tasks that have no lease.
     pub fn offer(&mut self, due: Vec<(OrderId, Task)>, limit: usize, now: Duration) -> Vec<(OrderId, Task)> {
         let free: Vec<_> = due.into_iter().filter(|key| self.lease(*key, now).is_none()).take(limit).collect();
-        self.0.extend(free.iter().map(|key| (*key, (Lease::Offer, now + LEASE))));
+        let duration = |task| if task == Task::CollectRound { ROUND_LEASE } else { LEASE };
+        self.0.extend(free.iter().map(|key| (*key, (Lease::Offer, now + duration(key.1)))));
         free
     }
 

@@ -76,6 +76,9 @@ fn test_warning(texts: Texts, order: &Order) -> Option<&'static str> {
 fn outlook(shop: &Shop, texts: Texts, order: &Order) -> String {
     let words = texts.desk_online();
     match advance_payment::deadline_ms(order) {
+        Some(deadline_ms) if order.release().is_some() && online_payment::is_payable(order, clock::trusted_ms()) => {
+            texts.desk_waiting().payable_until(texts.day(shop.settings.current().zone().day(deadline_ms - 1)))
+        }
         Some(deadline_ms) if online_payment::is_payable(order, clock::trusted_ms()) => {
             words.payable_until(shop.settings.current().zone().local_time(deadline_ms).strftime("%H:%M"))
         }
@@ -138,6 +141,7 @@ pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Op
         payments::describe(texts, currency, Booking { before: 0, direction, cents, method: Some(Method::Online) })
     };
     Some(match event {
+        PaymentEvent::Opened(page) if page.round_ms.is_some() => return None,
         PaymentEvent::Opened(_) => (words.page_opened().into(), String::new()),
         PaymentEvent::Charged(charge) if charge.is_test => {
             let payment = money(Direction::Payment, charge.cents);
@@ -174,7 +178,7 @@ pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Op
             (format!("{state}: {}", texts.money(dispute.cents, currency)), dispute.id.to_string())
         }
         PaymentEvent::NotReviewed(_) => (words.not_reviewed().into(), String::new()),
-        PaymentEvent::Reviewed(_) => return None,
+        PaymentEvent::Reviewed(_) | PaymentEvent::RoundEnded(_) => return None,
     })
 }
 

@@ -26,7 +26,8 @@ use std::sync::Arc;
 use tier_clients::orders::Orders;
 use tokio::sync::Semaphore;
 
-/// Maximum steps at a time. An order needs fewer, unless the owner has made many refunds at the provider.
+/// Maximum steps at a time. An order needs fewer, unless the owner has made many refunds at the provider, or many rounds
+/// have passed unseen.
 const MAX_STEPS: usize = 40;
 /// Maximum orders for which pages call the provider at once. Providers limit the rate of requests.
 const MAX_FOR_PAGES: usize = 8;
@@ -201,7 +202,9 @@ impl OnlinePayments {
                 let request = session_request(order, customer.as_ref(), currency, self.payments.shop_url(settings));
                 provider.open(&request).await.map(Answer::Session)
             }
-            Call::Find { since_ms, .. } => provider.find(&reference(order), *since_ms).await.map(Answer::Search),
+            Call::Find { since_ms, .. } | Call::Probe { since_ms } => {
+                provider.find(&reference(order), *since_ms).await.map(Answer::Search)
+            }
             Call::Read(session) => provider.read(session).await.map(Answer::Session),
             Call::Close(session) => provider.close(session).await.map(Answer::Session),
             Call::Refunds { payment, .. } => provider.refunds(payment).await.map(Answer::Refunds),

@@ -44,7 +44,7 @@ impl OrderService {
         let (payments, others): (Vec<_>, Vec<_>) = leased
             .into_iter()
             .filter(|(order, task)| !self.is_held(order, *task))
-            .partition(|(_, task)| matches!(task, Task::Collect | Task::Refund | Task::Review));
+            .partition(|(_, task)| matches!(task, Task::Collect | Task::CollectRound | Task::Refund | Task::Review));
 
         for (order, task) in payments {
             self.online_payments.queue_payment(order, task);
@@ -93,7 +93,9 @@ impl OrderService {
                 return Ok(lapsed);
             }
             // `mail_queue` and `queue_payment` do these.
-            Task::Mail(_) | Task::ShopMail(_) | Task::Collect | Task::Refund | Task::Review => return Ok(order.clone()),
+            Task::Mail(_) | Task::ShopMail(_) | Task::Collect | Task::CollectRound | Task::Refund | Task::Review => {
+                return Ok(order.clone());
+            }
             Task::Restock(one) => self.restock(order, one).await.map(|()| EventKind::Restocked(one))?,
             Task::Erase => self.lookups.forget(order).await.map(|()| EventKind::Erased)?,
             Task::EraseInvoiceAddress => EventKind::InvoiceAddressErased,

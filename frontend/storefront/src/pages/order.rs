@@ -148,7 +148,9 @@ pub(super) async fn order(
             Some(PaymentStage::Payable(_)) => test_mode_note(&shop, texts),
             _ => texts.payments().test_payment(),
         }),
-        has_other_method: settings.payment_methods(handover).iter().any(|method| !method.is_online()),
+        // Ordering again would give the awaited copies to the next customer.
+        has_other_method: order.awaited_lines().is_empty()
+            && settings.payment_methods(handover).iter().any(|method| !method.is_online()),
         offers_refill: is_abandoned(order) && !order.is_gift(),
         is_gift: order.is_gift(),
         stage,

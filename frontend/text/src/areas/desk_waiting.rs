@@ -85,5 +85,9 @@ texts! {
         awaits_day:
             en "All books are here. The order goes on by itself as soon as they may be sold.",
             de "Alle Bücher sind da. Die Bestellung läuft von selbst weiter, sobald sie verkauft werden dürfen.";
+
+        payable_until(day):
+            en "The customer can pay online until the end of {day}. After that, the order is cancelled by itself.",
+            de "Die Kundschaft kann bis einschließlich {day} online zahlen. Danach wird die Bestellung von selbst storniert.";
     }
 }

@@ -8,8 +8,8 @@ use domain::Fulfilment;
 use domain::online_payment::provider::{Failure, Refund, RefundState, Search};
 use domain::online_payment::{Ending, Obstacle, PaymentEvent, PaymentPage};
 use order_rules::advance_payment::deadline_ms;
-use order_rules::online_payment::is_undecided;
 use order_rules::online_payment::steps::{self, Answer, Call, PaymentStep};
+use order_rules::online_payment::{is_undecided, rounds};
 
 /// The frontends' clock is a day ahead, so a rule that trusts it breaks a property.
 const CLOCK_MS: u64 = END_MS;
@@ -48,13 +48,14 @@ impl Scenario {
     }
 
     pub(super) fn request(&self, view: &View, call: &Call) -> Request {
+        let round_ms = rounds::current_ms(&view.order);
         match call {
             Call::Open => {
-                let expires_ms = deadline_ms(&view.order).filter(|_| !self.omits(Rule::FixedDeadline));
-                let parameters = PageParameters { cents: view.order.sold_cents(), expires_ms };
+                let expires_ms = rounds::session_end_ms(&view.order).filter(|_| !self.omits(Rule::FixedDeadline));
+                let parameters = PageParameters { cents: view.order.sold_cents(), expires_ms, round_ms };
                 Request::Open { parameters, has_key: !self.omits(Rule::SessionKey) }
             }
-            Call::Find { since_ms, .. } => Request::Find { since_ms: *since_ms },
+            Call::Probe { since_ms } | Call::Find { since_ms, .. } => Request::Find { since_ms: *since_ms, round_ms },
             Call::Read(session) => Request::Read(page_index(&session.0)),
             Call::Close(session) => Request::Close(page_index(&session.0)),
             Call::Refunds { .. } => Request::Refunds,

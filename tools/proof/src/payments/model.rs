@@ -105,7 +105,7 @@ impl Model {
         let mut world = World {
             provider: Provider::new(Sale::FIRST.at_ms),
             catalog: Progress::default(),
-            replicas: Peers(vec![self.views.get(Knowledge::new(Sale::FIRST))]),
+            replicas: Peers(vec![self.views.get(Knowledge::new(self.scenario.first_sale))]),
             frontends: Peers(vec![Frontend::Idle; frontends]),
             late_requests: Peers(Vec::new()),
             faults,
@@ -199,7 +199,7 @@ impl Model {
             }
             Action::ForgetKey => {
                 spend(&mut world.faults.errors)?;
-                world.provider.session_key.take()?;
+                world.provider.session_keys.pop_first()?;
             }
             Action::Tick => world.provider.now_ms = self.next_moment_ms(now_ms)?,
             Action::Expire(index) => {
@@ -239,7 +239,8 @@ impl Model {
 
     /// The next time at which the provider answers differently, in Unix milliseconds.
     fn next_moment_ms(&self, now_ms: u64) -> Option<u64> {
-        let limits = self.scenario.sales().flat_map(|sale| [sale.deadline_ms() - MIN_LIFE_MS, sale.deadline_ms()]);
+        let limits =
+            self.scenario.sales().flat_map(Sale::session_ends_ms).flat_map(|end_ms| [end_ms - MIN_LIFE_MS, end_ms]);
         limits.map(|limit_ms| limit_ms + MINUTE_MS).filter(|moment_ms| now_ms < *moment_ms).min()
     }
 

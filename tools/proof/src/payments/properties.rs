@@ -16,6 +16,7 @@ use stateright::Property;
 /// The provider takes money at most once.
 pub const ONE_CHARGE: &str = "an order is charged at most once";
 /// An order that was cancelled as overdue, or says so, has no session that is paid or open.
+pub const ONE_PAYABLE: &str = "at most one session is open or paid";
 pub const LAPSED_UNPAID: &str = "a lapsed order is neither paid nor payable";
 /// The catalog packs and ships only an order that the provider has charged, and the owner has not refunded before.
 pub const PACKED_PAID: &str = "no order is packed unpaid";
@@ -36,7 +37,10 @@ pub const EVENT_ORDER: &str = "the order and repetition of events decide nothing
 type Condition = fn(&Model, &World) -> bool;
 
 pub(super) fn for_scenario(scenario: &Scenario) -> Vec<Property<Model>> {
-    let invariants: [(&str, Condition); 9] = [
+    let invariants: [(&str, Condition); 10] = [
+        (ONE_PAYABLE, |_, world| {
+            world.provider.pages.iter().filter(|page| page.state != PageState::Expired).count() <= 1
+        }),
         (PENDING_UNPAID, |_, world| {
             let sent = world.provider.payouts.iter().filter(|payout| payout.state != RefundState::Pending);
             let sent_cents = world.cash_cents + sent.map(|payout| payout.cents).sum::<u64>();
@@ -60,7 +64,7 @@ pub(super) fn for_scenario(scenario: &Scenario) -> Vec<Property<Model>> {
 }
 
 /// Situations until the payment, each with whether the scenario must reach it.
-fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 9] {
+fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 10] {
     let is_unpaid = scenario.start == Start::Placed;
     let can = |deed| scenario.deeds.contains(&deed);
     let has_errors = scenario.faults.errors > 0;
@@ -73,6 +77,9 @@ fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 9] {
         (is_unpaid, "an order lapses after its page expired", |_, world| {
             world.has_lapsed && !world.provider.pages.is_empty()
         }),
+        (scenario.first_sale.has_rounds, "the second round is paid", |_, world| {
+            world.provider.pages.get(1).is_some_and(|page| page.state == PageState::Paid)
+        }),
         (is_unpaid, "an order lapses without a page", |_, world| world.has_lapsed && world.provider.pages.is_empty()),
         (is_unpaid, "the customer can pay in the last moment", |_, world| {
             world.provider.pages.iter().any(|page| page.is_offered && page.expires_ms < world.provider.now_ms)
@@ -81,7 +88,7 @@ fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 9] {
             is_cancelled(world) && is_offered(world)
         }),
         (is_unpaid && has_errors, "a search finds the session behind a stored error", |_, world| {
-            matches!(world.provider.session_key, Some((_, Outcome::ServerError))) && is_offered(world)
+            matches!(world.provider.session_keys.values().next(), Some((_, Outcome::ServerError))) && is_offered(world)
         }),
         (is_unpaid && scenario.faults.late_requests > 0, "a request is under way after the lapse", |_, world| {
             world.has_lapsed && !world.late_requests.is_empty()
@@ -93,7 +100,7 @@ fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 9] {
         ),
         (scenario.second_sale.is_some(), "the second sale gets the charge of the first", |_, world| {
             let is_first = |(page, _): (PageParameters, Outcome)| page.expires_ms == Some(Sale::FIRST.deadline_ms());
-            world.provider.session_key.is_some_and(is_first)
+            world.provider.session_keys.values().copied().any(is_first)
                 && world
                     .replicas
                     .iter()

@@ -13,7 +13,7 @@ pub(super) const MIN_LIFE_MS: u64 = 30 * MINUTE_MS;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Request {
     Open { parameters: PageParameters, has_key: bool },
-    Find { since_ms: u64 },
+    Find { since_ms: u64, round_ms: Option<u64> },
     Read(usize),
     Close(usize),
     Refunds,
@@ -25,6 +25,8 @@ pub(super) struct PageParameters {
     pub(super) cents: u64,
     /// `None` gives the session the whole time for a payment from its creation.
     pub(super) expires_ms: Option<u64>,
+    /// Stands for the reference and the key.
+    pub(super) round_ms: Option<u64>,
 }
 
 /// How the provider fails to carry out a request whose key is new.
@@ -71,6 +73,7 @@ pub(super) struct Page {
     pub(super) is_offered: bool,
     pub(super) expires_ms: u64,
     created_ms: u64,
+    round_ms: Option<u64>,
     cents: u64,
 }
 
@@ -92,7 +95,7 @@ pub(super) struct Payout {
 pub(super) struct Provider {
     pub(super) now_ms: u64,
     pub(super) pages: Vec<Page>,
-    pub(super) session_key: Option<(PageParameters, Outcome)>,
+    pub(super) session_keys: BTreeMap<Option<u64>, (PageParameters, Outcome)>,
     pub(super) payouts: Vec<Payout>,
     /// The cents and the result of each key.
     refund_keys: BTreeMap<RefundKey, (u64, Outcome)>,
@@ -120,7 +123,9 @@ impl Provider {
     /// The ways in which this request can fail now.
     pub(super) fn possible_errors(&self, request: Request) -> &'static [Error] {
         match request {
-            Request::Open { parameters, .. } if self.session_key.is_none() && self.is_in_time(parameters) => {
+            Request::Open { parameters, .. }
+                if !self.session_keys.contains_key(&parameters.round_ms) && self.is_in_time(parameters) =>
+            {
                 &[Error::BeforeEffect, Error::AfterEffect]
             }
             Request::Refund { key: Some(key), .. } if !self.refund_keys.contains_key(&key) => &[
@@ -139,8 +144,8 @@ impl Provider {
     pub(super) fn serve(&mut self, request: Request, error: Option<Error>) -> Result<Answer, Failure> {
         match request {
             Request::Open { parameters, has_key } => self.open(parameters, has_key, error),
-            Request::Find { since_ms } => {
-                let index = self.pages.iter().position(|page| since_ms <= page.created_ms);
+            Request::Find { since_ms, round_ms } => {
+                let index = self.pages.iter().position(|page| since_ms <= page.created_ms && page.round_ms == round_ms);
                 let session = index.map(|index| self.session(index, self.pages[index].state));
                 Ok(Answer::Search(Search { session, provider_ms: self.now_ms }))
             }
@@ -168,7 +173,7 @@ impl Provider {
     }
 
     fn open(&mut self, parameters: PageParameters, has_key: bool, error: Option<Error>) -> Result<Answer, Failure> {
-        match self.session_key {
+        match self.session_keys.get(&parameters.round_ms).copied() {
             Some((first, Outcome::Object(index))) if first == parameters => {
                 return Ok(Answer::Session(self.session(index, PageState::Open)));
             }
@@ -183,11 +188,12 @@ impl Provider {
                 is_offered: false,
                 expires_ms: parameters.expires_ms.unwrap_or(self.now_ms + PAYMENT_WINDOW_MS),
                 created_ms: self.now_ms,
+                round_ms: parameters.round_ms,
                 cents: parameters.cents,
             });
         }
         let outcome = if error.is_some() { Outcome::ServerError } else { Outcome::Object(index) };
-        self.session_key = has_key.then_some((parameters, outcome));
+        self.session_keys.extend(has_key.then_some((parameters.round_ms, (parameters, outcome))));
         if error.is_some() { Err(unavailable()) } else { Ok(Answer::Session(self.session(index, PageState::Open))) }
     }
 

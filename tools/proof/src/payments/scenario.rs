@@ -3,6 +3,7 @@
 use super::action::Deed;
 use clap::ValueEnum;
 use domain::online_payment::PAYMENT_WINDOW_MS;
+use order_rules::online_payment::rounds::ROUND_MS;
 use order_rules::tasks::DAY_MS;
 
 pub(super) const MINUTE_MS: u64 = 60_000;
@@ -17,6 +18,7 @@ pub(super) const END_MS: u64 = Sale::FIRST.at_ms + DAY_MS;
 pub struct Scenario {
     /// The state in which the order begins.
     pub start: Start,
+    pub first_sale: Sale,
     pub frontends: usize,
     /// Number of order replicas.
     pub replicas: usize,
@@ -62,18 +64,24 @@ pub struct Sale {
     pub at_ms: u64,
     /// The price of one copy.
     pub copy_cents: u64,
+    /// Whether the order has waited for its book. It is released at once, and has two rounds.
+    pub has_rounds: bool,
 }
 
 impl Sale {
-    pub(super) const FIRST: Self = Self { catalog: 2, at_ms: 10 * DAY_MS, copy_cents: 1000 };
+    pub(super) const FIRST: Self = Self { catalog: 2, at_ms: 10 * DAY_MS, copy_cents: 1000, has_rounds: false };
 
     /// A sale that replaces the first one.
     const fn second(minutes_later: u64, copy_cents: u64) -> Self {
-        Self { catalog: 1, at_ms: Self::FIRST.at_ms + minutes_later * MINUTE_MS, copy_cents }
+        Self { catalog: 1, at_ms: Self::FIRST.at_ms + minutes_later * MINUTE_MS, copy_cents, has_rounds: false }
     }
 
     pub(super) const fn deadline_ms(self) -> u64 {
-        self.at_ms + PAYMENT_WINDOW_MS
+        self.at_ms + PAYMENT_WINDOW_MS + if self.has_rounds { ROUND_MS } else { 0 }
+    }
+
+    pub(super) const fn session_ends_ms(self) -> [u64; 2] {
+        [self.at_ms + PAYMENT_WINDOW_MS, self.deadline_ms()]
     }
 
     /// The price of these copies with their delivery. The model computes it by itself, to judge the product's amounts.
@@ -136,6 +144,10 @@ pub enum Story {
     SecondSale,
     /// The same at a lower price, with one frontend.
     CheaperSecondSale,
+    /// A released order is paid in one of two rounds, or lapses. A disk is lost.
+    Rounds,
+    /// The customer cancels such an order at a replica that loses its disk.
+    CancelledRounds,
     /// All events of one sale together, for a search within a time limit.
     Everything,
     /// A limit: the order is sold again more than 30 minutes later.
@@ -148,7 +160,9 @@ pub enum Story {
 
 impl Story {
     /// The stories in which the tests expect all properties to hold.
-    pub const TESTED: [Self; 12] = [
+    pub const TESTED: [Self; 14] = [
+        Self::Rounds,
+        Self::CancelledRounds,
         Self::Payment,
         Self::FailingProvider,
         Self::Cancellation,
@@ -170,6 +184,7 @@ impl Story {
         let none = Faults { lost_disks: 0, errors: 0, late_requests: 0 };
         let placed = Scenario {
             start: Start::Placed,
+            first_sale: Sale::FIRST,
             frontends: 2,
             replicas: 2,
             deeds: &[],
@@ -179,7 +194,15 @@ impl Story {
             without: None,
         };
         let paid = Scenario { start: Start::Paid, ..placed };
+        let released = Scenario {
+            first_sale: Sale { has_rounds: true, ..Sale::FIRST },
+            replicas: 1,
+            faults: Faults { lost_disks: 1, ..none },
+            ..placed
+        };
         match self {
+            Self::Rounds => Scenario { deeds: &[Pack], ..released },
+            Self::CancelledRounds => Scenario { deeds: &[CancelOrder], ..released },
             Self::Payment => Scenario { deeds: &[Pack], faults: Faults { lost_disks: 1, ..none }, ..placed },
             Self::FailingProvider => Scenario {
                 replicas: 1,
@@ -249,7 +272,7 @@ impl Story {
 
 impl Scenario {
     pub(super) fn sales(&self) -> impl Iterator<Item = Sale> {
-        std::iter::once(Sale::FIRST).chain(self.second_sale)
+        std::iter::once(self.first_sale).chain(self.second_sale)
     }
 
     pub(super) fn omits(&self, rule: Rule) -> bool {

@@ -9,6 +9,7 @@ use domain::follow_up::FollowUp;
 use domain::online_payment::{Obstacle, PaymentEvent};
 use domain::order::Order;
 use domain::sale::{SaleRef, SoldLine};
+use domain::waiting::{AwaitedLine, Expectation, Release, WaitingStep};
 use domain::{Buyer, Fulfilment, FulfilmentStep, ItemId, Money, OperatorName, OrderId, OrderNumber, Quantity};
 use journal::ActorId;
 use order_rules::events::EventRequest;
@@ -80,6 +81,11 @@ impl Knowledge {
         let Progress { state, is_copy_cancelled } = self.progress;
         let reduction = is_copy_cancelled.then(|| step(Fulfilment::Placed, Some(BOOK), COPIES - 1));
         let advance = (state != Fulfilment::Placed).then(|| step(state, None, 0));
+        let release = Release { sale, cents: self.sale.price_cents(COPIES), pay_by_ms: Some(self.sale.deadline_ms()) };
+        let release = self.sale.has_rounds.then(|| FulfilmentStep {
+            waiting: Some(WaitingStep::Release(release)),
+            ..step(Fulfilment::Placed, None, 0)
+        });
         let kinds = self.payment_events.iter().cloned().map(EventKind::from);
         let kinds =
             kinds.chain((0..self.credited_copies).map(credited_return)).chain(self.cash_refund.map(cash_refund));
@@ -98,7 +104,7 @@ impl Knowledge {
             created_ms: at_ms,
             sale,
             confirmed: true,
-            advances: reduction.into_iter().chain(advance).collect(),
+            advances: release.into_iter().chain(reduction).chain(advance).collect(),
             terms: Some(Box::new(terms(self.sale))),
             sold_taxes: None,
             events: kinds.map(|kind| Event { at_ms, clock_ms: None, kind, by: OperatorName::default() }).collect(),
@@ -120,7 +126,9 @@ fn terms(sale: Sale) -> Terms {
         books: Vec::new(),
         no_mail: false,
         is_gift: false,
-        awaited: Vec::new(),
+        awaited: Vec::from_iter(
+            sale.has_rounds.then_some(AwaitedLine { item: BOOK, expectation: Expectation::NoDate }),
+        ),
         origin: None,
     }
 }
@@ -163,7 +171,9 @@ pub(super) struct Decisions {
 impl Decisions {
     fn from_order(order: &Order) -> Self {
         Self {
-            has_provider_task: tasks::is_open(order, Task::Collect) || tasks::is_open(order, Task::Refund),
+            has_provider_task: [Task::Collect, Task::CollectRound, Task::Refund]
+                .into_iter()
+                .any(|task| tasks::is_open(order, task)),
             first_step: steps::first(order),
             lapse_ms: tasks::lapse_ms(order).filter(|_| tasks::is_open(order, Task::Lapse)),
             is_awaited: advance_payment::is_awaited(order),

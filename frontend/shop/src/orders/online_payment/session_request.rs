@@ -1,12 +1,13 @@
 //! What the payment page of an order shows. This module does no I/O.
 //!
-//! The provider compares a repeated request with the first one, so everything comes from the sale, and nothing from later steps.
+//! The provider compares a repeated request with the first one, so everything comes from the sale and the release, and nothing
+//! from later steps.
 
 use domain::billing::goods_cents;
 use domain::order::Order;
 use domain::sale::SoldLine;
-use order_rules::advance_payment::deadline_ms;
 use order_rules::online_payment::reference;
+use order_rules::online_payment::rounds::session_end_ms;
 use payments::{Item, SessionRequest};
 use public_api::customer::Customer;
 use text::Texts;
@@ -25,7 +26,7 @@ pub(super) fn session_request(
         description: texts.orders().title(order.number.short()),
         items: items(order, texts),
         currency: currency.to_owned(),
-        expires_ms: deadline_ms(order).unwrap_or(order.created_ms),
+        expires_ms: session_end_ms(order).unwrap_or(order.created_ms),
         language: texts.language.tag().to_owned(),
         email: customer.map(|customer| customer.email_text().to_owned()).filter(|email| !email.is_empty()),
         success_url: format!("{order_url}?paid"),
@@ -35,6 +36,10 @@ pub(super) fn session_request(
 
 /// The books, the delivery, and tax that is added to them. Their sum is [`Order::sold_cents`].
 fn items(order: &Order, texts: Texts) -> Vec<Item> {
+    // A release records its amount, but not the lines that were left by then.
+    if order.sold_cents() != order.first_total_cents() {
+        return vec![Item { name: texts.orders().title(order.number.short()), cents: order.sold_cents(), quantity: 1 }];
+    }
     let book = |line: &SoldLine| Item {
         name: texts.sold_title(order, line.item),
         cents: line.cost.cents().into(),

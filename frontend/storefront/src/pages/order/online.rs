@@ -3,8 +3,9 @@
 //! The way to the provider is a link, because the content security policy forbids a form to lead there.
 
 use domain::order::Order;
+use order_rules::online_payment;
+use order_rules::online_payment::rounds::session_end_ms;
 use order_rules::step_obstacle::awaits_cancellation;
-use order_rules::{advance_payment, online_payment};
 use text::Texts;
 
 /// Seconds after which a page that waits for the provider loads itself again.
@@ -92,7 +93,8 @@ impl PaymentStage {
     pub(super) fn refresh_s(&self, order: &Order, now_ms: u64) -> u64 {
         match self {
             Self::Payable(_) | Self::NotOpen => {
-                advance_payment::deadline_ms(order).unwrap_or_default().saturating_sub(now_ms) / 1000 + 1
+                let left_ms = session_end_ms(order).and_then(|end_ms| end_ms.checked_sub(now_ms));
+                left_ms.map_or(CHECK_INTERVAL_S, |left_ms| left_ms / 1000 + 1)
             }
             Self::Checking => CHECK_INTERVAL_S,
             Self::Expired => LAPSE_INTERVAL_S,
@@ -117,7 +119,7 @@ mod tests {
     }
 
     fn opened() -> PaymentEvent {
-        PaymentEvent::Opened(PaymentPage { session: session(), url: Some(URL.into()), is_test: false })
+        PaymentEvent::Opened(PaymentPage { session: session(), url: Some(URL.into()), is_test: false, round_ms: None })
     }
 
     fn order(events: Vec<PaymentEvent>) -> Order {

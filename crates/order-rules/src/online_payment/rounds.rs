@@ -1,0 +1,28 @@
+//! A released order has days to be paid, but a provider's session lasts a day at most. So its time has *rounds*, each with a
+//! session, a reference and a key of its own.
+//!
+//! The rounds follow from the release alone, so lost events are found again. One begins only after the provider has ended the one
+//! before, so at most one can be paid.
+
+use domain::online_payment::{PAYMENT_WINDOW_MS, PaymentEvent};
+use domain::order::Order;
+
+pub const ROUND_MS: u64 = 12 * 60 * 60 * 1000;
+
+/// The end of the first round that is not known to be over, in Unix milliseconds; `None` for an order without rounds. They are
+/// counted back from the deadline, and the first one has at least an hour.
+pub fn current_ms(order: &Order) -> Option<u64> {
+    let (released_ms, release) = order.release()?;
+    let deadline_ms = release.pay_by_ms?;
+    let ended = order.payment_events().filter_map(|event| match event {
+        PaymentEvent::RoundEnded(end_ms) => Some(end_ms.saturating_add(1)),
+        _ => None,
+    });
+    let earliest_ms = ended.fold(released_ms + PAYMENT_WINDOW_MS, u64::max);
+    Some(deadline_ms - deadline_ms.saturating_sub(earliest_ms) / ROUND_MS * ROUND_MS)
+}
+
+/// The time at which the order's present session ends, in Unix milliseconds.
+pub fn session_end_ms(order: &Order) -> Option<u64> {
+    current_ms(order).or_else(|| order.pay_by_ms())
+}
