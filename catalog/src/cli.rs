@@ -85,6 +85,9 @@ enum Command {
         /// Use the suppliers' stock in an ONIX file as the shop's own units.
         #[arg(long)]
         with_stock: bool,
+        /// The file is the whole list of this supplier: add its titles without copies, and replace what it can deliver.
+        #[arg(long, value_name = "NAME", conflicts_with_all = ["count", "with_stock"])]
+        supplier: Option<String>,
         /// Also import the covers that the file names.
         #[arg(long)]
         covers: bool,
@@ -186,6 +189,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             country,
             with_stock,
             covers,
+            supplier,
             by,
             answers,
         } => {
@@ -202,6 +206,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
                 today,
                 with_stock,
                 tax_rates: None,
+                is_supplier_list: supplier.is_some(),
                 answers: answers.into(),
             };
             let task = match (check, covers) {
@@ -209,7 +214,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
                 (false, true) => Task::ImportWithCovers,
                 (false, false) => Task::Import,
             };
-            let choices = import::Choices { task, is_count: count || with_stock, skip_bad, by };
+            let choices = import::Choices { task, is_count: count || with_stock, skip_bad, by, supplier };
             import::import(&configs, &file, reading, choices).await
         }
         Command::Generate(options) => generate::generate(&options),

@@ -13,6 +13,7 @@ mod reads;
 mod retirement;
 mod sales;
 mod search;
+mod supplier_lists;
 
 use crate::counting::Counting;
 use crate::currency::Currency;
@@ -43,6 +44,7 @@ pub(crate) struct AppState {
     pub(crate) finder: Finder,
     pub(crate) imports: Imports,
     pub(crate) currency: Currency,
+    pub(crate) supplier_lists: crate::supplier_lists::SupplierLists,
 }
 
 pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
@@ -91,6 +93,7 @@ fn books() -> Vec<Endpoint> {
             .example(r#"{"item":4294967000,"details":[{"year":null}],"by":"x"}"#),
         internal(paths::TOPICS).get(reads::topics),
         internal(paths::BOOKS).get(reads::books),
+        internal(paths::STOCKED).get(reads::stocked),
         internal(paths::IDS).get(reads::ids),
         internal(paths::ID_RANGES).get(reads::id_ranges),
         internal(paths::LAST_ID).get(reads::last_id),
@@ -150,6 +153,12 @@ fn sales() -> Vec<Endpoint> {
 fn imports() -> Vec<Endpoint> {
     vec![
         internal(paths::IMPORT_BOOKS).body_up_to(BATCH_BYTES).post(imports::import).operator().example(examples::BOOKS),
+        internal(paths::SUPPLIER_LIST)
+            .body_up_to(wire::supplier_list::SupplierList::MAX_BYTES)
+            .get(supplier_lists::read)
+            .put(supplier_lists::replace)
+            .operator()
+            .example("00000000"),
         internal(paths::IMPORT_TURN).put(imports::turn).delete(imports::leave),
         internal(paths::IMPORTS).get(imports::all).post(imports::open).example(examples::FILE),
         internal(paths::IMPORT_STATUS).get(imports::status),

@@ -25,6 +25,7 @@ mod seller;
 mod serve;
 mod spread;
 mod store;
+mod supplier_lists;
 mod totals;
 mod transfer;
 

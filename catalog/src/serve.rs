@@ -73,16 +73,17 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
         store,
         peers: peers.clone(),
         retirements,
-        finder: finder.clone(),
+        finder,
         imports,
         currency: currency.clone(),
+        supplier_lists: crate::supplier_lists::SupplierLists::open(directory.join("suppliers")),
     };
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;
 
     let replaced = ReplacedData::in_directory(&directory);
     let stranded = StrandedUnits::new(peers.clone(), replaced.clone());
-    show_detail(&readiness, peers.clone(), finder, stranded.clone(), currency.clone());
+    show_detail(&readiness, app.clone(), stranded.clone());
     let all_frontends = Fleet::watch(caller.clone(), frontends.iter().map(|(_, frontend)| frontend.clone()).collect());
     for (follower, frontend) in frontends {
         task::spawn(push_to_frontend(follower, frontend, caller.clone(), all_frontends.clone()));
@@ -132,7 +133,8 @@ async fn return_to_service(peers: Peers, stranded: StrandedUnits, currency: Curr
 }
 
 /// Adds details to `/readyz` and the about page.
-fn show_detail(readiness: &Readiness, peers: Peers, finder: Finder, stranded: StrandedUnits, currency: Currency) {
+fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
+    let AppState { peers, finder, currency, supplier_lists, .. } = app;
     let totals = Totals::default();
     task::spawn(totals.clone().count(peers.clone()));
     readiness.set_detail(Arc::new(move || {
@@ -143,6 +145,7 @@ fn show_detail(readiness: &Readiness, peers: Peers, finder: Finder, stranded: St
             units_held: Some(totals.units_held()),
             stranded: Some(stranded.latest()),
             currency: currency.current(),
+            supplier_lists: supplier_lists.import_times(),
         };
         serde_json::json!(detail)
     }));

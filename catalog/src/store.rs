@@ -126,6 +126,11 @@ impl Store {
         self.0.read(move |data| topics::below(data, &topic, after, limit)).await
     }
 
+    /// As [`Self::books_after`], for the books that have ever had copies.
+    pub(crate) async fn stocked(&self, after: Option<ItemId>, limit: u32) -> Result<Vec<String>, ReadError> {
+        self.0.read(move |data| books::stocked(data, after, limit)).await
+    }
+
     /// The states of at most `limit` books, highest ids first.
     pub(crate) async fn newest(&self, limit: u32) -> Result<Vec<String>, ReadError> {
         self.0.read(move |data| books::newest(data, limit)).await

@@ -4,6 +4,7 @@
 
 pub(super) mod answers;
 mod report;
+mod supplier;
 
 use super::covers::Covers;
 use super::progress::Progress;
@@ -35,6 +36,8 @@ pub(crate) struct Choices {
     pub(crate) skip_bad: bool,
     /// The operator's name, for the record of changes.
     pub(crate) by: OperatorName,
+    /// The supplier whose list the file is.
+    pub(crate) supplier: Option<String>,
 }
 
 pub(crate) async fn import(
@@ -53,6 +56,14 @@ pub(crate) async fn import(
             "--tax-class: the shop has no class {class}. Save its rate under Settings first"
         )));
     }
+    let upload = choices.supplier.as_deref().map(|name| supplier::ListUpload {
+        name,
+        roster: &first.roster,
+        caller: caller.clone(),
+    });
+    if let Some(upload) = &upload {
+        upload.check_name().await?;
+    }
     let mut file = check(path, reading)?;
     if choices.task != Task::ImportWithCovers {
         file.note_outside_covers();
@@ -65,6 +76,9 @@ pub(crate) async fn import(
         importer.check_gaps(&mut file).await?;
     }
     let file = Arc::new(file);
+    if let Some(upload) = &upload {
+        upload.check_titles(&file.listed)?;
+    }
     if choices.task == Task::Check {
         return preview(&file, importer, choices.is_count).await;
     }
@@ -77,10 +91,15 @@ pub(crate) async fn import(
             path.display()
         )));
     }
-    import_checked(&file, importer?, &choices).await
+    import_checked(&file, importer?, &choices, upload).await
 }
 
-async fn import_checked(file: &Arc<CheckedFile>, mut importer: Importer, choices: &Choices) -> Result<(), Fatal> {
+async fn import_checked(
+    file: &Arc<CheckedFile>,
+    mut importer: Importer,
+    choices: &Choices,
+    upload: Option<supplier::ListUpload<'_>>,
+) -> Result<(), Fatal> {
     let ticket = importer.ticket();
     ticket.wait_for_turn(waiting_message()).await?;
     let mut covers = (choices.task == Task::ImportWithCovers).then(|| Covers::new(&file.path, file.outside_covers));
@@ -93,6 +112,9 @@ async fn import_checked(file: &Arc<CheckedFile>, mut importer: Importer, choices
         let mut progress = Progress::new("importing", "books", file.good);
         importer.import_file(file, plan, |rows, _| progress.report(rows)).await?;
         progress.done();
+        if let Some(upload) = upload {
+            upload.send(&file.listed).await?;
+        }
         if let Some(covers) = &mut covers {
             let sources = importer.covers();
             covers.bring(&importer, sources).await;

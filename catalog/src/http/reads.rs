@@ -248,3 +248,18 @@ pub(super) async fn find(_: Insider, app: Data<AppState>, find: input::Query<Fin
     named.truncate(limit as usize);
     states(app.store.states(named).await.map(|states| states.into_values().collect()))
 }
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Stocked {
+    after: Option<ItemId>,
+    limit: u32,
+}
+
+pub(super) async fn stocked(
+    _: Insider,
+    app: Data<AppState>,
+    query: input::Query<Stocked>,
+) -> Result<HttpResponse, Refusal> {
+    states(app.store.stocked(query.0.after, query.0.limit.min(MAX_BOOKS)).await)
+}

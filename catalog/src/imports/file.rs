@@ -2,8 +2,9 @@
 
 use super::{Stopped, part};
 use book_files::{BadRow, FiledBook, Gaps, Pictures, ReadOptions, Repeated};
-use domain::ItemId;
 use domain::message::{ImportError, Message, ReadingNote, RowRemark};
+use domain::supply::Availability;
+use domain::{Isbn, ItemId};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use tokio::sync::mpsc;
@@ -36,6 +37,8 @@ pub(crate) struct CheckedFile {
     pub(crate) outside_covers: u64,
     pub(super) gaps: Gaps,
     repeated: Repeated,
+    /// The titles of a supplier's list.
+    pub(crate) listed: Vec<(Isbn, Availability)>,
 }
 
 impl CheckedFile {
@@ -53,6 +56,7 @@ impl CheckedFile {
             match book {
                 Ok(book) => {
                     file.good += 1;
+                    file.listed.extend(book.fields.isbn.zip(book.availability));
                     match file.picture_of(&book) {
                         Some(name) => drop(unused.take(name)),
                         None => file.add_outside_cover(&book),
@@ -67,6 +71,9 @@ impl CheckedFile {
             if (file.good + file.bad.number).is_multiple_of(REPORT_EVERY) && !goes_on(&file, books.bytes()) {
                 break;
             }
+        }
+        for (isbn, availability) in &mut file.listed {
+            *availability = books.repeated().availability(*isbn).unwrap_or(*availability);
         }
         let mut notes = books.notes();
         notes.extend(unused.first().map(|name| ReadingNote::UnusedPictures(unused.len(), name.clone()).into()));

@@ -49,6 +49,7 @@ pub(super) fn reading(options: &ImportOptions) -> Result<ReadOptions, Problem> {
         country: book_files::country(&options.country).ok(),
         today,
         with_stock: false,
+        is_supplier_list: false,
         tax_rates: None,
         answers: options.answers.clone(),
     })

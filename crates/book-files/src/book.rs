@@ -1,6 +1,7 @@
 //! A book as a file describes it, in any format.
 
 use crate::Position;
+use domain::supply::Availability;
 use domain::{ItemId, ItemState};
 use stock::Fields;
 
@@ -22,6 +23,8 @@ pub struct FiledBook {
     pub withdrawn: bool,
     /// Whether the tax class stands for a rate, which other classes may have too.
     pub has_tax_rate: bool,
+    /// What a supplier's list says about it.
+    pub availability: Option<Availability>,
 }
 
 impl FiledBook {
@@ -85,9 +88,29 @@ impl FiledBook {
             units: later.units.or(self.units),
             cover: later.cover.or(self.cover),
             withdrawn: later.withdrawn,
+            availability: later.availability.or(self.availability),
             has_tax_rate: later.has_tax_rate || self.has_tax_rate,
             ..self
         }
+    }
+
+    /// Keeps what a supplier can say about a book, and turns its stock into the availability.
+    pub(crate) fn into_listed(self) -> Self {
+        let implied = if self.withdrawn {
+            Availability::Discontinued
+        } else {
+            crate::availability::implied(self.units, self.fields.expected.flatten())
+        };
+        let fields = Fields {
+            sku: None,
+            shelf: None,
+            condition: None,
+            condition_note: None,
+            supply: None,
+            expected: None,
+            ..self.fields
+        };
+        Self { id: None, units: None, availability: self.availability.or(Some(implied)), fields, ..self }
     }
 
     /// Whether the shop can add this book if it does not have it.

@@ -2,6 +2,7 @@
 
 use super::{FiledBook, Position};
 use domain::message::{Message, RowRemark};
+use domain::supply::Availability;
 use domain::{Isbn, ItemId};
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -32,6 +33,10 @@ pub struct Repeated {
 }
 
 impl Repeated {
+    pub fn availability(&self, isbn: Isbn) -> Option<Availability> {
+        self.revisions.get(&isbn)?.availability
+    }
+
     /// Adds the further rows or records to a book.
     pub fn add_to(&self, book: FiledBook) -> FiledBook {
         let Some(isbn) = book.fields.isbn.filter(|_| book.id.is_none() && book.fields.sku.is_none()) else {
@@ -68,7 +73,7 @@ fn content_hash(book: &FiledBook) -> u64 {
         condition_note: _,
         supply: _,
         expected: _,
-        on_sale: _,
+        on_sale,
         clears_isbn: _,
         clears_year: _,
         clears_published: _,
@@ -77,7 +82,7 @@ fn content_hash(book: &FiledBook) -> u64 {
     let mut hasher = DefaultHasher::new();
     (title, authors, year, language, topic, cost, publisher, description).hash(&mut hasher);
     (published.map(|date| date.to_string()), format.as_ref().map(std::mem::discriminant)).hash(&mut hasher);
-    (tax_class, shelf, book.units, &book.cover, book.withdrawn).hash(&mut hasher);
+    (tax_class, shelf, book.units, &book.cover, book.withdrawn, book.availability, on_sale).hash(&mut hasher);
     hasher.finish()
 }
 

@@ -6,6 +6,7 @@
 
 #![expect(clippy::result_large_err, reason = "a message is smaller than the book in whose place it is returned")]
 
+mod availability;
 mod bad_row;
 mod book;
 mod bounded;

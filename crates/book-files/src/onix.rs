@@ -10,6 +10,7 @@ mod price;
 mod record;
 mod schemes;
 mod subjects;
+mod supply;
 mod tags;
 pub(super) mod write;
 

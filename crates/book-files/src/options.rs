@@ -33,6 +33,8 @@ pub struct ReadOptions {
     /// The rate of each tax class of the shop; `None` if they could not be read.
     pub tax_rates: Option<BTreeMap<TaxClass, TaxRate>>,
     pub answers: Answers,
+    /// Whether the file is a supplier's list, whose stock and numbers are not the shop's.
+    pub is_supplier_list: bool,
 }
 
 impl ReadOptions {

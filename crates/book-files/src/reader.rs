@@ -31,6 +31,7 @@ pub struct Books {
     read: Arc<AtomicU64>,
     /// The sign or code of the shop's currency.
     currency: String,
+    is_supplier_list: bool,
 }
 
 /// Opens a file of books: CSV, Excel or ONIX, also packed.
@@ -86,7 +87,7 @@ impl Books {
             Content::Workbook(workbook) => Opened::workbook(workbook, &reading.mapping)?,
         };
         let options = reading.clone();
-        let date_order = move || open_table(&source, &options)?.date_order(&options.mapping);
+        let date_order = move || open_table(&source, &options)?.date_order(&options);
         let table = Table::new(opened, reading, LazyLock::new(Box::new(date_order)))?;
         let gaps = Gaps::new(table.column("title"), table.column("price"), reading.price);
         Ok(Self::from_format(Format::Table(Box::new(table)), gaps, read, reading))
@@ -102,6 +103,7 @@ impl Books {
             off_sale: Excerpt::default(),
             read,
             currency: reading.shop_sign().to_owned(),
+            is_supplier_list: reading.is_supplier_list,
         }
     }
 
@@ -164,6 +166,13 @@ impl Books {
 
     /// Checks that the price fits the currency and that the book is not in an earlier row, and adds its position.
     fn checked(&mut self, book: FiledBook, at: Position, lost: Vec<Wrong>) -> Option<Result<FiledBook, BadRow>> {
+        // Wholesalers also list toys and calendars.
+        if self.is_supplier_list && book.fields.isbn.is_none() {
+            let row = self.bad_field("isbn", at, ValueError::Empty.into());
+            self.left_out.add(|| row);
+            return None;
+        }
+        let book = if self.is_supplier_list { book.into_listed() } else { book };
         if let Some(Err(reason)) = book.fields.cost.map(|price| check_price(price, &self.currency)) {
             return Some(Err(self.bad_field("price", at, reason.into())));
         }

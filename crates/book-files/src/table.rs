@@ -146,10 +146,11 @@ impl Opened {
     }
 
     /// Reads all dates, and returns their order of day and month if they agree on one.
-    pub(super) fn date_order(mut self, mapping: &Mapping) -> Option<DateOrder> {
-        let place = *mapping.columns(&self.header.names()).ok()?.places("published").first()?;
+    pub(super) fn date_order(mut self, reading: &ReadOptions) -> Option<DateOrder> {
+        let columns = reading.mapping.columns(&self.header.names(), reading.is_supplier_list).ok()?;
+        let places = ["published", "expected", "on_sale"].map(|ours| columns.places(ours)).concat();
         let rows = std::iter::from_fn(|| self.rows.next().ok().flatten());
-        values::common_order(rows.filter_map(|row| row.cells.into_iter().nth(place)))
+        values::common_order(rows.flat_map(|row| places.iter().filter_map(move |place| row.cells.get(*place).cloned())))
     }
 }
 
@@ -161,7 +162,7 @@ impl Table {
     pub(super) fn new(opened: Opened, reading: &ReadOptions, date_order: LazyOrder) -> Result<Self, BadRow> {
         let Opened { header, mut rows } = opened;
         let names = header.names();
-        let columns = reading.mapping.columns(&names).map_err(|reason| {
+        let columns = reading.mapping.columns(&names, reading.is_supplier_list).map_err(|reason| {
             let reason = match rows.note() {
                 Some(note) => Message::WithNote(Box::new(reason), note),
                 None => reason,

@@ -4,14 +4,12 @@ use crate::calendar::{Date, ZonedDateTime};
 use crate::supplier::Supplier;
 use crate::waiting::Expectation;
 use crate::{ItemState, Published};
-use serde::{Deserialize, Serialize};
 
 /// The `supply` of a book that can't be had any more.
 pub const NO_SUPPLIER: &str = "none";
 
 /// What a supplier says about a book, the best answer first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Availability {
     Available,
     Expected(Date),
@@ -42,6 +40,9 @@ impl<'a> Source<'a> {
         })
     }
 }
+
+/// The days after its import on which a supplier's list still counts.
+pub const LIST_DAYS: i32 = 7;
 
 impl ItemState {
     pub fn future_publication(&self, today: Date) -> Option<Date> {

@@ -74,8 +74,10 @@ pub struct IndexRequest {
     pub limit: usize,
     /// The end of the previous page.
     pub after: Option<Cursor>,
-    /// Whether the offers of an ISBN are one result.
+    /// Whether the offers of an ISBN are one result, and books in stock come first among equal matches.
     pub by_title: bool,
+    /// The query as typed. A book with this title comes before those in stock.
+    pub typed: String,
 }
 
 impl TryFrom<&SearchRequest> for IndexRequest {
@@ -98,7 +100,15 @@ impl TryFrom<&SearchRequest> for IndexRequest {
             available: request.available,
         };
         let (sort, after) = (sort.unwrap_or_default(), after.map_err(|error| wrong("cursor", error))?);
-        Ok(Self { query, filters, sort, limit: request.limit, after, by_title: request.by_title })
+        Ok(Self {
+            query,
+            filters,
+            sort,
+            limit: request.limit,
+            after,
+            by_title: request.by_title,
+            typed: request.q.clone(),
+        })
     }
 }
 

@@ -66,6 +66,10 @@ pub(crate) fn beginnings(word: &str) -> impl Iterator<Item = &str> {
     ends.filter(|(letters, _)| PREFIX_LETTERS.contains(letters)).map(|(_, place)| &word[..place])
 }
 
+pub(crate) fn title_key(title: &str) -> String {
+    folded(title).chars().take(SORT_KEY_LETTERS).collect()
+}
+
 impl Document {
     /// Returns the words to index, each with its most relevant place.
     pub(crate) fn words(&self) -> BTreeMap<String, WordPosition> {
@@ -88,7 +92,7 @@ impl Document {
 
     /// Returns the key for sorting by title.
     pub(crate) fn title_key(&self) -> String {
-        folded(&self.title).chars().take(SORT_KEY_LETTERS).collect()
+        title_key(&self.title)
     }
 
     /// Returns the number of words in the title, at most 15. Of two matching books, the one with the shorter title is ranked

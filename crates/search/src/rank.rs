@@ -56,6 +56,11 @@ pub(crate) fn score(points: u32, title_words: u8) -> u32 {
     points * 16 + u32::from(15 - title_words.min(15))
 }
 
+/// Refines the points for pages: among equal matches the exact title comes first, and then the books in stock.
+pub(crate) fn points_on_pages(points: u32, is_exact: bool, is_in_stock: bool) -> u32 {
+    points * 4 + u32::from(is_exact) * 2 + u32::from(is_in_stock)
+}
+
 /// The numeric sort fields of a book.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Numbers {

@@ -130,7 +130,7 @@ proptest! {
         prop_assert_eq!(index.books(), books.len() as u64);
         for (typed, filters, sort, limit) in queries {
             let query = Query::parse(&typed).expect("understood");
-            let mut ask = IndexRequest { query, filters, sort, limit, after: None, by_title: false };
+            let mut ask = IndexRequest { query, filters, sort, limit, after: None, by_title: false, typed: String::new() };
             // Page after page, to the end.
             loop {
                 let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
@@ -159,7 +159,7 @@ proptest! {
         let (index, _writer) = index(&books);
         for (typed, filters, sort) in queries {
             let query = Query::parse(&typed).expect("understood");
-            let mut ask = IndexRequest { query, filters, sort, limit: 24, after: None, by_title: false };
+            let mut ask = IndexRequest { query, filters, sort, limit: 24, after: None, by_title: false, typed: String::new() };
             for _ in 0..2 {
                 let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
                 prop_assert_eq!(&actual, &expected, "{:?}: {:?}", typed, ask);

@@ -16,3 +16,4 @@ pub mod paths;
 pub mod readiness;
 pub mod retirement;
 pub mod search;
+pub mod supplier_list;

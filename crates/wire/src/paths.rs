@@ -57,6 +57,10 @@ pub const RELATED: &str = "/internal/related";
 pub const SEARCH: &str = "/internal/search";
 /// Lists the books that have all words of a query in their title or authors.
 pub const FIND: &str = "/internal/find";
+/// Lists the books that have ever had copies.
+pub const STOCKED: &str = "/internal/stocked";
+/// Reads or replaces a [`SupplierList`](crate::supplier_list::SupplierList).
+pub const SUPPLIER_LIST: &str = "/internal/supplier-lists/{key}";
 /// Returns a cover picture.
 pub const COVER: &str = "/internal/covers/{hash}";
 /// Sets or removes the cover of a book.
@@ -223,10 +227,17 @@ pub const PUSH_ITEMS: &str = "/internal/items";
 pub const EXCHANGE_SIGN_OUTS: &str = "/internal/sign-outs";
 /// Today's rate of each tax class at the shop's own place.
 pub const TAX_RATES: &str = "/internal/tax-rates";
+/// The names of the shop's suppliers.
+pub const SUPPLIERS: &str = "/internal/suppliers";
 
 /// Returns [`ITEM`] with its parameter.
 pub fn item(id: ItemId) -> String {
     fill(ITEM, id)
+}
+
+/// Returns [`SUPPLIER_LIST`] for the supplier of this name.
+pub fn supplier_list(supplier: &str) -> String {
+    SUPPLIER_LIST.replace("{key}", &crate::supplier_list::SupplierList::key(supplier))
 }
 
 /// Returns [`COVER`] with its parameter.

@@ -9,6 +9,7 @@ pub mod importing;
 mod record;
 mod retirement;
 pub mod stocking;
+mod supplier_lists;
 
 use crate::replicas::Replicas;
 use cluster::{Member, ReplicaName, Tier};
@@ -110,6 +111,11 @@ impl Catalogs {
     ) -> Result<Vec<ItemState>, CatalogsError> {
         let of_topic = topic.map(|topic| format!("&topic={}&below={below}", encoded(topic))).unwrap_or_default();
         self.get(&paged(format!("{}?limit={limit}{of_topic}", paths::BOOKS), after)).await
+    }
+
+    /// Like [`Self::books`], for the books that have ever had copies.
+    pub async fn stocked(&self, after: Option<ItemId>, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
+        self.get_within(&paged(format!("{}?limit={limit}", paths::STOCKED), after), RANGE_TIMEOUT).await
     }
 
     /// Returns at most `limit` other books of the same author or topic.

@@ -1,27 +1,78 @@
-//! [`Sourcing`]: answers for a book, from the settings and the clock, what [`domain::supply`] decides.
+//! [`Sourcing`]: answers for a book, from the settings, the suppliers' lists and the clock, what [`domain::supply`] decides.
 
 use crate::settings::{SettingsStore, ShopSettings};
 use domain::ItemState;
-use domain::calendar::Date;
+use domain::calendar::{Date, add_days};
+use domain::supplier::Supplier;
 use domain::supply::{Availability, Source, Supply};
 use domain::waiting::{AwaitedLine, Expectation};
 use public_api::v1;
 use public_api::waiting::BookSupply;
+use serve::clock;
+use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::{PoisonError, RwLock};
+use std::time::Duration;
 use text::StockWords;
+use tier_clients::catalogs::Catalogs;
+use wire::supplier_list::SupplierList;
+
+/// Time between two looks at the reports of the catalogs.
+const INTERVAL: Duration = Duration::from_secs(1);
+/// A list from further in the future was imported with a wrong clock, and would hide all later ones.
+const MAX_AHEAD_MS: u64 = 3_600_000;
 
 #[derive(Clone)]
 pub struct Sourcing {
     settings: Arc<SettingsStore>,
+    /// By the supplier's name.
+    lists: Arc<RwLock<BTreeMap<String, Arc<SupplierList>>>>,
 }
 
 impl Sourcing {
-    pub(crate) const fn new(settings: Arc<SettingsStore>) -> Self {
-        Self { settings }
+    pub(crate) fn new(settings: Arc<SettingsStore>) -> Self {
+        Self { settings, lists: Arc::default() }
     }
 
+    pub(crate) async fn keep_lists_current(self, catalogs: Arc<Catalogs>) {
+        loop {
+            let latest_ms = clock::now_ms() + MAX_AHEAD_MS;
+            let mut lists = BTreeMap::new();
+            for supplier in self.settings.current().suppliers() {
+                let held = self.list(supplier).filter(|list| list.imported_ms() < latest_ms);
+                let newer = catalogs
+                    .supplier_list(&supplier.name, held.as_ref().map_or(0, |list| list.imported_ms() + 1)..latest_ms)
+                    .await;
+                lists.extend(newer.map(Arc::new).or(held).map(|list| (supplier.name.clone(), list)));
+            }
+            *self.lists.write().unwrap_or_else(PoisonError::into_inner) = lists;
+            tokio::time::sleep(INTERVAL).await;
+        }
+    }
+
+    fn list(&self, supplier: &Supplier) -> Option<Arc<SupplierList>> {
+        self.lists.read().unwrap_or_else(PoisonError::into_inner).get(&supplier.name).cloned()
+    }
+
+    /// The day on which a supplier's list was imported.
+    pub fn list_day(&self, supplier: &Supplier) -> Option<Date> {
+        Some(self.settings.current().zone().day(self.list(supplier)?.imported_ms()))
+    }
+
+    /// Whether a supplier's list is too old to count.
+    pub fn is_list_outdated(&self, supplier: &Supplier) -> bool {
+        self.list_day(supplier)
+            .is_some_and(|day| add_days(day, domain::supply::LIST_DAYS) < self.settings.current().today())
+    }
+
+    /// What staff have entered, or else the best answer in the lists; among equal ones, that of the first supplier.
     pub fn source<'a>(&self, book: &ItemState, settings: &'a ShopSettings) -> Option<Source<'a>> {
-        Source::from_book(book, settings.suppliers(), self.settings.current().today())
+        let listed = |supplier: &'a Supplier| {
+            let availability = self.list(supplier)?.availability(book.isbn.value?)?;
+            (!self.is_list_outdated(supplier)).then_some(Source { supplier: Some(supplier), availability })
+        };
+        Source::from_book(book, settings.suppliers(), settings.today())
+            .or_else(|| settings.suppliers().iter().filter_map(listed).min_by_key(|source| source.availability))
     }
 
     /// What customers can order themselves: nothing, in a shop without suppliers.

@@ -185,6 +185,7 @@ impl Shop {
         let shop = Arc::clone(self);
         task::spawn(async move { shop.desk.sign_outs.keep_current().await });
         task::spawn(Arc::clone(&self.orders).run_outbox());
+        task::spawn(self.sourcing.clone().keep_lists_current(Arc::clone(&self.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());
     }
 }

@@ -4,6 +4,7 @@
 
 mod buy;
 mod carts;
+mod import_settings;
 mod invitation;
 mod keyed;
 mod lookup;
@@ -11,7 +12,6 @@ pub mod openapi;
 mod products;
 mod push;
 mod search;
-mod tax_rates;
 mod users;
 mod v1;
 mod whose;
@@ -66,7 +66,8 @@ fn internal_endpoints() -> Vec<Endpoint> {
             .post(push::sign_outs)
             .example(r#"{"since_s":9999999999,"ended":{}}"#),
         internal(paths::within_scope(INVITATION_PATH)).read(invitation::issue),
-        internal(paths::within_scope(paths::TAX_RATES)).read(tax_rates::read),
+        internal(paths::within_scope(paths::TAX_RATES)).read(import_settings::tax_rates),
+        internal(paths::within_scope(paths::SUPPLIERS)).read(import_settings::suppliers),
     ]
 }
 

@@ -76,7 +76,8 @@ async fn fewer_copies_can_be_taken_at_the_checkout() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     let page = browser.opens(TWO_COPIES).await;
-    let short = Shortfall { item: ItemId(1), requested: "2".parse().expect("a quantity"), left: Some(1) };
+    let short =
+        Shortfall { item: ItemId(1), requested: "2".parse().expect("a quantity"), left: Some(1), on_sale: None };
     stage.world.refuse(Refused::Short { lines: vec![short] });
     let refused = orders(&mut browser, TWO_COPIES, &page, &[]).await;
     assert!(refused.status == 409 && refused.body.contains("Only 1 left."), "{refused:?}");

@@ -118,7 +118,7 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
     let page = browser.opens("/checkout").await;
     assert!(!page.body.contains("Not enough copies"));
     let three: Quantity = "3".parse().expect("a quantity");
-    let short = |item, left| Shortfall { item: ItemId(item), requested: three, left };
+    let short = |item, left| Shortfall { item: ItemId(item), requested: three, left, on_sale: None };
     stage.world.refuse(Refused::Short { lines: vec![short(1, Some(2)), short(3, Some(0))] });
     let refused = presses(&mut browser, &page).await;
     assert_eq!(refused.status, 409, "{refused:?}");

@@ -168,7 +168,7 @@ impl World {
         let short = requested.iter().filter_map(|line| {
             let left = books.get(&line.item).map(ItemState::count);
             let short = left.is_none_or(|left| left < line.quantity.units().into());
-            short.then_some(Shortfall { item: line.item, requested: line.quantity, left })
+            short.then_some(Shortfall { item: line.item, requested: line.quantity, left, on_sale: None })
         });
         let short: Vec<_> = short.collect();
         if !short.is_empty() {

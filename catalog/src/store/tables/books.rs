@@ -25,6 +25,11 @@ const SET_GIVE: &str = "insert into give (item, giver, taker, cum) values (?1, ?
     on conflict (item, giver, taker) do update set cum = excluded.cum";
 const OF_TOPIC: &str = "select state from item where topic = ?1 and id > ?2 and topic <> '' order by id limit ?3";
 const EVERY_TOPIC: &str = "select state from item where id > ?1 and topic <> '' order by id limit ?2";
+// SQLite keeps the order of a cross join, and so reads no book that never had a copy.
+const STOCKED: &str = "select state from stock cross join item
+    where stock.item > ?1 and minted > 0 and id = stock.item and topic <> ''
+    and not exists (select 1 from stock as other where other.item = id and other.actor < stock.actor and other.minted > 0)
+    order by stock.item limit ?2";
 const NEWEST: &str = "select state from item where topic <> '' order by id desc limit ?1";
 const FIND: &str = "select state from item
     where id > ?2 and topic <> '' and not exists (select 1 from json_each(?1) where instr(item.words, value) = 0)
@@ -45,6 +50,7 @@ pub(super) const STATEMENTS: &[&str] = &[
     SET_GIVE,
     OF_TOPIC,
     EVERY_TOPIC,
+    STOCKED,
     NEWEST,
     FIND,
     HELD,
@@ -148,6 +154,10 @@ pub(crate) fn of_topic(
         Some(topic) => texts(from, OF_TOPIC, (topic, after, limit)),
         None => texts(from, EVERY_TOPIC, (after, limit)),
     }
+}
+
+pub(crate) fn stocked(from: &dyn Data, after: Option<ItemId>, limit: u32) -> sql::Result<Vec<String>> {
+    texts(from, STOCKED, (after.map_or(-1, |id| i64::from(id.0)), limit))
 }
 
 /// The states, as JSON, of the books with the highest ids, highest first.

@@ -1,6 +1,8 @@
 //! Tests with what suppliers' feeds have: escaped HTML, imprints, and repeated records.
 
 use crate::{Books, FiledBook, ReadOptions};
+use domain::calendar::Date;
+use domain::supply::Availability;
 
 /// A record with this notification type and these parts.
 fn record(kind: &str, parts: &[&str]) -> String {
@@ -80,4 +82,29 @@ fn a_fixed_price_wins_and_a_later_one_is_named() {
         books.lost()[0].reason.to_string(),
         "14.00 applies from 2027-03-01 on: import the file again on that day"
     );
+}
+
+#[test]
+fn a_supplier_s_list_has_availability_and_embargo() {
+    let read = |code: &str, is_supplier_list| {
+        let dates = "<SupplyDate><SupplyDateRole>08</SupplyDateRole><Date>202703</Date></SupplyDate><SupplyDate><SupplyDateRole>02</SupplyDateRole><Date>20270309</Date></SupplyDate>";
+        let supply =
+            price("9").replace("<Price>", &format!("<ProductAvailability>{code}</ProductAvailability>{dates}<Price>"));
+        let message =
+            format!("<ONIXMessage release=\"3.0\">{}</ONIXMessage>", record("03", &[&title("Emma"), &supply]));
+        let mut books = Books::read(message.as_bytes(), &ReadOptions { is_supplier_list, ..ReadOptions::default() })
+            .expect("a message");
+        let book = books.next().expect("a record").expect("a good one");
+        (book.availability, book.fields.on_sale.flatten())
+    };
+    let march = |day| Date::constant(2027, 3, day);
+    for (code, availability) in [
+        ("21", Availability::Available),
+        ("31", Availability::Expected(march(1))),
+        ("01", Availability::Discontinued),
+        ("51", Availability::Discontinued),
+    ] {
+        assert_eq!(read(code, true), (Some(availability), Some(march(9))));
+    }
+    assert_eq!(read("21", false), (None, None));
 }

@@ -84,19 +84,28 @@ fn is_for_consumers(price: &Element) -> bool {
     is_open && is_free && matches!(price.says("MinimumOrderQuantity"), "" | "0" | "1")
 }
 
+/// The elements at `path` in the markets with the shop's country.
+pub(super) fn in_markets<'a>(
+    record: &'a Element,
+    path: &'static [&'static str],
+    country: Option<&str>,
+) -> Vec<&'a Element> {
+    let is_ours = |supply: &&Element| {
+        let markets = supply.at(&["Market", "Territory"]);
+        markets.is_empty() || markets.iter().any(|market| includes(market, country) != Some(false))
+    };
+    record.all("ProductSupply").filter(is_ours).flat_map(|supply| supply.at(path)).collect()
+}
+
 /// The prices of the record that are valid in the shop's country. Returns whether some of them depend on the country, which is
 /// not known.
 fn in_country<'a>(record: &'a Element, country: Option<&str>) -> (Vec<&'a Element>, bool) {
     let (mut prices, mut is_unsure) = (Vec::new(), false);
-    for supply in record.all("ProductSupply") {
-        let markets = supply.at(&["Market", "Territory"]);
-        let is_market = markets.is_empty() || markets.iter().any(|market| includes(market, country) != Some(false));
-        for price in supply.at(&["SupplyDetail", "Price"]).into_iter().filter(|_| is_market) {
-            let covered: Vec<_> = price.all("Territory").map(|territory| includes(territory, country)).collect();
-            if !covered.contains(&Some(false)) {
-                is_unsure |= covered.contains(&None);
-                prices.push(price);
-            }
+    for price in in_markets(record, &["SupplyDetail", "Price"], country) {
+        let covered: Vec<_> = price.all("Territory").map(|territory| includes(territory, country)).collect();
+        if !covered.contains(&Some(false)) {
+            is_unsure |= covered.contains(&None);
+            prices.push(price);
         }
     }
     (prices, is_unsure)

@@ -1,7 +1,7 @@
 //! Converts an ONIX record to a book. Numbers such as `01` are codes of ONIX lists; comments name the list.
 
 use super::price::{later_prices, price};
-use super::{Element, dates, languages, subjects, text};
+use super::{Element, dates, languages, subjects, supply, text};
 use crate::optional::{self, Taken};
 use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
 use domain::message::{FieldName, Message, OnixError, ValueError};
@@ -38,6 +38,7 @@ pub(super) struct RecordOptions {
     pub(super) usual: String,
     /// Whether to use the stock on hand at suppliers as the shop's own units.
     pub(super) stock: bool,
+    pub(super) is_supplier_list: bool,
 }
 
 impl RecordOptions {
@@ -48,6 +49,7 @@ impl RecordOptions {
             today: reading.today.map(|day| day.to_string().replace('-', "")),
             usual: String::new(),
             stock: reading.with_stock,
+            is_supplier_list: reading.is_supplier_list,
         }
     }
 }
@@ -76,6 +78,7 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
     let title = if is_update && detail.is_none() { None } else { Some(title(record)?) };
     let isbn = Some(isbn(record)?);
     let mut lost = Vec::new();
+    let listed = taking.is_supplier_list.then_some(record);
     let fields = Fields {
         isbn,
         title,
@@ -102,12 +105,14 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
         publisher: noted(&mut lost, "Publisher", optional::short(&publisher(record), MAX_PUBLISHER)),
         published: noted(&mut lost, "PublishingDate", published(record, &["01"])),
         format: form(record),
+        on_sale: listed.and_then(|record| supply::on_sale(record, taking.country.as_deref())).map(Some),
         description: noted(&mut lost, "TextContent", optional::description(&description(record))),
         ..Fields::default()
     };
     fields.check().map_err(|(field, error)| (field, Message::Named(FieldName::new(field), error)))?;
     let units = if taking.stock { stock(record)? } else { None };
-    Ok((FiledBook { fields, units, cover: cover(record), ..FiledBook::default() }, lost))
+    let availability = listed.and_then(|record| supply::availability(record, taking.country.as_deref()));
+    Ok((FiledBook { fields, units, availability, cover: cover(record), ..FiledBook::default() }, lost))
 }
 
 /// Returns the parsed value, and adds the reason to `lost` if the field was omitted or changed.

@@ -34,6 +34,8 @@ pub(crate) const COLUMNS: [&str; 21] = [
 ];
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
+/// The column that only a supplier's list has.
+pub(super) const AVAILABILITY: &str = "availability";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
 /// The columns that an export may lack: units are written on request, and earlier versions had fewer.
@@ -72,7 +74,9 @@ impl FromStr for Mapping {
             let quoted = theirs.strip_prefix('"').and_then(|inner| inner.strip_suffix('"'));
             // As in CSV, a quote between quotes is doubled.
             let theirs = quoted.map_or_else(|| theirs.to_owned(), |name| name.trim().replace("\"\"", "\""));
-            let ours = own(ours).ok_or_else(|| ColumnError::UnknownField(ours.to_string(), COLUMNS.join(", ")))?;
+            let ours = own(ours)
+                .or((folded(ours) == AVAILABILITY).then_some(AVAILABILITY))
+                .ok_or_else(|| ColumnError::UnknownField(ours.to_string(), COLUMNS.join(", ")))?;
             if theirs.is_empty() {
                 return Err(ColumnError::MappingWithoutName(ours.to_string()).into());
             }
@@ -151,7 +155,8 @@ impl Mapping {
     ///
     /// # Errors
     /// A sentence about missing, unknown or duplicate columns.
-    pub(super) fn columns(&self, header: &[String]) -> Result<Columns, Message> {
+    pub(super) fn columns(&self, header: &[String], is_supplier_list: bool) -> Result<Columns, Message> {
+        let availability = super::names::availability_place(header).filter(|_| is_supplier_list);
         let system =
             self.system.or_else(|| SYSTEMS.iter().find(|system| self.names.is_empty() && system.wrote(header)));
         match system {
@@ -171,8 +176,17 @@ impl Mapping {
                 }
                 columns.checked(header).map_err(|error| Message::AsExport(system.name.into(), Box::new(error)))
             }
-            None if self.names.is_empty() => by_usual_names(header)?.checked(header),
-            None => self.mapped(header)?.checked(header),
+            None if self.names.is_empty() => by_usual_names(header, availability)?.checked(header),
+            None => {
+                let mut columns = self.mapped(header)?;
+                // Without the column, every title would count as available.
+                if let Some(place) =
+                    availability.filter(|place| columns.cells.values().flatten().all(|used| used != place))
+                {
+                    columns.cells.entry(AVAILABILITY).or_insert(vec![place]);
+                }
+                columns.checked(header)
+            }
         }
     }
 
@@ -216,7 +230,7 @@ fn same(one: &str, other: &str) -> bool {
 }
 
 /// Finds the columns without a mapping. Unknown ones are ignored, unless the file would lack a field without them.
-fn by_usual_names(header: &[String]) -> Result<Columns, Message> {
+fn by_usual_names(header: &[String], availability: Option<usize>) -> Result<Columns, Message> {
     let named = || (0..header.len()).filter(|place| !folded(&header[*place]).is_empty());
     // Only a file with our own names has our ids. Other systems number their books too.
     let is_export = COLUMNS
@@ -226,7 +240,7 @@ fn by_usual_names(header: &[String]) -> Result<Columns, Message> {
     let mut found: BTreeMap<&'static str, Vec<(usize, usize)>> = BTreeMap::new();
     let (mut unknown, mut has_foreign_id) = (Vec::new(), false);
     for place in named() {
-        match usual(&header[place]) {
+        match usual(&header[place]).or((availability == Some(place)).then_some((AVAILABILITY, 0))) {
             Some(("id", _)) if !is_ours => has_foreign_id = true,
             Some((ours, rank)) => found.entry(ours).or_default().push((rank, place)),
             None => unknown.push(header[place].trim()),
@@ -312,7 +326,7 @@ mod tests {
 
     fn columns(mapping: &str, header: &[&str]) -> Result<Columns, String> {
         let header: Vec<String> = header.iter().map(|&name| name.to_owned()).collect();
-        mapping.parse::<Mapping>().expect(mapping).columns(&header).map_err(|error| error.to_string())
+        mapping.parse::<Mapping>().expect(mapping).columns(&header, false).map_err(|error| error.to_string())
     }
 
     fn places(mapping: &str, header: &[&str]) -> BTreeMap<&'static str, Vec<usize>> {

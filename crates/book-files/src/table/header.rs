@@ -46,7 +46,7 @@ pub(super) fn in_rows(rows: &[Row], mapping: &Mapping) -> Option<Header> {
 /// Rates a sheet by its first rows. One with three known names has the books even if its other columns have to be mapped.
 pub(super) fn rate(rows: &[Row], mapping: &Mapping) -> Rating {
     let Some((recognised, header)) = best(rows, mapping) else { return Rating::Unclear(0, 0) };
-    if recognised >= 3 || mapping.columns(&header.names()).is_ok() {
+    if recognised >= 3 || mapping.columns(&header.names(), false).is_ok() {
         Rating::Books
     } else {
         Rating::Unclear(recognised, header.row.cells.len())

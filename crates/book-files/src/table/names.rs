@@ -231,6 +231,20 @@ pub(super) fn usual(name: &str) -> Option<(&'static str, usize)> {
     })
 }
 
+/// Finds the column in which a supplier says whether it has a title.
+pub(super) fn availability_place(header: &[String]) -> Option<usize> {
+    let names = [
+        "availability",
+        "productavailability",
+        "lieferbarkeit",
+        "verfügbarkeit",
+        "lieferstatus",
+        "lieferbar",
+        "status",
+    ];
+    names.into_iter().find_map(|name| header.iter().position(|theirs| folded(theirs) == name))
+}
+
 /// Returns the column of ours that an unknown name may be meant for, among those that the file `lacks`.
 pub(super) fn likely(name: &str, lacks: impl Fn(&str) -> bool) -> Option<&'static str> {
     let name = folded(name);

@@ -9,6 +9,7 @@ use domain::calendar::Date;
 use domain::code::Code;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::supplier::Supplier;
+use domain::supply::Availability;
 use domain::{Isbn, ItemId, Money, topic};
 use std::sync::LazyLock;
 use stock::Fields;
@@ -91,7 +92,21 @@ impl<'a> Row<'a> {
         // Of a list of addresses, the first counts.
         let cover =
             self.optional("cover", |text| optional::short(text.split(", http").next().unwrap_or(text), MAX_PLACE));
-        Ok(FiledBook { id, fields, units: self.units()?, cover, ..FiledBook::default() })
+        // An unknown word promises no day.
+        let availability = self.optional(super::columns::AVAILABILITY, |text| {
+            match crate::availability::parse(text, fields.expected.flatten()) {
+                None => (
+                    Some(Availability::NoDate),
+                    Some(Message::TakenAs(
+                        format!("{text:.60}"),
+                        "no".into(),
+                        Box::new(ValueError::Availability.into()),
+                    )),
+                ),
+                known => (known, None),
+            }
+        });
+        Ok(FiledBook { id, fields, units: self.units()?, cover, availability, ..FiledBook::default() })
     }
 
     fn bad(&self, name: &'static str, reason: Message) -> Wrong {

@@ -73,6 +73,8 @@ pub enum ValueError {
     Language,
     #[error("each topic of a path has a name: fiction / crime")]
     Topic,
+    #[error("availability is yes, no, out of print, or a code of ONIX list 65")]
+    Availability,
     #[error("a currency has three capital letters, such as EUR")]
     Currency,
     #[error("a country has two letters, such as DE or GB")]

@@ -38,7 +38,10 @@ fn placed() -> Order {
 
 fn opened(is_test: bool) -> Order {
     let mut order = placed();
-    add(&mut order, PaymentEvent::Opened(PaymentPage { session: id("cs"), url: Some("page".into()), is_test }));
+    add(
+        &mut order,
+        PaymentEvent::Opened(PaymentPage { session: id("cs"), url: Some("page".into()), is_test, round_ms: None }),
+    );
     order
 }
 

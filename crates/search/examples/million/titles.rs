@@ -109,6 +109,7 @@ impl Shop {
             limit: PAGE,
             after: None,
             by_title: false,
+            typed: String::new(),
         }
     }
 

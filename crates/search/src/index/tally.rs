@@ -7,8 +7,10 @@ use super::IndexHits;
 use crate::ask::{Filters, IndexRequest, MAX_HITS, Sort};
 use crate::columns::{Columns, Counted, Dictionary};
 use crate::cursor::{Cursor, Key};
+use crate::document::title_key;
 use crate::facets::{BOUNDS, Facets, Fails, bands, sorted};
-use crate::rank::{number, score};
+use crate::rank::{number, points_on_pages, score};
+use crate::text::words;
 use crate::{IndexError, Scope};
 use domain::{ItemId, topic};
 use std::collections::{BTreeMap, BinaryHeap};
@@ -55,6 +57,8 @@ pub(super) struct Part<'a, 'b> {
     heap: BinaryHeap<(u64, u32)>,
     /// Only books after this position are included.
     after: Option<(u64, u32)>,
+    /// The number of words and the ordinal of the title that equals the query.
+    exact_title: Option<(usize, u64)>,
 }
 
 impl<'a> Tally<'a> {
@@ -89,7 +93,11 @@ impl<'a> Tally<'a> {
         };
         let heap = BinaryHeap::with_capacity(self.limit + 1);
         let (batch, candidates) = (Vec::with_capacity(BATCH), Vec::with_capacity(BATCH));
-        Ok(Part { tally: self, columns, batch, candidates, heap, after })
+        let typed = self.ask.typed.trim().trim_matches('"');
+        let titles = columns.titles.as_ref().filter(|_| self.ask.by_title);
+        let ordinal = titles.map(|titles| titles.dictionary().term_ord(title_key(typed))).transpose()?.flatten();
+        let exact_title = ordinal.map(|ordinal| (words(typed).len().min(15), ordinal));
+        Ok(Part { tally: self, exact_title, columns, batch, candidates, heap, after })
     }
 
     /// Counts a book. Returns whether it passes all filters.
@@ -183,7 +191,19 @@ impl Part<'_, '_> {
             }
             let key = match self.tally.ask.sort {
                 Sort::Title => u64::from(sorted().title),
-                Sort::Relevance if self.tally.ask.query.words.is_empty() => 0,
+                Sort::Relevance if self.tally.ask.query.words.is_empty() => {
+                    u64::from(self.tally.ask.by_title && !book.available())
+                }
+                Sort::Relevance if self.tally.ask.by_title => {
+                    let is_exact = self.exact_title.is_some_and(|(words, ordinal)| {
+                        words == usize::from(book.title_words) && ordinal == u64::from(sorted().title)
+                    });
+                    number(
+                        Sort::Relevance,
+                        score(points_on_pages(points, is_exact, book.available()), book.title_words),
+                        || sorted().numbers(),
+                    )
+                }
                 sort => number(sort, score(points, book.title_words), || sorted().numbers()),
             };
             // Most documents are not among the best, so their ids are not read.

@@ -38,6 +38,8 @@ pub enum ListKey {
         /// Maximum number of books.
         limit: usize,
     },
+    /// The titles with copies that were published last.
+    InStock { limit: usize },
 }
 
 impl ListKey {
@@ -46,7 +48,7 @@ impl ListKey {
         match self {
             Self::Books { topic, .. } => 64 + topic.as_ref().map_or(0, |topic| topic.len()),
             Self::Offers(isbns) => 64 + size_of_val(isbns.as_slice()),
-            Self::Newest { .. } | Self::Related { .. } => 64,
+            Self::Newest { .. } | Self::InStock { .. } | Self::Related { .. } => 64,
         }
     }
 }

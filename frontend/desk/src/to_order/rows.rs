@@ -122,10 +122,14 @@ impl<'a> RowSource<'a> {
         let words = self.texts.desk_supply();
         let now = self.shop.settings.current().now();
         let day = self.texts.near_day(supplier.delivery_day(&now));
-        if supplier.cut_off.is_some() && supplier.takes_orders(&now) {
+        let delivery = if supplier.cut_off.is_some() && supplier.takes_orders(&now) {
             words.order_by(supplier.cut_off_text(), day)
         } else {
             words.order_for(day)
+        };
+        match self.shop.sourcing.list_day(supplier) {
+            Some(day) => format!("{delivery} · {}", words.list_of(self.texts.day(day))),
+            None => delivery,
         }
     }
 

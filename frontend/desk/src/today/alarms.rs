@@ -3,7 +3,9 @@
 use super::work::Work;
 use crate::backup_warnings;
 use crate::orders::{document_warnings, online};
+use domain::calendar::add_days;
 use domain::money::currency_code;
+use domain::supplier::Supplier;
 use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver};
 use shop::payments::Status;
@@ -14,6 +16,9 @@ use text::Texts;
 
 /// The yearly distance sales from which Today warns, in cents of a euro.
 const DISTANCE_WARNING_CENTS: u64 = 800_000;
+
+/// The days after a supplier's last list from which the shop is taken to have stopped importing it.
+const LIST_WARNING_DAYS: i32 = 60;
 
 /// An alarm at the top of the page.
 pub(super) struct Alarm {
@@ -79,6 +84,7 @@ pub(super) async fn alarms(
         alarms.push(Alarm::with_link(warning.text, setting_href(warning.setting), words.check_setting()));
     }
     alarms.extend(order_payment_alarm(shop, texts));
+    alarms.extend(settings.suppliers().iter().filter_map(|supplier| outdated_list_alarm(shop, texts, supplier)));
     alarms.extend(distance_sales_alarm(shop, texts).await);
     if !settings.is_rehearsal() {
         let warnings = backup_warnings::warnings(texts, settings.zone(), &operations.backups.known_overview());
@@ -92,6 +98,16 @@ pub(super) async fn alarms(
         alarms.push(Alarm::with_link(texts.alarms().heartbeat_fails(reason), PAGE.into(), words.check_system()));
     }
     alarms
+}
+
+fn outdated_list_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option<Alarm> {
+    let day = shop
+        .sourcing
+        .list_day(supplier)
+        .filter(|day| shop.settings.current().today() < add_days(*day, LIST_WARNING_DAYS))?;
+    shop.sourcing
+        .is_list_outdated(supplier)
+        .then(|| Alarm::new(texts.desk_supply().list_outdated(&supplier.name, texts.day(day))))
 }
 
 /// Returns the alarm about an order whose payment keeps failing, unless all payments do.

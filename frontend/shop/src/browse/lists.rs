@@ -12,6 +12,7 @@ use std::future::Future;
 use std::sync::{Arc, PoisonError};
 use std::time::Instant;
 use tier_clients::cache::{Book, BookList, ListKey};
+use wire::search::SearchRequest;
 
 /// Books per request to a catalog.
 const BOOKS_PER_REQUEST: usize = 1_000;
@@ -141,6 +142,16 @@ impl Browse {
                 }
                 ListKey::Related { item, limit } => inner.catalogs.related(*item, *limit).await?,
                 ListKey::Offers(isbns) => inner.catalogs.offers(isbns).await?,
+                ListKey::InStock { limit } => {
+                    let request = SearchRequest {
+                        available: Some(true),
+                        sort: Some("newest".into()),
+                        limit: *limit,
+                        by_title: true,
+                        ..SearchRequest::default()
+                    };
+                    inner.catalogs.search(&request).await?.map(|found| found.books).unwrap_or_default()
+                }
                 ListKey::Newest { limit } => inner.catalogs.newest(*limit).await?,
             };
             let books = inner.cache.absorb_all(states, asked_at);

@@ -74,6 +74,13 @@ impl Browse {
             titles = self.leads(&self.newest(REFILL, seen).await?.value, seen).await;
             titles.truncate(limit);
         }
+        // After a wholesaler's list, the last titles that were added are not in the shop.
+        if titles.iter().filter(|title| title.available().is_empty()).count() > limit / 2
+            && let Ok(in_stock) = self.list(ListKey::InStock { limit }, seen).await
+            && !in_stock.value.is_empty()
+        {
+            return Ok(self.with_offers(&in_stock.value, seen).await);
+        }
         Ok(titles)
     }
 

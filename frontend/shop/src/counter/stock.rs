@@ -144,7 +144,7 @@ impl Counter {
         let name = query.shelf.to_lowercase();
         let mut found = Unscanned { books: Vec::new(), next: query.after };
         loop {
-            let mut books = self.catalogs.books(None, false, found.next, BOOKS_PER_REQUEST).await?;
+            let mut books = self.catalogs.stocked(found.next, BOOKS_PER_REQUEST).await?;
             found.next = books.last().map(|book| book.id).filter(|_| books.len() == BOOKS_PER_REQUEST);
             books.retain(|book| !query.scanned.contains(&book.id));
             books.retain(|book| name.is_empty() || book.shelf().to_lowercase() == name);

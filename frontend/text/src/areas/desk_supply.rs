@@ -138,5 +138,10 @@ texts! {
             en "Enter a day such as 2027-03-02, or leave the field empty.",
             de "Geben Sie einen Tag wie 2.3.2027 ein, oder lassen Sie das Feld leer.";
         available: en "Available", de "Lieferbar";
+
+        list_of(day): en "availability as of {day}", de "Lieferbarkeit vom {day}";
+        list_outdated(supplier, day):
+            en "The last list of {supplier} is from {day}. Customers can’t order its titles until a new one is imported.",
+            de "Die letzte Liste von {supplier} ist vom {day}. Die Kundschaft kann ihre Titel erst wieder bestellen, wenn eine neue importiert ist.";
     }
 }

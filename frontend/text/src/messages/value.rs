@@ -42,6 +42,7 @@ wording! {
         Format: de "Eine Ausgabe ist etwa gebunden, Taschenbuch, Pappbuch, E-Book, Hörbuch, Karte oder Noten";
         TaxClass: de "Eine Steuerklasse ist ein Wort aus höchstens 30 Buchstaben, etwa books, standard oder e-books";
         Language: en "write a known code or name, such as en or English", de "Diese Sprache ist nicht bekannt; möglich ist etwa de oder Deutsch";
+        Availability: de "Die Lieferbarkeit ist ja, nein, vergriffen oder ein Code der ONIX-Liste 65";
         Topic: de "Jedes Thema eines Pfads hat einen Namen: Belletristik / Krimi";
         Currency: de "Eine Währung hat drei Großbuchstaben, etwa EUR";
         Country: de "Ein Land hat zwei Buchstaben, etwa DE oder AT";

@@ -3,7 +3,6 @@
 use domain::account::{Credentials, Email, NewPassword, Password, Visitor};
 use domain::customer::{Country, Payment};
 use domain::order::OrderState;
-use domain::sale::Line;
 use domain::{
     Format, Fulfilment, IdempotencyKey, Isbn, ItemId, Money, OrderId, OrderNumber, Problem, Published, Quantity,
     Shortfall,
