@@ -127,6 +127,14 @@ impl Service {
     pub async fn shows(&self, path: &str, words: &str) -> Answer {
         self.desk.wait_for_page(path, words).await
     }
+
+    /// Closes the shop, and opens it with its clock so many days ahead of the real one.
+    pub async fn reopens_after(&mut self, clock: &crate::ShiftedClock, days: i64) {
+        self.shop.closes().await;
+        clock.set(days * 24 * 3600);
+        self.shop.opens().await;
+        self.desk = at_desk(&self.shop, "Ann").await;
+    }
 }
 
 /// Repeats a request while the shop answers 503, and expects this status then.

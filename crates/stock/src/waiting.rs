@@ -82,11 +82,14 @@ impl Shelf {
                 Ok(Vec::from_iter(fill(item, total, own.try_into().unwrap_or(u32::MAX), None)))
             }
             WaitingAction::Receive { item, copies, delivery } => {
+                // The entries of the first booking may be lost, and an adoption has then added its copies.
+                let mut shown = request.steps.iter().filter_map(FulfilmentStep::fill);
+                let is_adopted = !is_waiting && shown.any(|fill| fill.item == item && fill.delivery == Some(delivery));
                 match self.adjust(item, copies.into(), &delivery_reference(request).unwrap_or_default()) {
-                    Ok(Adjusted::Now(mint)) => {
+                    Ok(Adjusted::Now(mint)) if !is_adopted => {
                         Ok(mint.into_iter().chain(fill(item, u32::MAX, copies, Some(delivery))).collect())
                     }
-                    Ok(Adjusted::Before) => Ok(Vec::new()),
+                    Ok(_) => Ok(Vec::new()),
                     Err(AdjustError::OtherUse) => Err(AdvanceError::OtherDelivery),
                     Err(AdjustError::NoSuchItem { .. } | AdjustError::Short { .. }) => Err(AdvanceError::Unknown),
                 }

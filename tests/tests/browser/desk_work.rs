@@ -8,5 +8,6 @@ mod counter;
 mod lists;
 mod order;
 mod settings;
+mod special_orders;
 mod today;
 mod used_books;

@@ -19,6 +19,7 @@ mod online_payment;
 mod order;
 mod outbox;
 mod page_text;
+mod preorders;
 mod reports;
 mod settings;
 mod special_orders;

@@ -18,6 +18,7 @@ mod released;
 mod retire;
 mod secrets;
 mod shop_backups;
+mod special_orders;
 
 use cluster::Tier;
 use serde_json::Value;

@@ -19,6 +19,7 @@ mod outbox;
 mod reads;
 mod sale;
 mod shared;
+mod special_orders;
 mod storage;
 
 use crate::error::BenchError;
@@ -68,6 +69,8 @@ pub(crate) enum Name {
     Million,
     /// Import and searches of a million titles, compared with the baseline, and the check of a long price list
     Imports,
+    /// A wholesaler's million titles beside 5,000 on the shelf, and "To order" with ten times the waiting lines
+    SpecialOrders,
     /// Today, lists and searches at the desk after 200,000 orders, compared with a new shop. Needs libfaketime
     Desk,
     /// Time and memory of backup and restore of the same two shops
@@ -135,6 +138,7 @@ pub(crate) async fn measure(
         #[cfg(target_os = "linux")]
         Name::Machines => machines::measure(setting).await,
         Name::Imports => imports::measure(setting).await,
+        Name::SpecialOrders => special_orders::measure(setting).await,
         Name::Million => million::measure(setting).await,
         Name::Desk => desk::measure(setting, shop_pair.get(setting).await?).await,
         Name::Backup => backup::measure(setting, shop_pair.get(setting).await?).await,

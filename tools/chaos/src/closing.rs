@@ -160,7 +160,7 @@ impl Shop {
         request.header("Bookend-Cluster", self.secrets.cluster.to_string())
     }
 
-    async fn books(&self, replica: Replica) -> Result<Vec<ItemState>, ChaosError> {
+    pub(crate) async fn books(&self, replica: Replica) -> Result<Vec<ItemState>, ChaosError> {
         let mut books: Vec<ItemState> = Vec::new();
         loop {
             let after = books.last().map(|book| format!("&after={}", book.id)).unwrap_or_default();

@@ -16,6 +16,7 @@ mod sessions;
 mod stock;
 #[cfg(test)]
 mod testing;
+pub(crate) mod waiting;
 
 use crate::clerk;
 use crate::closing::FinalState;
@@ -24,6 +25,7 @@ use crate::inject::InjectedFault;
 use crate::ledger::{Answer, Ask, Entry};
 use crate::lists::ListEntry;
 use crate::operator::Retirement;
+use crate::wares::AWAITED;
 use journal::ActorId;
 use load_client::outcome::Check;
 use serde::{Deserialize, Serialize};
@@ -106,6 +108,7 @@ pub fn judge(case: &Case) -> Verdict {
     lists::judge(case, &mut verdict);
     service::judge(case, &mut verdict);
     payments::judge(case, &mut verdict);
+    waiting::judge(case, &mut verdict);
     verdict
 }
 
@@ -198,9 +201,9 @@ impl Case {
         clerk::order_of(self.namespace, key)
     }
 
-    /// Returns the title and units of each order that any order replica lists.
+    /// Returns the title and units of each order that any order replica lists, except those that [`waiting`] checks.
     fn listed(&self) -> BTreeMap<Uuid, (u32, u64)> {
         let rows = self.closing.orders.iter().flat_map(|view| &view.rows);
-        rows.map(|row| (row.uuid, (row.item, row.quantity))).collect()
+        rows.filter(|row| !AWAITED.contains(&row.item)).map(|row| (row.uuid, (row.item, row.quantity))).collect()
     }
 }

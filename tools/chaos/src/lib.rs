@@ -28,6 +28,7 @@ mod run_context;
 pub mod schedule;
 mod service;
 mod shop;
+mod waiting;
 mod wares;
 mod watch;
 

@@ -18,6 +18,7 @@ use crate::payments::{PaymentTally, PaymentView};
 use crate::run_context::RunContext;
 use crate::service::Service;
 use crate::shop::Shop;
+use crate::waiting::Waiters;
 use crate::watch::{Looks, Progress, detect_stalls, says, tells, watches};
 use crate::{schedule, wares};
 use futures::stream::StreamExt as _;
@@ -118,6 +119,7 @@ struct Recording {
     run_context: RunContext,
     service: Arc<Service>,
     payers: Arc<Payers>,
+    waiters: Arc<Waiters>,
     entries: Vec<Entry>,
     lists: Vec<ListEntry>,
     deeds: Vec<InjectedFault>,
@@ -150,6 +152,9 @@ async fn acts(
     people.spawn(shops(run_context.clone(), CLERK, plan.seed, Some(service.clerk(shop))));
     people.spawn(service.clone().serve(run_context.clone(), plan.seed));
     people.spawn(payers.clone().run(plan.seed));
+    let waiters = Waiters::new(run_context.clone(), service.clone());
+    people.spawn(waiters.clone().order(plan.seed));
+    people.spawn(waiters.clone().receive(plan.seed));
     people.spawn(restocks(run_context.clone(), empty, plan.seed));
     for writer in writer::all(&run_context, plan.seed) {
         people.spawn(writer);
@@ -188,20 +193,21 @@ async fn acts(
     };
     let mut deeds = deeds.into_inner().unwrap_or_else(PoisonError::into_inner);
     deeds.sort_by_key(|deed: &InjectedFault| deed.spell.from_ms);
-    let (entries, lists, mended_ms) = (run_context.ledger.close(), run_context.lists.close(), run_context.now_ms());
+    let (entries, lists, repaired_ms) = (run_context.ledger.close(), run_context.lists.close(), run_context.now_ms());
     let looks = looks.into_inner().unwrap_or_else(PoisonError::into_inner);
     let stalled = stalled.into_inner().unwrap_or_else(PoisonError::into_inner);
     Ok(Recording {
         run_context,
         service,
         payers,
+        waiters,
         entries,
         lists,
         deeds,
         looks,
         stalled,
         lasted_ms,
-        repaired_ms: mended_ms,
+        repaired_ms,
     })
 }
 
@@ -217,22 +223,23 @@ async fn evaluate(
         run_context,
         service,
         payers,
+        waiters,
         entries,
         lists,
         deeds,
         looks,
         stalled,
         lasted_ms,
-        repaired_ms: mended_ms,
+        repaired_ms,
     } = recording;
-    let agreement = shop.agreement(mended_ms, || run_context.now_ms()).await;
+    let agreement = shop.agreement(repaired_ms, || run_context.now_ms()).await;
     retirer.retires(&run_context, RETIREMENT_TIMEOUT).await;
     // The orders of a lost actor can lapse only after its retirement.
-    let before_deadline = payers.settle(shop).await;
+    let (before_deadline, waiting) = tokio::join!(payers.settle(shop), waiters.settle(shop));
     // All replicas must know the last retirement and the last lapse before their data is read.
-    shop.agreement(mended_ms, || run_context.now_ms()).await;
+    shop.agreement(repaired_ms, || run_context.now_ms()).await;
     let retirements = retirer.record();
-    let service = service.view(shop).await;
+    let service = async { service.view(shop, waiting?).await }.await;
     let payments = payers.view(shop, before_deadline).await;
     let of_payments = report_payments(plan, &payments);
     let closing = match service {

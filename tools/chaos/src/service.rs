@@ -59,6 +59,7 @@ pub struct ServiceView {
     pub orders: Vec<Served>,
     /// The files in which a customer's name or address can be read.
     pub revealing_files: Vec<String>,
+    pub waiting: crate::waiting::WaitingView,
 }
 
 /// A session at the desk, the shop's mail server, and the orders so far.
@@ -90,6 +91,7 @@ impl Service {
             ("email", "shop@example.org"),
             ("url", &url),
             ("smtp", &service.smtp.address()),
+            ("suppliers", &format!("{}; ; ; 2", wares::SUPPLIER)),
             ("stripe_key", stripe_double::KEY),
         ];
         let began = Instant::now();
@@ -157,7 +159,11 @@ impl Service {
     }
 
     /// Waits until the tasks of the orders are done, and reads the result.
-    pub(crate) async fn view(&self, shop: &Shop) -> Result<ServiceView, ChaosError> {
+    pub(crate) async fn view(
+        &self,
+        shop: &Shop,
+        waiting: crate::waiting::WaitingView,
+    ) -> Result<ServiceView, ChaosError> {
         let (mut orders, deadline) = (self.orders.lock().await.clone(), Instant::now() + TIMEOUT);
         for served in &mut orders {
             for order in settled(shop, served.id, deadline).await?.iter().zip(Replica::ORDERS) {
@@ -169,7 +175,7 @@ impl Service {
         for served in &mut orders {
             served.mails = mails.remove(&served.email).unwrap_or_default();
         }
-        Ok(ServiceView { orders, revealing_files: revealing_files(shop.directory()) })
+        Ok(ServiceView { orders, waiting, revealing_files: revealing_files(shop.directory()) })
     }
 }
 

@@ -23,6 +23,11 @@ const SCARCE_UNITS: u64 = 25;
 pub(crate) const OF_COPIES: u32 = 5;
 /// Titles that only customers who pay online buy. They never sell out.
 pub(crate) const PAID_ONLINE: RangeInclusive<u32> = 11..=18;
+/// Titles without copies, for which customers wait.
+pub(crate) const AWAITED: RangeInclusive<u32> = 21..=25;
+/// The one of them whose first day of sale comes in no run.
+pub(crate) const PREORDERED: u32 = 25;
+pub(crate) const SUPPLIER: &str = "Wholesale";
 /// The price of every title that customers buy.
 pub(crate) const PRICE_CENTS: u64 = 1_250;
 /// Titles with a few units at a time.
@@ -34,7 +39,7 @@ pub(crate) fn stock(customers: u32) -> BTreeMap<u32, u64> {
     let hot = SCARCE.map(|item| (item, SCARCE_UNITS));
     let tail = TAIL.map(|item| (item, TAIL_UNITS));
     let own = (0..customers).flat_map(own).chain(PAID_ONLINE).map(|item| (item, OWN_UNITS));
-    hot.chain(tail).chain(own).chain([(OF_COPIES, OWN_UNITS)]).collect()
+    hot.chain(tail).chain(AWAITED.map(|item| (item, 0))).chain(own).chain([(OF_COPIES, OWN_UNITS)]).collect()
 }
 
 /// Returns the titles that only this customer buys.

@@ -10,7 +10,7 @@ use tests::{Browser, Cluster, Driver, Engine, Key};
 const ISBN: &str = "9780306406157";
 const STOCK: &str = "id,isbn,title,topic,price,units\n1,9780306406157,Emma,novels,24,1\n";
 
-async fn scans(browser: &Browser<'_>, url: &str, codes: &[&str]) {
+pub(super) async fn scans(browser: &Browser<'_>, url: &str, codes: &[&str]) {
     browser.opens(url).await;
     browser.wait_for_script().await;
     browser.wait_for_focus("#code").await;

@@ -3,7 +3,7 @@
 //! There are two references for searches: the engine with its own queries, and the index alone. Both use a copy of a
 //! catalog's files and get the same queries in this process, from as many clients, with one search per core at a time.
 
-mod questions;
+pub(super) mod questions;
 
 use super::Setting;
 use crate::error::{BenchError, While};
@@ -165,7 +165,12 @@ where
 }
 
 /// Runs clients that each send one query after the other. Returns the latency of each in milliseconds.
-async fn clients<F, A>(questions: &Arc<Questions>, seed: u64, span: Duration, ask: F) -> Result<Vec<f64>, BenchError>
+pub(super) async fn clients<F, A>(
+    questions: &Arc<Questions>,
+    seed: u64,
+    span: Duration,
+    ask: F,
+) -> Result<Vec<f64>, BenchError>
 where
     F: Fn(String) -> A + Clone + Send + 'static,
     A: Future<Output = Result<(), BenchError>> + Send,
@@ -252,12 +257,17 @@ pub(super) async fn import_titles(setting: &Setting, shop: &Shop, file: &Path) -
     let began = Instant::now();
     shop.catalog(&["import".as_ref(), file.as_os_str()]).await?;
     let imported = float(setting.sizes.titles) / began.elapsed().as_secs_f64();
+    wait_until_indexed(shop, &all_titles(setting)).await?;
+    Ok(imported)
+}
+
+pub(super) async fn wait_until_indexed(shop: &Shop, all: &str) -> Result<(), BenchError> {
     eprintln!("  waiting for the search index");
-    wait_for_index(shop, &all_titles(setting)).await?;
+    wait_for_index(shop, all).await?;
     for replica in [REPLICA, OTHER] {
         wait_for_merge(&shop.data().join(replica).join("search")).await?;
     }
-    Ok(imported)
+    Ok(())
 }
 
 /// What a catalog reports when its index is complete.

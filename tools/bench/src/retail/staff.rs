@@ -19,7 +19,7 @@ pub(crate) struct Session {
 
 impl Session {
     /// Signs in with the shop's token.
-    pub(super) async fn open(http: &reqwest::Client, shop: &Shop) -> Result<Self, BenchError> {
+    pub(crate) async fn open(http: &reqwest::Client, shop: &Shop) -> Result<Self, BenchError> {
         let origin = shop.origin();
         let secrets = Secrets::open(&shop.data()).during("reading the token of the shop")?;
         let form = [("name", "Bench"), ("token", secrets.token.expose())];
@@ -44,7 +44,7 @@ impl Session {
     }
 
     /// Sends a form. Fails unless the desk accepts it.
-    pub(super) async fn submit(&self, path: &str, fields: &[(&str, &str)]) -> Result<(), BenchError> {
+    pub(crate) async fn submit(&self, path: &str, fields: &[(&str, &str)]) -> Result<(), BenchError> {
         let form = [fields, &[("token", &self.form_token)]].concat();
         let request = self.http.post(format!("{}{path}", self.origin)).header(COOKIE, &self.cookies);
         match request.form(&form).send().await.during(path)?.status() {

@@ -32,7 +32,7 @@ struct Page {
 
 impl Shop {
     /// Returns all orders that this replica lists.
-    pub(super) async fn orders(&self, replica: Replica) -> Result<BTreeSet<OrderRow>, ChaosError> {
+    pub(crate) async fn orders(&self, replica: Replica) -> Result<BTreeSet<OrderRow>, ChaosError> {
         let (mut rows, mut after) = (BTreeSet::new(), Some(0));
         while let Some(number) = after {
             let page = self.page(replica, number).await?;

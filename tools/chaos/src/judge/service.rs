@@ -17,7 +17,7 @@ const PERSONAL: &str = "every order replica has a customer's data until they are
 pub(super) const MAX_ALONE_MS: u64 = 30_000;
 
 pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
-    let ServiceView { orders, revealing_files } = &case.closing.service;
+    let ServiceView { orders, revealing_files, .. } = &case.closing.service;
     let losses = Spans::new(
         case.losses(|replica| Replica::ORDERS.contains(&replica))
             .map(|(_, spell)| (spell.from_ms, spell.to_ms))

@@ -2,6 +2,7 @@
 
 use crate::fault::{Caller, Link, Replica};
 use crate::wares::PRICE_CENTS;
+use crate::wares::{PREORDERED, SUPPLIER};
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -29,10 +30,11 @@ pub(super) fn seen_by(me: Replica, mine: u16, links: &BTreeMap<Link, u16>) -> St
 /// Returns the opening stock as a CSV file for `catalog init`.
 pub(crate) fn books(stock: &BTreeMap<u32, u64>) -> String {
     let price = format!("{}.{:02}", PRICE_CENTS / 100, PRICE_CENTS % 100);
-    let rows = stock
-        .iter()
-        .map(|(id, units)| format!("{id},Title {id},Author {id},1900,en,topic {},{price},{units}\n", id % 10));
-    format!("id,title,authors,year,language,topic,price,units\n{}", rows.collect::<String>())
+    let rows = stock.iter().map(|(id, units)| {
+        let on_sale = if *id == PREORDERED { "2099-01-01" } else { "" };
+        format!("{id},Title {id},Author {id},1900,en,topic {},{price},{units},T-{id},{SUPPLIER},{on_sale}\n", id % 10)
+    });
+    format!("id,title,authors,year,language,topic,price,units,sku,supply,on_sale\n{}", rows.collect::<String>())
 }
 
 /// Copies the database in the directory `from` to `to`, and removes the files that were there.

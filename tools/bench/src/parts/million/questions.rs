@@ -10,20 +10,20 @@ use std::sync::Arc;
 const BOOKS: u64 = 20_000;
 
 /// The words of these books.
-pub(super) struct Questions {
+pub(crate) struct Questions {
     /// The words of the title and of the authors.
     books: Vec<(Vec<String>, Vec<String>)>,
 }
 
 /// The queries of one client, which depend only on its seed.
-pub(super) struct Typed {
+pub(crate) struct Typed {
     questions: Arc<Questions>,
     random: SmallRng,
 }
 
 impl Questions {
     /// Reads books from a file that has `titles` of them.
-    pub(super) fn from_file(file: &Path, titles: u64) -> Result<Self, BenchError> {
+    pub(crate) fn from_file(file: &Path, titles: u64) -> Result<Self, BenchError> {
         let doing = "reading the titles";
         let mut reader = csv::Reader::from_path(file).during(doing)?;
         let names = reader.headers().during(doing)?.clone();
@@ -43,13 +43,13 @@ impl Questions {
     }
 
     /// Returns the queries of the client with this seed.
-    pub(super) fn typed(questions: &Arc<Self>, seed: u64) -> Typed {
+    pub(crate) fn typed(questions: &Arc<Self>, seed: u64) -> Typed {
         Typed { questions: Arc::clone(questions), random: SmallRng::seed_from_u64(seed) }
     }
 }
 
 impl Typed {
-    pub(super) fn next(&mut self) -> String {
+    pub(crate) fn next(&mut self) -> String {
         let (title, authors) = &self.questions.books[self.random.random_range(0..self.questions.books.len())];
         let words = self.random.random_range(1..4);
         match self.random.random_range(0..10) {

@@ -1,0 +1,149 @@
+//! Waiting orders through a lost disk, a restore and a killed frontend, and a wholesaler's list through a week.
+
+use crate::shop_backups::{back_up, restore};
+use crate::{done, output_text};
+use tests::counter::{Clerk, list_of, wait_for_stock};
+use tests::desk::at_desk;
+use tests::service::Service;
+use tests::special_orders::{BADGER, ORDERABLE_STOCK, SUPPLIERS, import, orders_for, receives, waits_for};
+use tests::{Cluster, ShiftedClock, assert_has, hidden};
+
+const ARRIVED: &str = "All books of your order have reached us";
+
+/// Elif has her copy, Tom has one of two, and Noor has none.
+async fn form_queue(service: &Service) -> [String; 3] {
+    let orders = [
+        orders_for(service, "elif", &[BADGER], &[]).await,
+        orders_for(service, "tom", &[BADGER; 2], &[]).await,
+        orders_for(service, "noor", &[BADGER], &[]).await,
+    ];
+    receives(service, &[BADGER; 2]).await;
+    service.mail("elif@example.org", ARRIVED).await;
+    orders
+}
+
+async fn assert_queue(service: &Service, first: &str, names: &[&str]) {
+    service.submits(first, &[("to", "packed")]).await;
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    for name in names {
+        clerk.books(&list_of(clerk.scans(&[BADGER]).await.has_text(&[&format!("{name}: put it aside")]))).await;
+    }
+    for name in names {
+        service.mail(&format!("{name}@example.org"), ARRIVED).await;
+    }
+    wait_for_stock(&service.shop, &[5, 0, 0, 0]).await;
+}
+
+#[tokio::test]
+async fn a_retirement_keeps_releases_and_the_queue() {
+    let service = Service::start_with_stock(Cluster::builder().catalogs(2).in_files(), ORDERABLE_STOCK).await;
+    let shop = &service.shop;
+    wait_for_stock(shop, &[5, 0, 0, 0]).await;
+    shop.kill("catalogB").await;
+    let [elif, tom, _] = form_queue(&service).await;
+    shop.kill("catalogA").await;
+    shop.wipe("catalogA");
+    shop.restart("catalogB").await;
+    assert_has(&done(shop, "catalog", &["retire", "catalogA"]).await, &["Count these books: 4."]);
+    shop.restart("catalogA").await;
+    // Tom's copy was no promise, and is lost with its box.
+    tests::wait_until(tests::service::TASK_TIMEOUT, "the line waits again", async || {
+        let page = service.desk.opens(&tom).await;
+        if page.status == 200 && !page.text.contains("1 of 2 are here") { Ok(()) } else { Err(page.to_string()) }
+    })
+    .await;
+    assert_queue(&service, &elif, &["tom", "tom", "noor"]).await;
+}
+
+#[tokio::test]
+async fn a_restore_keeps_the_queue_and_what_is_on_order() {
+    let mut service = Service::start_with_settings(Cluster::builder().in_files(), ORDERABLE_STOCK, &[SUPPLIERS]).await;
+    let [elif, ..] = form_queue(&service).await;
+    let key = hidden(&service.desk.opens("/desk/to-order").await.text, "key").expect("a key");
+    service
+        .submits(
+            "/desk/to-order",
+            &[("key", &key), ("supplier", "Example Wholesale"), ("pick", "4"), ("copies-4", "2"), ("do", "mark")],
+        )
+        .await;
+    let shop = &service.shop;
+    let file = back_up(shop).await;
+    shop.closes().await;
+    restore(shop, &[&file]).await;
+    shop.opens().await;
+    service.desk = at_desk(shop, "Ann").await;
+    service.desk.wait_for_text("/desk/to-order", &["To order 0 On order 1"]).await;
+    assert_queue(&service, &elif, &["tom", "noor"]).await;
+}
+
+#[tokio::test]
+async fn the_queue_is_served_with_postgres() {
+    let service = Service::start_with_stock(Cluster::pairs().in_postgres(), ORDERABLE_STOCK).await;
+    let [elif, ..] = form_queue(&service).await;
+    service.desk.wait_for_text("/desk/to-order", &["To order 1 On order 0"]).await;
+    assert_queue(&service, &elif, &["tom", "noor"]).await;
+}
+
+#[tokio::test]
+async fn a_box_whose_frontend_is_killed_is_booked_once() {
+    let service = Service::start_with_stock(Cluster::builder().in_files(), ORDERABLE_STOCK).await;
+    let shop = &service.shop;
+    orders_for(&service, "elif", &[BADGER; 2], &[]).await;
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    let list = list_of(&clerk.scans(&[BADGER; 5]).await);
+    let cookie = format!("bookend-desk={}", clerk.browser.cookie("bookend-desk").expect("a session"));
+    // The copies for the shelf are booked, and those of the order keep the request open.
+    shop.pause("orderA");
+    let kill = async {
+        wait_for_stock(shop, &[5, 0, 0, 3]).await;
+        shop.kill("frontend").await;
+    };
+    let (_, ()) = futures::join!(clerk.request(&list, &[("do", "book")]).header("Cookie", cookie).send(), kill);
+    shop.resume("orderA");
+    shop.restart("frontend").await;
+    Clerk::at_desk(shop, "receive").await.books(&list).await;
+    service.mail("elif@example.org", ARRIVED).await;
+    wait_for_stock(shop, &[5, 0, 0, 3]).await;
+}
+
+#[tokio::test]
+async fn a_wholesaler_s_list_is_in_no_journal_and_counts_for_a_week() {
+    const FLAGS: &[&str] = &["--supplier", "example wholesale"];
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let mut service =
+        Service::start_with_settings(Cluster::builder().clock(&clock), ORDERABLE_STOCK, &[SUPPLIERS]).await;
+    let visitor = service.shop.customer();
+    let list = |status| {
+        format!(
+            "EAN;Artikelnummer;Titel;Preis;Bestand;Lieferbarkeit\n9783161484100;7;Lighthouse Days;9,90;500;{status}\n9780140449136;8;Lighthouse;8,00;0;\n4006381333931;9;A pen;2,00;9;ja\n"
+        )
+    };
+    assert_has(
+        &output_text(&import(&service, &list("ja"), &["--supplier", "Exmaple"]).await),
+        &["no supplier", "Sample Press"],
+    );
+    assert_has(
+        &output_text(&import(&service, &list("vergriffen"), FLAGS).await),
+        &["1 as missing for now, and 1 as discontinued"],
+    );
+    visitor.wait_for_text("/books/5", &["Can’t be had any more"]).await;
+    visitor.wait_for_text("/books/6", &["No date yet"]).await;
+    wait_for_stock(&service.shop, &[5, 0, 0, 0, 0, 0]).await;
+    let found = visitor.wait_for_text("/find?q=lighthouse", &["Lighthouse Days"]).await.text;
+    assert!(
+        [6, 1, 5].map(|id| found.find(&format!("href=\"/books/{id}")).expect("a hit")).is_sorted(),
+        "the exact title, and then the shelf"
+    );
+
+    let heads = async || service.shop.get("catalogA", "/readyz").await.json()["detail"]["heads"].clone();
+    let before = heads().await;
+    import(&service, &list("lieferbar"), FLAGS).await;
+    visitor.wait_for_text("/books/5", &["Expected by"]).await;
+    assert_eq!(heads().await, before);
+    waits_for(&service, "elif", 5, "on-receipt", 201).await;
+
+    service.reopens_after(&clock, 8).await;
+    service.desk.wait_for_text("/desk/today", &["The last list of Example Wholesale"]).await;
+    visitor.wait_for_text("/books/5", &["Sold out"]).await;
+    service.desk.wait_for_text("/desk/to-order?tab=overdue", &["Overdue 1", "Lighthouse Days", "Other supplier"]).await;
+}
