@@ -166,9 +166,8 @@ impl Books {
 
     /// Checks that the price fits the currency and that the book is not in an earlier row, and adds its position.
     fn checked(&mut self, book: FiledBook, at: Position, lost: Vec<Wrong>) -> Option<Result<FiledBook, BadRow>> {
-        // Wholesalers also list toys and calendars.
-        if self.is_supplier_list && book.fields.isbn.is_none() {
-            let row = self.bad_field("isbn", at, ValueError::Empty.into());
+        if self.is_supplier_list && (book.fields.isbn.is_none() || book.fields.is_used()) {
+            let row = BadRow::at(at, RowRemark::NoNewBook.into());
             self.left_out.add(|| row);
             return None;
         }

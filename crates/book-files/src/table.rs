@@ -171,7 +171,7 @@ impl Table {
         })?;
         let dropped = DroppedColumns::new(&columns, &names, reading);
         let taxes = TaxColumns::new(&columns, &names, reading);
-        let layout = Layout { columns, date_order };
+        let layout = Layout { columns, date_order, is_supplier_list: reading.is_supplier_list };
         Ok(Self {
             rows,
             layout,

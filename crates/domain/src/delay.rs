@@ -17,6 +17,9 @@ pub struct Reduction {
     pub copies: Quantity,
     /// The copies that stay in the order.
     pub remaining: u32,
+    /// Whether those that the order holds are damaged or not there, and so return to no stock.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_written_off: bool,
 }
 
 /// The order from which another one was split off.
@@ -26,6 +29,9 @@ pub struct SplitOrigin {
     /// Its place in the queues, which both share, in Unix milliseconds.
     #[serde(deserialize_with = "range::moment")]
     pub queued_ms: u64,
+    /// Whether copies of the first order were written off.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_replacement: bool,
 }
 
 impl Order {

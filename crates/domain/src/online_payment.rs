@@ -225,10 +225,12 @@ impl Order {
                 _ => false,
             })
         };
-        self.payment_events().find_map(|event| match event {
+        let pages = self.payment_events().filter_map(|event| match event {
             PaymentEvent::Opened(page) if !has_result(page) => Some(page),
             _ => None,
-        })
+        });
+        // The end of an earlier round may be lost with a disk.
+        pages.min_by_key(|page| page.round_ms)
     }
 
     /// Whether its payment page was one of the provider's test mode.

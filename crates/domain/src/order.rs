@@ -1,7 +1,7 @@
 //! Orders: requests of frontends to order replicas, and their answers.
 
 use crate::customer::{Handover, SoldBook, Terms};
-use crate::event::Event;
+use crate::event::{Event, EventKind};
 use crate::fulfilment::{Fulfilment, FulfilmentStep, reached};
 use crate::sale::{Refused, SaleRef, SoldLine};
 use crate::tax::Taxes;
@@ -81,6 +81,11 @@ impl Order {
     /// Whether the books go to an address.
     pub fn is_delivery(&self) -> bool {
         self.terms.as_ref().is_some_and(|terms| terms.handover == Handover::Delivery)
+    }
+
+    /// Whether an order is still to be delivered, and its address is erased.
+    pub fn is_undeliverable(&self) -> bool {
+        self.is_delivery() && !self.fulfilment().next().is_empty() && self.has_event(&EventKind::Erased)
     }
 }
 

@@ -26,18 +26,26 @@ pub struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    /// What staff have entered for a book; `None` unless it names one of these suppliers, or [`NO_SUPPLIER`].
-    pub fn from_book(book: &ItemState, suppliers: &'a [Supplier], today: Date) -> Option<Self> {
-        let name = Some(&book.supply.value).filter(|name| !name.is_empty())?;
+    /// The supplier that staff have entered, or else the first of those whose lists have the best answer.
+    pub fn new(
+        book: &ItemState,
+        suppliers: &'a [Supplier],
+        listed: impl Fn(&Supplier) -> Option<Availability>,
+        today: Date,
+    ) -> Option<Self> {
+        let name = &book.supply.value;
         if name.eq_ignore_ascii_case(NO_SUPPLIER) {
             return Some(Self { supplier: None, availability: Availability::Discontinued });
         }
-        let supplier = suppliers.iter().find(|supplier| supplier.is_named(name))?;
-        let day = book.expected.value.or_else(|| book.future_publication(today));
-        Some(Self {
-            supplier: Some(supplier),
-            availability: day.map_or(Availability::Available, Availability::Expected),
-        })
+        let (supplier, availability) = match suppliers.iter().find(|supplier| supplier.is_named(name)) {
+            Some(supplier) => (supplier, listed(supplier).unwrap_or_else(|| book.assumed_availability(today))),
+            None => suppliers
+                .iter()
+                .filter_map(|supplier| Some((supplier, listed(supplier)?)))
+                .min_by_key(|(_, answer)| *answer)?,
+        };
+        let entered_day = book.expected.value.filter(|day| today <= day.last_of_month());
+        Some(Self { supplier: Some(supplier), availability: entered_day.map_or(availability, Availability::Expected) })
     }
 }
 
@@ -45,6 +53,11 @@ impl<'a> Source<'a> {
 pub const LIST_DAYS: i32 = 7;
 
 impl ItemState {
+    /// A supplier is taken to have a book that is in no list, once it is published.
+    pub fn assumed_availability(&self, today: Date) -> Availability {
+        self.future_publication(today).map_or(Availability::Available, Availability::Expected)
+    }
+
     pub fn future_publication(&self, today: Date) -> Option<Date> {
         self.published.value.and_then(Published::first_day).filter(|day| today < *day)
     }
@@ -66,6 +79,9 @@ impl Supply {
         let delivery_day = source.and_then(|source| source.supplier).map(|supplier| supplier.delivery_day(now));
         Self::Orderable(match (source.map(|source| source.availability), book.embargo(now.date())) {
             (Some(Availability::Discontinued), _) => return Self::Unobtainable,
+            (Some(Availability::Expected(later)), Some(day)) if day.last_of_month() < later => {
+                Expectation::Month(later)
+            }
             (_, Some(day)) => Expectation::OnSale(day),
             (None, None) => return Self::Unknown,
             (Some(Availability::Available), None) => delivery_day.map_or(Expectation::NoDate, Expectation::By),

@@ -81,8 +81,10 @@ pub enum WaitingStep {
 pub enum WaitingAction {
     /// Take free copies until the line has `total`, as far as there are any.
     Fill { item: ItemId, total: u32 },
-    /// Add delivered copies to the stock, and put aside those that the line lacks.
+    /// Add delivered copies to the stock, once for each `delivery`, and put aside those that the line lacks.
     Receive { item: ItemId, copies: u32, delivery: Uuid },
+    /// Cancel all but the `remaining` copies of a line, also after the release, and take them out of the stock.
+    WriteOff { item: ItemId, remaining: u32 },
     /// Release the order, if it is complete and its books may be sold on this day.
     Release {
         day: Date,
@@ -202,7 +204,7 @@ impl Order {
     pub fn missing_units(&self, item: ItemId) -> u32 {
         let remainders = self.reductions().filter(|line| line.item == item).map(|line| line.remaining);
         let wanted = remainders.fold(self.wanted_units(item), u32::min);
-        if self.is_waiting() { wanted.saturating_sub(self.held_units(item)) } else { 0 }
+        if self.is_waiting() && !self.is_undeliverable() { wanted.saturating_sub(self.held_units(item)) } else { 0 }
     }
 
     /// When a book is expected; `None` unless it is an open awaited line of a waiting order.

@@ -3,6 +3,7 @@
 use crate::online_payment;
 use crate::tasks::DAY_MS;
 use domain::Fulfilment;
+use domain::event::{Mail, MailOutcome};
 use domain::order::Order;
 
 /// Delay of a lapse. The catalog stamps the cancellation by its own clock, and [`has_lapsed`] needs that after the deadline.
@@ -26,12 +27,14 @@ pub fn is_awaited(order: &Order) -> bool {
 /// The time from which the order is to be cancelled, in Unix milliseconds.
 ///
 /// An order with a part payment has none. The rest may be a bank's fee, and a cancellation needs a refund, so staff decide.
+/// They also do if no mail has told the customer that the awaited books are here.
 pub fn lapse_ms(order: &Order) -> Option<u64> {
     if order.is_paid_online() {
         return online_payment::is_overdue(order).then_some(0);
     }
     let deadline_ms = deadline_ms(order)?;
-    if !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
+    let is_untold = order.release().is_some() && order.mail_outcome(Mail::Arrived) != Some(MailOutcome::Accepted);
+    if is_untold || !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
         return None;
     }
     Some(correction_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))

@@ -11,6 +11,7 @@ use domain::order::{Order, Purchase};
 use domain::sale::{Line, QuoteLine, SoldLine};
 use domain::waiting::{AwaitedLine, Expectation};
 use domain::{Fulfilment, ItemId, Money};
+use std::collections::BTreeMap;
 
 /// Days after which staff should ask about a book without a date.
 const UNDATED_DAYS: i32 = 30;
@@ -25,20 +26,23 @@ pub fn last_day(order: &Order, item: ItemId, zone: &Zone) -> Option<Date> {
     })
 }
 
-/// Whether the customer has to learn that a book goes on sale on this day. A later date by staff stays.
-pub fn needs_sale_day(order: &Order, item: ItemId, day: Date) -> bool {
-    order.expectation(item).is_some_and(|expectation| match expectation {
-        Expectation::OnSale(other) => other != day,
-        Expectation::By(_) | Expectation::Month(_) | Expectation::NoDate => {
-            expectation.last_day().is_some_and(|last| last < day)
+/// The date that the customer has to learn, given a book's `embargo`. A later date by staff stays.
+pub fn changed_sale_day(order: &Order, item: ItemId, embargo: Option<Date>, today: Date) -> Option<Expectation> {
+    match (order.expectation(item)?, embargo) {
+        (Expectation::OnSale(told), Some(day)) => (told != day).then_some(Expectation::OnSale(day)),
+        (Expectation::OnSale(told), None) => {
+            (today < told && order.missing_units(item) > 0).then_some(Expectation::NoDate)
         }
-    })
+        (told, embargo) => {
+            embargo.filter(|day| told.last_day().is_some_and(|last| last < *day)).map(Expectation::OnSale)
+        }
+    }
 }
 
 /// The reduction that leaves so many copies of a line; `None` if it has no others.
 pub fn reduction(order: &Order, item: ItemId, remaining: u32) -> Option<Reduction> {
     let copies = u64::from(order.wanted_units(item).saturating_sub(remaining)).try_into().ok()?;
-    Some(Reduction { item, copies, remaining })
+    Some(Reduction { item, copies, remaining, is_written_off: false })
 }
 
 /// The reductions whose copies are not cancelled yet.
@@ -55,23 +59,40 @@ pub fn split_proposal(order: &Order, is_on_sale: impl Fn(ItemId) -> bool) -> Opt
     accepts_split(order, &lines).then_some(lines)
 }
 
+/// The split that orders so many held copies of each book again; `None` if the order does not accept it.
+pub fn replacement(order: &Order, copies: &BTreeMap<ItemId, u32>) -> Option<Vec<Reduction>> {
+    let line = |(item, copies): (&ItemId, &u32)| {
+        Some(Reduction {
+            is_written_off: true,
+            ..reduction(order, *item, order.held_units(*item).checked_sub(*copies)?)?
+        })
+    };
+    let lines: Vec<_> = copies.iter().filter(|(_, copies)| **copies > 0).map(line).collect::<Option<_>>()?;
+    accepts_split(order, &lines).then_some(lines)
+}
+
+fn leaves_copies(order: &Order, lines: &[Reduction]) -> bool {
+    let remaining =
+        |item| lines.iter().find(|line| line.item == item).map_or(order.wanted_units(item), |line| line.remaining);
+    order.lines.iter().any(|line| remaining(line.item) > 0)
+}
+
 pub(crate) fn accepts_split(order: &Order, lines: &[Reduction]) -> bool {
-    let stays =
-        |item| lines.iter().find(|line| line.item == item).map_or(order.wanted_units(item), |line| line.remaining) > 0;
     !lines.is_empty()
         && order.split_lines().is_empty()
         && !order.has_event(&EventKind::Erased)
         && lines.iter().all(|line| accepts_reduction(order, *line))
-        && order.lines.iter().any(|line| stays(line.item))
+        && (leaves_copies(order, lines) || lines.iter().all(|line| line.is_written_off))
 }
 
 pub(crate) fn accepts_reduction(order: &Order, line: Reduction) -> bool {
-    order.expectation(line.item).is_some()
-        && reduction(order, line.item, line.remaining) == Some(line)
+    (order.is_waiting() || line.is_written_off && order.fulfilment() == Fulfilment::Placed)
+        && order.awaited_lines().iter().any(|awaited| awaited.item == line.item)
+        && reduction(order, line.item, line.remaining).is_some_and(|valid| valid.copies == line.copies)
         && Remainder::smallest(&open_reductions(order), line.item).is_none()
 }
 
-/// The purchase of the second part of a split order: the same prices and place in the queue, and no price for the delivery.
+/// The purchase of the second part of a split order: the same prices and place in the queue, and no second price for the delivery.
 pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purchase> {
     let moved = || order.split_lines().iter();
     let basket =
@@ -83,17 +104,21 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
     };
     let awaited = |line: &Reduction| AwaitedLine {
         item: line.item,
-        expectation: order.expectation(line.item).unwrap_or(Expectation::NoDate),
+        expectation: order.expectation(line.item).filter(|_| !line.is_written_off).unwrap_or(Expectation::NoDate),
     };
     let first = order.terms.as_deref()?.clone();
     let terms = Terms {
         customer: customer.id,
-        delivery: Money::default(),
+        delivery: if leaves_copies(order, order.split_lines()) { Money::default() } else { first.delivery },
         tariff: None,
         follow_up: FollowUp { mails_shop: false, ..first.follow_up },
         no_mail: !order.has_email_address(),
         awaited: moved().map(awaited).collect(),
-        origin: Some(SplitOrigin { number: order.number, queued_ms: order.queued_ms() }),
+        origin: Some(SplitOrigin {
+            number: order.number,
+            queued_ms: order.queued_ms(),
+            is_replacement: moved().any(|line| line.is_written_off),
+        }),
         ..first
     };
     Some(Purchase {
@@ -110,6 +135,11 @@ fn last_announcement(order: &Order) -> Option<(u64, usize)> {
         EventKind::DelayAnnounced(count) => Some((event.at_ms, count)),
         _ => None,
     })
+}
+
+/// Whether the mail about a new date has to wait, because the customer has had one in the last days.
+pub fn is_announcement_held(order: &Order, now_ms: u64) -> bool {
+    last_announcement(order).is_some_and(|(at_ms, _)| now_ms < at_ms + ANNOUNCEMENT_GAP_MS)
 }
 
 /// The task of a waiting order, with the time from which it is due, in Unix milliseconds.

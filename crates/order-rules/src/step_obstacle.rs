@@ -4,7 +4,6 @@
 //! warning stops it.
 
 use crate::{advance_payment, online_payment};
-use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
 
@@ -70,7 +69,7 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         (Shipped, Placed | Packed | Cancelled) => forbid(Prohibition::Shipped),
         (Packed, Placed) => forbid(Prohibition::Packed),
         (Placed, Shipped) => forbid(Prohibition::NotPacked),
-        (Placed, Packed) if is_undeliverable(order) => forbid(Prohibition::AddressErased),
+        (Placed, Packed) if order.is_undeliverable() => forbid(Prohibition::AddressErased),
         (Placed, Packed) if order.is_waiting() => forbid(Prohibition::Waiting),
         (Placed, Packed) if advance_payment::is_awaited(order) && awaits_cancellation(order) => {
             forbid(Prohibition::UnpaidAndWithdrawn)
@@ -81,7 +80,7 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         (Placed | Packed, Packed) | (Packed, Shipped) if awaits_cancellation(order) => warn(Warning::Withdrawn),
         (Placed, Packed) | (Packed, Shipped) if online_payment::is_in_doubt(order) => warn(Warning::PaymentInDoubt),
         (Placed, Packed) if has_test_money(order) => warn(Warning::TestPayment),
-        (Packed, Shipped) if is_undeliverable(order) => warn(Warning::AddressErased),
+        (Packed, Shipped) if order.is_undeliverable() => warn(Warning::AddressErased),
         (Placed, Placed) | (Placed | Packed, Packed) | (Packed | Shipped, Shipped) | (_, Cancelled) => None,
     }
 }
@@ -97,11 +96,6 @@ pub fn prohibition(order: &Order, to: Fulfilment) -> Option<Prohibition> {
 /// Whether the customer has withdrawn from all books before they left the shop.
 pub fn awaits_cancellation(order: &Order) -> bool {
     !order.fulfilment().next().is_empty() && order.lines.iter().all(|line| order.wanted_units(line.item) == 0)
-}
-
-/// Whether an order is still to be delivered, and its address is erased.
-pub fn is_undeliverable(order: &Order) -> bool {
-    order.is_delivery() && !order.fulfilment().next().is_empty() && order.has_event(&EventKind::Erased)
 }
 
 /// Whether the order counts as paid although no real money has moved.

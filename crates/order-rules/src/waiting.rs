@@ -30,6 +30,7 @@ pub fn missing_lines(order: &Order) -> impl Iterator<Item = (ItemId, u32)> {
 /// Whether the order shows all its copies as put aside. Only the catalog knows whether they are.
 pub fn is_releasable(order: &Order) -> bool {
     order.is_waiting()
+        && !order.is_undeliverable()
         && !awaits_cancellation(order)
         && open_reductions(order).is_empty()
         && order.open_lines().all(|line| order.held_units(line.item) == line.quantity.units())
@@ -50,6 +51,7 @@ pub fn request(stored: &StoredOrder, action: WaitingAction, by: OperatorName) ->
     let is_needed = match action {
         WaitingAction::Fill { item, .. } => order.missing_units(item) > 0,
         WaitingAction::Receive { .. } => true,
+        WaitingAction::WriteOff { item, remaining } => order.open_units(item) > remaining,
         WaitingAction::Release { .. } => is_releasable(order),
     };
     is_needed.then(|| WaitingRequest {

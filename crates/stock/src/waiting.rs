@@ -4,6 +4,7 @@
 //! what was cancelled.
 
 use crate::{AdjustError, Adjusted, AdvanceError, KnownSale, Op, Shelf};
+use domain::fulfilment::Remainder;
 use domain::sale::SoldLine;
 use domain::waiting::{Fill, Release, WaitingAction, WaitingRequest, newest_fill};
 use domain::{Fulfilment, FulfilmentStep};
@@ -22,13 +23,11 @@ pub(crate) fn held_line<'a>(
     Some(SoldLine { quantity: u64::from(units).try_into().ok()?, ..line })
 }
 
-/// The reference under which a request adds delivered copies.
+/// The reference under which a request adds delivered copies: that of any change of stock with this key.
 pub(crate) fn delivery_reference(request: &WaitingRequest) -> Option<String> {
     match request.action {
-        WaitingAction::Receive { item, delivery, .. } => {
-            Some(format!("receive-{delivery}-{item}-{}", request.order.without_secret()))
-        }
-        WaitingAction::Fill { .. } | WaitingAction::Release { .. } => None,
+        WaitingAction::Receive { delivery, .. } => Some(format!("key-{}", delivery.simple())),
+        WaitingAction::Fill { .. } | WaitingAction::Release { .. } | WaitingAction::WriteOff { .. } => None,
     }
 }
 
@@ -93,6 +92,24 @@ impl Shelf {
                     Err(AdjustError::OtherUse) => Err(AdvanceError::OtherDelivery),
                     Err(AdjustError::NoSuchItem { .. } | AdjustError::Short { .. }) => Err(AdvanceError::Unknown),
                 }
+            }
+            WaitingAction::WriteOff { item, remaining } => {
+                let lines = [Remainder { item, copies: remaining }];
+                let mut ops = self.cancel_lines(
+                    order,
+                    (domain::fulfilment::reached(&request.steps), &lines),
+                    Some(sale.at.actor),
+                    at_ms,
+                )?;
+                let line = self.open_lines(sale).find(|line| line.item == item && !ops.is_empty());
+                let n = line.map_or(0, |line| self.held_units(sale, line).saturating_sub(remaining).into());
+                ops.extend((n > 0).then(|| Op::Burn {
+                    item,
+                    n,
+                    reference: format!("written-off-{}-{item}", order.without_secret()),
+                    provenance: None,
+                }));
+                Ok(ops)
             }
             WaitingAction::Release { day, pay_by_ms } => {
                 let is_here = |line: SoldLine| self.held_units(sale, line) == line.quantity.units();

@@ -16,6 +16,7 @@ mod refusal;
 mod reports;
 mod routes;
 mod scan;
+pub mod setup;
 pub mod sign_in;
 mod to_order;
 mod today;

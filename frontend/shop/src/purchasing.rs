@@ -11,8 +11,11 @@ use crate::orders::OrderReader;
 use crate::orders::listing::{ListedOrder, TopSeller};
 use crate::shop_object::ShopObject;
 use crate::sourcing::Sourcing;
+use crdt::Lines;
 use domain::calendar::{Date, Zone, add_days};
+use domain::supply::Supply;
 use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
+use futures::future::try_join_all;
 use order_rules::delays;
 use order_rules::waiting::missing_lines;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,10 +25,12 @@ use wire::book::{BookEdit, Detail};
 
 /// The days whose sales decide which sold-out titles are proposed for the shelf.
 const REORDER_DAYS: i32 = 7;
+/// The objects among which the lines on order are divided. The cart tier allows 1,000 items in each.
+const SHARDS: usize = 8;
 
 #[derive(Clone)]
 pub struct Purchasing {
-    object: ShopObject,
+    shards: [ShopObject; SHARDS],
     reader: Arc<OrderReader>,
     sourcing: Sourcing,
     inventory: Inventory,
@@ -63,38 +68,53 @@ pub fn lines_by_book<'a>(queue: &'a [ListedOrder], zone: &Zone) -> BTreeMap<Item
     lines
 }
 
-/// Keeps the overdue lines. The book that has been late for longest comes first.
-pub fn overdue<'a>(
-    lines: &BTreeMap<ItemId, Vec<WaitingLine<'a>>>,
-    today: Date,
-) -> Vec<(Date, ItemId, Vec<WaitingLine<'a>>)> {
-    let late = lines.iter().filter_map(|(item, lines)| {
-        let late: Vec<_> = lines.iter().filter(|line| line.last_day < today).copied().collect();
-        Some((late.iter().map(|line| line.last_day).min()?, *item, late))
-    });
-    let mut late: Vec<_> = late.collect();
-    late.sort_by_key(|(day, ..)| *day);
-    late
+pub struct OverdueTitle<'a> {
+    pub item: ItemId,
+    /// The last day on which all lines were in time; `None` if the supplier has given the title up.
+    pub last_day: Option<Date>,
+    pub lines: Vec<WaitingLine<'a>>,
 }
 
 impl Purchasing {
-    pub(crate) fn new(objects: Objects, reader: Arc<OrderReader>, sourcing: Sourcing, inventory: Inventory) -> Self {
-        Self { object: ShopObject::new(objects, "on-order"), reader, sourcing, inventory }
+    pub(crate) fn new(objects: &Objects, reader: Arc<OrderReader>, sourcing: Sourcing, inventory: Inventory) -> Self {
+        Self {
+            shards: std::array::from_fn(|shard| ShopObject::new(objects.clone(), &format!("on-order-{shard}"))),
+            reader,
+            sourcing,
+            inventory,
+        }
     }
 
     pub async fn order_book(&self) -> Result<OrderBook, Problem> {
-        Ok(OrderBook::from_stored(&self.object.lines().await?))
+        Ok(OrderBook::from_stored(&self.stored_lines().await?))
     }
 
+    async fn stored_lines(&self) -> Result<Lines, Problem> {
+        Ok(try_join_all(self.shards.iter().map(ShopObject::lines)).await?.into_iter().flatten().collect())
+    }
+
+    /// Writes the lines that differ. After an error some may be written, and the same change writes the rest.
     pub async fn change(&self, change: impl FnOnce(&mut OrderBook)) -> Result<(), Problem> {
         let today = self.reader.settings.current().today();
-        self.object
-            .change(|lines| {
-                let mut book = OrderBook::from_stored(lines);
-                change(&mut book);
-                *lines = book.to_stored(today);
+        let before = self.stored_lines().await?;
+        let mut book = OrderBook::from_stored(&before);
+        change(&mut book);
+        let after = &book.to_stored(today);
+        let mut changed: BTreeMap<usize, Vec<&String>> = BTreeMap::new();
+        for id in before.keys().chain(after.keys()).filter(|id| before.get(*id) != after.get(*id)) {
+            changed.entry(usize::from(blake3::hash(id.as_bytes()).as_bytes()[0]) % SHARDS).or_default().push(id);
+        }
+        let writes = changed.into_iter().map(|(shard, ids)| {
+            self.shards[shard].change(move |lines| {
+                for id in ids {
+                    match after.get(id) {
+                        Some(line) => lines.insert(id.clone(), line.clone()),
+                        None => lines.remove(id),
+                    };
+                }
             })
-            .await
+        });
+        try_join_all(writes).await.map(drop)
     }
 
     /// Takes the copies of a delivery off those on order. The same key again replaces its numbers.
@@ -106,10 +126,7 @@ impl Purchasing {
                 book.set_receipt(&delivery, *item, *copies, today);
             }
         };
-        let before = self.order_book().await?;
-        let mut after = before.clone();
-        record(&mut after);
-        if after == before { Ok(()) } else { self.change(record).await }
+        self.change(record).await
     }
 
     /// Returns the copies that customers wait for and staff have added, less free ones and those on order.
@@ -153,11 +170,35 @@ impl Purchasing {
         Ok(proposals)
     }
 
+    /// Returns the titles that staff have to decide about, the most urgent first.
+    pub async fn overdue<'a>(&self, lines: &BTreeMap<ItemId, Vec<WaitingLine<'a>>>) -> Vec<OverdueTitle<'a>> {
+        let today = self.reader.settings.current().today();
+        let books = self.reader.browse.known_books(lines.keys().copied().collect()).await.unwrap_or_default();
+        let title = |(&item, lines): (&ItemId, &Vec<WaitingLine<'a>>)| {
+            if books.get(&item).is_some_and(|book| self.sourcing.supply(book.state()) == Supply::Unobtainable) {
+                return Some(OverdueTitle { item, last_day: None, lines: lines.clone() });
+            }
+            let lines: Vec<_> = lines.iter().filter(|line| line.last_day < today).copied().collect();
+            Some(OverdueTitle { item, last_day: Some(lines.iter().map(|line| line.last_day).min()?), lines })
+        };
+        let mut titles: Vec<_> = lines.iter().filter_map(title).collect();
+        titles.sort_by_key(|title| title.last_day);
+        titles
+    }
+
+    /// Keeps the storefront from promising a late title for an earlier day.
+    pub async fn postpone(&self, item: ItemId, day: Date, by: &OperatorName) -> Result<(), Problem> {
+        self.inventory
+            .edit_book(&BookEdit { item, details: vec![Detail::Expected(Some(day))], by: by.clone() })
+            .await
+            .map(drop)
+    }
+
     /// Forgets what was ordered of a title that can't be had, and stops offering it to customers.
     pub async fn give_up(&self, item: ItemId, by: &OperatorName) -> Result<(), Problem> {
         let details = vec![Detail::Supply(domain::supply::NO_SUPPLIER.into())];
         self.inventory.edit_book(&BookEdit { item, details, by: by.clone() }).await?;
-        if self.object.is_possible() { self.change(|book| book.remove_title(item)).await } else { Ok(()) }
+        self.change(|book| book.remove_title(item)).await
     }
 
     /// The number of titles that customers or staff need.

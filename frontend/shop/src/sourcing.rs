@@ -4,7 +4,7 @@ use crate::settings::{SettingsStore, ShopSettings};
 use domain::ItemState;
 use domain::calendar::{Date, add_days};
 use domain::supplier::Supplier;
-use domain::supply::{Availability, Source, Supply};
+use domain::supply::{Source, Supply};
 use domain::waiting::{AwaitedLine, Expectation};
 use public_api::v1;
 use public_api::waiting::BookSupply;
@@ -65,14 +65,11 @@ impl Sourcing {
             .is_some_and(|day| add_days(day, domain::supply::LIST_DAYS) < self.settings.current().today())
     }
 
-    /// What staff have entered, or else the best answer in the lists; among equal ones, that of the first supplier.
     pub fn source<'a>(&self, book: &ItemState, settings: &'a ShopSettings) -> Option<Source<'a>> {
-        let listed = |supplier: &'a Supplier| {
-            let availability = self.list(supplier)?.availability(book.isbn.value?)?;
-            (!self.is_list_outdated(supplier)).then_some(Source { supplier: Some(supplier), availability })
+        let listed = |supplier: &Supplier| {
+            self.list(supplier)?.availability(book.isbn.value?).filter(|_| !self.is_list_outdated(supplier))
         };
-        Source::from_book(book, settings.suppliers(), settings.today())
-            .or_else(|| settings.suppliers().iter().filter_map(listed).min_by_key(|source| source.availability))
+        Source::new(book, settings.suppliers(), listed, settings.today())
     }
 
     /// What customers can order themselves: nothing, in a shop without suppliers.
@@ -87,8 +84,7 @@ impl Sourcing {
     /// The date for an order by staff, who expect the usual supplier to have a book of which nothing is known.
     pub fn staff_expectation(&self, book: &ItemState) -> Expectation {
         let settings = self.settings.current();
-        let availability =
-            book.future_publication(settings.today()).map_or(Availability::Available, Availability::Expected);
+        let availability = book.assumed_availability(settings.today());
         let source =
             self.source(book, &settings).unwrap_or(Source { supplier: settings.suppliers().first(), availability });
         Supply::new(book, Some(source), &settings.now()).expectation().unwrap_or(Expectation::NoDate)

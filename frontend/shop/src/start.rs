@@ -127,7 +127,7 @@ impl Shop {
             reader,
         });
         let purchasing =
-            Purchasing::new(objects.clone(), Arc::clone(&order_service.reader), sourcing.clone(), inventory.clone());
+            Purchasing::new(objects, Arc::clone(&order_service.reader), sourcing.clone(), inventory.clone());
         let counter = Counter {
             purchasing: purchasing.clone(),
             checkout: Arc::clone(&checkout),

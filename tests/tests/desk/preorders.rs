@@ -14,13 +14,13 @@ async fn a_line_waits_only_on_request_and_only_with_a_supplier() {
     let visitor = service.shop.customer();
     visitor.opens("/books/4").await.has_text(&["Sold out", "Ask us:"]);
     visitor.opens("/find?q=zzzzqq").await.has_text(&["Ask us:", "shop@example.org"]);
-    waits_for(&service, "early", 4, "on-receipt", 404).await;
+    waits_for(&service, "early", 4, "on-receipt", 409).await;
     service.submits("/desk/settings", &[SUPPLIERS]).await;
     for page in ["/books/4", "/find?q=badger", "/topics/novels", "/checkout?book=4&quantity=1"] {
         visitor.opens(page).await.has_text(&["We order it for you", "Expected by"]);
     }
     assert!(visitor.buys(4, 1).await.is_err());
-    waits_for(&service, "noor", 3, "on-receipt", 404).await;
+    waits_for(&service, "noor", 3, "on-receipt", 409).await;
     assert_eq!(waits_for(&service, "tom", 1, "on-receipt", 201).await.json().get("awaited"), None);
     let book = visitor.get("/api/v1/books/4").await.json();
     assert_eq!((&book["available"], &book["supply"]["state"]), (&json!(0), &json!("orderable")));

@@ -93,3 +93,32 @@ async fn an_unknown_isbn_is_ordered_and_paid_in_advance_when_it_is_here() {
     service.posts(&order, &[("to", "packed")]).await.has_status(409);
     wait_for_stock(&service.shop, &[5, 1, 3, 0, 0]).await;
 }
+
+#[tokio::test]
+async fn a_copy_that_is_scanned_again_onto_an_earlier_page_goes_to_nobody_else() {
+    let service = Service::start_with_stock(small_shop(), STOCK).await;
+    orders_for(&service, "elif", &[BADGER], &[]).await;
+    let second = orders_for(&service, "tom", &[BADGER], &[]).await;
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    let earlier = list_of(&clerk.scans(&[COMMA]).await);
+    let book = async || clerk.presses(&clerk.sends(&earlier, &[("code", BADGER)]).await, "book").await;
+    book().await.has_text(&["Put aside for A1."]);
+    book().await;
+    service.desk.wait_for_text("/desk/orders", &["To pack 1", "Waiting 1"]).await;
+    cancels(&service, &second).await;
+    book().await;
+    wait_for_stock(&service.shop, &[5, 2, 3, 0]).await;
+}
+
+#[tokio::test]
+async fn an_erased_delivery_leaves_its_copy_to_the_next_order() {
+    let service = Service::start_with_stock(small_shop(), STOCK).await;
+    let erased = orders_for(&service, "elif", &[BADGER], &tests::special_orders::BY_POST).await;
+    let cancelled = orders_for(&service, "tom", &[BADGER], &[]).await;
+    orders_for(&service, "noor", &[BADGER], &[]).await;
+    service.submits(&format!("{erased}/erase"), &[]).await;
+    let clerk = Clerk::new(service.desk.clone(), "receive").await;
+    let scanned = clerk.scans(&[BADGER]).await;
+    cancels(&service, &cancelled).await;
+    clerk.presses(&scanned, "book").await.has_text(&["Order A2 no longer needs", "put it aside for A3."]);
+}

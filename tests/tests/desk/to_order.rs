@@ -85,3 +85,38 @@ async fn the_second_part_of_a_split_keeps_its_place_and_costs_no_delivery() {
     let file = service.desk.opens("/desk/to-order/waiting.csv").await.text;
     assert_eq!(file.lines().skip(1).map(|row| &row[..3]).collect::<Vec<_>>(), ["A2,"]);
 }
+
+#[tokio::test]
+async fn more_lines_are_on_order_than_one_object_holds() {
+    let service =
+        Service::start_with_settings(small_shop(), &tests::seed::books((1..=1200).map(|item| (item, 0))), &[SUPPLIERS])
+            .await;
+    let key = hidden(&service.desk.opens(PAGE).await.text, "key").expect("a key");
+    let rows: Vec<_> = (1..=1200).map(|item| (item.to_string(), format!("copies-{item}"))).collect();
+    let picks = rows.iter().flat_map(|(item, copies)| [("pick", item.as_str()), (copies, "1")]);
+    service
+        .submits(
+            PAGE,
+            &picks.chain([("key", key.as_str()), ("supplier", "Sample Press"), ("do", "mark")]).collect::<Vec<_>>(),
+        )
+        .await;
+    assert_eq!(service.desk.opens("/desk/to-order?tab=on-order").await.text.matches("value=\"remove ").count(), 1200);
+}
+
+#[tokio::test]
+async fn a_copy_that_is_not_there_is_ordered_again_and_reaches_nobody_else() {
+    let service = start().await;
+    let first = orders_for(&service, "elif", &[BADGER], &BY_POST).await;
+    let second = orders_for(&service, "tom", &[BADGER; 3], &[]).await;
+    receives(&service, &[BADGER; 3]).await;
+    service.desk.opens(&format!("{first}/cancel")).await.has_text(&["Order A2 waits for Badger"]);
+    service.posts(&format!("{first}/replace"), &[("4", "2")]).await.has_status(422);
+    for order in [&first, &first, &second] {
+        service.follows(&format!("{order}/replace"), &[("4", "1")]).await.has_text(&["The second order: A"]);
+    }
+    let mail = service.mail("elif@example.org", "We order a book again").await;
+    service.desk.wait_for_text(&service.link(&mail), &["damaged or missing", "Total €17.90"]).await;
+    service.desk.wait_for_text(PAGE, &["1 title, 3 copies"]).await;
+    wait_for_stock(&service.shop, &[5, 1, 3, 0]).await;
+    receives(&service, &[BADGER]).await.has_text(&["Put aside for A3."]);
+}

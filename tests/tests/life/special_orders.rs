@@ -5,7 +5,9 @@ use crate::{done, output_text};
 use tests::counter::{Clerk, list_of, wait_for_stock};
 use tests::desk::at_desk;
 use tests::service::Service;
-use tests::special_orders::{BADGER, ORDERABLE_STOCK, SUPPLIERS, import, orders_for, receives, waits_for};
+use tests::special_orders::{
+    BADGER, COMMA, LEDGER, ORDERABLE_STOCK, SUPPLIERS, import, orders_for, receives, waits_for,
+};
 use tests::{Cluster, ShiftedClock, assert_has, hidden};
 
 const ARRIVED: &str = "All books of your order have reached us";
@@ -78,7 +80,7 @@ async fn a_restore_keeps_the_queue_and_what_is_on_order() {
 
 #[tokio::test]
 async fn the_queue_is_served_with_postgres() {
-    let service = Service::start_with_stock(Cluster::pairs().in_postgres(), ORDERABLE_STOCK).await;
+    let service = Service::start_with_stock(Cluster::builder().catalogs(2).in_postgres(), ORDERABLE_STOCK).await;
     let [elif, ..] = form_queue(&service).await;
     service.desk.wait_for_text("/desk/to-order", &["To order 1 On order 0"]).await;
     assert_queue(&service, &elif, &["tom", "noor"]).await;
@@ -115,7 +117,7 @@ async fn a_wholesaler_s_list_is_in_no_journal_and_counts_for_a_week() {
     let visitor = service.shop.customer();
     let list = |status| {
         format!(
-            "EAN;Artikelnummer;Titel;Preis;Bestand;Lieferbarkeit\n9783161484100;7;Lighthouse Days;9,90;500;{status}\n9780140449136;8;Lighthouse;8,00;0;\n4006381333931;9;A pen;2,00;9;ja\n"
+            "EAN;Artikelnummer;Titel;Preis;Bestand;Lieferbarkeit\n9783161484100;7;Lighthouse Days;9,90;>500;{status}\n9780140449136;8;Lighthouse;8,00;0;\n4006381333931;9;A pen;2,00;9;ja\n"
         )
     };
     assert_has(
@@ -142,8 +144,24 @@ async fn a_wholesaler_s_list_is_in_no_journal_and_counts_for_a_week() {
     assert_eq!(heads().await, before);
     waits_for(&service, "elif", 5, "on-receipt", 201).await;
 
+    import(&service, &list("vergriffen"), FLAGS).await;
+    service.desk.wait_for_text("/desk/to-order", &["Overdue 1", "Can’t be had any more:"]).await;
     service.reopens_after(&clock, 8).await;
     service.desk.wait_for_text("/desk/today", &["The last list of Example Wholesale"]).await;
     visitor.wait_for_text("/books/5", &["Sold out"]).await;
     service.desk.wait_for_text("/desk/to-order?tab=overdue", &["Overdue 1", "Lighthouse Days", "Other supplier"]).await;
+}
+
+#[tokio::test]
+async fn a_list_reprices_no_special_copy_and_takes_no_used_one() {
+    let stock = format!(
+        "id,isbn,sku,title,topic,price,units\n1,{LEDGER},S-1,Signed,novels,200,1\n2,{COMMA},,Comma,novels,11,1\n"
+    );
+    let service = Service::start_with_settings(Cluster::builder(), &stock, &[SUPPLIERS]).await;
+    let list = format!("isbn,price,condition\n{LEDGER},12,new\n{COMMA},4,good\n{COMMA},13,new\n");
+    assert_has(
+        &output_text(&import(&service, &list, &["--supplier", "Sample Press"]).await),
+        &["stays as it is", "only new books"],
+    );
+    service.shop.customer().wait_for_text("/topics/novels", &["€200.00", "€13.00"]).await;
 }

@@ -186,7 +186,7 @@ const NAMES: [(&str, &[&str]); 20] = [
     ),
     ("shelf", &["shelflocation", "shelfmark", "binlocation", "regal", "regalfach", "lagerplatz", "lagerort"]),
     ("condition", &["zustand", "bookcondition", "itemcondition", "erhaltungszustand"]),
-    ("expected", &["expecteddate", "duedate", "lieferbarab"]),
+    ("expected", &["expecteddate", "duedate", "lieferbarab", "liefertermin"]),
     ("on_sale", &["onsaledate", "embargodate", "erstverkaufstag"]),
     ("condition_note", &["conditionnote", "conditionnotes", "conditiondescription", "zustandsbeschreibung"]),
     (

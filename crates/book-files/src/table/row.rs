@@ -1,15 +1,15 @@
 //! Converts the cells of a row to a book.
 
-use super::columns::Columns;
+use super::columns::{AVAILABILITY, Columns};
 use super::systems::Authors;
 use crate::optional::{self, Taken};
 use crate::values::DateOrder;
-use crate::{FiledBook, Found, MAX_PLACE, Wrong, markup, source, values};
+use crate::{FiledBook, Found, MAX_PLACE, Wrong, availability, markup, source, values};
 use domain::calendar::Date;
 use domain::code::Code;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::supplier::Supplier;
-use domain::supply::Availability;
+use domain::supply::{Availability, NO_SUPPLIER};
 use domain::{Isbn, ItemId, Money, topic};
 use std::sync::LazyLock;
 use stock::Fields;
@@ -22,6 +22,7 @@ pub(crate) type LazyOrder = LazyLock<Option<DateOrder>, Box<dyn FnOnce() -> Opti
 pub(super) struct Layout {
     pub(super) columns: Columns,
     pub(super) date_order: LazyOrder,
+    pub(super) is_supplier_list: bool,
 }
 
 /// Converts a row.
@@ -76,7 +77,7 @@ impl<'a> Row<'a> {
             description: self.optional("description", optional::description),
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
-            supply: self.optional("supply", |text| optional::short(text, Supplier::MAX_NAME)),
+            supply: self.supplier(),
             expected: self.day("expected", layout).map(Some),
             on_sale: self.day("on_sale", layout).map(Some),
             shelf: self.optional("shelf", |text| optional::short(text, MAX_SHELF)),
@@ -92,21 +93,29 @@ impl<'a> Row<'a> {
         // Of a list of addresses, the first counts.
         let cover =
             self.optional("cover", |text| optional::short(text.split(", http").next().unwrap_or(text), MAX_PLACE));
-        // An unknown word promises no day.
-        let availability = self.optional(super::columns::AVAILABILITY, |text| {
-            match crate::availability::parse(text, fields.expected.flatten()) {
-                None => (
-                    Some(Availability::NoDate),
-                    Some(Message::TakenAs(
-                        format!("{text:.60}"),
-                        "no".into(),
-                        Box::new(ValueError::Availability.into()),
-                    )),
-                ),
-                known => (known, None),
-            }
+        let units = self.units()?;
+        let availability = self.availability(units, fields.expected.flatten());
+        Ok(FiledBook { id, fields, units, cover, availability, ..FiledBook::default() })
+    }
+
+    /// In other columns, `none` is an empty cell.
+    fn supplier(&mut self) -> Option<String> {
+        if self.get("supply").eq_ignore_ascii_case(NO_SUPPLIER) {
+            return Some(NO_SUPPLIER.into());
+        }
+        self.optional("supply", |text| optional::short(text, Supplier::MAX_NAME))
+    }
+
+    /// An unknown word promises no day, and neither does an empty cell without stock.
+    fn availability(&mut self, units: Option<u64>, expected: Option<Date>) -> Option<Availability> {
+        let named = self.optional(AVAILABILITY, |text| match availability::parse(text, expected) {
+            None => (
+                Some(Availability::NoDate),
+                Some(Message::TakenAs(format!("{text:.60}"), "no".into(), Box::new(ValueError::Availability.into()))),
+            ),
+            known => (known, None),
         });
-        Ok(FiledBook { id, fields, units: self.units()?, cover, availability, ..FiledBook::default() })
+        named.or_else(|| self.columns.has(AVAILABILITY).then(|| availability::implied(units.or(Some(0)), expected)))
     }
 
     fn bad(&self, name: &'static str, reason: Message) -> Wrong {
@@ -135,8 +144,7 @@ impl<'a> Row<'a> {
 
     /// Parses an optional field as far as possible. An empty field returns `None`, which leaves a known book's value unchanged.
     fn optional<T>(&mut self, name: &'static str, read: impl FnOnce(&str) -> Taken<T>) -> Option<T> {
-        let text = Some(self.get(name))
-            .filter(|text| !values::is_nothing(text) || (name, *text) == ("supply", domain::supply::NO_SUPPLIER))?;
+        let text = Some(self.get(name)).filter(|text| !values::is_nothing(text))?;
         let text = match name {
             "description" if self.columns.system.is_some_and(|system| system.escapes_line_ends) => {
                 markup::text(&with_line_ends(text))
@@ -213,6 +221,8 @@ impl<'a> Row<'a> {
         let mut units = None;
         for place in self.columns.places("units") {
             let cell = self.cells.get(*place).map_or("", |cell| values::bare(cell));
+            // Wholesalers hide their exact stock: `>100`, `50+`.
+            let cell = if self.layout.is_supplier_list { cell.trim_matches(['<', '>', '=', '+', ' ']) } else { cell };
             if values::is_nothing(cell) {
                 continue;
             }

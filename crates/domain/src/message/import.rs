@@ -127,6 +127,10 @@ pub enum RowRemark {
     StaysArchived(String),
     #[error("the archive has no picture {0:?}")]
     MissingPicture(String),
+    #[error("a supplier's list brings only new books with an ISBN")]
+    NoNewBook,
+    #[error("{0:?} has a number and a price of your own, so it may be a special copy, and stays as it is")]
+    OwnPrice(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

@@ -9,10 +9,12 @@ use super::{href, load, online_refund};
 use crate::access::Seller;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::Fulfilment;
+use domain::order::Order;
+use domain::{Fulfilment, ItemId};
 use order_rules::online_payment;
 use order_rules::step_obstacle::prohibition;
 use shop::Shop;
+use text::Texts;
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
@@ -35,13 +37,20 @@ pub(crate) async fn confirm(
         return show_rejection(&shop, &request, &session, &number, rejection).await;
     }
     let lines = OrderLine::open(&shop, texts, &order).await;
-    let effect = texts.desk_orders().cancel_effect(state, lines.iter().map(|line| line.quantity).sum::<u32>());
+    let effect = texts
+        .desk_orders()
+        .cancel_effect(state, order.lines.iter().map(|line| order.held_units(line.item)).sum::<u32>());
+    let queues = next_in_queues(&shop, texts, &order, |item| order.held_units(item) > 0).await;
     let money = match online_refund::after_cancellation(&order) {
         Some(cents) => Some(texts.desk_online().will_refund(texts.money(cents, &shop.currency))),
         None => online_payment::is_undecided(&order).then(|| texts.desk_online().page_closes().into()),
     };
     let dialog = Dialog {
-        paragraphs: std::iter::once(effect).chain(lines.iter().map(OrderLine::counted)).chain(money).collect(),
+        paragraphs: std::iter::once(effect)
+            .chain(lines.iter().map(OrderLine::counted))
+            .chain(queues)
+            .chain(money)
+            .collect(),
         action: href(&order),
         hidden: vec![
             ("token", shop.desk.gate.form_token(&session)),
@@ -56,4 +65,28 @@ pub(crate) async fn confirm(
         )
     };
     Ok(ask(&shop, &request, &session, &order, dialog))
+}
+
+/// Names the orders that will get the books which this one gives back.
+pub(super) async fn next_in_queues(
+    shop: &Shop,
+    texts: Texts,
+    order: &Order,
+    is_given_back: impl Fn(ItemId) -> bool,
+) -> Vec<String> {
+    let sentence = async |item| {
+        let queue = shop.order_reader.queue(Some(item)).await.ok()?;
+        let next = queue
+            .iter()
+            .map(|listed| &listed.order)
+            .find(|other| other.id != order.id && other.missing_units(item) > 0)?;
+        Some(texts.desk_waiting().next_in_queue(next.number.short(), texts.sold_title(next, item)))
+    };
+    futures::future::join_all(
+        order.lines.iter().map(|line| line.item).filter(|item| is_given_back(*item)).map(sentence),
+    )
+    .await
+    .into_iter()
+    .flatten()
+    .collect()
 }

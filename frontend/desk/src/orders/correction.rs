@@ -236,7 +236,7 @@ async fn page(
         title,
         href: href(order),
         number: order.number.short(),
-        notes: subject.notes(texts),
+        notes: subject.notes(texts).into_iter().chain(super::split::other_part_note(texts, order)).collect(),
         shown_number: order.correction_number(),
         confirmed_email: form.email_to_confirm(&errors).into(),
         contact: contact.without_autocomplete(),

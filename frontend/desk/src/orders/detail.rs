@@ -191,9 +191,14 @@ async fn render(
     let customer = customer.as_ref();
     let is_reviewed = matches!(occasion, Occasion::Visit { is_reviewed: true, .. });
     let (status, notice, failure) = match occasion {
-        Occasion::Visit { done, failure, .. } => {
-            (StatusCode::OK, done.and_then(|done| done.notice(shop, texts, order, customer)), failure)
-        }
+        Occasion::Visit { done, failure, .. } => (
+            StatusCode::OK,
+            match done {
+                Some(done) => done.notice(shop, texts, order, customer).await,
+                None => None,
+            },
+            failure,
+        ),
         Occasion::Rejection(rejection) => {
             if let (Rejection::Tracking(typed, _), Some(fields)) = (&rejection, &mut tracking) {
                 fields.clone_from(typed);

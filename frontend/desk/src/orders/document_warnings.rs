@@ -1,11 +1,12 @@
 //! Tells staff why a document waits, or has no PDF file.
 
+use crate::setup;
 use domain::OrderNumber;
 use domain::billing::Hold;
 use domain::order::Order;
+use shop::Shop;
 use shop::orders::document_text::MissingCharacters;
 use shop::settings::Setting;
-use shop::{Shop, setup};
 use text::Texts;
 
 /// Maximum characters that a warning names.

@@ -74,8 +74,9 @@ impl History<'_> {
         let Self { texts, order, .. } = *self;
         let customer = || texts.desk_orders().customer().to_owned();
         if let Some(item) = step.cancelled_line {
-            let what =
-                format!("{}: {} × {}", texts.desk_orders().cancelled(), order.cancelled_units(step), self.title(item));
+            let is_moved = order.split_lines().iter().any(|line| line.item == item && line.remaining == step.remaining);
+            let label = if is_moved { texts.desk_waiting().moved() } else { texts.desk_orders().cancelled() };
+            let what = format!("{label}: {} × {}", order.cancelled_units(step), self.title(item));
             return self.entry(step.at_ms, what, (!order.is_reduction(step)).then(customer));
         }
         match step.waiting {

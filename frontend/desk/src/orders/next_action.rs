@@ -6,9 +6,7 @@ use domain::booking::Direction;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
 use order_rules::online_payment;
-use order_rules::step_obstacle::{
-    Prohibition, StepObstacle, Warning, awaits_cancellation, is_undeliverable, prohibition, step_obstacle,
-};
+use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, awaits_cancellation, prohibition, step_obstacle};
 use order_rules::tasks::ToDo;
 use shop::orders::packing::copies_to_pack;
 use text::Texts;
@@ -43,7 +41,7 @@ impl NextAction {
         let withdrawn = order.lines.iter().map(|line| line.item).find(|item| order.withdrawn_units(*item) > 0);
         match (order.fulfilment(), withdrawn) {
             _ if awaits_cancellation(order) => Self::Cancel,
-            _ if is_undeliverable(order) => Self::CancelUndeliverable,
+            _ if order.is_undeliverable() => Self::CancelUndeliverable,
             _ if online_payment::is_paid_back(order) => Self::CancelPaidBack,
             (Fulfilment::Placed, _) => match prohibition(order, Fulfilment::Packed) {
                 None => Self::Pack,

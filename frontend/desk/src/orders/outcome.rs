@@ -6,7 +6,7 @@ use super::tracking::TrackingFields;
 use crate::page::Notice;
 use actix_web::http::StatusCode;
 use domain::booking::Direction;
-use domain::event::{EventKind, Mail};
+use domain::event::{Disposal, EventKind, Mail};
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
 use order_rules::online_payment::refund_under_way;
@@ -87,7 +87,7 @@ impl Done {
     }
 
     /// Returns the sentences about it; `None` if the order has moved on, as it may have before an old address is opened.
-    pub(super) fn notice(
+    pub(super) async fn notice(
         self,
         shop: &Shop,
         texts: Texts,
@@ -111,8 +111,18 @@ impl Done {
             }
             Self::RefundRetried => balance(texts, &shop.currency, order),
             Self::LookedUp => texts.desk_online().looked_up().into(),
-            Self::Returned if order.terms.is_none() => words.returned().into(),
-            Self::Returned => with_balance(words.returned()),
+            Self::Returned => {
+                let lead = if order.terms.is_none() { words.returned().into() } else { with_balance(words.returned()) };
+                [
+                    vec![lead],
+                    super::cancel::next_in_queues(shop, texts, order, |item| {
+                        order.returns(item).into_iter().any(|one| one.disposal == Disposal::Shelf)
+                    })
+                    .await,
+                ]
+                .concat()
+                .join(" ")
+            }
             Self::Resent => words.resent(customer?.email_text()),
             Self::Corrected => words.corrected().into(),
             Self::NewTotal => texts.tax().new_total(texts.money(order.total_cents(), &shop.currency)),

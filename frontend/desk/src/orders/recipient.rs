@@ -197,7 +197,11 @@ pub(crate) async fn confirm(
     let texts = visitor::texts(&request);
     let warning = (!order_rules::tasks::is_completed(&order)).then(|| texts.desk_orders().erase_open().into());
     let dialog = Dialog {
-        paragraphs: warning.into_iter().chain([texts.desk_orders().erase_effect().into()]).collect(),
+        paragraphs: warning
+            .into_iter()
+            .chain([texts.desk_orders().erase_effect().into()])
+            .chain(super::split::other_part_note(texts, &order))
+            .collect(),
         hidden: vec![("token", shop.desk.gate.form_token(&session))],
         button: texts.desk_orders().erase_yes().into(),
         ..Dialog::new(

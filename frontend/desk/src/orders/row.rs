@@ -9,7 +9,7 @@ use domain::sale::SoldLine;
 use domain::{Fulfilment, OrderNumber};
 use futures::future::join_all;
 use order_rules::online_payment;
-use order_rules::step_obstacle::{awaits_cancellation, is_undeliverable};
+use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::tasks::ToDo;
 use public_api::customer::Customer;
 use serve::clock;
@@ -151,7 +151,7 @@ fn remark(texts: Texts, settings: &ShopSettings, order: &Order, customer: Option
         Some(texts.desk_withdrawals().late_withdrawal())
     } else if awaits_cancellation(order) {
         None
-    } else if is_undeliverable(order) {
+    } else if order.is_undeliverable() {
         Some(texts.desk_lists().undeliverable())
     } else if ToDo::Withdrawal.applies_to(order) {
         Some(texts.desk_lists().has_withdrawal())

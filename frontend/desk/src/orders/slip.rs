@@ -15,7 +15,7 @@ use domain::customer::Country;
 use domain::event::EventKind;
 use futures::future::join_all;
 use order_rules::advance_payment;
-use order_rules::step_obstacle::{has_test_money, is_undeliverable};
+use order_rules::step_obstacle::has_test_money;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::listing::ListedOrder;
@@ -125,7 +125,7 @@ async fn show_one(
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
     let order = load(shop, number).await?;
-    if is_undeliverable(&order) {
+    if order.is_undeliverable() {
         return Ok(see_other(&format!("/desk/orders/{}", order.number)));
     }
     let title = match sheet {

@@ -1,4 +1,5 @@
 //! `/desk/orders/{number}/split`: "Send what is here" moves the copies that have yet to come into a second order.
+//! `/desk/orders/{number}/replace` does the same with copies that are damaged or not there.
 
 use super::detail::show_result;
 use super::outcome::{Done, Rejection};
@@ -7,9 +8,10 @@ use super::{href, load};
 use crate::access::{Seller, SellerForm};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::OrderNumber;
 use domain::delay::Reduction;
 use domain::order::Order;
+use domain::{ItemId, OrderNumber};
+use order_rules::delays::replacement;
 use serde::Deserialize;
 use shop::Shop;
 use text::Texts;
@@ -21,6 +23,8 @@ use web::visitor;
 /// What the page of an order shows of this.
 pub(super) struct SplitPart {
     pub(super) is_possible: bool,
+    /// The books of which copies can be ordered again.
+    pub(super) replaceable: Vec<ItemId>,
     /// The other parts of the same purchase, each with the text of its link.
     pub(super) relatives: Vec<(OrderNumber, String)>,
 }
@@ -35,7 +39,13 @@ impl SplitPart {
         {
             relatives.push((second.order.number, format!("{}: {}", words.second_order(), second.order.number.short())));
         }
-        Self { is_possible: shop.orders.split_proposal(order).await.is_some(), relatives }
+        let replaceable = order
+            .awaited_lines()
+            .iter()
+            .map(|line| line.item)
+            .filter(|item| replacement(order, &[(*item, 1)].into()).is_some())
+            .collect();
+        Self { replaceable, is_possible: shop.orders.split_proposal(order).await.is_some(), relatives }
     }
 }
 
@@ -84,4 +94,29 @@ pub(crate) async fn submit(
         None => Err(Rejection::conflict(visitor::texts(&request).desk_waiting().nothing_to_split())),
     };
     show_result(&shop, &request, &session, &number, result, Done::Split).await
+}
+
+/// The form has the number of copies under the id of each book.
+pub(crate) async fn replace(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
+) -> Result<HttpResponse, PageRefusal> {
+    let order = load(&shop, &number).await?;
+    let typed = fields.iter().filter(|(_, copies)| !copies.is_empty());
+    let copies =
+        typed.filter_map(|(item, copies)| Some((item.parse().ok()?, copies.parse().unwrap_or(u32::MAX)))).collect();
+    let result = match replacement(&order, &copies) {
+        Some(lines) => shop.orders.split(&order, lines, session.who()).await.map_err(Into::into),
+        None if order.split_lines().iter().any(|line| line.is_written_off) => Ok(order),
+        None => Err(Rejection::invalid(visitor::texts(&request).desk_waiting().replace_refused())),
+    };
+    show_result(&shop, &request, &session, &number, result, Done::Split).await
+}
+
+/// The warning before a change of the customer's data.
+pub(super) fn other_part_note(texts: Texts, order: &Order) -> Option<String> {
+    (order.split_origin().is_some() || !order.split_lines().is_empty())
+        .then(|| texts.desk_waiting().other_part().into())
 }

@@ -34,6 +34,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(orders::split::confirm)
             .post(orders::split::submit)
             .example("token=x&copies=1"),
+        page_at("/desk/orders/{id}/replace")
+            .read(orders::detail::show)
+            .post(orders::split::replace)
+            .example("token=x&1=1"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
         page_at("/desk/orders/{id}/customer")
             .read(orders::correction::show)

@@ -15,6 +15,7 @@ use domain::order::Order;
 use order_rules::waiting::{missing_lines, share_out};
 use shop::counter::{Claim, ClaimOutcome};
 use shop::orders::listing::ListedOrder;
+use text::Texts;
 
 pub(super) struct ClaimRow {
     pub(super) claim: Claim,
@@ -45,12 +46,7 @@ impl Visit<'_> {
                 share_out(new.into(), queue.iter().map(|listed| (listed, need(&listed.order)))).collect();
             for (listed, copies) in shares {
                 line.add_claim(Claim { order: listed.order.number, copies });
-                let name: Vec<String> = [listed.order.number.short(), listed.name().into()]
-                    .into_iter()
-                    .filter(|part| !part.is_empty())
-                    .collect();
-                let title = format!("{copies} × {}", self.texts.sold_title(&listed.order, item));
-                self.report.asides.push((self.texts.desk_waiting().put_aside_for(name.join(", ")), title));
+                self.report.asides.push(aside(self.texts, listed, item, copies));
             }
         }
         !self.report.asides.is_empty()
@@ -58,15 +54,20 @@ impl Visit<'_> {
 
     pub(super) async fn claimed_row(&self, item: ItemId, line: &ScanLine, row: Row) -> Row {
         let words = self.texts.desk_waiting();
-        let queue = self.shop.order_reader.queue(Some(item)).await.ok();
-        let claim_row = |claim: &Claim| {
-            let listed = queue.iter().flatten().find(|listed| listed.order.number == claim.order);
-            let order = listed.map(|listed| &listed.order);
+        let reader = &self.shop.order_reader;
+        let claim_row = async |claim: &Claim| {
+            let Ok(order) = reader.by_number(claim.order).await else {
+                return ClaimRow { claim: *claim, customer: String::new(), handover: None, badge: None };
+            };
             ClaimRow {
                 claim: *claim,
-                customer: listed.map_or("", ListedOrder::name).into(),
-                handover: order.map(|order| handover(self.texts, order)),
-                badge: queue.is_some().then(|| self.claim_badge(order.filter(|order| order.missing_units(item) > 0))),
+                customer: reader
+                    .customer(&order)
+                    .await
+                    .map(|customer| customer.name.as_str().into())
+                    .unwrap_or_default(),
+                handover: Some(handover(self.texts, &order)),
+                badge: Some(self.claim_badge(&order, item)),
             }
         };
         let to_come = self.ordered.on_order(item).saturating_sub(line.copies.into());
@@ -78,19 +79,34 @@ impl Visit<'_> {
         Row {
             stock: words.to_put_aside(line.claimed()),
             remark,
-            claims: line.claims.iter().map(claim_row).collect(),
+            claims: futures::future::join_all(line.claims.iter().map(claim_row)).await,
             ..row
         }
     }
 
-    fn claim_badge(&self, order: Option<&Order>) -> Badge {
+    fn claim_badge(&self, order: &Order, item: ItemId) -> Badge {
         let words = self.texts.desk_waiting();
-        let Some(order) = order else { return Badge::new(words.waits_no_more(), "badge state bad") };
+        if order.missing_units(item) == 0 {
+            return Badge::new(words.waits_no_more(), "badge state bad");
+        }
         let on_list = |item| self.list.line(&Article::Book(item)).map_or(0, |line| line.claimed_by(order.number));
         match missing_lines(order).map(|(item, copies)| copies.saturating_sub(on_list(item))).sum::<u32>() {
             0 => Badge::new(words.completes(), "badge state good full"),
             copies => Badge::new(words.still_waits(copies.into()), "badge state wait half"),
         }
+    }
+
+    /// Says once more whom each booked copy is for.
+    pub(super) async fn asides(&self, outcomes: &[(ItemId, ClaimOutcome)]) -> Vec<(String, String)> {
+        let describe = async |(item, ClaimOutcome { order, put_aside, .. }): &(ItemId, ClaimOutcome)| {
+            aside(
+                self.texts,
+                &ListedOrder { order: order.clone(), customer: self.shop.order_reader.customer(order).await },
+                *item,
+                *put_aside,
+            )
+        };
+        futures::future::join_all(outcomes.iter().filter(|(_, outcome)| outcome.put_aside > 0).map(describe)).await
     }
 
     /// Returns the sentences about the claims of a booked delivery.
@@ -101,9 +117,26 @@ impl Visit<'_> {
         let untold = served().filter(|order| order.release().is_some() && !(sends_mails && order.has_email_address()));
         let mut sentences = Vec::from_iter(order_numbers(served()).map(|numbers| words.were_put_aside(numbers)));
         sentences.extend(order_numbers(untold).map(|numbers| words.tell_yourself(numbers)));
-        for (item, ClaimOutcome { order, surplus, .. }) in outcomes.iter().filter(|(_, outcome)| outcome.surplus > 0) {
-            sentences.push(words.went_on_sale(order.number.short(), surplus, self.texts.sold_title(order, *item)));
+        for (item, ClaimOutcome { order, surplus, next_orders, .. }) in
+            outcomes.iter().filter(|(_, outcome)| outcome.surplus > 0)
+        {
+            let (number, title) = (order.number.short(), self.texts.sold_title(order, *item));
+            sentences.extend(
+                next_orders.iter().map(|next| words.passed_on(&number, next.copies, &title, next.order.short())),
+            );
+            let rest = surplus - next_orders.iter().map(|next| next.copies).sum::<u32>();
+            sentences.extend((rest > 0).then(|| words.went_on_sale(number, rest, title)));
         }
         sentences
     }
+}
+
+/// Returns the instruction to put copies aside, and their title.
+fn aside(texts: Texts, listed: &ListedOrder, item: ItemId, copies: u32) -> (String, String) {
+    let name: Vec<String> =
+        [listed.order.number.short(), listed.name().into()].into_iter().filter(|part| !part.is_empty()).collect();
+    (
+        texts.desk_waiting().put_aside_for(name.join(", ")),
+        format!("{copies} × {}", texts.sold_title(&listed.order, item)),
+    )
 }

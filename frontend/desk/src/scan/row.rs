@@ -109,6 +109,9 @@ impl Visit<'_> {
         let is_archived = book.is_some_and(|book| book.state().is_archived());
         let embargo = book.and_then(|book| self.shop.sourcing.embargo(book.state()));
         let row = match (self.list.mode, standing) {
+            _ if is_archived && line.for_shelf() > 0 && !line.claims.is_empty() => {
+                self.claimed_row(item, line, self.archived_row(item, row).await).await
+            }
             _ if !line.claims.is_empty() => self.claimed_row(item, line, row).await,
             _ if line.waits => self.awaited_row(book, row),
             (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row).await,

@@ -59,6 +59,7 @@ impl Visit<'_> {
             sentences.push(texts.received_before(self.name_titles(&rejected).await));
         }
         self.report = self.summary(texts.received(), sentences, waiting);
+        self.report.asides = self.asides(&claims).await;
         self.report.is_problem |=
             !rejected.is_empty() || aside.is_err() || claims.iter().any(|(_, outcome)| outcome.surplus > 0);
         self.report.link = aside.is_ok_and(|copies| copies > 0).then(|| Link {

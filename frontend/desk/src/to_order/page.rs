@@ -14,7 +14,7 @@ use domain::{ItemId, Problem};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::purchasing::SupplierLine;
-use shop::purchasing::{lines_by_book, overdue};
+use shop::purchasing::{OverdueTitle, lines_by_book};
 use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
@@ -54,7 +54,7 @@ struct SupplyPage<'a> {
 struct OverdueRow<'a> {
     item: ItemId,
     title: String,
-    since: String,
+    lead: String,
     orders: WaitingOrders<'a>,
 }
 
@@ -64,6 +64,7 @@ struct OnOrderRow<'a> {
     key: &'a str,
     line: &'a SupplierLine,
     day: String,
+    price_change: Option<String>,
 }
 
 pub(super) async fn render(
@@ -80,7 +81,7 @@ pub(super) async fn render(
     let (proposals, queue) =
         futures::try_join!(Box::pin(shop.purchasing.proposals(&ordered)), shop.order_reader.queue(None))?;
     let waiting = lines_by_book(&queue, settings.zone());
-    let late = overdue(&waiting, today);
+    let late = shop.purchasing.overdue(&waiting).await;
     let source = RowSource { shop, texts, ordered: &ordered, waiting: &waiting, form: &form };
     let (alarms, cards, on_order) = match tab {
         SupplyTab::ToOrder if settings.suppliers().is_empty() => {
@@ -94,10 +95,13 @@ pub(super) async fn render(
         SupplyTab::OnOrder => (0, Vec::new(), on_order_rows(&source).await?),
         SupplyTab::Overdue => (late.len(), Vec::new(), Vec::new()),
     };
-    let overdue_rows = late.iter().take(alarms).map(|(last_day, item, lines)| OverdueRow {
+    let overdue_rows = late.iter().take(alarms).map(|OverdueTitle { item, last_day, lines }| OverdueRow {
         item: *item,
         title: texts.sold_title(&lines[0].listed.order, *item),
-        since: texts.near_day(add_days(*last_day, 1)),
+        lead: last_day.map_or_else(
+            || format!("{}:", texts.waiting().unobtainable()),
+            |day| texts.desk_supply().overdue_since(texts.near_day(add_days(day, 1))),
+        ),
         orders: WaitingOrders::new(texts, *item, lines),
     });
     let marked = marked.and_then(|key| {
@@ -139,6 +143,7 @@ async fn on_order_rows<'a>(source: &RowSource<'a>) -> Result<Vec<OnOrderRow<'a>>
             key,
             line,
             day: source.texts.day(line.day),
+            price_change: source.price_change(books[&item].state()),
         })
     });
     Ok(rows.collect())

@@ -144,12 +144,16 @@ impl<'a> RowSource<'a> {
         }
     }
 
+    pub(super) fn price_change(&self, book: &ItemState) -> Option<String> {
+        let money = |price: Money| self.texts.money(price.cents().into(), &self.shop.currency);
+        let mut sold = self.lines(book.id).iter().flat_map(|line| &line.listed.order.lines);
+        let line = sold.find(|line| line.item == book.id && line.cost != book.cost.value)?;
+        Some(self.texts.desk_supply().price_changed(money(line.cost), money(book.cost.value)))
+    }
+
     fn row(&self, proposal: &Proposal) -> ProposalRow<'a> {
         let words = self.texts.desk_supply();
         let book = proposal.book.state();
-        let money = |price: Money| self.texts.money(price.cents().into(), &self.shop.currency);
-        let mut sold = self.lines(book.id).iter().flat_map(|line| &line.listed.order.lines);
-        let other_price = sold.find(|line| line.item == book.id && line.cost != book.cost.value);
         let typed = self.form.copies.get(&book.id);
         ProposalRow {
             book: BookCell::new(self.texts, &proposal.book),
@@ -157,7 +161,7 @@ impl<'a> RowSource<'a> {
             reason: proposal.is_reorder.then(|| words.sold_out(proposal.copies)),
             is_added: self.ordered.wishes.get(&book.id).is_some_and(|wish| wish.copies > 0),
             availability: self.availability(book),
-            price_change: other_price.map(|line| words.price_changed(money(line.cost), money(book.cost.value))),
+            price_change: self.price_change(book),
             on_order: self.ordered.on_order(book.id),
             is_ticked: typed.map_or(!proposal.is_reorder, |_| self.form.ticks.contains(&book.id)),
             copies: typed.cloned().unwrap_or_else(|| proposal.copies.to_string()),

@@ -4,11 +4,14 @@ use crate::access::{Seller, SellerForm};
 use crate::orders::order_numbers;
 use crate::orders::outcome::refusal;
 use crate::page::{DeskFrame, Notice, Section, frame};
+use crate::scan::encode;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::calendar::{add_days, parse_day};
+use domain::calendar::{Date, add_days, parse_day};
+use domain::order::Order;
+use domain::supplier::Supplier;
 use domain::waiting::{AwaitedLine, Expectation};
 use domain::{ItemId, OrderNumber, Problem, ProblemKind};
 use serde::Deserialize;
@@ -25,6 +28,8 @@ use web::visitor;
 
 /// A later day is a typing error.
 const MAX_DAYS_AHEAD: i32 = 5 * 366;
+/// Of a later day, customers get the month and the year.
+const MAX_EXACT_DAYS: i32 = 180;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -65,6 +70,8 @@ impl Remedy {
 #[serde(default)]
 struct TitleQuery {
     what: Remedy,
+    /// The supplier to which the title has just been moved.
+    moved: String,
 }
 
 #[derive(Template)]
@@ -95,6 +102,8 @@ struct TitleVisit<'a> {
     session: OperatorSession,
     item: ItemId,
     what: Remedy,
+    embargo: Option<Date>,
+    moved_to: Option<Supplier>,
     /// The form that was sent; `None` for an empty one.
     fields: Option<Vec<(String, String)>>,
 }
@@ -117,7 +126,8 @@ pub(crate) async fn submit(
     let visit = TitleVisit { fields: Some(fields), ..TitleVisit::new(&shop, &request, session, &id).await? };
     if visit.what == Remedy::Supplier {
         visit.change_supplier().await?;
-        return Ok(see_other(super::PATH));
+        let date_page = format!("{}/titles/{}?moved={}", super::PATH, visit.item, encode(visit.value("supplier")));
+        return Ok(see_other(if visit.queue().await?.is_empty() { super::PATH } else { &date_page }));
     }
     let notice = Box::pin(visit.change_orders()).await?;
     visit.render(Some(notice)).await
@@ -130,10 +140,19 @@ impl<'a> TitleVisit<'a> {
         session: OperatorSession,
         id: &str,
     ) -> Result<Self, Problem> {
-        let TitleQuery { what } = parse_pairs(request.query_string().as_bytes())?;
+        let TitleQuery { what, moved } = parse_pairs(request.query_string().as_bytes())?;
         let item = id.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchItem, ""))?;
-        shop.browse.book(item, &Seen::default()).await?;
-        Ok(Self { shop, request, session, item, what, fields: None })
+        let embargo = shop.sourcing.embargo(shop.browse.book(item, &Seen::default()).await?.value.state());
+        Ok(Self {
+            shop,
+            request,
+            session,
+            item,
+            what,
+            embargo,
+            moved_to: shop.settings.current().supplier(&moved).cloned(),
+            fields: None,
+        })
     }
 
     fn values(&self, name: &'static str) -> impl Iterator<Item = &str> {
@@ -176,9 +195,13 @@ impl<'a> TitleVisit<'a> {
         let today = self.shop.settings.current().today();
         match self.value("day") {
             "" => Some(Expectation::NoDate),
-            text => parse_day(text)
-                .filter(|day| (today..=add_days(today, MAX_DAYS_AHEAD)).contains(day))
-                .map(Expectation::By),
+            text => parse_day(text).filter(|day| (today..=add_days(today, MAX_DAYS_AHEAD)).contains(day)).map(|day| {
+                match self.embargo {
+                    Some(first) if day <= first => Expectation::OnSale(first),
+                    _ if add_days(today, MAX_EXACT_DAYS) < day => Expectation::Month(day),
+                    _ => Expectation::By(day),
+                }
+            }),
         }
     }
 
@@ -198,9 +221,8 @@ impl<'a> TitleVisit<'a> {
         let mut failures = Vec::new();
         for order in &ticked {
             let result = match self.what {
-                Remedy::Date | Remedy::Supplier => {
-                    shop.orders.postpone(order, AwaitedLine { item, expectation }, by).await
-                }
+                Remedy::Supplier => unreachable!("another supplier changes no order"),
+                Remedy::Date => shop.orders.postpone(order, AwaitedLine { item, expectation }, by).await,
                 Remedy::Unobtainable => shop.orders.give_up(order, item, by).await,
                 Remedy::Cancel => shop.orders.cancel_missing(order, item, by).await,
             };
@@ -216,11 +238,12 @@ impl<'a> TitleVisit<'a> {
         {
             failures.push(texts.desk_waiting().still_on_order().into());
         }
-        let sends_mails = shop.settings.current().sender().is_some();
-        let untold = changed
-            .iter()
-            .copied()
-            .filter(|order| self.what != Remedy::Cancel && !(sends_mails && order.has_email_address()));
+        if let (Remedy::Date, Expectation::By(day) | Expectation::Month(day)) = (self.what, expectation)
+            && let Err(error) = shop.purchasing.postpone(item, day, by).await
+        {
+            tracing::warn!(%error, "the storefront keeps the former date of a late title");
+        }
+        let untold = changed.iter().copied().filter(|order| self.needs_call(order));
         let sentences = [
             order_numbers(changed.iter().copied()).map(|numbers| words.changed(numbers)),
             order_numbers(untold).map(|numbers| words.ring(numbers)),
@@ -229,6 +252,16 @@ impl<'a> TitleVisit<'a> {
             refused: !failures.is_empty(),
             text: sentences.into_iter().flatten().chain(failures).collect::<Vec<_>>().join(" "),
         })
+    }
+
+    /// Whether no mail tells the customer of the change now.
+    fn needs_call(&self, order: &Order) -> bool {
+        let gets_mails = self.shop.settings.current().sender().is_some() && order.has_email_address();
+        match self.what {
+            Remedy::Date => !gets_mails || order_rules::delays::is_announcement_held(order, serve::clock::now_ms()),
+            Remedy::Unobtainable => !gets_mails,
+            Remedy::Supplier | Remedy::Cancel => false,
+        }
     }
 
     async fn render(&self, notice: Option<Notice>) -> Result<HttpResponse, PageRefusal> {
@@ -260,8 +293,11 @@ impl<'a> TitleVisit<'a> {
             item,
             title,
             what,
-            notice,
-            day: self.value("day").into(),
+            notice: notice.or_else(|| Some(Notice::done(texts.desk_supply().moved_to(&self.moved_to.as_ref()?.name)))),
+            day: self.moved_to.as_ref().map_or_else(
+                || self.value("day").into(),
+                |supplier| supplier.delivery_day(&shop.settings.current().now()).to_string(),
+            ),
             suppliers: shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
             orders: self.queue().await?.iter().map(choice).collect(),
         };

@@ -3,15 +3,16 @@
 use super::work::Work;
 use crate::backup_warnings;
 use crate::orders::{document_warnings, online};
+use crate::setup;
 use domain::calendar::add_days;
 use domain::money::currency_code;
 use domain::supplier::Supplier;
 use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver};
+use shop::Shop;
 use shop::payments::Status;
 use shop::settings::Setting;
 use shop::settings::checklist::{SetupStep, StepState};
-use shop::{Shop, setup};
 use text::Texts;
 
 /// The yearly distance sales from which Today warns, in cents of a euro.

@@ -143,7 +143,7 @@ impl Lists<'_> {
 async fn supply_lists(shop: &Shop, texts: Texts, has_waiting_orders: bool) -> Vec<WorkList> {
     let settings = shop.settings.current();
     let queue = if has_waiting_orders { shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
-    let late = shop::purchasing::overdue(&lines_by_book(&queue, settings.zone()), settings.today()).len();
+    let late = shop.purchasing.overdue(&lines_by_book(&queue, settings.zone())).await.len();
     let sizes =
         [(SupplyTab::ToOrder, shop.purchasing.titles_to_order().await.unwrap_or(0)), (SupplyTab::Overdue, late)];
     let list = |(tab, titles): (SupplyTab, usize)| WorkList {

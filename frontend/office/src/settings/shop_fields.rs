@@ -6,10 +6,10 @@ use super::submission::code_of;
 use domain::address::{AddressPart, region_code};
 use domain::customer::Country;
 use shop::Shop;
+use shop::currency_lock::CurrencyLock;
 use shop::settings::Setting;
 use shop::settings::address::{AddressFields, format_of};
 use shop::settings::proposals::default_country;
-use shop::setup::CurrencyLock;
 use text::Texts;
 use web::field::{Control, Field};
 

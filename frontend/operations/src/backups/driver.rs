@@ -94,7 +94,7 @@ impl Backups {
             let copied_ms = self.state().reports(clock::now_ms()).copied_ms();
             if copied_ms > handled_ms && self.frontends.is_first() {
                 handled_ms = copied_ms;
-                shop::setup::add_mark(&shop, Mark::BackedUp).await;
+                shop::checklist_marks::add_mark(&shop, Mark::BackedUp).await;
             }
         }
     }

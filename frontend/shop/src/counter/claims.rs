@@ -1,9 +1,11 @@
 //! Deliveries of which some copies go to waiting orders. Those are booked at the catalog that sold the order, and are never for sale.
 
 use super::Counter;
+use super::stock::part_key;
 use domain::order::Order;
 use domain::waiting::WaitingAction;
-use domain::{FulfilmentStep, IdempotencyKey, ItemId, OperatorName, OrderNumber, Problem};
+use domain::{FulfilmentStep, IdempotencyKey, ItemId, OperatorName, OrderNumber, Problem, ProblemKind};
+use order_rules::waiting::share_out;
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
@@ -24,8 +26,10 @@ pub struct DeliveredTitle {
 pub struct ClaimOutcome {
     pub order: Order,
     pub put_aside: u32,
-    /// The copies that the order no longer needed, and that went on sale.
+    /// The copies that the order no longer needed.
     pub surplus: u32,
+    /// Who gets those instead. The rest goes on sale.
+    pub next_orders: Vec<Claim>,
 }
 
 impl Counter {
@@ -36,15 +40,19 @@ impl Counter {
         titles: &BTreeMap<ItemId, DeliveredTitle>,
         by: &OperatorName,
     ) -> BTreeMap<ItemId, Result<Vec<ClaimOutcome>, Problem>> {
-        let delivery = Uuid::new_v5(&self.checkout.namespace(), key.to_string().as_bytes());
         let receive = async |item, for_shelf| {
             // First, because it notices a key that has booked other numbers.
             if for_shelf > 0 {
                 self.receive_title(key, item, for_shelf, by).await?;
             }
             let mut outcomes = Vec::new();
-            for claim in &titles[&item].claims {
-                outcomes.push(self.put_aside(item, *claim, delivery, by).await);
+            for (part, claim) in (usize::from(for_shelf > 0)..).zip(&titles[&item].claims) {
+                let delivery =
+                    part_key(key, item, part).to_string().parse().expect("a derived key has 32 hexadecimal digits");
+                match self.put_aside(item, *claim, delivery, by).await {
+                    Err(problem) if problem.kind == ProblemKind::KeyReused => return Err(problem),
+                    outcome => outcomes.push(outcome),
+                }
             }
             outcomes.into_iter().collect()
         };
@@ -65,9 +73,20 @@ impl Counter {
         let put_aside =
             fills.find(|fill| fill.item == item && fill.delivery == Some(delivery)).map_or(0, |fill| fill.units);
         let surplus = copies.saturating_sub(put_aside);
+        if put_aside == 0 && order.missing_units(item) > 0 {
+            return Err(Problem::definite(
+                422,
+                ProblemKind::KeyReused,
+                "These copies were booked before, for somebody else.",
+            ));
+        }
+        let mut next_orders = Vec::new();
         if surplus > 0 {
+            let queue = self.orders.reader.queue(Some(item)).await.unwrap_or_default();
+            let needs = queue.into_iter().map(|listed| (listed.order.number, listed.order.missing_units(item)));
+            next_orders.extend(share_out(surplus.into(), needs).map(|(order, copies)| Claim { order, copies }));
             self.orders.serve_books_of(&order).await;
         }
-        Ok(ClaimOutcome { order: self.orders.release(order).await, put_aside, surplus })
+        Ok(ClaimOutcome { order: self.orders.release(order).await, put_aside, surplus, next_orders })
     }
 }

@@ -39,6 +39,12 @@ pub struct Unscanned {
     pub next: Option<ItemId>,
 }
 
+/// The key of a part of a delivered title: its copies for the shelf, if any, and then those for each order. It does not say whom the
+/// part is for, so a list that is scanned again under the same key adds no copy for somebody else.
+pub(super) fn part_key(key: &IdempotencyKey, item: ItemId, part: usize) -> IdempotencyKey {
+    derived_key(key, &if part == 0 { format!("receive-{item}") } else { format!("receive-{item}-{part}") })
+}
+
 impl Counter {
     /// Adds delivered copies to the stock, each title once for this key. An archived title goes on sale again.
     /// Returns the result of each title.
@@ -96,8 +102,7 @@ impl Counter {
         copies: u32,
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
-        let key = derived_key(key, &format!("receive-{item}"));
-        self.inventory.add_units(item, copies.into(), Some(&key), by).await
+        self.inventory.add_units(item, copies.into(), Some(&part_key(key, item, 0)), by).await
     }
 
     pub(super) async fn for_each_title<T>(

@@ -74,6 +74,9 @@ impl<'a> Opening<'a> {
                 .any(|one| one.booking.before == before && one.booking.method == Some(Method::Online))
         };
         match mail {
+            Mail::Received if order.split_origin().is_some_and(|origin| origin.is_replacement) => {
+                Self { subject: texts.waiting().replacement_subject(), text: "", button }
+            }
             Mail::Received if order.split_origin().is_some() => {
                 Self { subject: texts.waiting().rest_subject(), text: texts.waiting().rest_text(), button }
             }

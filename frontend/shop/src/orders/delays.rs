@@ -5,7 +5,7 @@ use domain::delay::Reduction;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
-use domain::waiting::AwaitedLine;
+use domain::waiting::{AwaitedLine, WaitingAction};
 use domain::{ItemId, OperatorName, Problem};
 use order_rules::delays;
 
@@ -22,9 +22,10 @@ impl OrderService {
         self.record_reduction(order, EventKind::Unobtainable(line), by).await
     }
 
-    /// Cancels the missing copies of a book at the customer's wish.
+    /// Cancels the missing copies of a book at the customer's wish; after a withdrawal, only the withdrawn ones.
     pub async fn cancel_missing(&self, order: &Order, item: ItemId, by: &OperatorName) -> Result<Order, Problem> {
-        let line = Remainder { item, copies: order.held_units(item) };
+        let kept = if order.withdrawn_units(item) > 0 { order.wanted_units(item) } else { 0 };
+        let line = Remainder { item, copies: order.held_units(item).max(kept) };
         Ok(self.release(self.orders.cancel_lines(order.number, &[line], by.clone()).await?.order).await)
     }
 
@@ -62,6 +63,9 @@ impl OrderService {
             self.orders.buy(&purchase).await.map_err(|error| Problem::from(&error))?;
         }
         let by = "the shop".parse().expect("it is a short line");
+        for &Reduction { item, remaining, .. } in order.split_lines().iter().filter(|line| line.is_written_off) {
+            self.orders.serve_order(order.number, WaitingAction::WriteOff { item, remaining }, &by).await?;
+        }
         let reduced = self.orders.cancel_lines(order.number, &lines, by).await?.order;
         self.serve_books_of(&reduced).await;
         Ok(reduced)

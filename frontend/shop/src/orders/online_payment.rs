@@ -120,7 +120,12 @@ impl OnlinePayments {
         let on_hold = self.reader.list(&Tab::OnHold.into(), Page::first(Page::MAX_SIZE)).await?.orders;
         let mut open = on_hold.iter().map(|listed| &listed.order).filter(|order| is_undecided(order));
         let Some(key) = new_key else {
-            return Ok(open.find(|order| !order.has_test_payment()).map(|order| order.number));
+            let waiting = self.reader.queue(None).await?;
+            let mut later = waiting.iter().map(|listed| &listed.order);
+            return Ok(open
+                .find(|order| !order.has_test_payment())
+                .or_else(|| later.find(|order| order.is_paid_online()))
+                .map(|order| order.number));
         };
         // All of them are in one account, so one shows whether the key belongs to it.
         let live_page = open.find_map(|order| Some((order.number, order.pending_page().filter(|page| !page.is_test)?)));

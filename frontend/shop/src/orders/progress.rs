@@ -9,7 +9,7 @@ use domain::Fulfilment;
 use domain::customer::Payment;
 use domain::event::MailOutcome;
 use domain::order::Order;
-use order_rules::step_obstacle::{awaits_cancellation, is_undeliverable};
+use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::tasks::{ToDo, mails};
 use order_rules::{advance_payment, online_payment, uncollected};
 use text::Texts;
@@ -94,9 +94,15 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
             None if is_delivery => page.leaves_soon().into(),
             None => page.kept(order.number.short()),
         },
-        Fulfilment::Placed if is_undeliverable(order) => page.undeliverable().into(),
+        Fulfilment::Placed if order.is_undeliverable() => page.undeliverable().into(),
         Fulfilment::Placed => {
-            let origin = order.split_origin().map(|origin| texts.waiting().rest_of(origin.number.short()));
+            let origin = order.split_origin().map(|origin| {
+                if origin.is_replacement {
+                    texts.waiting().replacement_text(origin.number.short())
+                } else {
+                    texts.waiting().rest_of(origin.number.short())
+                }
+            });
             let rest = order.split_lines().first().map(|_| texts.waiting().rest_follows().into());
             return origin.into_iter().chain(placed(settings, texts, order)).chain(rest).collect();
         }

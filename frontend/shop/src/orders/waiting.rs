@@ -4,10 +4,10 @@ use super::listing::{ListedOrder, OrderFilter, Page, Tab};
 use super::{OrderReader, OrderService};
 use domain::calendar::Date;
 use domain::order::Order;
-use domain::waiting::{AwaitedLine, Expectation, WaitingAction};
+use domain::waiting::{AwaitedLine, WaitingAction};
 use domain::{ItemId, ItemState, OperatorName, OrderId, Problem};
 use futures::future::join_all;
-use order_rules::delays::needs_sale_day;
+use order_rules::delays::changed_sale_day;
 use order_rules::waiting::{Demand, is_releasable, share_out};
 use serve::clock;
 use std::collections::{BTreeMap, BTreeSet};
@@ -50,27 +50,29 @@ impl OrderService {
     }
 
     /// `announced` has the first days of sale that the orders know already.
-    async fn sweep(&self, announced: &mut BTreeMap<ItemId, Date>) -> Result<(), Problem> {
+    async fn sweep(&self, announced: &mut BTreeMap<ItemId, Option<Date>>) -> Result<(), Problem> {
         let demand = self.orders.demand().await?.value;
         let books = self.browse.known_books(demand.missing.keys().chain(&demand.complete).copied().collect()).await?;
-        announced.retain(|item, _| books.contains_key(item));
-        for (item, book) in books {
+        for book in books.values() {
             self.serve_book(book.state(), &demand).await?;
-            if let Some(day) = book.state().embargo(self.settings.current().today())
-                && announced.get(&item) != Some(&day)
-            {
-                self.announce_sale_day(item, day).await?;
-                announced.insert(item, day);
-            }
+        }
+        let today = self.settings.current().today();
+        let embargoes: BTreeMap<_, _> = books.iter().map(|(item, book)| (*item, book.state().embargo(today))).collect();
+        if embargoes.iter().any(|(item, day)| announced.get(item) != Some(day)) && clock::jump().is_none() {
+            self.announce_sale_days(&embargoes, today).await?;
+            *announced = embargoes;
         }
         Ok(())
     }
 
-    async fn announce_sale_day(&self, item: ItemId, day: Date) -> Result<(), Problem> {
-        let line = AwaitedLine { item, expectation: Expectation::OnSale(day) };
-        for ListedOrder { order, .. } in self.reader.queue(Some(item)).await? {
-            if needs_sale_day(&order, item, day) {
-                self.postpone(&order, line, &OperatorName::default()).await?;
+    async fn announce_sale_days(&self, embargoes: &BTreeMap<ItemId, Option<Date>>, today: Date) -> Result<(), Problem> {
+        for ListedOrder { order, .. } in self.reader.queue(None).await? {
+            for &AwaitedLine { item, .. } in order.awaited_lines() {
+                if let Some(expectation) =
+                    embargoes.get(&item).and_then(|day| changed_sale_day(&order, item, *day, today))
+                {
+                    self.postpone(&order, AwaitedLine { item, expectation }, &OperatorName::default()).await?;
+                }
             }
         }
         Ok(())
@@ -125,6 +127,12 @@ impl OrderService {
         let Ok(settings) = self.settings.loaded().await else { return order };
         // A clock that has jumped would release preorders early, or set a wrong deadline.
         if clock::jump().is_some() {
+            return order;
+        }
+        // The catalog would refuse, at every sweep.
+        let books =
+            self.browse.known_books(order.open_lines().map(|line| line.item).collect()).await.unwrap_or_default();
+        if books.values().any(|book| book.state().embargo(settings.today()).is_some()) {
             return order;
         }
         let release =

@@ -52,8 +52,8 @@ pub struct OrderBook {
 }
 
 impl OrderBook {
-    /// Maximum open lines. Every change writes all of them.
-    pub const MAX_LINES: usize = 5_000;
+    /// Maximum open lines. It leaves room for wishes and delivered lines.
+    pub const MAX_LINES: usize = 3_000;
 
     pub(super) fn from_stored(stored: &Lines) -> Self {
         let mut book = Self::default();

@@ -11,6 +11,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::customer::Handover;
+use domain::event::EventKind;
 use domain::online_payment::provider::Failure;
 use domain::order::Order;
 use domain::tracking::Tracking;
@@ -210,7 +211,9 @@ fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Optio
 fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, String)> {
     let (texts, base) = (visitor::texts(request), format!("/orders/{}", order.id));
     let mut links = document::links(texts, order, &base);
-    if order.split_lines().iter().any(|line| order.open_units(line.item) <= line.remaining) {
+    if !order.has_event(&EventKind::Erased)
+        && order.split_lines().iter().any(|line| order.open_units(line.item) <= line.remaining)
+    {
         links.push((format!("/orders/{}", order.split_id()), texts.waiting().second_order().into()));
     }
     for (undo, path) in [(Undo::Cancel, "cancel"), (Undo::Withdraw, "withdraw")] {

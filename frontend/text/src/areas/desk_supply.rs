@@ -143,5 +143,9 @@ texts! {
         list_outdated(supplier, day):
             en "The last list of {supplier} is from {day}. Customers can’t order its titles until a new one is imported.",
             de "Die letzte Liste von {supplier} ist vom {day}. Die Kundschaft kann ihre Titel erst wieder bestellen, wenn eine neue importiert ist.";
+
+        moved_to(supplier):
+            en "The title is now to be ordered from {supplier}. Give its customers the new date.",
+            de "Der Titel ist jetzt bei {supplier} zu bestellen. Nennen Sie der Kundschaft den neuen Termin.";
     }
 }

@@ -89,5 +89,25 @@ texts! {
         payable_until(day):
             en "The customer can pay online until the end of {day}. After that, the order is cancelled by itself.",
             de "Die Kundschaft kann bis einschließlich {day} online zahlen. Danach wird die Bestellung von selbst storniert.";
+
+        passed_on(order, copies, title, next):
+            en "Order {order} no longer needs {copies} × {title}: put it aside for {next}.",
+            de "Bestellung {order} braucht {copies} × {title} nicht mehr: Legen Sie es für {next} zurück.";
+        other_part:
+            en "This order was split. Its other part has its own copy of the customer’s data, so do the same there.",
+            de "Diese Bestellung wurde geteilt. Ihr anderer Teil hat die Kundendaten für sich; tun Sie dort dasselbe.";
+
+        replace: en "A copy is damaged or not here", de "Ein Exemplar ist beschädigt oder fehlt";
+        replace_hint:
+            en "Enter how many. They leave the stock and this order, and wait again in a second order, in the same place of the queue. The customer gets a mail. An order allows this once.",
+            de "Geben Sie an, wie viele. Sie verlassen den Bestand und diese Bestellung und warten in einer zweiten Bestellung erneut, am selben Platz der Reihe. Die Kundschaft bekommt eine E-Mail. Das geht einmal je Bestellung.";
+        replace_button: en "Order them again", de "Neu bestellen";
+        replace_refused:
+            en "Enter at least one copy, and no more than this order has.",
+            de "Geben Sie mindestens ein Exemplar an, und nicht mehr, als diese Bestellung hat.";
+        moved: en "Moved to a second order", de "In eine zweite Bestellung verschoben";
+        next_in_queue(order, title):
+            en "Order {order} waits for {title}: put a free copy aside for it.",
+            de "Bestellung {order} wartet auf {title}: Legen Sie ein freies Exemplar dafür zurück.";
     }
 }

@@ -41,7 +41,7 @@ texts! {
             en "We are sorry: we can’t get a book that you have ordered. You pay nothing for it.",
             de "leider können wir ein Buch, das Sie bestellt haben, nicht besorgen. Sie zahlen dafür nichts.";
         unobtainable_book(copies, title): en "Can’t be had: {copies} × {title}.", de "Nicht lieferbar: {copies} × {title}.";
-        rest_stays: en "These books remain:", de "Diese Bücher bleiben:";
+        rest_stays: en "The other books stay ordered.", de "Die übrigen Bücher bleiben bestellt.";
         copies_unobtainable(copies): en "{copies} can’t be had", de "{copies} nicht lieferbar";
         copies_follow(copies): en "{copies} in a second order", de "{copies} in einer zweiten Bestellung";
         rest_follows:
@@ -75,5 +75,10 @@ texts! {
         ask_in_shop:
             en "We may be able to get the book for you. Ask us in the shop.",
             de "Vielleicht können wir das Buch für Sie besorgen. Fragen Sie uns im Laden.";
+
+        replacement_text(order):
+            en "We are sorry: a book of your order {order} is damaged or missing. We have taken it out of that order, and get it again for you with this one, at no extra cost.",
+            de "Es tut uns leid: Ein Buch Ihrer Bestellung {order} ist beschädigt oder fehlt. Wir haben es dort herausgenommen und besorgen es mit dieser Bestellung neu, ohne Mehrkosten.";
+        replacement_subject: en "We order a book again", de "Wir bestellen ein Buch neu";
     }
 }

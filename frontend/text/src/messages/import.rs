@@ -86,6 +86,8 @@ wording! {
         Retitled(old, new): de "{old:?} wird zu {new:?}";
         Deleted(title, id, n): de "{title:?} (Buch {id}), zu verkaufen: {n}";
         DeletesUnknown: de "löscht ein Buch, das dieser Shop nicht hat";
+        NoNewBook: de "Die Liste eines Lieferanten bringt nur neue Bücher mit ISBN";
+        OwnPrice(title): de "„{title}“ hat eine eigene Nummer und einen eigenen Preis, ist also vielleicht ein besonderes Exemplar, und bleibt unverändert";
         UsedWithoutNumber:
             de "ein gebrauchtes oder beschädigtes Exemplar braucht eine eigene Nummer";
         SeveralOffers(isbn):

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 12] = [
+const LAYERS: [(&str, &[&str]); 13] = [
     ("frontend", &["storefront", "desk-system", "desk-office", "desk", "web", "operations", "shop", "tier-clients"]),
     ("storefront", &["web", "shop", "text"]),
     ("desk-system", &["desk", "web", "operations", "shop", "text", "tier-clients"]),
@@ -13,8 +13,9 @@ const LAYERS: [(&str, &[&str]); 12] = [
     ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
     ("operations", &["shop", "text", "tier-clients"]),
-    ("shop", &["settings", "covers", "tier-clients", "text"]),
+    ("shop", &["session", "settings", "covers", "tier-clients", "text"]),
     ("settings", &["tier-clients", "text"]),
+    ("session", &[]),
     ("covers", &["text"]),
     ("tier-clients", &[]),
     ("text", &[]),

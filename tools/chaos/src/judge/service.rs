@@ -64,14 +64,22 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     verdict.count("customers, payments and erasures that were lost with their only disk", lost);
 }
 
-/// Describes each series whose numbers are not 1, 2, 3 and so on. The documents of online orders have numbers of the
+/// Describes each series whose numbers are not 1, 2, 3 and so on. The documents of online and special orders have numbers of the
 /// same series.
 fn numbering(case: &Case) -> Vec<String> {
     let mut all = BTreeMap::<&str, Vec<u64>>::new();
     for (series, serial) in case.closing.service.orders.iter().flat_map(|order| &order.invoices) {
         all.entry(series).or_default().push(*serial);
     }
-    for (_, document) in case.closing.payments.at_rest.orders.values().flat_map(Order::documents) {
+    for (_, document) in case
+        .closing
+        .payments
+        .at_rest
+        .orders
+        .values()
+        .chain(&case.closing.service.waiting.orders)
+        .flat_map(Order::documents)
+    {
         all.entry(&document.series).or_default().push(document.serial);
     }
     let breach = |(series, mut serials): (&str, Vec<u64>)| {

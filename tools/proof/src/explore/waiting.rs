@@ -17,7 +17,6 @@ use stateright::Property;
 use std::collections::BTreeSet;
 use stock::command::Command;
 use stock::{AdvanceError, KnownSale};
-use uuid::Uuid;
 use wire::evidence::one_for_each_order;
 
 /// Two catalogs that never hear of each other could correct each other's fills for ever.
@@ -51,7 +50,7 @@ impl Model {
         let command = |instead_of, has_all_journals| {
             let action = match step {
                 Service::Fill => WaitingAction::Fill { item: BOOK, total: 1 },
-                Service::Receive => WaitingAction::Receive { item: BOOK, copies: 1, delivery: Uuid::nil() },
+                Service::Receive => WaitingAction::Receive { item: BOOK, copies: 1, delivery: order.0 },
                 Service::Release => WaitingAction::Release { day: Date::MAX, pay_by_ms: None },
                 Service::Cancel => {
                     return Some(Command::Advance {

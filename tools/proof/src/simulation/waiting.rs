@@ -45,7 +45,7 @@ impl OrderNode {
                 let action = if waiting::is_releasable(&stored.order) {
                     WaitingAction::Release { day: Date::MAX, pay_by_ms: None }
                 } else if world.executor.now() < FAULT_TIME && world.chance(100) {
-                    WaitingAction::Receive { item, copies: 1, delivery: Uuid::nil() }
+                    WaitingAction::Receive { item, copies: 1, delivery: stored.order.id.0 }
                 } else {
                     WaitingAction::Fill { item, total: stored.order.open_units(item) }
                 };

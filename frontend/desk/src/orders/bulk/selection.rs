@@ -4,9 +4,7 @@ use crate::orders::list::query::{ListQuery, address, encode_pairs};
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber, Problem, ProblemKind};
 use futures::{StreamExt as _, stream};
-use order_rules::step_obstacle::{
-    Prohibition, StepObstacle, Warning, awaits_cancellation, is_undeliverable, step_obstacle,
-};
+use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, awaits_cancellation, step_obstacle};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
@@ -119,7 +117,7 @@ impl OmissionCause {
         } else if awaits_cancellation(order) {
             Some(Self::Withdrawn)
         } else {
-            is_undeliverable(order).then_some(Self::Undeliverable)
+            order.is_undeliverable().then_some(Self::Undeliverable)
         }
     }
 

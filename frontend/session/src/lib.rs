@@ -2,7 +2,7 @@
 //!
 //! The whole session is in one signed cookie, so any frontend can serve any request and none keeps a table. The cookie is
 //! signed but not encrypted, so it contains no e-mail address and no password. This module does no I/O, and only the id of a
-//! new session is random. The crate `web` adds the cookie to answers; `accounts.rs` checks whether the member has signed out
+//! new session is random. The crate `web` adds the cookie to answers; `shop::accounts` checks whether the member has signed out
 //! or changed the password since.
 
 mod bytes;
@@ -12,7 +12,7 @@ pub mod rate_limiter;
 pub mod seal;
 mod seen;
 
-use crate::session::seal::{Purpose, Seal};
+use crate::seal::{Purpose, Seal};
 use actix_web::cookie::time::Duration;
 use actix_web::cookie::{Cookie, SameSite};
 use domain::Buyer;
@@ -28,7 +28,7 @@ pub const COOKIE: &str = "bookend";
 /// Lifetime of the cookie after the last answer that set it. Until then a guest finds their cart again.
 const COOKIE_LIFETIME: Duration = Duration::days(90);
 /// Maximum time that a member stays signed in, in seconds. An account remembers a sign-out for so long.
-pub(crate) const MAX_SIGNED_IN_S: u64 = 30 * 24 * 60 * 60;
+pub const MAX_SIGNED_IN_S: u64 = 30 * 24 * 60 * 60;
 /// Time after signing in during which a guest's cart is merged again, in seconds. Replicas that were down are back by then.
 const MERGE_AGAIN_S: u64 = 60 * 60;
 /// Maximum units in the cart that the session counts.
@@ -117,7 +117,7 @@ impl Session {
     }
 
     /// Subtracts the units of an order that was made from the cart.
-    pub(crate) fn bought_of_cart(&mut self, order: &Order) {
+    pub fn bought_of_cart(&mut self, order: &Order) {
         let bought: u64 = order.lines.iter().map(|line| u64::from(line.quantity.units())).sum();
         self.in_cart = self.in_cart.map(|units| units.saturating_sub(u8::try_from(bought).unwrap_or(u8::MAX)));
     }

@@ -10,9 +10,9 @@ use domain::{ItemId, ItemState};
 use journal::ActorId;
 
 /// Maximum books that are remembered, the newest ones. A longer last order is remembered as a whole.
-pub(super) const MAX_BOOKS: usize = 8;
+pub(crate) const MAX_BOOKS: usize = 8;
 /// Time for which a book is remembered, in seconds. By then every replica that can learn of the sale has caught up.
-pub(super) const REMEMBERED_S: u64 = 30 * 60;
+pub(crate) const REMEMBERED_S: u64 = 30 * 60;
 /// Maximum actors in one cookie; a shop has a handful.
 const MAX_ACTORS: usize = 64;
 
@@ -83,12 +83,12 @@ impl Seen {
     }
 
     /// Forgets books that were seen so long ago that every replica has caught up.
-    pub(super) fn forget_old(&mut self, now_s: u64) {
+    pub(crate) fn forget_old(&mut self, now_s: u64) {
         self.0.retain(|book| book.at_s + REMEMBERED_S > now_s);
     }
 
     /// Appends the actors of all versions, and the newest books that fit into `most` bytes, oldest first.
-    pub(super) fn encode(&self, bytes: &mut Vec<u8>, most: usize) {
+    pub(crate) fn encode(&self, bytes: &mut Vec<u8>, most: usize) {
         let mut actors: Vec<ActorId> = self.0.iter().flat_map(|book| book.versions.keys().copied()).collect();
         actors.sort_unstable();
         actors.dedup();
@@ -110,7 +110,7 @@ impl Seen {
     }
 
     /// Decodes the output of [`encode`](Self::encode); `None` for any other bytes.
-    pub(super) fn decode(mut rest: &[u8]) -> Option<Self> {
+    pub(crate) fn decode(mut rest: &[u8]) -> Option<Self> {
         let count = get(&mut rest)?;
         if count > MAX_ACTORS as u64 {
             return None;
@@ -180,7 +180,7 @@ fn take<'a, const N: usize>(bytes: &mut &'a [u8]) -> Option<&'a [u8; N]> {
 }
 
 #[cfg(test)]
-pub(super) mod tests {
+pub(crate) mod tests {
     use super::*;
     use domain::order::{Order, OrderState};
     use domain::sale::{SaleRef, SoldLine};
@@ -191,7 +191,7 @@ pub(super) mod tests {
     use uuid::Uuid;
 
     /// Returns the receipt of an order of one unit of each of these books, without the books' states.
-    pub(in crate::session) fn receipt(items: RangeInclusive<u32>, seq: u64) -> Receipt {
+    pub(crate) fn receipt(items: RangeInclusive<u32>, seq: u64) -> Receipt {
         let line = |item| SoldLine {
             item: ItemId(item),
             quantity: Quantity::ONE,

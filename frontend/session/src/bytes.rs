@@ -10,7 +10,7 @@ const MAX_BYTES: usize = 2_900;
 const FORMAT: u8 = 3;
 
 impl Session {
-    pub(super) fn encode(&self) -> String {
+    pub(crate) fn encode(&self) -> String {
         let mut bytes = vec![FORMAT];
         bytes.extend_from_slice(self.id.as_bytes());
         bytes.push(self.member.is_some().into());
@@ -30,7 +30,7 @@ impl Session {
     }
 
     /// Decodes the output of [`encode`](Self::encode); `None` for any other text.
-    pub(super) fn decode(text: &str) -> Option<Self> {
+    pub(crate) fn decode(text: &str) -> Option<Self> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
         let (format, mut rest) = bytes.split_first()?;
         if *format != FORMAT {
@@ -59,11 +59,11 @@ impl Session {
     }
 }
 
-pub(super) fn uuid(bytes: &mut &[u8]) -> Option<Uuid> {
+pub(crate) fn uuid(bytes: &mut &[u8]) -> Option<Uuid> {
     take(bytes).map(|bits| Uuid::from_bytes(*bits))
 }
 
-pub(super) fn take<'a, const N: usize>(bytes: &mut &'a [u8]) -> Option<&'a [u8; N]> {
+pub(crate) fn take<'a, const N: usize>(bytes: &mut &'a [u8]) -> Option<&'a [u8; N]> {
     let (taken, rest) = bytes.split_first_chunk::<N>()?;
     *bytes = rest;
     Some(taken)

@@ -1,16 +1,14 @@
 //! What the settings lack for correct trade. `/desk/today` shows it, with a link to each setting. Those warnings need no I/O.
 //!
-//! The checklist of a new shop and the decision whether its currency can still be changed also ask the other services.
+//! The checklist of a new shop also asks the other services.
 
 mod checklist;
-mod currency;
 
-use crate::settings::proposals::Proposal;
-use crate::settings::{Setting, SettingError, ShopSettings};
+use shop::settings::proposals::Proposal;
+use shop::settings::{Setting, SettingError, ShopSettings};
 use text::Texts;
 
-pub use checklist::{Checklist, ChecklistItem, add_mark, checklist, set_mark};
-pub use currency::CurrencyLock;
+pub use checklist::{Checklist, ChecklistItem, checklist};
 
 /// Something that the owner should put right.
 #[derive(Clone, Debug, PartialEq, Eq)]
