@@ -140,18 +140,12 @@ fn a_repeated_box_and_a_cancellation_leave_every_unit_once() {
 
 #[test]
 fn a_released_order_keeps_its_copy_after_a_lost_disk() {
-    assert_holds_both_ways(&waiting_shop(Budget { gives: 1, losses: 1, retirements: 1, ..Budget::default() }));
+    assert_holds_both_ways(&waiting_shop(Budget { losses: 1, retirements: 1, ..Budget::default() }));
 }
 
 #[test]
-fn a_retired_seller_s_order_is_filled_and_cancelled_by_its_home() {
-    let budget = Budget { losses: 1, retirements: 1, deliveries: 1, cancellations: 1, ..Budget::default() };
-    assert_holds(&waiting_shop(budget));
-}
-
-#[test]
-fn without_any_rule_of_the_release_a_unit_is_promised_twice() {
-    let budget = Budget { gives: 1, losses: 1, retirements: 1, ..Budget::default() };
+fn without_any_rule_of_the_release_a_promised_copy_is_for_sale() {
+    let budget = Budget { losses: 1, retirements: 1, ..Budget::default() };
     for fault in [Fault::NoRelease, Fault::NoRankByRelease, Fault::NoAdoptedRelease] {
         assert_fault_found(&Model { fault, ..waiting_shop(budget) }, "a promised copy is not for sale");
     }

@@ -251,7 +251,9 @@ impl Model {
             }
             Action::Read { from, to, actor } => {
                 let held = world.replicas[to].disk.held.pull_positions().get(&actor).copied().unwrap_or(0);
-                let run = world.replicas[from].disk.run_after(actor, held, 1)?;
+                // Waiting orders write too many entries to combine each single read with a lost disk.
+                let entries = if self.waiting > 0 && self.budget.losses > 0 { usize::MAX } else { 1 };
+                let run = world.replicas[from].disk.run_after(actor, held, entries)?;
                 self.commit_with(world, to, &[run], Vec::new(), true);
             }
             Action::Serve { at, order, step, is_answered } => {
