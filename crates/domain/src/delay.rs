@@ -94,4 +94,10 @@ impl Order {
             _ => None,
         })
     }
+
+    /// Whether damaged or missing copies have left it for a second order.
+    pub fn has_written_off_copies(&self) -> bool {
+        self.split_lines().iter().any(|line| line.is_written_off)
+            && self.split_lines().iter().all(|line| self.is_reduced(*line))
+    }
 }

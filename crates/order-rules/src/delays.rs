@@ -17,6 +17,8 @@ use std::collections::BTreeMap;
 const UNDATED_DAYS: i32 = 30;
 /// Minimum time between two mails about new dates.
 const ANNOUNCEMENT_GAP_MS: u64 = 7 * DAY_MS;
+/// Time after such a mail in which another date is the correction of a slip, and is mailed at once.
+const CORRECTION_MS: u64 = DAY_MS / 24;
 
 /// The last day on which the missing copies of a book are in time; `None` if none are missing.
 pub fn last_day(order: &Order, item: ItemId, zone: &Zone) -> Option<Date> {
@@ -139,7 +141,8 @@ fn last_announcement(order: &Order) -> Option<(u64, usize)> {
 
 /// Whether the mail about a new date has to wait, because the customer has had one in the last days.
 pub fn is_announcement_held(order: &Order, now_ms: u64) -> bool {
-    last_announcement(order).is_some_and(|(at_ms, _)| now_ms < at_ms + ANNOUNCEMENT_GAP_MS)
+    last_announcement(order)
+        .is_some_and(|(at_ms, _)| (at_ms + CORRECTION_MS..at_ms + ANNOUNCEMENT_GAP_MS).contains(&now_ms))
 }
 
 /// The task of a waiting order, with the time from which it is due, in Unix milliseconds.
@@ -150,7 +153,8 @@ pub(crate) fn task(order: &Order) -> Option<(Task, u64)> {
     let count = order.postponements().count();
     let (due_ms, announced) =
         last_announcement(order).map_or((0, 0), |(at_ms, count)| (at_ms + ANNOUNCEMENT_GAP_MS, count));
-    (order.is_waiting() && announced < count).then_some((Task::AnnounceDelay(count), due_ms))
+    let is_held = is_announcement_held(order, order.postponements().last()?.0);
+    (order.is_waiting() && announced < count).then_some((Task::AnnounceDelay(count), if is_held { due_ms } else { 0 }))
 }
 
 pub(crate) fn mails(order: &Order) -> impl Iterator<Item = Mail> {

@@ -182,7 +182,9 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     if !order.has_email_address() || order.has_event(&EventKind::Erased) {
         return Vec::new();
     }
-    let (state, cancelled) = (order.fulfilment(), order.cancellation_count());
+    let state = order.fulfilment();
+    let cancelled =
+        order.cancellation_count() + usize::from(order.has_written_off_copies() && state != Fulfilment::Cancelled);
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
     let has_late_tracking = order.tracking_changes().last().is_some_and(|last| last.is_late && last.tracking.is_some());
     let of_steps = [

@@ -59,6 +59,8 @@ async fn a_title_that_cannot_be_had_leaves_the_delivery_free() {
     service.posts("/desk/to-order/titles/4", &[orders[0], ("day", "2020-01-01")]).await.has_status(422);
     service.posts("/desk/to-order/titles/4", &orders[..1]).await.has_text(&["Saved for A1."]);
     service.mail("elif@example.org", "The date for your books has changed").await;
+    service.posts("/desk/to-order/titles/4", &[orders[0], ("day", &tests::special_orders::in_days(400))]).await;
+    service.mail("elif@example.org", "Expected in").await;
     service.posts("/desk/to-order/titles/4?what=unobtainable", &orders).await.has_text(&["Saved for A1, A2."]);
     service.mail("tom@example.org", "Your order is cancelled").await;
     assert_eq!(service.subjects("tom@example.org"), ["Order received: A2", "A book cannot be had: A2"]);
@@ -116,6 +118,9 @@ async fn a_copy_that_is_not_there_is_ordered_again_and_reaches_nobody_else() {
     }
     let mail = service.mail("elif@example.org", "We order a book again").await;
     service.desk.wait_for_text(&service.link(&mail), &["damaged or missing", "Total €17.90"]).await;
+    for to in ["elif@example.org", "tom@example.org"] {
+        service.mail(to, "A book was damaged or missing").await;
+    }
     service.desk.wait_for_text(PAGE, &["1 title, 3 copies"]).await;
     wait_for_stock(&service.shop, &[5, 1, 3, 0]).await;
     receives(&service, &[BADGER]).await.has_text(&["Put aside for A3."]);

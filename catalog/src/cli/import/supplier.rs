@@ -48,7 +48,7 @@ impl ListUpload<'_> {
         let count = |wanted| titles.iter().filter(|(_, availability)| *availability == wanted).count();
         let (available, discontinued) = (count(Availability::Available), count(Availability::Discontinued));
         println!(
-            "{} lists {available} titles as available, {} as missing for now, and {discontinued} as discontinued.",
+            "Of its titles, {} lists {available} as available, {} as missing for now, and {discontinued} as discontinued.",
             self.name,
             all - available - discontinued
         );

@@ -20,9 +20,12 @@ impl Batch {
         let sale = self.shelf.sale_for_replay(request.order).ok_or(AdvanceError::Unknown)?.clone();
         self.shelf.decider(&sale, instead_of)?;
         if delivery_reference(request).is_some() && request.only_sale != Some(sale.at) {
-// While the order knows just another sale, that sale's catalog would book a repetition without asking anybody.
-let has_rival = self.shelf.sales[&request.order].iter().any(|other| Some(other.at) == request.only_sale);
-if has_rival || !has_all_journals { return Err(AdvanceError::SeveralSales); } }
+            // While the order knows just another sale, that sale's catalog would book a repetition without asking anybody.
+            let has_rival = self.shelf.sales[&request.order].iter().any(|other| Some(other.at) == request.only_sale);
+            if has_rival || !has_all_journals {
+                return Err(AdvanceError::SeveralSales);
+            }
+        }
         self.write_each(entry_writer, self.shelf.missed_cancellations(&sale, &request.steps));
         self.write_each(entry_writer, self.shelf.serve(&sale, request, self.now_ms)?);
         self.write_steps(request.order, Ok(self.shelf.corrections(&sale, &request.steps, self.now_ms)), entry_writer)

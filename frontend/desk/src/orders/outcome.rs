@@ -113,15 +113,14 @@ impl Done {
             Self::LookedUp => texts.desk_online().looked_up().into(),
             Self::Returned => {
                 let lead = if order.terms.is_none() { words.returned().into() } else { with_balance(words.returned()) };
-                [
-                    vec![lead],
-                    super::cancel::next_in_queues(shop, texts, order, |item| {
-                        order.returns(item).into_iter().any(|one| one.disposal == Disposal::Shelf)
-                    })
-                    .await,
-                ]
-                .concat()
-                .join(" ")
+                let is_restocked = |item| order.returns(item).into_iter().any(|one| one.disposal == Disposal::Shelf);
+                let mut sentences = super::cancel::next_in_queues(shop, texts, order, is_restocked).await;
+                // Before the next sweep, a newcomer could buy the copy that staff now put aside.
+                if !sentences.is_empty() {
+                    shop.orders.serve_books(order.lines.iter().map(|line| line.item).collect()).await;
+                }
+                sentences.insert(0, lead);
+                sentences.join(" ")
             }
             Self::Resent => words.resent(customer?.email_text()),
             Self::Corrected => words.corrected().into(),

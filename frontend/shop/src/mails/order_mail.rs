@@ -80,6 +80,9 @@ impl<'a> Opening<'a> {
             Mail::Received if order.split_origin().is_some() => {
                 Self { subject: texts.waiting().rest_subject(), text: texts.waiting().rest_text(), button }
             }
+            Mail::Changed(_) | Mail::Cancelled if order.has_written_off_copies() => {
+                Self { subject, text: texts.waiting().written_off(), button }
+            }
             Mail::Arrived if order.reductions().next().is_some() => {
                 Self { subject, text: texts.waiting().ahead_text(), button }
             }

@@ -56,7 +56,7 @@ impl OrderService {
         if to == Fulfilment::Cancelled {
             // The catalogs push the new stock too, but this is sooner.
             order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
-            self.serve_books_of(&order).await;
+            self.serve_books(order.lines.iter().map(|line| line.item).collect()).await;
         }
         self.do_visible_tasks(&order).await;
         if step.order.fulfilment() != to && !step.by.is_anonymous() && !order.is_counter_sale() {

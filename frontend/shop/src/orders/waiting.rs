@@ -104,7 +104,10 @@ impl OrderService {
 
     /// Serves the queues of the books that an order has just given back, or has begun to wait for.
     pub async fn serve_books_of(&self, order: &Order) {
-        let items: BTreeSet<ItemId> = order.awaited_lines().iter().map(|line| line.item).collect();
+        self.serve_books(order.awaited_lines().iter().map(|line| line.item).collect()).await;
+    }
+
+    pub async fn serve_books(&self, items: BTreeSet<ItemId>) {
         if items.is_empty() {
             return;
         }
@@ -117,7 +120,7 @@ impl OrderService {
             Ok::<_, Problem>(())
         };
         if !matches!(tokio::time::timeout(REQUEST_SHARE, Box::pin(serve)).await, Ok(Ok(()))) {
-            tracing::debug!(number = %order.number, "waiting orders are left to the next sweep");
+            tracing::debug!("waiting orders are left to the next sweep");
         }
     }
 

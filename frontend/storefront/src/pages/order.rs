@@ -211,9 +211,7 @@ fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Optio
 fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, String)> {
     let (texts, base) = (visitor::texts(request), format!("/orders/{}", order.id));
     let mut links = document::links(texts, order, &base);
-    if !order.has_event(&EventKind::Erased)
-        && order.split_lines().iter().any(|line| order.open_units(line.item) <= line.remaining)
-    {
+    if !order.has_event(&EventKind::Erased) && order.split_lines().iter().any(|line| order.is_reduced(*line)) {
         links.push((format!("/orders/{}", order.split_id()), texts.waiting().second_order().into()));
     }
     for (undo, path) in [(Undo::Cancel, "cancel"), (Undo::Withdraw, "withdraw")] {

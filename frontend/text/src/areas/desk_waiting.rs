@@ -57,8 +57,8 @@ texts! {
             en "Complete, but the customer gets no mail, so please ring: {orders}.",
             de "Vollständig, aber ohne E-Mail an die Kundschaft. Bitte anrufen: {orders}.";
         undo_spares:
-            en "Copies that were put aside stay with their orders.",
-            de "Zurückgelegte Exemplare bleiben bei ihren Bestellungen.";
+            en "Copies that were put aside stay with their orders. If one is not here, say so on the page of its order.",
+            de "Zurückgelegte Exemplare bleiben bei ihren Bestellungen. Fehlt eines, geben Sie das auf der Seite seiner Bestellung an.";
 
         postponed(title, date): en "New date for {title}: {date}", de "Neuer Termin für {title}: {date}";
         was_split:
@@ -99,8 +99,8 @@ texts! {
 
         replace: en "A copy is damaged or not here", de "Ein Exemplar ist beschädigt oder fehlt";
         replace_hint:
-            en "Enter how many. They leave the stock and this order, and wait again in a second order, in the same place of the queue. The customer gets a mail. An order allows this once.",
-            de "Geben Sie an, wie viele. Sie verlassen den Bestand und diese Bestellung und warten in einer zweiten Bestellung erneut, am selben Platz der Reihe. Die Kundschaft bekommt eine E-Mail. Das geht einmal je Bestellung.";
+            en "Enter how many. They leave the stock and this order, and wait again in a second order, in the same place of the queue. The customer gets a mail. A payment for them is to be refunded. An order allows this once.",
+            de "Geben Sie an, wie viele. Sie verlassen den Bestand und diese Bestellung und warten in einer zweiten Bestellung erneut, am selben Platz der Reihe. Die Kundschaft bekommt eine E-Mail. Eine Zahlung dafür ist zu erstatten. Das geht einmal je Bestellung.";
         replace_button: en "Order them again", de "Neu bestellen";
         replace_refused:
             en "Enter at least one copy, and no more than this order has.",

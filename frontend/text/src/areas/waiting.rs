@@ -80,5 +80,9 @@ texts! {
             en "We are sorry: a book of your order {order} is damaged or missing. We have taken it out of that order, and get it again for you with this one, at no extra cost.",
             de "Es tut uns leid: Ein Buch Ihrer Bestellung {order} ist beschädigt oder fehlt. Wir haben es dort herausgenommen und besorgen es mit dieser Bestellung neu, ohne Mehrkosten.";
         replacement_subject: en "We order a book again", de "Wir bestellen ein Buch neu";
+
+        written_off:
+            en "A book was damaged or missing, and follows in a second order. You pay for it there; what you have paid for it here, we pay back.",
+            de "ein Buch war beschädigt oder fehlte und folgt in einer zweiten Bestellung. Sie bezahlen es dort; was Sie hier dafür gezahlt haben, erstatten wir.";
     }
 }
