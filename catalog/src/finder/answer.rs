@@ -57,6 +57,7 @@ impl Finder {
         let best = best.and_then(|state| serde_json::from_str::<ItemState>(state).ok());
         let rest = SearchResult {
             books: Vec::new(),
+            has_single_offers: request.by_title && !found.has_offers,
             total: found.total,
             unfiltered: found.unfiltered,
             facets: facets(found.facets, request.topic.as_deref()),
@@ -99,6 +100,7 @@ mod tests {
         let all = [1, 2].map(|id| ItemState::unknown(ItemId(id)));
         for books in [&all[..0], &all[..1], &all] {
             let found = |books: &[ItemState]| SearchResult {
+                has_single_offers: false,
                 books: books.to_vec(),
                 total: 2,
                 unfiltered: 3,

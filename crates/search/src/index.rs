@@ -39,6 +39,8 @@ const VERSION: u32 = 6;
 pub struct IndexHits {
     /// The books of this page, in their order.
     pub ids: Vec<ItemId>,
+    /// Whether one of them stands for the offers of its ISBN.
+    pub has_offers: bool,
     /// Number of books on all pages.
     pub total: u64,
     /// Number of books without any filter.

@@ -59,6 +59,7 @@ fn answer(books: &[(&Document, BookWords)], ask: &IndexRequest, how: Strictness)
     let is_unknown = |word: &&Word| !points_by_words.keys().any(|words| fit(word, words, how).is_some());
     let unknown = ask.query.words.iter().filter(is_unknown).map(|word| word.text.clone());
     IndexHits {
+        has_offers: false,
         ids: hits.iter().map(|(_, id)| *id).collect(),
         total,
         unfiltered,

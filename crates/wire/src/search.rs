@@ -31,6 +31,9 @@ pub struct SearchRequest {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchResult<B = ItemState> {
     pub books: Vec<B>,
+    /// Whether a search by title has found only books without other offers, so that nobody need ask for those.
+    #[serde(default)]
+    pub has_single_offers: bool,
     /// The number of books on all pages.
     pub total: u64,
     /// The number of matching books without any filter.

@@ -53,7 +53,9 @@ impl SupplierList {
 
     pub fn availability(&self, isbn: Isbn) -> Option<Availability> {
         let titles = self.0[HEADER_BYTES..].as_chunks::<TITLE_BYTES>().0;
-        let place = titles.binary_search_by(|title| title[..8].cmp(&isbn.number().to_be_bytes())).ok()?;
+        let place = titles
+            .binary_search_by_key(&Some(isbn.number()), |title| title.first_chunk().copied().map(u64::from_be_bytes))
+            .ok()?;
         decode(*titles[place].last_chunk()?)
     }
 }

@@ -13,7 +13,7 @@ use crate::rank::{number, points_on_pages, score};
 use crate::text::words;
 use crate::{IndexError, Scope};
 use domain::{ItemId, topic};
-use std::collections::{BTreeMap, BinaryHeap};
+use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 use tantivy::columnar::StrColumn;
 
@@ -42,6 +42,8 @@ pub(super) struct Tally<'a> {
     is_unfiltered: bool,
     /// One more than requested, to know whether there is a next page.
     best: Vec<(Key, ItemId)>,
+    /// The candidates that stand for the offers of their ISBN.
+    leads: BTreeSet<ItemId>,
     limit: usize,
 }
 
@@ -80,6 +82,7 @@ impl<'a> Tally<'a> {
             unfiltered: 0,
             is_unfiltered: *filters == Filters::default(),
             best: Vec::new(),
+            leads: BTreeSet::new(),
             limit: ask.limit.min(MAX_HITS) + 1,
         }
     }
@@ -139,6 +142,7 @@ impl<'a> Tally<'a> {
         };
         IndexHits {
             ids: self.best.iter().map(|(_, id)| *id).collect(),
+            has_offers: self.best.iter().any(|(_, id)| self.leads.contains(id)),
             total: self.total,
             unfiltered: self.unfiltered,
             facets: Facets {
@@ -209,6 +213,9 @@ impl Part<'_, '_> {
             // Most documents are not among the best, so their ids are not read.
             if worst.is_none_or(|(worst, _)| key <= worst) {
                 self.candidates.push((key, doc));
+                if book.has_scope(Scope::Title) {
+                    self.tally.leads.insert(ItemId(sorted().id));
+                }
             }
         }
         for (_, which) in &mut self.candidates {

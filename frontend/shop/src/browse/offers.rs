@@ -1,5 +1,6 @@
 //! Books with the other offers of their ISBN, for pages that show each title once.
 
+use super::search::Results;
 use super::{Answer, Book, Browse};
 use crate::session::Seen;
 use domain::{ItemId, ItemState, offers};
@@ -56,6 +57,14 @@ impl Browse {
             Title { book: Arc::clone(book), others: shared.iter().filter(is_other).cloned().collect() }
         };
         books.iter().map(title).collect()
+    }
+
+    /// Like [`Self::with_offers`], but most results need no second call.
+    pub async fn found_titles(&self, results: &Results, seen: &Seen) -> Vec<Title> {
+        if !results.has_single_offers {
+            return self.with_offers(&results.books, seen).await;
+        }
+        results.books.iter().map(|book| Title { book: Arc::clone(book), others: Vec::new() }).collect()
     }
 
     pub async fn title(&self, book: &Arc<Book>, seen: &Seen) -> Title {

@@ -35,6 +35,7 @@ impl Browse {
             let part = self.search_part(&request, seen).await?;
             found.stale |= part.stale;
             found.value.next = part.value.next;
+            found.value.has_single_offers &= part.value.has_single_offers;
             found.value.books.extend(part.value.books);
         }
         Ok(found)
@@ -51,8 +52,18 @@ impl Browse {
             None => list.books().to_vec(),
         };
         let stale = any_is_older(&books, seen);
-        let wire::search::SearchResult { total, unfiltered, facets, next, meant, partial, unknown, .. } = found;
-        let value = Results { books, total, unfiltered, facets, next, meant, partial, unknown };
+        let wire::search::SearchResult {
+            has_single_offers,
+            total,
+            unfiltered,
+            facets,
+            next,
+            meant,
+            partial,
+            unknown,
+            ..
+        } = found;
+        let value = Results { books, has_single_offers, total, unfiltered, facets, next, meant, partial, unknown };
         Ok(Found { value, hit: false, stale })
     }
 

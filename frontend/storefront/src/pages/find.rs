@@ -65,7 +65,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     } else {
         let search = SearchRequest { limit: PAGE, by_title: true, ..chosen.to_request()? };
         let results = shop.browse.search(search, &visit.session.seen).await?.value;
-        let titles = shop.browse.with_offers(&results.books, &visit.session.seen).await;
+        let titles = shop.browse.found_titles(&results, &visit.session.seen).await;
         FindPage::from_results(&request, texts, &chosen, &results, &titles, &shop)
     };
     found.frame = found.frame.with_session(&shop, &visit.session);

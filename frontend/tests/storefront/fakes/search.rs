@@ -43,6 +43,7 @@ pub(super) async fn search(
     let first = found.ids.first().filter(|_| found.lenient).and_then(|id| books.get(id));
     Ok(replica
         .answer(json(&SearchResult {
+            has_single_offers: false,
             books: found.ids.iter().filter_map(|id| books.get(id).cloned()).collect(),
             total: found.total,
             unfiltered: found.unfiltered,

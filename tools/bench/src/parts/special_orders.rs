@@ -164,8 +164,11 @@ async fn compare_searches(
 ) -> Result<Vec<Figure>, BenchError> {
     let mut figures = Vec::new();
     for path in ["/find", "/api/v1/books"] {
+        for ordering in shops {
+            read_files(&ordering.shop.data()).during("reading the data")?;
+        }
         let mut rates = [Vec::new(), Vec::new()];
-        // Round 0 reads the index from disk.
+        // Round 0 fills the processes' own caches.
         for round in std::iter::once(0).chain(setting.rounds()) {
             for (ordering, rates) in shops.iter().zip(&mut rates) {
                 let (http, url) = (ordering.http.clone(), format!("{}{path}", ordering.shop.origin()));
@@ -197,4 +200,15 @@ async fn compare_searches(
         ));
     }
     Ok(figures)
+}
+
+/// Brings files into the page cache. The shop that was filled first would otherwise be the only one that waits for the disk.
+fn read_files(path: &Path) -> std::io::Result<()> {
+    if path.is_dir() {
+        return std::fs::read_dir(path)?.try_for_each(|entry| read_files(&entry?.path()));
+    }
+    if path.is_file() {
+        std::io::copy(&mut std::fs::File::open(path)?, &mut std::io::sink())?;
+    }
+    Ok(())
 }
