@@ -1,7 +1,7 @@
 //! Price labels with a barcode (Code 128), as a PDF file for rolls or sheets. Lengths are in millimetres.
 
-use crate::fonts::FONTS;
 use barcoders::sym::code128::Code128;
+use document_text::FONTS;
 use domain::ItemState;
 use pdf::{Align, Color, Drawing, Metadata, MissingCharacters, Paragraph, Style, Typeface, Typesetter};
 use text::Texts;

@@ -15,7 +15,7 @@ pub mod currency;
 pub mod currency_lock;
 pub mod customers;
 pub mod desk;
-mod fonts;
+
 pub mod gifts;
 pub mod imports;
 pub mod inventory;

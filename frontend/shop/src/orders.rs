@@ -7,7 +7,6 @@ mod agreement;
 pub mod balance;
 pub mod corrections;
 mod delays;
-pub mod document_text;
 mod documents;
 pub mod listing;
 pub(crate) mod lookups;
@@ -25,6 +24,7 @@ mod waiting;
 pub mod withdrawals;
 pub mod without_link;
 
+pub use document_text;
 pub use documents::Documents;
 pub use online_payment::OnlinePayments;
 pub(crate) use outbox::UnfinishedMails;

@@ -1,7 +1,7 @@
 //! Issues invoices and credit notes, or holds them back.
 //!
 //! An invoice is due when its order is packed or paid. `order_rules::tasks` derives that task, and `outbox.rs` does it.
-//! `domain::billing` decides the amounts, `document_text/wording.rs` writes the content, and an order replica gives the number.
+//! `domain::billing` decides the amounts, `document_text::wording` writes the content, and an order replica gives the number.
 //! `order_mails.rs` mails the invoice.
 
 mod taxes;

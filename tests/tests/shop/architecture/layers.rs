@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 13] = [
+const LAYERS: [(&str, &[&str]); 14] = [
     ("frontend", &["storefront", "desk-system", "desk-office", "desk", "web", "operations", "shop", "tier-clients"]),
     ("storefront", &["web", "shop", "text"]),
     ("desk-system", &["desk", "web", "operations", "shop", "text", "tier-clients"]),
@@ -13,8 +13,9 @@ const LAYERS: [(&str, &[&str]); 13] = [
     ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
     ("operations", &["shop", "text", "tier-clients"]),
-    ("shop", &["session", "settings", "covers", "tier-clients", "text"]),
+    ("shop", &["document-text", "session", "settings", "covers", "tier-clients", "text"]),
     ("settings", &["tier-clients", "text"]),
+    ("document-text", &["settings", "text"]),
     ("session", &[]),
     ("covers", &["text"]),
     ("tier-clients", &[]),

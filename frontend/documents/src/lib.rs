@@ -2,18 +2,19 @@
 //!
 //! `wording.rs` writes the content once, when a document is issued. `layout.rs` and the page only arrange what is stored.
 
+mod fonts;
 mod format_2;
 mod layout;
 mod sheet;
-pub(super) mod wording;
+pub mod wording;
 
-use crate::fonts::FONTS;
-use crate::settings::appearance::Logo;
 use bytes::Bytes;
 use domain::billing::Document;
 use domain::order::Order;
+use settings::appearance::Logo;
 use text::Texts;
 
+pub use fonts::FONTS;
 pub use format_2::PlainDocument;
 pub use pdf::MissingCharacters;
 pub use sheet::{Addressee, Sheet};
@@ -35,7 +36,7 @@ pub enum DocumentText {
 
 impl DocumentText {
     /// Returns the text of a document that was issued at `at_ms`.
-    pub(super) fn new(
+    pub fn new(
         order: &Order,
         document: &Document,
         at_ms: u64,

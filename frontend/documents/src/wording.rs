@@ -1,7 +1,5 @@
 //! Writes the content of a new invoice or credit note, in the language of its order. This module does no I/O.
 
-use crate::payment;
-use crate::settings::{Setting, ShopSettings};
 use domain::billing::content::{Content, Field, Paper, PaymentBox, Row, TaxTable};
 use domain::billing::{Amounts, DueDocument, RateAmounts, signed};
 use domain::booking::{Direction, Method};
@@ -12,6 +10,8 @@ use domain::sale::SoldLine;
 use domain::tax::{Exemption, Tax, Taxes};
 use domain::{Fulfilment, ItemId};
 use order_rules::online_payment::refund_under_way;
+use settings::payment;
+use settings::{Setting, ShopSettings};
 use std::collections::{BTreeMap, BTreeSet};
 use text::{Texts, countries};
 
@@ -23,21 +23,21 @@ const MAX_LINES: usize = 8;
 
 /// What the catalog knows of an article besides its title.
 #[derive(Clone, Debug, Default)]
-pub(in crate::orders) struct ArticleDetails {
+pub struct ArticleDetails {
     /// The first few authors, as they are stored.
-    pub(in crate::orders) authors: String,
-    pub(in crate::orders) sku: String,
+    pub authors: String,
+    pub sku: String,
 }
 
 /// Everything that decides what a new document says.
-pub(in crate::orders) struct Wording<'a> {
-    pub(in crate::orders) order: &'a Order,
-    pub(in crate::orders) due: &'a DueDocument,
-    pub(in crate::orders) settings: &'a ShopSettings,
-    pub(in crate::orders) currency: &'a str,
+pub struct Wording<'a> {
+    pub order: &'a Order,
+    pub due: &'a DueDocument,
+    pub settings: &'a ShopSettings,
+    pub currency: &'a str,
     /// The day of its issue.
-    pub(in crate::orders) day: Date,
-    pub(in crate::orders) articles: &'a BTreeMap<ItemId, ArticleDetails>,
+    pub day: Date,
+    pub articles: &'a BTreeMap<ItemId, ArticleDetails>,
 }
 
 /// Returns the name of the document at this position of its order.
@@ -50,7 +50,7 @@ pub(super) fn kind(texts: Texts, index: usize, amounts: &Amounts) -> &'static st
 }
 
 impl Wording<'_> {
-    pub(in crate::orders) fn content(&self) -> Content {
+    pub fn content(&self) -> Content {
         let texts = self.texts();
         let words = texts.documents();
         let taxes = self.order.taxes();

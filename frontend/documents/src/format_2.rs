@@ -3,7 +3,6 @@
 //! Do not change what this module writes: these documents have been sent. That is why it has its own words and formats, and uses
 //! nothing of the crate `text`. Days are in UTC.
 
-use crate::payment;
 use domain::Fulfilment;
 use domain::billing::Document;
 use domain::calendar::Zone;
@@ -11,6 +10,7 @@ use domain::event::EventKind;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use pdf::{Align, Color, Drawing, Fonts, Metadata, MissingCharacters, Style, Typeface, Typesetter};
+use settings::payment;
 
 const WITHOUT_DECIMALS: [&str; 19] = [
     "¥", "₩", "BIF", "CLP", "DJF", "GNF", "ISK", "JPY", "KMF", "KRW", "PYG", "RWF", "UGX", "UYI", "VND", "VUV", "XAF",

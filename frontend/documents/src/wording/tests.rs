@@ -4,7 +4,7 @@ use super::{
     Amounts, Content, Date, DueDocument, Exemption, Field, Order, Paper, RateAmounts, Setting, ShopSettings, Wording,
     paper,
 };
-use crate::orders::document_text::{Addressee, FONTS, Sheet, layout};
+use crate::{Addressee, FONTS, Sheet, layout};
 use domain::OperatorName;
 use domain::billing::{Document, DocumentDraft, Letterhead};
 use domain::event::{Event, EventKind};

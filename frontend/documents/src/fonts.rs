@@ -3,7 +3,7 @@
 use pdf::{Fonts, Typeface};
 use std::sync::LazyLock;
 
-pub(crate) static FONTS: LazyLock<Fonts> = LazyLock::new(|| {
+pub static FONTS: LazyLock<Fonts> = LazyLock::new(|| {
     let file = |typeface| match typeface {
         Typeface::Sans => include_bytes!("../../fonts/DejaVuSans.ttf").as_slice(),
         Typeface::Bold => include_bytes!("../../fonts/DejaVuSans-Bold.ttf").as_slice(),

@@ -3,9 +3,9 @@
 //! The address is where a window envelope shows it: DL with A4 (DIN 5008, form B), and No. 10 with Letter.
 
 use super::sheet::Sheet;
-use crate::settings::appearance::{Picture, Rgb};
 use domain::billing::content::{Field, Paper, PaymentBox, Row, TaxTable};
 use pdf::{Align, Color, Drawing, Fonts, Image, Metadata, MissingCharacters, Style, Typeface, Typesetter};
+use settings::appearance::{Picture, Rgb};
 use std::sync::Arc;
 
 const INK: Color = Color(0x26, 0x21, 0x1c);

@@ -1,9 +1,9 @@
 //! An issued document with what its stored content leaves out, for its page and its PDF file.
 
-use crate::settings::appearance::{Accent, Logo};
 use bytes::Bytes;
 use domain::billing::content::{Content, Field};
 use serde::{Deserialize, Serialize};
+use settings::appearance::{Accent, Logo};
 
 /// The customer as a document names them. It is stored encrypted, and outlives the customer's other data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
