@@ -4,6 +4,7 @@
 mod amounts;
 pub mod content;
 mod document;
+mod due;
 mod tariff;
 
 use crate::order::Order;
@@ -13,8 +14,9 @@ use serde::{Deserialize, Serialize};
 
 pub use amounts::{Amounts, RateAmounts, divide, signed};
 pub use document::{
-    DEFAULT_RETENTION_YEARS, Document, DocumentDraft, DueDocument, Hold, Letterhead, TEST_SERIES_PREFIX,
+    DEFAULT_RETENTION_YEARS, Document, DocumentDraft, DocumentKind, Hold, Letterhead, TEST_SERIES_PREFIX,
 };
+pub use due::DueDocument;
 pub use tariff::Tariff;
 
 /// Books and a delivery with their prices.
@@ -66,7 +68,7 @@ impl Order {
         Charges { lines, delivery: delivery.unwrap_or_default() }
     }
 
-    /// The charges after cancellations and credited returns. The delivery is charged as long as one book is.
+    /// The charges after cancellations and credited returns. The delivery, less its credits, is charged as long as one book is.
     pub fn payable(&self) -> Charges {
         let ordered = self.ordered();
         let lines = ordered
@@ -74,7 +76,13 @@ impl Order {
         if lines.is_empty() || self.fulfilment() == Fulfilment::Cancelled {
             return Charges::default();
         }
-        Charges { lines, ..ordered }
+        let delivery_cents = u64::from(ordered.delivery.cents()).saturating_sub(self.credited_cents(None));
+        Charges { lines, delivery: Money::from_cents(delivery_cents).unwrap_or_default() }
+    }
+
+    /// The cents that are credited of a payable line. They stay with its remaining copies, so the last return credits only the rest.
+    pub fn discount_cents(&self, line: &SoldLine) -> u64 {
+        self.credited_cents(Some(line.item)).min(line.cost.times(line.quantity.units()))
     }
 
     /// The amounts of [`ordered`](Self::ordered).
@@ -86,7 +94,11 @@ impl Order {
     /// The amounts of [`payable`](Self::payable).
     pub fn payable_amounts(&self) -> Amounts {
         let payable = self.payable();
-        self.taxes().amounts_of_part(&payable.lines, &self.ordered().lines, payable.delivery)
+        let prices = payable
+            .lines
+            .iter()
+            .map(|line| (line.item, line.cost.times(line.quantity.units()) - self.discount_cents(line)));
+        self.taxes().amounts_of_part(prices, &self.ordered().lines, payable.delivery)
     }
 
     /// The total of the open lines and the delivery with tax, in cents.

@@ -66,7 +66,9 @@ impl Order {
     }
 
     pub fn reductions(&self) -> impl Iterator<Item = Reduction> {
-        self.unobtainable_lines().chain(self.split_lines().iter().copied())
+        self.unobtainable_lines()
+            .chain(self.split_lines().iter().copied())
+            .chain(self.removals().into_iter().map(|(line, _)| line))
     }
 
     /// Whether the copies of a reduction are cancelled.

@@ -3,6 +3,7 @@
 //! Order replicas write them to their journals, so they contain no personal data of customers. Disconnected replicas may record
 //! the same event twice. Each kind is defined so that a repetition changes nothing.
 
+use crate::amendment::{Credit, Reissue, RemovalReason};
 use crate::billing::{Document, Hold};
 use crate::booking::Booking;
 use crate::correction::Correction;
@@ -100,6 +101,14 @@ pub enum EventKind {
     Unobtainable(Reduction),
     /// These awaited copies follow in a second order.
     Split(Vec<Reduction>),
+    /// Staff cancel these copies before packing.
+    Removed(Reduction, RemovalReason),
+    /// Staff credited an amount.
+    Credited(Credit),
+    /// Staff took a credit back as a slip.
+    CreditUndone(Credit),
+    /// Staff corrected the invoice.
+    Reissued(Box<Reissue>),
 }
 
 /// A return of copies of one line.
@@ -166,6 +175,8 @@ pub enum Mail {
     Postponed(usize),
     /// This book can't be had.
     Unobtainable(ItemId),
+    /// The reversal at this position, with the new invoice.
+    Reissue(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

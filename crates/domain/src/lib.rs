@@ -5,6 +5,7 @@
 
 pub mod account;
 pub mod address;
+pub mod amendment;
 pub mod billing;
 mod book_field;
 pub mod booking;

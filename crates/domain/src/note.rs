@@ -27,6 +27,8 @@ pub enum Note {
     ReaderTokenCreated(OperatorName),
     #[error("Created the API token {0}, which sells.")]
     SellerTokenCreated(OperatorName),
+    #[error("Created the API token {0}, which sells and corrects invoices.")]
+    AccountantTokenCreated(OperatorName),
     #[error("Revoked the API token {0}.")]
     TokenRevoked(OperatorName),
     #[error("Erased the customer of order {0}.")]

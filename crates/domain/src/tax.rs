@@ -4,6 +4,7 @@ mod class;
 mod rate;
 
 use crate::ItemId;
+use crate::billing::Document;
 use crate::customer::Country;
 use crate::event::EventKind;
 use crate::order::Order;
@@ -52,6 +53,11 @@ impl Exemption {
             Self::ExemptCustomer => "exempt-customer",
         }
     }
+
+    /// Whether the invoice has to name the customer's VAT number.
+    pub const fn needs_vat_number(self) -> bool {
+        matches!(self, Self::IntraCommunity | Self::ReverseCharge)
+    }
 }
 
 /// A rate, with its reason if it is zero.
@@ -97,6 +103,9 @@ pub struct Taxes {
     /// The articles that are not in the class `books`. The catalog fills this in at the sale.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub classes: Vec<(ItemId, TaxClass)>,
+    /// The rates that staff have set in a corrected invoice, in place of those of the classes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub corrected_rates: Vec<(ItemId, TaxRate)>,
     /// The reason for which staff have made the whole order tax-free.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exemption: Option<Exemption>,
@@ -113,7 +122,8 @@ impl Taxes {
         let class = self.class(item);
         let fallbacks: &[TaxClass] = if class.is_books() { &[] } else { &[TaxClass::STANDARD, TaxClass::BOOKS] };
         let by_class = || std::iter::once(&class).chain(fallbacks).find_map(|class| self.rates.get(class)).copied();
-        self.exemption.map(Tax::from).or_else(by_class)
+        let corrected = self.corrected_rates.iter().find(|(other, _)| *other == item).map(|(_, rate)| Tax::from(*rate));
+        self.exemption.map(Tax::from).or(corrected).or_else(by_class)
     }
 
     /// The smallest amount that can be paid, in cents.
@@ -123,10 +133,12 @@ impl Taxes {
 }
 
 impl Order {
-    /// How it is taxed: as on its invoice, or else by its latest assessment and exemption, or else as it was sold.
+    /// How it is taxed: as on its latest invoice, or else by its latest assessment and exemption, or else as it was sold.
     pub fn taxes(&self) -> Taxes {
-        if let Some(invoice) = self.valid_document(0) {
-            return invoice.taxes.clone().unwrap_or_else(|| self.format_2_taxes());
+        if let Some(invoice) = self.invoice() {
+            return self
+                .reissue_of(invoice.index)
+                .map_or_else(|| self.invoice_taxes(invoice), |reissue| reissue.taxes.clone());
         }
         let mut taxes = self.sold_taxes.as_deref().cloned().unwrap_or_else(|| self.format_2_taxes());
         for event in &self.events {
@@ -137,6 +149,10 @@ impl Order {
             }
         }
         taxes
+    }
+
+    pub fn invoice_taxes(&self, invoice: &Document) -> Taxes {
+        invoice.taxes.clone().unwrap_or_else(|| self.format_2_taxes())
     }
 
     /// Orders of format 2 have one rate for everything.

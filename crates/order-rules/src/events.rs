@@ -3,10 +3,11 @@
 use crate::tasks::ToDo;
 use crate::tasks::enclosures::unenclosed;
 use crate::withdrawals::{WithdrawalRequest, undoable};
-use crate::{corrections, delays, online_payment, uncollected};
+use crate::{amendments, corrections, delays, online_payment, uncollected};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction, Method};
 use domain::event::{EventKind, Return};
+use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::tax::Taxes;
 use domain::waiting::Expectation;
@@ -41,6 +42,8 @@ impl EventRequest {
                 order.events.last().is_some_and(|event| event.kind == EventKind::Postponed(*line))
             }
             Self::Record(EventKind::Postponed(line), _) => order.expectation(line.item) == Some(line.expectation),
+            Self::Record(EventKind::Reissued(reissue), _) => order.reissue_of(reissue.replaces).is_some(),
+            Self::Record(EventKind::Credited(credit), _) => order.credits().iter().any(|other| other.is_same(*credit)),
             Self::Record(kind, _) => order.has_event(kind),
             Self::Issue(draft) => order.valid_document(draft.due.index).is_some(),
         }
@@ -88,7 +91,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
             };
             is_possible && order.bookings().iter().any(|one| one.booking == *booking)
         }
-        EventKind::Assessed(_) | EventKind::Exempted(_) => order.valid_document(0).is_none(),
+        EventKind::Assessed(_) | EventKind::Exempted(_) => order.invoice().is_none(),
         EventKind::Paid(cents) => order.bookings().is_empty() && payment_amounts(order).contains(cents),
         EventKind::Refunded(total) => {
             let has_only_marks =
@@ -109,7 +112,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Corrected(correction) => corrections::accepts(order, correction),
         EventKind::Withdrawn(_) | EventKind::Issued(_) => false,
         EventKind::DocumentHeld(index, _) => order.document_due().is_some_and(|due| due.index == *index),
-        EventKind::FontMissing => order.valid_document(0).is_some(),
+        EventKind::FontMissing => order.invoice().is_some(),
         EventKind::Stepped(_) | EventKind::ShopMailRequested(_) | EventKind::ShopMailed(..) => true,
         EventKind::Tracked(change) => {
             takes_tracking(order) && change.is_late == (order.fulfilment() == Fulfilment::Shipped)
@@ -118,6 +121,14 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::DelayAnnounced(count) => *count <= order.postponements().count(),
         EventKind::Unobtainable(line) => delays::accepts_reduction(order, *line),
         EventKind::Split(lines) => delays::accepts_split(order, lines),
+        EventKind::Removed(line, reason) => {
+            amendments::removal(order, Remainder { item: line.item, copies: line.remaining }, *reason) == Ok(*line)
+        }
+        EventKind::Credited(credit) => amendments::check_credit(order, *credit).is_ok(),
+        EventKind::CreditUndone(credit) => amendments::undoable_credits(order).contains(credit),
+        EventKind::Reissued(reissue) => {
+            amendments::open_invoice(order).is_ok_and(|invoice| invoice.index == reissue.replaces)
+        }
         EventKind::Reminded => uncollected::reminder_ms(order).is_some(),
         EventKind::Kept => order.fulfilment() == Fulfilment::Packed && !order.is_delivery(),
         EventKind::Reshelved => ToDo::Reshelve.applies_to(order),
@@ -135,10 +146,8 @@ pub fn takes_tracking(order: &Order) -> bool {
 /// have transferred before a credit note.
 pub fn payment_amounts(order: &Order) -> Vec<u64> {
     let due = order.payment_due_cents();
-    let invoiced = order
-        .valid_document(0)
-        .map(|invoice| order.document_amounts(invoice).total_cents())
-        .filter(|cents| *cents > due);
+    let invoiced =
+        order.invoice().map(|invoice| order.document_amounts(invoice).total_cents()).filter(|cents| *cents > due);
     std::iter::once(due)
         .chain(invoiced)
         .filter(|cents| *cents > 0 && (*cents == due || order.paid_cents() == 0))

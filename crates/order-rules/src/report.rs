@@ -208,8 +208,15 @@ impl ListedDocument {
     }
 }
 
-/// The credited copies of an order that have not returned to the shelf.
+/// The credited or cancelled copies of an order that have not returned to the shelf.
 pub(crate) fn written_off(order: &Order) -> impl Iterator<Item = (ItemId, u32)> {
     let returns = order.lines.iter().flat_map(|line| order.returns(line.item));
-    returns.filter(|one| one.is_credited && one.disposal != Disposal::Shelf).map(|one| (one.item, one.quantity.units()))
+    let removed = order
+        .completed_removals()
+        .filter(|(line, _)| line.is_written_off)
+        .map(|(line, _)| (line.item, line.copies.units()));
+    returns
+        .filter(|one| one.is_credited && one.disposal != Disposal::Shelf)
+        .map(|one| (one.item, one.quantity.units()))
+        .chain(removed)
 }

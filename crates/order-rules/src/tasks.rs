@@ -183,8 +183,12 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         return Vec::new();
     }
     let state = order.fulfilment();
-    let cancelled =
-        order.cancellation_count() + usize::from(order.has_written_off_copies() && state != Fulfilment::Cancelled);
+    let cancelled = order.cancellation_count()
+        + if state == Fulfilment::Cancelled {
+            0
+        } else {
+            usize::from(order.has_written_off_copies()) + order.completed_removals().count()
+        };
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
     let has_late_tracking = order.tracking_changes().last().is_some_and(|last| last.is_late && last.tracking.is_some());
     let of_steps = [

@@ -106,7 +106,7 @@ impl Shelf {
                 ops.extend((n > 0).then(|| Op::Burn {
                     item,
                     n,
-                    reference: format!("written-off-{}-{item}", order.without_secret()),
+                    reference: format!("written-off-{}-{item}-to-{remaining}", order.without_secret()),
                     provenance: None,
                 }));
                 Ok(ops)

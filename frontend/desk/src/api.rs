@@ -1,5 +1,6 @@
 //! `/api/v1/desk`: the work of the desk for tills, shipping tools and scripts. Every operation needs a token.
 
+mod amendments;
 mod bodies;
 mod counter;
 mod docs;
@@ -37,6 +38,21 @@ pub fn endpoints() -> Vec<Endpoint> {
             .operator()
             .described(docs::pay)
             .example(r#"{"before":0,"amount_cents":1250,"method":"transfer"}"#),
+        at("/desk/orders/{number}/reissue")
+            .post(amendments::reissue)
+            .operator()
+            .described(amendments::describe_reissue)
+            .example(amendments::REISSUE),
+        at("/desk/orders/{number}/credits")
+            .post(amendments::credit)
+            .operator()
+            .described(amendments::describe_credit)
+            .example(amendments::CREDIT),
+        at("/desk/orders/{number}/cancel-line")
+            .post(amendments::cancel_line)
+            .operator()
+            .described(amendments::describe_cancel_line)
+            .example(amendments::CANCEL_LINE),
         at("/desk/counter-sales")
             .body_up_to(LINES_BYTES)
             .post(counter::hand_over)

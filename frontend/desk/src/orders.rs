@@ -3,6 +3,7 @@
 //! These pages name orders by number. The id of an order gives access to it, so no address here contains one. The id of the
 //! buyer is not shown either: it is a secret of guests.
 
+pub(super) mod amendment;
 pub(crate) mod badges;
 pub(super) mod bookings;
 pub(super) mod bulk;

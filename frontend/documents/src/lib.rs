@@ -22,7 +22,7 @@ pub use sheet::{Addressee, Sheet};
 /// Returns `Invoice A3F9C1-2026-000123`.
 pub fn title(texts: Texts, document: &Document) -> String {
     let amounts = document.amounts.clone().unwrap_or_default();
-    format!("{} {}", wording::kind(texts, document.index, &amounts), document.number())
+    format!("{} {}", wording::kind(texts, document.kind(), &amounts), document.number())
 }
 
 /// The text of a document, in the language of its order.

@@ -40,6 +40,13 @@ impl Addressee {
             Self::Business { vat_number, .. } => Some(vat_number),
         }
     }
+
+    pub fn new(address: String, vat_number: Option<String>) -> Self {
+        match vat_number {
+            Some(vat_number) => Self::Business { address, vat_number },
+            None => Self::Address(address),
+        }
+    }
 }
 
 /// All texts of a document.

@@ -1,7 +1,9 @@
 //! Writes the content of a new invoice or credit note, in the language of its order. This module does no I/O.
 
+mod amendments;
+
 use domain::billing::content::{Content, Field, Paper, PaymentBox, Row, TaxTable};
-use domain::billing::{Amounts, DueDocument, RateAmounts, signed};
+use domain::billing::{Amounts, DocumentKind, DueDocument, RateAmounts, signed};
 use domain::booking::{Direction, Method};
 use domain::calendar::{Date, add_days};
 use domain::customer::Country;
@@ -40,12 +42,13 @@ pub struct Wording<'a> {
     pub articles: &'a BTreeMap<ItemId, ArticleDetails>,
 }
 
-/// Returns the name of the document at this position of its order.
-pub(super) fn kind(texts: Texts, index: usize, amounts: &Amounts) -> &'static str {
-    match (index, amounts.gross()) {
-        (0, _) => texts.documents().invoice(),
-        (_, ..=0) => texts.documents().credit_note(),
-        (_, 1..) => texts.documents().correction(),
+/// Returns the name of a document.
+pub(super) fn kind(texts: Texts, kind: DocumentKind, amounts: &Amounts) -> &'static str {
+    match (kind, amounts.gross()) {
+        (DocumentKind::Reversal, _) => texts.amendments().reversal(),
+        (DocumentKind::Invoice, _) => texts.documents().invoice(),
+        (DocumentKind::CreditNote, ..=0) => texts.documents().credit_note(),
+        (DocumentKind::CreditNote, 1..) => texts.documents().correction(),
     }
 }
 
@@ -53,7 +56,8 @@ impl Wording<'_> {
     pub fn content(&self) -> Content {
         let texts = self.texts();
         let words = texts.documents();
-        let taxes = self.order.taxes();
+        let reversed = self.order.invoice().filter(|_| self.due.kind == DocumentKind::Reversal);
+        let taxes = reversed.map_or_else(|| self.order.taxes(), |invoice| self.order.invoice_taxes(invoice));
         let lines = self.due.lines.iter().map(|line| self.article_row(line, &taxes));
         let due_day = self.due_day();
         Content {
@@ -68,16 +72,16 @@ impl Wording<'_> {
             facts: self.facts(),
             vat_number_label: if taxes.is_added { words.your_tax_number() } else { words.your_vat_number() }.into(),
             due: due_day.map(|day| Field::new(words.due_date(), texts.day(day))),
-            title: kind(texts, self.due.index, &self.due.amounts).into(),
+            title: kind(texts, self.due.kind, &self.due.amounts).into(),
             introduction: self.introduction(),
             columns: [words.position(), words.item(), words.quantity(), words.price(), self.tax_head(), words.amount()]
                 .map(Into::into),
-            rows: lines.chain(self.delivery_rows()).collect(),
+            rows: lines.chain(self.price_rows(&taxes)).chain(self.delivery_rows()).collect(),
             taxes: self.tax_table(),
             sums: self.sums(),
             total: self.total(),
             notes: self.notes(),
-            payment: self.payment_box(due_day),
+            payment: self.payment_box(due_day).filter(|_| reversed.is_none()),
             footer: self.footer(),
             page_words: [words.page(), words.of_pages()].map(Into::into),
         }
@@ -87,8 +91,8 @@ impl Wording<'_> {
         Texts::for_order(self.order)
     }
 
-    const fn is_invoice(&self) -> bool {
-        self.due.index == 0
+    fn is_invoice(&self) -> bool {
+        self.due.kind == DocumentKind::Invoice
     }
 
     fn money(&self, cents: i64) -> String {
@@ -164,17 +168,13 @@ impl Wording<'_> {
         let texts = self.texts();
         let words = texts.documents();
         let amounts = &self.due.amounts;
-        let invoice = self.order.documents().find(|(_, document)| document.is_invoice());
-        let opening = match invoice {
-            Some((at_ms, invoice)) => words.corrects(invoice.number(), texts.day(invoice.day_of_issue(at_ms))),
-            None => words.thanks().into(),
-        };
+        let opening = self.reference().unwrap_or_else(|| words.thanks().into());
         let prices = match (amounts.tax_cents(), amounts.is_tax_added) {
             (0, _) => "",
             (_, false) => words.prices_include_vat(),
             (_, true) => words.prices_exclude_tax(),
         };
-        join([opening.as_str(), prices], if self.is_invoice() { " " } else { "\n" })
+        join([opening.as_str(), prices], if self.due.index == 0 { " " } else { "\n" })
     }
 
     fn article_row(&self, line: &SoldLine, taxes: &Taxes) -> Row {
@@ -202,13 +202,13 @@ impl Wording<'_> {
     fn delivery_rows(&self) -> Vec<Row> {
         let words = self.texts().documents();
         let shares: Vec<&RateAmounts> = self.due.amounts.rates.iter().filter(|rate| rate.delivery != 0).collect();
-        let is_dearer = !self.is_invoice() && self.due.amounts.delivery() > 0;
+
         let row = |share: &&RateAmounts| {
             let rate = self.rate(share.tax);
             let is_divided = shares.len() > 1 && !rate.is_empty();
             Row {
                 item: if is_divided { words.delivery_share(&rate) } else { words.delivery().into() },
-                detail: if is_dearer { words.dearer_delivery().into() } else { String::new() },
+                detail: self.delivery_detail().into(),
                 figures: [String::new(), String::new(), rate, self.money(share.delivery)],
             }
         };
@@ -263,7 +263,7 @@ impl Wording<'_> {
         let mut notes: Vec<String> = exemptions.into_iter().map(note).collect();
         notes.extend(self.destination().map(|place| texts.documents().delivered_to(place)));
         if self.is_invoice() && self.order.paid_cents() > 0 && self.open_cents() > 0 {
-            notes.push(texts.documents().paid_so_far(self.money(signed(self.order.paid_cents()))));
+            notes.push(texts.documents().paid_so_far(self.money(self.due.amounts.gross() - signed(self.open_cents()))));
         }
         if self.order.has_test_payment() {
             notes.push(texts.desk_online().document_test().into());
@@ -282,7 +282,7 @@ impl Wording<'_> {
 
     /// What the customer has to pay after this document. A delayed invoice leaves later returns to their credit note.
     fn open_cents(&self) -> u64 {
-        if self.is_invoice() {
+        if self.due.index == 0 {
             self.due.amounts.total_cents().saturating_sub(self.order.paid_cents())
         } else {
             self.order.payment_due_cents()
@@ -317,12 +317,13 @@ impl Wording<'_> {
         let refund_cents = self.order.refund_due_cents();
         let title = match (self.is_invoice(), self.open_cents()) {
             (true, 0) if self.order.paid_cents() == 0 => return None,
+            (true, 0) if self.due.index > 0 && refund_cents > 0 => words.refund(self.money(signed(refund_cents))),
             (true, 0) if self.supply_day().is_none() => words.paid_in_advance().into(),
             (true, 0) => words.paid().into(),
-            (true, _) => words.pay_on_receipt(open),
+            (true, _) if self.due.index == 0 => words.pay_on_receipt(open),
             (false, 0) if refund_cents == 0 => return None,
             (false, 0) => words.refund(self.money(signed(refund_cents))),
-            (false, _) => words.still_to_pay(open),
+            (_, _) => words.still_to_pay(open),
         };
         Some(PaymentBox { title, bank: None, reference_label: None })
     }

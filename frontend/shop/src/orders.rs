@@ -4,6 +4,7 @@
 
 #[cfg(test)]
 mod agreement;
+pub mod amendments;
 pub mod balance;
 pub mod corrections;
 mod delays;

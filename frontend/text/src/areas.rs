@@ -3,6 +3,7 @@
 mod accounts;
 mod addresses;
 mod alarms;
+mod amendments;
 mod book;
 mod browse;
 mod cart;

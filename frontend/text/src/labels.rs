@@ -2,6 +2,7 @@
 
 use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};
+use domain::amendment::{CreditReason, ReissueReason, RemovalReason};
 use domain::calendar::Zone;
 use domain::customer::Country;
 use domain::order::Order;
@@ -161,5 +162,30 @@ impl Texts {
     /// Returns the name of a book whose title is not known.
     pub fn unnamed_book(self, item: ItemId) -> String {
         self.layout().unnamed_book(item)
+    }
+
+    pub const fn credit_reason(self, reason: CreditReason) -> &'static str {
+        match reason {
+            CreditReason::Damage => self.amendments().damage(),
+            CreditReason::Delay => self.amendments().delay(),
+            CreditReason::WrongPrice => self.amendments().wrong_price(),
+            CreditReason::Goodwill => self.amendments().goodwill(),
+        }
+    }
+
+    pub const fn removal_reason(self, reason: RemovalReason) -> &'static str {
+        match reason {
+            RemovalReason::NotFound => self.amendments().not_found(),
+            RemovalReason::Damaged => self.amendments().damaged(),
+            RemovalReason::CustomerWish => self.amendments().customer_wish(),
+        }
+    }
+
+    pub const fn reissue_reason(self, reason: ReissueReason) -> &'static str {
+        match reason {
+            ReissueReason::Recipient => self.amendments().wrong_recipient(),
+            ReissueReason::Tax => self.amendments().wrong_tax(),
+            ReissueReason::ShopDetails => self.amendments().wrong_shop(),
+        }
     }
 }

@@ -14,6 +14,7 @@ use shop::accounts::tokens::{self, TokenRole};
 const OPERATOR: &str = "Operator (API)";
 pub const NO_TOKEN: &str = "This needs a token: Authorization: Bearer followed by an API token from /desk/tokens.";
 const WRONG_TOKEN: &str = "This token is wrong or was revoked. A new one works after a few seconds.";
+const NO_CORRECTIONS: &str = "This token may not correct invoices. Create one that may at /desk/tokens.";
 pub const ONLY_READS: &str = "This token may only read orders. Create one that may sell and pack at /desk/tokens.";
 /// Proof that the caller may read orders.
 pub struct ReaderToken;
@@ -41,13 +42,34 @@ impl FromRequest for SellerToken {
     }
 }
 
+/// Proof that the caller may correct invoices.
+#[derive(Debug)]
+pub struct AccountantToken(pub OperatorName);
+
+impl FromRequest for AccountantToken {
+    type Error = Refusal;
+    type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let request = request.clone();
+        Box::pin(async move {
+            match authenticate(&request).await? {
+                (author, TokenRole::Accountant) => Ok(Self(author)),
+                (_, TokenRole::Reader | TokenRole::Seller) => {
+                    Err(Problem::definite(403, ProblemKind::WrongRole, NO_CORRECTIONS).into())
+                }
+            }
+        })
+    }
+}
+
 /// Identifies a caller that may sell.
 ///
 /// # Errors
 /// 401 without a valid token, and 403 with one that only reads.
 pub async fn seller(request: &HttpRequest) -> Result<SellerToken, Problem> {
     match authenticate(request).await? {
-        (author, TokenRole::Seller) => Ok(SellerToken(author)),
+        (author, TokenRole::Seller | TokenRole::Accountant) => Ok(SellerToken(author)),
         (_, TokenRole::Reader) => Err(Problem::definite(403, ProblemKind::WrongRole, ONLY_READS)),
     }
 }
@@ -61,7 +83,7 @@ async fn authenticate(request: &HttpRequest) -> Result<(OperatorName, TokenRole)
         return Ok((token.author(), token.role));
     }
     let Err(error) = Operator::extract(request).await else {
-        return Ok((OPERATOR.parse().unwrap_or_default(), TokenRole::Seller));
+        return Ok((OPERATOR.parse().unwrap_or_default(), TokenRole::Accountant));
     };
     // A 403 says that the operators' token is not accepted on this connection, whether it is right or not.
     let problem = error.as_error::<Refusal>().map(|refusal| &refusal.0);

@@ -8,6 +8,7 @@ use actix_web::http::StatusCode;
 use actix_web::http::header::ContentDisposition;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::billing::Document;
 use domain::billing::content::Paper;
 use domain::order::Order;
 use shop::Shop;
@@ -48,10 +49,12 @@ struct PlainDocumentPage<'a> {
 
 /// Returns the address and the title of each valid document, below the order's page at `base`.
 pub fn links(texts: Texts, order: &Order, base: &str) -> Vec<(String, String)> {
-    let valid = order.documents().filter(|(_, document)| order.replacement_of(document).is_none());
-    valid
-        .map(|(_, document)| (format!("{base}/documents/{}", document.number()), document_text::title(texts, document)))
-        .collect()
+    let link = |document: &Document| {
+        let title = document_text::title(texts, document);
+        let title = if order.reissue_of(document.index).is_some() { texts.amendments().replaced(title) } else { title };
+        (format!("{base}/documents/{}", document.number()), title)
+    };
+    order.valid_documents().map(link).collect()
 }
 
 /// Returns the page or the file with this name, below the order's page at `base`. A file for which a font is missing redirects to

@@ -61,7 +61,9 @@ impl OrderLine {
 /// Returns what has become of the copies of a line.
 fn remark(texts: Texts, order: &Order, line: &SoldLine) -> String {
     let open = order.open_units(line.item);
-    let cancelled = match order.self_cancelled_units(line) {
+    let removed =
+        order.completed_removals().filter(|(one, _)| one.item == line.item).map(|(one, _)| one.copies.units());
+    let cancelled = match order.self_cancelled_units(line) + removed.sum::<u32>() {
         0 => None,
         copies if copies == line.quantity.units() => Some(texts.orders().line_cancelled().into()),
         copies => Some(texts.withdrawal().copies_cancelled(copies)),

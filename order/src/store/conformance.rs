@@ -66,7 +66,7 @@ impl Opened {
     /// Asks for the invoice of an order from `place_for`, whether it has one or not.
     async fn issue(&self, order: OrderId, address: Option<CustomerId>) {
         let stored = self.store.orders(vec![order]).await.expect("read")[&order].order.clone();
-        let due = DueDocument { index: 0, lines: stored.lines.clone(), amounts: stored.ordered_amounts() };
+        let due = DueDocument::first(&stored);
         let letterhead = Letterhead { address, ..Letterhead::default() };
         let draft = DocumentDraft { due, day: day(5), letterhead, content: Content::default(), retention_years: 11 };
         self.ask(order, EventRequest::Issue(Box::new(draft))).await;

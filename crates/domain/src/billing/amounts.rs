@@ -3,9 +3,9 @@
 //! Tax is rounded once for each rate. A credit note is the difference between two such amounts, so crediting everything leaves
 //! zero at every rate, in whatever parts it is done.
 
-use crate::Money;
 use crate::sale::SoldLine;
 use crate::tax::{Tax, Taxes};
+use crate::{ItemId, Money};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -93,13 +93,18 @@ impl Amounts {
 impl Taxes {
     /// The amounts of these lines and their delivery, which is divided among the rates in proportion to the goods.
     pub fn amounts(&self, lines: &[SoldLine], delivery: Money) -> Amounts {
-        self.amounts_of_part(lines, lines, delivery)
+        self.amounts_of_part(prices(lines), lines, delivery)
     }
 
-    /// The amounts of the lines that remain of a parcel. The delivery stays divided as for the whole parcel.
-    pub(crate) fn amounts_of_part(&self, remaining: &[SoldLine], parcel: &[SoldLine], delivery: Money) -> Amounts {
+    /// The amounts of the prices that remain of a parcel. The delivery stays divided as for the whole parcel.
+    pub(crate) fn amounts_of_part(
+        &self,
+        remaining: impl Iterator<Item = (ItemId, u64)>,
+        parcel: &[SoldLine],
+        delivery: Money,
+    ) -> Amounts {
         let remaining = self.goods_by_rate(remaining);
-        let (taxes, weights): (Vec<_>, Vec<_>) = self.goods_by_rate(parcel).into_iter().unzip();
+        let (taxes, weights): (Vec<_>, Vec<_>) = self.goods_by_rate(prices(parcel)).into_iter().unzip();
         let shares = divide(delivery.cents().into(), &weights, self.unit());
         let at_rate = |(tax, share): (Option<Tax>, u64)| {
             let price = remaining.get(&tax).copied().or((share > 0).then_some(0))? + share;
@@ -116,13 +121,17 @@ impl Taxes {
         Amounts { is_tax_added: self.is_added, rates: taxes.into_iter().zip(shares).filter_map(at_rate).collect() }
     }
 
-    fn goods_by_rate(&self, lines: &[SoldLine]) -> BTreeMap<Option<Tax>, u64> {
+    fn goods_by_rate(&self, prices: impl Iterator<Item = (ItemId, u64)>) -> BTreeMap<Option<Tax>, u64> {
         let mut goods = BTreeMap::new();
-        for line in lines {
-            *goods.entry(self.tax(line.item)).or_default() += line.cost.times(line.quantity.units());
+        for (item, cents) in prices {
+            *goods.entry(self.tax(item)).or_default() += cents;
         }
         goods
     }
+}
+
+fn prices(lines: &[SoldLine]) -> impl Iterator<Item = (ItemId, u64)> {
+    lines.iter().map(|line| (line.item, line.cost.times(line.quantity.units())))
 }
 
 /// Converts cents. No order comes near the limit.

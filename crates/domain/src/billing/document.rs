@@ -1,14 +1,13 @@
-//! Invoices and credit notes: which one an order needs next, and their amounts.
+//! Invoices and credit notes: which of them are valid, and their amounts.
 
 use super::content::Content;
-use super::{Amounts, Charges, RateAmounts, signed};
+use super::{Amounts, Charges, DueDocument, RateAmounts, signed};
 use crate::calendar::{Date, Zone};
 use crate::customer::CustomerId;
 use crate::event::EventKind;
 use crate::order::Order;
-use crate::sale::SoldLine;
 use crate::tax::{Tax, Taxes};
-use crate::{Fulfilment, Money, range};
+use crate::{Fulfilment, ItemId, Money, range};
 use serde::{Deserialize, Serialize};
 
 /// The years for which a document keeps the customer's address, unless the shop has set others.
@@ -40,15 +39,14 @@ pub struct Letterhead {
     pub address: Option<CustomerId>,
 }
 
-/// The document that an order needs next.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DueDocument {
-    /// Its position among the documents of the order: 0 for the invoice, then the credit notes.
-    pub index: usize,
-    /// The copies that it charges or credits.
-    pub lines: Vec<SoldLine>,
-    /// Its amounts. Those that it credits are negative.
-    pub amounts: Amounts,
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DocumentKind {
+    Invoice,
+    /// It changes the amounts of the invoice before it, nearly always downwards.
+    CreditNote,
+    /// It takes back all earlier documents, before a new invoice.
+    Reversal,
 }
 
 /// A document that lacks only its number. An order accepts it only while exactly this one is due.
@@ -72,8 +70,17 @@ pub struct Document {
     /// Its position in the series, from 1, without gaps.
     #[serde(deserialize_with = "range::count")]
     pub serial: u64,
-    /// Its position among the documents of the order: 0 for the invoice, then the credit notes.
+    /// Its position among the documents of the order: 0 for the first invoice.
     pub index: usize,
+    /// `None` up to format 3, where the position says it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    kind: Option<DocumentKind>,
+    /// The number of the document before it, from position 2 on. It is void if that one is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    follows: Option<String>,
+    /// See [`DueDocument::price_changes`].
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub price_changes: Vec<(ItemId, i64)>,
     /// The copies that it charges or credits. The delivery is set in format 2 only: see [`Order::document_amounts`].
     pub charges: Charges,
     pub letterhead: Letterhead,
@@ -97,17 +104,25 @@ pub struct Document {
 impl Document {
     /// Gives a draft for this order its number.
     pub fn new(order: &Order, draft: DocumentDraft, series: &str, serial: u64) -> Self {
-        let DocumentDraft { due: DueDocument { index, lines, amounts }, day, letterhead, content, retention_years } =
-            draft;
+        let DocumentDraft {
+            due: DueDocument { index, kind, lines, price_changes, amounts },
+            day,
+            letterhead,
+            content,
+            retention_years,
+        } = draft;
         Self {
             series: series.to_owned(),
             serial,
             index,
+            kind: Some(kind),
+            follows: order.valid_documents().skip(1).last().map(Self::number),
+            price_changes,
             charges: Charges { lines, delivery: Money::default() },
             letterhead,
             day: Some(day),
             amounts: Some(amounts),
-            taxes: (index == 0).then(|| order.taxes()),
+            taxes: (kind == DocumentKind::Invoice).then(|| order.taxes()),
             content: Some(content),
             retention_years: Some(retention_years),
         }
@@ -118,9 +133,13 @@ impl Document {
         format!("{}-{:06}", self.series, self.serial)
     }
 
-    /// Whether it is the invoice; otherwise it corrects the invoice.
-    pub const fn is_invoice(&self) -> bool {
-        self.index == 0
+    pub fn kind(&self) -> DocumentKind {
+        self.kind.unwrap_or(if self.index == 0 { DocumentKind::Invoice } else { DocumentKind::CreditNote })
+    }
+
+    /// Whether it is an invoice; otherwise it corrects one.
+    pub fn is_invoice(&self) -> bool {
+        self.kind() == DocumentKind::Invoice
     }
 
     /// The day of its issue. `issued_ms` is the time of its event.
@@ -140,12 +159,27 @@ impl Order {
 
     /// The valid document at this position. If disconnected replicas issued one each, the later one is void.
     pub fn valid_document(&self, index: usize) -> Option<&Document> {
-        self.documents().map(|(_, document)| document).find(|document| document.index == index)
+        self.valid_documents().nth(index)
     }
 
-    /// The invoice and the credit notes that are not void.
+    /// The documents that are not void. They add up to what is payable.
     pub fn valid_documents(&self) -> impl Iterator<Item = &Document> {
-        (0..self.events.len()).map_while(|index| self.valid_document(index))
+        let all = || self.documents().map(|(_, document)| document);
+        std::iter::successors(all().find(|first| first.index == 0), move |last| {
+            all().find(|next| {
+                next.index == last.index + 1 && next.follows.as_ref().is_none_or(|number| *number == last.number())
+            })
+        })
+    }
+
+    /// The latest invoice.
+    pub fn invoice(&self) -> Option<&Document> {
+        self.invoice_before(usize::MAX)
+    }
+
+    /// The invoice that the document at this position corrects or replaces.
+    pub fn invoice_before(&self, index: usize) -> Option<&Document> {
+        self.valid_documents().take(index).filter(|document| document.is_invoice()).last()
     }
 
     /// Whether its documents belong to a test series. Credit notes follow their invoice, which has a real number in format 3.
@@ -156,7 +190,7 @@ impl Order {
 
     /// The document that replaces this one, if it is void.
     pub fn replacement_of(&self, document: &Document) -> Option<&Document> {
-        self.valid_document(document.index).filter(|valid| *valid != document)
+        self.valid_documents().take(document.index.saturating_add(1)).last().filter(|valid| *valid != document)
     }
 
     /// The amounts of one of its documents. Those that it credits are negative.
@@ -200,26 +234,5 @@ impl Order {
             _ => None,
         })?;
         (self.document_due()?.index == index).then_some((at_ms, reason))
-    }
-
-    /// The next document, if one is due.
-    ///
-    /// An order with a customer gets its invoice when it is packed or paid in full. A credit note follows when its amounts change
-    /// afterwards. An outage can delay the invoice, so it ignores returns and a cancellation: those get their credit note.
-    pub fn document_due(&self) -> Option<DueDocument> {
-        self.terms.as_ref()?;
-        let valid: Vec<&Document> = self.valid_documents().collect();
-        let Some((invoice, credits)) = valid.split_first() else {
-            self.supply_ms()?;
-            return Some(DueDocument { index: 0, lines: self.ordered().lines, amounts: self.ordered_amounts() });
-        };
-        let payable = self.payable();
-        let lines = invoice
-            .charges
-            .reduced(|item| payable.units(item) + credits.iter().map(|credit| credit.charges.units(item)).sum::<u32>());
-        let amounts =
-            valid.iter().fold(self.payable_amounts(), |rest, document| rest.minus(&self.document_amounts(document)));
-        let is_due = !lines.is_empty() || !amounts.rates.is_empty();
-        is_due.then_some(DueDocument { index: valid.len(), lines, amounts })
     }
 }

@@ -59,7 +59,17 @@ fn timeline(order: &Order) -> Vec<(u64, Option<Movement>)> {
 }
 
 fn changes_amounts(event: &EventKind) -> bool {
-    matches!(event, EventKind::Returned(_) | EventKind::Assessed(_) | EventKind::Exempted(_) | EventKind::Issued(_))
+    matches!(
+        event,
+        EventKind::Returned(_)
+            | EventKind::Assessed(_)
+            | EventKind::Exempted(_)
+            | EventKind::Issued(_)
+            | EventKind::Credited(_)
+            | EventKind::CreditUndone(_)
+            | EventKind::Reissued(_)
+            | EventKind::Removed(..)
+    )
 }
 
 fn as_it_was(order: &Order, at_ms: u64) -> Order {

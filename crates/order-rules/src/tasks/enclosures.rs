@@ -6,7 +6,7 @@
 use super::mails;
 use crate::online_payment;
 use domain::Fulfilment;
-use domain::billing::Document;
+use domain::billing::{Document, DocumentKind};
 use domain::event::{EventKind, Mail};
 use domain::order::Order;
 
@@ -19,6 +19,7 @@ pub const fn is_carrier(mail: Mail) -> bool {
         | Mail::Lapsed
         | Mail::Uncollected
         | Mail::Refunded(_)
+        | Mail::Reissue(_)
         | Mail::Document(_) => true,
         Mail::Received
         | Mail::Changed(_)
@@ -45,7 +46,7 @@ pub(crate) fn unenclosed(order: &Order) -> Vec<&Document> {
 /// The positions of the documents that a mail takes before it is sent.
 pub fn to_enclose(order: &Order, mail: Mail) -> Vec<usize> {
     // A credit note belongs to the mail that explains it, also if an earlier mail is still in the outbox.
-    let fits = |document: &&Document| document.is_invoice() || !matches!(mail, Mail::Ready | Mail::Sent);
+    let fits = |document: &&Document| document.index == 0 || !matches!(mail, Mail::Ready | Mail::Sent);
     let free = if is_carrier(mail) { unenclosed(order) } else { Vec::new() };
     free.into_iter().filter(fits).map(|document| document.index).collect()
 }
@@ -76,15 +77,22 @@ const fn is_format_2(document: &Document) -> bool {
 
 /// The mails that are due only for their documents. `others` are the order's other mails.
 pub(super) fn document_mails(order: &Order, others: &[Mail]) -> Vec<Mail> {
-    let mut own: Vec<Mail> = order.valid_documents().map(|document| Mail::Document(document.index)).collect();
+    let mut own: Vec<Mail> = order.valid_documents().map(own_mail).collect();
     own.retain(|mail| !enclosed(order, *mail).is_empty());
     let all = [others, &own].concat();
     if !all.iter().any(|mail| is_carrier(*mail) && order.mail_outcome(*mail).is_none()) {
         // A document of format 2 is no news.
         let needs_mail = |document: &&Document| !is_format_2(document) && !is_carrier_ahead(order, document);
-        own.extend(without_mail(order, &all).into_iter().find(needs_mail).map(|one| Mail::Document(one.index)));
+        own.extend(without_mail(order, &all).into_iter().find(needs_mail).map(own_mail));
     }
     own
+}
+
+fn own_mail(document: &Document) -> Mail {
+    match document.kind() {
+        DocumentKind::Reversal => Mail::Reissue(document.index),
+        DocumentKind::Invoice | DocumentKind::CreditNote => Mail::Document(document.index),
+    }
 }
 
 /// Whether the next step of staff causes a mail that will carry this document.
@@ -94,5 +102,9 @@ fn is_carrier_ahead(order: &Order, document: &Document) -> bool {
         Fulfilment::Packed => order.is_delivery(),
         Fulfilment::Shipped | Fulfilment::Cancelled => false,
     };
-    if document.is_invoice() { is_step_ahead } else { order.refund_due_cents() > online_payment::pending_cents(order) }
+    match document.kind() {
+        DocumentKind::Invoice => is_step_ahead && document.index == 0,
+        DocumentKind::CreditNote => order.refund_due_cents() > online_payment::pending_cents(order),
+        DocumentKind::Reversal => false,
+    }
 }

@@ -1,6 +1,7 @@
 //! The request and response bodies of `/api/v1/desk`.
 
-use domain::billing::Document;
+use super::amendments::DeskCredit;
+use domain::billing::{Document, DocumentKind};
 use domain::booking::{Direction, Method, RecordedBooking};
 use domain::event::EventKind;
 use domain::online_payment::Obstacle;
@@ -68,6 +69,8 @@ pub(crate) struct DeskOrder {
     pub(crate) online_payment: Option<DeskOnlinePayment>,
     /// The invoice and the credit notes by time.
     pub(crate) documents: Vec<DeskDocument>,
+    /// Credited amounts by time, also those that were taken back.
+    pub(crate) credits: Vec<DeskCredit>,
     /// How the parcel can be followed; `null` if that is not recorded.
     pub(crate) tracking: Option<OrderTracking>,
 }
@@ -153,7 +156,12 @@ pub(crate) struct DeskObstacle {
 pub(crate) struct DeskDocument {
     /// Its number.
     pub(crate) number: String,
-    /// Whether it is the invoice. Otherwise it corrects the invoice.
+    /// `invoice`, `credit-note`, or `reversal`, which takes back all earlier documents before a new invoice.
+    #[schema(value_type = String)]
+    pub(crate) kind: DocumentKind,
+    /// The number of the invoice that it corrects or replaces; `null` for the first one.
+    pub(crate) corrects: Option<String>,
+    /// Whether it is an invoice. Otherwise it corrects one.
     pub(crate) is_invoice: bool,
     /// The day of its issue, such as `2027-01-04`.
     pub(crate) day: String,
@@ -288,11 +296,11 @@ pub(crate) struct ReceivedBook {
 }
 
 /// Reads every JSON form of a whole number, such as `2.0`.
-fn whole<'de, D: Deserializer<'de>>(from: D) -> Result<u32, D::Error> {
+pub(super) fn whole<'de, D: Deserializer<'de>>(from: D) -> Result<u32, D::Error> {
     u32::try_from(crdt::whole(from)?).map_err(|_| D::Error::custom("the number is negative or too large"))
 }
 
-fn whole_or_null<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::Error> {
+pub(super) fn whole_or_null<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::Error> {
     #[derive(Deserialize)]
     struct Whole(#[serde(deserialize_with = "whole")] u32);
     Ok(Option::<Whole>::deserialize(from)?.map(|number| number.0))
@@ -337,6 +345,7 @@ impl DeskOrder {
             payments: order.bookings().into_iter().map(|booking| desk_payment(&order, booking)).collect(),
             online_payment: order.is_paid_online().then(|| (&order).into()),
             documents: order.documents().map(|(at_ms, document)| DeskDocument::new(&order, document, at_ms)).collect(),
+            credits: order.credits().into_iter().map(|credit| DeskCredit::new(&order, credit)).collect(),
             tracking: order.tracking().map(OrderTracking::from),
         }
     }
@@ -400,6 +409,8 @@ impl DeskDocument {
         let amounts = order.document_amounts(document);
         Self {
             number: document.number(),
+            kind: document.kind(),
+            corrects: order.invoice_before(document.index).map(Document::number),
             is_invoice: document.is_invoice(),
             day: document.day_of_issue(issued_ms).to_string(),
             net_cents: amounts.net(),

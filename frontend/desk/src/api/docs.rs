@@ -1,11 +1,12 @@
 //! Descriptions of the endpoints under `/api/v1/desk`.
 
-use super::bodies;
 use super::bodies::{
     BookLines, DeskDocument, DeskLine, DeskOrder, DeskOrders, DeskPayment, NewPayment, OrderChanges, Packing,
     ReceivedBook, ReceivedBooks, Shipment,
 };
 use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, list_names};
+use super::{amendments, bodies};
+use domain::billing::DocumentKind;
 use domain::booking::{Direction, Method};
 use domain::shortfall::not_enough;
 use domain::{Fulfilment, ItemId, OrderNumber, Problem, ProblemKind};
@@ -30,7 +31,7 @@ const CREATED_MS: u64 = 1_799_053_200_000;
 const NO_ORDER: ErrorRow = (404, ProblemKind::NoSuchOrder, "There is no order with this number.");
 const NO_BOOK: ErrorRow =
     (404, ProblemKind::NoSuchItem, "lines[0].isbn: the shop has no such book. Enter it at the desk first.");
-const WRONG_MEDIA_TYPE: ErrorRow =
+pub(super) const WRONG_MEDIA_TYPE: ErrorRow =
     (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
 const WRONG_LIMIT: ErrorRow = (422, ProblemKind::Invalid, "limit is a whole number from 1 to 200.");
 
@@ -58,6 +59,8 @@ fn example_order() -> DeskOrder {
     };
     let invoice = DeskDocument {
         number: INVOICE.into(),
+        kind: DocumentKind::Invoice,
+        corrects: None,
         is_invoice: true,
         day: "2027-01-04".into(),
         net_cents: 2000,
@@ -89,6 +92,7 @@ fn example_order() -> DeskOrder {
         payments: vec![payment],
         online_payment: None,
         documents: vec![invoice],
+        credits: Vec::new(),
         tracking: Some(OrderTracking { carrier: Some("Bike courier".into()), number: Some("17".into()), link: None }),
     }
 }
@@ -136,7 +140,7 @@ fn writing(id: &str, summary: &str, description: &str) -> Described {
 }
 
 /// Starts the description of a change of one order.
-fn changing(id: &str, summary: &str, description: &str) -> Described {
+pub(super) fn changing(id: &str, summary: &str, description: &str) -> Described {
     writing(id, summary, description)
         .takes([number()])
         .answers(200, "The order.", &example_order())
@@ -318,6 +322,11 @@ pub const SCHEMAS: &[fn() -> NamedSchema] = &[
     named_schema::<DeskDocument>,
     named_schema::<DeskOrders>,
     named_schema::<OrderChanges>,
+    named_schema::<amendments::DeskCredit>,
+    named_schema::<amendments::NewCredit>,
+    named_schema::<amendments::NewInvoice>,
+    named_schema::<amendments::NewRate>,
+    named_schema::<amendments::LineCancellation>,
     named_schema::<Packing>,
     named_schema::<Shipment>,
     named_schema::<NewPayment>,

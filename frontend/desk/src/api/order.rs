@@ -21,7 +21,7 @@ use shop::orders::packing::StaffStep;
 use web::bearer::{ReaderToken, SellerToken};
 use web::headers::NOT_KEPT;
 
-async fn load(shop: &Shop, number: &str) -> Result<Order, Problem> {
+pub(super) async fn load(shop: &Shop, number: &str) -> Result<Order, Problem> {
     let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "There is no order with this number.");
     shop.order_reader.by_number(number.parse().map_err(|_| unknown())?).await.map_err(|error| match error {
         OrderLookupError::Unknown => unknown(),
@@ -35,7 +35,7 @@ fn optional<T: DeserializeOwned + Default>(body: &Bytes) -> Result<T, Problem> {
 }
 
 /// Answers with the changed order.
-async fn changed(shop: &Shop, result: Result<Order, Problem>) -> Result<HttpResponse, Refusal> {
+pub(super) async fn changed(shop: &Shop, result: Result<Order, Problem>) -> Result<HttpResponse, Refusal> {
     let order = result.map_err(|problem| match problem.kind {
         ProblemKind::OrderChanged => {
             Problem { detail: "The order has changed since it was read: read it again.".into(), ..problem }

@@ -135,7 +135,7 @@ fn open_payment_badge(texts: Texts, order: &Order, today: Date) -> Badge {
 /// Returns the last day for the payment that the invoice names. The invoice stores it as text, and the shop's terms may have
 /// changed since, so this looks for the day with that text.
 fn due_day(order: &Order) -> Option<Date> {
-    let invoice = order.valid_document(0)?;
+    let invoice = order.invoice()?;
     let printed = &invoice.content.as_ref()?.due.as_ref()?.1;
     let day_of_issue = invoice.day?;
     let texts = Texts::for_order(order);

@@ -139,7 +139,7 @@ impl Subject {
         if self.scope == CorrectionScope::Email {
             return vec![texts.only_email().into()];
         }
-        let invoice = self.order.valid_document(0);
+        let invoice = self.order.invoice();
         let mut notes: Vec<String> = invoice.iter().map(|invoice| texts.invoice_stays(invoice.number())).collect();
         if self.order.is_delivery() {
             notes.push(if invoice.is_some() { texts.amounts_stay() } else { texts.tax_follows() }.into());

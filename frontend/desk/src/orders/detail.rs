@@ -1,5 +1,6 @@
 //! `/desk/orders/{number}`: an order with its steps and its next action, its books, customer, payments, documents and history.
 
+use super::amendment::preview::describe_credit;
 use super::badges::{Badge, payment_badge, state_badge};
 use super::document_warnings::{self, DocumentWarning};
 use super::exemption::TaxPart;
@@ -24,10 +25,11 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Fulfilment;
+use domain::amendment::Credit;
 use domain::online_payment::provider::Failure;
 use domain::order::Order;
 use domain::tracking::Tracking;
-use order_rules::uncollected;
+use order_rules::{amendments, uncollected};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::totals::Totals;
@@ -71,6 +73,8 @@ struct OrderPage<'a> {
     next_return: Option<ReturnForm>,
     returns: Vec<ReturnForm>,
     withdrawals: WithdrawalSection,
+    /// The credits that can be taken back, with their descriptions.
+    credits: Vec<(Credit, String)>,
     /// The address and the title of each document.
     documents: Vec<(String, String)>,
     history: Vec<Entry>,
@@ -88,6 +92,14 @@ impl OrderPage<'_> {
         self.tracking.as_ref().filter(|_| self.order.fulfilment() == Fulfilment::Shipped)
     }
 
+    fn can_amend(&self) -> bool {
+        self.desk.is_administrator && amendments::open_invoice(self.order).is_ok()
+    }
+
+    fn can_remove(&self) -> bool {
+        amendments::check_unpacked(self.order).is_ok()
+    }
+
     fn can_erase(&self) -> bool {
         self.desk.is_administrator && self.customer.is_erasable
     }
@@ -96,6 +108,8 @@ impl OrderPage<'_> {
         self.other_step().is_some()
             || self.late_tracking().is_some()
             || self.can_keep
+            || self.can_amend()
+            || self.can_remove()
             || self.can_cancel
             || !self.returns.is_empty()
             || !self.tax.choices.is_empty()
@@ -247,6 +261,10 @@ async fn render(
         next_return,
         returns,
         withdrawals,
+        credits: amendments::undoable_credits(order)
+            .into_iter()
+            .map(|credit| (credit, describe_credit(texts, &shop.currency, order, credit)))
+            .collect(),
         documents: document::links(texts, order, &href(order)),
         history,
         zone: texts.desk_order_page().zone(settings.zone()),

@@ -32,9 +32,8 @@ pub(super) struct TaxPart {
 impl TaxPart {
     pub(super) fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
         let taxes = order.taxes();
-        let is_open = order.valid_document(0).is_none()
-            && order.fulfilment() != Fulfilment::Cancelled
-            && !order.is_counter_sale();
+        let is_open =
+            order.invoice().is_none() && order.fulfilment() != Fulfilment::Cancelled && !order.is_counter_sale();
         let choice = |reason: Option<Exemption>| {
             let label = reason.map_or(texts.tax().with_tax(), |reason| texts.exemption(reason));
             (reason.map_or("", Exemption::as_str), label, reason == taxes.exemption)
@@ -98,7 +97,7 @@ pub(crate) async fn submit(
     let order = load(&shop, &number).await?;
     let texts = visitor::texts(&request);
     let reason = Exemption::ALL.into_iter().find(|reason| reason.as_str() == form.reason);
-    let needs_vat_number = matches!(reason, Some(Exemption::IntraCommunity | Exemption::ReverseCharge));
+    let needs_vat_number = reason.is_some_and(Exemption::needs_vat_number);
     let result = if reason.is_none() && !form.reason.is_empty() {
         Err(Rejection::invalid(texts.tax().unknown_reason()))
     } else if needs_vat_number

@@ -1,5 +1,6 @@
 //! The history of an order on its page, the latest entry first.
 
+use super::amendment::preview::describe_credit;
 use super::steps::step_name;
 use super::times::Times;
 use super::{online, payments, recipient, withdrawal};
@@ -185,6 +186,14 @@ impl History<'_> {
                 texts.waiting().unobtainable_book(line.copies.units(), self.title(line.item))
             }
             EventKind::Split(_) => texts.desk_waiting().was_split().into(),
+            EventKind::Removed(line, reason) => {
+                format!("{}: {} × {}", texts.removal_reason(*reason), line.copies.units(), self.title(line.item))
+            }
+            EventKind::Credited(credit) => describe_credit(texts, currency, order, *credit),
+            EventKind::CreditUndone(credit) => {
+                texts.desk_payments().reversal(describe_credit(texts, currency, order, *credit))
+            }
+            EventKind::Reissued(reissue) => texts.amendments().reissued(texts.reissue_reason(reissue.reason)),
             EventKind::Kept => texts.desk_collections().kept().into(),
             EventKind::Reshelved => texts.desk_collections().reshelved().into(),
             EventKind::Enclosed(..)

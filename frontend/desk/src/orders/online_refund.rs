@@ -112,7 +112,7 @@ pub(super) fn after_cancellation(order: &Order) -> Option<u64> {
     added_refund(order, &changed)
 }
 
-fn added_refund(order: &Order, changed: &Order) -> Option<u64> {
+pub(super) fn added_refund(order: &Order, changed: &Order) -> Option<u64> {
     let cents = |order: &Order| automatic_refund(order).map_or(0, |(_, cents)| cents);
     cents(changed).checked_sub(cents(order)).filter(|cents| *cents > 0)
 }

@@ -36,11 +36,13 @@ pub(super) enum Done {
     Kept,
     Reshelved,
     Split,
+    Amended,
     Erased,
 }
 
 impl Done {
-    const EVENTS: [Self; 16] = [
+    const EVENTS: [Self; 17] = [
+        Self::Amended,
         Self::Split,
         Self::Booked,
         Self::Reversed,
@@ -77,6 +79,7 @@ impl Done {
             Self::Tracked => "tracked",
             Self::Kept => "kept",
             Self::Split => "split",
+            Self::Amended => "amended",
             Self::Reshelved => "reshelved",
             Self::Erased => "erased",
         }
@@ -105,6 +108,7 @@ impl Done {
             Self::Booked => {
                 with_balance(&words.booked(payments::describe(texts, &shop.currency, order.bookings().last()?.booking)))
             }
+            Self::Amended => with_balance(texts.amendments().done()),
             Self::Reversed => with_balance(words.reversed()),
             Self::RefundRetried if current_obstacle(order).is_some() => {
                 return Some(Notice::refusal(texts.desk_online().stopped_again()));
@@ -156,7 +160,7 @@ fn step(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
     Some(if is_told { format!("{sentence} {}", words.customer_is_told()) } else { sentence.into() })
 }
 
-fn balance(texts: Texts, currency: &str, order: &Order) -> String {
+pub(super) fn balance(texts: Texts, currency: &str, order: &Order) -> String {
     if let Some(cents) = refund_under_way(order) {
         return texts.desk_online().goes_back(texts.money(cents, currency));
     }

@@ -1,6 +1,7 @@
 //! The routes of one order.
 
 use crate::orders;
+use crate::orders::amendment;
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -38,6 +39,23 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(orders::detail::show)
             .post(orders::split::replace)
             .example("token=x&1=1"),
+        page_at("/desk/orders/{id}/invoice")
+            .body_up_to(32 * 1024)
+            .read(amendment::show_reissue)
+            .post(amendment::submit_reissue)
+            .example("token=x&recipient=Ann&reason=recipient"),
+        page_at("/desk/orders/{id}/credit")
+            .read(amendment::show_credit)
+            .post(amendment::submit_credit)
+            .example("token=x&basis=0&part=delivery&amount=1&reason=delay"),
+        page_at("/desk/orders/{id}/credit/undo")
+            .read(orders::detail::show)
+            .post(amendment::undo_credit)
+            .example("token=x&before=0&cents=100"),
+        page_at("/desk/orders/{id}/cancel-line")
+            .read(amendment::show_removal)
+            .post(amendment::submit_removal)
+            .example("token=x&keep=1%3A0&reason=damaged"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
         page_at("/desk/orders/{id}/customer")
             .read(orders::correction::show)

@@ -131,7 +131,13 @@ fn a_correction_that_raises_the_total_is_no_credit_note() {
     // A copy for 1.00 is cancelled, and the delivery then costs 3.90.
     let line = serde_json::from_str(r#"{"item":1,"quantity":1,"cost":1}"#).expect("a line");
     let rates = vec![RateAmounts { tax, delivery: 390, net: 271, tax_cents: 19 }];
-    let due = DueDocument { index: 1, lines: vec![line], amounts: Amounts { is_tax_added: false, rates } };
+    let due = DueDocument {
+        index: 1,
+        kind: domain::billing::DocumentKind::CreditNote,
+        price_changes: Vec::new(),
+        lines: vec![line],
+        amounts: Amounts { is_tax_added: false, rates },
+    };
     let content = content_of(&with_event(order, issued), &due, &[]);
     assert_eq!(content.title, "Invoice correction");
     assert_eq!(content.introduction, "This corrects invoice A-2027-000005 of 1 January 2027.\nAll prices include VAT.");

@@ -28,6 +28,8 @@ pub enum TokenRole {
     Reader,
     /// Also sells, changes orders, and receives books.
     Seller,
+    /// Also corrects invoices and credits amounts.
+    Accountant,
 }
 
 /// An API token, without its secret.
@@ -96,6 +98,7 @@ pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &Opera
     shop.settings.edit(add).await?;
     let note = match role {
         TokenRole::Reader => Note::ReaderTokenCreated,
+        TokenRole::Accountant => Note::AccountantTokenCreated,
         TokenRole::Seller => Note::SellerTokenCreated,
     };
     shop.changes.record(by, note(token.name.clone())).await;

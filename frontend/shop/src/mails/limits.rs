@@ -78,6 +78,7 @@ const fn is_counted(mail: Mail) -> bool {
         | Mail::Reversed(_)
         | Mail::Refunded(_)
         | Mail::Document(_)
+        | Mail::Reissue(_)
         | Mail::Tracking(_)
         | Mail::Reminder
         | Mail::Uncollected => false,

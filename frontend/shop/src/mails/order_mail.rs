@@ -8,6 +8,7 @@ use crate::orders::progress::online;
 use crate::orders::{document_text, progress};
 use crate::settings::{Setting, ShopSettings, legal_text};
 use crate::totals::Totals;
+use domain::amendment::RemovalReason;
 use domain::billing::Document;
 use domain::booking::Method;
 use domain::calendar::Zone;
@@ -42,6 +43,7 @@ pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &
         Mail::Tracking(_) => ("tracking", texts.mails().tracking_subject(), texts.mails().tracking_text()),
         Mail::Reminder => ("reminder", texts.mails().reminder_subject(), texts.mails().reminder_text()),
         Mail::Uncollected => ("uncollected", texts.mails().uncollected_subject(), texts.mails().uncollected_text()),
+        Mail::Reissue(_) => ("reissue", texts.amendments().reissue_subject(), texts.amendments().reissue_text()),
         Mail::Document(0) => ("invoice", texts.mails().invoice_subject(), texts.mails().invoice_text()),
         Mail::Document(_) => ("credit", texts.mails().credit_subject(), texts.mails().credit_text()),
     }
@@ -206,6 +208,7 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
         | Mail::Tracking(_)
         | Mail::Reminder
         | Mail::Uncollected
+        | Mail::Reissue(_)
         | Mail::Document(_) => {
             order.ordered().lines.iter().map(book).chain(Totals::from_order(texts, currency, order).lines()).collect()
         }
@@ -232,10 +235,24 @@ fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -
             };
             format!("{} {rest}", texts.waiting().unobtainable_book(copies, one_line(&texts.sold_title(order, item))))
         }
+        (Mail::Changed(_) | Mail::Cancelled, _) => apologies(texts, order),
         (Mail::Received, _) if order.is_waiting() => progress::outlook(settings, texts, order).join(" "),
         (Mail::Paid(_) | Mail::Arrived, _) => progress::outlook(settings, texts, order).join(" "),
         _ => String::new(),
     }
+}
+
+/// Returns a sentence for each book that the shop could not supply after all.
+fn apologies(texts: Texts, order: &Order) -> String {
+    let sentences = order.completed_removals().filter_map(|(line, reason)| {
+        let copies = format!("{} × {}", line.copies.units(), one_line(&texts.sold_title(order, line.item)));
+        match reason {
+            RemovalReason::NotFound => Some(texts.amendments().not_found_text(copies)),
+            RemovalReason::Damaged => Some(texts.amendments().damaged_text(copies)),
+            RemovalReason::CustomerWish => None,
+        }
+    });
+    sentences.collect::<Vec<_>>().join("\n")
 }
 
 /// Returns a line for each document of a mail.

@@ -31,8 +31,10 @@ impl Balance {
     pub fn new(texts: Texts, currency: &str, order: &Order) -> Self {
         let fact = |label, cents: u64| (cents > 0).then(|| Fact { label, value: texts.money(cents, currency) });
         let credited_cents = match order.fulfilment() {
-            Fulfilment::Shipped => order.total_cents().saturating_sub(order.payable_amounts().total_cents()),
-            Fulfilment::Placed | Fulfilment::Packed | Fulfilment::Cancelled => 0,
+            Fulfilment::Placed | Fulfilment::Packed | Fulfilment::Shipped => {
+                order.total_cents().saturating_sub(order.payable_amounts().total_cents())
+            }
+            Fulfilment::Cancelled => 0,
         };
         let settled = [
             fact(texts.payments().credited(), credited_cents),
@@ -73,7 +75,7 @@ impl PaymentRequest {
         }
         let is_transfer_due = is_awaited || order.fulfilment() != Fulfilment::Placed;
         if payment::asks_for_transfer(payment) && is_transfer_due {
-            let invoice = order.valid_document(0).filter(|_| !is_awaited);
+            let invoice = order.invoice().filter(|_| !is_awaited);
             let reference = invoice.map_or_else(|| order.number.short(), Document::number);
             let last_day = match invoice {
                 // An invoice stores its due date as text, in the language of the order.

@@ -2,7 +2,7 @@
 
 use super::{OrderLookupError, OrderService};
 use domain::delay::Reduction;
-use domain::event::EventKind;
+use domain::event::{Event, EventKind};
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::waiting::{AwaitedLine, WaitingAction};
@@ -62,8 +62,14 @@ impl OrderService {
                 .ok_or(OrderLookupError::Unreachable)?;
             self.orders.buy(&purchase).await.map_err(|error| Problem::from(&error))?;
         }
-        let by = "the shop".parse().expect("it is a short line");
-        for &Reduction { item, remaining, .. } in order.split_lines().iter().filter(|line| line.is_written_off) {
+        let is_open_removal =
+            |event: &&Event| matches!(event.kind, EventKind::Removed(line, _) if !order.is_reduced(line));
+        let by = order
+            .events
+            .iter()
+            .find(is_open_removal)
+            .map_or_else(|| "the shop".parse().expect("it is a short line"), |event| event.by.clone());
+        for Reduction { item, remaining, .. } in order.reductions().filter(|line| line.is_written_off) {
             self.orders.serve_order(order.number, WaitingAction::WriteOff { item, remaining }, &by).await?;
         }
         let reduced = self.orders.cancel_lines(order.number, &lines, by).await?.order;

@@ -12,10 +12,10 @@ use super::document_text::{Addressee, DocumentText, MissingCharacters};
 use super::listing::{Page, Tab};
 use crate::currency::Currency;
 use crate::customers::Customers;
+use crate::settings::SettingsStore;
 use crate::settings::appearance::{Logo, Rendition};
-use crate::settings::{SettingsStore, ShopSettings};
 use bytes::Bytes;
-use domain::billing::{Document, DocumentDraft, Hold, Letterhead};
+use domain::billing::{Document, DocumentDraft, DocumentKind, Hold, Letterhead};
 use domain::customer::CustomerId;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -69,12 +69,9 @@ impl Documents {
         let none =
             || Problem::definite(404, ProblemKind::NoSuchDocument, "This order has no document with this number.");
         let (at_ms, document) = order.documents().find(|(_, document)| document.number() == number).ok_or_else(none)?;
-        let addressee = match document.letterhead.address {
-            Some(id) => self.customers.load(id).await?,
-            None => None,
-        };
+        let addressee = self.recipient(document.letterhead.address).await?;
         let logo = self.document_logo(document).await?;
-        let mut text = DocumentText::new(order, document, at_ms, addressee.unwrap_or_default(), logo);
+        let mut text = DocumentText::new(order, document, at_ms, addressee, logo);
         if self.settings.current().is_rehearsal()
             && let DocumentText::Sheet(sheet) = &mut text
         {
@@ -126,6 +123,24 @@ impl Documents {
         (!numbers.is_empty()).then(|| (numbers, MissingCharacters(characters.into_iter().flatten().collect())))
     }
 
+    /// Like [`Self::issue_document`], and a reversal is followed by its new invoice.
+    pub(super) async fn issue_documents(&self, order: &Order) -> Result<Order, Problem> {
+        let order = self.issue_document(order).await?;
+        if order.pending_reissue().is_some() { self.issue_document(&order).await } else { Ok(order) }
+    }
+
+    /// Returns the recipient with this id, which is empty if it is erased or lost.
+    pub async fn recipient(&self, id: Option<CustomerId>) -> Result<Addressee, Problem> {
+        let Some(id) = id else { return Ok(Addressee::default()) };
+        Ok(self.customers.load(id).await?.unwrap_or_default())
+    }
+
+    /// Returns the recipient that an invoice for this customer would name.
+    pub fn recipient_for(&self, order: &Order, customer: &Customer) -> Addressee {
+        let lines = Texts::for_order(order).billing_address(customer, self.settings.current().country());
+        Addressee::new(lines.join("\n"), customer.vat_number.clone().map(String::from))
+    }
+
     /// Issues the document that is due, or records why it has to wait. Returns the order. The first document is the invoice.
     pub(super) async fn issue_document(&self, order: &Order) -> Result<Order, Problem> {
         let order = self.assess(order).await?;
@@ -134,11 +149,11 @@ impl Documents {
         if settings.missing_for_documents().next().is_some() {
             return self.hold(order, due.index, Hold::ShopDetails).await;
         }
-        let currency = match order.valid_document(0) {
+        let currency = match order.invoice() {
             Some(invoice) => invoice.letterhead.currency.as_str(),
             None => self.currency.confirmed()?,
         };
-        let AddresseeState::Ready(address) = self.addressee(&order, &settings).await? else {
+        let AddresseeState::Ready(address) = self.addressee(&order, due.kind).await? else {
             return self.hold(order, due.index, Hold::Customer).await;
         };
         let day = settings.today();
@@ -170,10 +185,11 @@ impl Documents {
     /// Stores the customer a second time for the invoice, without the data that it does not need. Credit notes use that copy.
     ///
     /// A document never changes, so it waits for data that may return. After an erasure they can't.
-    async fn addressee(&self, order: &Order, settings: &ShopSettings) -> Result<AddresseeState, Problem> {
+    async fn addressee(&self, order: &Order, kind: DocumentKind) -> Result<AddresseeState, Problem> {
         let is_erased = order.has_event(&EventKind::Erased);
-        if let Some(invoice) = order.valid_document(0) {
-            let address = invoice.letterhead.address;
+        if let Some(invoice) = order.invoice() {
+            let reissue = order.pending_reissue().filter(|_| kind == DocumentKind::Invoice);
+            let address = reissue.map_or(invoice.letterhead.address, |reissue| Some(reissue.address));
             return Ok(match address.filter(|_| !is_erased) {
                 Some(id) if self.customers.load::<Addressee>(id).await?.is_none() => AddresseeState::Unreadable,
                 _ => AddresseeState::Ready(address),
@@ -183,11 +199,7 @@ impl Documents {
         let Some(customer) = self.customers.load::<Customer>(id).await? else {
             return Ok(AddresseeState::Unreadable);
         };
-        let address = Texts::for_order(order).billing_address(&customer, settings.country()).join("\n");
-        let addressee = match customer.vat_number {
-            Some(number) => Addressee::Business { address, vat_number: number.as_str().into() },
-            None => Addressee::Address(address),
-        };
+        let addressee = self.recipient_for(order, &customer);
         Ok(AddresseeState::Ready(Some(self.customers.store(&addressee).await?)))
     }
 

@@ -82,7 +82,7 @@ impl OrderService {
     /// Does a task at once and records it. Returns the order.
     async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
         let done = match task {
-            Task::Issue(_) => return self.documents.issue_document(order).await,
+            Task::Issue(_) => return self.documents.issue_documents(order).await,
             Task::Remind | Task::Lapse if self.is_switched_off(order, task).await? => EventKind::Kept,
             Task::Remind => EventKind::Reminded,
             Task::AnnounceDelay(count) => EventKind::DelayAnnounced(count),

@@ -59,7 +59,12 @@ impl OrderService {
         self.record_booking(order, next_booking(order, Direction::Refund, order.refund_due_cents()), by).await
     }
 
-    async fn record_for_staff(&self, order: &Order, event: EventKind, by: &OperatorName) -> Result<Order, Problem> {
+    pub(super) async fn record_for_staff(
+        &self,
+        order: &Order,
+        event: EventKind,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
         let order = self.orders.add_event(order, event, by.clone()).await?;
         self.do_visible_tasks(&order).await;
         Ok(order)

@@ -6,6 +6,7 @@ use domain::note::Note;
 use domain::order::{Order, Receipt};
 use domain::{OperatorName, Problem};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 impl OrderService {
     /// Erases the customer of an order on all replicas. An invoice keeps its address.
@@ -27,7 +28,7 @@ impl OrderService {
         let titles = self.reader.books(order).await.into_iter().map(|book| Some(book?.state().title.value.clone()));
         let mut exported = json!(public_api::v1::Order::new(receipt, titles));
         let customer = order.customer_id().filter(|_| !order.has_event(&EventKind::Erased));
-        let address = order.valid_document(0).and_then(|invoice| invoice.letterhead.address);
+        let address = order.invoice().and_then(|invoice| invoice.letterhead.address);
         for (field, id) in [("customer", customer), ("invoice_address", address)] {
             if let Some(id) = id {
                 exported[field] = self.customers.load(id).await?.unwrap_or_default();
@@ -39,6 +40,13 @@ impl OrderService {
         }
         if !earlier.is_empty() {
             exported["customer_before_corrections"] = earlier.into();
+        }
+        let mut replaced: Vec<Value> = Vec::new();
+        for id in order.invoice_addresses().filter(|id| Some(*id) != address).collect::<BTreeSet<_>>() {
+            replaced.extend(self.customers.load::<Value>(id).await?);
+        }
+        if !replaced.is_empty() {
+            exported["other_invoice_addresses"] = replaced.into();
         }
         // Without the names of staff.
         exported["events"] =

@@ -13,8 +13,8 @@ texts! {
             en "After a change you can send the order’s mails again.",
             de "Nach einer Änderung können Sie die E-Mails der Bestellung erneut senden.";
         invoice_stays(number):
-            en "Invoice {number} is issued and keeps its name and address.",
-            de "Die Rechnung {number} ist ausgestellt und behält Namen und Anschrift.";
+            en "Invoice {number} keeps its name and address until an administrator uses “Correct the invoice”.",
+            de "Die Rechnung {number} behält Namen und Anschrift, bis die Verwaltung „Rechnung berichtigen“ wählt.";
         amounts_stay:
             en "The tax and the price of the delivery stay as they are, also with another address.",
             de "Steuer und Lieferpreis bleiben auch mit einer anderen Adresse, wie sie sind.";

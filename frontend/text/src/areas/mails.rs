@@ -22,8 +22,8 @@ texts! {
             de "vielen Dank für Ihre Bestellung. Wir melden uns, sobald sie bereit ist.";
         changed_subject: en "Order changed", de "Bestellung geändert";
         changed_text:
-            en "We have cancelled a part of your order. These books remain:",
-            de "wir haben einen Teil Ihrer Bestellung storniert. Diese Bücher bleiben:";
+            en "We have cancelled a part of your order. The books that remain are listed below.",
+            de "wir haben einen Teil Ihrer Bestellung storniert. Die übrigen Bücher stehen unten.";
         ready_subject: en "Ready for collection", de "Bereit zur Abholung";
         ready_text:
             en "Your books are ready for collection in the shop.",

@@ -15,7 +15,8 @@ wording! {
         AccountRemoved(name): de "Konto von {name} entfernt.";
         ReaderTokenCreated(name): de "API-Token {name} erstellt, das Bestellungen liest.";
         SellerTokenCreated(name): de "API-Token {name} erstellt, das verkauft.";
-        TokenRevoked(name): de "API-Token {name} widerrufen.";
+        AccountantTokenCreated(name): de "API-Token {name} erstellt, das verkauft und Rechnungen korrigiert.";
+    TokenRevoked(name): de "API-Token {name} widerrufen.";
         CustomerErased(order): de "Kundendaten der Bestellung {order} gelöscht.";
         ErasedByCustomer(order): de "Die Kundschaft hat ihre Daten zur Bestellung {order} gelöscht.";
         BackupDownloaded(name): de "Sicherung {name} heruntergeladen.";

@@ -37,9 +37,7 @@ pub(super) const STATEMENTS: &[&str] = &[NAME, KEEP, ERASE, FORGET, READ, MISSIN
 pub(super) fn save(to: &dyn Data, batch: &Batch, entries: &Entries, now_ms: i64) -> sql::Result<()> {
     let (ledger, kept) = (batch.ledger(), batch.customers());
     let orders = || ledger.changed_orders().map(|stored| &stored.order);
-    let of_invoices = orders().flat_map(|order| {
-        order.documents().filter_map(|(_, document)| Some((document.letterhead.address?, (order.id, true))))
-    });
+    let of_invoices = orders().flat_map(|order| order.invoice_addresses().map(|id| (id, (order.id, true))));
     let of_corrections =
         orders().flat_map(|order| order.corrections().map(|correction| (correction.customer, (order.id, false))));
     // PostgreSQL changes a row only once in a statement, and credit notes repeat the address of their invoice.

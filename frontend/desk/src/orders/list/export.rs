@@ -98,7 +98,7 @@ fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order,
     let settings = shop.settings.current();
     let country = order.taxes().country.map(String::from).unwrap_or_default();
     let customer = customer.as_ref().map(row::name).unwrap_or_default();
-    let invoice = order.valid_document(0).map(Document::number).unwrap_or_default();
+    let invoice = order.invoice().map(Document::number).unwrap_or_default();
     let method = order.terms.as_ref().map_or("", |terms| payment::form_value(terms.payment));
     let reference = order.charges().first().map(|charge| charge.payment.to_string()).unwrap_or_default();
     let row = |line: &SoldLine, title: &str, state: Fulfilment, copies: u32| {

@@ -13,7 +13,7 @@ use serve::clock;
 impl Documents {
     /// Gives an order the rates of its current address and its day of supply, and returns it. An invoice ends this.
     pub async fn assess(&self, order: &Order) -> Result<Order, Problem> {
-        if order.valid_document(0).is_some() {
+        if order.invoice().is_some() {
             return Ok(order.clone());
         }
         let settings = self.settings.loaded().await?;

@@ -1,0 +1,142 @@
+//! Decides which of the corrections in [`domain::amendment`] an order accepts.
+
+use crate::delays::open_reductions;
+use domain::amendment::{Credit, RemovalReason};
+use domain::billing::Document;
+use domain::delay::Reduction;
+use domain::event::EventKind;
+use domain::fulfilment::Remainder;
+use domain::order::Order;
+use domain::tax::{Exemption, TaxRate, Taxes};
+use domain::{Fulfilment, ItemId, Problem, ProblemKind};
+
+/// Why an order does not accept a correction. The texts are those of the API.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum AmendmentError {
+    #[error("This order has no invoice yet.")]
+    NoInvoice,
+    #[error("This order is cancelled or returned, or its invoice is past its retention.")]
+    Closed,
+    #[error("The order has changed since it was read: read it again.")]
+    Outdated,
+    #[error("This order has no such line.")]
+    NoSuchLine,
+    #[error(
+        "At most {0} cents can be credited of this part. The amount is above 0, and whole in a currency without decimals."
+    )]
+    Amount(u64),
+    #[error("A line can be cancelled only before the order is packed.")]
+    Packed,
+    #[error("Copies of this line have yet to come, so none can be written off here.")]
+    Awaited,
+    #[error("The recipient has 1 to 12 lines with at most 1,500 characters.")]
+    Recipient,
+    #[error("A VAT number is one line of at most 20 characters, and this exemption may need one.")]
+    VatNumber,
+    #[error("The new invoice would be the same as the old one.")]
+    Unchanged,
+}
+
+impl From<AmendmentError> for Problem {
+    fn from(error: AmendmentError) -> Self {
+        let detail = error.to_string();
+        match error {
+            AmendmentError::Outdated => Self::definite(409, ProblemKind::OrderChanged, detail),
+            AmendmentError::NoSuchLine => Self::invalid("item", detail),
+            AmendmentError::Amount(_) => Self::invalid("amount_cents", detail),
+            AmendmentError::Recipient => Self::invalid("recipient", detail),
+            AmendmentError::VatNumber => Self::invalid("vat_number", detail),
+            AmendmentError::NoInvoice
+            | AmendmentError::Closed
+            | AmendmentError::Packed
+            | AmendmentError::Awaited
+            | AmendmentError::Unchanged => Self::definite(409, ProblemKind::StepNotAllowed, detail),
+        }
+    }
+}
+
+/// The invoice that can be credited or replaced now.
+pub fn open_invoice(order: &Order) -> Result<&Document, AmendmentError> {
+    let invoice = order.invoice().ok_or(AmendmentError::NoInvoice)?;
+    if order.payable().lines.is_empty() || order.has_event(&EventKind::InvoiceAddressErased) {
+        return Err(AmendmentError::Closed);
+    }
+    Ok(invoice)
+}
+
+/// The taxes of an invoice with other rates and another exemption. A line whose rate stays keeps the reason for a rate of zero.
+pub fn corrected_taxes(old: Taxes, rates: &[(ItemId, TaxRate)], exemption: Option<Exemption>) -> Taxes {
+    let mut taxes = Taxes { exemption: None, ..old };
+    for &(item, rate) in rates {
+        taxes.corrected_rates.retain(|(other, _)| *other != item);
+        if taxes.tax(item).is_none_or(|tax| tax.rate != rate) {
+            taxes.corrected_rates.push((item, rate));
+        }
+    }
+    taxes.corrected_rates.sort_unstable();
+    Taxes { exemption, ..taxes }
+}
+
+/// The cents that remain of the price of a line, or of the delivery.
+pub fn creditable_cents(order: &Order, item: Option<ItemId>) -> u64 {
+    let payable = order.payable();
+    let Some(item) = item else { return payable.delivery.cents().into() };
+    payable
+        .lines
+        .iter()
+        .find(|line| line.item == item)
+        .map_or(0, |line| line.cost.times(line.quantity.units()) - order.discount_cents(line))
+}
+
+pub fn check_credit(order: &Order, credit: Credit) -> Result<(), AmendmentError> {
+    open_invoice(order)?;
+    credit.item.map_or(Ok(()), |item| check_line(order, item))?;
+    if credit.before != order.credits().len() {
+        return Err(AmendmentError::Outdated);
+    }
+    let cents = u64::from(credit.amount.cents());
+    let limit = creditable_cents(order, credit.item);
+    if (1..=limit).contains(&cents) && cents.is_multiple_of(order.taxes().unit()) {
+        Ok(())
+    } else {
+        Err(AmendmentError::Amount(limit))
+    }
+}
+
+pub fn check_line(order: &Order, item: ItemId) -> Result<(), AmendmentError> {
+    if order.lines.iter().any(|line| line.item == item) { Ok(()) } else { Err(AmendmentError::NoSuchLine) }
+}
+
+/// The credits that staff can take back.
+pub fn undoable_credits(order: &Order) -> Vec<Credit> {
+    let is_charged = |item| order.payable().lines.iter().any(|line| line.item == item);
+    let mut credits = order.credits();
+    credits.retain(|credit| {
+        open_invoice(order).is_ok() && !order.is_credit_undone(*credit) && credit.item.is_none_or(is_charged)
+    });
+    credits
+}
+
+pub fn check_unpacked(order: &Order) -> Result<(), AmendmentError> {
+    match order.fulfilment() {
+        Fulfilment::Placed => Ok(()),
+        Fulfilment::Packed | Fulfilment::Shipped => Err(AmendmentError::Packed),
+        Fulfilment::Cancelled => Err(AmendmentError::Closed),
+    }
+}
+
+/// The reduction by which staff leave so many copies of a line.
+pub fn removal(
+    order: &Order,
+    Remainder { item, copies: remaining }: Remainder,
+    reason: RemovalReason,
+) -> Result<Reduction, AmendmentError> {
+    check_line(order, item)?;
+    check_unpacked(order)?;
+    if reason.writes_off() && order.held_units(item) < order.open_units(item) {
+        return Err(AmendmentError::Awaited);
+    }
+    let copies = u64::from(order.open_units(item).saturating_sub(remaining)).try_into().ok();
+    let copies = copies.filter(|_| open_reductions(order).is_empty()).ok_or(AmendmentError::Outdated)?;
+    Ok(Reduction { item, copies, remaining, is_written_off: reason.writes_off() })
+}

@@ -1,0 +1,215 @@
+//! The corrections of an order, with their bodies and descriptions. A repetition changes nothing.
+
+use super::bodies::{whole, whole_or_null};
+use super::docs::{WRONG_MEDIA_TYPE, changing};
+use super::order::{changed, load};
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use domain::amendment::{Credit, CreditReason, ReissueReason, RemovalReason};
+use domain::fulfilment::Remainder;
+use domain::order::Order;
+use domain::{ItemId, Money, NotValid, OperatorName, Problem, ProblemKind};
+use serde::{Deserialize, Serialize};
+use serve::Refusal;
+use serve::input::Json;
+use shop::Shop;
+use shop::orders::amendments::{Amendment, InvoiceChanges};
+use utoipa::ToSchema;
+use web::bearer::{AccountantToken, SellerToken};
+use web::openapi::{Described, json_body_of};
+
+pub(super) const REISSUE: &str = r#"{"replaces":"A3F9C1-2027-000123","vat_number":"DE123456789","reason":"recipient"}"#;
+pub(super) const CREDIT: &str = r#"{"before":0,"item":44,"amount_cents":200,"reason":"damage"}"#;
+pub(super) const CANCEL_LINE: &str = r#"{"item":44,"remaining":1,"reason":"not-found"}"#;
+
+/// A request to replace an invoice. What is omitted stays as it is.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewInvoice {
+    /// The number of the order's latest invoice.
+    replaces: String,
+    /// The name and the address, with line breaks.
+    recipient: Option<String>,
+    /// The customer's VAT number; empty to remove it.
+    vat_number: Option<String>,
+    /// The lines that get another rate.
+    #[serde(default)]
+    rates: Vec<NewRate>,
+    /// `none`, or why the whole order is tax-free.
+    #[schema(pattern = "^(none|export|intra-community|reverse-charge|small-business|zero-rated|exempt-customer)$")]
+    exemption: Option<String>,
+    /// What was wrong.
+    #[schema(value_type = String, pattern = "^(recipient|tax|shop-details)$")]
+    reason: ReissueReason,
+}
+
+/// The corrected tax rate of a line.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewRate {
+    /// The book.
+    #[serde(deserialize_with = "whole")]
+    #[schema(value_type = ItemId)]
+    item: u32,
+    /// The rate, such as `5.5`.
+    #[schema(pattern = r"^[0-9]{1,2}(\.[0-9]{1,3})?$")]
+    percent: String,
+}
+
+/// A request to credit an amount.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewCredit {
+    /// The length of `credits` in the order as it was read. Because of it, a repetition counts once.
+    #[serde(deserialize_with = "whole")]
+    #[schema(maximum = 4_294_967_295_u32)]
+    before: u32,
+    /// The book; `null` for the delivery.
+    #[serde(default, deserialize_with = "whole_or_null")]
+    #[schema(value_type = Option<ItemId>)]
+    item: Option<u32>,
+    /// The amount in cents, with or without tax like the prices of the order.
+    #[serde(deserialize_with = "whole")]
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    amount_cents: u32,
+    /// The reason, which the credit note names.
+    #[schema(value_type = String, pattern = "^(damage|delay|wrong-price|goodwill)$")]
+    reason: CreditReason,
+}
+
+/// A request to cancel copies of one line.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct LineCancellation {
+    /// The book.
+    #[serde(deserialize_with = "whole")]
+    #[schema(value_type = ItemId)]
+    item: u32,
+    /// The copies that stay in the order.
+    #[serde(deserialize_with = "whole")]
+    #[schema(maximum = 4_294_967_295_u32)]
+    remaining: u32,
+    /// With `not-found` and `damaged`, the copies are written off.
+    #[schema(value_type = String, pattern = "^(not-found|damaged|customer-wish)$")]
+    reason: RemovalReason,
+}
+
+/// A credited amount.
+#[derive(Debug, Serialize, ToSchema)]
+pub(crate) struct DeskCredit {
+    /// The book; `null` for the delivery.
+    item: Option<ItemId>,
+    /// The amount, in cents.
+    amount_cents: u32,
+    /// `damage`, `delay`, `wrong-price` or `goodwill`.
+    #[schema(value_type = String)]
+    reason: CreditReason,
+    /// Whether staff took it back as a slip.
+    is_undone: bool,
+}
+
+impl DeskCredit {
+    pub(super) fn new(order: &Order, credit: Credit) -> Self {
+        Self {
+            item: credit.item,
+            amount_cents: credit.amount.cents(),
+            reason: credit.reason,
+            is_undone: order.is_credit_undone(credit),
+        }
+    }
+}
+
+async fn amend(shop: &Shop, number: &str, amendment: Amendment, by: &OperatorName) -> Result<HttpResponse, Refusal> {
+    let order = load(shop, number).await?;
+    changed(shop, Box::pin(shop.orders.amend(&order, &amendment, by)).await).await
+}
+
+pub(super) async fn reissue(
+    AccountantToken(by): AccountantToken,
+    shop: Data<Shop>,
+    number: Path<String>,
+    Json(body): Json<NewInvoice>,
+) -> Result<HttpResponse, Refusal> {
+    let NewInvoice { replaces, recipient, vat_number, rates, exemption, reason } = body;
+    let rates = rates
+        .iter()
+        .map(|rate| rate.percent.parse().map(|percent| (ItemId(rate.item), percent)))
+        .collect::<Result<_, NotValid>>()
+        .map_err(|error| Problem::invalid("rates", format!("{error}.")))?;
+    let exemption = exemption
+        .map(|name| serde_json::from_value((name != "none").then_some(name).into()))
+        .transpose()
+        .map_err(|error| Problem::invalid("exemption", format!("{error}, or `none`.")))?;
+    amend(
+        &shop,
+        &number,
+        Amendment::Reissue(InvoiceChanges { replaces, recipient, vat_number, rates, exemption, reason }),
+        &by,
+    )
+    .await
+}
+
+pub(super) async fn credit(
+    AccountantToken(by): AccountantToken,
+    shop: Data<Shop>,
+    number: Path<String>,
+    Json(body): Json<NewCredit>,
+) -> Result<HttpResponse, Refusal> {
+    let amount = Money::from_cents(body.amount_cents.into())
+        .map_err(|_| Problem::invalid("amount_cents", "amount_cents is from 1 to 1000000000."))?;
+    let credit = Credit { before: body.before as usize, item: body.item.map(ItemId), amount, reason: body.reason };
+    amend(&shop, &number, Amendment::Credit(credit), &by).await
+}
+
+pub(super) async fn cancel_line(
+    SellerToken(by): SellerToken,
+    shop: Data<Shop>,
+    number: Path<String>,
+    Json(body): Json<LineCancellation>,
+) -> Result<HttpResponse, Refusal> {
+    amend(
+        &shop,
+        &number,
+        Amendment::Removal(Remainder { item: ItemId(body.item), copies: body.remaining }, body.reason),
+        &by,
+    )
+    .await
+}
+
+fn describe<T: ToSchema>(id: &str, summary: &str, description: &str, example: &str) -> Described {
+    let example: serde_json::Value = example.parse().expect("the examples are JSON");
+    changing(id, summary, &format!("{description} Money that was paid online goes back by itself."))
+        .takes_body(json_body_of::<T>(&example, "The correction."))
+        .refuses(&[
+            (409, ProblemKind::OrderChanged, "The order has changed since it was read: read it again."),
+            WRONG_MEDIA_TYPE,
+            (422, ProblemKind::Invalid, "This order has no such line."),
+        ])
+}
+
+pub(super) fn describe_reissue() -> Described {
+    describe::<NewInvoice>(
+        "deskReissue",
+        "Correct the invoice",
+        "One document reverses all earlier ones, and a new invoice follows. It needs a token that corrects invoices.",
+        REISSUE,
+    )
+}
+
+pub(super) fn describe_credit() -> Described {
+    describe::<NewCredit>(
+        "deskCredit",
+        "Credit an amount",
+        "A credit note takes it off a line or the delivery. It needs an invoice, and a token that corrects invoices.",
+        CREDIT,
+    )
+}
+
+pub(super) fn describe_cancel_line() -> Described {
+    describe::<LineCancellation>(
+        "deskCancelLine",
+        "Cancel copies of one line",
+        "Only before packing. The delivery keeps its price. The last copy cancels the order.",
+        CANCEL_LINE,
+    )
+}

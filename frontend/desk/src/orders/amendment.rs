@@ -1,0 +1,201 @@
+//! `/desk/orders/{number}/invoice`, `/credit` and `/cancel-line`: a form, its preview, and the correction.
+//!
+//! The form stays beside its preview, and carries a hash of it. So what is confirmed is what was shown, also after an edit.
+
+mod form;
+pub(super) mod preview;
+
+use super::detail::{show_rejection, show_result};
+use super::outcome::{Done, Rejection};
+use super::{href, load};
+use crate::access::{Administrator, AdministratorForm, Seller, SellerForm};
+use crate::page::{DeskFrame, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::ItemId;
+use form::{AmendmentForm, AmendmentKind};
+use order_rules::amendments::AmendmentError;
+use preview::Preview;
+use serde::Deserialize;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::orders::amendments::{Plan, PlanError};
+use std::collections::BTreeMap;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::form_fields::Fields;
+use web::order_lines::OrderLine;
+use web::page::{Frame, private_page};
+use web::visitor;
+
+type Values = BTreeMap<String, String>;
+type Response = Result<HttpResponse, PageRefusal>;
+
+#[derive(Template)]
+#[template(path = "pages/desk/amendment.html")]
+struct AmendmentPage<'a> {
+    frame: Frame,
+    desk: DeskFrame,
+    title: &'static str,
+    href: String,
+    number: String,
+    action: &'a str,
+    /// The state of the order that the form was opened for.
+    basis: &'a str,
+    fields: Fields,
+    errors: Vec<Error>,
+    preview: Option<Preview>,
+}
+
+pub(crate) async fn show_reissue(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, AmendmentKind::Reissue, None)).await
+}
+
+pub(crate) async fn submit_reissue(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    AdministratorForm(session, values): AdministratorForm<Values>,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, AmendmentKind::Reissue, Some(values))).await
+}
+
+pub(crate) async fn show_credit(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, AmendmentKind::Credit, None)).await
+}
+
+pub(crate) async fn submit_credit(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    AdministratorForm(session, values): AdministratorForm<Values>,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, AmendmentKind::Credit, Some(values))).await
+}
+
+pub(crate) async fn show_removal(Seller(session): Seller, shop: Data<Shop>, request: HttpRequest) -> Response {
+    Box::pin(respond(&shop, &request, &session, AmendmentKind::Removal, None)).await
+}
+
+pub(crate) async fn submit_removal(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    SellerForm(session, values): SellerForm<Values>,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, AmendmentKind::Removal, Some(values))).await
+}
+
+async fn respond(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    kind: AmendmentKind,
+    sent: Option<Values>,
+) -> Response {
+    let number = request.match_info().query("id");
+    let order = &load(shop, number).await?;
+    let texts = visitor::texts(request);
+    let is_sent = sent.is_some();
+    let mut form = AmendmentForm {
+        shop,
+        texts,
+        kind,
+        order,
+        lines: OrderLine::open(shop, texts, order).await,
+        values: sent.unwrap_or_default(),
+    };
+    let (mut errors, mut preview) = (Vec::new(), None);
+    let result = match is_sent.then(|| form.read()) {
+        None => form.fill().await,
+        Some(Err(invalid)) => {
+            errors.push(invalid);
+            Ok(())
+        }
+        Some(Ok(amendment)) => match shop.orders.plan_amendment(order, &amendment).await {
+            Ok(plan) => {
+                if let Plan::Record(event, recipient) = plan {
+                    preview = Some(Preview::new(&form, &event, recipient.as_ref()));
+                }
+                if preview.as_ref().is_none_or(|preview| preview.fingerprint() == form.value("shown")) {
+                    let result = shop.orders.amend(order, &amendment, session.who()).await;
+                    return show_result(shop, request, session, number, result, Done::Amended).await;
+                }
+                Ok(())
+            }
+            Err(error) => Err(error),
+        },
+    };
+    match result {
+        Ok(()) => (),
+        Err(PlanError::Failed(problem)) => return Err(problem.into()),
+        Err(PlanError::Refused(error)) => match explain(texts, &shop.currency, error) {
+            (Some(field), text) => errors.push(Error::in_field(field, text)),
+            (None, text) => return show_rejection(shop, request, session, number, Rejection::conflict(text)).await,
+        },
+    }
+    let status = if errors.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    let page = AmendmentPage {
+        frame: frame(request, form.title()),
+        desk: DeskFrame::new(shop, session, Section::Orders),
+        title: form.title(),
+        href: href(order),
+        number: order.number.short(),
+        action: request.path(),
+        basis: form.value("basis"),
+        fields: Fields::new(texts, form.fields(), &errors),
+        errors,
+        preview,
+    };
+    Ok(private_page(status, &page))
+}
+
+/// Returns the field in which staff can mend a refusal, if there is one, and its text.
+fn explain(texts: Texts, currency: &str, error: AmendmentError) -> (Option<&'static str>, String) {
+    let words = texts.amendments();
+    match error {
+        AmendmentError::NoInvoice => (None, words.no_invoice().into()),
+        AmendmentError::Closed => (None, words.closed().into()),
+        AmendmentError::Packed => (None, words.packed().into()),
+        AmendmentError::Outdated | AmendmentError::NoSuchLine => (None, texts.desk_orders().order_changed().into()),
+        AmendmentError::Amount(cents) => (Some("amount"), words.too_much(texts.money(cents, currency))),
+        AmendmentError::Awaited => (Some("reason"), words.awaited().into()),
+        AmendmentError::Recipient => (Some("recipient"), words.no_recipient().into()),
+        AmendmentError::VatNumber => (Some("vat_number"), words.no_vat_number().into()),
+        AmendmentError::Unchanged => (Some("recipient"), words.unchanged().into()),
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct UndoForm {
+    before: usize,
+    cents: u32,
+    item: Option<ItemId>,
+}
+
+pub(crate) async fn undo_credit(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<UndoForm>,
+) -> Response {
+    let order = load(&shop, &number).await?;
+    let result = match order
+        .credits()
+        .into_iter()
+        .find(|credit| (credit.before, credit.amount.cents(), credit.item) == (form.before, form.cents, form.item))
+    {
+        Some(credit) => shop.orders.undo_credit(&order, credit, session.who()).await,
+        None => Err(AmendmentError::Outdated.into()),
+    };
+    show_result(&shop, &request, &session, &number, result, Done::Amended).await
+}

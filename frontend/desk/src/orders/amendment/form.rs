@@ -1,0 +1,265 @@
+//! The fields of the three corrections, and what they ask for.
+
+use super::Values;
+use super::preview::part_name;
+use domain::ItemId;
+use domain::amendment::{Credit, CreditReason, ReissueReason, RemovalReason};
+use domain::correction::CustomerPart;
+use domain::event::EventKind;
+use domain::fulfilment::Remainder;
+use domain::order::Order;
+use domain::tax::{Exemption, TaxRate};
+use order_rules::amendments::{self};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::json;
+use shop::Shop;
+use shop::orders::amendments::{Amendment, InvoiceChanges, PlanError};
+use text::Texts;
+use text::typed_amounts::parse_amount;
+use web::copies_form::{keep_value, parse_remainders};
+use web::field::{Control, Field};
+use web::form_error::Error;
+use web::order_lines::OrderLine;
+
+/// The value of the field `part` that stands for no line.
+const DELIVERY: &str = "delivery";
+
+#[derive(Clone, Copy)]
+pub(super) enum AmendmentKind {
+    Reissue,
+    Credit,
+    Removal,
+}
+
+pub(super) struct AmendmentForm<'a> {
+    pub(super) shop: &'a Shop,
+    pub(super) texts: Texts,
+    pub(super) kind: AmendmentKind,
+    pub(super) order: &'a Order,
+    pub(super) lines: Vec<OrderLine>,
+    pub(super) values: Values,
+}
+
+impl AmendmentForm<'_> {
+    pub(super) fn value(&self, name: &str) -> &str {
+        self.values.get(name).map_or("", |value| value.trim())
+    }
+
+    pub(super) const fn title(&self) -> &'static str {
+        let words = self.texts.amendments();
+        match self.kind {
+            AmendmentKind::Reissue => words.reissue(),
+            AmendmentKind::Credit => words.credit(),
+            AmendmentKind::Removal => words.remove(),
+        }
+    }
+
+    /// Fills in a new form.
+    pub(super) async fn fill(&mut self) -> Result<(), PlanError> {
+        let Self { shop, order, texts, .. } = *self;
+        match self.kind {
+            AmendmentKind::Removal => amendments::check_unpacked(order)?,
+            AmendmentKind::Credit => {
+                amendments::open_invoice(order)?;
+                self.values.insert("basis".into(), order.credits().len().to_string());
+            }
+            AmendmentKind::Reissue => {
+                let invoice = amendments::open_invoice(order)?;
+                let recipient = match shop.order_reader.customer(order).await.filter(|_| is_customer_newer(order)) {
+                    Some(customer) => shop.documents.recipient_for(order, &customer),
+                    None => shop.documents.recipient(invoice.letterhead.address).await?,
+                };
+                let mut taxes = order.taxes();
+                let values = [
+                    ("basis", &*invoice.number()),
+                    ("recipient", recipient.address()),
+                    ("vat_number", recipient.vat_number().unwrap_or_default()),
+                    ("exemption", taxes.exemption.take().map_or("", Exemption::as_str)),
+                ]
+                .map(|(name, value)| (name.to_owned(), value.to_owned()));
+                self.values.extend(values);
+                self.values.extend(
+                    order
+                        .lines
+                        .iter()
+                        .filter_map(|line| Some((rate_name(line.item), texts.percent(taxes.tax(line.item)?.rate)))),
+                );
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn fields(&self) -> Vec<Field> {
+        let Self { order, texts, .. } = *self;
+        let words = texts.amendments();
+        let items = order.payable().lines.into_iter().map(|line| line.item);
+        match self.kind {
+            AmendmentKind::Reissue => {
+                let exemptions = Exemption::ALL.map(|one| choice(one, texts.exemption(one)));
+                let exemptions =
+                    std::iter::once((String::new(), texts.tax().with_tax().into())).chain(exemptions).collect();
+                let reasons = [ReissueReason::Recipient, ReissueReason::Tax, ReissueReason::ShopDetails];
+                let mut fields = vec![
+                    self.list(
+                        "reason",
+                        words.what_was_wrong(),
+                        reasons.map(|one| choice(one, texts.reissue_reason(one))).into(),
+                    ),
+                    self.field("recipient", words.recipient(), Control::Lines(5)),
+                    Field {
+                        is_optional: true,
+                        ..self.field("vat_number", texts.addresses().vat_number(), Control::Line)
+                    },
+                    self.field(
+                        "exemption",
+                        texts.tax().exemption_title(),
+                        Control::from_choices(exemptions, self.value("exemption")),
+                    ),
+                ];
+                fields.extend(items.map(|item| Field {
+                    hint: texts.sold_title(order, item),
+                    class: "half",
+                    ..self.field(&rate_name(item), words.rate(), Control::Keyboard("decimal"))
+                }));
+                fields
+            }
+            AmendmentKind::Credit => {
+                let parts = items.map(Some).chain(order.is_delivery().then_some(None)).map(|item| {
+                    let rest = texts.money(amendments::creditable_cents(order, item), &self.shop.currency);
+                    (
+                        item.map_or_else(|| DELIVERY.into(), |item| item.to_string()),
+                        words.part_with_rest(part_name(texts, order, item), rest),
+                    )
+                });
+                let reasons =
+                    [CreditReason::Damage, CreditReason::Delay, CreditReason::WrongPrice, CreditReason::Goodwill];
+                let hint = if order.taxes().is_added { words.without_tax() } else { words.with_tax() };
+                vec![
+                    self.list("part", words.part(), parts.collect()),
+                    Field {
+                        hint: hint.into(),
+                        is_required: true,
+                        class: "half",
+                        ..self.field("amount", texts.orders().amount(), Control::Keyboard("decimal"))
+                    },
+                    self.list(
+                        "reason",
+                        words.reason(),
+                        reasons.map(|one| choice(one, texts.credit_reason(one))).into(),
+                    )
+                    .with_class("half"),
+                ]
+            }
+            AmendmentKind::Removal => {
+                let copies = self.lines.iter().flat_map(|line| {
+                    (1..=line.quantity).map(move |count| {
+                        let rest = Remainder { item: line.item, copies: line.quantity - count };
+                        (
+                            keep_value(rest),
+                            if count == line.quantity {
+                                line.counted()
+                            } else {
+                                words.copies_of(count, line.quantity, &line.title)
+                            },
+                        )
+                    })
+                });
+                let reasons = [RemovalReason::NotFound, RemovalReason::Damaged, RemovalReason::CustomerWish];
+                vec![
+                    self.list("keep", words.copies(), copies.collect()),
+                    self.list(
+                        "reason",
+                        words.reason(),
+                        reasons.map(|one| choice(one, texts.removal_reason(one))).into(),
+                    ),
+                ]
+            }
+        }
+    }
+
+    fn field(&self, name: &str, label: &'static str, control: Control) -> Field {
+        Field { value: self.value(name).into(), control, ..Field::new(name, label) }
+    }
+
+    /// A list in which staff have to choose, unless it has one entry.
+    fn list(&self, name: &str, label: &'static str, mut choices: Vec<(String, String)>) -> Field {
+        if choices.len() != 1 {
+            choices.insert(0, (String::new(), self.texts.addresses().choose().into()));
+        }
+        Field { is_required: true, ..self.field(name, label, Control::from_choices(choices, self.value(name))) }
+    }
+
+    pub(super) fn read(&self) -> Result<Amendment, Error> {
+        Ok(match self.kind {
+            AmendmentKind::Reissue => Amendment::Reissue(InvoiceChanges {
+                reason: self.chosen("reason")?,
+                replaces: self.value("basis").into(),
+                recipient: Some(self.value("recipient").into()),
+                vat_number: Some(self.value("vat_number").into()),
+                exemption: Some((!self.value("exemption").is_empty()).then(|| self.chosen("exemption")).transpose()?),
+                rates: self.rates()?,
+            }),
+            AmendmentKind::Credit => Amendment::Credit(Credit {
+                before: self.value("basis").parse().unwrap_or(usize::MAX),
+                item: match self.value("part") {
+                    DELIVERY => None,
+                    item => Some(item.parse().map_err(|_| self.no_choice("part"))?),
+                },
+                amount: parse_amount(self.value("amount"), &self.shop.currency)
+                    .ok_or_else(|| Error::in_field("amount", self.texts.amendments().no_amount()))?,
+                reason: self.chosen("reason")?,
+            }),
+            AmendmentKind::Removal => {
+                let rest = parse_remainders(&[("keep".into(), self.value("keep").into())], self.order).pop();
+                Amendment::Removal(rest.ok_or_else(|| self.no_choice("keep"))?, self.chosen("reason")?)
+            }
+        })
+    }
+
+    /// An empty field leaves the rate as it is.
+    fn rates(&self) -> Result<Vec<(ItemId, TaxRate)>, Error> {
+        let typed = self
+            .lines
+            .iter()
+            .map(|line| (line, self.value(&rate_name(line.item))))
+            .filter(|(_, text)| !text.is_empty());
+        typed
+            .map(|(line, text)| {
+                let rate = text.trim_end_matches('%').trim().replace(',', ".").parse();
+                Ok((line.item, rate.map_err(|_| Error::in_field("", self.texts.amendments().no_rate(&line.title)))?))
+            })
+            .collect()
+    }
+
+    fn chosen<T: DeserializeOwned>(&self, name: &'static str) -> Result<T, Error> {
+        serde_json::from_value(self.value(name).into()).map_err(|_| self.no_choice(name))
+    }
+
+    fn no_choice(&self, name: &'static str) -> Error {
+        Error::in_field(name, self.texts.amendments().choose())
+    }
+}
+
+/// An entry of a list, whose value is its name in the API.
+fn choice(value: impl Serialize, label: &str) -> (String, String) {
+    (json!(value).as_str().unwrap_or_default().into(), label.into())
+}
+
+fn rate_name(item: ItemId) -> String {
+    format!("rate-{item}")
+}
+
+/// Whether staff have corrected the customer's name or address since the last invoice.
+fn is_customer_newer(order: &Order) -> bool {
+    let latest = order.events.iter().rev().find_map(|event| match &event.kind {
+        EventKind::Issued(document) if document.is_invoice() => Some(false),
+        EventKind::Corrected(correction) => correction
+            .parts
+            .iter()
+            .any(|part| !matches!(part, CustomerPart::Email | CustomerPart::Phone))
+            .then_some(true),
+        _ => None,
+    });
+    latest.unwrap_or(false)
+}

@@ -1,0 +1,81 @@
+//! What a correction will do to an order, in words.
+
+use super::form::AmendmentForm;
+use crate::orders::online_refund::{added_refund, with_event};
+use crate::orders::outcome::balance;
+use domain::ItemId;
+use domain::amendment::Credit;
+use domain::event::EventKind;
+use domain::fulfilment::Remainder;
+use domain::order::Order;
+use shop::orders::document_text::Addressee;
+use shop::totals::Totals;
+use text::Texts;
+
+pub(super) struct Preview {
+    pub(super) paragraphs: Vec<String>,
+    pub(super) total_before: String,
+    pub(super) totals: Totals,
+    /// What is to be paid or refunded then.
+    pub(super) money: String,
+}
+
+impl Preview {
+    pub(super) fn new(form: &AmendmentForm<'_>, event: &EventKind, recipient: Option<&Addressee>) -> Self {
+        let AmendmentForm { shop, texts, order, .. } = *form;
+        let words = texts.amendments();
+        let currency: &str = &shop.currency;
+        let mut changed = with_event(order, event.clone());
+        let mut paragraphs = Vec::new();
+        if let Some(recipient) = recipient {
+            paragraphs.extend([words.will_reissue(form.value("basis")), recipient.address().into()]);
+            paragraphs.extend(recipient.vat_number().map(|number| texts.documents().vat_number(number)));
+        } else if let EventKind::Credited(credit) = event {
+            paragraphs.push(words.will_credit(describe_credit(texts, currency, order, *credit)));
+        } else if let EventKind::Removed(line, _) = event {
+            changed = changed.with_cancellation(&[Remainder { item: line.item, copies: line.remaining }]);
+            let title = form.lines.iter().find(|shown| shown.item == line.item).map_or("", |shown| &shown.title);
+            let copies = format!("{} × {title}", line.copies.units());
+            paragraphs.push(if line.is_written_off {
+                words.will_write_off(copies)
+            } else {
+                words.will_restock(copies)
+            });
+            paragraphs.extend(changed.open_lines().next().is_none().then(|| words.will_cancel_order().into()));
+        }
+        let is_told = shop.settings.current().sender().is_some() && !order_rules::tasks::mails(order).is_empty();
+        paragraphs.push(if is_told { texts.desk_outcomes().customer_is_told() } else { words.not_told() }.into());
+        Self {
+            paragraphs,
+            total_before: texts.money(order.payable_amounts().total_cents(), currency),
+            totals: Totals::new(
+                texts,
+                currency,
+                &changed.payable_amounts(),
+                order.is_delivery().then(|| texts.orders().delivery().into()),
+            ),
+            money: match added_refund(order, &changed) {
+                Some(cents) => texts.desk_online().will_refund(texts.money(cents, currency)),
+                None => balance(texts, currency, &changed),
+            },
+        }
+    }
+
+    pub(super) fn fingerprint(&self) -> String {
+        let text: String =
+            self.paragraphs.iter().cloned().chain(self.totals.lines()).chain([self.money.clone()]).collect();
+        blake3::hash(text.as_bytes()).to_string()
+    }
+}
+
+pub(super) fn part_name(texts: Texts, order: &Order, item: Option<ItemId>) -> String {
+    item.map_or_else(|| texts.orders().delivery().into(), |item| texts.sold_title(order, item))
+}
+
+pub(in crate::orders) fn describe_credit(texts: Texts, currency: &str, order: &Order, credit: Credit) -> String {
+    texts.amendments().credited(
+        texts.money(credit.amount.cents().into(), currency),
+        part_name(texts, order, credit.item),
+        texts.credit_reason(credit.reason),
+    )
+}

@@ -1,0 +1,166 @@
+//! Staff correct an invoice, credit an amount, or cancel a line. `order_rules::amendments` decides.
+
+use super::OrderService;
+use document_text::Addressee;
+use domain::amendment::{Credit, Reissue, ReissueReason, RemovalReason};
+use domain::customer::{CustomerId, PersonalText};
+use domain::event::EventKind;
+use domain::fulfilment::Remainder;
+use domain::order::Order;
+use domain::tax::{Exemption, TaxRate};
+use domain::{Fulfilment, ItemId, OperatorName, Problem};
+use order_rules::amendments::{self, AmendmentError};
+
+const MAX_RECIPIENT_CHARS: usize = 1_500;
+const MAX_RECIPIENT_LINES: usize = 12;
+const MAX_VAT_NUMBER_CHARS: usize = 20;
+
+/// A correction that staff ask for.
+#[derive(Clone, Debug)]
+pub enum Amendment {
+    Reissue(InvoiceChanges),
+    Credit(Credit),
+    Removal(Remainder, RemovalReason),
+}
+
+/// How a new invoice differs from the one that it replaces. What is `None` stays.
+#[derive(Clone, Debug)]
+pub struct InvoiceChanges {
+    /// The number of the old invoice.
+    pub replaces: String,
+    pub recipient: Option<String>,
+    pub vat_number: Option<String>,
+    pub rates: Vec<(ItemId, TaxRate)>,
+    pub exemption: Option<Option<Exemption>>,
+    pub reason: ReissueReason,
+}
+
+/// What a correction comes to.
+#[derive(Debug)]
+pub enum Plan {
+    /// The order has it already.
+    Repetition,
+    /// This event is to be recorded. That of a new invoice gets the id of the recipient once that is stored.
+    Record(EventKind, Option<Addressee>),
+}
+
+#[derive(Debug, thiserror::Error)]
+pub enum PlanError {
+    #[error(transparent)]
+    Refused(#[from] AmendmentError),
+    /// The order tier did not answer. A retry is safe.
+    #[error(transparent)]
+    Failed(#[from] Problem),
+}
+
+impl From<PlanError> for Problem {
+    fn from(error: PlanError) -> Self {
+        match error {
+            PlanError::Refused(error) => error.into(),
+            PlanError::Failed(problem) => problem,
+        }
+    }
+}
+
+impl OrderService {
+    /// Checks a correction, and changes nothing.
+    pub async fn plan_amendment(&self, order: &Order, amendment: &Amendment) -> Result<Plan, PlanError> {
+        match *amendment {
+            Amendment::Reissue(ref changes) => self.plan_reissue(order, changes).await,
+            Amendment::Credit(credit)
+                if order.credits().iter().any(|other| other.is_same(credit)) && !order.is_credit_undone(credit) =>
+            {
+                Ok(Plan::Repetition)
+            }
+            Amendment::Credit(credit) => {
+                amendments::check_credit(order, credit)?;
+                Ok(Plan::Record(EventKind::Credited(credit), None))
+            }
+            Amendment::Removal(rest, reason) => {
+                let earlier = order
+                    .removals()
+                    .into_iter()
+                    .find(|(line, other)| (line.item, line.remaining, *other) == (rest.item, rest.copies, reason));
+                if earlier.is_some_and(|(line, _)| order.is_reduced(line) || order.fulfilment() == Fulfilment::Placed) {
+                    return Ok(Plan::Repetition);
+                }
+                Ok(Plan::Record(EventKind::Removed(amendments::removal(order, rest, reason)?, reason), None))
+            }
+        }
+    }
+
+    async fn plan_reissue(&self, order: &Order, changes: &InvoiceChanges) -> Result<Plan, PlanError> {
+        order.invoice().ok_or(AmendmentError::NoInvoice)?;
+        let invoice = order
+            .valid_documents()
+            .find(|document| document.is_invoice() && document.number() == changes.replaces)
+            .ok_or(AmendmentError::Outdated)?;
+        changes.rates.iter().try_for_each(|(item, _)| amendments::check_line(order, *item))?;
+        let old_taxes = order.invoice_taxes(invoice);
+        let taxes = amendments::corrected_taxes(
+            old_taxes.clone(),
+            &changes.rates,
+            changes.exemption.unwrap_or(old_taxes.exemption),
+        );
+        let old_recipient = self.documents.recipient(invoice.letterhead.address).await?;
+        let recipient = changes.new_recipient(&old_recipient)?;
+        if let Some(earlier) = order.reissue_of(invoice.index) {
+            let is_same = earlier.taxes == taxes && self.documents.recipient(Some(earlier.address)).await? == recipient;
+            return if is_same { Ok(Plan::Repetition) } else { Err(AmendmentError::Outdated.into()) };
+        }
+        amendments::open_invoice(order)?;
+        if taxes.exemption.is_some_and(Exemption::needs_vat_number) && recipient.vat_number().is_none() {
+            return Err(AmendmentError::VatNumber.into());
+        }
+        if taxes == old_taxes && recipient == old_recipient && changes.reason != ReissueReason::ShopDetails {
+            return Err(AmendmentError::Unchanged.into());
+        }
+        let reissue =
+            Reissue { replaces: invoice.index, address: CustomerId(uuid::Uuid::nil()), taxes, reason: changes.reason };
+        Ok(Plan::Record(EventKind::Reissued(Box::new(reissue)), Some(recipient)))
+    }
+
+    /// Makes a correction, issues its documents, and starts its online refund. The outbox completes what fails after the event.
+    pub async fn amend(&self, order: &Order, amendment: &Amendment, by: &OperatorName) -> Result<Order, Problem> {
+        let mut order = order.clone();
+        if let Plan::Record(mut event, recipient) = self.plan_amendment(&order, amendment).await? {
+            if let (EventKind::Reissued(reissue), Some(recipient)) = (&mut event, recipient) {
+                reissue.address = self.customers.store(&recipient).await?;
+            }
+            order = self.orders.add_event(&order, event, by.clone()).await?;
+            // A colleague may have replaced the same invoice a moment earlier.
+            self.plan_amendment(&order, amendment).await.map_err(after_event)?;
+        }
+        let order = Box::pin(self.reduce(&order)).await.map_err(after_event)?;
+        self.do_visible_tasks(&order).await;
+        let current =
+            self.reader.by_number(order.number).await.ok().filter(|current| current.events.len() > order.events.len());
+        Ok(current.unwrap_or(order))
+    }
+
+    /// Takes a credit back as a slip.
+    pub async fn undo_credit(&self, order: &Order, credit: Credit, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_for_staff(order, EventKind::CreditUndone(credit), by).await
+    }
+}
+
+/// Once the event is stored, an outage no longer means that nothing has happened.
+fn after_event(error: impl Into<Problem>) -> Problem {
+    let problem = error.into();
+    Problem { definite: problem.status < 500, ..problem }
+}
+
+impl InvoiceChanges {
+    fn new_recipient(&self, old: &Addressee) -> Result<Addressee, AmendmentError> {
+        let typed = PersonalText::<MAX_RECIPIENT_CHARS>::from_input(self.recipient.as_deref().unwrap_or(old.address()));
+        let typed = typed.ok().flatten().ok_or(AmendmentError::Recipient)?;
+        let lines: Vec<&str> = typed.as_str().lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+        if lines.len() > MAX_RECIPIENT_LINES {
+            return Err(AmendmentError::Recipient);
+        }
+        let number = crate::customers::one_line(self.vat_number.as_deref().or(old.vat_number()).unwrap_or_default());
+        let number =
+            PersonalText::<MAX_VAT_NUMBER_CHARS>::from_input(&number).map_err(|_| AmendmentError::VatNumber)?;
+        Ok(Addressee::new(lines.join("\n"), number.map(String::from)))
+    }
+}
