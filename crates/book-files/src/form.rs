@@ -23,6 +23,7 @@ pub fn changed_fields(details: Vec<Detail>, stored: &ItemState) -> Result<Fields
             Detail::Authors(text) => fields.authors = line(text),
             Detail::Condition(condition) => fields.condition = Some(condition),
             Detail::ConditionNote(text) => fields.condition_note = line(text),
+            Detail::Manufacturer(text) => fields.manufacturer = line(text),
             Detail::Supply(text) => fields.supply = line(text),
             Detail::Expected(day) => fields.expected = Some(day),
             Detail::OnSale(day) => fields.on_sale = Some(day),

@@ -71,6 +71,7 @@ fn content_hash(book: &FiledBook) -> u64 {
         archived: _,
         condition: _,
         condition_note: _,
+        manufacturer,
         supply: _,
         expected: _,
         on_sale,
@@ -80,7 +81,7 @@ fn content_hash(book: &FiledBook) -> u64 {
         clears_format: _,
     } = &book.fields;
     let mut hasher = DefaultHasher::new();
-    (title, authors, year, language, topic, cost, publisher, description).hash(&mut hasher);
+    (title, authors, year, language, topic, cost, publisher, description, manufacturer).hash(&mut hasher);
     (published.map(|date| date.to_string()), format.as_ref().map(std::mem::discriminant)).hash(&mut hasher);
     (tax_class, shelf, book.units, &book.cover, book.withdrawn, book.availability, on_sale).hash(&mut hasher);
     hasher.finish()

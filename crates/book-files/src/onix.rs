@@ -4,6 +4,7 @@
 //! `tags` has the names of the elements, and `record` converts one record. `price` chooses among its prices; `dates`, `subjects`
 //! (with `schemes`) and `languages` convert codes. `write` writes ONIX.
 
+mod contact;
 mod dates;
 pub(super) mod languages;
 mod price;

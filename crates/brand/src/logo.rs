@@ -7,6 +7,8 @@ use std::str::FromStr;
 
 /// The box of the stored picture, in pixels. That is more than 300 dpi on an invoice.
 const STORED_SIZE: (usize, usize) = (960, 384);
+/// The box of a notice: A4 at 150 dpi.
+const NOTICE_SIZE: (usize, usize) = (1240, 1754);
 /// The box of a logo on pages and in mails, in CSS pixels.
 const PAGE_SIZE: (usize, usize) = (240, 48);
 /// The word in a logo's text for [`Logo::has_name`].
@@ -56,6 +58,8 @@ impl Logo {
     pub const MAX_UPLOAD_BYTES: usize = 25_000_000;
     /// Maximum bytes of a stored picture.
     pub const MAX_STORED_BYTES: usize = 160_000;
+    /// The same for a notice. Its Base64 fits into one object of the cart tier.
+    pub const MAX_NOTICE_BYTES: usize = 340_000;
 
     /// Reads an uploaded file, and returns the logo with the PNG file to store. That is upright, has no empty margin and none of
     /// the upload's metadata, and is visible on white.
@@ -68,10 +72,19 @@ impl Logo {
             let margin = width.min(height) / 3;
             picture = picture.centred((width + margin, height + margin)).flattened(INK).shrunk(STORED_SIZE);
         }
+        Ok(Self::from_picture(&picture, Self::MAX_STORED_BYTES))
+    }
+
+    /// Reads an official notice, which is stored like a logo. Nothing of it is cut off.
+    pub fn from_notice(file: &[u8]) -> Result<(Self, Vec<u8>), PictureError> {
+        Ok(Self::from_picture(&Picture::decode(file)?.shrunk(NOTICE_SIZE).flattened(WHITE), Self::MAX_NOTICE_BYTES))
+    }
+
+    fn from_picture(picture: &Picture, max_bytes: usize) -> (Self, Vec<u8>) {
         let mut png = picture.encode();
         let mut size = picture.size();
         // A photo compresses badly.
-        while png.len() > Self::MAX_STORED_BYTES {
+        while png.len() > max_bytes {
             size = fit(picture.size(), (size.0 * 7 / 8, size.1 * 7 / 8));
             png = picture.scaled(size).encode();
         }
@@ -81,7 +94,7 @@ impl Logo {
             size: (narrow(size.0), narrow(size.1)),
             has_name: size.0 * 2 >= size.1 * 5,
         };
-        Ok((logo, png))
+        (logo, png)
     }
 
     /// The width and height of the stored picture, in pixels.

@@ -31,7 +31,7 @@ pub(crate) fn fit((width, height): Size, bounds: Size) -> Size {
 }
 
 impl Picture {
-    pub(crate) fn from_fn((width, height): Size, pixel: impl Fn(usize, usize) -> Pixel) -> Self {
+    pub fn from_fn((width, height): Size, pixel: impl Fn(usize, usize) -> Pixel) -> Self {
         Self { width, pixels: (0..width * height).map(|at| pixel(at % width, at / width)).collect() }
     }
 

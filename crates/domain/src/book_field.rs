@@ -26,6 +26,8 @@ pub enum BookField {
     Archived,
     Condition,
     ConditionNote,
+    #[serde(rename = "manufacturer_contact")]
+    Manufacturer,
     Supply,
     Expected,
     OnSale,
@@ -54,6 +56,7 @@ impl BookField {
             Self::Archived => "archived",
             Self::Condition => "condition",
             Self::ConditionNote => "condition_note",
+            Self::Manufacturer => "manufacturer_contact",
             Self::Supply => "supply",
             Self::Expected => "expected",
             Self::OnSale => "on_sale",

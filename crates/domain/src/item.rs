@@ -28,7 +28,8 @@ macro_rules! with_registers {
             condition_note,
             supply,
             expected,
-            on_sale
+            on_sale,
+            manufacturer
         )
     };
 }
@@ -133,6 +134,8 @@ pub struct ItemState {
     pub expected: Register<Option<Date>>,
     /// The first day on which it may be sold.
     pub on_sale: Register<Option<Date>>,
+    /// The manufacturer's name, postal address and e-mail address, in one line.
+    pub manufacturer: Register<String>,
     /// How each actor changed the stock.
     pub parts: BTreeMap<ActorId, Part>,
 }
@@ -224,6 +227,9 @@ impl ItemState {
     pub fn contains(&self, seen: &Versions) -> bool {
         seen.iter().all(|(actor, seq)| self.parts.get(actor).is_some_and(|part| part.seq >= *seq))
     }
+
+    /// Maximum characters of [`Self::manufacturer`].
+    pub const MAX_MANUFACTURER: usize = 600;
 }
 
 /// A topic and its number of titles.
@@ -256,7 +262,7 @@ mod tests {
                 cost: register(Money::from_cents(times[5] * 3 + u64::try_from(writers[5]).unwrap_or(0)).expect("small"), times[5], writers[5]),
                 isbn: register(Isbn::of_body(978_000_000_000 + times[6] * 3 + u64::try_from(writers[6]).unwrap_or(0)).ok(), times[6], writers[6]),
                 description: text(7),
-                shelf: text(1), condition: Register::default(), condition_note: text(1),
+                shelf: text(1), condition: Register::default(), condition_note: text(1), manufacturer: text(1),
                 archived: register(times[3] % 2 == 1, times[3], writers[3]),
                 ..ItemState::unknown(ItemId(1))
             };

@@ -33,6 +33,8 @@ pub enum Note {
     TokenRevoked(OperatorName),
     #[error("Erased the customer of order {0}.")]
     CustomerErased(String),
+    #[error("Downloaded the personal data of order {0}.")]
+    CustomerExported(String),
     #[error("The customer of order {0} erased their data.")]
     ErasedByCustomer(String),
     #[error("Downloaded the backup {0}.")]

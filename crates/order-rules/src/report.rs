@@ -1,15 +1,18 @@
 //! Sales, takings and documents of a period, summed over orders. Days are those of the shop's time zone.
 
+mod payments;
 mod takings;
 
-use domain::billing::{Document, RateAmounts};
+pub use payments::ListedPayment;
+
+use domain::billing::{Document, DocumentKind, RateAmounts};
 use domain::booking::Method;
 use domain::calendar::{Date, Zone};
-use domain::customer::{Country, Payment};
+use domain::customer::{Country, CustomerId, Payment};
 use domain::event::Disposal;
 use domain::online_payment::ProviderId;
 use domain::order::Order;
-use domain::tax::Tax;
+use domain::tax::{Tax, Taxes};
 use domain::{ItemId, OrderNumber};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -61,6 +64,12 @@ pub struct PlaceOfSupply {
     pub region: Option<String>,
 }
 
+impl PlaceOfSupply {
+    fn from_taxes(taxes: Taxes) -> Self {
+        Self { country: taxes.country, region: taxes.region }
+    }
+}
+
 /// Payments less refunds of one day, for one place, method and rate.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Takings {
@@ -91,7 +100,13 @@ pub struct ListedDocument {
     /// The day of its issue.
     pub day: Date,
     pub order: OrderNumber,
-    pub is_invoice: bool,
+    pub kind: DocumentKind,
+    /// The encrypted recipient.
+    pub address: Option<CustomerId>,
+    /// The last day for the payment, as it is printed.
+    pub due: Option<String>,
+    /// The number of the invoice that it corrects or replaces.
+    pub corrects: Option<String>,
     /// Where the goods went.
     pub place: PlaceOfSupply,
     /// How the customer chose to pay.
@@ -122,6 +137,8 @@ pub struct Report {
     pub written_off: BTreeMap<ItemId, u64>,
     /// The documents by number.
     pub documents: BTreeMap<String, ListedDocument>,
+    /// In no particular sequence.
+    pub payments: Vec<ListedPayment>,
 }
 
 impl Report {
@@ -131,14 +148,14 @@ impl Report {
         if order.events.is_empty() {
             return;
         }
-        let taxes = order.taxes();
-        let place = PlaceOfSupply { country: taxes.country, region: taxes.region };
+        let place = PlaceOfSupply::from_taxes(order.taxes());
+        self.payments.extend(payments::in_period(order, period));
         for taking in takings::takings(order) {
             let day = period.zone.day(order.clock_ms(taking.at_ms));
             let method = taking.method;
             let is_test = order.has_test_payment() && (method == Some(Method::Online) || !order.has_payment_by_hand());
             for amounts in taking.amounts.rates.iter().filter(|_| period.contains(day)) {
-                self.add_takings(day, Takings { place: place.clone(), method, is_test, amount: amounts.into() });
+                self.add_takings(day, Takings { place: taking.place.clone(), method, is_test, amount: amounts.into() });
             }
         }
         for (at_ms, document) in order.documents() {
@@ -196,7 +213,10 @@ impl ListedDocument {
         Self {
             day,
             order: order.number,
-            is_invoice: document.is_invoice(),
+            kind: document.kind(),
+            address: document.letterhead.address,
+            due: document.printed_due_day().map(str::to_owned),
+            corrects: order.invoice_before(document.index).map(Document::number),
             place,
             payment: order.terms.as_ref().map(|terms| terms.payment),
             payment_reference: order.charges().first().map(|charge| charge.payment.clone()),

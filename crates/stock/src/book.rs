@@ -142,6 +142,7 @@ impl Book {
         join(&mut self.state.archived, fields.archived, stamp);
         join(&mut self.state.condition, fields.condition, stamp);
         join(&mut self.state.condition_note, fields.condition_note, stamp);
+        join(&mut self.state.manufacturer, fields.manufacturer, stamp);
         join(&mut self.state.supply, fields.supply, stamp);
         join(&mut self.state.expected, fields.expected, stamp);
         join(&mut self.state.on_sale, fields.on_sale, stamp);
@@ -180,6 +181,7 @@ impl Book {
             archived: fields.archived.map(|_| state.is_archived()),
             condition: fields.condition.map(|_| state.condition.value),
             condition_note: had(&state.condition_note, fields.condition_note.is_some()),
+            manufacturer: had(&state.manufacturer, fields.manufacturer.is_some()),
             supply: had(&state.supply, fields.supply.is_some()),
             expected: had(&state.expected, fields.expected.is_some()),
             on_sale: had(&state.on_sale, fields.on_sale.is_some()),

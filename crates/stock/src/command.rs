@@ -6,7 +6,7 @@ use domain::note::Note;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
 use domain::supplier::Supplier;
 use domain::waiting::WaitingRequest;
-use domain::{Cause, Condition, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
+use domain::{Cause, Condition, Cover, Fulfilment, ItemId, ItemState, OrderId, OrderNumber};
 use journal::{ActorId, Head};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -234,6 +234,7 @@ impl Fields {
         long("sku", self.sku.as_deref(), MAX_SKU)?;
         long("supply", self.supply.as_deref(), Supplier::MAX_NAME)?;
         long("shelf", self.shelf.as_deref(), MAX_SHELF)?;
+        long("manufacturer_contact", self.manufacturer.as_deref(), ItemState::MAX_MANUFACTURER)?;
         long("condition_note", self.condition_note.as_deref(), Condition::MAX_NOTE)?;
         let bytes = self.description.as_ref().map_or(0, String::len);
         if bytes > MAX_DESCRIPTION {

@@ -274,6 +274,8 @@ pub struct Fields {
     /// `null` removes it.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     pub on_sale: Option<Option<Date>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub manufacturer: Option<String>,
     /// A flag, because an earlier release would read `null` as an omitted field, and silently keep the value.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub clears_isbn: bool,

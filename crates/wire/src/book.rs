@@ -24,6 +24,7 @@ pub enum Detail {
     Description(String),
     Condition(Condition),
     ConditionNote(String),
+    Manufacturer(String),
     Supply(String),
     Expected(Option<Date>),
     OnSale(Option<Date>),

@@ -113,7 +113,7 @@ impl Catalogs {
         self.get(&paged(format!("{}?limit={limit}{of_topic}", paths::BOOKS), after)).await
     }
 
-    /// Like [`Self::books`], for the books that have ever had copies.
+    /// Like [`Self::books`], for the books that have ever had copies, also archived ones.
     pub async fn stocked(&self, after: Option<ItemId>, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
         self.get_within(&paged(format!("{}?limit={limit}", paths::STOCKED), after), RANGE_TIMEOUT).await
     }

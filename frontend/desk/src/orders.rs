@@ -21,6 +21,7 @@ pub(super) mod online_refund;
 pub(crate) mod outcome;
 pub(super) mod packing;
 pub(crate) mod payments;
+pub(super) mod person;
 mod question;
 pub(super) mod recipient;
 pub(super) mod record;

@@ -1,9 +1,11 @@
 //! `/desk/reports`: the sales of a period as a chart, its takings and best sellers, and the links to its CSV files.
 
+mod archive;
 pub(crate) mod chart;
 pub(crate) mod files;
 pub(crate) mod period;
 pub(crate) mod sellers;
+mod stock;
 
 use crate::access::Administrator;
 use crate::orders::payments::method_name;
@@ -40,6 +42,8 @@ struct ReportsPage {
     desk: DeskFrame,
     /// The name and the address of each usual period, and whether it is shown.
     presets: Vec<(String, String, bool)>,
+    /// The value and the name of each month for the tax adviser, this one first.
+    months: Vec<(String, String)>,
     /// The days in the form.
     from: String,
     to: String,
@@ -157,6 +161,7 @@ pub(super) async fn show(
     let page = ReportsPage {
         frame: frame(&request, texts.desk().reports()),
         desk: DeskFrame::new(&shop, &session, Section::Reports),
+        months: period::months(texts, settings.today()),
         presets: presets(texts, settings.today()).map(preset).into(),
         from,
         to,

@@ -10,6 +10,7 @@ pub mod wording;
 
 use bytes::Bytes;
 use domain::billing::Document;
+use domain::calendar::{Date, add_days};
 use domain::order::Order;
 use settings::appearance::Logo;
 use text::Texts;
@@ -65,4 +66,12 @@ impl DocumentText {
             Err(MissingCharacters::default())
         })
     }
+}
+
+/// Returns the last day for a payment. A document stores it as text, and the shop's terms may have changed since, so this looks
+/// for the day with that text.
+pub fn due_day(day_of_issue: Date, printed: &str) -> Option<Date> {
+    (0..=u8::MAX)
+        .map(|days| add_days(day_of_issue, days.into()))
+        .find(|day| text::Language::ALL.into_iter().any(|language| Texts { language }.day(*day) == printed))
 }

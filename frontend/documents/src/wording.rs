@@ -368,7 +368,7 @@ impl Wording<'_> {
         [
             lines(self.address().into_iter().chain(country.as_deref())),
             lines(phone.as_deref().into_iter().chain(settings.text(Setting::Email).lines()).chain([self.website()])),
-            lines(numbers.iter().map(String::as_str)),
+            lines(numbers.iter().map(String::as_str).chain(settings.register())),
         ]
     }
 }

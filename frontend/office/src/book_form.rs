@@ -25,6 +25,7 @@ use shop::Shop;
 use shop::browse::Book;
 use shop::desk::OperatorSession;
 use shop::session::Seen;
+use shop::settings::duties::Duty;
 use std::collections::BTreeMap;
 use text::Texts;
 use used_copy::StockedIsbn;
@@ -51,7 +52,14 @@ const CARDS: [&[BookField]; 4] = [
         BookField::Condition,
         BookField::ConditionNote,
     ],
-    &[BookField::Topic, BookField::Publisher, BookField::Year, BookField::Language, BookField::Description],
+    &[
+        BookField::Topic,
+        BookField::Publisher,
+        BookField::Year,
+        BookField::Language,
+        BookField::Description,
+        BookField::Manufacturer,
+    ],
     &[BookField::Supply, BookField::Expected, BookField::OnSale],
 ];
 
@@ -150,6 +158,7 @@ impl BookForm<'_> {
         let words = self.texts.desk_books();
         let value = self.value(field).unwrap_or_default();
         let (class, hint, control) = match field {
+            BookField::Manufacturer => ("", self.texts.duties().manufacturer_hint(), Control::Line),
             BookField::Title => ("", "", Control::Line),
             BookField::Authors => ("", words.authors_hint(), Control::Line),
             BookField::Description => ("", "", Control::Lines(6)),
@@ -196,7 +205,10 @@ impl BookForm<'_> {
         let words = self.texts.desk_books();
         let title = if self.edited.is_some() { words.edit_book() } else { words.new_book() };
         let cards = CARDS.map(|card| {
-            let fields = card.iter().filter(|field| self.has(**field)).map(|field| self.field(*field));
+            let is_asked =
+                |field| field != BookField::Manufacturer || self.shop.settings.current().has_duty(Duty::Manufacturer);
+            let fields =
+                card.iter().filter(|field| self.has(**field) && is_asked(**field)).map(|field| self.field(*field));
             Fields::new(self.texts, fields.collect(), errors)
         });
         BookFormPage {
@@ -270,6 +282,7 @@ fn values_of(book: ItemState) -> Values {
         ("condition_note", book.condition_note.value),
         ("authors", book.authors.value),
         ("supply", book.supply.value),
+        ("manufacturer_contact", book.manufacturer.value),
         ("expected", book.expected.value.map(|day| day.to_string()).unwrap_or_default()),
         ("on_sale", book.on_sale.value.map(|day| day.to_string()).unwrap_or_default()),
         ("topic", text::shown_topic(&book.topic.value).to_owned()),

@@ -11,6 +11,7 @@ mod cover;
 mod export;
 mod imports;
 mod labels;
+mod publishers;
 mod routes;
 mod settings;
 mod staff;

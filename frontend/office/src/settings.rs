@@ -5,6 +5,7 @@ pub(crate) mod backups;
 pub(crate) mod checklist;
 mod choices;
 mod field;
+pub(crate) mod guarantee;
 pub(crate) mod legal;
 mod page;
 mod payments;

@@ -2,6 +2,7 @@
 //!
 //! A step is done when the shop shows it. Only what the shop can't know is stored: what the owner has skipped or confirmed.
 
+use crate::duties::Duty;
 use crate::{Setting, ShopSettings};
 use std::collections::BTreeSet;
 use text::Texts;
@@ -26,6 +27,10 @@ pub enum SetupStep {
     Mail,
     /// The legal texts.
     Legal,
+    DeliveryTime,
+    Register,
+    Guarantee,
+    Manufacturer,
     Logo,
     /// Open purchases need a token.
     Purchases,
@@ -53,7 +58,7 @@ pub struct TitleCounts {
 
 impl SetupStep {
     /// All steps, in the order of the list.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 16] = [
         Self::Name,
         Self::Country,
         Self::Samples,
@@ -63,10 +68,25 @@ impl SetupStep {
         Self::Invoice,
         Self::Mail,
         Self::Legal,
+        Self::DeliveryTime,
+        Self::Register,
+        Self::Guarantee,
+        Self::Manufacturer,
         Self::Logo,
         Self::Purchases,
         Self::Backups,
     ];
+
+    /// Whether the shop's list has it.
+    pub fn applies_to(self, settings: &ShopSettings) -> bool {
+        match self {
+            Self::DeliveryTime => settings.has_duty(Duty::DeliveryTime) && !settings.delivery().all().is_empty(),
+            Self::Register => settings.has_duty(Duty::Register),
+            Self::Guarantee => settings.has_duty(Duty::Guarantee),
+            Self::Manufacturer => settings.has_duty(Duty::Manufacturer),
+            _ => true,
+        }
+    }
 
     /// The step that asks for a setting whose lack is a warning.
     pub const fn asking_for(setting: Setting) -> Option<Self> {
@@ -91,6 +111,10 @@ impl SetupStep {
             Self::Invoice => "invoice",
             Self::Mail => "mail",
             Self::Legal => "legal",
+            Self::DeliveryTime => "delivery-time",
+            Self::Register => "register",
+            Self::Guarantee => "guarantee",
+            Self::Manufacturer => "manufacturer",
             Self::Logo => "logo",
             Self::Purchases => "purchases",
             Self::Backups => "backups",
@@ -109,6 +133,10 @@ impl SetupStep {
             Self::Invoice => "/desk/settings#invoice_for",
             Self::Mail => "/desk/settings#mail",
             Self::Legal => "/desk/settings#legal",
+            Self::DeliveryTime => "/desk/settings#delivery_days",
+            Self::Register => "/desk/settings#register",
+            Self::Guarantee => "/desk/settings/legal/guarantee",
+            Self::Manufacturer => "/desk/publishers",
             Self::Logo => "/desk/settings/appearance",
             Self::Purchases => "/desk/settings#orders",
             Self::Backups => "/desk/settings/backups",
@@ -128,6 +156,10 @@ impl SetupStep {
             Self::Invoice => texts.invoice(),
             Self::Mail => texts.mail(),
             Self::Legal => texts.legal(),
+            Self::DeliveryTime => texts.delivery_time(),
+            Self::Register => texts.register(),
+            Self::Guarantee => texts.guarantee(),
+            Self::Manufacturer => texts.manufacturer(),
             Self::Logo => texts.logo(),
             Self::Purchases => texts.purchases(),
             Self::Backups => texts.backups(),
@@ -149,6 +181,10 @@ impl SetupStep {
             Self::Invoice => !settings.gives_credit_by_default(),
             Self::Mail => settings.sender().is_some(),
             Self::Legal => has(&[Setting::Imprint, Setting::Terms, Setting::Privacy, Setting::Withdrawal]),
+            Self::DeliveryTime => settings.has_delivery_times(),
+            Self::Register => has(&[Setting::Register]),
+            Self::Guarantee => has(&[Setting::GuaranteeEnglish]) || has(&[Setting::GuaranteeGerman]),
+            Self::Manufacturer => marks.has(Mark::ManufacturersNamed),
             Self::Logo => has(&[Setting::Logo]),
             Self::Purchases => !settings.has_open_purchases(),
             Self::Backups => marks.has(Mark::BackedUp),
@@ -168,13 +204,19 @@ pub enum Mark {
     Hidden,
     /// Backups are made.
     BackedUp,
+    /// All books of the shop named their manufacturer.
+    ManufacturersNamed,
     /// A step is not needed.
     Skipped(SetupStep),
 }
 
 impl Mark {
     pub fn named(name: &str) -> Option<Self> {
-        let mut all = SetupStep::ALL.map(Self::Skipped).into_iter().chain([Self::Hidden, Self::BackedUp]);
+        let mut all = SetupStep::ALL.map(Self::Skipped).into_iter().chain([
+            Self::Hidden,
+            Self::BackedUp,
+            Self::ManufacturersNamed,
+        ]);
         all.find(|mark| mark.name() == name)
     }
 
@@ -182,6 +224,7 @@ impl Mark {
         match self {
             Self::Hidden => "hidden",
             Self::BackedUp => "backed-up",
+            Self::ManufacturersNamed => "manufacturers-named",
             Self::Skipped(step) => step.name(),
         }
     }

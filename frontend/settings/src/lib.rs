@@ -9,6 +9,7 @@ pub mod checklist;
 mod cipher;
 mod delivery;
 mod documents;
+pub mod duties;
 mod edit;
 mod history;
 pub mod legal_text;

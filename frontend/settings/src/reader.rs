@@ -43,6 +43,7 @@ impl ShopSettings {
         let mails = reader.read(Setting::Mails, |text| text.parse().map_err(|line| texts.setup().no_mail_name(line)));
         let suppliers = reader.read(Setting::Suppliers, |text| crate::rows::suppliers::read(text, texts));
         reader.check_mail_server(texts);
+        reader.check_delivery_days(texts);
         reader.check_document_periods(texts);
         if !reader.errors.is_empty() {
             return Err(reader.errors);

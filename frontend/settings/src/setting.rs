@@ -58,6 +58,14 @@ settings! {
     Currency: "currency", LINE;
     /// What a delivery costs, one line per country; see [`DeliveryCosts`](pricing::DeliveryCosts).
     Delivery: "delivery", TABLE;
+    /// The working days of a delivery in the shop's country, such as `2-4`.
+    DeliveryDays: "delivery_days", LINE;
+    DeliveryDaysAbroad: "delivery_days_abroad", LINE;
+    /// Its legal form, seat, register and managers, for invoices and mails.
+    Register: "register", PARAGRAPH;
+    /// The stored picture of the EU's notice on the legal guarantee, in each language.
+    GuaranteeEnglish: "guarantee_en", LINE;
+    GuaranteeGerman: "guarantee_de", LINE;
     /// The tax rates, one on each line.
     Vat: "vat", TABLE;
     /// Whether tax is [included](crate::TAX_INCLUDED) in the prices or [added](crate::TAX_ADDED).

@@ -15,6 +15,7 @@ pub mod currency;
 pub mod currency_lock;
 pub mod customers;
 pub mod desk;
+pub mod publishers;
 
 pub mod gifts;
 pub mod imports;
@@ -90,6 +91,7 @@ pub struct Shop {
     pub sourcing: sourcing::Sourcing,
     pub purchasing: purchasing::Purchasing,
     pub libraries: libraries::Libraries,
+    pub publishers: publishers::Publishers,
     pub set_aside: set_aside::SetAside,
     /// The record of changes to prices, stock and settings.
     pub changes: ChangeRecord,

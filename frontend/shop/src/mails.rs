@@ -45,7 +45,8 @@ struct Draft {
 
 impl Draft {
     fn new(settings: &ShopSettings, texts: Texts, subject: &str, (label, path): (&'static str, &str)) -> Self {
-        let signature: Vec<&str> = std::iter::once(settings.name()).chain(settings.contact()).collect();
+        let signature: Vec<&str> =
+            std::iter::once(settings.name()).chain(settings.contact()).chain(settings.register()).collect();
         Self {
             language: texts.language,
             subject: subject.into(),

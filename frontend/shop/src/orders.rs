@@ -16,6 +16,7 @@ mod order_mails;
 mod outbox;
 pub mod packing;
 mod payments;
+pub mod person;
 mod personal_data;
 pub mod progress;
 mod reader;

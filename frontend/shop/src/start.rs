@@ -19,6 +19,7 @@ use crate::mails::Mailer;
 use crate::orders::lookups::Lookups;
 use crate::orders::{Documents, OnlinePayments, OrderReader, OrderService, UnfinishedMails};
 use crate::payments::Payments;
+use crate::publishers::Publishers;
 use crate::purchasing::Purchasing;
 use crate::restore_notice::RestoreNotice;
 use crate::session::Signer;
@@ -152,6 +153,7 @@ impl Shop {
             purchasing,
             inventory,
             libraries: libraries::Libraries::new(config.library_api_url.as_ref()),
+            publishers: Publishers::new(objects),
             set_aside: SetAside::new(objects.clone()),
             imports: Imports::new(Arc::clone(catalogs)),
             changes,

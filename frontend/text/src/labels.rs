@@ -36,6 +36,7 @@ impl Texts {
             BookField::Condition => self.used_books().condition(),
             BookField::Supply => self.desk_supply().supplier(),
             BookField::Expected => self.desk_supply().expected(),
+            BookField::Manufacturer => self.duties().manufacturer_field(),
             BookField::OnSale => self.desk_supply().on_sale(),
             BookField::ConditionNote => self.used_books().note(),
         }

@@ -123,7 +123,11 @@ impl Frame {
 
     /// Returns the addresses and names of the shop's own pages.
     pub fn pages(&self) -> impl Iterator<Item = (String, &'static str)> {
-        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), page.page_title(self.texts)))
+        let guarantee = self
+            .shop
+            .guarantee_notice(self.texts.language)
+            .map(|_| ("/shop/guarantee".into(), self.texts.duties().guarantee()));
+        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), page.page_title(self.texts))).chain(guarantee)
     }
 
     /// Returns the lines of the shop's address, hours, e-mail address and phone number.

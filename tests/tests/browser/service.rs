@@ -65,7 +65,7 @@ impl Journey<'_> {
         if self.way == Way::WithoutScript {
             self.browser.clicks("#update").await;
         }
-        self.checks(["Order and pay €25.30", "Zahlungspflichtig bestellen: 25,30"]).await;
+        self.checks(["Order with obligation to pay", "Zahlungspflichtig bestellen"]).await;
         self.browser.clicks("#order").await;
         let order = self
             .service

@@ -3,11 +3,13 @@
 //! A test that kills a replica, runs a command, reads a log or needs another clock belongs in `../shop`.
 
 mod access;
+mod amendments;
 mod api;
 mod appearance;
 mod books;
 mod codes;
 mod counter;
+mod duties;
 mod import_effect;
 mod imports;
 mod lists;
@@ -19,6 +21,7 @@ mod online_payment;
 mod order;
 mod outbox;
 mod page_text;
+mod person;
 mod preorders;
 mod reports;
 mod settings;

@@ -67,6 +67,13 @@ async fn reads_customers_and_documents(shop: &Cluster, orders: &Value) {
         let id = order["uuid"].as_str().expect("an id");
         let shown = shop.customer().get(&format!("/api/v1/orders/{id}")).await;
         assert!(includes(&shown.has_status(200).json(), &order["answer"]), "{shown}");
+    }
+    reads_documents(shop, orders).await;
+}
+
+async fn reads_documents(shop: &Cluster, orders: &Value) {
+    for order in orders.as_array().expect("a list") {
+        let id = order["uuid"].as_str().expect("an id");
         for (number, text) in order["documents"].as_object().expect("documents") {
             let page = shop.customer().opens(&format!("/orders/{id}/documents/{number}")).await;
             assert!(letters(&page.text).contains(&letters(text.as_str().expect("a text"))), "{text}: {page}");
@@ -74,6 +81,32 @@ async fn reads_customers_and_documents(shop: &Cluster, orders: &Value) {
             assert!(file.has_status(200).text.starts_with("%PDF-"), "{number}");
         }
     }
+}
+
+/// Each invoice that is not wholly credited gets a successor, and the old documents keep their text.
+async fn corrects_invoices(shop: &Cluster, orders: &Value) {
+    let mut corrected = 0;
+    for order in orders.as_array().expect("a list") {
+        let path = format!("/api/v1/desk/orders/{}", order["answer"]["number"]);
+        let old = Answer::to(shop.operator().request(Method::GET, "frontend", &path)).await.has_status(200).json();
+        let documents = old["documents"].as_array().expect("documents");
+        let gross: i64 = documents.iter().filter_map(|document| document["gross_cents"].as_i64()).sum();
+        if gross > 0 {
+            let body = json!({"replaces": documents[0]["number"], "recipient": "Another Name", "reason": "recipient"});
+            wait_until(TASK_TIMEOUT, "the invoice is replaced", async || {
+                let new = Answer::to(
+                    shop.operator().request(Method::POST, "frontend", &format!("{path}/reissue")).json(&body),
+                )
+                .await;
+                let totals = [0, 1].map(|nth| new.json()["documents"][documents.len() + nth]["gross_cents"].as_i64());
+                if totals == [Some(-gross), Some(gross)] { Ok(()) } else { Err(new.to_string()) }
+            })
+            .await;
+            corrected += 1;
+        }
+    }
+    assert!(corrected > 0);
+    reads_documents(shop, orders).await;
 }
 
 /// Releases had no search, or none by address, so their orders are indexed after the start.
@@ -211,6 +244,7 @@ async fn format_2(route: Route<'_>) {
     reads_customers_and_documents(&shop, &expected["customer_orders"]).await;
     finds_customers(&shop, &expected["customer_orders"]).await;
     reads_staff_and_settings(&shop, &expected).await;
+    corrects_invoices(&shop, &expected["customer_orders"]).await;
     sells_and_passes_its_checks(&shop).await;
 }
 
@@ -220,6 +254,7 @@ async fn format_3(route: Route<'_>) {
     finds_customers(&shop, &expected["customer_orders"]).await;
     reads_staff_and_settings(&shop, &expected).await;
     reads_desk_orders_and_reports(&shop, &expected).await;
+    corrects_invoices(&shop, &expected["customer_orders"]).await;
     sells_and_passes_its_checks(&shop).await;
 }
 

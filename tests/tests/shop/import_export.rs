@@ -8,8 +8,7 @@ use tests::desk::at_desk;
 use tests::{Cluster, seed, wait_until};
 
 /// The columns of an export in addition to [`seed::HEADER`].
-const MORE: &str =
-    "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note,supply,expected,on_sale";
+const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note,supply,expected,on_sale,manufacturer_contact";
 
 /// Time limit until the search index has an import.
 const INDEXED: Duration = Duration::from_mins(1);

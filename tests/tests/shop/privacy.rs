@@ -109,7 +109,9 @@ fn desk(shop: &Cluster, order: u64, import: &str) -> BTreeSet<String> {
         [Tier::Catalog, Tier::Order, Tier::Cart].into_iter().flat_map(|tier| shop.names(tier)).collect();
     let filled = |one: &Endpoint| match one.path.as_str() {
         path if !path.contains('{') => vec![path.to_owned()],
-        "/desk/reports/{file}" => ["takings.csv", "invoices.csv", "reorder.csv"].map(|file| one.filled(file)).into(),
+        "/desk/reports/{file}" => ["takings.csv", "invoices.csv", "payments.csv", "stock.csv", "reorder.csv"]
+            .map(|file| one.filled(file))
+            .into(),
         // An anonymous order has no documents. A backup has the whole shop; `backups.rs` checks who may download it.
         "/desk/orders/{id}/documents/{number}" | "/desk/settings/backups/{name}" => Vec::new(),
         path if path.starts_with("/desk/orders/{id}") => vec![one.filled(&order.to_string())],

@@ -15,6 +15,7 @@ mod latency;
 #[cfg(target_os = "linux")]
 mod machines;
 mod million;
+mod month;
 mod outbox;
 mod reads;
 mod sale;
@@ -71,6 +72,8 @@ pub(crate) enum Name {
     Imports,
     /// A wholesaler's million titles beside 5,000 on the shelf, and "To order" with ten times the waiting lines
     SpecialOrders,
+    /// Time and memory of the tax adviser's download, compared with a tenth of the documents
+    Month,
     /// Today, lists and searches at the desk after 200,000 orders, compared with a new shop. Needs libfaketime
     Desk,
     /// Time and memory of backup and restore of the same two shops
@@ -139,6 +142,7 @@ pub(crate) async fn measure(
         Name::Machines => machines::measure(setting).await,
         Name::Imports => imports::measure(setting).await,
         Name::SpecialOrders => special_orders::measure(setting).await,
+        Name::Month => month::measure(setting).await,
         Name::Million => million::measure(setting).await,
         Name::Desk => desk::measure(setting, shop_pair.get(setting).await?).await,
         Name::Backup => backup::measure(setting, shop_pair.get(setting).await?).await,

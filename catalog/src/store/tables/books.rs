@@ -27,7 +27,7 @@ const OF_TOPIC: &str = "select state from item where topic = ?1 and id > ?2 and 
 const EVERY_TOPIC: &str = "select state from item where id > ?1 and topic <> '' order by id limit ?2";
 // SQLite keeps the order of a cross join, and so reads no book that never had a copy.
 const STOCKED: &str = "select state from stock cross join item
-    where stock.item > ?1 and minted > 0 and id = stock.item and topic <> ''
+    where stock.item > ?1 and minted > 0 and id = stock.item and words <> ''
     and not exists (select 1 from stock as other where other.item = id and other.actor < stock.actor and other.minted > 0)
     order by stock.item limit ?2";
 const NEWEST: &str = "select state from item where topic <> '' order by id desc limit ?1";

@@ -108,3 +108,16 @@ fn a_supplier_s_list_has_availability_and_embargo() {
     }
     assert_eq!(read("21", false), (None, None));
 }
+
+#[test]
+fn only_a_complete_safety_contact_is_the_manufacturer() {
+    let read = |role: &str, rest: &str| {
+        let detail = format!(
+            "<PublishingDetail><productcontact><x482>{role}</x482><x484>Holt</x484>{rest}</productcontact></PublishingDetail>"
+        );
+        book(&[&record("03", &[&title("T"), &detail, &price("9")])]).fields.manufacturer
+    };
+    let whole = "<j272>a@holt.example</j272><x552>Am Kai</x552><j349>Kiel</j349><x590>24103</x590><b251>DE</b251>";
+    assert_eq!(read("10", whole).as_deref(), Some("Holt, Am Kai, 24103 Kiel, DE, a@holt.example"));
+    assert_eq!([read("02", whole), read("10", "<j272>a@holt.example</j272>")], [None, None]);
+}

@@ -1,11 +1,11 @@
 //! Converts an ONIX record to a book. Numbers such as `01` are codes of ONIX lists; comments name the list.
 
 use super::price::{later_prices, price};
-use super::{Element, dates, languages, subjects, supply, text};
+use super::{Element, contact, dates, languages, subjects, supply, text};
 use crate::optional::{self, Taken};
 use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
 use domain::message::{FieldName, Message, OnixError, ValueError};
-use domain::{Format, Isbn, Published};
+use domain::{Format, Isbn, ItemState, Published};
 use stock::Fields;
 use stock::command::{MAX_PUBLISHER, MAX_UNITS};
 
@@ -105,6 +105,11 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
         publisher: noted(&mut lost, "Publisher", optional::short(&publisher(record), MAX_PUBLISHER)),
         published: noted(&mut lost, "PublishingDate", published(record, &["01"])),
         format: form(record),
+        manufacturer: noted(
+            &mut lost,
+            "ProductContact",
+            optional::short(&contact::manufacturer(record, taking.country.as_deref()), ItemState::MAX_MANUFACTURER),
+        ),
         on_sale: listed.and_then(|record| supply::on_sale(record, taking.country.as_deref())).map(Some),
         description: noted(&mut lost, "TextContent", optional::description(&description(record))),
         ..Fields::default()

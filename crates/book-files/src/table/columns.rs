@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 
 /// The columns, in output order.
-pub(crate) const COLUMNS: [&str; 21] = [
+pub(crate) const COLUMNS: [&str; 22] = [
     "id",
     "title",
     "authors",
@@ -31,6 +31,7 @@ pub(crate) const COLUMNS: [&str; 21] = [
     "supply",
     "expected",
     "on_sale",
+    "manufacturer_contact",
 ];
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
@@ -39,8 +40,17 @@ pub(super) const AVAILABILITY: &str = "availability";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
 /// The columns that an export may lack: units are written on request, and earlier versions had fewer.
-const OPTIONAL_IN_EXPORTS: [&str; 8] =
-    ["units", "tax_class", "shelf", "condition", "condition_note", "supply", "expected", "on_sale"];
+const OPTIONAL_IN_EXPORTS: [&str; 9] = [
+    "units",
+    "tax_class",
+    "shelf",
+    "condition",
+    "condition_note",
+    "supply",
+    "expected",
+    "on_sale",
+    "manufacturer_contact",
+];
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

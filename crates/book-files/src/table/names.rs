@@ -4,7 +4,7 @@ use super::columns::{COLUMNS, COVER};
 
 /// The names, by our column, in lower case and without anything but letters and digits. Of several columns, the first name
 /// here counts.
-const NAMES: [(&str, &[&str]); 20] = [
+const NAMES: [(&str, &[&str]); 21] = [
     (
         "isbn",
         &[
@@ -187,6 +187,7 @@ const NAMES: [(&str, &[&str]); 20] = [
     ("shelf", &["shelflocation", "shelfmark", "binlocation", "regal", "regalfach", "lagerplatz", "lagerort"]),
     ("condition", &["zustand", "bookcondition", "itemcondition", "erhaltungszustand"]),
     ("expected", &["expecteddate", "duedate", "lieferbarab", "liefertermin"]),
+    ("manufacturer_contact", &["manufacturercontact", "manufactureraddress", "herstelleranschrift", "gpsr"]),
     ("on_sale", &["onsaledate", "embargodate", "erstverkaufstag"]),
     ("condition_note", &["conditionnote", "conditionnotes", "conditiondescription", "zustandsbeschreibung"]),
     (

@@ -10,7 +10,7 @@ use domain::code::Code;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::supplier::Supplier;
 use domain::supply::{Availability, NO_SUPPLIER};
-use domain::{Isbn, ItemId, Money, topic};
+use domain::{Isbn, ItemId, ItemState, Money, topic};
 use std::sync::LazyLock;
 use stock::Fields;
 use stock::command::{MAX_PUBLISHER, MAX_SHELF, MAX_SKU, MAX_TITLE, MAX_TOPIC};
@@ -78,6 +78,8 @@ impl<'a> Row<'a> {
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
             supply: self.supplier(),
+            manufacturer: self
+                .optional("manufacturer_contact", |text| optional::short(text, ItemState::MAX_MANUFACTURER)),
             expected: self.day("expected", layout).map(Some),
             on_sale: self.day("on_sale", layout).map(Some),
             shelf: self.optional("shelf", |text| optional::short(text, MAX_SHELF)),

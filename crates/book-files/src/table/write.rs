@@ -86,6 +86,7 @@ pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
         "tax_class" => any(fields.tax_class.as_ref()),
         "condition" => any(fields.condition),
         "condition_note" => text(&fields.condition_note),
+        "manufacturer_contact" => text(&fields.manufacturer),
         "supply" => text(&fields.supply),
         "expected" => any(fields.expected.flatten()),
         "on_sale" => any(fields.on_sale.flatten()),

@@ -33,7 +33,7 @@ impl Picture {
     }
 
     /// Returns it as a PNG file.
-    pub(crate) fn encode(&self) -> Vec<u8> {
+    pub fn encode(&self) -> Vec<u8> {
         let (colour_type, samples) = if self.pixels.iter().all(|pixel| pixel[3] == u8::MAX) {
             (ColorType::Rgb, self.to_rgb())
         } else {

@@ -108,17 +108,22 @@ impl Taxes {
         let shares = divide(delivery.cents().into(), &weights, self.unit());
         let at_rate = |(tax, share): (Option<Tax>, u64)| {
             let price = remaining.get(&tax).copied().or((share > 0).then_some(0))? + share;
-            let (net, tax_cents) = match tax {
-                None => (price, 0),
-                Some(tax) if self.is_added => (price, tax.rate.on_top_of(price, self.unit())),
-                Some(tax) => {
-                    let tax_cents = tax.rate.within(price, self.unit());
-                    (price.saturating_sub(tax_cents), tax_cents)
-                }
-            };
+            let (net, tax_cents) = self.net_and_tax(price, tax);
             Some(RateAmounts { tax, delivery: signed(share), net: signed(net), tax_cents: signed(tax_cents) })
         };
         Amounts { is_tax_added: self.is_added, rates: taxes.into_iter().zip(shares).filter_map(at_rate).collect() }
+    }
+
+    /// The cents of a price without tax, and those of its tax.
+    pub fn net_and_tax(&self, price: u64, tax: Option<Tax>) -> (u64, u64) {
+        match tax {
+            None => (price, 0),
+            Some(tax) if self.is_added => (price, tax.rate.on_top_of(price, self.unit())),
+            Some(tax) => {
+                let tax_cents = tax.rate.within(price, self.unit());
+                (price.saturating_sub(tax_cents), tax_cents)
+            }
+        }
     }
 
     fn goods_by_rate(&self, prices: impl Iterator<Item = (ItemId, u64)>) -> BTreeMap<Option<Tax>, u64> {

@@ -146,6 +146,11 @@ impl Document {
     pub fn day_of_issue(&self, issued_ms: u64) -> Date {
         self.day.unwrap_or_else(|| Zone::UTC.day(issued_ms))
     }
+
+    /// The last day for the payment, in the language of the order.
+    pub fn printed_due_day(&self) -> Option<&str> {
+        Some(&self.content.as_ref()?.due.as_ref()?.1)
+    }
 }
 
 impl Order {

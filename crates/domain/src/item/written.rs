@@ -50,7 +50,7 @@ impl ItemState {
 impl Serialize for ItemState {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let common = self.common_stamp();
-        let mut state = to.serialize_struct("ItemState", 24)?;
+        let mut state = to.serialize_struct("ItemState", 25)?;
         state.serialize_field("id", &self.id)?;
         state.serialize_field("t", &common)?;
         macro_rules! fields {
@@ -161,6 +161,8 @@ struct Read {
     expected: Field<Option<Date>>,
     #[serde(default)]
     on_sale: Field<Option<Date>>,
+    #[serde(default)]
+    manufacturer: Field<String>,
     parts: BTreeMap<ActorId, Part>,
 }
 

@@ -4,6 +4,7 @@
 //! the division before. So later events never change the report of an earlier day, and the takings of a settled order add up to
 //! its documents at every rate.
 
+use super::PlaceOfSupply;
 use domain::billing::{Amounts, RateAmounts, divide, signed};
 use domain::booking::Method;
 use domain::event::EventKind;
@@ -18,6 +19,7 @@ pub(super) struct Taking {
     /// The method of the latest booking.
     pub(super) method: Option<Method>,
     pub(super) amounts: Amounts,
+    pub(super) place: PlaceOfSupply,
 }
 
 /// Money that came in, or went out if it is negative.
@@ -29,14 +31,21 @@ struct Movement {
 
 /// Returns all takings of an order.
 pub(super) fn takings(order: &Order) -> Vec<Taking> {
-    let mut takings = Vec::new();
+    let mut takings: Vec<Taking> = Vec::new();
     let mut held = Amounts::default();
     let mut method = None;
     for (at_ms, movement) in timeline(order) {
         let movement = movement.unwrap_or(Movement { cents: 0, method });
         method = movement.method;
-        let now_held = divide_money(&as_it_was(order, at_ms), held.gross() + movement.cents, &held);
-        takings.push(Taking { at_ms, method, amounts: now_held.clone().minus(&held) });
+        let then = as_it_was(order, at_ms);
+        let now_held = divide_money(&then, held.gross() + movement.cents, &held);
+        let place = PlaceOfSupply::from_taxes(then.taxes());
+        // A corrected address moves a part payment to its new place, on the day of the correction.
+        if let Some(last) = takings.last().filter(|last| last.place != place) {
+            let amounts = Amounts::default().minus(&std::mem::take(&mut held));
+            takings.push(Taking { at_ms, method, amounts, place: last.place.clone() });
+        }
+        takings.push(Taking { at_ms, method, amounts: now_held.clone().minus(&held), place });
         held = now_held;
     }
     takings

@@ -40,7 +40,7 @@ fn enclose(order: &mut Order, mail: Mail) {
 }
 
 /// Empties the outbox as a frontend does. Returns each mail with the positions of its documents.
-fn send_all(order: &mut Order) -> Vec<(Mail, Vec<usize>)> {
+pub(super) fn send_all(order: &mut Order) -> Vec<(Mail, Vec<usize>)> {
     let mut sent = Vec::new();
     while let Some(mail) = mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none()) {
         enclose(order, mail);

@@ -4,7 +4,7 @@ use super::online_refund::current_obstacle;
 use crate::icons::Icon;
 use askama::Template;
 use domain::Fulfilment;
-use domain::calendar::{Date, add_days};
+use domain::calendar::Date;
 use domain::online_payment::DisputeState;
 use domain::order::Order;
 use order_rules::step_obstacle::{awaits_cancellation, has_test_money};
@@ -132,14 +132,10 @@ fn open_payment_badge(texts: Texts, order: &Order, today: Date) -> Badge {
     Badge::new(label, "badge wait")
 }
 
-/// Returns the last day for the payment that the invoice names. The invoice stores it as text, and the shop's terms may have
-/// changed since, so this looks for the day with that text.
+/// Returns the last day for the payment that the invoice names.
 fn due_day(order: &Order) -> Option<Date> {
     let invoice = order.invoice()?;
-    let printed = &invoice.content.as_ref()?.due.as_ref()?.1;
-    let day_of_issue = invoice.day?;
-    let texts = Texts::for_order(order);
-    (0..=u8::MAX).map(|days| add_days(day_of_issue, days.into())).find(|day| texts.day(*day) == *printed)
+    shop::orders::document_text::due_day(invoice.day?, invoice.printed_due_day()?)
 }
 
 /// Returns the icon and the name of the way in which the books reach the customer.

@@ -32,10 +32,28 @@ pub(super) async fn for_order(shop: &Shop, texts: Texts, order: &Order) -> Vec<D
         }
         None => (),
     }
+    warnings.extend(
+        address_warning(shop, texts, order).await.map(|text| DocumentWarning { text: text.into(), setting: None }),
+    );
     if let Some(missing) = shop.documents.missing_characters(order).await {
         warnings.push(DocumentWarning { text: font_warning(texts, &[order.number], &missing), setting: None });
     }
     warnings
+}
+
+/// Says what to do about an invoice that needs the buyer's address, and lacks it.
+async fn address_warning(shop: &Shop, texts: Texts, order: &Order) -> Option<&'static str> {
+    let settings = shop.settings.current();
+    let cents = Some(order.payable_amounts().total_cents()).filter(|cents| settings.needs_buyer_address(*cents))?;
+    if order.invoice().is_none() {
+        return settings
+            .lacks_buyer_address(&shop.order_reader.customer(order).await?, cents)
+            .then(|| texts.duties().add_address());
+    }
+    let recipient =
+        shop.documents.recipient(order_rules::amendments::open_invoice(order).ok()?.letterhead.address).await.ok()?;
+    // A name and a company have two parts at most.
+    (recipient.address().split(['\n', ',']).count() < 3).then(|| texts.duties().correct_address())
 }
 
 /// Returns the alarm about all orders whose documents lack a font.

@@ -38,10 +38,13 @@ pub(super) enum Done {
     Split,
     Amended,
     Erased,
+    /// Other orders still have the same name or address.
+    ErasedOne,
 }
 
 impl Done {
-    const EVENTS: [Self; 17] = [
+    const EVENTS: [Self; 18] = [
+        Self::ErasedOne,
         Self::Amended,
         Self::Split,
         Self::Booked,
@@ -82,6 +85,7 @@ impl Done {
             Self::Amended => "amended",
             Self::Reshelved => "reshelved",
             Self::Erased => "erased",
+            Self::ErasedOne => "erased-one",
         }
     }
 
@@ -141,6 +145,7 @@ impl Done {
             Self::Kept => order.has_event(&EventKind::Kept).then(|| texts.desk_collections().kept().into())?,
             Self::Split => order.split_lines().first().map(|_| texts.desk_waiting().was_split().into())?,
             Self::Reshelved => texts.desk_collections().reshelved().into(),
+            Self::ErasedOne => order.has_event(&EventKind::Erased).then(|| texts.desk_person().erased_one().into())?,
             Self::Erased => order.has_event(&EventKind::Erased).then(|| texts.desk_orders().erased().into())?,
         };
         Some(Notice::done(text))

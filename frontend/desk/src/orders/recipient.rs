@@ -3,6 +3,7 @@
 use super::badges::{Badge, handover, short_day, state_badge};
 use super::detail::show_result;
 use super::outcome::Done;
+use super::person::other_orders;
 use super::question::ask;
 use super::{href, load};
 use crate::access::{Administrator, AdministratorForm, NoFields};
@@ -200,7 +201,7 @@ pub(crate) async fn confirm(
         paragraphs: warning
             .into_iter()
             .chain([texts.desk_orders().erase_effect().into()])
-            .chain(super::split::other_part_note(texts, &order))
+            .chain(other_orders(&shop, &order).await.map(|numbers| texts.desk_person().also_in(numbers)))
             .collect(),
         hidden: vec![("token", shop.desk.gate.form_token(&session))],
         button: texts.desk_orders().erase_yes().into(),
@@ -221,6 +222,7 @@ pub(crate) async fn erase(
     AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
     let order = load(&shop, &number).await?;
+    let done = if other_orders(&shop, &order).await.is_some() { Done::ErasedOne } else { Done::Erased };
     let result = shop.orders.erase_customer(&order, session.who()).await;
-    show_result(&shop, &request, &session, &number, result.map(|()| order), Done::Erased).await
+    show_result(&shop, &request, &session, &number, result.map(|()| order), done).await
 }

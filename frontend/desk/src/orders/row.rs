@@ -155,6 +155,11 @@ fn remark(texts: Texts, settings: &ShopSettings, order: &Order, customer: Option
         Some(texts.desk_lists().undeliverable())
     } else if ToDo::Withdrawal.applies_to(order) {
         Some(texts.desk_lists().has_withdrawal())
+    } else if order.reissues().next().is_none()
+        && customer
+            .is_some_and(|customer| settings.lacks_buyer_address(customer, order.payable_amounts().total_cents()))
+    {
+        Some(texts.duties().address_missing())
     } else if has_note && order.fulfilment() == Fulfilment::Placed {
         Some(texts.desk_lists().has_note())
     } else {

@@ -1,23 +1,28 @@
-//! `/desk/reports/{file}`: the takings by day, the invoices and credit notes, and the reorder list of a period, as CSV.
+//! `/desk/reports/{file}`: the takings, documents, payments and reorder list of a period, as CSV.
 
 use super::period::ReportQuery;
 use crate::access::Administrator;
 use crate::csv;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::booking::Method;
+use domain::billing::DocumentKind;
+use domain::booking::{Direction, Method};
 use domain::csv::{Dialect, isbn_cell};
 use domain::money::has_decimals;
 use domain::tax::Exemption;
 use domain::{Problem, ProblemKind};
-use futures::stream;
-use order_rules::report::{PlaceOfSupply, Report, Takings, TaxedAmount};
+use futures::{StreamExt, TryStreamExt, stream};
+use order_rules::report::{Period, PlaceOfSupply, Report, Takings, TaxedAmount};
 use serve::input::parse_pairs;
 use shop::browse::Book;
+use shop::orders::document_text;
 use shop::{Shop, payment};
 use std::sync::Arc;
 use web::failure::PageRefusal;
 use web::visitor;
+
+/// Maximum recipients that are read at once.
+const MAX_LOOKUPS: usize = 16;
 
 pub(crate) async fn download(
     _: Administrator,
@@ -34,7 +39,12 @@ pub(crate) async fn download(
     let dialect = csv::dialect(&request)?;
     let table = match file.as_str() {
         "takings.csv" => takings(dialect, &report.await?, &shop.currency),
-        "invoices.csv" => invoices(dialect, &report.await?, &shop.currency),
+        "invoices.csv" => invoices(&shop, dialect, &report.await?).await?,
+        "payments.csv" => payments(dialect, &report.await?, &period, &shop.currency),
+        "stock.csv" => return Ok(super::stock::download(shop.clone(), dialect).await?),
+        "accounts.zip" => {
+            return Ok(super::archive::download(shop.clone(), visitor::texts(&request), dialect, &period).await?);
+        }
         "reorder.csv" => {
             let report = report.await?;
             let mut gone = report.sold.clone();
@@ -75,7 +85,7 @@ fn amount_cells(
 }
 
 /// Formats cents for a spreadsheet: `-12.50`, and `1234` for yen.
-fn decimal(cents: i64, currency: &str) -> String {
+pub(super) fn decimal(cents: i64, currency: &str) -> String {
     let whole = format!("{}{}", if cents < 0 { "-" } else { "" }, cents.abs() / 100);
     match cents.abs() % 100 {
         0 if !has_decimals(currency) => whole,
@@ -83,7 +93,7 @@ fn decimal(cents: i64, currency: &str) -> String {
     }
 }
 
-fn takings(dialect: Dialect, report: &Report, currency: &str) -> String {
+pub(super) fn takings(dialect: Dialect, report: &Report, currency: &str) -> String {
     let mut table = dialect.row(["day"].into_iter().chain(AMOUNT_COLUMNS).chain(["test"]));
     for (day, figures) in &report.days {
         let day = day.to_string();
@@ -98,14 +108,29 @@ fn takings(dialect: Dialect, report: &Report, currency: &str) -> String {
 }
 
 /// A document has a row for each of its rates.
-fn invoices(dialect: Dialect, report: &Report, currency: &str) -> String {
+pub(super) async fn invoices(shop: &Shop, dialect: Dialect, report: &Report) -> Result<String, Problem> {
+    let currency: &str = &shop.currency;
     let columns = ["number", "day", "kind", "order", "replaced_by"].into_iter().chain(AMOUNT_COLUMNS);
-    let mut table = dialect.row(columns.chain(["payment_reference", "test"]));
+    let mut table =
+        dialect.row(columns.chain(["payment_reference", "test", "customer", "vat_number", "due_day", "corrects"]));
+    let mut recipients = stream::iter(report.documents.values())
+        .map(|listed| shop.documents.recipient(listed.address))
+        .buffered(MAX_LOOKUPS);
     for (number, listed) in &report.documents {
-        let kind = match (listed.is_invoice, listed.amounts.iter().map(|amount| amount.gross).sum::<i64>()) {
-            (true, _) => "invoice",
-            (false, ..=0) => "credit note",
-            (false, 1..) => "correction",
+        let recipient = recipients.try_next().await?.unwrap_or_default();
+        let due = listed
+            .due
+            .as_ref()
+            .and_then(|printed| document_text::due_day(listed.day, printed))
+            .map(|day| day.to_string());
+        let details =
+            [recipient.address().lines().next(), recipient.vat_number(), due.as_deref(), listed.corrects.as_deref()]
+                .map(Option::unwrap_or_default);
+        let kind = match (listed.kind, listed.amounts.iter().map(|amount| amount.gross).sum::<i64>()) {
+            (DocumentKind::Invoice, _) => "invoice",
+            (DocumentKind::Reversal, _) => "reversal",
+            (DocumentKind::CreditNote, ..=0) => "credit note",
+            (DocumentKind::CreditNote, 1..) => "correction",
         };
         let cells: [&str; 5] = [
             number,
@@ -120,8 +145,50 @@ fn invoices(dialect: Dialect, report: &Report, currency: &str) -> String {
         for amount in &listed.amounts {
             let amount = amount_cells(dialect, *amount, currency, &listed.place, payment);
             let cells = cells.into_iter().chain(amount.iter().map(String::as_str));
-            table += &dialect.row(cells.chain([reference, csv::flag(listed.is_test)]));
+            table += &dialect.row(cells.chain([reference, csv::flag(listed.is_test)]).chain(details));
         }
+    }
+    Ok(table)
+}
+
+pub(super) fn payments(dialect: Dialect, report: &Report, period: &Period, currency: &str) -> String {
+    let mut table = dialect.row([
+        "day",
+        "kind",
+        "order",
+        "invoice",
+        "invoice_day",
+        "amount",
+        "currency",
+        "method",
+        "reference",
+        "at_counter",
+        "test",
+    ]);
+    let mut payments = Vec::from_iter(&report.payments);
+    payments.sort_by_key(|payment| (payment.at_ms, payment.order));
+    for payment in payments {
+        let kind = match (payment.booking.direction, payment.is_reversal) {
+            (Direction::Payment, false) => "payment",
+            (Direction::Payment, true) => "payment reversed",
+            (Direction::Refund, false) => "refund",
+            (Direction::Refund, true) => "refund reversed",
+        };
+        let (invoice, invoice_day) =
+            payment.invoice.as_ref().map(|(number, day)| (number.as_str(), day.to_string())).unwrap_or_default();
+        table += &dialect.row([
+            period.zone.day(payment.at_ms).to_string().as_str(),
+            kind,
+            &payment.order.short(),
+            invoice,
+            &invoice_day,
+            &dialect.number(&decimal(payment.cents(), currency)),
+            currency,
+            payment.booking.method.map_or("", Method::as_str),
+            payment.reference.as_ref().map_or("", |reference| reference.0.as_str()),
+            csv::flag(matches!(payment.booking.method, Some(Method::Cash | Method::Card))),
+            csv::flag(payment.is_test),
+        ]);
     }
     table
 }

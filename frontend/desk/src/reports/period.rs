@@ -14,12 +14,18 @@ const DEFAULT_DAYS: i32 = 30;
 pub(super) struct ReportQuery {
     pub(super) from: Option<String>,
     pub(super) to: Option<String>,
+    /// `2027-01`, in place of both days.
+    month: Option<String>,
 }
 
 impl ReportQuery {
     /// Returns the period; `None` if a day is invalid or the last comes before the first.
     pub(super) fn period(&self, settings: &ShopSettings) -> Option<Period> {
         let default = last_days(settings, DEFAULT_DAYS);
+        if let Some(month) = &self.month {
+            let first = parse_day(&format!("{month}-01"))?;
+            return Some(Period { first, last: first.last_of_month(), ..default });
+        }
         let first = self.from.as_deref().map_or(Some(default.first), parse_day)?;
         let last = self.to.as_deref().map_or(Some(default.last), parse_day)?;
         (first <= last).then_some(Period { first, last, ..default })
@@ -46,6 +52,14 @@ pub(super) fn presets(texts: Texts, today: Date) -> [(String, Date, Date); 7] {
         (words.this_year().into(), today.first_of_year(), today),
         (words.last_year().into(), last_year.first_of_year(), last_year),
     ]
+}
+
+/// Returns this month and those of the two years before it: value and name.
+pub(super) fn months(texts: Texts, today: Date) -> Vec<(String, String)> {
+    let days = std::iter::successors(Some(today), |day| day.first_of_month().yesterday().ok()).take(25);
+    days.map(|day| day.strftime("%Y-%m").to_string())
+        .filter_map(|month| Some((month.clone(), texts.date(month.parse().ok()?))))
+        .collect()
 }
 
 #[cfg(test)]

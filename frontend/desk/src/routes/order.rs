@@ -69,6 +69,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(orders::detail::show)
             .post(orders::withdrawal::undo)
             .example("token=x&at_ms=1"),
+        page_at("/desk/customers")
+            .body_up_to(32 * 1024)
+            .read(orders::person::show)
+            .post(orders::person::submit)
+            .example("token=x&q=Ann&order=1"),
         page_at("/desk/orders/{id}/erase")
             .read(orders::recipient::confirm)
             .post(orders::recipient::erase)

@@ -151,6 +151,13 @@ impl<'a> PhoneOrder<'a> {
     async fn place(&mut self, basket: Basket) -> Result<OrderNumber, (StatusCode, Vec<Error>)> {
         let texts = self.texts.desk_scan();
         let mut recipient = self.recipient().map_err(|errors| (StatusCode::UNPROCESSABLE_ENTITY, errors))?;
+        if self.form.amount.parse().is_ok_and(|cents| self.settings.lacks_buyer_address(&recipient.customer, cents)) {
+            self.customer.has_billing = "yes".into();
+            return Err((
+                StatusCode::UNPROCESSABLE_ENTITY,
+                vec![Error::in_field("billing_street", self.texts.duties().needs_address())],
+            ));
+        }
         recipient.awaited = self.awaited().await;
         let result = match self.form.amount.parse() {
             Ok(cents) => self.shop.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,

@@ -34,7 +34,13 @@ impl Checklist {
             ChecklistItem { step, state: step.state(&settings, titles), title, hint }
         };
         let is_hidden = settings.checklist_marks().has(Mark::Hidden);
-        (Self { items: SetupStep::ALL.map(item).into(), is_hidden }, titles.is_some())
+        (
+            Self {
+                items: SetupStep::ALL.into_iter().filter(|step| step.applies_to(&settings)).map(item).collect(),
+                is_hidden,
+            },
+            titles.is_some(),
+        )
     }
 
     /// The number of steps that are done or skipped.

@@ -17,7 +17,7 @@ use text::Texts;
 /// Maximum size of a file, as the page names it.
 pub(super) const MAX_MEGABYTES: usize = Logo::MAX_UPLOAD_BYTES / 1_000_000;
 /// Maximum time until a file has arrived over a slow connection.
-const MAX_UPLOAD_TIME: Duration = Duration::from_mins(5);
+pub(crate) const MAX_UPLOAD_TIME: Duration = Duration::from_mins(5);
 /// Maximum size of the token, in bytes.
 const MAX_TOKEN_BYTES: usize = 512;
 
@@ -34,7 +34,7 @@ pub(crate) async fn upload(
         Ok(file) => file,
         Err((status, message)) => return editor.refuse(status, Part::Logo, message).await,
     };
-    match shop.settings.logos.upload(file).await {
+    match shop.settings.logos.upload(file, Logo::from_upload).await {
         Ok(logo) => editor.save(Part::Logo, form_with(Setting::Logo, logo.to_string())).await,
         Err(UploadError::Picture(error)) => {
             editor.refuse(StatusCode::UNPROCESSABLE_ENTITY, Part::Logo, explain(editor.texts(), error)).await
@@ -46,13 +46,13 @@ pub(crate) async fn upload(
 }
 
 /// Reads the first field, which is the session's token.
-async fn read_token(form: &mut Multipart) -> Option<String> {
+pub(crate) async fn read_token(form: &mut Multipart) -> Option<String> {
     let mut field = form.try_next().await.ok()?.filter(|field| field.name() == Some("token"))?;
     String::from_utf8(field.bytes(MAX_TOKEN_BYTES).await.ok()?.ok()?.to_vec()).ok()
 }
 
 /// Reads the second field. A file that is too large is read to its end, or browsers would not show the refusal.
-async fn read_file(form: &mut Multipart, texts: Texts) -> Result<Bytes, (StatusCode, String)> {
+pub(crate) async fn read_file(form: &mut Multipart, texts: Texts) -> Result<Bytes, (StatusCode, String)> {
     let words = texts.desk_appearance();
     let incomplete = |_| (StatusCode::BAD_REQUEST, words.incomplete_upload().to_owned());
     let missing = || (StatusCode::UNPROCESSABLE_ENTITY, words.no_file().to_owned());
@@ -62,7 +62,7 @@ async fn read_file(form: &mut Multipart, texts: Texts) -> Result<Bytes, (StatusC
     Some(file.map_err(incomplete)?).filter(|file| !file.is_empty()).ok_or_else(missing)
 }
 
-fn explain(texts: Texts, error: PictureError) -> String {
+pub(crate) fn explain(texts: Texts, error: PictureError) -> String {
     let words = texts.desk_appearance();
     match error {
         PictureError::Unsupported(Some(format)) => words.other_format(format),

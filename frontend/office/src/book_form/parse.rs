@@ -55,6 +55,7 @@ impl BookForm<'_> {
             BookField::Condition if text.is_empty() => set(Detail::Condition(Condition::New)),
             BookField::Condition => set(Detail::Condition(Condition::from_name(text).ok_or(words.required())?)),
             BookField::ConditionNote => set(Detail::ConditionNote(text.into())),
+            BookField::Manufacturer => set(Detail::Manufacturer(text.into())),
             BookField::Supply => set(Detail::Supply(text.into())),
             BookField::Expected => set(Detail::Expected(day()?)),
             BookField::OnSale => set(Detail::OnSale(day()?)),

@@ -4,7 +4,7 @@ use domain::{BookField, ItemState};
 use text::Texts;
 
 /// The fields of files, in the order in which staff choose among them.
-pub(crate) const FIELDS: [BookField; 22] = [
+pub(crate) const FIELDS: [BookField; 23] = [
     BookField::Isbn,
     BookField::Sku,
     BookField::Id,
@@ -23,6 +23,7 @@ pub(crate) const FIELDS: [BookField; 22] = [
     BookField::Description,
     BookField::Condition,
     BookField::ConditionNote,
+    BookField::Manufacturer,
     BookField::Supply,
     BookField::Expected,
     BookField::OnSale,
@@ -35,6 +36,7 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, Stri
         (BookField::Isbn, book.isbn.value.map(|isbn| isbn.to_string())),
         (BookField::Sku, Some(book.sku.value.clone())),
         (BookField::ConditionNote, Some(book.condition_note.value.clone())),
+        (BookField::Manufacturer, Some(book.manufacturer.value.clone())),
         (BookField::Shelf, Some(book.shelf().to_owned())),
         (BookField::Supply, Some(supply_name(texts, &book.supply.value))),
         (BookField::Expected, book.expected.value.map(|day| texts.day(day))),

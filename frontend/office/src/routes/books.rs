@@ -1,6 +1,6 @@
 //! The routes of books, imports and the record of changes.
 
-use crate::{book_form, book_list, books, changes, cover, export, imports, labels};
+use crate::{book_form, book_list, books, changes, cover, export, imports, labels, publishers};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -27,6 +27,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .example("token=x&title=Emma"),
         page_at("/desk/books/{id}").read(books::show).post(books::change).example("token=x&key=k&what=count&value=1"),
         page_at("/desk/books/{id}/cover").post(cover::change).example("token=x"),
+        page_at("/desk/publishers").read(publishers::show).post(publishers::save).example("token=x&publisher=Holt"),
         page_at("/desk/changes").read(changes::list),
         page_at("/desk/changes.csv").get(changes::csv),
         page_at("/desk/imports").read(imports::list).post(imports::send).example("token=x&what=check&file=id"),

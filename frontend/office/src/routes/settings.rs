@@ -1,6 +1,6 @@
 //! The routes of the settings, staff and API tokens.
 
-use crate::settings::{self, backups, checklist, legal};
+use crate::settings::{self, backups, checklist, guarantee, legal};
 use crate::staff::{self, tokens};
 use serve::endpoint::{Endpoint, page_at};
 
@@ -26,6 +26,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(settings::show)
             .post(settings::change)
             .example("token=x&name=Bookend"),
+        page_at("/desk/settings/legal/guarantee")
+            .read(guarantee::show)
+            .post(guarantee::remove)
+            .example("token=x&language=de"),
+        page_at("/desk/settings/legal/guarantee/upload")
+            .read(guarantee::show)
+            .post(guarantee::upload)
+            .example("token=x"),
         page_at("/desk/staff")
             .read(staff::show)
             .post(staff::change)

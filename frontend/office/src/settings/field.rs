@@ -21,7 +21,7 @@ pub(super) fn draft_field(texts: Texts, setting: Setting, draft: &Draft, errors:
 /// Returns the empty field of a setting.
 pub(crate) fn field(texts: Texts, setting: Setting) -> Field {
     let control = match setting {
-        Setting::Address | Setting::Hours | Setting::Bank | Setting::Notice => Control::Lines(3),
+        Setting::Address | Setting::Hours | Setting::Bank | Setting::Notice | Setting::Register => Control::Lines(3),
         Setting::Delivery | Setting::Vat | Setting::Suppliers | Setting::Mails => Control::Lines(6),
         Setting::Email => Control::Keyboard("email"),
         Setting::Phone => Control::Keyboard("tel"),
@@ -55,6 +55,10 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::Currency => words.currency(),
         Setting::Delivery => words.delivery(),
         Setting::Vat => words.vat(),
+        Setting::DeliveryDays => texts.duties().days_at_home(),
+        Setting::DeliveryDaysAbroad => texts.duties().days_abroad(),
+        Setting::Register => texts.duties().register(),
+        Setting::GuaranteeEnglish | Setting::GuaranteeGerman => texts.duties().guarantee_notice(),
         Setting::TaxMode => words.tax_mode(),
         Setting::CollectionPayments => texts.desk_payments().for_collection(),
         Setting::DeliveryPayments => texts.desk_payments().for_delivery(),
@@ -102,6 +106,8 @@ fn hint(texts: Texts, setting: Setting) -> String {
         Setting::OpenPurchases => words.open_purchases_hint().into(),
         Setting::ShopMails => words.shop_mails_hint().into(),
         Setting::IsbnLookup => texts.used_books().lookup_hint().into(),
+        Setting::DeliveryDays | Setting::DeliveryDaysAbroad => texts.duties().days_hint().into(),
+        Setting::Register => texts.duties().register_hint().into(),
         Setting::Bank => words.bank_hint().into(),
         Setting::TaxNumber => texts.desk_documents().tax_number_hint().into(),
         Setting::PaymentDays => texts.desk_documents().payment_days_hint().into(),

@@ -12,6 +12,7 @@ use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use shop::Shop;
 use shop::desk::OperatorSession;
+use shop::settings::duties::Duty;
 use shop::settings::{Draft, Setting, SettingError, SettingsForm, ShopSettings};
 use text::Texts;
 use web::failure::PageRefusal;
@@ -39,7 +40,13 @@ pub(super) fn links(settings: &ShopSettings, texts: Texts) -> Vec<LegalLink> {
         };
         LegalLink { name: setting.name(), title: setting.page_title(texts), state, tone }
     };
-    Setting::PAGES.map(link).into()
+    let (state, tone) = if settings.guarantee_notice(texts.language).is_some() {
+        (words.published(), "good")
+    } else {
+        (texts.duties().not_uploaded(), "wait")
+    };
+    let guarantee = LegalLink { name: "guarantee", title: texts.duties().guarantee_notice(), state, tone };
+    Setting::PAGES.map(link).into_iter().chain(settings.has_duty(Duty::Guarantee).then_some(guarantee)).collect()
 }
 
 #[derive(Template)]

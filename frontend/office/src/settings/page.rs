@@ -20,6 +20,7 @@ use shop::Shop;
 use shop::currency_lock::CurrencyLock;
 use shop::desk::OperatorSession;
 use shop::payments::Status;
+use shop::settings::duties::Duty;
 use shop::settings::payments::STAFF;
 use shop::settings::proposals::Proposal;
 use shop::settings::rows::Table;
@@ -184,13 +185,20 @@ impl SectionView {
             notice: None,
         };
         let half = |setting| entries.field(texts, setting).with_class("half");
+        let has_duty = |duty| shop.settings.current().has_duty(duty);
         match section {
             SettingsSection::Shop => {
                 (view.fields, view.hidden) = shop_fields::fields(shop, entries, lock, texts);
+                view.fields.extend(has_duty(Duty::Register).then(|| entries.field(texts, Setting::Register)));
                 view.fields.push(entries.field(texts, Setting::IsbnLookup));
                 view.hidden.push(("shop.ticks".to_owned(), String::new()));
             }
-            SettingsSection::Delivery => view.add_table(Table::Delivery, shop, entries, texts),
+            SettingsSection::Delivery => {
+                if has_duty(Duty::DeliveryTime) {
+                    view.fields = vec![half(Setting::DeliveryDays), half(Setting::DeliveryDaysAbroad)];
+                }
+                view.add_table(Table::Delivery, shop, entries, texts);
+            }
             SettingsSection::Suppliers => view.add_table(Table::Suppliers, shop, entries, texts),
             SettingsSection::Tax => {
                 view.fields = vec![tax_mode(entries, texts), half(Setting::TaxNumber)];

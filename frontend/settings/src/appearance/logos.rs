@@ -1,4 +1,4 @@
-//! Stores the pictures of logos in the cart tier, each as the object `logo/<hash>`, and caches their renditions.
+//! Stores the pictures of logos and notices in the cart tier, each as the object `logo/<hash>`, and caches their renditions.
 //!
 //! A picture is never changed or deleted, because issued documents name it. Its object has an item for each part of its Base64.
 
@@ -20,6 +20,9 @@ const PART_BYTES: usize = 1_497;
 const PART_FIELD: &str = "png";
 /// Maximum cached renditions.
 const MAX_CACHED: u64 = 64;
+
+/// [`Logo::from_upload`] or [`Logo::from_notice`].
+type PictureReader = fn(&[u8]) -> Result<(Logo, Vec<u8>), PictureError>;
 
 /// Why an uploaded file was not stored.
 #[derive(Debug, thiserror::Error)]
@@ -46,12 +49,12 @@ impl Logos {
     }
 
     /// Stores the picture of an uploaded file. It is the shop's logo only once the settings name it.
-    pub async fn upload(&self, file: Bytes) -> Result<Logo, UploadError> {
+    pub async fn upload(&self, file: Bytes, read: PictureReader) -> Result<Logo, UploadError> {
         let turn = Arc::clone(&self.upload_turn).acquire_owned().await;
         let reading = tokio::task::spawn_blocking(move || {
             // Held until the work is done, even if the request ends earlier.
             let _turn = turn;
-            Logo::from_upload(&file)
+            read(&file)
         });
         let (logo, png) = reading.await.unwrap_or(Err(PictureError::Damaged))?;
         let edit = |object: &mut Object, author: Author| -> Result<(), ChangeError> {
@@ -109,7 +112,7 @@ fn key(hash: LogoHash) -> Key {
 
 /// Returns the picture in an object, if it has this hash.
 fn read_picture(map: &CounterMap, hash: LogoHash) -> Option<Vec<u8>> {
-    let parts = (0..Logo::MAX_STORED_BYTES.div_ceil(PART_BYTES)).map_while(|at| map.field(&at.to_string(), PART_FIELD));
+    let parts = (0..Logo::MAX_NOTICE_BYTES.div_ceil(PART_BYTES)).map_while(|at| map.field(&at.to_string(), PART_FIELD));
     STANDARD.decode(parts.collect::<String>()).ok().filter(|png| LogoHash::from_png(png) == hash)
 }
 
@@ -129,7 +132,7 @@ mod tests {
 
     #[test]
     fn the_largest_picture_fits_also_if_two_frontends_write_it_at_once() {
-        let png: Vec<u8> = (0..=250).cycle().take(Logo::MAX_STORED_BYTES).collect();
+        let png: Vec<u8> = (0..=250).cycle().take(Logo::MAX_NOTICE_BYTES).collect();
         let [mut one, other] = [1, 2].map(|process| {
             let mut map = CounterMap::new();
             write_picture(&mut map, Author { actor: Actor::from_bits(process), stamp: 1 }, &png).expect("written");

@@ -140,6 +140,11 @@ impl Counter {
         self.catalogs.shelves(items).await
     }
 
+    /// Returns the next books that have ever had copies, also archived ones; none after the last.
+    pub async fn stocked_books(&self, after: Option<ItemId>) -> Result<Vec<ItemState>, Problem> {
+        Ok(self.catalogs.stocked(after, BOOKS_PER_REQUEST).await?)
+    }
+
     /// Returns stocked titles that a count lacks. A title whose only copies are ordered is one of them.
     ///
     /// # Errors
@@ -151,7 +156,7 @@ impl Counter {
         loop {
             let mut books = self.catalogs.stocked(found.next, BOOKS_PER_REQUEST).await?;
             found.next = books.last().map(|book| book.id).filter(|_| books.len() == BOOKS_PER_REQUEST);
-            books.retain(|book| !query.scanned.contains(&book.id));
+            books.retain(|book| !book.is_archived() && !query.scanned.contains(&book.id));
             books.retain(|book| name.is_empty() || book.shelf().to_lowercase() == name);
             let shelves = self.shelves(&books.iter().map(|book| book.id).collect::<Vec<_>>()).await?;
             let stocked = |book: ItemState| {

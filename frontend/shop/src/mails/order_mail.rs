@@ -134,6 +134,15 @@ pub(crate) fn order_mail(
     if mail == Mail::Received && customer.billing_address.is_some() {
         paragraphs.push(address(texts.addresses().billing_address(), &texts.billing_address(customer, None)));
     }
+    if mail == Mail::Received {
+        let time = customer.address.as_ref().and_then(|address| settings.delivery_time(address.country, texts));
+        paragraphs.extend(time.map(|time| texts.duties().delivery_promise(time)));
+        paragraphs.extend(
+            settings
+                .guarantee_notice(texts.language)
+                .map(|_| format!("{}: {}", texts.duties().guarantee(), settings.link("/shop/guarantee"))),
+        );
+    }
     // The customer gets the terms that were valid at the time, in a form that the shop can't change later.
     let terms =
         settings.pages().filter(|page| mail == Mail::Received && matches!(page, Setting::Terms | Setting::Withdrawal));

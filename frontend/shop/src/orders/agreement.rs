@@ -3,6 +3,8 @@
 //!
 //! Amounts are read back from the texts that people get, and compared with sums that the test keeps itself.
 
+mod amendments;
+
 use super::balance::Balance;
 use super::document_text::wording::Wording;
 use crate::mails::order_mail;
@@ -22,7 +24,7 @@ use domain::tax::{Exemption, Tax, Taxes};
 use domain::{Fulfilment, FulfilmentStep, ItemId, Money, OperatorName, Quantity};
 use order_rules::events::{EventRequest, returnable};
 use order_rules::online_payment::{automatic_refund, is_awaited};
-use order_rules::report::{Period, Report, TaxedAmount};
+use order_rules::report::{ListedPayment, Period, Report, TaxedAmount};
 use order_rules::tasks::DAY_MS;
 use pricing::{Destination, QuoteLine};
 use proptest::prelude::*;
@@ -57,6 +59,21 @@ enum Action {
     Refund(u64),
     Reverse(usize),
     Exempt(bool),
+    /// Of a line, or of the delivery if there is no such line.
+    Credit {
+        line: usize,
+        units: u64,
+    },
+    UndoCredit,
+    Reissue {
+        line: usize,
+        is_exempt: bool,
+    },
+    RemoveCopy(usize),
+    /// The awaited book comes, or can't be had.
+    Supply {
+        has_come: bool,
+    },
     /// The provider takes the payment of an online order, or makes the refund that is due.
     Provider,
 }
@@ -73,6 +90,11 @@ fn action() -> impl Strategy<Value = Action> {
         2 => (0..4_usize).prop_map(Action::Reverse),
         1 => any::<bool>().prop_map(Action::Exempt),
         6 => Just(Action::Provider),
+        10 => (0..4_usize, 1..2000_u64).prop_map(|(line, units)| Action::Credit { line, units }),
+        2 => Just(Action::UndoCredit),
+        6 => (0..4_usize, prop::bool::weighted(0.2)).prop_map(|(line, is_exempt)| Action::Reissue { line, is_exempt }),
+        5 => (0..4_usize).prop_map(Action::RemoveCopy),
+        8 => any::<bool>().prop_map(|has_come| Action::Supply { has_come }),
     ]
 }
 
@@ -87,6 +109,8 @@ struct Trade {
     now_ms: u64,
     /// The money that the shop has got and not paid back, in cents.
     held: i64,
+    /// The price of the copies that the shop has taken out. They still count for a free delivery.
+    removed_cents: u64,
 }
 
 impl Trade {
@@ -135,7 +159,7 @@ impl Trade {
         let quote =
             settings.pricing.quote(Destination::from_customer(&customer).as_ref(), &quoted, settings.today(), currency);
         assert_eq!(quote, Ok(order.ordered_amounts()), "the button has the amount of the order");
-        Self { settings, currency, unit, customer, order, now_ms: 0, held: 0 }
+        Self { settings, currency, unit, customer, order, now_ms: 0, held: 0, removed_cents: 0 }
     }
 
     fn act(&mut self, action: Action) {
@@ -150,7 +174,7 @@ impl Trade {
                 }
             }
             // The order tier refuses this.
-            Action::Advance if is_awaited(&self.order) => (),
+            Action::Advance if is_awaited(&self.order) || self.order.is_waiting() => (),
             Action::Advance => state.next().first().into_iter().for_each(|to| self.step(*to, None, 0)),
             Action::CancelOrder if state.next().is_empty() => (),
             Action::CancelOrder => self.step(Fulfilment::Cancelled, None, 0),
@@ -166,6 +190,11 @@ impl Trade {
             }
             Action::Exempt(is_exempt) => drop(self.record(EventKind::Exempted(is_exempt.then_some(Exemption::Export)))),
             Action::Provider => self.follow_provider(),
+            Action::Credit { line, units } => self.credit(open.get(line).map(|line| line.item), units),
+            Action::UndoCredit => self.undo_credit(),
+            Action::Reissue { line, is_exempt } => self.reissue(open[line % open.len()].item, is_exempt),
+            Action::RemoveCopy(line) => self.remove_copy(open[line % open.len()]),
+            Action::Supply { has_come } => self.supply(has_come),
         }
         self.issue_documents();
     }
@@ -196,7 +225,7 @@ impl Trade {
 
     fn follow_provider(&mut self) {
         let id = ProviderId(self.order.events.len().to_string());
-        if self.order.is_paid_online() && self.order.charges().is_empty() {
+        if self.order.is_paid_online() && self.order.charges().is_empty() && !self.order.lacks_release() {
             let cents = self.order.sold_cents();
             let charge = Charge { session: id.clone(), payment: id, cents, is_test: false };
             assert!(self.record(PaymentEvent::Charged(charge).into()));
@@ -270,7 +299,8 @@ impl Trade {
         let totals = Totals::from_order(ENGLISH, self.currency, &self.order);
         let total = self.cents(&totals.total.amount);
         let goods: u64 = self.order.open_lines().map(|line| line.cost.times(line.quantity.units())).sum();
-        let delivery = if self.order.is_delivery() && goods < 3000 * self.unit { 390 * self.unit } else { 0 };
+        let delivery =
+            if self.order.is_delivery() && goods + self.removed_cents < 3000 * self.unit { 390 * self.unit } else { 0 };
         let added = totals.parts.iter().filter(|row| row.label.contains("tax")).map(|row| self.cents(&row.amount));
         assert_eq!(total, signed(goods + delivery) + added.sum::<i64>());
         let parts: i64 = totals.parts.iter().map(|row| self.cents(&row.amount)).sum();
@@ -282,7 +312,9 @@ impl Trade {
         let balance = Balance::new(ENGLISH, self.currency, &self.order);
         let [due, refund] =
             [balance.payment_due, balance.refund_due].map(|fact| fact.map_or(0, |fact| self.cents(&fact.value)));
-        assert_eq!(due - refund, self.order.payable_amounts().gross() - self.held);
+        if !self.order.is_waiting() {
+            assert_eq!(due - refund, self.order.payable_amounts().gross() - self.held);
+        }
     }
 
     /// Compares the wording of a document with its rows in the report.
@@ -312,6 +344,8 @@ impl Trade {
         let documented = by_rate(report.documents.values().flat_map(|listed| listed.amounts.clone()));
         let takings = by_rate(report.days.values().flat_map(|day| &day.takings).map(|takings| takings.amount));
         assert!(report.documents.is_empty() || documented == expected, "{documented:?} is not {expected:?}");
+        assert!(self.held >= 0, "more was refunded than paid");
+        assert_eq!(report.payments.iter().map(ListedPayment::cents).sum::<i64>(), self.held);
         assert_eq!(takings.values().map(|(gross, _)| gross).sum::<i64>(), self.held);
         assert!(self.held != payable.gross() || takings == expected, "{takings:?} is not {expected:?}");
         assert!(takings.values().all(|(gross, tax)| gross % signed(self.unit) == 0 && tax % signed(self.unit) == 0));
@@ -338,9 +372,13 @@ proptest! {
         is_delivery in prop::bool::weighted(0.7),
         is_online in prop::bool::weighted(0.3),
         lines in prop::collection::vec((0..1500_u64, 1..4_u64, 0..CLASSES.len()), 1..5),
-        actions in prop::collection::vec(action(), 0..14),
+        actions in prop::collection::vec(action(), 0..24),
+        waits in prop::bool::weighted(0.3),
     ) {
         let mut trade = Trade::place(shop, is_delivery, &lines);
+        if waits {
+            trade.await_first_line();
+        }
         if is_online {
             trade.order.terms.as_mut().expect("its terms").payment = payment::from_form_value("online").expect("a way to pay");
         }
@@ -353,6 +391,7 @@ proptest! {
             let after = trade.report_until(yesterday);
             let takings = |report: &Report| report.days.values().flat_map(|day| day.takings.clone()).collect::<Vec<_>>();
             prop_assert_eq!((takings(&before), &before.documents), (takings(&after), &after.documents), "the past has changed");
+            prop_assert_eq!(before.payments, after.payments);
         }
         trade.undo();
         trade.check();

@@ -78,8 +78,7 @@ impl PaymentRequest {
             let invoice = order.invoice().filter(|_| !is_awaited);
             let reference = invoice.map_or_else(|| order.number.short(), Document::number);
             let last_day = match invoice {
-                // An invoice stores its due date as text, in the language of the order.
-                Some(invoice) => invoice.content.as_ref().and_then(|content| Some(content.due.as_ref()?.1.clone())),
+                Some(invoice) => invoice.printed_due_day().map(str::to_owned),
                 None => last_day_to_pay(settings, order).filter(|_| is_awaited).map(|day| texts.day(day)),
             };
             let transfer = [

@@ -195,7 +195,7 @@ impl OrderReader {
         Some(matching.map(|state| state.id).collect())
     }
 
-    async fn open_page(&self, Reading { value, stale }: Reading<SealedPage>) -> OrderPage {
+    pub(super) async fn open_page(&self, Reading { value, stale }: Reading<SealedPage>) -> OrderPage {
         let SealedPage { orders, skipped, total, is_total_capped } = value;
         OrderPage { orders: self.open_orders(orders).await, skipped, total, is_total_capped, next: None, stale }
     }

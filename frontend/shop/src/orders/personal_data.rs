@@ -3,8 +3,9 @@
 use super::OrderService;
 use domain::event::EventKind;
 use domain::note::Note;
+use domain::online_payment::PaymentEvent;
 use domain::order::{Order, Receipt};
-use domain::{OperatorName, Problem};
+use domain::{OperatorName, OrderNumber, Problem};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -52,5 +53,32 @@ impl OrderService {
         exported["events"] =
             order.events.iter().map(|event| json!({"at_ms": event.at_ms, "event": event.kind})).collect();
         Ok(exported)
+    }
+
+    /// Like [`Self::export_order`], without what opens the customer's page of the order. The download is recorded.
+    pub async fn export_for_staff(&self, number: OrderNumber, by: &OperatorName) -> Result<Value, Problem> {
+        let receipt = self.orders.numbered(number).await?;
+        let mut exported = self.export_order(&receipt).await?;
+        let mut secrets = vec![receipt.order.id.to_string()];
+        secrets.extend(receipt.order.payment_events().filter_map(|event| match event {
+            PaymentEvent::Opened(page) => page.url.clone(),
+            _ => None,
+        }));
+        remove_secrets(&mut exported, &secrets);
+        self.changes.record(by, Note::CustomerExported(receipt.order.number.short())).await;
+        Ok(exported)
+    }
+}
+
+fn remove_secrets(value: &mut Value, secrets: &[String]) {
+    match value {
+        Value::Object(fields) => {
+            fields.retain(|_, field| {
+                field.as_str().is_none_or(|text| !secrets.iter().any(|secret| text.contains(secret)))
+            });
+            fields.values_mut().for_each(|field| remove_secrets(field, secrets));
+        }
+        Value::Array(items) => items.iter_mut().for_each(|item| remove_secrets(item, secrets)),
+        _ => (),
     }
 }

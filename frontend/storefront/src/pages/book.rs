@@ -263,6 +263,7 @@ async fn show_again(
 
 /// Content of the page that is not in the book's state.
 struct PageExtras {
+    manufacturer: Vec<Fact>,
     title: Title,
     related: Vec<Card>,
     stock: StockWords,
@@ -273,7 +274,8 @@ struct PageExtras {
 /// Loads the content beside the book. Related books that can't be loaded are left out.
 async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, request: &HttpRequest) -> PageExtras {
     let (texts, state) = (visitor::texts(request), found.value.state());
-    let (title, related, stock) = futures::join!(
+    let (manufacturer, title, related, stock) = futures::join!(
+        edition::manufacturer(shop, texts, state),
         shop.browse.title(&found.value, &session.seen),
         shop.browse.related(state.id, MAX_RELATED, &session.seen),
         stock_of(shop, state)
@@ -282,6 +284,7 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
     let mut related = shop.browse.leads(&related, &session.seen).await;
     related.retain(|other| title.offers().all(|offer| offer.id != other.book.id()));
     PageExtras {
+        manufacturer,
         title,
         related: related.iter().map(|book| Card::from_title(texts, book, shop)).collect(),
         stock,
@@ -317,7 +320,7 @@ fn render(
     attempt: Attempt,
 ) -> HttpResponse {
     let texts = visitor::texts(request);
-    let PageExtras { title, related, stock, origin } = extras;
+    let PageExtras { manufacturer, title, related, stock, origin } = extras;
     let choices = CopyChoice::all(texts, &title, shop);
     let canonical = title
         .lead()
@@ -339,7 +342,7 @@ fn render(
             year: year(texts, state),
             language: state.language.value.clone(),
             topics: topics(text::shown_topic(&state.topic.value)),
-            facts: edition::facts(texts, state),
+            facts: edition::facts(texts, state).into_iter().chain(manufacturer).collect(),
             description: edition::paragraphs(state),
             preview: edition::preview(texts, state),
             open_graph: edition::open_graph(texts, &found.value, origin),

@@ -10,6 +10,7 @@ use text::{Texts, countries};
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct CostRow {
     pub(super) country: String,
+    pub(super) time: Option<String>,
     /// The price of any order, and those of larger ones: `€3.90`, `Free for orders from €30.00`.
     pub(super) prices: Vec<String>,
 }
@@ -21,6 +22,7 @@ pub(super) fn rows(settings: &ShopSettings, texts: Texts, currency: &str) -> Vec
         texts.checkout().price_from(price(*amount), texts.money(total.cents().into(), currency))
     };
     let row = |cost: &DeliveryCost| CostRow {
+        time: settings.delivery_time(cost.country, texts),
         country: countries::name(cost.country, texts.language),
         prices: [price(cost.tariff.price)].into_iter().chain(cost.tariff.steps.iter().map(step)).collect(),
     };

@@ -5,7 +5,8 @@ use domain::waiting::Expectation;
 use domain::{Condition, ItemState};
 use serde_json::{Value, json};
 use shop::browse::Book;
-use shop::cover;
+use shop::settings::duties::Duty;
+use shop::{Shop, cover};
 use text::{StockWords, Texts};
 use web::page::cover_href;
 
@@ -37,6 +38,23 @@ pub(super) fn facts(texts: Texts, state: &ItemState) -> Vec<Fact> {
         (texts.book().isbn(), state.isbn.value.map(|isbn| isbn.to_string())),
     ];
     facts.into_iter().filter_map(|(name, value)| value.map(|value| Fact { name, value })).collect()
+}
+
+/// Returns whom a shop in the EU has to name: the book's own contact, or else that of its publisher.
+pub(super) async fn manufacturer(shop: &Shop, texts: Texts, state: &ItemState) -> Vec<Fact> {
+    if !shop.settings.current().has_duty(Duty::Manufacturer) {
+        return Vec::new();
+    }
+    let name = texts.duties().manufacturer();
+    if !state.manufacturer.value.is_empty() {
+        return vec![Fact { name, value: state.manufacturer.value.clone() }];
+    }
+    let Some(contact) = shop.publishers.find(&state.publisher.value).await else { return Vec::new() };
+    let facts = [
+        Fact { name, value: format!("{}, {}", contact.address, contact.email) },
+        Fact { name: texts.duties().representative(), value: contact.representative },
+    ];
+    facts.into_iter().filter(|fact| !fact.value.is_empty()).collect()
 }
 
 /// Returns the paragraphs of the description.

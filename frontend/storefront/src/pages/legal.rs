@@ -10,7 +10,9 @@ use askama::Template;
 use domain::{Problem, ProblemKind};
 use shop::Shop;
 use shop::settings::Setting;
+use shop::settings::appearance::Rendition;
 use shop::settings::legal_text::{Paragraph, paragraphs};
+use web::brand::logo_href;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::visitor;
@@ -26,6 +28,13 @@ struct LegalPage {
     paragraphs: Vec<Paragraph>,
 }
 
+#[derive(Template)]
+#[template(path = "pages/guarantee.html")]
+struct GuaranteePage {
+    frame: Frame,
+    picture: String,
+}
+
 pub(super) async fn show(
     shop: Data<Shop>,
     name: Path<String>,
@@ -33,8 +42,15 @@ pub(super) async fn show(
 ) -> Result<HttpResponse, PageRefusal> {
     let settings = shop.settings.current();
     let none = || Problem::definite(404, ProblemKind::NoSuchPage, "The shop has no such page.");
-    let shown = settings.pages().find(|page| page.name() == *name).ok_or_else(none)?;
     let texts = visitor::texts(&request);
+    if let Some(picture) = settings.guarantee_notice(texts.language).filter(|_| *name == "guarantee") {
+        let notice = GuaranteePage {
+            frame: Frame::titled(&request, texts.duties().guarantee()),
+            picture: logo_href(picture, Rendition::Print),
+        };
+        return Ok(page(StatusCode::OK, &notice));
+    }
+    let shown = settings.pages().find(|page| page.name() == *name).ok_or_else(none)?;
     let title = shown.page_title(texts);
     let is_shipping = matches!(shown, Setting::Shipping);
     let legal = LegalPage {

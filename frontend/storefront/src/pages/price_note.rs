@@ -14,6 +14,9 @@ pub(super) struct PriceNote {
     /// The sentence about tax; empty if none is charged.
     tax: &'static str,
     delivers: bool,
+    /// The time of a delivery in the shop's country.
+    time: Option<String>,
+    has_guarantee: bool,
 }
 
 impl PriceNote {
@@ -21,7 +24,13 @@ impl PriceNote {
     pub(super) fn new(shop: &Shop, texts: Texts, classes: &[TaxClass]) -> Self {
         let settings = shop.settings.current();
         let tax = tax_sentence(settings.pricing.tax_in_prices(classes, settings.today(), &shop.currency), texts);
-        Self { texts, tax, delivers: !settings.delivery().all().is_empty() }
+        Self {
+            texts,
+            tax,
+            time: settings.country().and_then(|home| settings.delivery_time(home, texts)),
+            has_guarantee: settings.guarantee_notice(texts.language).is_some(),
+            delivers: !settings.delivery().all().is_empty(),
+        }
     }
 }
 

@@ -110,7 +110,7 @@ texts! {
             en "Enter the customer’s VAT number, with at most 20 characters.",
             de "Geben Sie die USt-IdNr. der Kundschaft ein, mit höchstens 20 Zeichen.";
         unchanged: en "You have changed nothing yet.", de "Sie haben noch nichts geändert.";
-        accountant: en "Sells and corrects invoices", de "Verkauft und korrigiert Rechnungen";
+        accountant: en "Sell and correct invoices", de "Verkaufen und Rechnungen korrigieren";
         accountant_hint:
             en "May also replace an invoice and credit an amount, which can send money back.",
             de "Darf auch Rechnungen ersetzen und Beträge gutschreiben, wodurch Geld zurückfließen kann.";

@@ -53,5 +53,18 @@ texts! {
         invoice:
             en ["Who may pay by invoice?", "So far any stranger can get books first and pay later. You can keep that for orders that staff enter."],
             de ["Wer darf auf Rechnung kaufen?", "Bisher bekommen auch Fremde erst die Bücher und zahlen später. Sie können das auf Bestellungen beschränken, die Ihr Team erfasst."];
+
+        delivery_time:
+            en ["Say how long a delivery takes", "Customers have to know before they order, also those abroad."],
+            de ["Lieferzeit angeben", "Die Kundschaft muss sie vor der Bestellung kennen, auch im Ausland."];
+        register:
+            en ["Name your register and managers", "Invoices and mails need them. Skip this if you are in no commercial register."],
+            de ["Register und Geschäftsführung nennen", "Sie gehören auf Rechnungen und E-Mails. Ohne Eintrag im Handelsregister überspringen Sie das."];
+        guarantee:
+            en ["Upload the notice on the legal guarantee", "Every shop in the EU has to show the official picture."],
+            de ["Mitteilung zur Gewährleistung hochladen", "Jeder Laden in der EU muss das amtliche Bild zeigen."];
+        manufacturer:
+            en ["Enter the publishers’ addresses", "A book’s page has to name its manufacturer."],
+            de ["Anschriften der Verlage eintragen", "Die Seite eines Buchs muss den Hersteller nennen."];
     }
 }

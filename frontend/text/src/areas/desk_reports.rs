@@ -55,5 +55,21 @@ texts! {
         distance_warning(amount, year):
             en "In {year} you have sold {amount} net to consumers in other EU countries. Ask your tax adviser when to enter their rates.",
             de "{year} haben Sie für {amount} netto an Privatkundschaft im EU-Ausland verkauft. Fragen Sie Ihre Steuerberatung, wann Sie die dortigen Sätze eintragen.";
+
+        for_adviser: en "For your tax adviser", de "Für die Steuerberatung";
+        month: en "Month", de "Monat";
+        download_month: en "Download the month", de "Monat herunterladen";
+        month_hint:
+            en "One zip file with every invoice and credit note as PDF, and tables of invoices, payments and takings. Counter sales are in your till.",
+            de "Eine Zip-Datei mit allen Rechnungen und Korrekturen als PDF und Tabellen der Rechnungen, Zahlungen und Einnahmen. Ladenverkäufe stehen in Ihrer Kasse.";
+        stock: en "Today’s stock with its value", de "Heutiger Bestand mit Wert";
+        payments: en "Payments and refunds", de "Zahlungen und Erstattungen";
+        whole_period: en "Everything of this period (zip)", de "Alles aus diesem Zeitraum (Zip)";
+        lacks_font(file):
+            en "{file}: the server lacks a font for it. Search for its number at the desk, and print its page.",
+            de "{file}: Dem Server fehlt dafür eine Schrift. Suchen Sie im Büro nach der Nummer und drucken Sie die Seite.";
+        maybe_incomplete:
+            en "A part of the shop was down, so documents and payments may be missing. Download this file again later.",
+            de "Ein Teil des Ladens war ausgefallen; Belege und Zahlungen können fehlen. Laden Sie die Datei später noch einmal herunter.";
     }
 }

@@ -17,7 +17,8 @@ wording! {
         SellerTokenCreated(name): de "API-Token {name} erstellt, das verkauft.";
         AccountantTokenCreated(name): de "API-Token {name} erstellt, das verkauft und Rechnungen korrigiert.";
     TokenRevoked(name): de "API-Token {name} widerrufen.";
-        CustomerErased(order): de "Kundendaten der Bestellung {order} gelöscht.";
+        CustomerExported(order): de "Personenbezogene Daten der Bestellung {order} heruntergeladen.";
+    CustomerErased(order): de "Kundendaten der Bestellung {order} gelöscht.";
         ErasedByCustomer(order): de "Die Kundschaft hat ihre Daten zur Bestellung {order} gelöscht.";
         BackupDownloaded(name): de "Sicherung {name} heruntergeladen.";
         ClockConfirmed: de "Datum nach einem Sprung der Uhr bestätigt.";

@@ -43,7 +43,7 @@ async fn a_customer_pays_and_gets_a_cancelled_copy_refunded() {
     let buy_now = "/checkout?book=1&quantity=2";
     let checkout = customer.opens(buy_now).await;
     assert_has(&checkout.text, &["id=\"payment-1\" name=\"payment\" value=\"online\" checked"]);
-    checkout.has_text(&["Pay online", "a simulation, and no real money", "Order and pay €21.40"]);
+    checkout.has_text(&["Pay online", "a simulation, and no real money", "Total to pay €21.40"]);
 
     let order = check_out(&shop, &customer, buy_now, Some("online")).await;
     let session = shop.session(&order).await;

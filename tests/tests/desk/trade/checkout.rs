@@ -52,12 +52,12 @@ async fn nothing_is_bought_at_a_total_that_the_button_did_not_name() {
     // Another price of the delivery.
     service.submits("/desk/settings", &[("delivery", "DE 3.90\nAT 9.90")]).await;
     let page = submit(&customer, &page, &typed).await;
-    page.has_status(409).has_text(&["Order and pay €20.60"]);
+    page.has_status(409).has_text(&["Total to pay €20.60"]);
     // Asking for the total orders nothing, although it is the one on the button.
     submit(&customer, &page, &[&ANN, &TO_VIENNA, &[("update", "1")]])
         .await
         .has_status(200)
-        .has_text(&["Order and pay €20.60"]);
+        .has_text(&["Total to pay €20.60"]);
     // A way to pay that the owner does not allow for deliveries.
     service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
     let page = submit(&customer, &page, &[&ANN, &TO_VIENNA, &[("payment", "invoice")]]).await;

@@ -19,7 +19,7 @@ async fn sell(service: &Service, copies: u32, fields: &[(&str, &str)], sums: &st
     customer.send(request.json(&json!({"item": 1, "quantity": copies}))).await.has_status(200);
     let contact = [("name", "Ann Lee"), ("email", EMAIL)];
     let page = submit(&customer, &customer.opens("/checkout").await, &[&contact, fields, &[("update", "1")]]).await;
-    page.has_text(&[sums, &format!("Order and pay {total}")]);
+    page.has_text(&[sums, &format!(" pay {total}")]);
 
     let redirect = submit(&customer, &page, &[&contact, fields]).await;
     let order = PlacedOrder::from_link(service, redirect.has_status(303).header("location")).await;

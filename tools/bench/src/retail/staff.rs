@@ -6,6 +6,7 @@ use crate::shop::Shop;
 use cluster::Secrets;
 use reqwest::StatusCode;
 use reqwest::header::{COOKIE, SET_COOKIE};
+use std::time::Duration;
 
 /// A session at the desk.
 #[derive(Clone)]
@@ -41,6 +42,18 @@ impl Session {
             StatusCode::OK => response.text().await.during(path),
             status => Err(BenchError::new(format!("{path} answered {status}"))),
         }
+    }
+
+    /// Reads a large file, and keeps nothing of it.
+    pub(crate) async fn download(&self, path: &str) -> Result<(), BenchError> {
+        let request = self
+            .http
+            .get(format!("{}{path}", self.origin))
+            .header(COOKIE, &self.cookies)
+            .timeout(Duration::from_mins(10));
+        let mut response = request.send().await.and_then(reqwest::Response::error_for_status).during(path)?;
+        while response.chunk().await.during(path)?.is_some() {}
+        Ok(())
     }
 
     /// Sends a form. Fails unless the desk accepts it.

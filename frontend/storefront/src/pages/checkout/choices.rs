@@ -16,11 +16,21 @@ pub(super) struct DeliveryChoice {
 }
 
 impl DeliveryChoice {
-    pub(super) fn new(texts: Texts, currency: &str, cost: &DeliveryCost, goods_cents: Option<u64>) -> Self {
+    pub(super) fn new(
+        settings: &ShopSettings,
+        texts: Texts,
+        currency: &str,
+        cost: &DeliveryCost,
+        goods_cents: Option<u64>,
+    ) -> Self {
         let country = countries::name(cost.country, texts.language);
         let hint = match cost.tariff.free_from() {
             Some(total) => texts.checkout().free_from(country, texts.money(total.cents().into(), currency)),
             None => texts.checkout().price_for_country(country),
+        };
+        let hint = match settings.delivery_time(cost.country, texts) {
+            Some(time) => format!("{hint} {}", texts.duties().delivery_promise(time)),
+            None => hint,
         };
         let price =
             goods_cents.map(|cents| price_or_free(texts, cost.tariff.price_for(cents).cents().into(), currency));

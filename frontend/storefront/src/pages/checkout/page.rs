@@ -176,7 +176,7 @@ impl CheckoutVisit<'_> {
             collection_hint: collection_hint(settings, texts),
             delivery: form
                 .delivery_cost(settings)
-                .map(|cost| DeliveryChoice::new(texts, currency, cost, snapshot.total)),
+                .map(|cost| DeliveryChoice::new(settings, texts, currency, cost, snapshot.total)),
             is_delivery: matches!(handover, Handover::Delivery),
             payments: payment_choices(settings, texts, handover, form.payment(settings), provider, words.waits()),
             waiting_terms: words
@@ -245,7 +245,10 @@ fn legal_links(settings: &ShopSettings, texts: Texts) -> Vec<(String, [&'static 
         (Setting::Privacy, texts.checkout().see_privacy()),
     ];
     let written = sentences.into_iter().filter(|(page, _)| !settings.text(*page).is_empty());
-    written.map(|(page, sentence)| (format!("/shop/{}", page.name()), sentence)).collect()
+    let guarantee = settings
+        .guarantee_notice(texts.language)
+        .map(|_| ("/shop/guarantee".into(), ["", texts.duties().guarantee(), "."]));
+    written.map(|(page, sentence)| (format!("/shop/{}", page.name()), sentence)).chain(guarantee).collect()
 }
 
 /// Returns why this total can't be paid online; `None` if it can.

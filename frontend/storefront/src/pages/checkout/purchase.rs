@@ -81,6 +81,16 @@ impl CheckoutVisit<'_> {
             ShownTotal::Open => return self.show(Occasion::Review).await,
             ShownTotal::Cents(cents) => Some(cents),
         };
+        if recipient
+            .as_ref()
+            .zip(total)
+            .is_some_and(|(recipient, cents)| settings.lacks_buyer_address(&recipient.customer, cents))
+        {
+            self.form.customer.has_billing = "yes".into();
+            return self
+                .show(Occasion::Errors(vec![Error::in_field("billing_street", texts.duties().needs_address())]))
+                .await;
+        }
         if recipient.as_ref().is_some_and(Recipient::pays_online)
             && let Some(text) = online_obstacle(self.shop, texts, total.or(self.form.snapshot().total))
         {

@@ -3,6 +3,7 @@
 use domain::address::has_regions;
 use pricing::{Destination, QuoteLine};
 use shop::settings::ShopSettings;
+use shop::settings::duties::Duty;
 use shop::totals::{Totals, TotalsRow};
 use text::{Texts, countries};
 
@@ -18,6 +19,8 @@ pub(super) struct Summary {
     pub(super) total_cents: Option<u64>,
     /// Why the total is not known; empty if it is.
     pub(super) caveat: &'static str,
+    /// Whether the button has only the words that the law names, and the total stands right above it.
+    pub(super) has_plain_button: bool,
 }
 
 impl Summary {
@@ -48,7 +51,7 @@ impl Summary {
             let label = texts.checkout().total_before_tax().into();
             let total = TotalsRow { label, amount: texts.signed_money(amounts.net(), currency) };
             let caveat = texts.checkout().tax_needs_region();
-            return Self { parts, total, tax_notes: Vec::new(), total_cents: None, caveat };
+            return Self { parts, total, tax_notes: Vec::new(), total_cents: None, caveat, has_plain_button: false };
         }
         let totals = Totals::new(texts, currency, &amounts, None);
         // The first part is the price of the goods.
@@ -59,6 +62,7 @@ impl Summary {
             tax_notes: totals.tax_notes,
             total_cents: Some(amounts.total_cents()),
             caveat: "",
+            has_plain_button: settings.has_duty(Duty::OrderButton),
         }
     }
 
@@ -69,6 +73,7 @@ impl Summary {
             tax_notes: Vec::new(),
             total_cents: None,
             caveat: texts.checkout().total_unknown(),
+            has_plain_button: false,
         }
     }
 
@@ -76,6 +81,7 @@ impl Summary {
     pub(super) fn button(&self, texts: Texts, is_short: bool, waits: bool) -> String {
         match self.total_cents {
             None => texts.checkout().show_total().into(),
+            Some(_) if self.has_plain_button => texts.duties().order_button().into(),
             Some(_) if is_short => texts.checkout().order_anyway(&self.total.amount),
             Some(_) if waits => texts.waiting().order_and_pay_later(&self.total.amount),
             Some(_) => texts.checkout().place_order(&self.total.amount),

@@ -1,0 +1,164 @@
+//! `/desk/customers`: a customer asks for their data or for their erasure. Staff find the orders, tick them, and act on all.
+
+use super::row::OrderRow;
+use super::{load, order_numbers};
+use crate::access::{Administrator, AdministratorForm};
+use crate::page::{DeskFrame, Notice, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::http::header::ContentDisposition;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::{OperatorName, OrderNumber, Problem};
+use futures::{StreamExt, TryStreamExt, stream};
+use order_rules::tasks::is_completed;
+use serde::Deserialize;
+use serde_json::json;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::orders::listing::ListedOrder;
+use shop::orders::person::{MAX_ORDERS, PersonOrders};
+use std::collections::BTreeSet;
+use web::copies_form::value;
+use web::failure::PageRefusal;
+use web::page::{Frame, no_store, private_page};
+use web::visitor;
+
+/// Maximum orders that are read or erased at once.
+const CONCURRENCY: usize = 8;
+
+#[derive(Template)]
+#[template(path = "pages/desk/person.html")]
+struct PersonPage {
+    frame: Frame,
+    desk: DeskFrame,
+    query: String,
+    /// Each order, and whether it is ticked.
+    rows: Vec<(OrderRow, bool)>,
+    warnings: Vec<String>,
+    notice: Option<Notice>,
+    /// Whether the page asks before the erasure of its rows.
+    is_question: bool,
+}
+
+impl PersonPage {
+    fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, query: &str) -> Self {
+        Self {
+            frame: frame(request, visitor::texts(request).desk_person().title()),
+            desk: DeskFrame::new(shop, session, Section::Orders),
+            query: query.trim().into(),
+            rows: Vec::new(),
+            warnings: Vec::new(),
+            notice: None,
+            is_question: false,
+        }
+    }
+
+    async fn search(&self, shop: &Shop) -> Result<PersonOrders, Problem> {
+        if self.query.is_empty() { Ok(PersonOrders::default()) } else { shop.order_reader.of_person(&self.query).await }
+    }
+
+    async fn show(mut self, shop: &Shop, found: PersonOrders, status: StatusCode) -> HttpResponse {
+        let texts = self.frame.texts;
+        self.warnings.extend(found.is_cut.then(|| texts.desk_person().too_many().into()));
+        self.warnings.extend(found.stale.then(|| texts.desk_person().stale().into()));
+        let rows = OrderRow::all(shop, texts, &found.orders.into_values().rev().collect::<Vec<_>>()).await;
+        self.rows = rows
+            .into_iter()
+            .map(|row| {
+                let is_ticked = found.certain.contains(&row.number);
+                (row, is_ticked)
+            })
+            .collect();
+        private_page(status, &self)
+    }
+}
+
+#[derive(Deserialize)]
+struct PersonQuery {
+    #[serde(default)]
+    q: String,
+}
+
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let PersonQuery { q } = parse_pairs(request.query_string().as_bytes())?;
+    let page = PersonPage::new(&shop, &request, &session, &q);
+    let found = page.search(&shop).await?;
+    Ok(page.show(&shop, found, StatusCode::OK).await)
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<Vec<(String, String)>>,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let words = texts.desk_person();
+    let mut page = PersonPage::new(&shop, &request, &session, value(&form, "q").unwrap_or_default());
+    // After an erasure, nothing would lead to the orders that remain.
+    let mut found = page.search(&shop).await?;
+    let numbers: BTreeSet<&str> =
+        form.iter().filter(|(name, _)| name == "order").map(|(_, number)| number.as_str()).collect();
+    if !(1..=MAX_ORDERS).contains(&numbers.len()) {
+        page.notice = Some(Notice::refusal(words.none_ticked()));
+        return Ok(page.show(&shop, found, StatusCode::UNPROCESSABLE_ENTITY).await);
+    }
+    let orders: Vec<Order> =
+        stream::iter(numbers).map(|number| load(&shop, number)).buffered(CONCURRENCY).try_collect().await?;
+    let chosen: BTreeSet<OrderNumber> = orders.iter().map(|order| order.number).collect();
+    if value(&form, "download").is_some() {
+        return Ok(download(&shop, &chosen, session.who()).await?);
+    }
+    if value(&form, "sure").is_some() {
+        stream::iter(&orders)
+            .map(|order| shop.orders.erase_customer(order, session.who()))
+            .buffered(CONCURRENCY)
+            .try_collect::<()>()
+            .await
+            .map_err(|problem| Problem { definite: false, ..problem })?;
+        found.orders.retain(|number, listed| !chosen.contains(number) && !listed.order.has_event(&EventKind::Erased));
+        found.certain.clear();
+        page.notice = order_numbers(orders.iter()).map(|numbers| Notice::done(words.erased(numbers)));
+        page.warnings.extend((!found.orders.is_empty()).then(|| words.others_remain().into()));
+    } else {
+        page.is_question = true;
+        page.warnings.extend(
+            order_numbers(orders.iter().filter(|order| !is_completed(order))).map(|numbers| words.still_open(numbers)),
+        );
+        let listed = stream::iter(orders).map(async |order| {
+            (order.number, ListedOrder { customer: shop.order_reader.customer(&order).await, order })
+        });
+        found.orders = listed.buffered(CONCURRENCY).collect().await;
+        found.certain = chosen;
+    }
+    Ok(page.show(&shop, found, StatusCode::OK).await)
+}
+
+async fn download(shop: &Shop, numbers: &BTreeSet<OrderNumber>, by: &OperatorName) -> Result<HttpResponse, Problem> {
+    let orders: Vec<_> = stream::iter(numbers)
+        .map(|number| shop.orders.export_for_staff(*number, by))
+        .buffered(CONCURRENCY)
+        .try_collect()
+        .await?;
+    let settings = shop.settings.current();
+    let data = json!({"shop": settings.name(), "day": settings.today(), "orders": orders});
+    Ok(no_store(
+        HttpResponse::Ok()
+            .content_type("application/json")
+            .insert_header(ContentDisposition::attachment("personal-data.json"))
+            .body(format!("{data:#}")),
+    ))
+}
+
+/// Returns the numbers of the other orders that may be the same person's.
+pub(super) async fn other_orders(shop: &Shop, order: &Order) -> Option<String> {
+    let found = shop.order_reader.of_person(&format!("#{}", order.number.short())).await.ok()?;
+    order_numbers(found.orders.values().map(|listed| &listed.order).filter(|other| other.id != order.id))
+}

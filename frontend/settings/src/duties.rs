@@ -1,0 +1,119 @@
+//! What the law of its country asks of a web shop, and the settings for that. `docs/duties.md` names the sources.
+
+use crate::reader::Reader;
+use crate::{Setting, ShopSettings};
+use brand::Logo;
+use domain::customer::Country;
+use pricing::is_in_eu;
+use public_api::customer::Customer;
+use text::{Language, Texts};
+
+/// The largest German invoice that needs no address of the buyer.
+const SMALL_INVOICE_CENTS: u64 = 25_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Duty {
+    DeliveryTime,
+    Guarantee,
+    Manufacturer,
+    WithdrawalLink,
+    OrderButton,
+    Register,
+    BuyerAddress,
+}
+
+/// The setting with the notice on the legal guarantee in a language.
+pub const fn guarantee_setting(language: Language) -> Setting {
+    match language {
+        Language::English => Setting::GuaranteeEnglish,
+        Language::German => Setting::GuaranteeGerman,
+    }
+}
+
+impl ShopSettings {
+    pub fn has_duty(&self, duty: Duty) -> bool {
+        self.country().is_some_and(|country| match duty {
+            Duty::DeliveryTime | Duty::Guarantee | Duty::Manufacturer | Duty::WithdrawalLink | Duty::OrderButton => {
+                is_in_eu(country)
+            }
+            Duty::Register | Duty::BuyerAddress => country.as_str() == "DE",
+        })
+    }
+
+    /// The text of a setting; empty if it belongs to a duty that the shop does not have, and so can't be edited.
+    fn duty_text(&self, duty: Duty, setting: Setting) -> &str {
+        if self.has_duty(duty) { self.text(setting) } else { "" }
+    }
+
+    /// The time that a delivery to this country takes: `2–4 working days`.
+    pub fn delivery_time(&self, country: Country, texts: Texts) -> Option<String> {
+        let (least, most) = self.delivery_days(country)?;
+        let days = texts.duties().working_days().format(most.into());
+        Some(if least == most { days } else { format!("{least}–{days}") })
+    }
+
+    fn delivery_days(&self, country: Country) -> Option<(u8, u8)> {
+        self.delivery().to(country)?;
+        parse_days(self.duty_text(
+            Duty::DeliveryTime,
+            if self.country() == Some(country) { Setting::DeliveryDays } else { Setting::DeliveryDaysAbroad },
+        ))
+    }
+
+    pub(crate) fn has_delivery_times(&self) -> bool {
+        self.delivery().all().iter().all(|cost| self.delivery_days(cost.country).is_some())
+    }
+
+    /// The picture of the notice on the legal guarantee, in another language if this one has none.
+    pub fn guarantee_notice(&self, language: Language) -> Option<Logo> {
+        std::iter::once(language)
+            .chain(Language::ALL)
+            .find_map(|language| self.duty_text(Duty::Guarantee, guarantee_setting(language)).parse().ok())
+    }
+
+    /// The lines about the register and the managers.
+    pub fn register(&self) -> impl Iterator<Item = &str> {
+        self.duty_text(Duty::Register, Setting::Register).lines()
+    }
+
+    pub fn needs_buyer_address(&self, total_cents: u64) -> bool {
+        self.has_duty(Duty::BuyerAddress) && total_cents > SMALL_INVOICE_CENTS
+    }
+
+    /// Whether the invoice for this total needs an address that the customer has not given.
+    pub fn lacks_buyer_address(&self, customer: &Customer, total_cents: u64) -> bool {
+        self.needs_buyer_address(total_cents) && customer.address.is_none() && customer.billing_address.is_none()
+    }
+}
+
+impl Reader<'_> {
+    pub(super) fn check_delivery_days(&mut self, texts: Texts) {
+        for setting in [Setting::DeliveryDays, Setting::DeliveryDaysAbroad] {
+            self.read(setting, |text| parse_days(text).ok_or_else(|| texts.duties().no_days().into()));
+        }
+    }
+}
+
+/// Reads `3`, `2-4` or `2 bis 4 Werktage`. Weeks and hours are refused, not taken for days.
+fn parse_days(text: &str) -> Option<(u8, u8)> {
+    const FILLERS: [&str; 11] =
+        ["", "to", "bis", "working", "business", "day", "days", "tage", "werktag", "werktage", "arbeitstage"];
+    let text = text.to_lowercase();
+    let words = text.split([' ', '\u{a0}', '-', '–', '—']).filter(|word| !FILLERS.contains(word));
+    match words.map(|word| word.parse().ok().filter(|days| *days > 0)).collect::<Option<Vec<u8>>>()?[..] {
+        [days] => Some((days, days)),
+        [least, most] if least <= most => Some((least, most)),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn days_are_read_as_people_type_them() {
+        assert_eq!(["2-4", "2 – 4", "2 bis 4 Werktage"].map(parse_days), [Some((2, 4)); 3]);
+        assert_eq!(["2 weeks", "48h", "4-2", "0", "1,5"].map(parse_days), [None; 5]);
+    }
+}
