@@ -58,8 +58,8 @@ impl Logo {
     pub const MAX_UPLOAD_BYTES: usize = 25_000_000;
     /// Maximum bytes of a stored picture.
     pub const MAX_STORED_BYTES: usize = 160_000;
-    /// The same for a notice. Its Base64 fits into one object of the cart tier.
-    pub const MAX_NOTICE_BYTES: usize = 340_000;
+    /// The same for a notice.
+    pub const MAX_NOTICE_BYTES: usize = 800_000;
 
     /// Reads an uploaded file, and returns the logo with the PNG file to store. That is upright, has no empty margin and none of
     /// the upload's metadata, and is visible on white.

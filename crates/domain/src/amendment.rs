@@ -7,7 +7,7 @@ use crate::delay::Reduction;
 use crate::event::EventKind;
 use crate::order::Order;
 use crate::tax::Taxes;
-use crate::{ItemId, Money};
+use crate::{ItemId, Money, Quantity};
 use serde::{Deserialize, Serialize};
 
 /// The replacement of an invoice. One document reverses all earlier ones, and a new invoice follows.
@@ -33,19 +33,21 @@ pub enum ReissueReason {
 /// An amount off the price of a line or of the delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Credit {
-    /// The number of earlier credits of the order, undone ones included.
+    /// The number of earlier credits of the same part, undone ones included.
     pub before: usize,
     /// The line; `None` for the delivery.
     pub item: Option<ItemId>,
     /// With or without tax, like the prices of the order.
     pub amount: Money,
+    /// The copies that share it; 1 for the delivery.
+    pub copies: Quantity,
     pub reason: CreditReason,
 }
 
 impl Credit {
     /// Whether both are one credit, which was sent twice or to two replicas.
     pub fn is_same(self, other: Self) -> bool {
-        self == Self { reason: self.reason, ..other }
+        self == Self { reason: self.reason, copies: self.copies, ..other }
     }
 }
 
@@ -120,20 +122,27 @@ impl Order {
         self.events.iter().any(|event| matches!(event.kind, EventKind::CreditUndone(other) if other.is_same(credit)))
     }
 
-    /// The sum of the credits for a line, or for the delivery. It may exceed what remains of its price.
-    pub(crate) fn credited_cents(&self, item: Option<ItemId>) -> u64 {
+    /// The share of so many copies in the credits of a line, or of the delivery. It may exceed their price.
+    pub(crate) fn credited_cents(&self, item: Option<ItemId>, copies: Quantity) -> u64 {
         let valid = self.credits().into_iter().filter(|credit| credit.item == item && !self.is_credit_undone(*credit));
-        valid.map(|credit| u64::from(credit.amount.cents())).sum()
+        let share = |credit: Credit| {
+            let cents = credit.amount.times(copies.min(credit.copies).units()) / u64::from(credit.copies.units());
+            cents - cents % self.taxes().unit()
+        };
+        valid.map(share).sum()
     }
 
-    /// The copies that staff cancel, by time and without repetitions.
+    /// The copies that staff cancel, by time. Each copy counts once, also if two replicas have recorded it.
     pub fn removals(&self) -> Vec<(Reduction, RemovalReason)> {
         let mut removals: Vec<(Reduction, RemovalReason)> = Vec::new();
         for event in &self.events {
-            if let EventKind::Removed(line, reason) = event.kind
-                && !removals.iter().any(|(other, _)| (other.item, other.remaining) == (line.item, line.remaining))
-            {
-                removals.push((line, reason));
+            let EventKind::Removed(line, reason) = event.kind else { continue };
+            let earlier = removals
+                .iter()
+                .filter(|(other, _)| other.item == line.item)
+                .map(|(other, _)| other.remaining.saturating_sub(line.remaining));
+            if let Ok(copies) = u64::from(earlier.fold(line.copies.units(), u32::min)).try_into() {
+                removals.push((Reduction { copies, ..line }, reason));
             }
         }
         removals

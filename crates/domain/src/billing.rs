@@ -9,7 +9,7 @@ mod tariff;
 
 use crate::order::Order;
 use crate::sale::SoldLine;
-use crate::{Fulfilment, ItemId, Money};
+use crate::{Fulfilment, ItemId, Money, Quantity};
 use serde::{Deserialize, Serialize};
 
 pub use amounts::{Amounts, RateAmounts, divide, signed};
@@ -76,13 +76,14 @@ impl Order {
         if lines.is_empty() || self.fulfilment() == Fulfilment::Cancelled {
             return Charges::default();
         }
-        let delivery_cents = u64::from(ordered.delivery.cents()).saturating_sub(self.credited_cents(None));
+        let delivery_cents =
+            u64::from(ordered.delivery.cents()).saturating_sub(self.credited_cents(None, Quantity::ONE));
         Charges { lines, delivery: Money::from_cents(delivery_cents).unwrap_or_default() }
     }
 
-    /// The cents that are credited of a payable line. They stay with its remaining copies, so the last return credits only the rest.
+    /// The cents that are credited of a payable line. A returned copy takes its share along, and so is credited with the rest of its price.
     pub fn discount_cents(&self, line: &SoldLine) -> u64 {
-        self.credited_cents(Some(line.item)).min(line.cost.times(line.quantity.units()))
+        self.credited_cents(Some(line.item), line.quantity).min(line.cost.times(line.quantity.units()))
     }
 
     /// The amounts of [`ordered`](Self::ordered).

@@ -177,6 +177,8 @@ pub enum Mail {
     Unobtainable(ItemId),
     /// The reversal at this position, with the new invoice.
     Reissue(usize),
+    /// Staff have cancelled copies so many times.
+    Removed(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

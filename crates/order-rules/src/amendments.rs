@@ -1,14 +1,15 @@
 //! Decides which of the corrections in [`domain::amendment`] an order accepts.
 
 use crate::delays::open_reductions;
-use domain::amendment::{Credit, RemovalReason};
+use crate::online_payment::refund_under_way;
+use domain::amendment::{Credit, CreditReason, RemovalReason};
 use domain::billing::Document;
 use domain::delay::Reduction;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::tax::{Exemption, TaxRate, Taxes};
-use domain::{Fulfilment, ItemId, Problem, ProblemKind};
+use domain::{Fulfilment, ItemId, Money, Problem, ProblemKind, Quantity};
 
 /// Why an order does not accept a correction. The texts are those of the API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -88,31 +89,39 @@ pub fn creditable_cents(order: &Order, item: Option<ItemId>) -> u64 {
         .map_or(0, |line| line.cost.times(line.quantity.units()) - order.discount_cents(line))
 }
 
-pub fn check_credit(order: &Order, credit: Credit) -> Result<(), AmendmentError> {
+/// The credit of this amount for a line, or for the delivery.
+pub fn credit(
+    order: &Order,
+    item: Option<ItemId>,
+    amount: Money,
+    reason: CreditReason,
+) -> Result<Credit, AmendmentError> {
     open_invoice(order)?;
-    credit.item.map_or(Ok(()), |item| check_line(order, item))?;
-    if credit.before != order.credits().len() {
-        return Err(AmendmentError::Outdated);
+    item.map_or(Ok(()), |item| check_line(order, item))?;
+    let cents = u64::from(amount.cents());
+    let limit = creditable_cents(order, item);
+    if !(1..=limit).contains(&cents) || !cents.is_multiple_of(order.taxes().unit()) {
+        return Err(AmendmentError::Amount(limit));
     }
-    let cents = u64::from(credit.amount.cents());
-    let limit = creditable_cents(order, credit.item);
-    if (1..=limit).contains(&cents) && cents.is_multiple_of(order.taxes().unit()) {
-        Ok(())
-    } else {
-        Err(AmendmentError::Amount(limit))
-    }
+    let before = order.credits().iter().filter(|credit| credit.item == item).count();
+    let copies =
+        order.payable().lines.iter().find(|line| Some(line.item) == item).map_or(Quantity::ONE, |line| line.quantity);
+    Ok(Credit { before, item, amount, copies, reason })
 }
 
 pub fn check_line(order: &Order, item: ItemId) -> Result<(), AmendmentError> {
     if order.lines.iter().any(|line| line.item == item) { Ok(()) } else { Err(AmendmentError::NoSuchLine) }
 }
 
-/// The credits that staff can take back.
+/// The credits that staff can take back. A refund that ended afterwards would count as the owner's gift, so none may be under way.
 pub fn undoable_credits(order: &Order) -> Vec<Credit> {
     let is_charged = |item| order.payable().lines.iter().any(|line| line.item == item);
     let mut credits = order.credits();
     credits.retain(|credit| {
-        open_invoice(order).is_ok() && !order.is_credit_undone(*credit) && credit.item.is_none_or(is_charged)
+        open_invoice(order).is_ok()
+            && refund_under_way(order).is_none()
+            && !order.is_credit_undone(*credit)
+            && credit.item.is_none_or(is_charged)
     });
     credits
 }

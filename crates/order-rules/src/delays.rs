@@ -82,6 +82,8 @@ fn leaves_copies(order: &Order, lines: &[Reduction]) -> bool {
 pub(crate) fn accepts_split(order: &Order, lines: &[Reduction]) -> bool {
     !lines.is_empty()
         && order.split_lines().is_empty()
+// The second order would have the uncorrected prices, rates and recipient.
+&& order.credits().is_empty() && order.reissues().next().is_none()
         && !order.has_event(&EventKind::Erased)
         && lines.iter().all(|line| accepts_reduction(order, *line))
         && (leaves_copies(order, lines) || lines.iter().all(|line| line.is_written_off))

@@ -124,7 +124,9 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Removed(line, reason) => {
             amendments::removal(order, Remainder { item: line.item, copies: line.remaining }, *reason) == Ok(*line)
         }
-        EventKind::Credited(credit) => amendments::check_credit(order, *credit).is_ok(),
+        EventKind::Credited(credit) => {
+            amendments::credit(order, credit.item, credit.amount, credit.reason) == Ok(*credit)
+        }
         EventKind::CreditUndone(credit) => amendments::undoable_credits(order).contains(credit),
         EventKind::Reissued(reissue) => {
             amendments::open_invoice(order).is_ok_and(|invoice| invoice.index == reissue.replaces)

@@ -34,6 +34,9 @@ pub enum Prohibition {
     PaidBack,
     #[error("The customer has withdrawn from all books of this order. Cancel it.")]
     UnpaidAndWithdrawn,
+    /// Packing would keep those copies in the order, and a cancellation would put missing ones on sale.
+    #[error("Copies of this order are just being cancelled. Try again in a moment.")]
+    BeingReduced,
     /// Packing would issue an invoice without a recipient.
     #[error("The address of this delivery was erased, so it can't be packed. Cancel it.")]
     AddressErased,
@@ -64,11 +67,14 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
     use Fulfilment::{Cancelled, Packed, Placed, Shipped};
     let forbid = |prohibition| Some(StepObstacle::Prohibition(prohibition));
     let warn = |warning| Some(StepObstacle::Warning(warning));
+    let mut open_removals = order.removals().into_iter().filter(|(line, _)| !order.is_reduced(*line));
+    let is_being_reduced = open_removals.any(|(line, _)| line.is_written_off || to == Packed);
     match (order.fulfilment(), to) {
         (Cancelled, Placed | Packed | Shipped) => forbid(Prohibition::Cancelled),
         (Shipped, Placed | Packed | Cancelled) => forbid(Prohibition::Shipped),
         (Packed, Placed) => forbid(Prohibition::Packed),
         (Placed, Shipped) => forbid(Prohibition::NotPacked),
+        (Placed, Packed | Cancelled) if is_being_reduced => forbid(Prohibition::BeingReduced),
         (Placed, Packed) if order.is_undeliverable() => forbid(Prohibition::AddressErased),
         (Placed, Packed) if order.is_waiting() => forbid(Prohibition::Waiting),
         (Placed, Packed) if advance_payment::is_awaited(order) && awaits_cancellation(order) => {

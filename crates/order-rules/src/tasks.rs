@@ -183,16 +183,14 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         return Vec::new();
     }
     let state = order.fulfilment();
-    let cancelled = order.cancellation_count()
-        + if state == Fulfilment::Cancelled {
-            0
-        } else {
-            usize::from(order.has_written_off_copies()) + order.completed_removals().count()
-        };
+    let cancelled =
+        order.cancellation_count() + usize::from(order.has_written_off_copies() && state != Fulfilment::Cancelled);
+    let removals = order.completed_removals().count();
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
     let has_late_tracking = order.tracking_changes().last().is_some_and(|last| last.is_late && last.tracking.is_some());
     let of_steps = [
         (Mail::Changed(cancelled), cancelled > 0),
+        (Mail::Removed(removals), removals > 0 && state != Fulfilment::Cancelled),
         (
             Mail::Arrived,
             order.release().is_some() && (state == Fulfilment::Placed || order.mail_outcome(Mail::Arrived).is_some()),

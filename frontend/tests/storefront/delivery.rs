@@ -43,7 +43,7 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     let cart = guest.puts_in(1, 2).await;
     assert!(cart.body.contains("Delivery to Germany: €3.90, free from €30.00."), "{}", cart.body);
     let page = guest.opens("/checkout").await;
-    for words in ["Free from €30.00 (Germany).", "Order and pay €20.00"] {
+    for words in ["Free from €30.00 (Germany).", "Total to pay</dt> <dd>€20.00"] {
         assert!(page.body.contains(words), "{words}: {}", page.body);
     }
     let incomplete = orders(&mut guest, &page, &[("handover", "delivery"), ("name", "Ada"), ("country", "DE")]).await;

@@ -185,7 +185,10 @@ fn is_for_sellers(method: &Method, route: &str) -> bool {
     match route {
         // `/desk` leads them to Today.
         "/desk" | "/desk/books" | "/desk/books/labels" | "/desk/books/{id}" => method.is_safe(),
-        "/desk/orders/{id}/erase" => false,
+        "/desk/orders/{id}/invoice"
+        | "/desk/orders/{id}/credit"
+        | "/desk/orders/{id}/credit/undo"
+        | "/desk/orders/{id}/erase" => false,
         _ => areas.iter().any(|area| route.starts_with(area)),
     }
 }

@@ -75,7 +75,7 @@ pub struct Document {
     /// `None` up to format 3, where the position says it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     kind: Option<DocumentKind>,
-    /// The number of the document before it, from position 2 on. It is void if that one is.
+    /// The number of the document before it, unless it is the first credit note. It is void if that one is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     follows: Option<String>,
     /// See [`DueDocument::price_changes`].
@@ -116,7 +116,11 @@ impl Document {
             serial,
             index,
             kind: Some(kind),
-            follows: order.valid_documents().skip(1).last().map(Self::number),
+            follows: order
+                .valid_documents()
+                .last()
+                .filter(|_| index > 1 || kind == DocumentKind::Reversal)
+                .map(Self::number),
             price_changes,
             charges: Charges { lines, delivery: Money::default() },
             letterhead,

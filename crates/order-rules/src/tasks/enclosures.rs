@@ -23,6 +23,7 @@ pub const fn is_carrier(mail: Mail) -> bool {
         | Mail::Document(_) => true,
         Mail::Received
         | Mail::Changed(_)
+        | Mail::Removed(_)
         | Mail::Withdrawn(_)
         | Mail::Paid(_)
         | Mail::Reversed(_)
@@ -67,7 +68,11 @@ fn carries(order: &Order, mail: Mail, document: &Document) -> bool {
         Mail::Cancelled | Mail::Refunded(_) => !document.is_invoice(),
         _ => false,
     };
-    order.has_event(&EventKind::Enclosed(mail, document.index))
+    // An earlier event is about a void document at the same position.
+    let mut later = order.events.iter().skip_while(
+        |event| !matches!(&event.kind, EventKind::Issued(issued) if std::ptr::eq(&raw const **issued, document)),
+    );
+    later.any(|event| event.kind == EventKind::Enclosed(mail, document.index))
         || is_implied && is_format_2(document) && order.mail_outcome(mail).is_some()
 }
 

@@ -2,15 +2,18 @@
 
 use super::payments::send_all;
 use super::{issue, one_back, record, shipped};
-use domain::ItemId;
-use domain::amendment::{Credit, CreditReason, Reissue, ReissueReason};
+use crate::step_obstacle::{Prohibition, prohibition};
+use domain::amendment::{Credit, CreditReason, Reissue, ReissueReason, RemovalReason};
 use domain::customer::CustomerId;
 use domain::event::{EventKind, Mail};
+use domain::fulfilment::Remainder;
 use domain::order::Order;
+use domain::{Fulfilment, ItemId};
 
 fn credit(before: usize, amount: &str) -> EventKind {
     EventKind::Credited(Credit {
         before,
+        copies: "3".parse().expect("a quantity"),
         item: Some(ItemId(1)),
         amount: amount.parse().expect("an amount"),
         reason: CreditReason::Damage,
@@ -45,7 +48,7 @@ fn totals(order: &Order) -> Vec<i64> {
 #[test]
 fn a_return_credits_only_the_rest() {
     let events = [credit(0, "13"), one_back(0, true), reissue(), one_back(1, true), one_back(2, true)];
-    assert_eq!(totals(&after(&events, "A")), [3400, -1300, -1000, -1100, 1100, -700, -400]);
+    assert_eq!(totals(&after(&events, "A")), [3400, -1300, -566, -1534, 1534, -567, -967]);
     assert!(!record(&mut after(&events[..1], "A"), credit(1, "17.01")));
 }
 
@@ -70,6 +73,20 @@ fn corrections_of_disconnected_replicas_count_once() {
         assert_eq!(totals(&order), expected);
         assert!(
             order.documents().all(|(_, document)| order.replacement_of(document).is_some() == (document.series == "B"))
+        );
+    }
+}
+
+#[test]
+fn no_step_overtakes_a_write_off() {
+    let mut order = Order { advances: Vec::new(), ..shipped() };
+    let rest = Remainder { item: ItemId(1), copies: 2 };
+    let line = crate::amendments::removal(&order, rest, RemovalReason::NotFound).expect("a copy");
+    assert!(record(&mut order, EventKind::Removed(line, RemovalReason::NotFound)));
+    for to in [Fulfilment::Packed, Fulfilment::Cancelled] {
+        assert_eq!(
+            [prohibition(&order, to), prohibition(&order.with_cancellation(&[rest]), to)],
+            [Some(Prohibition::BeingReduced), None]
         );
     }
 }

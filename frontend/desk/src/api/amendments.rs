@@ -157,8 +157,9 @@ pub(super) async fn credit(
 ) -> Result<HttpResponse, Refusal> {
     let amount = Money::from_cents(body.amount_cents.into())
         .map_err(|_| Problem::invalid("amount_cents", "amount_cents is from 1 to 1000000000."))?;
-    let credit = Credit { before: body.before as usize, item: body.item.map(ItemId), amount, reason: body.reason };
-    amend(&shop, &number, Amendment::Credit(credit), &by).await
+    let credit =
+        Amendment::Credit { before: body.before as usize, item: body.item.map(ItemId), amount, reason: body.reason };
+    amend(&shop, &number, credit, &by).await
 }
 
 pub(super) async fn cancel_line(

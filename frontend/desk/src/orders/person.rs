@@ -22,6 +22,7 @@ use shop::desk::OperatorSession;
 use shop::orders::listing::ListedOrder;
 use shop::orders::person::{MAX_ORDERS, PersonOrders};
 use std::collections::BTreeSet;
+use text::Texts;
 use web::copies_form::value;
 use web::failure::PageRefusal;
 use web::page::{Frame, no_store, private_page};
@@ -157,8 +158,15 @@ async fn download(shop: &Shop, numbers: &BTreeSet<OrderNumber>, by: &OperatorNam
     ))
 }
 
-/// Returns the numbers of the other orders that may be the same person's.
-pub(super) async fn other_orders(shop: &Shop, order: &Order) -> Option<String> {
-    let found = shop.order_reader.of_person(&format!("#{}", order.number.short())).await.ok()?;
-    order_numbers(found.orders.values().map(|listed| &listed.order).filter(|other| other.id != order.id))
+/// Returns the warning about other orders that may be the same person's; `None` only if there are certainly none.
+pub(super) async fn other_orders(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
+    let found = shop
+        .order_reader
+        .of_person(&format!("#{}", order.number.short()))
+        .await
+        .unwrap_or(PersonOrders { stale: true, ..PersonOrders::default() });
+    let numbers = order_numbers(found.orders.values().map(|listed| &listed.order).filter(|other| other.id != order.id));
+    numbers
+        .map(|numbers| texts.desk_person().also_in(numbers))
+        .or_else(|| found.stale.then(|| texts.desk_person().others_unknown().into()))
 }

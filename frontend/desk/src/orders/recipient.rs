@@ -201,7 +201,7 @@ pub(crate) async fn confirm(
         paragraphs: warning
             .into_iter()
             .chain([texts.desk_orders().erase_effect().into()])
-            .chain(other_orders(&shop, &order).await.map(|numbers| texts.desk_person().also_in(numbers)))
+            .chain(other_orders(&shop, texts, &order).await)
             .collect(),
         hidden: vec![("token", shop.desk.gate.form_token(&session))],
         button: texts.desk_orders().erase_yes().into(),
@@ -222,7 +222,11 @@ pub(crate) async fn erase(
     AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
     let order = load(&shop, &number).await?;
-    let done = if other_orders(&shop, &order).await.is_some() { Done::ErasedOne } else { Done::Erased };
+    let done = if other_orders(&shop, visitor::texts(&request), &order).await.is_some() {
+        Done::ErasedOne
+    } else {
+        Done::Erased
+    };
     let result = shop.orders.erase_customer(&order, session.who()).await;
     show_result(&shop, &request, &session, &number, result.map(|()| order), done).await
 }

@@ -85,7 +85,7 @@ fn amount_cells(
 }
 
 /// Formats cents for a spreadsheet: `-12.50`, and `1234` for yen.
-pub(super) fn decimal(cents: i64, currency: &str) -> String {
+pub(crate) fn decimal(cents: i64, currency: &str) -> String {
     let whole = format!("{}{}", if cents < 0 { "-" } else { "" }, cents.abs() / 100);
     match cents.abs() % 100 {
         0 if !has_decimals(currency) => whole,

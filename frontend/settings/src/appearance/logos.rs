@@ -14,6 +14,8 @@ use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use tokio::sync::Semaphore;
 use wire::cart::Key;
 
+/// Bytes of an object. A larger picture goes on in `logo/<hash>-1`.
+const OBJECT_BYTES: usize = Logo::MAX_STORED_BYTES;
 /// Bytes of a part. Their Base64 fits into a field.
 const PART_BYTES: usize = 1_497;
 /// The field of an item with its part.
@@ -57,16 +59,18 @@ impl Logos {
             read(&file)
         });
         let (logo, png) = reading.await.unwrap_or(Err(PictureError::Damaged))?;
-        let edit = |object: &mut Object, author: Author| -> Result<(), ChangeError> {
-            let map = counters(object)?;
-            if read_picture(map, logo.hash).is_none() {
-                write_picture(map, author, &png)?;
+        for (nth, piece) in png.chunks(OBJECT_BYTES).enumerate() {
+            let edit = |object: &mut Object, author: Author| -> Result<(), ChangeError> {
+                let map = counters(object)?;
+                if read_picture(map) != piece {
+                    write_picture(map, author, piece)?;
+                }
+                Ok(())
+            };
+            // Without a quorum, another frontend could take the picture for lost.
+            if !self.objects.change(&key(logo.hash, nth), empty_map, edit).await?.quorum {
+                return Err(ChangeError::from(ObjectsError::Uncertain).into());
             }
-            Ok(())
-        };
-        // Without a quorum, another frontend could take the picture for lost.
-        if !self.objects.change(&key(logo.hash), empty_map, edit).await?.quorum {
-            return Err(ChangeError::from(ObjectsError::Uncertain).into());
         }
         Ok(logo)
     }
@@ -92,28 +96,32 @@ impl Logos {
         if let Some(png) = self.renditions.get(&(hash, Rendition::Print)) {
             return Ok(Some(png));
         }
-        let seen = self.objects.see(&key(hash)).await?;
-        let png = match &seen.object {
-            Some(Object::Counters(map)) => read_picture(map, hash).map(Bytes::from),
-            Some(Object::Elements(_)) | None => None,
-        };
-        match &png {
-            Some(png) => self.renditions.insert((hash, Rendition::Print), png.clone()),
-            None if seen.quorum => (),
-            None => return Err(ObjectsError::Unreachable),
+        let mut png = Vec::new();
+        for nth in 0..Logo::MAX_NOTICE_BYTES.div_ceil(OBJECT_BYTES) {
+            let seen = self.objects.see(&key(hash, nth)).await?;
+            match &seen.object {
+                Some(Object::Counters(map)) => png.extend(read_picture(map)),
+                Some(Object::Elements(_)) | None if seen.quorum => break,
+                Some(Object::Elements(_)) | None => return Err(ObjectsError::Unreachable),
+            }
+            if LogoHash::from_png(&png) == hash {
+                let png = Bytes::from(png);
+                self.renditions.insert((hash, Rendition::Print), png.clone());
+                return Ok(Some(png));
+            }
         }
-        Ok(png)
+        Ok(None)
     }
 }
 
-fn key(hash: LogoHash) -> Key {
-    Key::from_parts("logo", hash).unwrap_or_else(|_| unreachable!("a hash is short and visible"))
+fn key(hash: LogoHash, nth: usize) -> Key {
+    let name = if nth == 0 { hash.to_string() } else { format!("{hash}-{nth}") };
+    Key::from_parts("logo", name).unwrap_or_else(|_| unreachable!("a hash is short and visible"))
 }
 
-/// Returns the picture in an object, if it has this hash.
-fn read_picture(map: &CounterMap, hash: LogoHash) -> Option<Vec<u8>> {
-    let parts = (0..Logo::MAX_NOTICE_BYTES.div_ceil(PART_BYTES)).map_while(|at| map.field(&at.to_string(), PART_FIELD));
-    STANDARD.decode(parts.collect::<String>()).ok().filter(|png| LogoHash::from_png(png) == hash)
+fn read_picture(map: &CounterMap) -> Vec<u8> {
+    let parts = (0..OBJECT_BYTES.div_ceil(PART_BYTES)).map_while(|at| map.field(&at.to_string(), PART_FIELD));
+    STANDARD.decode(parts.collect::<String>()).unwrap_or_default()
 }
 
 fn write_picture(map: &mut CounterMap, Author { actor, stamp }: Author, png: &[u8]) -> Result<(), EditError> {
@@ -132,15 +140,14 @@ mod tests {
 
     #[test]
     fn the_largest_picture_fits_also_if_two_frontends_write_it_at_once() {
-        let png: Vec<u8> = (0..=250).cycle().take(Logo::MAX_NOTICE_BYTES).collect();
+        let png: Vec<u8> = (0..=250).cycle().take(OBJECT_BYTES).collect();
         let [mut one, other] = [1, 2].map(|process| {
             let mut map = CounterMap::new();
             write_picture(&mut map, Author { actor: Actor::from_bits(process), stamp: 1 }, &png).expect("written");
             map
         });
         one.merge(&other);
-        assert!(read_picture(&one, LogoHash::from_png(&png)) == Some(png));
-        assert_eq!(read_picture(&one, LogoHash::from_png(b"another")), None);
+        assert!(read_picture(&one) == png);
         assert_eq!(Object::Counters(one).fits(&Limits::default()), Ok(()));
     }
 }

@@ -79,6 +79,7 @@ const fn is_counted(mail: Mail) -> bool {
         | Mail::Refunded(_)
         | Mail::Document(_)
         | Mail::Reissue(_)
+        | Mail::Removed(_)
         | Mail::Tracking(_)
         | Mail::Reminder
         | Mail::Uncollected => false,

@@ -26,7 +26,9 @@ use text::Texts;
 pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &'static str) {
     match mail {
         Mail::Received => ("received", texts.mails().received_subject(), texts.mails().received_text()),
-        Mail::Changed(_) => ("changed", texts.mails().changed_subject(), texts.mails().changed_text()),
+        Mail::Changed(_) | Mail::Removed(_) => {
+            ("changed", texts.mails().changed_subject(), texts.mails().changed_text())
+        }
         Mail::Arrived => ("arrived", texts.waiting().arrived_subject(), texts.waiting().arrived_text()),
         Mail::Postponed(_) => ("postponed", texts.waiting().postponed_subject(), texts.waiting().postponed_text()),
         Mail::Unobtainable(_) => {
@@ -191,6 +193,8 @@ fn address(heading: &str, lines: &[String]) -> String {
 fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail) -> Vec<String> {
     let book = |line: &SoldLine| book_row(texts, currency, line, &title_with_whereabouts(texts, order, line.item));
     match mail {
+        // The new invoice may have less than was ordered.
+        Mail::Reissue(_) => Vec::new(),
         // The paragraph about the payment has the amount.
         Mail::Refunded(_) if order.online_refunded_cents() == order.refunded_cents() => Vec::new(),
         Mail::Refunded(_) => vec![texts.orders().refunded(texts.money(order.refunded_cents(), currency))],
@@ -217,7 +221,7 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
         | Mail::Tracking(_)
         | Mail::Reminder
         | Mail::Uncollected
-        | Mail::Reissue(_)
+        | Mail::Removed(_)
         | Mail::Document(_) => {
             order.ordered().lines.iter().map(book).chain(Totals::from_order(texts, currency, order).lines()).collect()
         }
@@ -244,7 +248,7 @@ fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -
             };
             format!("{} {rest}", texts.waiting().unobtainable_book(copies, one_line(&texts.sold_title(order, item))))
         }
-        (Mail::Changed(_) | Mail::Cancelled, _) => apologies(texts, order),
+        (Mail::Removed(_) | Mail::Cancelled, _) => apologies(texts, order),
         (Mail::Received, _) if order.is_waiting() => progress::outlook(settings, texts, order).join(" "),
         (Mail::Paid(_) | Mail::Arrived, _) => progress::outlook(settings, texts, order).join(" "),
         _ => String::new(),

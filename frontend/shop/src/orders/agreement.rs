@@ -24,7 +24,7 @@ use domain::tax::{Exemption, Tax, Taxes};
 use domain::{Fulfilment, FulfilmentStep, ItemId, Money, OperatorName, Quantity};
 use order_rules::events::{EventRequest, returnable};
 use order_rules::online_payment::{automatic_refund, is_awaited};
-use order_rules::report::{ListedPayment, Period, Report, TaxedAmount};
+use order_rules::report::{Period, Report, TaxedAmount};
 use order_rules::tasks::DAY_MS;
 use pricing::{Destination, QuoteLine};
 use proptest::prelude::*;
@@ -345,7 +345,7 @@ impl Trade {
         let takings = by_rate(report.days.values().flat_map(|day| &day.takings).map(|takings| takings.amount));
         assert!(report.documents.is_empty() || documented == expected, "{documented:?} is not {expected:?}");
         assert!(self.held >= 0, "more was refunded than paid");
-        assert_eq!(report.payments.iter().map(ListedPayment::cents).sum::<i64>(), self.held);
+        assert_eq!(report.payments.iter().fold(0, |sum, payment| sum + payment.cents()), self.held);
         assert_eq!(takings.values().map(|(gross, _)| gross).sum::<i64>(), self.held);
         assert!(self.held != payable.gross() || takings == expected, "{takings:?} is not {expected:?}");
         assert!(takings.values().all(|(gross, tax)| gross % signed(self.unit) == 0 && tax % signed(self.unit) == 0));

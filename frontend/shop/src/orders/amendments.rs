@@ -2,13 +2,13 @@
 
 use super::OrderService;
 use document_text::Addressee;
-use domain::amendment::{Credit, Reissue, ReissueReason, RemovalReason};
+use domain::amendment::{Credit, CreditReason, Reissue, ReissueReason, RemovalReason};
 use domain::customer::{CustomerId, PersonalText};
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::tax::{Exemption, TaxRate};
-use domain::{Fulfilment, ItemId, OperatorName, Problem};
+use domain::{Fulfilment, ItemId, Money, OperatorName, Problem};
 use order_rules::amendments::{self, AmendmentError};
 
 const MAX_RECIPIENT_CHARS: usize = 1_500;
@@ -19,7 +19,14 @@ const MAX_VAT_NUMBER_CHARS: usize = 20;
 #[derive(Clone, Debug)]
 pub enum Amendment {
     Reissue(InvoiceChanges),
-    Credit(Credit),
+
+    /// `before` is the number of the order's credits that staff have seen.
+    Credit {
+        before: usize,
+        item: Option<ItemId>,
+        amount: Money,
+        reason: CreditReason,
+    },
     Removal(Remainder, RemovalReason),
 }
 
@@ -67,15 +74,19 @@ impl OrderService {
     pub async fn plan_amendment(&self, order: &Order, amendment: &Amendment) -> Result<Plan, PlanError> {
         match *amendment {
             Amendment::Reissue(ref changes) => self.plan_reissue(order, changes).await,
-            Amendment::Credit(credit)
-                if order.credits().iter().any(|other| other.is_same(credit)) && !order.is_credit_undone(credit) =>
-            {
-                Ok(Plan::Repetition)
-            }
-            Amendment::Credit(credit) => {
-                amendments::check_credit(order, credit)?;
-                Ok(Plan::Record(EventKind::Credited(credit), None))
-            }
+            Amendment::Credit { before, item, amount, reason } => match order.credits().get(before..) {
+                Some([]) => {
+                    Ok(Plan::Record(EventKind::Credited(amendments::credit(order, item, amount, reason)?), None))
+                }
+                Some(later)
+                    if later.iter().any(|credit| {
+                        (credit.item, credit.amount) == (item, amount) && !order.is_credit_undone(*credit)
+                    }) =>
+                {
+                    Ok(Plan::Repetition)
+                }
+                Some(_) | None => Err(AmendmentError::Outdated.into()),
+            },
             Amendment::Removal(rest, reason) => {
                 let earlier = order
                     .removals()

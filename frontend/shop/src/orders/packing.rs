@@ -9,7 +9,6 @@ use domain::online_payment::PaymentEvent;
 use domain::order::{Latest, Order};
 use domain::tracking::{Tracking, TrackingChange};
 use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
-use order_rules::delays::open_reductions;
 use order_rules::events::takes_tracking;
 use order_rules::step_obstacle::{StepObstacle, step_obstacle};
 use order_rules::uncollected;
@@ -45,9 +44,7 @@ impl<'a> StaffStep<'a> {
 impl OrderService {
     /// Brings an order into another state, and returns it.
     pub async fn advance_order(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
-        // Packing would keep a copy in the order that staff have just cancelled.
-        let is_being_reduced = to == Fulfilment::Packed && !open_reductions(step.order).is_empty();
-        if step.has_other_lines() || is_being_reduced {
+        if step.has_other_lines() {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
         let is_reviewed = self.review_payment(step.order, to).await?;

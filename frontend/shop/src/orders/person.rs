@@ -34,6 +34,8 @@ impl OrderReader {
         self.add_orders(&mut found, Search { title_words: Vec::new(), ..key.search(text) }, |_| true).await?;
         let customers = || found.orders.values().filter_map(|listed| listed.customer.as_ref());
         let contacts: BTreeSet<String> = customers().map(contact).collect();
+        let exact = found.orders.values().filter(|listed| is_named(listed, text));
+        let own_contacts: BTreeSet<String> = exact.filter_map(|listed| listed.customer.as_ref().map(contact)).collect();
         let names: BTreeSet<&str> = customers().map(|customer| customer.name.as_str()).collect();
         let phones = customers().filter_map(|customer| Some(customer.phone.as_ref()?.as_str()));
         let leads: BTreeSet<&str> = contacts.iter().map(String::as_str).chain(phones).collect();
@@ -57,7 +59,9 @@ impl OrderReader {
         };
         self.add_orders(&mut found, by_name, has_name).await?;
         let is_certain = |listed: &&ListedOrder| {
-            contacts.len() <= 1 && listed.customer.as_ref().is_none_or(|customer| contacts.contains(&contact(customer)))
+            own_contacts.len() <= 1
+                && (is_named(listed, text)
+                    || listed.customer.as_ref().is_some_and(|customer| own_contacts.contains(&contact(customer))))
         };
         found.certain = found.orders.values().filter(is_certain).map(|listed| listed.order.number).collect();
         Ok(found)
@@ -100,4 +104,16 @@ fn contact(customer: &Customer) -> String {
         (None, Some(phone)) => phone.as_str().into(),
         _ => customer.email_text().to_lowercase(),
     }
+}
+
+/// Whether a text is all of the customer's name, e-mail address or phone number, or a number of the order.
+fn is_named(ListedOrder { order, customer }: &ListedOrder, text: &str) -> bool {
+    let mut names: Vec<String> =
+        order.documents().map(|(_, document)| document.number()).chain([order.number.short()]).collect();
+    if let Some(customer) = customer {
+        names.extend([customer.name.as_str().into(), customer.email_text().into()]);
+        names.extend(customer.phone.clone().map(String::from));
+    }
+    let words = |text: &str| BTreeSet::from_iter(query_words(text));
+    names.iter().any(|name| words(name) == words(text))
 }

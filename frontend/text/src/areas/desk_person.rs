@@ -39,7 +39,11 @@ texts! {
             en "The same name, e-mail address or phone number stays in {orders}. To erase them together, go back and choose “A customer’s data request”.",
             de "Name, E-Mail-Adresse oder Telefonnummer bleiben in {orders}. Um alle zusammen zu löschen, gehen Sie zurück und wählen „Auskunft und Löschung“.";
         erased_one:
-            en "The data are erased in this order only. Others have the same name, e-mail address or phone number.",
-            de "Die Daten sind nur in dieser Bestellung gelöscht. Andere haben denselben Namen, dieselbe E-Mail-Adresse oder Telefonnummer.";
+            en "The data are erased. That holds for this order only: search for the name to find the person’s others.",
+            de "Die Daten sind gelöscht. Das gilt nur für diese Bestellung: Weitere der Person finden Sie über den Namen.";
+
+        others_unknown:
+            en "Whether this person has other orders can’t be checked now.",
+            de "Ob diese Person weitere Bestellungen hat, lässt sich gerade nicht prüfen.";
     }
 }

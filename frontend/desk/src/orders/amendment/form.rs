@@ -3,7 +3,7 @@
 use super::Values;
 use super::preview::part_name;
 use domain::ItemId;
-use domain::amendment::{Credit, CreditReason, ReissueReason, RemovalReason};
+use domain::amendment::{CreditReason, ReissueReason, RemovalReason};
 use domain::correction::CustomerPart;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
@@ -200,7 +200,7 @@ impl AmendmentForm<'_> {
                 exemption: Some((!self.value("exemption").is_empty()).then(|| self.chosen("exemption")).transpose()?),
                 rates: self.rates()?,
             }),
-            AmendmentKind::Credit => Amendment::Credit(Credit {
+            AmendmentKind::Credit => Amendment::Credit {
                 before: self.value("basis").parse().unwrap_or(usize::MAX),
                 item: match self.value("part") {
                     DELIVERY => None,
@@ -209,7 +209,7 @@ impl AmendmentForm<'_> {
                 amount: parse_amount(self.value("amount"), &self.shop.currency)
                     .ok_or_else(|| Error::in_field("amount", self.texts.amendments().no_amount()))?,
                 reason: self.chosen("reason")?,
-            }),
+            },
             AmendmentKind::Removal => {
                 let rest = parse_remainders(&[("keep".into(), self.value("keep").into())], self.order).pop();
                 Amendment::Removal(rest.ok_or_else(|| self.no_choice("keep"))?, self.chosen("reason")?)

@@ -87,7 +87,7 @@ impl OmissionCause {
                 Prohibition::Cancelled => Self::Cancelled,
                 Prohibition::Shipped => Self::Shipped,
                 Prohibition::Packed => Self::Packed,
-                Prohibition::NotPacked => Self::Changed,
+                Prohibition::NotPacked | Prohibition::BeingReduced => Self::Changed,
                 Prohibition::UnpaidAndWithdrawn => Self::Withdrawn,
                 Prohibition::Waiting => Self::Waiting,
                 Prohibition::Unpaid => Self::Unpaid,

@@ -6,9 +6,10 @@ use super::sold_titles::SoldTitles;
 use crate::access::Seller;
 use crate::csv;
 use crate::orders::row;
+use crate::reports::files::decimal;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::billing::Document;
+use domain::billing::{Document, signed};
 use domain::csv::Dialect;
 use domain::event::Disposal;
 use domain::order::Order;
@@ -27,7 +28,7 @@ use web::visitor;
 /// Orders that are loaded at once.
 const CHUNK: u32 = 500;
 
-const COLUMNS: [&str; 24] = [
+const COLUMNS: [&str; 25] = [
     "order",
     "placed",
     "state",
@@ -52,6 +53,7 @@ const COLUMNS: [&str; 24] = [
     "credited",
     "sold",
     "condition",
+    "price_reduction",
 ];
 
 /// Streams the file.
@@ -108,6 +110,11 @@ fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order,
             returns().filter(|one| one.disposal != Disposal::Kept).map(|one| one.quantity.units()).sum();
         let credited: u32 = returns().filter(|one| one.is_credited).map(|one| one.quantity.units()).sum();
         let charged = if is_cancelled { 0 } else { copies.saturating_sub(credited) };
+        let payable = order.payable().lines.into_iter().find(|open| open.item == line.item && !is_cancelled);
+        let reduction = payable
+            .map(|line| order.discount_cents(&line))
+            .filter(|cents| *cents > 0)
+            .map(|cents| dialect.number(&decimal(signed(cents), &shop.currency)));
         let sold = if order.counts_as_sale() { charged } else { 0 };
         dialect.row([
             order.number.short().as_str(),
@@ -134,6 +141,7 @@ fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order,
             &credited.to_string(),
             &sold.to_string(),
             line.condition.name(),
+            &reduction.unwrap_or_default(),
         ])
     };
     let mut rows = String::new();

@@ -1,7 +1,7 @@
 //! The corrections and the special orders of the property test.
 
 use super::Trade;
-use domain::amendment::{Credit, CreditReason, Reissue, ReissueReason, RemovalReason};
+use domain::amendment::{CreditReason, Reissue, ReissueReason, RemovalReason};
 use domain::customer::CustomerId;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
@@ -19,13 +19,10 @@ impl Trade {
         };
         let before = prices(self);
         let cents = (units * self.unit).min(amendments::creditable_cents(&self.order, item));
-        let credit = Credit {
-            before: self.order.credits().len(),
-            item,
-            amount: Money::from_cents(cents).expect("an amount"),
-            reason: CreditReason::Goodwill,
-        };
-        if self.record(EventKind::Credited(credit)) {
+        if let Ok(credit) =
+            amendments::credit(&self.order, item, Money::from_cents(cents).expect("an amount"), CreditReason::Goodwill)
+        {
+            assert!(self.record(EventKind::Credited(credit)));
             self.repeat_last_event();
             assert_eq!(prices(self), before - cents.cast_signed());
         }
