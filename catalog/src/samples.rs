@@ -29,6 +29,17 @@ fn is_sample(book: &ItemState) -> bool {
     book.isbn.value.is_none() && book.sku.value.is_empty() && SAMPLES.get(&book.id).is_some_and(is_unchanged)
 }
 
+/// Like [`Store::stocked`], without archived samples: their copies never existed.
+pub(crate) async fn real_stock(store: &Store, after: Option<ItemId>, limit: u32) -> Result<Vec<String>, ReadError> {
+    let ahead = SAMPLES.keys().filter(|id| after < Some(**id)).count();
+    let mut states = store.stocked(after, limit + u32::try_from(ahead).unwrap_or(0)).await?;
+    states.retain(|state| {
+        ahead == 0 || !serde_json::from_str(state).is_ok_and(|book| is_sample(&book) && book.is_archived())
+    });
+    states.truncate(limit as usize);
+    Ok(states)
+}
+
 /// Returns the samples of the shop, archived or not.
 pub(crate) async fn load(store: &Store) -> Result<Vec<ItemState>, ReadError> {
     let states = store.states(SAMPLES.keys().copied().collect()).await?;

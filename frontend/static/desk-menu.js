@@ -33,3 +33,6 @@ document.addEventListener('input', ({ target }) => {
 });
 
 document.documentElement.dataset.ready = '';
+
+// A preview answers a form. This makes the Back button open the empty form, and not the browser's warning.
+if (document.getElementById('preview')) history.replaceState(null, '', location.href);

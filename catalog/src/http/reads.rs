@@ -261,5 +261,5 @@ pub(super) async fn stocked(
     app: Data<AppState>,
     query: input::Query<Stocked>,
 ) -> Result<HttpResponse, Refusal> {
-    states(app.store.stocked(query.0.after, query.0.limit.min(MAX_BOOKS)).await)
+    states(crate::samples::real_stock(&app.store, query.0.after, query.0.limit.min(MAX_BOOKS)).await)
 }

@@ -47,6 +47,11 @@ impl Addressee {
             None => Self::Address(address),
         }
     }
+
+    /// Whether more follows the name: a house number or a postal code.
+    pub fn has_postal_address(&self) -> bool {
+        self.address().split(['\n', ',']).skip(1).any(|part| part.contains(char::is_numeric))
+    }
 }
 
 /// All texts of a document.

@@ -21,7 +21,7 @@ pub struct Totals {
     pub parts: Vec<TotalsRow>,
     /// The total with tax.
     pub total: TotalsRow,
-    /// The tax that the total includes at each rate, or why it has none.
+    /// The tax that the total includes at each rate, or why it has none. Credits add the total that remains.
     pub tax_notes: Vec<TotalsRow>,
 }
 
@@ -45,7 +45,14 @@ impl Totals {
     /// The rows of an order's open lines.
     pub fn from_order(texts: Texts, currency: &str, order: &Order) -> Self {
         let delivery = order.is_delivery().then(|| texts.orders().delivery().into());
-        Self::new(texts, currency, &order.ordered_amounts(), delivery)
+        let mut totals = Self::new(texts, currency, &order.ordered_amounts(), delivery);
+        if order.credits().into_iter().any(|credit| !order.is_credit_undone(credit)) {
+            totals.tax_notes.push(TotalsRow {
+                label: texts.amendments().after_credits().into(),
+                amount: texts.money(order.payable_amounts().total_cents(), currency),
+            });
+        }
+        totals
     }
 
     /// All rows as lines of a table in a mail.

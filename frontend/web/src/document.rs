@@ -50,7 +50,11 @@ struct PlainDocumentPage<'a> {
 /// Returns the address and the title of each valid document, below the order's page at `base`.
 pub fn links(texts: Texts, order: &Order, base: &str) -> Vec<(String, String)> {
     let link = |document: &Document| {
-        let title = document_text::title(texts, document);
+        let mut title = document_text::title(texts, document);
+        // Amounts tell several credit notes apart.
+        if let Some(content) = document.content.as_ref().filter(|_| order.valid_document(2).is_some()) {
+            title = format!("{title}, {}", content.total.1);
+        }
         let title = if order.reissue_of(document.index).is_some() { texts.amendments().replaced(title) } else { title };
         (format!("{base}/documents/{}", document.number()), title)
     };

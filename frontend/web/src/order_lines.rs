@@ -40,7 +40,7 @@ impl OrderLine {
                 price: texts.money(line.cost.cents().into(), &shop.currency),
                 sum: texts.money(if is_cancelled { 0 } else { line.cost.times(quantity) }, &shop.currency),
                 is_cancelled,
-                remark: remark(texts, order, line),
+                remark: remark(texts, &shop.currency, order, line),
                 whereabouts: texts.whereabouts(order, item),
             }
         });
@@ -59,7 +59,7 @@ impl OrderLine {
 }
 
 /// Returns what has become of the copies of a line.
-fn remark(texts: Texts, order: &Order, line: &SoldLine) -> String {
+fn remark(texts: Texts, currency: &str, order: &Order, line: &SoldLine) -> String {
     let open = order.open_units(line.item);
     let removed =
         order.completed_removals().filter(|(one, _)| one.item == line.item).map(|(one, _)| one.copies.units());
@@ -86,5 +86,13 @@ fn remark(texts: Texts, order: &Order, line: &SoldLine) -> String {
         .iter()
         .find(|one| one.item == line.item)
         .map(|one| texts.waiting().copies_follow(one.copies.units()));
-    [cancelled, unobtainable, moved, withdrawn, returned].into_iter().flatten().collect::<Vec<String>>().join(", ")
+    let discount =
+        order.payable().lines.iter().find(|open| open.item == line.item).map(|open| order.discount_cents(open));
+    let credited =
+        discount.filter(|cents| *cents > 0).map(|cents| texts.amendments().line_credited(texts.money(cents, currency)));
+    [cancelled, unobtainable, moved, withdrawn, returned, credited]
+        .into_iter()
+        .flatten()
+        .collect::<Vec<String>>()
+        .join(", ")
 }

@@ -52,14 +52,18 @@ async fn the_month_has_each_document_and_the_invoice_of_each_payment() {
     confirms(&service, &order, "credit", &[("part", "delivery"), ("amount", "3.90"), ("reason", "delay")]).await;
     order.submit(&service, "/credit/undo", &[("before", "0"), ("cents", "390")]).await;
     let changes = [("reason", "tax"), ("recipient", "=Lee Ltd\r\n\r\nWeg 2\r\n10115 Berlin"), ("rate-2", "19 %")];
-    confirms(&service, &order, "invoice", &changes).await.has_text(&["Nothing is saved yet", "=Lee Ltd"]);
+    confirms(&service, &order, "invoice", &changes).await.has_text(&[
+        "Nothing is saved yet",
+        "your settings have no 19",
+        "=Lee Ltd",
+    ]);
     order.document(&service, 3).await.has_text(&["Cancellation invoice", "Ann Lee", "-€36.00"]);
     order.document(&service, 4).await.has_text(&["This replaces invoice", "=Lee Ltd", "Paid"]);
 
     let file = service.desk.download("/desk/reports/accounts.zip").await;
     assert!(file == service.desk.download("/desk/reports/accounts.zip").await);
     let mut archive = zip::ZipArchive::new(Cursor::new(file)).expect("a zip file");
-    assert_eq!(archive.len(), 8);
+    assert_eq!(archive.len(), 9);
     let mut read = |name: &str| {
         let mut bytes = Vec::new();
         archive.by_name(name).expect(name).read_to_end(&mut bytes).expect("a file");
@@ -71,6 +75,11 @@ async fn the_month_has_each_document_and_the_invoice_of_each_payment() {
             .collect::<Result<Vec<BTreeMap<String, String>>, _>>()
             .expect("a table")
     });
+    let sums = String::from_utf8(read("tax.csv")).expect("text");
+    tests::assert_has(
+        &sums,
+        &["invoices,7,22.43,1.57,24.00,", "invoices,19,10.08,1.92,12.00,", "takings,19,10.08,1.92,12.00,"],
+    );
     assert!(invoices.iter().all(|row| read(&format!("{}.pdf", row["number"])).starts_with(b"%PDF")));
     let rows: Vec<String> = invoices
         .iter()
@@ -115,4 +124,12 @@ async fn programs_correct_once_and_only_with_the_right_token() {
         changed["documents"].as_array().expect("documents").iter().map(|one| one["gross_cents"].clone()).collect();
     assert_eq!(totals, [2140, -140, -2000, 2000]);
     books.post(&path("reissue"), &reissue("Ann Lu")).await.has_status(409);
+}
+
+#[tokio::test]
+async fn removed_samples_are_no_stock() {
+    let stock = "id,title,topic,price,units\n2,RPCs for Dummies.,novels,10,3\n3,Emma,novels,10,1\n";
+    let service = Service::start_with_stock(small_shop(), stock).await;
+    service.submits("/desk/books/samples", &[("what", "archive")]).await;
+    assert_eq!(service.report("stock.csv", 4).await, ["Emma,,new,1,0,10.00,7,9.35,10.00,€,"]);
 }

@@ -32,6 +32,9 @@ async fn all_orders_of_a_person_are_found_exported_and_erased() {
         ["Ann Lee", "A. Smith"]
     );
     assert!(!file.text.contains(&orders[0].link["/orders/".len()..]), "the link is the customer's secret");
+    let text =
+        service.posts("/desk/customers", &[("order", orders[0].short_number()), ("download", "text")]).await.text;
+    tests::assert_has(&text, &["Customer: Ann Lee", "1 × Emma: €10.70"]);
     service.posts("/desk/customers", &form("ask")).await.has_text(&["Not completed yet", "A. Smith"]);
     service.posts("/desk/customers", &form("sure")).await.has_text(&[
         "are erased in",

@@ -47,7 +47,15 @@ pub(crate) fn unenclosed(order: &Order) -> Vec<&Document> {
 /// The positions of the documents that a mail takes before it is sent.
 pub fn to_enclose(order: &Order, mail: Mail) -> Vec<usize> {
     // A credit note belongs to the mail that explains it, also if an earlier mail is still in the outbox.
-    let fits = |document: &&Document| document.index == 0 || !matches!(mail, Mail::Ready | Mail::Sent);
+    // That of a line which staff have cancelled goes with the invoice.
+    let is_of_removal = |document: &Document| {
+        order
+            .completed_removals()
+            .any(|(removed, _)| document.charges.lines.iter().any(|line| line.item == removed.item))
+    };
+    let fits = |document: &&Document| {
+        document.index == 0 || is_of_removal(document) || !matches!(mail, Mail::Ready | Mail::Sent)
+    };
     let free = if is_carrier(mail) { unenclosed(order) } else { Vec::new() };
     free.into_iter().filter(fits).map(|document| document.index).collect()
 }

@@ -52,9 +52,7 @@ async fn address_warning(shop: &Shop, texts: Texts, order: &Order) -> Option<&'s
     }
     let recipient =
         shop.documents.recipient(order_rules::amendments::open_invoice(order).ok()?.letterhead.address).await.ok()?;
-    // An address follows the name, and has a house number or a postal code.
-    let has_address = recipient.address().split(['\n', ',']).skip(1).any(|part| part.contains(char::is_numeric));
-    (!has_address).then(|| texts.duties().correct_address())
+    (!recipient.has_postal_address()).then(|| texts.duties().correct_address())
 }
 
 /// Returns the alarm about all orders whose documents lack a font.

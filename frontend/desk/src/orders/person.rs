@@ -1,7 +1,8 @@
 //! `/desk/customers`: a customer asks for their data or for their erasure. Staff find the orders, tick them, and act on all.
 
+use super::recipient::all_facts;
 use super::row::OrderRow;
-use super::{load, order_numbers};
+use super::{load, order_numbers, payments};
 use crate::access::{Administrator, AdministratorForm};
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
@@ -19,12 +20,14 @@ use serde_json::json;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::desk::OperatorSession;
+use shop::orders::document_text;
 use shop::orders::listing::ListedOrder;
 use shop::orders::person::{MAX_ORDERS, PersonOrders};
 use std::collections::BTreeSet;
 use text::Texts;
 use web::copies_form::value;
 use web::failure::PageRefusal;
+use web::order_lines::OrderLine;
 use web::page::{Frame, no_store, private_page};
 use web::visitor;
 
@@ -114,8 +117,8 @@ pub(crate) async fn submit(
     let orders: Vec<Order> =
         stream::iter(numbers).map(|number| load(&shop, number)).buffered(CONCURRENCY).try_collect().await?;
     let chosen: BTreeSet<OrderNumber> = orders.iter().map(|order| order.number).collect();
-    if value(&form, "download").is_some() {
-        return Ok(download(&shop, &chosen, session.who()).await?);
+    if let Some(format) = value(&form, "download") {
+        return Ok(download(&shop, &orders, session.who(), format == "text").await?);
     }
     if value(&form, "sure").is_some() {
         stream::iter(&orders)
@@ -130,6 +133,7 @@ pub(crate) async fn submit(
         page.warnings.extend((!found.orders.is_empty()).then(|| words.others_remain().into()));
     } else {
         page.is_question = true;
+        found.certain = orders.iter().filter(|order| is_completed(order)).map(|order| order.number).collect();
         page.warnings.extend(
             order_numbers(orders.iter().filter(|order| !is_completed(order))).map(|numbers| words.still_open(numbers)),
         );
@@ -137,25 +141,62 @@ pub(crate) async fn submit(
             (order.number, ListedOrder { customer: shop.order_reader.customer(&order).await, order })
         });
         found.orders = listed.buffered(CONCURRENCY).collect().await;
-        found.certain = chosen;
     }
     Ok(page.show(&shop, found, StatusCode::OK).await)
 }
 
-async fn download(shop: &Shop, numbers: &BTreeSet<OrderNumber>, by: &OperatorName) -> Result<HttpResponse, Problem> {
-    let orders: Vec<_> = stream::iter(numbers)
-        .map(|number| shop.orders.export_for_staff(*number, by))
+/// The text is for reading, and ends with the complete record.
+async fn download(shop: &Shop, orders: &[Order], by: &OperatorName, is_text: bool) -> Result<HttpResponse, Problem> {
+    let records: Vec<_> = stream::iter(orders)
+        .map(|order| shop.orders.export_for_staff(order.number, by))
         .buffered(CONCURRENCY)
         .try_collect()
         .await?;
     let settings = shop.settings.current();
-    let data = json!({"shop": settings.name(), "day": settings.today(), "orders": orders});
-    Ok(no_store(
-        HttpResponse::Ok()
-            .content_type("application/json")
-            .insert_header(ContentDisposition::attachment("personal-data.json"))
-            .body(format!("{data:#}")),
-    ))
+    let data = json!({"shop": settings.name(), "day": settings.today(), "orders": records});
+    let (name, media, body) = if is_text {
+        let parts: Vec<String> = stream::iter(orders).then(|order| describe(shop, order)).try_collect().await?;
+        let [title, record] = Texts::for_order(&orders[0]).desk_person().file_headings();
+        (
+            "personal-data.txt",
+            "text/plain; charset=utf-8",
+            format!("{}: {title}\n\n{}\n\n{record}\n{data}\n", settings.name(), parts.join("\n\n")),
+        )
+    } else {
+        ("personal-data.json", "application/json", format!("{data:#}"))
+    };
+    Ok(no_store(HttpResponse::Ok().content_type(media).insert_header(ContentDisposition::attachment(name)).body(body)))
+}
+
+/// Returns an order in its customer's language.
+async fn describe(shop: &Shop, order: &Order) -> Result<String, Problem> {
+    let texts = Texts::for_order(order);
+    let day = |ms| texts.day(shop.settings.current().zone().day(ms));
+    let mut lines = vec![format!("{}, {}", texts.order_name(order), day(order.created_ms))];
+    if let Some(customer) = shop.order_reader.customer(order).await {
+        lines.extend(all_facts(texts, &customer).into_iter().map(|fact| format!("{}: {}", fact.name, fact.value)));
+    }
+    lines.extend(
+        OrderLine::all(shop, texts, order)
+            .await
+            .iter()
+            .map(|line| format!("{}: {} {}", line.counted(), line.sum, line.remark)),
+    );
+    lines.extend(
+        order
+            .bookings()
+            .into_iter()
+            .filter(|one| one.reversed_ms.is_none())
+            .map(|one| format!("{}, {}", payments::describe(texts, &shop.currency, one.booking), day(one.at_ms))),
+    );
+    for document in order.valid_documents() {
+        lines.push(format!(
+            "{}: {}",
+            document_text::title(texts, document),
+            shop.documents.recipient(document.letterhead.address).await?.address()
+        ));
+    }
+    Ok(lines.iter().map(|line| line.trim().replace('\n', ", ")).collect::<Vec<_>>().join("\n  "))
 }
 
 /// Returns the warning about other orders that may be the same person's; `None` only if there are certainly none.

@@ -69,6 +69,7 @@ pub(super) async fn download(
     let tables = [
         ("invoices.csv", files::invoices(&shop, dialect, &report).await?),
         ("payments.csv", files::payments(dialect, &report, period, &shop.currency)),
+        ("tax.csv", files::tax(dialect, &report, &shop.currency)),
         ("takings.csv", files::takings(dialect, &report, &shop.currency)),
     ];
     let tables = stream::iter(tables)

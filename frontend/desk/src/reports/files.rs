@@ -17,6 +17,7 @@ use serve::input::parse_pairs;
 use shop::browse::Book;
 use shop::orders::document_text;
 use shop::{Shop, payment};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use web::failure::PageRefusal;
 use web::visitor;
@@ -149,6 +150,33 @@ pub(super) async fn invoices(shop: &Shop, dialect: Dialect, report: &Report) -> 
         }
     }
     Ok(table)
+}
+
+/// The sums of each rate, by the documents and by the money. Test payments are left out.
+pub(super) fn tax(dialect: Dialect, report: &Report, currency: &str) -> String {
+    let documents = report
+        .documents
+        .values()
+        .filter(|listed| !listed.is_test)
+        .flat_map(|listed| listed.amounts.iter().map(|amount| ("invoices", &listed.place, amount)));
+    let takings = report
+        .days
+        .values()
+        .flat_map(|day| &day.takings)
+        .filter(|takings| !takings.is_test)
+        .map(|takings| ("takings", &takings.place, &takings.amount));
+    let mut sums = BTreeMap::new();
+    for (source, place, amount) in documents.chain(takings) {
+        let sum = sums
+            .entry((source, place, amount.tax))
+            .or_insert(TaxedAmount { tax: amount.tax, ..TaxedAmount::default() });
+        sum.gross += amount.gross;
+        sum.tax_cents += amount.tax_cents;
+    }
+    let rows = sums.into_iter().map(|((source, place, _), sum)| {
+        dialect.row([source.to_owned()].into_iter().chain(amount_cells(dialect, sum, currency, place, "all")))
+    });
+    std::iter::once(dialect.row(["sum_of"].into_iter().chain(AMOUNT_COLUMNS))).chain(rows).collect()
 }
 
 pub(super) fn payments(dialect: Dialect, report: &Report, period: &Period, currency: &str) -> String {

@@ -193,6 +193,7 @@ fn address(heading: &str, lines: &[String]) -> String {
 fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail) -> Vec<String> {
     let book = |line: &SoldLine| book_row(texts, currency, line, &title_with_whereabouts(texts, order, line.item));
     match mail {
+        Mail::Document(1..) => enclosed(order, mail).into_iter().flat_map(document_rows).collect(),
         // The new invoice may have less than was ordered.
         Mail::Reissue(_) => Vec::new(),
         // The paragraph about the payment has the amount.
@@ -226,6 +227,23 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
             order.ordered().lines.iter().map(book).chain(Totals::from_order(texts, currency, order).lines()).collect()
         }
     }
+}
+
+/// Returns what a credit note changes, as rows of a table.
+fn document_rows(document: &Document) -> Vec<String> {
+    let Some(content) = &document.content else { return Vec::new() };
+    let rows = content.rows.iter().map(|row| {
+        let [copies, _, _, amount] = &row.figures;
+        let label = if row.is_article() {
+            format!("{copies} × {}", row.item)
+        } else if row.detail.is_empty() {
+            row.item.clone()
+        } else {
+            format!("{} ({})", row.item, row.detail)
+        };
+        format!("{}\t{amount}", one_line(&label))
+    });
+    rows.chain([format!("{}\t{}", content.title, content.total.1)]).collect()
 }
 
 /// Returns what happens next, if the first paragraph can't know it.

@@ -75,7 +75,11 @@ impl PaymentRequest {
         }
         let is_transfer_due = is_awaited || order.fulfilment() != Fulfilment::Placed;
         if payment::asks_for_transfer(payment) && is_transfer_due {
-            let invoice = order.invoice().filter(|_| !is_awaited);
+            // A correction upwards asks for the money itself.
+            let requests = order
+                .valid_documents()
+                .filter(|document| document.is_invoice() || document.printed_due_day().is_some());
+            let invoice = requests.last().filter(|_| !is_awaited);
             let reference = invoice.map_or_else(|| order.number.short(), Document::number);
             let last_day = match invoice {
                 Some(invoice) => invoice.printed_due_day().map(str::to_owned),

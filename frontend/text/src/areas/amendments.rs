@@ -118,5 +118,14 @@ texts! {
         not_told:
             en "The shop can’t mail this customer, so tell them yourself.",
             de "Der Laden kann dieser Kundschaft keine E-Mail schicken; geben Sie selbst Bescheid.";
+
+        odd_rate(rate):
+            en "Check the rate: your settings have no {rate} % for this order.",
+            de "Prüfen Sie den Steuersatz: Ihre Einstellungen haben keine {rate} % für diese Bestellung.";
+        short_vat_number:
+            en "Check the VAT number: it is unusually short.",
+            de "Prüfen Sie die USt-IdNr.: Sie ist ungewöhnlich kurz.";
+        after_credits: en "Total after credits", de "Summe nach Nachlässen und Rückgaben";
+        line_credited(amount): en "{amount} credited", de "{amount} Nachlass";
     }
 }

@@ -29,8 +29,8 @@ texts! {
         erase: en "Erase their data…", de "Daten löschen …";
         question: en "Erase the customer’s data in these orders?", de "Kundendaten in diesen Bestellungen löschen?";
         still_open(orders):
-            en "Not completed yet: {orders}. Without the data, you can’t deliver, mail or ask for money. Untick what you still need.",
-            de "Noch nicht abgeschlossen: {orders}. Ohne die Daten können Sie nicht liefern, schreiben oder mahnen. Wählen Sie ab, was Sie noch brauchen.";
+            en "Not completed yet: {orders}. Without the data, you can’t deliver, mail or ask for money. So they are erased only if you tick them again.",
+            de "Noch nicht abgeschlossen: {orders}. Ohne die Daten können Sie nicht liefern, schreiben oder mahnen. Sie werden nur gelöscht, wenn Sie sie noch einmal ankreuzen.";
         erased(orders):
             en "The customer’s data are erased in {orders}. Invoices keep their address.",
             de "Die Kundendaten in {orders} sind gelöscht. Rechnungen behalten ihre Anschrift.";
@@ -45,5 +45,10 @@ texts! {
         others_unknown:
             en "Whether this person has other orders can’t be checked now.",
             de "Ob diese Person weitere Bestellungen hat, lässt sich gerade nicht prüfen.";
+
+        as_json: en "As JSON", de "Als JSON";
+        file_headings:
+            en ["the data that we store about your orders", "The complete record, for programs:"],
+            de ["die Daten, die wir zu Ihren Bestellungen speichern", "Der vollständige Datensatz, für Programme:"];
     }
 }

@@ -78,5 +78,10 @@ texts! {
         correct_address:
             en "This invoice is above €250 and lacks the buyer’s address. An administrator can add it with “Correct the invoice”.",
             de "Dieser Rechnung über 250 € fehlt die Anschrift. Die Verwaltung kann sie mit „Rechnung berichtigen“ ergänzen.";
+
+        enlarge: en "Enlarge the notice", de "Mitteilung vergrößern";
+        give_publisher:
+            en "Give each a publisher, or its manufacturer’s contact. Until then, the step in the checklist stays open.",
+            de "Tragen Sie jeweils einen Verlag oder den Kontakt des Herstellers ein. Bis dahin bleibt der Schritt in der Checkliste offen.";
     }
 }

@@ -112,7 +112,7 @@ async fn an_order_without_tax_names_the_reason() {
     }
     let to_switzerland = PlacedOrder::place(&service, &[(2, 1)], Some(address("8001", "CH"))).await;
     assert_has(&to_switzerland.pack_and_read_invoice(&service).await.to_lowercase(), &["tax-free export"]);
-    let mut rows = service.report("invoices.csv", 5).await;
+    let mut rows = invoiced(&service).await;
     rows.sort();
     let expected = [
         "0,11.00,0.00,11.00,€,DE,,invoice,export,,",
@@ -137,7 +137,7 @@ async fn a_shop_in_japan_has_whole_yen() {
     assert_has(&refusal.has_status(422).text, &["this currency has no decimals"]);
     let order = PlacedOrder::place(&service, &[(3, 1)], None).await;
     assert_has(&order.pack_and_read_invoice(&service).await, &["¥1,122 ¥112 ¥1,234"]);
-    assert_eq!(service.report("invoices.csv", 5).await, ["10,1122,112,1234,JPY,JP,,on-receipt,,,"]);
+    assert_eq!(invoiced(&service).await, ["10,1122,112,1234,JPY,JP,,on-receipt,,,"]);
 }
 
 #[tokio::test]
@@ -157,8 +157,18 @@ async fn a_shop_in_the_united_states_adds_the_tax_of_the_state() {
     // The customer has agreed to the total, so a new rate does not change it.
     service.submits("/desk/settings", &[("vat", "US 9")]).await;
     assert_has(&to_new_york.pack_and_read_invoice(&service).await, &["8.875 % $14.00 $1.24 $15.24"]);
-    assert_eq!(service.report("invoices.csv", 5).await, ["8.875,14.00,1.24,15.24,USD,US,NY,invoice,,,"]);
+    assert_eq!(invoiced(&service).await, ["8.875,14.00,1.24,15.24,USD,US,NY,invoice,,,"]);
 
     service.submits(&format!("{}/exemption", anonymous.desk), &[("reason", "exempt-customer")]).await;
     assert_eq!(PlacedOrder::from_link(&service, &anonymous.link).await.json["total_cents"], 1000);
+}
+
+/// The columns of `invoices.csv` that are about amounts.
+async fn invoiced(service: &Service) -> Vec<String> {
+    service
+        .report("invoices.csv", 5)
+        .await
+        .iter()
+        .map(|row| row.split(',').take(11).collect::<Vec<_>>().join(","))
+        .collect()
 }

@@ -125,13 +125,16 @@ impl AmendmentForm<'_> {
                 fields
             }
             AmendmentKind::Credit => {
-                let parts = items.map(Some).chain(order.is_delivery().then_some(None)).map(|item| {
-                    let rest = texts.money(amendments::creditable_cents(order, item), &self.shop.currency);
-                    (
-                        item.map_or_else(|| DELIVERY.into(), |item| item.to_string()),
-                        words.part_with_rest(part_name(texts, order, item), rest),
-                    )
-                });
+                let parts =
+                    items.map(Some).chain([None]).filter(|item| amendments::creditable_cents(order, *item) > 0).map(
+                        |item| {
+                            let rest = texts.money(amendments::creditable_cents(order, item), &self.shop.currency);
+                            (
+                                item.map_or_else(|| DELIVERY.into(), |item| item.to_string()),
+                                words.part_with_rest(part_name(texts, order, item), rest),
+                            )
+                        },
+                    );
                 let reasons =
                     [CreditReason::Damage, CreditReason::Delay, CreditReason::WrongPrice, CreditReason::Goodwill];
                 let hint = if order.taxes().is_added { words.without_tax() } else { words.with_tax() };

@@ -8,12 +8,18 @@ use domain::amendment::Credit;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
+use pricing::Destination;
 use shop::orders::document_text::Addressee;
 use shop::totals::Totals;
+use std::collections::BTreeSet;
 use text::Texts;
+
+/// Few VAT numbers are shorter.
+const USUAL_VAT_NUMBER_CHARS: usize = 9;
 
 pub(super) struct Preview {
     pub(super) paragraphs: Vec<String>,
+    pub(super) warnings: Vec<String>,
     pub(super) total_before: String,
     pub(super) totals: Totals,
     /// What is to be paid or refunded then.
@@ -47,6 +53,7 @@ impl Preview {
         paragraphs.push(if is_told { texts.desk_outcomes().customer_is_told() } else { words.not_told() }.into());
         Self {
             paragraphs,
+            warnings: recipient.map(|recipient| doubts(form, &changed, recipient)).unwrap_or_default(),
             total_before: texts.money(order.payable_amounts().total_cents(), currency),
             totals: Totals::new(
                 texts,
@@ -66,6 +73,33 @@ impl Preview {
             self.paragraphs.iter().cloned().chain(self.totals.lines()).chain([self.money.clone()]).collect();
         blake3::hash(text.as_bytes()).to_string()
     }
+}
+
+/// Returns what looks like a slip in a new invoice.
+fn doubts(form: &AmendmentForm<'_>, changed: &Order, recipient: &Addressee) -> Vec<String> {
+    let texts = form.texts;
+    let settings = form.shop.settings.current();
+    let taxes = changed.taxes();
+    let place = taxes
+        .country
+        .filter(|_| changed.is_delivery())
+        .map(|country| Destination { country, region: taxes.region.clone() });
+    let usual = settings.pricing.taxes(place.as_ref(), settings.today(), &form.shop.currency).rates;
+    let odd_rates: BTreeSet<_> = taxes
+        .corrected_rates
+        .iter()
+        .map(|(_, rate)| *rate)
+        .filter(|rate| usual.values().all(|tax| tax.rate != *rate))
+        .collect();
+    let mut doubts: Vec<String> =
+        odd_rates.into_iter().map(|rate| texts.amendments().odd_rate(texts.percent(rate))).collect();
+    if recipient.vat_number().is_some_and(|number| number.len() < USUAL_VAT_NUMBER_CHARS) {
+        doubts.push(texts.amendments().short_vat_number().into());
+    }
+    if settings.needs_buyer_address(changed.payable_amounts().total_cents()) && !recipient.has_postal_address() {
+        doubts.push(texts.duties().needs_address().into());
+    }
+    doubts
 }
 
 pub(super) fn part_name(texts: Texts, order: &Order, item: Option<ItemId>) -> String {

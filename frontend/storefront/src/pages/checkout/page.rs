@@ -101,6 +101,10 @@ impl CheckoutPage<'_> {
         [("note", labels.note(), &self.form.note), ("gift_message", labels.gift_message(), &self.form.gift_message)]
     }
 
+    fn needs_address(&self) -> bool {
+        self.summary.total_cents.is_some_and(|cents| self.frame.shop.needs_buyer_address(cents))
+    }
+
     fn is_short(&self) -> bool {
         self.cart.short().next().is_some()
     }
