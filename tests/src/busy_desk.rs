@@ -88,6 +88,7 @@ impl BusyDesk {
         let variants = [
             "/desk?book=1",
             "/desk/books?q=nowhere",
+            "/desk/customers?q=example",
             "/desk/orders?q=emma",
             "/desk/orders?q=nowhere",
             "/desk/orders?tab=to-pack",
