@@ -41,7 +41,7 @@ pub(crate) fn check_arguments(pid: u32, check: impl Fn(&[String]) -> bool) -> bo
         if check(&arguments) {
             return true;
         }
-        mismatches += u32::from(!arguments.is_empty());
+        mismatches += u32::from(!arguments.is_empty() && !is_busy(pid));
         // Zombies and kernel threads have no arguments either, but they also have no program.
         let has_program = fs::read_link(format!("/proc/{pid}/exe")).is_ok();
         if !has_program || mismatches == MAX_MISMATCHES || began.elapsed() > EXEC_TIMEOUT {
@@ -49,6 +49,12 @@ pub(crate) fn check_arguments(pid: u32, check: impl Fn(&[String]) -> bool) -> bo
         }
         std::thread::sleep(RETRY_DELAY);
     }
+}
+
+/// Whether a process wants a processor or the disk. On a loaded machine it can wait for them in the middle of an `exec`.
+fn is_busy(pid: u32) -> bool {
+    let stat = fs::read_to_string(format!("/proc/{pid}/stat")).unwrap_or_default();
+    stat.rsplit_once(") ").is_some_and(|(_, rest)| rest.starts_with(['R', 'D']))
 }
 
 /// Returns the arguments of a process; none when it does not exist any more.
