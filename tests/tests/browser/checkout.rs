@@ -42,7 +42,7 @@ async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromiu
     browser.writes(" Road").await;
     assert_eq!(value_of(&browser, "street").await, "1 Sample Road");
     assert_eq!(value_of(&browser, "postal_code").await, Value::Null, "Hong Kong has none");
-    browser.says("#to-pay", "€30.70").await;
+    browser.says("#to-pay dd", "€30.70").await;
     browser.says("#delivery-price", "€20.00").await;
     browser.says("#payment .option:has(:checked) b", "By invoice").await;
 
@@ -52,7 +52,7 @@ async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromiu
     browser.clicks("#country [value=DE]").await;
     let failure = "We could not update the total. If it has changed, you will see it before anything is ordered.";
     browser.says("#news.warning", failure).await;
-    browser.says("#to-pay", "€30.70").await;
+    browser.says("#to-pay dd", "€30.70").await;
     browser.cdp("Network.setBlockedURLs", json!({"urls": []})).await;
     browser.types("#city", "Berlin").await;
     futures::join!(browser.clicks("#order"), async { proxy.next_request().await.release() });
@@ -90,7 +90,7 @@ async fn no_state_of_the_checkout_breaks_a_rule_of_accessibility_with_chromium()
         browser.types(field, text).await;
     }
     browser.clicks("#region [value=IL]").await;
-    browser.says("#to-pay", "€21.99").await;
+    browser.says("#to-pay dd", "€21.99").await;
     service.submits("/desk/settings", &[("delivery", "US 12")]).await;
     browser.clicks("#order").await;
     browser.says("#trouble", "Please check your order once more").await;

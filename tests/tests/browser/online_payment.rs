@@ -66,7 +66,7 @@ impl<'a> Visitor<'a> {
         self.browser.types("#name", "Ada Lovelace").await;
         self.browser.types("#email", email).await;
         self.browser.clicks("[name=payment][value=online]").await;
-        self.browser.says("#to-pay", &format!("€{amount}")).await;
+        self.browser.says("#to-pay dd", &format!("€{amount}")).await;
         self.browser.clicks("#order").await;
         self.check("One step left").await;
         let link = self.browser.address().await.replace(&self.origin(), "");

@@ -46,9 +46,9 @@ async fn sell_to_austria(way: Way, builder: Builder) {
         puts_in_cart(&browser, way).await;
     }
     browser.clicks("main [name=next]").await;
-    browser.says("#to-pay", "€38.90").await;
+    browser.says("#to-pay dd", "€38.90").await;
     fill_in_checkout(&browser, way).await;
-    browser.says("#to-pay", "€47.80").await;
+    browser.says("#to-pay dd", "€47.80").await;
     let sums = [
         "2 items €38.90",
         "Delivery to Austria €8.90",

@@ -184,11 +184,10 @@ fn is_for_sellers(method: &Method, route: &str) -> bool {
     let areas = ["/desk/today", "/desk/to-order", "/desk/orders", "/desk/scan", "/desk/badges", "/desk/sign-out"];
     match route {
         // `/desk` leads them to Today.
-        "/desk" | "/desk/books" | "/desk/books/labels" | "/desk/books/{id}" => method.is_safe(),
-        "/desk/orders/{id}/invoice"
-        | "/desk/orders/{id}/credit"
-        | "/desk/orders/{id}/credit/undo"
-        | "/desk/orders/{id}/erase" => false,
+        "/desk" | "/desk/books" | "/desk/books/labels" | "/desk/books/{id}" | "/desk/orders/{id}/credit/undo" => {
+            method.is_safe()
+        }
+        "/desk/orders/{id}/invoice" | "/desk/orders/{id}/credit" | "/desk/orders/{id}/erase" => false,
         _ => areas.iter().any(|area| route.starts_with(area)),
     }
 }

@@ -47,6 +47,8 @@ async fn the_end_of_the_last_round_passes_the_copy_on() {
 
     receives(service, &[BADGER]).await;
     paying.session(&first).await;
+    // By the provider's clock, the second order must not be overdue too.
+    service.submits("/desk/settings", &[("advance_days", "7")]).await;
     paying.stripe.advance_clock(std::time::Duration::from_hours(50));
     paying.wait_for_order(&first, "the order lapses", |order| order["fulfilment"] == "cancelled").await;
     service.mail("tom@example.org", "All books of your order have reached us").await;

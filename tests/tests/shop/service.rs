@@ -148,7 +148,8 @@ async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() 
         ["countess", "lovelace", "rechenweg"].iter().flat_map(|text| files_with(root, text)).collect::<BTreeSet<_>>()
     };
     wait_until(TASK_TIMEOUT, "no trace", async || {
-        traces().first().map_or(Ok(()), |file| Err(file.display().to_string()))
+        let files = traces();
+        if files.is_empty() { Ok(()) } else { Err(format!("{files:?}")) }
     })
     .await;
     if shop.roster().store().is_none() {

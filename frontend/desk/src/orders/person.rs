@@ -23,6 +23,7 @@ use shop::desk::OperatorSession;
 use shop::orders::document_text;
 use shop::orders::listing::ListedOrder;
 use shop::orders::person::{MAX_ORDERS, PersonOrders};
+use shop::totals::Totals;
 use std::collections::BTreeSet;
 use text::Texts;
 use web::copies_form::value;
@@ -182,6 +183,7 @@ async fn describe(shop: &Shop, order: &Order) -> Result<String, Problem> {
             .iter()
             .map(|line| format!("{}: {} {}", line.counted(), line.sum, line.remark)),
     );
+    lines.extend(Totals::from_order(texts, &shop.currency, order).lines().map(|line| line.replace('\t', ": ")));
     lines.extend(
         order
             .bookings()

@@ -207,6 +207,16 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
             }
             lines
         }
+        Mail::Cancelled
+            if order.open_lines().all(|open| {
+                order
+                    .removals()
+                    .iter()
+                    .any(|(line, _)| line.is_written_off && (line.item, line.remaining) == (open.item, 0))
+            }) =>
+        {
+            Vec::new()
+        }
         Mail::Unobtainable(_) if order.fulfilment() == Fulfilment::Cancelled => Vec::new(),
         Mail::Received
         | Mail::Arrived

@@ -44,7 +44,7 @@ async fn on_a_phone_a_mixed_order_waits_and_is_paid_online_with_chromium() {
     browser.opens(&format!("{origin}/checkout")).await;
     fills_in(&browser).await;
     browser.clicks("[name=payment][value=online]").await;
-    browser.says("#to-pay", "€38.00").await;
+    browser.says("#to-pay dd", "€38.00").await;
     browser.assert_usable("a checkout that waits").await;
     browser.clicks("#order").await;
     browser.says(".stamp", "Waiting for books").await;

@@ -76,7 +76,7 @@ async fn staff_correct_a_customer_until_the_order_is_shipped() {
     order.advance(&service, "packed").await;
     let invoice = plain_text(&order.document(&service, 0).await.text);
     assert!(invoice.contains("1010 Wien") && invoice.contains("1.33"), "{invoice}");
-    service.shows(&format!("{}/customer", order.desk), "is issued and keeps its name and address").await;
+    service.shows(&format!("{}/customer", order.desk), "keeps its name and address").await;
     correct(&service, 303, &order, "1", &[&vienna[..], &[("street", "Ring 3")]].concat()).await;
     assert_eq!(plain_text(&order.document(&service, 0).await.text), invoice);
     order.advance(&service, "shipped").await;

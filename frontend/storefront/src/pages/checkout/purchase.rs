@@ -71,6 +71,12 @@ impl CheckoutVisit<'_> {
             Err(error) => return Err(self.retry_page(in_words(error.into()))),
         };
         let texts = visitor::texts(self.request);
+        // The page shows these fields without their tick then.
+        if !self.form.is_delivery()
+            && matches!(self.form.shown_total(), ShownTotal::Cents(cents) if settings.needs_buyer_address(cents))
+        {
+            self.form.customer.has_billing = "yes".into();
+        }
         let Details { email, mut recipient } = match self.form.details(&settings, texts, &self.shop.currency) {
             Ok(details) => details,
             Err(DetailsError::Fields(errors)) => return self.show(Occasion::Errors(errors)).await,
@@ -86,7 +92,6 @@ impl CheckoutVisit<'_> {
             .zip(total)
             .is_some_and(|(recipient, cents)| settings.lacks_buyer_address(&recipient.customer, cents))
         {
-            self.form.customer.has_billing = "yes".into();
             return self
                 .show(Occasion::Errors(vec![Error::in_field("billing_street", texts.duties().needs_address())]))
                 .await;
