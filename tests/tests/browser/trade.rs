@@ -56,7 +56,7 @@ async fn sell_to_austria(way: Way, builder: Builder) {
         "Includes 10 % VAT in €29.49 €2.68",
         "Includes 20 % VAT in €18.31 €3.05",
     ];
-    assert_eq!(browser.texts(".sums div").await, sums);
+    assert_eq!(browser.texts("#sums .sums div").await, sums);
     browser.assert_fits(&format!("trade-{}", way.name())).await;
     browser.clicks("#order").await;
     browser.says(".receipt .total dd", "€47.80").await;
