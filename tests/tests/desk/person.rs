@@ -9,13 +9,17 @@ use tests::trade::{EMAIL, PlacedOrder};
 async fn all_orders_of_a_person_are_found_exported_and_erased() {
     let service = Service::start_with(small_shop()).await;
     let mut orders = Vec::new();
-    for (name, email) in
-        [("Ann Lee", EMAIL), ("A. Smith", EMAIL), ("Lee, Ann", "work@example.org"), ("Anna Leeds", "x@example.org")]
-    {
+    for (name, email) in [
+        ("Ann Lee", EMAIL),
+        ("A. Smith", EMAIL),
+        ("Lee, Ann", "work@example.org"),
+        ("Anna Leeds", "x@example.org"),
+        ("Ann Lee", "ann.ann@example.org"),
+    ] {
         orders.push(PlacedOrder::place_for(&service, &[(1, 1)], Some(json!({"name": name, "email": email}))).await);
     }
     let page = service.desk.opens(&format!("/desk/customers?q={EMAIL}")).await;
-    page.has_text(&["A. Smith", "work@example.org"]);
+    page.has_text(&["A. Smith", "work@example.org", "ann.ann@example.org"]);
     assert_eq!((page.text.matches(" checked").count(), page.text.contains("Leeds")), (2, false));
     service
         .desk

@@ -108,10 +108,14 @@ fn contact(customer: &Customer) -> String {
 
 /// Whether a text is all of the customer's name, e-mail address or phone number, or a number of the order.
 fn is_named(ListedOrder { order, customer }: &ListedOrder, text: &str) -> bool {
+    // Two addresses with the same words are different mailboxes.
+    if text.contains('@') {
+        return customer.as_ref().is_some_and(|customer| contact(customer) == text.to_lowercase());
+    }
     let mut names: Vec<String> =
         order.documents().map(|(_, document)| document.number()).chain([order.number.short()]).collect();
     if let Some(customer) = customer {
-        names.extend([customer.name.as_str().into(), customer.email_text().into()]);
+        names.push(customer.name.as_str().into());
         names.extend(customer.phone.clone().map(String::from));
     }
     let words = |text: &str| BTreeSet::from_iter(query_words(text));
