@@ -31,7 +31,7 @@ pub struct SearchRequest {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchResult<B = ItemState> {
     pub books: Vec<B>,
-    /// Whether a search by title has found only books without other offers, so that nobody need ask for those.
+    /// Whether each result of a search by title is the only offer of its ISBN. The frontend then skips its call for offers.
     #[serde(default)]
     pub has_single_offers: bool,
     /// The number of books on all pages.

@@ -47,7 +47,7 @@ pub(crate) struct NewInvoice {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewRate {
-    /// The book.
+    /// The line's book, as `item` in the order's `lines`.
     #[serde(deserialize_with = "whole")]
     #[schema(value_type = ItemId)]
     item: u32,
@@ -81,7 +81,7 @@ pub(crate) struct NewCredit {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct LineCancellation {
-    /// The book.
+    /// The line's book, as `item` in the order's `lines`.
     #[serde(deserialize_with = "whole")]
     #[schema(value_type = ItemId)]
     item: u32,

@@ -1,6 +1,6 @@
 //! `/desk/orders/{number}/invoice`, `/credit` and `/cancel-line`: a form, its preview, and the correction.
 //!
-//! The form stays beside its preview, and carries a hash of it. So what is confirmed is what was shown, also after an edit.
+//! The form stays beside its preview, and carries a hash of it. So staff confirm only a preview that they have seen.
 
 mod form;
 pub(super) mod preview;

@@ -1,7 +1,7 @@
 //! `/desk/reports/accounts.zip`: the tables and all documents of a period, for the tax adviser.
 //!
-//! Each document is sent as soon as it is written. The file has no folders, which DATEV's upload refuses, and no times, so a past
-//! month always has the same bytes.
+//! Each document is sent as soon as it is written. The file has no folders, which DATEV's upload refuses, and no times, so the same
+//! documents give the same bytes.
 
 use super::files;
 use actix_web::HttpResponse;

@@ -42,7 +42,7 @@ pub struct InvoiceChanges {
     pub reason: ReissueReason,
 }
 
-/// What a correction comes to.
+/// The result of checking a correction.
 #[derive(Debug)]
 pub enum Plan {
     /// The order has it already.

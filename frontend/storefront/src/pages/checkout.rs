@@ -1,7 +1,7 @@
 //! `/checkout`: one page that buys the cart, a single book or a gift, for guests and members.
 //!
 //! Its form has a key that was created with the page. A double click, a reload or the Back button sends the same key, and the
-//! same key never creates a second order. The form also sends the total on its button, and buys at no other.
+//! same key never creates a second order. The form also sends the total that it shows, and buys at no other.
 
 mod choices;
 mod customer;

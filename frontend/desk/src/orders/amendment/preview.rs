@@ -22,7 +22,7 @@ pub(super) struct Preview {
     pub(super) warnings: Vec<String>,
     pub(super) total_before: String,
     pub(super) totals: Totals,
-    /// What is to be paid or refunded then.
+    /// The sentence about the amount that the customer or the shop owes afterwards.
     pub(super) money: String,
 }
 

@@ -16,7 +16,7 @@ use web::customer_form::CustomerForm;
 const COLLECTION: &str = "collection";
 /// Value of `handover` for books that are sent to an address.
 const DELIVERY: &str = "delivery";
-/// Value of `amount` on a page whose button names no total.
+/// Value of `amount` on a page that names no total.
 pub(super) const OPEN: &str = "open";
 
 /// The content of the form. `lines`, `total`, `amount` and `prices` are those that the customer has seen.
@@ -31,7 +31,7 @@ pub(super) struct CheckoutForm {
     pub(super) lines: Option<String>,
     /// The price of the goods, in cents.
     pub(super) total: Option<u64>,
-    /// The total on the button, in cents, or [`OPEN`].
+    /// The total on the page, in cents, or [`OPEN`].
     pub(super) amount: String,
     /// A short hash of the prices of deliveries. It protects a form without `amount`.
     pub(super) prices: String,
@@ -50,7 +50,7 @@ pub(super) struct CheckoutForm {
     pub(super) update: String,
 }
 
-/// The total on the button that the customer pressed.
+/// The total that the customer saw when ordering.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ShownTotal {
     /// The form is of an earlier release.

@@ -71,7 +71,7 @@ impl CheckoutVisit<'_> {
             Err(error) => return Err(self.retry_page(in_words(error.into()))),
         };
         let texts = visitor::texts(self.request);
-        // The page shows these fields without their tick then.
+        // For such a collection, the page shows the billing fields without their checkbox.
         if !self.form.is_delivery()
             && matches!(self.form.shown_total(), ShownTotal::Cents(cents) if settings.needs_buyer_address(cents))
         {
