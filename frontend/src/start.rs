@@ -202,6 +202,7 @@ pub fn bind(
         config.app_data(operations_data.clone());
         routes(config, &shop_data, &system_data);
     })?;
+    task::spawn(clients.clone().follow_retirements());
     shop.spawn_tasks();
     system.spawn_tasks();
     operations.spawn_tasks();

@@ -1,7 +1,7 @@
 //! Executes the steps of orders. The catalog that sold an order decides. For a retired one it is the order's home, after it has read
 //! all journals, because a replica that can't be asked may have decided before.
 
-use super::Seller;
+use super::{Seller, TRIES};
 use domain::fulfilment::AdvanceOrder;
 use domain::sale::RecordedSale;
 use domain::waiting::{WaitingAction, WaitingRequest, newest_fill};
@@ -29,14 +29,22 @@ impl Seller {
         let cause = Cause { by: request.by.clone(), way: ChangeKind::Edit };
         let command =
             |instead_of, has_all_journals| Command::Serve { request: request.clone(), instead_of, has_all_journals };
-        let recorded = self.decide(request.order, cause.clone(), command).await?;
+        let mut recorded = self.decide(request.order, cause.clone(), command).await?;
         let WaitingAction::Fill { item, total } = request.action else { return Ok(recorded) };
-        let missing = total.saturating_sub(newest_fill(&recorded.advances, item).map_or(0, |fill| fill.total));
-        if missing == 0 {
-            return Ok(recorded);
+        // The home of a book asks for its last copy back at once, and may get it before the fill. It then pauses.
+        for _ in 0..TRIES {
+            let missing = total.saturating_sub(newest_fill(&recorded.advances, item).map_or(0, |fill| fill.total));
+            if missing == 0 {
+                break;
+            }
+            let lack = self.lack(item, 0, missing.into()).await?;
+            let is_last_try = lack.holders.is_empty() || !self.gather(vec![lack]).await.is_empty();
+            recorded = self.decide(request.order, cause.clone(), command).await?;
+            if is_last_try {
+                break;
+            }
         }
-        self.gather(vec![self.lack(item, 0, missing.into()).await?]).await;
-        self.decide(request.order, cause, command).await
+        Ok(recorded)
     }
 
     /// `command` gets the retired actor for which this replica decides, and whether all journals were read.

@@ -1,7 +1,7 @@
 //! The cache of catalog answers. It never shows an older state after a newer one.
 //!
 //! It stores the *mergeable* state of each book. All states (answers, pushes, receipts) go through [`Cache::absorb`], which
-//! merges old and new under the key's lock. So a late, outdated answer does no harm, and nothing has to be invalidated.
+//! merges old and new under the key's lock. So a late, outdated answer does no harm, and only a retirement clears the cache.
 //! Lists store the books as they were fetched, and a rendered body that is rendered again after one of them has changed.
 //! `shop::browse` asks the catalogs.
 
@@ -255,10 +255,14 @@ impl Cache {
     /// Clears the cache after a purchase, in the mode that does so. Call it before the states in the receipt are merged.
     pub fn clear_after_purchase(&self) {
         if self.mode == CacheMode::ClearOnBuy {
-            self.books.invalidate_all();
-            self.topics.invalidate_all();
-            self.lists.invalidate_all();
+            self.clear();
         }
+    }
+
+    pub(crate) fn clear(&self) {
+        self.books.invalidate_all();
+        self.topics.invalidate_all();
+        self.lists.invalidate_all();
     }
 
     /// Counts a lookup that the cache answered.

@@ -58,6 +58,29 @@ async fn a_retirement_keeps_releases_and_the_queue() {
 }
 
 #[tokio::test]
+async fn a_copy_whose_fill_was_lost_is_put_aside_again() {
+    let stock = format!("id,isbn,title,topic,price,units\n1,{BADGER},Badger,novels,14,1\n");
+    let service = Service::start_with_stock(Cluster::builder().catalogs(2).in_files(), &stock).await;
+    let shop = &service.shop;
+    wait_for_stock(shop, &[1]).await;
+    shop.kill("catalogB").await;
+    let tom = orders_for(&service, "tom", &[BADGER; 2], &[]).await;
+    service.desk.wait_for_text(&tom, &["1 of 2 are here"]).await;
+    // The frontend's cache has the fill now, and no other catalog ever will.
+    shop.customer().wait_for_text("/books/1", &["Sold out"]).await;
+    shop.kill("catalogA").await;
+    shop.wipe("catalogA");
+    shop.restart("catalogB").await;
+    done(shop, "catalog", &["retire", "catalogA"]).await;
+    shop.restart("catalogA").await;
+    tests::wait_until(tests::service::TASK_TIMEOUT, "the copy is put aside", async || {
+        let journal = done(shop, "catalog", &["dump", "--name", "catalogB"]).await;
+        if journal.contains(r#""units":1,"total":1"#) { Ok(()) } else { Err(journal) }
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn a_restore_keeps_the_queue_and_what_is_on_order() {
     let mut service = Service::start_with_settings(Cluster::builder().in_files(), ORDERABLE_STOCK, &[SUPPLIERS]).await;
     let [elif, ..] = form_queue(&service).await;
