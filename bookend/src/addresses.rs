@@ -2,8 +2,7 @@
 
 use crate::out::say;
 use crate::shop::Shop;
-use cluster::{Member, Roster, Secrets, Tier};
-use serve::Caller;
+use cluster::{Member, Roster, Tier};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::time::{Duration, Instant};
 
@@ -18,10 +17,12 @@ impl Shop {
         let frontend = roster.in_tier(Tier::Frontend).find(|frontend| self.is_on_this_machine(frontend));
         let Some(frontend) = frontend.or_else(|| roster.in_tier(Tier::Frontend).next()) else { return };
         let scheme = if roster.certificate().is_some() { "https" } else { "http" };
-        let url = frontend.url().replacen("http", scheme, 1);
+        let public_url = self.public_url(roster);
+        let url = public_url.as_ref().map_or_else(|| frontend.url().replacen("http", scheme, 1), ToString::to_string);
         let invitation = self.invitation(roster, frontend).await;
         say(format_args!("\nThe shop:     {url}/"));
         match phone_address(frontend) {
+            _ if public_url.is_some() => (),
             Some(address) => say(format_args!("On a phone:   {scheme}://{address}/ (in the same network)")),
             None => say(format_args!(
                 "On a phone:   set frontend_ip=0.0.0.0 in {}, then `bookend down` and `bookend up`",
@@ -42,8 +43,7 @@ impl Shop {
 
     /// Asks a frontend for the path of the link; `None` if the shop needs none, or the frontend can't tell.
     async fn invitation(&self, roster: &Roster, frontend: &Member) -> Option<String> {
-        let secrets = Secrets { encrypt: roster.spans_machines(), ..Secrets::open(self.paths.root()).ok()? };
-        let caller = Caller::new(&secrets, &frontend.name);
+        let caller = self.caller(roster, frontend)?;
         let began = Instant::now();
         while began.elapsed() < INVITATION_TIMEOUT {
             if let Ok(link) = caller.get(frontend, frontend::INVITATION_PATH, INVITATION_TIMEOUT).await {

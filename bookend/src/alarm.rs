@@ -31,6 +31,7 @@ impl Shop {
             warn("The desk says what to do, and whether the shop still sells: System, Alarms.");
         }
         self.warn_of_unfit_certificate(roster);
+        self.warn_of_failed_renewal(roster);
         let stranded = self.stranded(roster).await;
         self.raise(&stranded);
         !lines.is_empty() || stranded.units > 0

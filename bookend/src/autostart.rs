@@ -12,6 +12,8 @@ use crate::local_start::{Start, start_here};
 use crate::out::{say, warn};
 use crate::shell::{quoted, quoted_path, write_script};
 use crate::shop::{Shop, failed, failed_at};
+use crate::start::Opener;
+use crate::update::{self, UpdateArgs};
 use clap::ValueEnum;
 use cluster::Roster;
 use launch::RestartDelay;
@@ -210,6 +212,7 @@ pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
 }
 
 async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
+    update::before_start(shop, UpdateArgs::default(), Opener::Run).await?;
     shop.reject_lost_data()?;
     let roster = shop.roster()?;
     shop.create_directories()?;
@@ -231,6 +234,7 @@ async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> 
     shop.reject_lost_database(&roster).await?;
     shop.reject_second_shop(&roster).await?;
     start_here(shop, &roster, how, false).await?;
+    update::after_start(shop, true);
     if !script.exists() {
         // `down` came just before the start, and has found nothing to stop.
         let _lock = shop.lock()?;

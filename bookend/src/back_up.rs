@@ -17,7 +17,6 @@ use backup::status::{BackupFailure, BackupStage, BackupStatus, StatusWriter};
 use backup::{BackupReader, BackupWriter, Header, Recipients};
 use clap::Args;
 use cluster::{Roster, Secrets};
-use export::Sources;
 use serve::clock;
 use serve::command_line::Fatal;
 use std::fs::{self, File};
@@ -25,7 +24,7 @@ use std::io::{self, BufWriter};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-pub(crate) use export::PARTS;
+pub(crate) use export::{PARTS, Sources};
 
 /// The end of a file's name until it is complete and checked.
 const UNFINISHED: &str = ".unfinished";
@@ -44,6 +43,15 @@ pub(crate) struct BackupArgs {
     /// End with the frontend that has started this process.
     #[arg(long, hide = true)]
     attached: bool,
+    /// Neither encrypt nor record the backup. Later versions pass this before an update.
+    #[arg(long, hide = true, requires = "directory")]
+    for_rollback: bool,
+}
+
+impl BackupArgs {
+    pub(crate) fn from_directory(directory: PathBuf) -> Self {
+        Self { directory: Some(directory), only_command: false, attached: false, for_rollback: false }
+    }
 }
 
 /// Runs the command.
@@ -79,7 +87,15 @@ pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fat
     blocking(move || {
         let on_wait = || say("Another backup is being made on this machine: waiting for it.");
         let status = StatusWriter::lock(&shop.paths, on_wait).map_err(at(shop.paths.root()))?;
-        let mut attempt = Attempt { shop, roster, secrets, directory, status, has_warned: false };
+        let mut attempt = Attempt {
+            shop,
+            roster,
+            secrets,
+            directory,
+            status,
+            is_for_rollback: arguments.for_rollback,
+            has_warned: false,
+        };
         attempt.record(|status| status.percent = Some(0));
         match arguments.directory {
             Some(_) => attempt.write_file().map(drop),
@@ -96,6 +112,7 @@ struct Attempt {
     secrets: Secrets,
     directory: BackupDirectory,
     status: StatusWriter,
+    is_for_rollback: bool,
     /// Whether it has said that the status can't be written.
     has_warned: bool,
 }
@@ -128,7 +145,7 @@ impl Attempt {
         let folder = self.directory.path().to_owned();
         fs::create_dir_all(&folder).map_err(at(&folder))?;
         remove_abandoned_files(&folder);
-        let is_encrypted = !self.roster.backups().recipients.is_empty();
+        let is_encrypted = !self.recipients().is_empty();
         let (at_ms, name) = self.free_name(is_encrypted);
         let (path, draft) = (folder.join(&name), folder.join(format!("{name}{UNFINISHED}")));
         let output = File::create_new(&draft).map_err(at(&folder))?;
@@ -155,12 +172,17 @@ impl Attempt {
         if !file.missing.is_empty() {
             warn(format_args!("It lacks the last changes that only these replicas have: {}.", file.missing.join(", ")));
         }
-        say(if is_encrypted {
-            "It is encrypted: `bookend restore` needs the private key."
-        } else {
-            "It is not encrypted, and has the shop's secrets: keep it safe, also away from this machine."
-        });
+        if is_encrypted {
+            say("It is encrypted: `bookend restore` needs the private key.");
+        } else if !self.is_for_rollback {
+            say("It is not encrypted, and has the shop's secrets: keep it safe, also away from this machine.");
+        }
         Ok(file)
+    }
+
+    /// A rollback has no private key.
+    fn recipients(&self) -> &[String] {
+        if self.is_for_rollback { &[] } else { &self.roster.backups().recipients }
     }
 
     /// Returns the time and the name of a backup that begins now. Names have whole seconds, so this may wait for the next one.
@@ -176,7 +198,7 @@ impl Attempt {
     }
 
     fn write_and_check(&mut self, output: File, draft: &Path, at_ms: u64) -> Result<Header, Fatal> {
-        let keys = Recipients::with_check_key(&self.roster.backups().recipients);
+        let keys = Recipients::with_check_key(self.recipients());
         let (recipients, check_key) = keys.map_err(|error| Fatal::Usage(error.to_string()))?;
         let sources = Sources::open(&self.shop, &self.roster, &self.secrets)?;
         let header = sources.header(at_ms, MachineFiles::read(&self.shop, &self.roster)?.into_backup());
@@ -267,7 +289,8 @@ impl Attempt {
 
     /// Changes the status. A full data disk must not prevent a backup to another one.
     fn record(&mut self, change: impl FnOnce(&mut BackupStatus)) {
-        if let Err(error) = self.status.update(change)
+        if !self.is_for_rollback
+            && let Err(error) = self.status.update(change)
             && !std::mem::replace(&mut self.has_warned, true)
         {
             warn(format_args!("The state of the backup can't be recorded for the desk: {error}"));

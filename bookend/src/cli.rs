@@ -6,6 +6,7 @@ use crate::machine_files::MachineFiles;
 use crate::proxy::{self, Proxy};
 use crate::sandbox::Sandbox;
 use crate::shop::Shop;
+use crate::start::OpenArgs;
 use crate::{join, logs, out, reload, restored, routes, run, sandbox, secrets, start, status, stop, store, supervise};
 use clap::{Args, Parser, Subcommand};
 use cluster::ReplicaName;
@@ -18,7 +19,7 @@ use std::process::ExitCode;
 ///
 /// `bookend up` in an empty folder opens a new shop there. Exit status: 0 done, 1 failed, 2 wrong usage or an error in env.cfg.
 #[derive(Parser)]
-#[command(name = "bookend", version, subcommand_required = true, arg_required_else_help = true)]
+#[command(name = "bookend", version = crate::programs::VERSION, subcommand_required = true, arg_required_else_help = true)]
 struct Cli {
     #[command(flatten)]
     shop: ShopArgs,
@@ -35,11 +36,13 @@ struct Cli {
 #[derive(Subcommand)]
 enum Command {
     /// Start all replicas that are not running, and wait until the shop is open
-    Up(Start),
+    ///
+    /// With a new version of the program, it first makes a backup for `bookend rollback`, and restarts the shop.
+    Up(OpenArgs),
     /// Open the shop in the foreground; Ctrl-C or SIGTERM closes it
     Run {
         #[command(flatten)]
-        start: Start,
+        start: OpenArgs,
         /// Buy a few books first, as a client of the classic API
         #[arg(long)]
         sample_purchases: bool,
@@ -90,6 +93,8 @@ enum Command {
     /// It uses an env.cfg that is there already. Otherwise it takes the backup's, and puts all replicas on this machine unless the
     /// others answer over SSH. A damaged file changes nothing. If a restore is interrupted, run it again.
     Restore(crate::restore::RestoreArgs),
+    /// Go back to the program and the data from before the last update. It says what would be lost, and asks
+    Rollback(crate::rollback::RollbackArgs),
     /// Replace a secret of the shop
     #[command(subcommand)]
     Secrets(Secrets),
@@ -127,6 +132,9 @@ enum Command {
     /// Starts the replicas of this machine after it has booted.
     #[command(name = autostart::BOOT, hide = true)]
     Boot(Start),
+    /// The end of `up`, which began at this time, after it has started the package's service.
+    #[command(name = "__await", hide = true)]
+    Await { since_ms: u64 },
     /// A step of `reload` on one machine.
     #[command(name = "__reload", hide = true)]
     ReloadStep { step: reload::ReloadStep, replicas: Vec<ReplicaName> },
@@ -243,6 +251,9 @@ pub(crate) fn run() -> ExitCode {
 }
 
 async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
+    if matches!(command, Command::Reload { .. } | Command::Backup(_) | Command::Secrets(_) | Command::Store(_)) {
+        crate::update::pass_on(&shop, std::env::args_os().skip(1))?;
+    }
     match command {
         Command::Up(how) => start::up(&mut shop, &how).await?,
         Command::Run { start, sample_purchases } => return run::run(shop, &start, sample_purchases).await,
@@ -266,6 +277,8 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Store(Store::Restored) => restored::restored(&shop).await?,
         Command::Backup(arguments) => crate::back_up::back_up(shop, arguments).await?,
         Command::Restore(arguments) => crate::restore::restore(shop, arguments).await?,
+        Command::Rollback(arguments) => crate::rollback::rollback(shop, &arguments).await?,
+        Command::Await { since_ms } => crate::package::await_service(&shop, since_ms).await?,
         Command::Routes => routes::print(),
         Command::Sandbox(options) => return sandbox::sandbox(&options).await,
         Command::Proxy(program) => proxy::print(&shop, program)?,

@@ -1,9 +1,10 @@
-//! The `env.cfg` of a new shop.
+//! Creates and writes `env.cfg`.
 
 use crate::out::say;
 use crate::shop::Shop;
 use serve::command_line::Fatal;
 use std::fs;
+use std::io::Write;
 use std::net::{Ipv4Addr, TcpListener};
 
 /// The default `env.cfg`, with ports from [`FIRST_PORT`] upwards.
@@ -16,18 +17,29 @@ const STEP: u16 = 10;
 const MAX_SHOPS: usize = 99;
 
 impl Shop {
-    /// Writes an `env.cfg` for a new shop, if neither that file nor any data exists.
-    pub(crate) fn create_env_cfg(&self) -> Result<(), Fatal> {
+    /// Returns the `env.cfg` for a new shop, if neither that file nor any data exists.
+    pub(crate) fn new_env_cfg(&self) -> Option<String> {
         let has_data = fs::read_dir(self.paths.root()).is_ok_and(|mut entries| entries.next().is_some());
-        if self.env_cfg.exists() || has_data {
-            return Ok(());
-        }
+        (!self.env_cfg.exists() && !has_data).then(|| with_free_ports(FIRST_PORT))
+    }
 
-        let folder = self.env_cfg.parent().map_or(Ok(()), fs::create_dir_all);
-        folder
-            .and_then(|()| fs::write(&self.env_cfg, with_free_ports(FIRST_PORT)))
-            .map_err(|error| Fatal::Failed(format!("{} can't be written: {error}", self.env_cfg.display())))?;
-        say(format_args!("This is a new shop. Its replicas and their addresses are in {}.", self.env_cfg.display()));
+    /// Writes `env.cfg` in place, because its folder may be another user's. It is cut last, so a full disk does not empty it.
+    pub(crate) fn write_env_cfg(&self, text: &str) -> Result<(), Fatal> {
+        let is_new = !self.env_cfg.exists();
+        let write = || {
+            self.env_cfg.parent().map_or(Ok(()), fs::create_dir_all)?;
+            let mut file = fs::File::options().create(true).write(true).truncate(false).open(&self.env_cfg)?;
+            file.write_all(text.as_bytes())?;
+            file.set_len(text.len() as u64)?;
+            file.sync_all()
+        };
+        write().map_err(|error| Fatal::Failed(format!("{} can't be written: {error}", self.env_cfg.display())))?;
+        if is_new {
+            say(format_args!(
+                "This is a new shop. Its replicas and their addresses are in {}.",
+                self.env_cfg.display()
+            ));
+        }
         Ok(())
     }
 }

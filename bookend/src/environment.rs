@@ -37,6 +37,11 @@ impl Shop {
             variables.filter_map(|(name, value)| name.into_string().ok().zip(value.into_string().ok())).collect()
         })
     }
+
+    pub(crate) fn inherit_settings(&mut self) {
+        let running = self.running_environment().into_iter();
+        self.inherited.extend(running.filter(|(name, _)| is_setting(name) && std::env::var_os(name).is_none()));
+    }
 }
 
 fn environment_of(pid: u32) -> Option<Variables> {

@@ -59,14 +59,26 @@ pub(crate) async fn start_here(
     how: &Start,
     may_need_opening_stock: bool,
 ) -> Result<(), Fatal> {
-    let here = shop.members_here(roster)?;
     let _lock = shop.lock()?;
+    let (here, before) = prepare_here(shop, roster, how, may_need_opening_stock)?;
+    shop.start_missing(&here, &before, how.supervise).await
+}
+
+/// Checks the ports, and takes the opening stock. Returns the replicas of this machine, and their states.
+pub(crate) fn prepare_here(
+    shop: &Shop,
+    roster: &Roster,
+    how: &Start,
+    may_need_opening_stock: bool,
+) -> Result<(Vec<Member>, Vec<Before>), Fatal> {
+    let here = shop.members_here(roster)?;
     let before = shop.processes(&here, how.supervise);
     shop.check_addresses(&here, &before)?;
+    shop.check_public_ports(roster, roster)?;
     if may_need_opening_stock && roster.in_tier(Tier::Catalog).next().is_some_and(|first| here.contains(first)) {
         shop.take_opening_stock(roster, how.opening_stock.as_deref())?;
     }
-    shop.start_missing(&here, &before, how.supervise).await
+    Ok((here, before))
 }
 
 impl Shop {

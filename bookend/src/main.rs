@@ -11,7 +11,9 @@ mod cli;
 mod data_checks;
 mod database;
 mod env_cfg;
+mod env_cfg_edits;
 mod environment;
+mod https;
 mod join;
 mod local_start;
 mod logs;
@@ -19,15 +21,19 @@ mod machine_files;
 mod machines;
 mod opening_stock;
 mod out;
+mod package;
 mod path_command;
+mod programs;
 mod progress;
 mod proxy;
+mod public_address;
 mod purchases;
 mod readiness;
 mod reload;
 mod remote_replica;
 mod restore;
 mod restored;
+mod rollback;
 mod routes;
 mod run;
 mod sandbox;
@@ -42,6 +48,7 @@ mod status;
 mod stop;
 mod store;
 mod supervise;
+mod update;
 
 use std::ffi::{OsStr, OsString};
 use std::path::Path;
@@ -49,6 +56,7 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let arguments: Vec<OsString> = std::env::args_os().collect();
+    package::pass_on_if_root();
     let program = arguments.first().and_then(|path| Path::new(path).file_name()).unwrap_or_default();
     if let Some(tier) = tier_program(program) {
         return remote_replica::run_or(tier, arguments);

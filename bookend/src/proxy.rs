@@ -14,11 +14,11 @@ mod site;
 use crate::out::{say, warn};
 use crate::shop::Shop;
 use clap::{Args, Subcommand};
-use cluster::{CertificateFiles, Roster};
+use cluster::{CertificateFiles, Roster, ShopUrl};
 use keepalived::{Interface, SharedAddress};
 use network::Network;
 use serve::command_line::Fatal;
-use site::{CertificatePaths, PublicUrl, Site};
+use site::{CertificatePaths, Site};
 use std::net::IpAddr;
 use std::path::PathBuf;
 use std::process::Command;
@@ -38,8 +38,8 @@ pub(crate) enum Proxy {
 #[derive(Args)]
 pub(crate) struct SiteArgs {
     /// The address that customers type, such as `https://shop.example`
-    #[arg(long, env = "SHOP_URL")]
-    url: PublicUrl,
+    #[arg(long, env = "SHOP_URL", value_parser = ShopUrl::parse_strictly)]
+    url: Option<ShopUrl>,
     /// The certificate for HTTPS, followed by those of its authorities [default: that of the frontends]
     #[arg(long, value_name = "FILE", requires = "key")]
     cert: Option<PathBuf>,
@@ -52,8 +52,8 @@ pub(crate) struct SiteArgs {
 #[derive(Args)]
 pub(crate) struct KeepalivedArgs {
     /// The address that customers type, such as `https://shop.example`; the proxy is checked at its port
-    #[arg(long, env = "SHOP_URL")]
-    url: PublicUrl,
+    #[arg(long, env = "SHOP_URL", value_parser = ShopUrl::parse_strictly)]
+    url: Option<ShopUrl>,
     /// The shared address: a free one in the network of the machines. Repeat the option for IPv4 and IPv6
     #[arg(long = "address", value_name = "IP", required = true)]
     addresses: Vec<IpAddr>,
@@ -79,7 +79,7 @@ pub(crate) fn print(shop: &Shop, proxy: Proxy) -> Result<(), Fatal> {
         Proxy::Keepalived(KeepalivedArgs { url, addresses, interface }) => {
             let shared = SharedAddress::new(addresses, &network).map_err(Fatal::Usage)?;
             let interface = interface.map_or_else(|| find_interface(shared.own_ip()), Ok)?;
-            (keepalived::config(&shared, &interface, &url), Vec::new())
+            (keepalived::config(&shared, &interface, &url_or_stored(url, &roster)?), Vec::new())
         }
     };
     say(config);
@@ -87,8 +87,13 @@ pub(crate) fn print(shop: &Shop, proxy: Proxy) -> Result<(), Fatal> {
     Ok(())
 }
 
+fn url_or_stored(url: Option<ShopUrl>, roster: &Roster) -> Result<ShopUrl, Fatal> {
+    url.or_else(|| roster.url().cloned()).ok_or_else(|| Fatal::Usage("name the shop's address with --url".into()))
+}
+
 fn site(arguments: SiteArgs, roster: &Roster, network: &Network) -> Result<Site, Fatal> {
     let SiteArgs { url, cert, key } = arguments;
+    let url = url_or_stored(url, roster)?;
     let named = cert.zip(key).map(|(certificate, key)| CertificateFiles { certificate, key });
     if named.is_some() && !url.is_https() {
         return Err(Fatal::Usage(format!("{url} needs no certificate: write https://, or leave out --cert and --key")));
@@ -107,7 +112,7 @@ fn absolute_paths(files: &CertificateFiles) -> Result<CertificatePaths, Fatal> {
 }
 
 fn site_hints(shop: &Shop, roster: &Roster, site: &Site, network: &Network) -> Vec<String> {
-    let shop_url = std::env::var("SHOP_URL").ok().and_then(|url| url.parse().ok());
+    let shop_url = shop.public_url(roster).filter(|_| roster.acme().is_none());
     let hints = [
         hints::trusted_proxies(network, shop.address, roster.trusted_proxies()),
         hints::shop_url(&site.url, shop_url.as_ref()),

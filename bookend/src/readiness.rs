@@ -1,10 +1,11 @@
 //! Reads the states of replicas from `/readyz`.
 
 use crate::out::{say, warn};
-use crate::shop::Shop;
+use crate::shop::{Shop, TIMEOUT};
 use cluster::{Member, Roster, Secrets, Tier};
 use futures::future::join_all;
 use serde_json::Value;
+use serve::Caller;
 use serve::health::Ready;
 use std::fs;
 use std::time::{Duration, Instant};
@@ -30,7 +31,20 @@ impl Shop {
         let answer =
             self.http.get(format!("{url}/readyz")).send().await.map_err(|_| format!("no answer from {url}"))?;
         let status = answer.status();
-        answer.json().await.map_err(|_| format!("another program answers at {url}, with status {status}"))
+        let body: Value = answer.json().await.unwrap_or_default();
+        if body["ready"].is_boolean() && body["replica"].is_null() {
+            let private = async { Ready::fetch(&self.caller(&self.roster().ok()?, member)?, member, TIMEOUT).await };
+            return private
+                .await
+                .ok_or_else(|| format!("the frontend at {url} does not answer to the secrets of this shop"));
+        }
+        serde_json::from_value(body).map_err(|_| format!("another program answers at {url}, with status {status}"))
+    }
+
+    /// Returns a client with the rights of a replica, if this machine has the secrets.
+    pub(crate) fn caller(&self, roster: &Roster, member: &Member) -> Option<Caller> {
+        let secrets = self.has_secrets().then(|| Secrets::open(self.paths.root()))?.ok()?;
+        Some(Caller::new(&Secrets { encrypt: roster.spans_machines(), ..secrets }, &member.name))
     }
 
     /// Returns why a replica does not accept requests; `None` when it does.

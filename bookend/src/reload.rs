@@ -107,7 +107,7 @@ pub(crate) async fn run_step(shop: &mut Shop, step: ReloadStep, named: &[Replica
 }
 
 impl Shop {
-    async fn has_another_env_cfg(&self, roster: &Roster, member: &Member) -> bool {
+    pub(crate) async fn has_another_env_cfg(&self, roster: &Roster, member: &Member) -> bool {
         self.state(member).await.is_ok_and(|state| state.roster != roster.digest())
     }
 

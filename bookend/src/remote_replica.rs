@@ -41,6 +41,10 @@ enum Command {
 /// Runs a command of a tier on the machine of its replica, or else passes it to `tier`. The first argument ends with the name
 /// of the tier.
 pub(crate) fn run_or(tier: fn(Vec<OsString>) -> ExitCode, mut arguments: Vec<OsString>) -> ExitCode {
+    if let Err(error) = crate::update::pass_on_tier_command(&arguments) {
+        crate::out::warn(format_args!("bookend: {error}"));
+        return ExitCode::FAILURE;
+    }
     let Ok(Cli { shop, here, command }) = Cli::try_parse_from(&arguments) else { return tier(arguments) };
     let (Command::Backup { name, .. } | Command::Check { name }) = &command;
     let program = name.tier().as_str();

@@ -3,7 +3,7 @@
 //! The whole file and the target are checked first, so a refusal changes nothing.
 
 mod batches;
-mod env_cfg_edits;
+
 mod load;
 mod machines;
 mod unfinished;
@@ -11,10 +11,12 @@ mod unfinished;
 use crate::data_checks::blocking;
 use crate::machine_files::MachineFiles;
 use crate::out::{say, warn};
+use crate::programs::Programs;
 use crate::progress::Progress;
 use crate::shop::{Shop, failed_at};
 use crate::store::Location;
 use backup::{BackupReader, FileError, Header, Part, PrivateKeys, Record};
+use catalog::LaterSales;
 use clap::Args;
 use cluster::{ClusterId, Restore, Roster, Tier};
 use futures::future::join_all;
@@ -103,7 +105,7 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     }
     let original = Roster::parse(&header.files.env_cfg, &shop.env_cfg).ok().filter(|_| !arguments.rehearsal);
     reject_running_shop(&shop, original.iter().chain([&placement.roster]), cluster).await?;
-    let targets = Targets::check(&shop, &placement.roster).await?;
+    let targets = Targets::choose(&shop, &placement.roster)?.check_empty().await?;
 
     let files = files_to_store(&shop, &header, &placement, arguments.rehearsal);
     files.reject_other_shop(&shop)?;
@@ -113,6 +115,7 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     placement.notes.iter().for_each(say);
     set_flag(&shop.paths.rehearsal(), arguments.rehearsal)?;
     set_flag(&shop.paths.outdated(), false)?;
+    Programs::new(&shop).forget_all()?;
     files.store(&mut shop)?;
     if placement.env_cfg != header.files.env_cfg {
         let path = shop.paths.root().join(ORIGINAL_ENV_CFG);
@@ -120,7 +123,7 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     }
     let _lock = shop.lock()?;
     let loading = shop.clone();
-    let loaded = blocking(move || targets.load(&loading, &file)).await;
+    let loaded = blocking(move || targets.load(&loading, &file, &LaterSales::default())).await;
     let loaded = loaded.map_err(|error| Fatal::Failed(format!("{error}. The restore is unfinished: run it again")))?;
     placement.add_machines().await;
     report(&shop, &header, &placement, &loaded);
@@ -136,10 +139,30 @@ fn files_to_store(shop: &Shop, header: &Header, placement: &Placement, is_rehear
     // A rehearsal must never outdate the real shop.
     if !is_rehearsal {
         let lines = files.secrets.entry(Restore::FILE.into()).or_default();
-        let at_ms = clock::now_ms().max(Restore::last_in(lines).map_or(0, |last| last.at_ms + 1));
-        *lines = format!("{}\n{}", lines.trim(), Restore { at_ms, backup_ms: header.at_ms }).trim().into();
+        *lines = with_restore(lines, header);
     }
     MachineFiles::from_backup(files)
+}
+
+/// Adds this restore to the lines of [`Restore::FILE`].
+fn with_restore(lines: &str, header: &Header) -> String {
+    let at_ms = clock::now_ms().max(Restore::last_in(lines).map_or(0, |last| last.at_ms + 1));
+    format!("{}\n{}", lines.trim(), Restore { at_ms, backup_ms: header.at_ms }).trim().into()
+}
+
+/// Checks a backup that is not encrypted, and returns its header.
+pub(crate) fn check_backup(path: PathBuf) -> Result<Header, Fatal> {
+    Ok(Input { path, keys: PrivateKeys::default() }.check()?.0)
+}
+
+/// Replaces the data of a closed shop with its own backup. Its secrets stay: one may have been replaced for a reason.
+pub(crate) async fn replace_data(shop: Shop, path: PathBuf, later: LaterSales) -> Result<(), Fatal> {
+    let header = check_backup(path.clone())?;
+    let targets = Targets::choose(&shop, &shop.roster()?)?;
+    let lines = fs::read_to_string(shop.paths.root().join(Restore::FILE)).unwrap_or_default();
+    cluster::write_secret(shop.paths.root(), Restore::FILE, &with_restore(&lines, &header))
+        .map_err(crate::shop::failed)?;
+    blocking(move || targets.load(&shop, &Input { path, keys: PrivateKeys::default() }, &later)).await.map(drop)
 }
 
 /// The file of a backup, and the keys for it.
@@ -240,7 +263,7 @@ fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) 
 }
 
 /// Returns a time such as `2026-12-26 at 19:34:01 UTC, 3h 5m ago`.
-fn moment(at_ms: u64) -> String {
+pub(crate) fn moment(at_ms: u64) -> String {
     let time = humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_millis(at_ms)).to_string();
     let time = time.replace('T', " at ").replace('Z', " UTC");
     match clock::now_ms().checked_sub(at_ms) {

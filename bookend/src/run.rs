@@ -1,10 +1,10 @@
 //! `bookend run`: the shop in the foreground, for a terminal or a service manager.
 
-use crate::local_start::Start;
 use crate::out::{say, warn};
 use crate::shop::Shop;
 use crate::signals::Signals;
-use crate::{purchases, start, stop};
+use crate::start::OpenArgs;
+use crate::{purchases, start, stop, update};
 use cluster::Tier;
 use serve::command_line::Fatal;
 use std::process::ExitCode;
@@ -14,7 +14,8 @@ use std::time::Duration;
 const POLL: Duration = Duration::from_secs(1);
 
 /// Opens the shop, waits for a signal, and closes the shop.
-pub(crate) async fn run(mut shop: Shop, how: &Start, sample_purchases: bool) -> Result<ExitCode, Fatal> {
+pub(crate) async fn run(mut shop: Shop, how: &OpenArgs, sample_purchases: bool) -> Result<ExitCode, Fatal> {
+    how.apply(&mut shop, start::Opener::Run).await?;
     let mut signals = Signals::listen()?;
     let was_running = shop.is_running();
     let opened = tokio::select! {
@@ -40,10 +41,12 @@ pub(crate) async fn run(mut shop: Shop, how: &Start, sample_purchases: bool) -> 
     Ok(ExitCode::SUCCESS)
 }
 
-async fn open(shop: &mut Shop, how: &Start, sample_purchases: bool) -> Result<(), Fatal> {
-    start::open(shop, how, start::Opener::Run).await?;
+async fn open(shop: &mut Shop, how: &OpenArgs, sample_purchases: bool) -> Result<(), Fatal> {
+    let opening = start::open(shop, &how.start, start::Opener::Run).await;
+    update::after_start(shop, opening.is_ok());
+    opening?;
     let roster = shop.roster()?;
-    if sample_purchases {
+    if sample_purchases && roster.url().is_none() {
         let mut frontends = roster.in_tier(Tier::Frontend);
         // Over a network, a frontend with a certificate takes HTTPS only.
         let nearest = frontends.clone().find(|frontend| shop.is_on_this_machine(frontend));
@@ -51,6 +54,8 @@ async fn open(shop: &mut Shop, how: &Start, sample_purchases: bool) -> Result<()
             purchases::make(&shop.http, &frontend.url()).await;
         }
     }
+    // A service may restart often, so it keeps the pauses between attempts. The frontends go on trying.
+    shop.wait_for_certificate(&roster, 0).await.unwrap_or_else(|error| warn(format_args!("bookend: {error}")));
     shop.show_addresses(&roster).await;
     Ok(())
 }

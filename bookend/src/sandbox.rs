@@ -56,8 +56,9 @@ pub(crate) async fn sandbox(options: &Sandbox) -> Result<ExitCode, Fatal> {
 }
 
 async fn open_and_execute(shop: &mut Shop, options: &Sandbox) -> Result<ExitCode, Fatal> {
-    start::up(shop, &options.start).await?;
+    start::open(shop, &options.start, start::Opener::Up).await?;
     let roster = shop.roster()?;
+    shop.show_addresses(&roster).await;
     let frontend = roster.in_tier(Tier::Frontend).next().ok_or_else(|| failed("there is no frontend"))?;
     if options.payments {
         payments::set_up(shop, &frontend.url()).await?;

@@ -1,5 +1,6 @@
 //! The shop that a command works on: its files, its program, and an HTTP client for its replicas.
 
+use crate::environment::Variables;
 use crate::out::say_of;
 use cluster::{Paths, ReplicaName, Roster, Tier};
 use launch::{ALONE, Program, RunDir, RunLock, SUPERVISE};
@@ -14,7 +15,7 @@ use std::time::Duration;
 /// A replica on this machine accepts a connection within this time.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 /// Maximum time for an answer of a replica.
-const TIMEOUT: Duration = Duration::from_secs(2);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(2);
 /// The variable that sends a frontend's payments to a simulation of Stripe.
 const STRIPE_API_URL: &str = "STRIPE_API_URL";
 
@@ -32,6 +33,8 @@ pub(crate) struct Shop {
     pub(crate) only_here: bool,
     /// The address of a simulation of Stripe on this machine.
     pub(crate) stripe_api_url: Option<String>,
+    /// The settings that replicas ran with before this command stopped them, unless it has others.
+    pub(crate) inherited: Variables,
 }
 
 impl Shop {
@@ -52,6 +55,7 @@ impl Shop {
             http: http.map_err(failed)?,
             address,
             only_here,
+            inherited: Variables::new(),
             stripe_api_url: std::env::var(STRIPE_API_URL).ok().filter(|url| !url.is_empty()),
         })
     }
@@ -96,6 +100,7 @@ impl Shop {
 
     /// Sets the environment by which a process finds this shop, and its simulation of Stripe if it has one.
     pub(crate) fn configure<'c>(&self, command: &'c mut Command) -> &'c mut Command {
+        command.envs(&self.inherited);
         command.envs(self.stripe_api_url.iter().map(|url| (STRIPE_API_URL, url)));
         command.env("ENV_CFG", &self.env_cfg).env("DATA_DIR", self.paths.root())
     }

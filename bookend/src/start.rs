@@ -3,19 +3,43 @@
 //! Everything that could keep a replica from starting is checked before the first one starts. Then all start at once.
 
 use crate::database::wait_for_postgres;
-use crate::local_start::{Start, start_here};
+use crate::local_start::{Start, prepare_here, start_here};
 use crate::machines::{reached, warn_of_needed_machines};
 use crate::out::{say, warn};
+use crate::programs::Programs;
+use crate::public_address::{self, AddressArgs};
 use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed_at};
 use crate::ssh::Machine;
-use crate::{autostart, path_command};
+use crate::update::{self, UpdateArgs};
+use crate::{autostart, package, path_command};
+use clap::Args;
 use cluster::{Member, Roster, Secrets, Tier};
 use futures::future::join_all;
+use serve::clock;
 use serve::command_line::Fatal;
 use std::fs;
 use std::net::IpAddr;
 use std::time::Instant;
+
+/// The options of `up` and `run`.
+#[derive(Args)]
+pub(crate) struct OpenArgs {
+    #[command(flatten)]
+    pub(crate) start: Start,
+    #[command(flatten)]
+    address: AddressArgs,
+    #[command(flatten)]
+    update: UpdateArgs,
+}
+
+impl OpenArgs {
+    /// Makes the changes that come before the start.
+    pub(crate) async fn apply(&self, shop: &mut Shop, opener: Opener) -> Result<(), Fatal> {
+        update::before_start(shop, self.update, opener).await?;
+        public_address::store(shop, &self.address).await
+    }
+}
 
 /// The command that opens the shop.
 #[derive(Clone, Copy)]
@@ -37,8 +61,16 @@ pub(crate) struct Opening {
 ///
 /// # Errors
 /// Also if another machine did not start. The replicas that did start keep running.
-pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
-    let opening = open(shop, how, Opener::Up).await;
+pub(crate) async fn up(shop: &mut Shop, arguments: &OpenArgs) -> Result<(), Fatal> {
+    let began_ms = clock::now_ms();
+    arguments.apply(shop, Opener::Up).await?;
+    if package::starts_service() {
+        let (roster, may_need_opening_stock) = check(shop, &arguments.start, Opener::Up).await?;
+        let _lock = shop.lock()?;
+        return prepare_here(shop, &roster, &arguments.start, may_need_opening_stock).map(drop);
+    }
+    let opening = open(shop, &arguments.start, Opener::Up).await;
+    update::after_start(shop, opening.is_ok());
     autostart::renew(shop);
     let Opening { running, failed_machines } = opening.inspect_err(|_| {
         if shop.is_running() && shop.roster().is_ok_and(|roster| roster.spans_machines()) {
@@ -50,6 +82,7 @@ pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
     }
     let roster = shop.roster()?;
     autostart::suggest(shop, &roster);
+    shop.wait_for_certificate(&roster, began_ms).await?;
     shop.show_addresses(&roster).await;
     if failed_machines.is_empty() {
         return Ok(());
@@ -61,8 +94,8 @@ pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
     )))
 }
 
-/// Opens the shop. Other machines that don't start are no error.
-pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result<Opening, Fatal> {
+/// Checks the data, and creates the files of a new shop. Also returns whether the shop may need an opening stock.
+async fn check(shop: &mut Shop, how: &Start, opener: Opener) -> Result<(Roster, bool), Fatal> {
     shop.reject_unfinished_restore()?;
     let (is_new_on_purpose, postgres_timeout) = match opener {
         Opener::Up => (how.opening_stock.as_ref().is_some_and(|stock| stock.is_file()), Some(READY_WITHIN)),
@@ -70,12 +103,14 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result
     };
     let is_lost = |check: Result<(), Fatal>| if is_new_on_purpose { Ok(check.is_err()) } else { check.map(|()| false) };
     let lacks_data = is_lost(shop.reject_lost_data())?;
-    shop.create_env_cfg()?;
+    if let Some(text) = shop.new_env_cfg() {
+        shop.write_env_cfg(&text)?;
+    }
     let roster = shop.roster()?;
     shop.create_directories()?;
     let here = shop.members_here(&roster)?;
     wait_for_postgres(&roster, &here, postgres_timeout).await?;
-    let began = Instant::now();
+
     let may_need_opening_stock = shop.may_need_opening_stock(&roster, &here).await?;
     shop.check_data(&roster).await?;
     let lacks_database = is_lost(shop.reject_lost_database(&roster).await)?;
@@ -86,6 +121,14 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result
     if may_need_opening_stock && roster.spans_machines() {
         fs::write(shop.unfinished_stock(), "").map_err(failed_at(&shop.unfinished_stock()))?;
     }
+    Ok((roster, may_need_opening_stock))
+}
+
+/// Opens the shop. Other machines that don't start are no error.
+pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result<Opening, Fatal> {
+    let (roster, may_need_opening_stock) = check(shop, how, opener).await?;
+    let here = shop.members_here(&roster)?;
+    let began = Instant::now();
     let (others, done) = tokio::join!(
         start_others(shop, &roster, how, may_need_opening_stock),
         start_here(shop, &roster, how, may_need_opening_stock)
@@ -120,6 +163,8 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result
 pub(crate) async fn start_over_ssh(shop: &mut Shop, how: &Start, may_need_opening_stock: bool) -> Result<(), Fatal> {
     let roster = shop.roster()?;
     shop.create_directories()?;
+    // The machine that has sent the program has made the backup.
+    Programs::new(shop).forget_other()?;
     shop.check_data(&roster).await?;
     start_here(shop, &roster, how, may_need_opening_stock).await?;
     autostart::turn_on_by_default(shop)?;

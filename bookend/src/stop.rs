@@ -96,6 +96,19 @@ pub(crate) async fn kill(shop: &Shop, replica: &ReplicaName) -> Result<(), Fatal
 }
 
 impl Shop {
+    /// Stops a shop that this command starts again with the same settings. If it is killed first, the next boot does that.
+    pub(crate) async fn stop_for_restart(&mut self) -> Result<(), Fatal> {
+        self.inherit_settings();
+        let others = self.other_machines(&self.roster()?);
+        let results = join_all(others.iter().map(|machine| machine.bookend(&["down"]))).await;
+        // The start reports these machines again, and fails.
+        reached(others, results);
+        self.run_dir.create().map_err(crate::shop::failed)?;
+        let _lock = self.lock()?;
+        self.stop_all().await;
+        Ok(())
+    }
+
     /// Stops all replicas, frontends first: a tier stops before the tiers that it calls. Returns how many ran.
     pub(crate) async fn stop_all(&self) -> usize {
         let mut stopped = 0;

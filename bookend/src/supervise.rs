@@ -3,9 +3,10 @@
 //! Its output is the replica's log. SIGTERM stops both; SIGUSR1 ends a delay before a restart. A replica that ends with
 //! status 2 is not restarted: its configuration has to be changed first. No full disk ends a supervisor.
 
+use crate::programs::Programs;
 use crate::shop::{Shop, failed, failed_at};
 use cluster::ReplicaName;
-use launch::{RestartDelay, Signal, rotate_log, send_signal};
+use launch::{Program, RestartDelay, Signal, rotate_log, send_signal};
 use serve::clock;
 use serve::command_line::Fatal;
 use std::convert::Infallible;
@@ -43,6 +44,7 @@ pub(crate) async fn supervise(shop: &Shop, name: &ReplicaName) -> Result<(), Fat
     let is_stopped = tokio::select! {
         is_stopped = supervision => is_stopped?,
         never = keep_files(shop, name) => match never {},
+        never = expire_rollback(shop) => match never {},
     };
     if is_stopped {
         shop.run_dir.forget(name);
@@ -59,6 +61,13 @@ async fn keep_files(shop: &Shop, name: &ReplicaName) -> Infallible {
             rotate_log(log, &shop.log_of(name));
         }
         drop(shop.run_dir.write_supervisor(name, std::process::id()));
+    }
+}
+
+async fn expire_rollback(shop: &Shop) -> Infallible {
+    loop {
+        tokio::time::sleep(Duration::from_hours(1)).await;
+        Programs::new(shop).expire();
     }
 }
 
@@ -99,7 +108,9 @@ async fn keep_running(
 fn start(shop: &Shop, name: &ReplicaName) -> Result<Child, Fatal> {
     // The disk may have gone since the last start, and the replica would begin an empty shop in its place.
     shop.reject_lost_data()?;
-    let mut command = shop.program.serve(name);
+    // The file may be a new version by now, which must not open the data before `up` has made a backup.
+    let mut command = Program::own_command().map_err(failed)?;
+    command.args([name.tier().as_str(), "serve", "--name", name.as_str()]);
     shop.configure(&mut command);
     tokio::process::Command::from(command).spawn().map_err(failed_at(shop.program.path()))
 }

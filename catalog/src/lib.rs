@@ -31,7 +31,7 @@ mod transfer;
 
 pub use cli::{execute, run};
 pub use currency::check_currency;
-pub use loader::{CatalogLoader, LoadedCatalog};
+pub use loader::{CatalogLoader, LaterSales, LoadedCatalog};
 pub use restored::skip_order_numbers;
 pub use store::KIND;
 pub use transfer::copy_store;

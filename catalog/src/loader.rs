@@ -9,10 +9,12 @@ use ::serve::clock;
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use backup::Row;
 use domain::sale::RecordedSale;
+use domain::{Cause, ChangeKind, ItemId, OrderNumber};
 use futures::future::try_join_all;
 use journal::{ActorId, Run};
 use replica::{Copied, Fact};
-use std::collections::BTreeSet;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
 use stock::command::Command;
 use stock::{TransferMode, TransferRequest};
 
@@ -28,6 +30,14 @@ pub struct LoadedCatalog {
     pub titles: u64,
     /// The number of units that it can sell.
     pub units: u64,
+}
+
+/// What is known of the sales after the backup. A later version writes this for an earlier one, so its fields stay.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct LaterSales {
+    pub highest_number: u64,
+    /// The copies that must not be for sale again.
+    pub copies: BTreeMap<ItemId, u32>,
 }
 
 impl CatalogLoader {
@@ -55,6 +65,7 @@ impl CatalogLoader {
         self,
         currency: Option<&serde_json::Value>,
         last_sales: &[RecordedSale],
+        later: &LaterSales,
     ) -> Result<LoadedCatalog, Fatal> {
         let Self(copied) = self;
         let store = Store::from_replica(&copied.replica);
@@ -62,15 +73,36 @@ impl CatalogLoader {
         if let Some(currency) = currency {
             copied.wait(copied.replica.record(Fact::Currency, currency)).map_err(|error| problem(&error.problem()))?;
         }
-        copied.wait(skip(&copied.replica, COMMAND)).map_err(|error| problem(&error.problem()))?;
+        copied
+            .wait(skip(&copied.replica, OrderNumber(later.highest_number), COMMAND))
+            .map_err(|error| problem(&error.problem()))?;
         take_over(&copied, &store, last_sales, COMMAND)?;
         settle_debts(&copied, &store, me)?;
+        remove_copies(&copied, &store, &later.copies, me)?;
         let left = copied.wait(store.left_by_others(BTreeSet::new()))?;
         let units = left.into_iter().map(|(.., (_, units))| units).sum();
         let titles = copied.wait(store.titles())?;
         copied.close();
         Ok(LoadedCatalog { titles, units })
     }
+}
+
+fn remove_copies(
+    copied: &Copied<CatalogTables>,
+    store: &Store,
+    sold: &BTreeMap<ItemId, u32>,
+    me: ActorId,
+) -> Result<(), Fatal> {
+    let cause = Cause { by: "rollback".parse().unwrap_or_default(), way: ChangeKind::Other };
+    let remove = |book: stock::Book| {
+        let item = book.state.id;
+        // Others may have come with a later delivery.
+        let units = sold[&item].min(book.units_of(me).try_into().unwrap_or(u32::MAX));
+        let command = Command::Adjust { item, delta: -i64::from(units), reference: format!("sold-later-{me}-{item}") };
+        (units > 0).then(|| copied.replica.execute(command.caused(cause.clone())))
+    };
+    let books = copied.wait(store.books(sold.keys().copied().collect()))?;
+    copied.wait(try_join_all(books.into_iter().filter_map(remove))).map(drop).map_err(|error| problem(&error.problem()))
 }
 
 /// Gives up the units that were inherited twice.

@@ -1,6 +1,7 @@
 //! The command line of the frontend. `start.rs` starts the server.
 
 use crate::start::{self, Settings};
+use acme::Renewer;
 use clap::{Args, Parser, Subcommand};
 use cluster::Tier;
 use payments::stripe::StripeApi;
@@ -41,12 +42,15 @@ struct Serve {
     /// The currency sign after prices. The shop stores it; it can be changed until the first sale [default: the stored one, or €]
     #[arg(long, env = "SHOP_CURRENCY", value_name = "SIGN", value_parser = domain::money::shop_currency)]
     currency: Option<String>,
-    /// The shop's public address, such as `https://shop.example`; needed behind a proxy that does not pass it on
+    /// The shop's public address, such as `https://shop.example` [default: `url` in env.cfg]
     ///
     /// Scheme, host and port alone. Links in feeds and QR codes begin with it, forms sent from its pages are accepted, and
     /// with `https://` cookies are sent by encrypted connections only. See docs/proxy.md.
     #[arg(long, env = "SHOP_URL")]
     url: Option<ShopUrl>,
+    /// For containers: print the link for the first administrator, if the shop has none
+    #[arg(long)]
+    print_link: bool,
     /// For tests: the address of a program on this machine that plays Stripe. It never gets a live key
     #[arg(long, env = "STRIPE_API_URL", value_name = "URL")]
     stripe_api_url: Option<String>,
@@ -66,17 +70,33 @@ pub fn execute(arguments: Vec<OsString>) -> Execution {
 }
 
 async fn command(cli: Cli) -> Result<(), Fatal> {
-    let Cli { shop, command: Command::Serve(Serve { name, cache, currency, url, stripe_api_url, library_api_url }) } =
-        cli;
+    let Cli {
+        shop,
+        command: Command::Serve(Serve { name, cache, currency, url, print_link, stripe_api_url, library_api_url }),
+    } = cli;
     let currency = currency.filter(|sign| !sign.is_empty());
     let replica = shop.config(Tier::Frontend, &name)?;
     let directory = replica.paths.replica_dir(&replica.member.name);
     let files = replica.roster.certificate().cloned();
     let certificate = files.map(|files| Certificate::open_with_copy(files, directory)).transpose();
-    let certificate = certificate.map_err(|error| Fatal::Usage(error.to_string()))?.map(Arc::new);
+    let mut certificate = certificate.map_err(|error| Fatal::Usage(error.to_string()))?;
+    let renewer = replica.roster.acme().map(|acme| Renewer::new(acme, &replica.paths));
+    if let Some(renewer) = &renewer {
+        certificate = Some(renewer.open_certificate().await.map_err(|error| Fatal::Failed(error.to_string()))?);
+    }
     let stripe_api = match stripe_api_url.filter(|url| !url.is_empty()) {
         Some(url) => StripeApi::from_override(&url).map_err(Fatal::Usage)?,
         None => StripeApi::official(),
     };
-    start::run(replica, Settings { cache, currency, url, certificate, stripe_api, library_api_url }, shop.env).await
+    let settings = Settings {
+        cache,
+        currency,
+        url: url.or_else(|| replica.roster.url().cloned()),
+        is_public: replica.roster.url().is_some(),
+        certificate: certificate.map(Arc::new),
+        renewer,
+        stripe_api,
+        library_api_url,
+    };
+    start::run(replica, settings, shop.env, print_link).await
 }

@@ -1,6 +1,7 @@
 //! Starts a frontend: connects it to the other tiers, registers its endpoints, and runs its background tasks.
 
 use crate::api::{DOCUMENT, scopes};
+use acme::Renewer;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::middleware::from_fn;
@@ -14,8 +15,10 @@ use placement::home::Homes;
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::disk::DiskProbe;
 use serve::endpoint::{self, Endpoint, Listed};
+use serve::health::PrivateDetails;
 use serve::server::Bound;
 use serve::{Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, ShopUrl, clock, task};
+use shop::accounts::invitation;
 use shop::{Shop, ShopConfig};
 use std::fs;
 use std::net::SocketAddr;
@@ -45,8 +48,11 @@ pub struct Settings {
     pub currency: Option<String>,
     /// The shop's public address, if it is configured.
     pub url: Option<ShopUrl>,
+    /// Whether `env.cfg` names an address. Then the defaults are those for the internet.
+    pub is_public: bool,
     /// The certificate for HTTPS, if the shop has one.
     pub certificate: Option<Arc<Certificate>>,
+    pub renewer: Option<Renewer>,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
     pub library_api_url: Option<libraries::SimulationUrl>,
@@ -56,7 +62,7 @@ pub struct Settings {
 ///
 /// # Errors
 /// If the frontend can't listen, or fails while running.
-pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -> Result<(), Fatal> {
+pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf, prints_link: bool) -> Result<(), Fatal> {
     replica.begin_serving()?;
     let ReplicaConfig { roster, secrets, member, paths } = replica;
     let members = |tier| roster.in_tier(tier).cloned().collect();
@@ -72,14 +78,29 @@ pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -
         paths: paths.clone(),
     };
     let membership = watch_carts(&roster, &secrets, &paths.replica_dir(&member.name))?;
+    let url = settings.url.as_ref().map_or_else(|| format!("http://127.0.0.1:{}", member.port), ToString::to_string);
     let frontend = bind(member, secrets, tiers, settings, membership.as_ref().map(Membership::views))?;
     frontend.server.readiness().set_roster(&roster);
     frontend.server.readiness().watch_disk(DiskProbe::new(paths.root().to_owned()));
+    if prints_link {
+        task::spawn(print_link(Arc::clone(&frontend.shop), url));
+    }
     frontend.run().await?;
     if let Some(membership) = membership {
         membership.close().await;
     }
     Ok(())
+}
+
+/// Prints the link for the first administrator, once the cart replicas can tell that there is none.
+async fn print_link(shop: Arc<Shop>, url: String) {
+    loop {
+        match invitation::issue(&shop).await {
+            Ok(Some(path)) => return println!("To make this shop yours, open this link within 24 hours: {url}{path}"),
+            Ok(None) => return,
+            Err(_) => tokio::time::sleep(MAX_STARTUP_WAIT).await,
+        }
+    }
 }
 
 /// Watches which cart replicas are registered in ZooKeeper, if the shop uses it. The last list is kept in `directory`.
@@ -144,7 +165,7 @@ pub fn bind(
     settings: Settings,
     listed: Option<watch::Receiver<View>>,
 ) -> Result<Frontend, ServeError> {
-    let Settings { cache, currency, url, certificate, stripe_api, library_api_url } = settings;
+    let Settings { cache, currency, url, certificate, is_public, renewer, stripe_api, library_api_url } = settings;
     let readiness = Readiness::new(&member.name);
     let members =
         [&tiers.frontends, &tiers.catalogs, &tiers.orders, &tiers.carts].into_iter().flatten().cloned().collect();
@@ -168,6 +189,7 @@ pub fn bind(
         env_cfg: tiers.env_cfg,
         sign_outs: tiers.sign_outs,
         url: url.as_ref().map(ToString::to_string),
+        is_public,
         stripe_api,
         library_api_url,
         paths: tiers.paths,
@@ -194,14 +216,26 @@ pub fn bind(
     let (shop_data, system_data) = (Data::from(Arc::clone(&shop)), Data::from(Arc::clone(&system)));
     let operations_data = Data::from(Arc::clone(&operations));
     let trusted_proxies = tiers.trusted_proxies;
-    let bound = server.bind(move |config| {
+    let public_ports: Vec<u16> = renewer.iter().flat_map(|renewer| renewer.settings().ports()).collect();
+    let renewal = renewer.clone().map(Renewer::keep_renewing);
+    let configure = move |config: &mut ServiceConfig| {
+        if is_public {
+            config.app_data(PrivateDetails);
+        }
+        if let Some(renewer) = &renewer {
+            renewer.configure(config);
+        }
         if let Some(url) = &url {
             config.app_data(url.clone());
         }
         config.app_data(trusted_proxies.clone());
         config.app_data(operations_data.clone());
         routes(config, &shop_data, &system_data);
-    })?;
+    };
+    let bound = server.bind_also_at(&public_ports, Arc::new(configure))?;
+    if let Some(renewal) = renewal {
+        task::spawn(renewal);
+    }
     task::spawn(clients.clone().follow_retirements());
     shop.spawn_tasks();
     system.spawn_tasks();

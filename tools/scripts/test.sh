@@ -20,6 +20,7 @@ has_keepalived() { has_server keepalived && [ -x /usr/bin/curl ]; }
 has_nginx() { has_server nginx; }
 has_node() { has node; }
 has_pdftotext() { has pdftotext; }
+has_pebble() { has pebble; }
 has_zbar() { has zbarimg && has pdftoppm; }
 has_ssh() { has dropbear && has ssh-keygen && has ip; }
 has_zookeeper() { has java && { [[ -f /usr/share/java/zookeeper.jar && -d /usr/share/zookeeper ]] || has zkServer.sh; }; }
@@ -50,12 +51,12 @@ install_server() (
     local server=${1%% *} policy=/usr/sbin/policy-rc.d is_new=1
     ! has_server "$server" || is_new=0
     # Debian's packages ask this script whether they may start a service; 101 forbids it. Most containers have one.
-    if [ ! -e $policy ]; then
+    if [ ! -e "$policy" ]; then
         trap 'rm -f /usr/sbin/policy-rc.d' EXIT
-        printf '#!/bin/sh\nexit 101\n' >$policy && chmod 755 $policy || return 1
+        printf '#!/bin/sh\nexit 101\n' >"$policy" && chmod 755 "$policy" || return 1
     fi
     install_packages "$1" || return 1
-    [ $is_new = 0 ] || { systemctl disable "$server" || update-rc.d "$server" disable; } >/dev/null 2>&1 || true
+    [ "$is_new" = 0 ] || { systemctl disable "$server" || update-rc.d "$server" disable; } >/dev/null 2>&1 || true
 )
 
 # provide NAME PACKAGES [INSTALLER]: skips the tests with_NAME unless their program is there. Only a run of all tests installs it.
@@ -107,6 +108,7 @@ provide_programs() {
     provide postgres postgresql
     provide ssh "dropbear-bin openssh-client iproute2"
     provide age age
+    provide pebble pebble
     provide caddy caddy install_server
     provide nginx nginx install_server
     provide keepalived "keepalived curl" install_server

@@ -14,7 +14,7 @@ use crate::progress::share;
 use crate::shop::Shop;
 use backup::{Header, Part, Record, ShopFiles};
 use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
-use journal::ActorId;
+use journal::{ActorId, Heads, Run};
 use membership::Membership;
 use replica::{DataPlace, EntriesQuery, Kind, Overview, OverviewQuery, RowsQuery};
 use serve::command_line::Fatal;
@@ -33,7 +33,7 @@ const ENTRIES_PERCENT: u8 = 80;
 const ZOOKEEPER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The readable replicas of all tiers, and what they had when the backup began.
-pub(super) struct Sources {
+pub(crate) struct Sources {
     tiers: Vec<TierSources>,
     missing: Vec<String>,
 }
@@ -49,7 +49,7 @@ impl Sources {
     ///
     /// # Errors
     /// If the others do not have all confirmed data of a tier.
-    pub(super) fn open(shop: &Shop, roster: &Roster, secrets: &Secrets) -> Result<Self, Fatal> {
+    pub(crate) fn open(shop: &Shop, roster: &Roster, secrets: &Secrets) -> Result<Self, Fatal> {
         let (mut tiers, mut missing) = (Vec::new(), Vec::new());
         // No other machine answers one that has missed a restore. What it has alone is still worth reading.
         let is_outdated = shop.paths.outdated().exists() && roster.store().is_none();
@@ -81,7 +81,7 @@ impl Sources {
     }
 
     /// Returns the header of a backup that was begun at this time.
-    pub(super) fn header(&self, at_ms: u64, files: ShopFiles) -> Header {
+    pub(crate) fn header(&self, at_ms: u64, files: ShopFiles) -> Header {
         let ends =
             |tier: &TierSources| (tier.part, tier.journals.iter().map(|(actor, plan)| (*actor, plan.end)).collect());
         let overviews = self.tiers.iter().flat_map(|tier| &tier.sources).map(|(_, overview)| overview);
@@ -96,25 +96,37 @@ impl Sources {
         }
     }
 
-    /// Calls `write` with each record, and with the progress in percent.
-    pub(super) fn export(&self, mut write: impl FnMut(&Record, u8) -> Result<(), Fatal>) -> Result<(), Fatal> {
-        let total = self.tiers.iter().flat_map(|tier| tier.journals.values()).map(|plan| plan.end.seq).sum();
-        let mut done = 0;
+    /// Calls `take` with the entries after these heads.
+    pub(crate) fn read_entries(
+        &self,
+        heads: &BTreeMap<Part, Heads>,
+        mut take: impl FnMut(Part, Run) -> Result<(), Fatal>,
+    ) -> Result<(), Fatal> {
         for tier in &self.tiers {
             for (actor, JournalPlan { source, end }) in &tier.journals {
                 let (source, _) = &tier.sources[*source];
-                let mut after = 0;
+                let mut after = heads.get(&tier.part).and_then(|heads| heads.get(actor)).map_or(0, |head| head.seq);
                 while after < end.seq {
                     let run = source.query(&EntriesQuery { actor: *actor, after, upto: end.seq })?;
                     let lost =
                         || Fatal::Failed(format!("{} has lost entries during the backup: try again", source.name));
                     let run = run.ok_or_else(lost)?;
-                    done += run.head.seq - after;
                     after = run.head.seq;
-                    write(&Record::Entries(tier.part, run), share(done, total, ENTRIES_PERCENT))?;
+                    take(tier.part, run)?;
                 }
             }
         }
+        Ok(())
+    }
+
+    /// Calls `write` with each record, and with the progress in percent.
+    pub(crate) fn export(&self, mut write: impl FnMut(&Record, u8) -> Result<(), Fatal>) -> Result<(), Fatal> {
+        let total = self.tiers.iter().flat_map(|tier| tier.journals.values()).map(|plan| plan.end.seq).sum();
+        let mut done = 0;
+        self.read_entries(&BTreeMap::new(), |part, run| {
+            done += run.bodies.len() as u64;
+            write(&Record::Entries(part, run), share(done, total, ENTRIES_PERCENT))
+        })?;
         for (tier, percent) in self.tiers.iter().zip((ENTRIES_PERCENT..).step_by(6)) {
             let mut query = RowsQuery { after: String::new() };
             loop {

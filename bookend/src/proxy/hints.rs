@@ -1,8 +1,8 @@
 //! What has to be set beside the configuration of a web server.
 
 use super::network::Network;
-use super::site::{PublicUrl, Site};
-use cluster::TrustedProxies;
+use super::site::Site;
+use cluster::{ShopUrl, TrustedProxies};
 use std::net::IpAddr;
 
 const SHARED_LIMITS: &str = "Otherwise all visitors share one rate limit.";
@@ -34,10 +34,13 @@ pub(super) fn trusted_proxies(network: &Network, machine: Option<IpAddr>, truste
     ))
 }
 
-/// Asks to tell the frontends the address, unless `SHOP_URL` is that one.
-pub(super) fn shop_url(url: &PublicUrl, variable: Option<&PublicUrl>) -> Option<String> {
-    (variable != Some(url))
-        .then(|| format!("Start the shop with SHOP_URL={url}, so that its links and cookies are for that address."))
+/// Asks to tell the frontends the address, unless they have it.
+pub(super) fn shop_url(url: &ShopUrl, present: Option<&ShopUrl>) -> Option<String> {
+    (present != Some(url)).then(|| {
+        format!(
+            "Run `bookend up --url {url} --behind-proxy`, so that the shop's links and cookies are for that address."
+        )
+    })
 }
 
 /// Says what a certificate in files needs.

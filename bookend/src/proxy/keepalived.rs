@@ -2,7 +2,7 @@
 
 use super::config_text::ConfigText;
 use super::network::Network;
-use super::site::PublicUrl;
+use cluster::ShopUrl;
 use std::net::IpAddr;
 use std::str::FromStr;
 
@@ -88,7 +88,7 @@ impl SharedAddress {
 }
 
 /// Returns the configuration.
-pub(super) fn config(shared: &SharedAddress, interface: &Interface, url: &PublicUrl) -> String {
+pub(super) fn config(shared: &SharedAddress, interface: &Interface, url: &ShopUrl) -> String {
     let mut text = ConfigText::new("    ");
     text.comment(&format!(
         "/etc/keepalived/keepalived.conf of {}, from `bookend proxy keepalived`. Each machine needs its own.",

@@ -2,7 +2,8 @@
 
 use super::config_text::ConfigText;
 use super::network::{Frontend, Network};
-use super::site::{CertificatePaths, PublicUrl, Site};
+use super::site::{CertificatePaths, Site};
+use cluster::ShopUrl;
 
 /// Returns the configuration, or what nginx lacks for this site.
 pub(super) fn config(site: &Site, network: &Network) -> Result<String, String> {
@@ -69,7 +70,7 @@ fn write_frontends(text: &mut ConfigText, network: &Network) {
 }
 
 /// Listens on all addresses, because a shared one comes and goes. A shop at a loopback address stays private.
-fn write_listeners(text: &mut ConfigText, url: &PublicUrl, port: u16, is_https: bool) {
+fn write_listeners(text: &mut ConfigText, url: &ShopUrl, port: u16, is_https: bool) {
     let ssl = if is_https { " ssl" } else { "" };
     if url.ip().is_some_and(|ip| ip.is_loopback()) {
         text.line(format!("listen {}:{port}{ssl};", url.host()));

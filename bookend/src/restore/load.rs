@@ -7,13 +7,13 @@ use crate::data_checks::blocking;
 use crate::shop::Shop;
 use backup::{Part, Record};
 use cart::CartLoader;
-use catalog::{CatalogLoader, LoadedCatalog};
+use catalog::{CatalogLoader, LaterSales, LoadedCatalog};
 use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
 use order::OrderLoader;
 use replica::{DataPlace, RestoreTarget};
 use serve::command_line::{Fatal, ReplicaConfig};
 
-/// The replicas that get the data, whose places are empty.
+/// The replicas that get the data.
 pub(super) struct Targets {
     roster: Roster,
     catalog: Member,
@@ -43,8 +43,7 @@ pub(super) fn absent_tier(shop: &Shop, roster: &Roster) -> Option<Tier> {
 }
 
 impl Targets {
-    /// Chooses the replicas, and checks that no data would be replaced.
-    pub(super) async fn check(shop: &Shop, roster: &Roster) -> Result<Self, Fatal> {
+    pub(super) fn choose(shop: &Shop, roster: &Roster) -> Result<Self, Fatal> {
         let first = |tier| reachable(shop, roster, tier).next().cloned();
         let (Some(catalog), Some(order), None) = (first(Tier::Catalog), first(Tier::Order), absent_tier(shop, roster))
         else {
@@ -59,23 +58,26 @@ impl Targets {
         let place = |kind, member: &Member| DataPlace::new(kind, &shop.paths, &member.name, roster.store());
         let mut places = vec![place(catalog::KIND, &catalog), place(order::KIND, &order)];
         places.extend(carts.iter().map(|cart| place(cart::KIND, cart)));
-        let (paths, roster) = (shop.paths.clone(), roster.clone());
-        blocking(move || {
-            let target = RestoreTarget::check(places, &PARTS.map(|(_, kind)| kind), &paths, roster.store());
-            let target = target.map_err(|error| match error {
+        let target = RestoreTarget::replacing(places, &PARTS.map(|(_, kind)| kind), &shop.paths, roster.store());
+        Ok(Self { roster: roster.clone(), catalog, order, carts, target })
+    }
+
+    /// Checks that no data would be replaced.
+    pub(super) async fn check_empty(self) -> Result<Self, Fatal> {
+        blocking(move || { self.target.check_empty().map_err(|error| match error {
                 Fatal::Failed(error) => Fatal::Failed(format!(
                     "{error}. The shop keeps its data in PostgreSQL: create its database, name another one with --store, or \
                      restore with `--store files`"
                 )),
                 usage @ Fatal::Usage(_) => usage,
             })?;
-            Ok(Self { roster, catalog, order, carts, target })
+            Ok(self)
         })
         .await
     }
 
     /// Loads the file. The shop's secrets have to be in place.
-    pub(super) fn load(&self, shop: &Shop, file: &Input) -> Result<Loaded, Fatal> {
+    pub(super) fn load(&self, shop: &Shop, file: &Input, later: &LaterSales) -> Result<Loaded, Fatal> {
         let secrets = Secrets::open(shop.paths.root()).map_err(|error| Fatal::Usage(error.to_string()))?;
         let config = |member: &Member| ReplicaConfig {
             roster: Roster::alone(member.clone(), MembershipSetting::Static).stored_in(self.roster.store().cloned()),
@@ -114,7 +116,7 @@ impl Targets {
         catalog.load_entries(catalog_entries.take())?;
 
         let orders = order.finish(&header.journals.get(&Part::Catalog).cloned().unwrap_or_default())?;
-        let catalog = catalog.finish(header.currency.as_ref(), &orders.last_sales)?;
+        let catalog = catalog.finish(header.currency.as_ref(), &orders.last_sales, later)?;
         let all_carts: Vec<Member> = self.roster.in_tier(Tier::Cart).cloned().collect();
         CartLoader::found_layout(&carts, &all_carts)?;
         let objects = carts.into_iter().try_fold(0, |_, cart| cart.finish())?;

@@ -7,9 +7,9 @@
 //! A rehearsal gets that of a new shop.
 
 use super::RestoreArgs;
-use super::env_cfg_edits::{on_one_machine, with_store, with_unattended_settings, without_keys};
 use super::load::absent_tier;
 use crate::env_cfg::{DEFAULT, with_free_ports};
+use crate::env_cfg_edits::{on_one_machine, with_store, with_unattended_settings, without_keys};
 use crate::out::warn;
 use crate::shop::Shop;
 use crate::ssh::{Machine, SHOPS, ShopData};

@@ -64,6 +64,8 @@ pub(crate) enum Mistake {
     // The value may contain a password.
     #[error("`store` is not a PostgreSQL address: write it like postgres://user@host:5432/shop")]
     NotAStore,
+    #[error("`url` is not the address of a shop: {0}")]
+    NotAShopUrl(crate::InvalidShopUrl),
     #[error("`{key}` is {value:?}: {advice}")]
     Invalid { key: &'static str, value: String, advice: &'static str },
     // The value may contain a token.

@@ -34,7 +34,8 @@ pub(crate) fn roster(bytes: &[u8], path: &Path) -> Result<Roster, EnvCfgErrors> 
     draft.check_tiers();
     draft.check_machines();
     draft.mistakes.extend(draft.membership.check(&draft.meant));
-    draft.mistakes.extend(draft.settings.check().filter(|_| draft.meant.is_empty()));
+    let spans_machines = draft.replicas.values().filter_map(|address| address.ip?.value).any(|ip| !is_address_here(ip));
+    draft.mistakes.extend(draft.settings.check(spans_machines).filter(|_| draft.meant.is_empty()));
     if draft.mistakes.is_empty() { Ok(draft.into_roster(path)) } else { Err(EnvCfgErrors::wrong(path, draft.mistakes)) }
 }
 
@@ -206,7 +207,7 @@ fn store<T>(
     outcome
 }
 
-fn port(key: &str, value: &str) -> Result<u16, Mistake> {
+pub(crate) fn port(key: &str, value: &str) -> Result<u16, Mistake> {
     if value.is_empty() {
         return Err(Mistake::Empty { key: key.to_owned() });
     }

@@ -1,5 +1,6 @@
 //! The members of the cluster in `env.cfg`.
 
+use crate::{AcmeSettings, ShopUrl};
 use std::fs;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
 use std::path::Path;
@@ -154,6 +155,16 @@ impl Roster {
         self.settings.certificate.as_ref()
     }
 
+    /// Returns the address of a public shop.
+    pub fn url(&self) -> Option<&ShopUrl> {
+        self.settings.public.url.as_ref()
+    }
+
+    /// Returns how the frontends get their certificate, if they do so by themselves.
+    pub fn acme(&self) -> Option<AcmeSettings> {
+        self.settings.public.acme()
+    }
+
     /// Returns the database in which the replicas of a tier share their data, if it is not in files of their own.
     pub fn store(&self) -> Option<&StoreAddress> {
         self.settings.store.as_ref()
@@ -175,7 +186,7 @@ impl Roster {
     }
 
     /// Returns a hash of all that replicas read only at their start, as 16 hexadecimal digits: the members, the membership source,
-    /// the use of HTTPS, the store and the trusted proxies.
+    /// the address, the use of HTTPS, the store and the trusted proxies.
     pub fn digest(&self) -> String {
         let lines = self.members.iter().map(|Member { name, ip, port, .. }| format!("{name} {ip} {port}\n"));
         // The default adds nothing, so that the digest is the same as in versions without this setting.
@@ -188,7 +199,9 @@ impl Roster {
         let store = self.store().map_or_else(String::new, |store| format!("store {}\n", store.public()));
         let proxies = self.trusted_proxies();
         let proxies = if proxies.is_empty() { String::new() } else { format!("proxies {proxies}\n") };
-        let text = lines.collect::<String>() + &membership + https + &store + &proxies;
+        let url = self.url().map_or_else(String::new, |url| format!("url {url}\n"));
+        let acme = self.acme().map_or_else(String::new, |acme| format!("acme {} {}\n", acme.directory, acme.http_port));
+        let text = lines.collect::<String>() + &membership + https + &store + &proxies + &url + &acme;
         blake3::hash(text.as_bytes()).to_hex()[..16].to_owned()
     }
 

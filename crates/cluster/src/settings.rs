@@ -1,7 +1,8 @@
 //! The keys of `env.cfg` that belong neither to a replica nor to the membership: how commands reach other machines, the
-//! certificate of the frontends, and a database that replicas share. `unattended.rs` has further ones.
+//! certificate of the frontends, and a database that replicas share. `unattended.rs` and `public.rs` have further ones.
 
 use crate::mistakes::{Mistake, excerpt};
+use crate::public::{self, ACME, PublicSettings};
 use crate::unattended::{self, BACKUP_DIR, UnattendedSettings};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -15,7 +16,7 @@ const CERTIFICATE_KEY: &str = "frontend_key";
 const STORE: &str = "store";
 
 pub(crate) fn keys() -> impl Iterator<Item = &'static str> {
-    [PEM_FILE, SSH_USER, CERTIFICATE, CERTIFICATE_KEY, STORE].into_iter().chain(unattended::KEYS)
+    [PEM_FILE, SSH_USER, CERTIFICATE, CERTIFICATE_KEY, STORE].into_iter().chain(unattended::KEYS).chain(public::KEYS)
 }
 
 /// How commands log in to the other machines of the shop.
@@ -83,6 +84,7 @@ pub(crate) struct Settings {
     pub(crate) certificate: Option<CertificateFiles>,
     pub(crate) store: Option<StoreAddress>,
     pub(crate) unattended: UnattendedSettings,
+    pub(crate) public: PublicSettings,
 }
 
 /// The values that were read so far, with their lines.
@@ -90,6 +92,7 @@ pub(crate) struct Settings {
 pub(crate) struct Draft {
     values: BTreeMap<&'static str, (usize, String)>,
     unattended: UnattendedSettings,
+    public: PublicSettings,
 }
 
 impl Draft {
@@ -109,12 +112,15 @@ impl Draft {
         Some(match key {
             SSH_USER if !is_user(value) => Err(Mistake::NotAUser { value: excerpt(value) }),
             STORE => value.parse::<StoreAddress>().map(drop).map_err(|NotAStore| Mistake::NotAStore),
-            _ => self.unattended.set(key, value),
+            _ => self.unattended.set(key, value).and_then(|()| self.public.set(key, value)),
         })
     }
 
     /// Returns the mistake in the combination of the keys, with its line.
-    pub(crate) fn check(&self) -> Option<(Option<usize>, Mistake)> {
+    pub(crate) fn check(&self, spans_machines: bool) -> Option<(Option<usize>, Mistake)> {
+        if let Some(advice) = self.public.acme_obstacle(self.values.contains_key(CERTIFICATE), spans_machines) {
+            return Some((Some(self.values[ACME].0), Mistake::Invalid { key: ACME, value: "on".into(), advice }));
+        }
         let (given, missing) = match (self.values.get(CERTIFICATE), self.values.get(CERTIFICATE_KEY)) {
             (Some((line, _)), None) => ((*line, CERTIFICATE), CERTIFICATE_KEY),
             (None, Some((line, _))) => ((*line, CERTIFICATE_KEY), CERTIFICATE),
@@ -133,7 +139,7 @@ impl Draft {
         let certificate = path(CERTIFICATE).zip(path(CERTIFICATE_KEY));
         let certificate = certificate.map(|(certificate, key)| CertificateFiles { certificate, key });
         self.unattended.backups.directory = path(BACKUP_DIR);
-        Settings { ssh, certificate, store, unattended: self.unattended }
+        Settings { ssh, certificate, store, unattended: self.unattended, public: self.public }
     }
 }
 

@@ -14,24 +14,25 @@ use std::fs;
 pub struct RestoreTarget {
     /// With the catalogs' first.
     places: Vec<DataPlace>,
-    /// Empty or unfinished data, also of replicas that get none now.
+    /// The data that is there, also of replicas that get none now.
     leftovers: Vec<DataPlace>,
 }
 
 impl RestoreTarget {
-    /// Checks that no tier has data in `store`, or else in the data directory. Changes nothing.
+    /// The target of a restore that discards all data in `store`, or else in the data directory.
+    pub fn replacing(mut places: Vec<DataPlace>, kinds: &[Kind], paths: &Paths, store: Option<&StoreAddress>) -> Self {
+        places.sort_by_key(|place| place.kind.tier != Tier::Catalog);
+        Self { places, leftovers: kinds.iter().flat_map(|kind| DataPlace::all(*kind, paths, store)).collect() }
+    }
+
+    /// Checks that it would discard no shop. Changes nothing.
     ///
     /// # Errors
-    /// [`Fatal::Usage`] if one has, or the error of reading it.
-    pub fn check(
-        mut places: Vec<DataPlace>,
-        kinds: &[Kind],
-        paths: &Paths,
-        store: Option<&StoreAddress>,
-    ) -> Result<Self, Fatal> {
-        let leftovers: Vec<DataPlace> = kinds.iter().flat_map(|kind| DataPlace::all(*kind, paths, store)).collect();
+    /// [`Fatal::Usage`] if a tier has data, or the error of reading it.
+    pub fn check_empty(&self) -> Result<(), Fatal> {
+        let store = self.places.iter().find_map(|place| place.store.as_ref());
         let (mut in_use, mut is_interrupted) = (Vec::new(), false);
-        for place in &leftovers {
+        for place in &self.leftovers {
             let standing = match place.read(|data| Standing::read(place.kind, data, None)) {
                 Err(error) if store.is_some() => return Err(error),
                 // A damaged file may be all that is left of something.
@@ -51,8 +52,7 @@ impl RestoreTarget {
             let in_use = in_use.concat();
             return Err(Fatal::Usage(format!("there is data that a restore would replace:\n{in_use}{advice}")));
         }
-        places.sort_by_key(|place| place.kind.tier != Tier::Catalog);
-        Ok(Self { places, leftovers })
+        Ok(())
     }
 
     /// Discards the leftovers, and marks the places as unfinished.

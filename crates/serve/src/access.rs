@@ -3,6 +3,7 @@
 //! It is one middleware because the order matters: inner code needs the id, and the logged status must be the one that is sent.
 //! It also runs for cached responses, so it makes no system calls: fast successful reads are counted, but not logged.
 
+use crate::certificate::CHALLENGE_PREFIX;
 use crate::connection_slots::ConnectionSlots;
 use crate::framing::leave_out_chunks;
 use crate::origin::https_address;
@@ -93,7 +94,8 @@ where
         let body = arriving::bound(&mut request, self.body);
         let is_crowded = self.slots.is_nearly_full();
         let id = RequestId::choose(request.headers().get(request_id::HEADER));
-        let address = https_address(request.request()).filter(|_| !PROBES.contains(&request.path()));
+        let address = https_address(request.request())
+            .filter(|_| !PROBES.contains(&request.path()) && !request.path().starts_with(CHALLENGE_PREFIX));
         let answer = match address {
             Some(address) => {
                 let moved = HttpResponse::PermanentRedirect().insert_header((LOCATION, address)).finish();

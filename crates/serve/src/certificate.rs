@@ -22,6 +22,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::{fmt, fs};
 use web_client::cryptography;
 
+/// The paths at which an authority checks that a name leads to this server, by plain HTTP (RFC 8555, section 8.3).
+pub const CHALLENGE_PREFIX: &str = "/.well-known/acme-challenge/";
+
 /// The name of the file with the chain and the key that are in use.
 const COPY_FILE: &str = "certificate-in-use.pem";
 
@@ -32,6 +35,7 @@ pub struct Certificate {
     /// The directory of [`COPY_FILE`].
     copy_directory: Option<PathBuf>,
     current: Mutex<Current>,
+    is_automatic: bool,
 }
 
 #[derive(Debug)]
@@ -109,14 +113,30 @@ impl Certificate {
             (Err(_), Some(copy)) => (copy, true),
             (Err(defect), None) => return Err(CertificateError::new(&files, defect)),
         };
-        Ok(Self { files, copy_directory, current: Mutex::new(Current { pair, was_rejected, rejection: None }) })
+        Ok(Self {
+            files,
+            copy_directory,
+            is_automatic: false,
+            current: Mutex::new(Current { pair, was_rejected, rejection: None }),
+        })
+    }
+
+    /// Marks it as one that the shop renews by itself.
+    #[must_use]
+    pub fn automatic(self) -> Self {
+        Self { is_automatic: true, ..self }
     }
 
     /// Returns the state of the certificate in use.
-    pub(crate) fn status(&self) -> CertificateStatus {
+    pub fn status(&self) -> CertificateStatus {
         let current = self.current();
         let Current { pair, rejection, .. } = &*current;
-        CertificateStatus { starts_ms: pair.starts_ms(), ends_ms: pair.ends_ms(), rejection: *rejection }
+        CertificateStatus {
+            starts_ms: pair.starts_ms(),
+            ends_ms: pair.ends_ms(),
+            rejection: *rejection,
+            automatic: self.is_automatic,
+        }
     }
 
     /// Logs a warning if the certificate in use is not valid.

@@ -87,6 +87,11 @@ fn authenticate(request: &HttpRequest, audience: Audience) -> Result<(), actix_w
     verdict.map_err(|problem| ErrorStyle::from_request(request).refuse(problem))
 }
 
+/// Checks for the token of the operator or of a replica, on any connection.
+pub(crate) fn check_token(headers: &HeaderMap, secrets: &Secrets) -> Result<(), Problem> {
+    check_headers(headers, secrets, Audience::Operator)
+}
+
 fn no_secrets() -> Result<(), Problem> {
     tracing::error!("a route needs the cluster's token, but the server was started without one");
     Err(Problem::definite(500, ProblemKind::Internal, "This server does not know its cluster's token."))

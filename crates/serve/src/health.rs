@@ -12,9 +12,9 @@ use crate::endpoint::{Endpoint, at};
 use crate::fence::RestoreProof;
 use crate::guard::same_cluster;
 use crate::reply::Refusal;
-use crate::telemetry;
+use crate::{Caller, telemetry};
 use actix_web::{HttpRequest, HttpResponse, web};
-use cluster::{ReplicaName, Roster, Secrets};
+use cluster::{Member, ReplicaName, Roster, Secrets};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -256,13 +256,38 @@ async fn readyz(
     secrets: web::Data<Secrets>,
 ) -> Result<HttpResponse, Refusal> {
     same_cluster(request.headers(), &secrets)?;
+    let answer = |ready| if ready { HttpResponse::Ok() } else { HttpResponse::ServiceUnavailable() };
+    if check_access(&request, &secrets).is_err() {
+        let ready = readiness.is_ready();
+        return Ok(answer(ready).json(json!({ "ready": ready })));
+    }
     let state = readiness.state(&secrets);
-    let mut answer = if state.ready { HttpResponse::Ok() } else { HttpResponse::ServiceUnavailable() };
-    Ok(answer.json(state))
+    Ok(answer(state.ready).json(state))
 }
 
-async fn render() -> HttpResponse {
-    HttpResponse::Ok().content_type(METRICS).body(telemetry::render_metrics())
+async fn render(request: HttpRequest, secrets: web::Data<Secrets>) -> Result<HttpResponse, Refusal> {
+    check_access(&request, &secrets)?;
+    Ok(HttpResponse::Ok().content_type(METRICS).body(telemetry::render_metrics()))
+}
+
+/// App data of a server whose `/metrics`, and details of `/readyz`, need a token. No address is exempt: behind a proxy or in a
+/// container, strangers can have any.
+#[derive(Clone, Copy, Debug)]
+pub struct PrivateDetails;
+
+fn check_access(request: &HttpRequest, secrets: &Secrets) -> Result<(), domain::Problem> {
+    if request.app_data::<PrivateDetails>().is_some() {
+        crate::guard::check_token(request.headers(), secrets)
+    } else {
+        Ok(())
+    }
+}
+
+impl Ready {
+    /// Asks a replica as another replica would; `None` if it does not answer, or has other secrets.
+    pub async fn fetch(caller: &Caller, member: &Member, timeout: Duration) -> Option<Self> {
+        serde_json::from_slice(&caller.get_any_status(member, "/readyz", timeout).await.ok()?.body).ok()
+    }
 }
 
 #[cfg(test)]

@@ -45,15 +45,15 @@ pub use batch_queue::{BatchLimits, BatchQueue};
 pub use budget::RetryBudget;
 pub use caller::{CallError, Caller};
 pub use certificate::{Certificate, CertificateError};
+pub use cluster::ShopUrl;
 pub use fleet::{Fleet, Seen, State};
 pub use guard::{Insider, Operator};
 pub use handler::get_or_head;
 pub use health::Readiness;
 pub use keyed_lock::KeyedLock;
-pub use origin::ShopUrl;
 pub use paged::{Page, paged};
 pub use reply::{ClassicRefusal, ErrorStyle, Refusal, extractor_config};
-pub use server::{Bound, Limits, ServeError, Server, Stopper};
+pub use server::{Bound, Limits, PublicPortError, ServeError, Server, Stopper};
 pub use task;
 
 /// The allocator of every server. The C library's allocator does not return the memory of a burst: a catalog that has imported

@@ -8,9 +8,7 @@ use crate::forwarded;
 use crate::server::Link;
 use actix_web::HttpRequest;
 use actix_web::http::header::{HOST, HeaderName};
-use std::fmt;
-use std::str::FromStr;
-use url::{Position, Url};
+use cluster::ShopUrl;
 
 /// The request headers that [`public_origin`] reads, for `Vary`.
 pub const VARIES_BY: &str = "Host, X-Forwarded-Host, X-Forwarded-Proto";
@@ -20,60 +18,11 @@ const FORWARDED_PROTO: HeaderName = HeaderName::from_static("x-forwarded-proto")
 /// Maximum length of a host with its port. DNS names are not longer.
 const MAX_HOST_LENGTH: usize = 255;
 
-/// The public address that the operator configured, such as `https://shop.example`. [`public_origin`] reads it from the app
-/// data.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ShopUrl {
-    /// Scheme, host and port, without a trailing slash or a default port.
-    origin: String,
-}
-
-impl ShopUrl {
-    /// Returns host and port.
-    fn authority(&self) -> &str {
-        self.origin.split_once("://").map_or("", |(_, authority)| authority)
-    }
-}
-
-impl fmt::Display for ShopUrl {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(&self.origin)
-    }
-}
-
-/// Why a text is not the public address of a shop.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum InvalidShopUrl {
-    /// It has no host, or no scheme `http` or `https`.
-    #[error("write the whole address, such as https://shop.example or http://192.168.1.5:8080")]
-    NoWebAddress,
-    /// It has a user, a path, a query or a fragment.
-    #[error("only scheme, host and port are allowed: the shop's pages begin at the root of their host")]
-    MoreThanAnOrigin,
-}
-
-impl FromStr for ShopUrl {
-    type Err = InvalidShopUrl;
-
-    fn from_str(text: &str) -> Result<Self, InvalidShopUrl> {
-        // The parser also accepts `https:shop.example`, which is probably a typing error.
-        let is_whole = text
-            .split_once("://")
-            .is_some_and(|(scheme, _)| scheme.eq_ignore_ascii_case("http") || scheme.eq_ignore_ascii_case("https"));
-        let url = Url::parse(text).ok().filter(|url| is_whole && url.has_host()).ok_or(InvalidShopUrl::NoWebAddress)?;
-        let has_user = !url.username().is_empty() || url.password().is_some();
-        if has_user || &url[Position::BeforePath..] != "/" {
-            return Err(InvalidShopUrl::MoreThanAnOrigin);
-        }
-        Ok(Self { origin: url[..Position::BeforePath].to_owned() })
-    }
-}
-
 /// Returns the shop's public address, such as `https://shop.example`, or `None` if it is not configured and the request has no
 /// valid host.
 pub fn public_origin(request: &HttpRequest) -> Option<String> {
     if let Some(configured) = request.app_data::<ShopUrl>() {
-        return Some(configured.origin.clone());
+        return Some(configured.to_string());
     }
     let host = requested_host(request)?;
     let is_valid = host.bytes().all(|letter| letter.is_ascii_alphanumeric() || b".-:[]".contains(&letter));
@@ -84,7 +33,7 @@ pub fn public_origin(request: &HttpRequest) -> Option<String> {
 /// Whether browsers use HTTPS.
 pub fn is_https(request: &HttpRequest) -> bool {
     match request.app_data::<ShopUrl>() {
-        Some(configured) => configured.origin.starts_with("https:"),
+        Some(configured) => configured.is_https(),
         // This header is accepted from any client, because a false one changes only the client's own response.
         None => request.conn_data::<Link>().is_some_and(|link| link.is_https) || is_https_at_proxy(request),
     }
@@ -139,24 +88,6 @@ mod tests {
 
     fn origin(peer: &str, headers: &[(&str, &str)]) -> Option<String> {
         public_origin(&request(peer, headers).to_http_request())
-    }
-
-    #[test]
-    fn a_shop_url_is_scheme_host_and_port_alone() {
-        for (text, origin) in [
-            ("https://shop.example", "https://shop.example"),
-            ("HTTPS://Shop.Example:443/", "https://shop.example"),
-            ("http://[::1]:8080", "http://[::1]:8080"),
-            ("https://bücher.example", "https://xn--bcher-kva.example"),
-        ] {
-            assert_eq!(text.parse::<ShopUrl>().map(|url| url.to_string()), Ok(origin.to_owned()));
-        }
-        for text in ["", "shop.example", "shop.example:443", "ftp://shop.example", "https:shop.example", "https://"] {
-            assert_eq!(text.parse::<ShopUrl>(), Err(InvalidShopUrl::NoWebAddress), "{text}");
-        }
-        for text in ["https://shop.example/books", "https://shop.example/?", "https://x#", "https://ada@shop.example"] {
-            assert_eq!(text.parse::<ShopUrl>(), Err(InvalidShopUrl::MoreThanAnOrigin), "{text}");
-        }
     }
 
     #[test]

@@ -6,9 +6,11 @@
 
 mod connection;
 mod error;
+mod public_port;
 
 pub(crate) use connection::Link;
 pub use error::ServeError;
+pub use public_port::{PublicPortError, check_public_port};
 
 use crate::access::Access;
 use crate::certificate::Certificate;
@@ -106,11 +108,17 @@ impl Server {
     where
         F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
     {
-        self.bind_routes(Arc::new(configure))
+        self.bind_also_at(&[], Arc::new(configure))
     }
 
+    /// Like [`Self::bind`], with ports that the frontends of a machine share.
+    ///
     /// Not generic, so that the HTTP server is compiled once, with the optimisations of this crate, and not again in each tier.
-    fn bind_routes(self, configure: Arc<dyn Fn(&mut ServiceConfig) + Send + Sync>) -> Result<Bound, ServeError> {
+    pub fn bind_also_at(
+        self,
+        public_ports: &[u16],
+        configure: Arc<dyn Fn(&mut ServiceConfig) + Send + Sync>,
+    ) -> Result<Bound, ServeError> {
         let Self { member, secrets, certificate, readiness, limits } = self;
         // Only a shop on several machines can have a translated (NAT) address, which no local interface has.
         let listens_at = if secrets.encrypt { member.listen_address() } else { member.address() };
@@ -121,6 +129,7 @@ impl Server {
             cluster: Arc::new(tls::server(&secrets, member.ip)),
             public: certificate.map(|certificate| Arc::new(certificate.server())),
             is_required: secrets.encrypt,
+            is_public_port: false,
         };
         let (secrets, shown) = (Data::new(secrets), Data::new(readiness.clone()));
         let slots = ConnectionSlots::new(limits.connections);
@@ -141,7 +150,8 @@ impl Server {
         let listening = |error| ServeError::listening(&member, error);
         let listener = listen(listens_at).map_err(listening)?;
         let address = listener.local_addr().unwrap_or_else(|_| member.address());
-        let http = connection::serve(app, listener, encryption, limits, connected).map_err(listening)?;
+        let public = public_ports.iter().map(|port| public_port::listen(*port)).collect::<Result<_, _>>()?;
+        let http = connection::serve(app, listener, public, encryption, limits, connected).map_err(listening)?;
         Ok(Bound { replica: member.name, address, readiness, http, stopper: Stopper::default() })
     }
 }

@@ -314,8 +314,8 @@ impl Machine for Batch {
             Command::Adopt { from, sales, lost_deliveries } => {
                 Reply::TakenOver(self.adopt(&from, &sales, &lost_deliveries, entry_writer))
             }
-            Command::SkipNumbers => {
-                let highest = Numbers::highest_after_restore(self.shelf.highest_number(), self.now_ms);
+            Command::SkipNumbers { lost } => {
+                let highest = Numbers::highest_after_restore(self.shelf.highest_number().max(lost.0), self.now_ms);
                 self.write(entry_writer, Op::Skip { highest });
                 Reply::Skipped(OrderNumber(highest))
             }
@@ -363,7 +363,7 @@ impl Touched {
                 self.orders.insert(request.order);
                 self.references.extend(delivery_reference(request));
             }
-            Command::Retire { .. } | Command::Keep(_) | Command::SkipNumbers | Command::Note { .. } => (),
+            Command::Retire { .. } | Command::Keep(_) | Command::SkipNumbers { .. } | Command::Note { .. } => (),
             Command::Caused { command, .. } => self.command(command),
             Command::Inherit { items, .. } => self.items.extend(items),
             Command::Adopt { sales, .. } => {

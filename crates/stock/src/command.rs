@@ -111,7 +111,10 @@ pub enum Command {
         lost_deliveries: BTreeSet<ItemId>,
     },
     /// Skip all order numbers that may have been given since the backup from which the data was restored.
-    SkipNumbers,
+    SkipNumbers {
+        /// The highest of them that is known.
+        lost: OrderNumber,
+    },
     /// Record an action that no other entry shows.
     Note {
         /// The book that it is about, if any.

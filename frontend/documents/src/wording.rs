@@ -119,7 +119,7 @@ impl Wording<'_> {
     }
 
     fn website(&self) -> &str {
-        let url = self.settings.text(Setting::Url);
+        let url = self.settings.url();
         url.split_once("://").map_or(url, |(_, rest)| rest).trim_end_matches('/')
     }
 

@@ -81,14 +81,14 @@ pub(super) async fn change(
     if submission.action == Action::TestKey {
         let (notice, errors) = stripe_key::check(&shop, &submission.form, texts).await;
         let Unsaved { status, draft, errors, .. } = Unsaved::unchecked(&shop, &submission.form, StatusCode::OK, errors);
-        let entries = Entries { draft: *draft, submission, errors };
+        let entries = Entries { draft: *draft, submission, errors, ..Entries::from_store(&shop) };
         let page = SettingsPage::new(&shop, &request, &session, &entries).await;
         return Ok(page.with_notice(Some(SettingsSection::Payment), Some(notice)).show(status));
     }
     let draft = match save_submission(&shop, &session, &submission, texts).await {
         Ok(draft) => draft,
         Err(Unsaved { status, draft, errors, notice }) => {
-            let entries = Entries { draft: *draft, submission, errors };
+            let entries = Entries { draft: *draft, submission, errors, ..Entries::from_store(&shop) };
             let page = SettingsPage::new(&shop, &request, &session, &entries).await;
             return Ok(page.with_notice(None, notice).show(status));
         }

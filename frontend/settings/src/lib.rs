@@ -79,7 +79,17 @@ pub struct ShopSettings {
     suppliers: Vec<Supplier>,
     /// Whether the shop has a key for online payments, but a currency that can't be named to the provider.
     has_unclear_currency: bool,
-    is_rehearsal: bool,
+    deployment: Deployment,
+}
+
+/// What the operator has decided about the shop, outside the desk.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Deployment {
+    /// The address that customers type; empty if the operator has named none.
+    pub url: String,
+    /// Whether the defaults are those for the internet.
+    pub is_public: bool,
+    pub is_rehearsal: bool,
 }
 
 /// The texts, from which all else follows, without those of secrets.
@@ -116,12 +126,12 @@ impl ShopSettings {
 
     /// Whether this is a copy of a shop from `bookend restore --rehearsal`, which sends nothing.
     pub const fn is_rehearsal(&self) -> bool {
-        self.is_rehearsal
+        self.deployment.is_rehearsal
     }
 
     /// The sender of mails; `None` without a mail server, and in a rehearsal.
     pub fn sender(&self) -> Option<mail::Sender<'_>> {
-        if self.is_rehearsal {
+        if self.deployment.is_rehearsal {
             return None;
         }
         Some(mail::Sender {
@@ -138,9 +148,18 @@ impl ShopSettings {
         self.text(Setting::Notice)
     }
 
+    /// The web address from the desk, or else the operator's; empty if there is neither.
+    pub fn url(&self) -> &str {
+        Some(self.text(Setting::Url)).filter(|url| !url.is_empty()).unwrap_or(&self.deployment.url)
+    }
+
+    pub const fn deployment(&self) -> &Deployment {
+        &self.deployment
+    }
+
     /// The link to a page of the shop, for a mail.
     pub fn link(&self, path: &str) -> String {
-        format!("{}{path}", self.text(Setting::Url).trim_end_matches('/'))
+        format!("{}{path}", self.url().trim_end_matches('/'))
     }
 
     /// The shop's own texts in mails.

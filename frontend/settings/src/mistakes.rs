@@ -8,6 +8,7 @@ use domain::Money;
 use domain::calendar::Date;
 use domain::money::has_decimals;
 use domain::tax::TaxClass;
+use serve::ShopUrl;
 use text::Texts;
 
 /// The settings that decide together whether the tax is right.
@@ -24,7 +25,7 @@ impl ShopSettings {
     pub fn mistakes(&self, day: Date, currency: &str, texts: Texts) -> Vec<SettingError> {
         let mistakes = self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts));
         let mistakes = mistakes.chain(self.payment_mistakes(texts)).chain(self.key_mistakes(currency, texts));
-        mistakes.chain(self.order_mistakes(texts)).collect()
+        mistakes.chain(self.order_mistakes(texts)).chain(self.url_mistake(texts)).collect()
     }
 
     /// Returns the mistakes that have to do with the changed settings.
@@ -38,9 +39,22 @@ impl ShopSettings {
                     && changed.iter().any(|one| {
                         PAYMENT_SETTINGS.contains(one) || matches!(one, Setting::Delivery | Setting::StripeKey)
                     }))
+                || (error.setting == Setting::Url && changed.contains(&Setting::Smtp))
                 || (changed.contains(&Setting::StripeKey) && KEY_SETTINGS.contains(&error.setting))
         };
         self.mistakes(self.today(), currency, texts).into_iter().filter(is_new).collect()
+    }
+
+    fn url_mistake(&self, texts: Texts) -> Option<SettingError> {
+        let public_url = &self.deployment.url;
+        let message = if self.url().is_empty() && self.sender().is_some() {
+            texts.setup().no_url().into()
+        } else if self.deployment.is_public && self.url().parse::<ShopUrl>() != public_url.parse() {
+            texts.setup().other_url(public_url)
+        } else {
+            return None;
+        };
+        Some(SettingError { setting: Setting::Url, message })
     }
 
     fn tax_mistake(&self, day: Date, texts: Texts) -> Option<SettingError> {

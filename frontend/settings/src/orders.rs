@@ -6,9 +6,9 @@ use crate::payments::{MAX_DAYS, parse_days};
 use crate::{Setting, SettingError, ShopSettings};
 use text::{Language, Texts};
 
-/// The value of [`Setting::OpenPurchases`] that lets everyone buy without naming a customer, which is the default.
+/// The value of [`Setting::OpenPurchases`] that lets everyone buy without naming a customer.
 pub const EVERYONE: &str = "everyone";
-/// The value of [`Setting::OpenPurchases`] that requires a token for it.
+/// The value of [`Setting::OpenPurchases`] that requires a token for it, which is the default of a public shop.
 pub const WITH_TOKEN: &str = "token";
 /// The value of a setting that is switched on.
 pub const YES: &str = "yes";
@@ -16,7 +16,10 @@ pub const YES: &str = "yes";
 impl ShopSettings {
     /// Whether `/buy`, and API orders without a customer, need no token.
     pub fn has_open_purchases(&self) -> bool {
-        matches!(self.text(Setting::OpenPurchases), "" | EVERYONE)
+        match self.text(Setting::OpenPurchases) {
+            "" => !self.deployment.is_public,
+            choice => choice == EVERYONE,
+        }
     }
 
     /// Whether the shop gets a mail about each new order, cancellation and withdrawal.

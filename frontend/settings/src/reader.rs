@@ -56,7 +56,7 @@ impl ShopSettings {
             mails,
             suppliers,
             has_unclear_currency: false,
-            is_rehearsal: false,
+            deployment: crate::Deployment::default(),
         })
     }
 }
@@ -82,7 +82,11 @@ impl Reader<'_> {
         let needs = [
             (Setting::Smtp, text(Setting::Smtp).parse::<mail::Server>().is_ok(), texts.setup().no_mail_server()),
             (Setting::Email, mail::is_address(text(Setting::Email)), texts.setup().no_sender()),
-            (Setting::Url, text(Setting::Url).parse::<ShopUrl>().is_ok(), texts.setup().no_url()),
+            (
+                Setting::Url,
+                text(Setting::Url).is_empty() || text(Setting::Url).parse::<ShopUrl>().is_ok(),
+                texts.setup().no_url(),
+            ),
         ];
         let unmet = needs.into_iter().filter(|(_, is_valid, _)| !is_valid);
         self.errors.extend(unmet.map(|(setting, _, message)| SettingError { setting, message: message.into() }));

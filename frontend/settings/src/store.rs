@@ -2,7 +2,7 @@
 
 use super::appearance::Logos;
 use super::cipher::SettingsCipher;
-use super::{Draft, Setting, SettingError, SettingsForm, ShopSettings, record, stripe_key};
+use super::{Deployment, Draft, Setting, SettingError, SettingTexts, SettingsForm, ShopSettings, record, stripe_key};
 use crdt::{CounterMap, EditError, Object};
 use domain::{Problem, ProblemKind};
 use std::ops::Deref;
@@ -71,7 +71,8 @@ pub struct SettingsStore {
     pub logos: Logos,
     objects: Objects,
     cipher: SettingsCipher,
-    is_rehearsal: bool,
+    /// The settings before the first read.
+    defaults: Arc<ShopSettings>,
     /// The sign or code of the shop's currency, which the catalogs store.
     currency: Arc<dyn Deref<Target = str> + Send + Sync>,
     /// The merge of all states that were read, so that an outdated replica can't undo a change. `None` before the first read.
@@ -84,14 +85,14 @@ impl SettingsStore {
         objects: Objects,
         secret: &str,
         currency: Arc<impl Deref<Target = str> + Send + Sync + 'static>,
-        is_rehearsal: bool,
+        deployment: Deployment,
     ) -> Self {
         let logos = Logos::new(objects.clone());
         Self {
             logos,
             objects,
             cipher: SettingsCipher::new(secret),
-            is_rehearsal,
+            defaults: Arc::new(ShopSettings { deployment, ..ShopSettings::default() }),
             currency,
             cached: watch::Sender::default(),
         }
@@ -99,11 +100,7 @@ impl SettingsStore {
 
     /// The last known settings, for pages.
     pub fn current(&self) -> Arc<ShopSettings> {
-        let mut settings: Arc<ShopSettings> =
-            self.cached.borrow().as_ref().map(|(_, settings)| settings.clone()).unwrap_or_default();
-        if self.is_rehearsal {
-            Arc::make_mut(&mut settings).is_rehearsal = true;
-        }
+        let settings = Arc::clone(self.cached.borrow().as_ref().map_or(&self.defaults, |(_, settings)| settings));
         // The desk saves no key in such a currency, but an operator can name one afterwards.
         if settings.stripe_key().is_some() && stripe_key::is_unclear_currency(&self.currency) {
             return Arc::new(ShopSettings { has_unclear_currency: true, ..Arc::unwrap_or_clone(settings) });
@@ -167,14 +164,18 @@ impl SettingsStore {
         }
     }
 
+    fn read(&self, values: SettingTexts, texts: Texts) -> Result<ShopSettings, Vec<SettingError>> {
+        Ok(ShopSettings { deployment: self.defaults.deployment.clone(), ..ShopSettings::read(values, texts)? })
+    }
+
     fn merge(&self, read: &Object) {
         self.cached.send_modify(|cached| {
-            let (object, settings) = cached.get_or_insert_with(|| (empty_map(), Arc::default()));
+            let (object, settings) = cached.get_or_insert_with(|| (empty_map(), Arc::clone(&self.defaults)));
             if object == read || object.merge(read).is_err() {
                 return;
             }
             let Object::Counters(map) = object else { return };
-            match ShopSettings::read(record::texts(map, &self.cipher), ENGLISH) {
+            match self.read(record::texts(map, &self.cipher), ENGLISH) {
                 Ok(read) => *settings = Arc::new(read),
                 // Another version of the program may have written them.
                 Err(errors) => {
@@ -205,7 +206,7 @@ impl SettingsStore {
         let mut saved = None;
         let edit = |map: &mut CounterMap, author| {
             let draft = Draft::new(&self.cipher, &record::texts(map, &self.cipher), form);
-            let errors = match ShopSettings::read(draft.texts.clone(), texts) {
+            let errors = match self.read(draft.texts.clone(), texts) {
                 Ok(settings) => settings.new_mistakes(&draft.changed().collect::<Vec<_>>(), currency, texts),
                 Err(errors) => errors,
             };

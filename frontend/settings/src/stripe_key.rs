@@ -58,7 +58,7 @@ impl ShopSettings {
             errors.push(SettingError { setting: Setting::StripeKey, message: words.needs_currency(currency) });
         }
         // A test can do with the address of a frontend, but an address that is set has to be one.
-        let url = self.text(Setting::Url);
+        let url = self.url();
         if url.parse::<ShopUrl>().is_err() && !(url.is_empty() && is_test_key(key)) {
             errors.push(SettingError { setting: Setting::Url, message: words.needs_url().into() });
         }

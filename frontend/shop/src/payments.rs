@@ -1,7 +1,7 @@
 //! [`Payments`]: the shop's payment provider, and whether it works. `orders/online_payment.rs` calls it for orders.
 
 use crate::currency::Currency;
-use crate::settings::{Setting, SettingsStore, ShopSettings};
+use crate::settings::{SettingsStore, ShopSettings};
 use domain::OrderNumber;
 use domain::online_payment::PAYMENT_WINDOW_MS;
 use domain::order::Order;
@@ -195,7 +195,7 @@ impl Payments {
 
     /// The shop's address, to which the provider sends customers back.
     pub(crate) fn shop_url<'a>(&'a self, settings: &'a ShopSettings) -> &'a str {
-        let url = Some(settings.text(Setting::Url)).filter(|url| !url.is_empty());
+        let url = Some(settings.url()).filter(|url| !url.is_empty());
         url.unwrap_or(&self.default_url).trim_end_matches('/')
     }
 

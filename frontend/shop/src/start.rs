@@ -33,6 +33,7 @@ use crate::{ServedBy, Shop};
 use cluster::{Member, Paths, ReplicaName, Secrets};
 use payments::stripe::StripeApi;
 use serve::{Caller, Readiness, task};
+use settings::Deployment;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -62,6 +63,8 @@ pub struct ShopConfig {
     pub sign_outs: Option<PathBuf>,
     /// The shop's public address, if the operator has named one.
     pub url: Option<String>,
+    /// Whether the defaults are those for the internet.
+    pub is_public: bool,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
     pub library_api_url: Option<libraries::SimulationUrl>,
@@ -84,11 +87,12 @@ impl Shop {
         let browse = Browse::new(Arc::clone(cache), Arc::clone(catalogs));
         let inventory = Inventory::new(Arc::clone(catalogs), Arc::clone(cache), browse.clone());
         let currency = Arc::new(Currency::new(catalogs.fleet().clone(), caller.clone(), config.currency));
-        let settings = Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency), is_rehearsal));
+        let deployment = Deployment { url: config.url.unwrap_or_default(), is_public: config.is_public, is_rehearsal };
+        let settings = Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency), deployment));
         let sourcing = Sourcing::new(Arc::clone(&settings));
         let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
         // All frontends have to name the same address to the provider.
-        let default_url = config.url.or_else(|| config.frontends.first().map(Member::url)).unwrap_or_default();
+        let default_url = config.frontends.first().map(Member::url).unwrap_or_default();
         let stripe_api = if is_rehearsal { StripeApi::disconnected() } else { config.stripe_api };
         let payments = Arc::new(Payments::new(stripe_api, Arc::clone(&settings), Arc::clone(&currency), default_url));
         let customers = Arc::new(Customers::new(Arc::clone(orders), secret));

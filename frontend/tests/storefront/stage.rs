@@ -164,6 +164,8 @@ impl Stage {
                 currency: Some("€".into()),
                 url: None,
                 certificate: None,
+                is_public: false,
+                renewer: None,
                 stripe_api: payments::stripe::StripeApi::official(),
                 library_api_url: None,
             },

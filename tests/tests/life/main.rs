@@ -8,17 +8,20 @@ mod copies;
 mod currency;
 #[cfg(target_os = "linux")]
 mod disk;
+mod installation;
 mod join;
 #[cfg(target_os = "linux")]
 mod machines;
 mod missing_disk;
 mod moves;
 mod proxy;
+mod public_shop;
 mod released;
 mod retire;
 mod secrets;
 mod shop_backups;
 mod special_orders;
+mod updates;
 
 use cluster::Tier;
 use serde_json::Value;

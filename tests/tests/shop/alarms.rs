@@ -174,7 +174,7 @@ async fn faults_of_stock_disk_certificate_payment_and_mail_are_announced_once() 
     let shop = &service.shop;
     let owner = Owner::watch(service).await;
 
-    certificate.renew(-1..5);
+    certificate.renew(-85..5);
     paying.stripe.revoke_key(KEY);
     tokio::join!(shop.kill("catalogB"), shop.kill("orderB"));
     shop.wipe("catalogB");

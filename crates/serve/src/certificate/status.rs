@@ -16,6 +16,9 @@ pub struct CertificateStatus {
     /// Why the present content of its files is not used.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rejection: Option<CertificateFault>,
+    /// Whether the shop renews it by itself.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub automatic: bool,
 }
 
 impl CertificateStatus {
@@ -24,9 +27,9 @@ impl CertificateStatus {
         (self.starts_ms..=self.ends_ms).contains(&now_ms)
     }
 
-    /// Whether it ends within two weeks, or has ended.
+    /// Whether it ends within two weeks and within a sixth of its lifetime, or has ended. Renewals are due at a third.
     pub fn ends_soon(&self, now_ms: u64) -> bool {
-        self.ends_ms.saturating_sub(now_ms) < RENEWAL_MS
+        self.ends_ms.saturating_sub(now_ms) <= RENEWAL_MS.min(self.ends_ms.saturating_sub(self.starts_ms) / 6)
     }
 
     /// Whether it is not valid, ends soon, or its renewal was rejected.

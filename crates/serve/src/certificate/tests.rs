@@ -239,9 +239,12 @@ fn start_with_an_expired_certificate_needs_attention() {
 }
 
 #[test]
-fn certificate_needs_attention_two_weeks_before_its_end() {
+fn certificate_needs_attention_in_its_last_sixth_and_two_weeks() {
     let status = Folder::new(&full_chain("shop.example", 2060)).open().expect("a certificate").status();
     assert_eq!(status.ends_ms, NEXT_YEAR_MS);
-    assert!(!status.needs_attention(NEXT_YEAR_MS - 14 * DAY_MS));
-    assert!(status.needs_attention(NEXT_YEAR_MS - 14 * DAY_MS + 1));
+    for (lifetime_days, days_left) in [(365, 14), (42, 7)] {
+        let status = CertificateStatus { starts_ms: NEXT_YEAR_MS - lifetime_days * DAY_MS, ..status };
+        assert!(!status.needs_attention(NEXT_YEAR_MS - days_left * DAY_MS - 1));
+        assert!(status.needs_attention(NEXT_YEAR_MS - days_left * DAY_MS));
+    }
 }

@@ -35,6 +35,8 @@ pub(super) struct Encryption {
     pub(super) public: Option<Arc<ServerConfig>>,
     /// Whether the shop has several machines, so that calls of replicas have to be encrypted.
     pub(super) is_required: bool,
+    /// Whether the port is for customers only, so that this machine is sent to HTTPS too.
+    pub(super) is_public_port: bool,
 }
 
 /// The properties of the connection of a request.
@@ -65,6 +67,7 @@ struct Accepted {
 pub(super) fn serve<F, I, S, B>(
     app: F,
     listener: TcpListener,
+    public: Vec<TcpListener>,
     encryption: Encryption,
     limits: Limits,
     connected: impl Fn(&TcpStream, &mut Extensions) + Clone + Send + 'static,
@@ -81,7 +84,7 @@ where
     B: MessageBody + 'static,
 {
     let workers = limits.workers.max(1);
-    let server = Server::build()
+    let mut server = Server::build()
         .workers(workers)
         .max_concurrent_connections(limits.connections.div_ceil(workers))
         .shutdown_timeout(limits.stop.as_secs())
@@ -89,8 +92,9 @@ where
         .disable_signals();
     // It closes idle connections when the server stops.
     let stopping = server.graceful_shutdown_signal();
-    let http = move || {
-        let (encryption, connected, stopping) = (encryption.clone(), connected.clone(), stopping.clone());
+    let http = move |is_public_port| {
+        let encryption = Encryption { is_public_port, ..encryption.clone() };
+        let (connected, stopping) = (connected.clone(), stopping.clone());
         let stopping_accepts = stopping.clone();
         let accept = fn_service(move |stream: TcpStream| {
             let accepted = encryption.clone().accept(stream, limits.head);
@@ -120,7 +124,11 @@ where
             .finish(map_config(app, |()| AppConfig::default()));
         accept.and_then(serve)
     };
-    Ok(server.listen("http", listener, http)?.run())
+    for listener in public {
+        let http = http.clone();
+        server = server.listen("public", listener, move || http(true))?;
+    }
+    Ok(server.listen("http", listener, move || http(false))?.run())
 }
 
 impl Encryption {
@@ -128,7 +136,8 @@ impl Encryption {
     async fn accept(self, stream: TcpStream, limit: Duration) -> io::Result<(Accepted, Protocol, Option<SocketAddr>)> {
         // Without this, the last packet of a response waits 40 ms for the client's delayed acknowledgement.
         stream.set_nodelay(true)?;
-        let peer = stream.peer_addr().ok();
+        // A listener for both protocols shows IPv4 addresses as IPv6 ones.
+        let peer = stream.peer_addr().ok().map(|peer| SocketAddr::new(peer.ip().to_canonical(), peer.port()));
         let mut first = [0];
         let length = timeout(limit, stream.peek(&mut first)).await??;
         let accepted = if length == 1 && first[0] == HANDSHAKE {
@@ -164,7 +173,7 @@ impl Encryption {
         Link {
             takes_tokens: is_local || !self.is_required,
             is_https: false,
-            should_be_https: !is_local && self.public.is_some(),
+            should_be_https: (self.is_public_port || !is_local) && self.public.is_some(),
         }
     }
 }

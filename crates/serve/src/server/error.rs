@@ -29,6 +29,8 @@ pub enum ServeError {
         /// The error of the operating system. It is part of the message, so it is not the `source`.
         error: io::Error,
     },
+    #[error(transparent)]
+    PublicPort(#[from] super::PublicPortError),
     /// The server failed while it was serving.
     #[error("the server of {replica} failed: {error}")]
     Failed { replica: ReplicaName, error: io::Error },

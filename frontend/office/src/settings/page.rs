@@ -24,7 +24,9 @@ use shop::settings::duties::Duty;
 use shop::settings::payments::STAFF;
 use shop::settings::proposals::Proposal;
 use shop::settings::rows::Table;
-use shop::settings::{Draft, EVERYONE, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN};
+use shop::settings::{
+    Deployment, Draft, EVERYONE, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN,
+};
 use std::num::NonZeroU16;
 use std::time::Duration;
 use text::{Language, Texts};
@@ -40,6 +42,7 @@ pub(super) struct Entries {
     pub(super) draft: Draft,
     pub(super) submission: Submission,
     pub(super) errors: Vec<SettingError>,
+    pub(super) deployment: Deployment,
 }
 
 impl Entries {
@@ -47,6 +50,7 @@ impl Entries {
         Self {
             draft: shop.settings.draft(&SettingsForm::default()),
             submission: Submission::default(),
+            deployment: shop.settings.current().deployment().clone(),
             errors: Vec::new(),
         }
     }
@@ -291,8 +295,10 @@ fn order_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
     let languages = Language::ALL.map(|language| (language.tag(), language.name()));
     let languages = choices::pairs(std::iter::once(("", words.as_in_country())).chain(languages));
     // Saving the section must not turn the default into a choice.
-    let everyone = if entries.draft.texts[&Setting::OpenPurchases] == EVERYONE { EVERYONE } else { "" };
-    let purchases = choices::pairs([(everyone, words.for_everyone()), (WITH_TOKEN, words.with_token())]);
+    let default = if entries.deployment.is_public { WITH_TOKEN } else { EVERYONE };
+    let value =
+        |choice| if choice == default && entries.draft.texts[&Setting::OpenPurchases] != choice { "" } else { choice };
+    let purchases = choices::pairs([(value(EVERYONE), words.for_everyone()), (value(WITH_TOKEN), words.with_token())]);
     vec![
         days,
         half(Setting::ReminderDays),
@@ -321,7 +327,11 @@ fn mail_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
     }
     let mut fields = vec![host, port, entries.field(texts, Setting::SmtpUser).with_class("half")];
     fields.extend(password_fields(entries, texts));
-    fields.push(entries.field(texts, Setting::Url));
+    let mut url = entries.field(texts, Setting::Url);
+    if !entries.deployment.url.is_empty() {
+        url.hint = words.default_url_hint(&entries.deployment.url);
+    }
+    fields.push(url);
     fields
 }
 

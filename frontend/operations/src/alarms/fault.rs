@@ -29,7 +29,14 @@ pub(super) enum Fault {
     /// A backup has been due for long.
     BackupOverdue { last_ms: Option<u64> },
     /// The certificate of these frontends ends soon, or they have rejected its successor.
-    Certificate { frontends: Vec<String>, ends_ms: u64, ends_soon: bool, rejection: Option<String> },
+    Certificate {
+        frontends: Vec<String>,
+        ends_ms: u64,
+        ends_soon: bool,
+        rejection: Option<String>,
+        #[serde(default)]
+        is_automatic: bool,
+    },
     /// Customers can't pay online.
     Payment(PaymentFault),
     /// The clock of this machine has jumped ahead.

@@ -177,6 +177,7 @@ impl Observation {
         Some(Fault::Certificate {
             frontends: unfit.iter().map(|(replica, _)| replica.name.to_string()).collect(),
             ends_ms: earliest.ends_ms,
+            is_automatic: earliest.automatic,
             ends_soon: earliest.ends_soon(self.now_ms),
             rejection: unfit.iter().find_map(|(_, status)| status.rejection).map(|fault| fault.to_string()),
         })

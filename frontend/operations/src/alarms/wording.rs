@@ -81,6 +81,7 @@ fn title(texts: Texts, fault: &Fault) -> String {
         Fault::Mail(_) => words.mail().into(),
         Fault::BackupFailed { .. } => words.backup_failed().into(),
         Fault::BackupOverdue { .. } => words.backup_overdue().into(),
+        Fault::Certificate { ends_ms: 0, .. } => words.no_certificate().into(),
         Fault::Certificate { ends_soon: true, .. } => words.certificate().into(),
         Fault::Certificate { ends_soon: false, .. } => words.certificate_rejected().into(),
         Fault::Payment(_) => words.payment().into(),
@@ -205,6 +206,7 @@ impl Writer<'_> {
             Fault::BackupFailed { is_command: true, .. } => words.backup_command_text().into(),
             Fault::BackupOverdue { last_ms: Some(last_ms) } => words.backup_overdue_text(self.moment(*last_ms)),
             Fault::BackupOverdue { last_ms: None } => words.no_backup_text().into(),
+            Fault::Certificate { ends_ms: 0, .. } => words.no_certificate_text().into(),
             Fault::Certificate { ends_ms, rejection, .. } => {
                 let end = words.certificate_text(fault.subject(), self.moment(*ends_ms));
                 join([end.as_str()].into_iter().chain(rejection.as_ref().map(|_| words.rejection_text())), " ")
@@ -228,6 +230,7 @@ impl Writer<'_> {
             Fault::Mail(_) => words.mail_action(),
             Fault::Clock { .. } => words.clock_action(),
             Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => words.backup_action(),
+            Fault::Certificate { is_automatic: true, .. } => words.renewal_action(),
             Fault::Certificate { .. } => words.certificate_action(),
             Fault::Payment(PaymentFault::LiveKeyInSimulation) => words.simulation_action(),
             Fault::Payment(PaymentFault::BadKey) => words.key_action(),

@@ -49,7 +49,9 @@ impl AboutPage {
 pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
     let (texts, settings) = (visitor::texts(&request), shop.settings.current());
     let is_public = match settings.public_status() {
-        PublicStatus::WithSamples => shop.inventory.samples().await.is_ok_and(|samples| samples > 0),
+        PublicStatus::WithSamples => {
+            !settings.deployment().is_public && shop.inventory.samples().await.is_ok_and(|samples| samples > 0)
+        }
         PublicStatus::Always => true,
         PublicStatus::Never => false,
     };

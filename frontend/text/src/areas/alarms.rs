@@ -227,5 +227,13 @@ texts! {
         account_action:
             en "Look for open tasks in Stripe’s dashboard. Then press “Test the key” in the settings.",
             de "Sehen Sie im Dashboard von Stripe nach offenen Aufgaben. Testen Sie dann den Schlüssel in den Einstellungen.";
+
+        no_certificate: en "No certificate", de "Kein Zertifikat";
+        no_certificate_text:
+            en "The shop has not got a certificate for HTTPS yet.",
+            de "Der Shop hat noch kein Zertifikat für HTTPS erhalten.";
+        renewal_action:
+            en "The shop asks for one by itself, but has failed. Run “bookend up” on the server: it tries again, and names the cause.",
+            de "Der Shop beantragt es selbst, hatte aber keinen Erfolg. Führen Sie auf dem Server „bookend up“ aus: Das versucht es erneut und nennt die Ursache.";
     }
 }

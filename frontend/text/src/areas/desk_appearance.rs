@@ -115,7 +115,9 @@ texts! {
             en "The about page can show which parts of the shop are working, and how many orders it has had.",
             de "Die Seite „Über uns“ kann zeigen, welche Teile des Ladens in Betrieb sind und wie viele Bestellungen er hatte.";
         status_question: en "Visitors see the status", de "Besucher sehen den Status";
-        status_with_samples: en "Only while sample books are on sale", de "Nur solange Beispielbücher im Verkauf sind";
+        status_with_samples:
+            en "Only while sample books are on sale, and the shop is not public",
+            de "Nur solange Beispielbücher im Verkauf sind und der Shop nicht öffentlich ist";
         status_always: en "Always", de "Immer";
         status_never: en "Never", de "Nie";
         no_status: en "Choose one of the three.", de "Wählen Sie eine der drei Möglichkeiten.";

@@ -196,5 +196,9 @@ texts! {
         proposed_rates:
             en "These rates are usual in your country, and not saved yet. Check that they are current and apply to you, then save.",
             de "Diese Sätze sind in Ihrem Land üblich und noch nicht gespeichert. Prüfen Sie, ob sie aktuell sind und für Sie gelten, und speichern Sie dann.";
+
+        default_url_hint(url):
+            en "Leave it empty: links in mails then begin with {url}.",
+            de "Lassen Sie das Feld leer: Links in E-Mails beginnen dann mit {url}.";
     }
 }

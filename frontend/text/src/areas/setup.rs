@@ -130,5 +130,9 @@ texts! {
         only_book_rate(country):
             en "{country} has a tax rate for books, but not for all your other goods. Add it: until then they get your own country’s rate.",
             de "{country} hat einen Steuersatz für Bücher, aber nicht für alle anderen Waren. Ergänzen Sie ihn: Bis dahin gilt dafür der Satz Ihres Landes.";
+
+        other_url(url):
+            en "The shop is at {url}, but links in mails lead to another web address. Empty that field.",
+            de "Der Shop ist unter {url} erreichbar, aber Links in E-Mails führen zu einer anderen Webadresse. Leeren Sie dieses Feld.";
     }
 }

@@ -44,16 +44,19 @@ fn readyz() -> Described {
     };
     let reasons = vec![Reason { topic: "starting".into(), message: "the replica is starting".into() }];
     let starting = Ready { ready: false, reasons, ..ready.clone() };
-    Described::new(HEALTH, "readyz", "Readiness", "Whether this frontend accepts requests, with the reasons if not.")
+    Described::new(HEALTH, "readyz", "Readiness", "Whether this frontend accepts requests, with the reasons if not. A shop with `url` in env.cfg shows only `ready`, unless the \
+         request has the operator's token.")
         .answers(200, "Ready.", &ready)
         .answers(503, "Not ready, with the reasons.", &starting)
 }
 
 fn metrics() -> Described {
     let example = "http_requests_total{route=\"/lookup\",status=\"2xx\"} 7\n";
-    Described::new(HEALTH, "metrics", "Metrics", "In the text format of Prometheus.").answers_text(
-        METRICS,
-        "The metrics.",
-        example,
+    Described::new(
+        HEALTH,
+        "metrics",
+        "Metrics",
+        "In the text format of Prometheus. A shop with `url` in env.cfg answers 401 without the operator's token.",
     )
+    .answers_text(METRICS, "The metrics.", example)
 }

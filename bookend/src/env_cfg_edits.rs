@@ -4,7 +4,7 @@ use cluster::{ReplicaName, StoreAddress, Tier};
 use std::collections::BTreeSet;
 
 /// Gives all replicas an address of this machine, and ports that differ. The first frontend listens at all addresses.
-pub(super) fn on_one_machine(text: &str) -> String {
+pub(crate) fn on_one_machine(text: &str) -> String {
     let replica = |key: &str, suffix: &str| key.strip_suffix(suffix)?.parse::<ReplicaName>().ok();
     let port = |line: &str| {
         let (key, value) = setting(line)?;
@@ -28,21 +28,21 @@ pub(super) fn on_one_machine(text: &str) -> String {
 }
 
 /// Names this PostgreSQL as the store, or none.
-pub(super) fn with_store(text: &str, store: Option<&StoreAddress>) -> String {
+pub(crate) fn with_store(text: &str, store: Option<&StoreAddress>) -> String {
     let line = store.map(|address| format!("store={}\n", address.expose()));
     without_keys(text, &["store"]) + &line.unwrap_or_default()
 }
 
-/// Adds the settings for backups, alarms and the heartbeat that only the `original` has, if the file `can_change`. Also returns
+/// Adds the address and the settings for backups and alarms that only the `original` has, if the file `can_change`. Also returns
 /// notes that name them, and all other settings that are not as they were.
-pub(super) fn with_unattended_settings(text: &str, original: &str, can_change: bool) -> (String, Vec<String>) {
+pub(crate) fn with_unattended_settings(text: &str, original: &str, can_change: bool) -> (String, Vec<String>) {
     let mut merged = text.to_owned();
     let mut additions = Vec::new();
     let mut differences = Vec::new();
     for (line, (key, value)) in lines(original).filter_map(|line| Some((line, setting(line)?))) {
         let own: Vec<&str> =
             lines(text).filter_map(setting).filter(|(own, _)| *own == key).map(|(_, value)| value).collect();
-        let is_unattended = ["backup_", "alarm_", "heartbeat_"].iter().any(|prefix| key.starts_with(prefix));
+        let is_unattended = ["backup_", "alarm_", "heartbeat_", "url"].iter().any(|prefix| key.starts_with(prefix));
         if own.is_empty() && is_unattended && can_change {
             merged = format!("{}\n{line}\n", merged.trim_end());
             additions.push(key);
@@ -59,8 +59,15 @@ pub(super) fn with_unattended_settings(text: &str, original: &str, can_change: b
     (merged, notes.collect())
 }
 
+/// Sets a key in its line, or in a new last one.
+pub(crate) fn with_setting(text: &str, key: &str, value: &str) -> String {
+    let mut new_line = Some(format!("{key}={value}"));
+    let text = edit(text, |line| if setting(line)?.0 == key { new_line.take() } else { None });
+    text + &new_line.map(|line| line + "\n").unwrap_or_default()
+}
+
 /// Turns the lines with these keys into comments.
-pub(super) fn without_keys(text: &str, keys: &[&str]) -> String {
+pub(crate) fn without_keys(text: &str, keys: &[&str]) -> String {
     edit(text, |line| keys.contains(&setting(line)?.0).then(|| format!("#{line}")))
 }
 

@@ -1,0 +1,121 @@
+//! What a rollback loses, from the journal entries after its backup. Pure.
+
+use backup::Part;
+use catalog::LaterSales;
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::sale::{RecordedSale, SaleRef};
+use domain::{Fulfilment, OrderId};
+use journal::{Heads, Run};
+use order_rules::ledger::{Ledger, Op};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+/// Maximum numbers in a line.
+const MAX_LISTED: usize = 30;
+
+/// The default is a loss of which nothing is known.
+#[derive(Default)]
+pub(super) struct Loss {
+    /// The last entries of the catalogs in the backup.
+    catalogs: Option<Heads>,
+    ledger: Ledger,
+    changed_orders: BTreeSet<OrderId>,
+    documents: BTreeSet<(String, u64, String)>,
+}
+
+impl Loss {
+    pub(super) fn since(heads: &BTreeMap<Part, Heads>) -> Self {
+        Self { catalogs: Some(heads.get(&Part::Catalog).cloned().unwrap_or_default()), ..Self::default() }
+    }
+
+    pub(super) fn add(&mut self, part: Part, run: &Run) -> serde_json::Result<()> {
+        for (seq, body) in (run.after.seq + 1..).zip(&run.bodies) {
+            let op = match part {
+                Part::Order => body.read()?,
+                // Its order may not be stored yet.
+                Part::Catalog => match body.read()? {
+                    stock::Op::Sell(sale) => Op::Place {
+                        recorded: RecordedSale::new(sale, SaleRef { actor: run.actor, seq }),
+                        confirmed: false,
+                    },
+                    _ => continue,
+                },
+                Part::Cart => continue,
+            };
+            if let Op::Event { event, .. } | Op::Note { event, .. } = &op
+                && let EventKind::Issued(document) = &event.kind
+            {
+                self.documents.insert((document.series.clone(), document.serial, document.number()));
+            }
+            self.changed_orders.extend(op.order());
+            self.ledger.apply(run.actor, seq, op);
+        }
+        Ok(())
+    }
+
+    /// The orders that the backup lacks, by number.
+    fn orders(&self) -> Vec<&Order> {
+        let is_in_backup = |sale: &SaleRef| {
+            self.catalogs.as_ref().and_then(|heads| heads.get(&sale.actor)).is_some_and(|head| sale.seq <= head.seq)
+        };
+        let later = self.ledger.orders.values().filter(|stored| !stored.sales.keys().any(is_in_backup));
+        let mut orders: Vec<&Order> = later.map(|stored| &stored.order).collect();
+        orders.sort_by_key(|order| order.number);
+        orders
+    }
+
+    pub(super) fn sales(&self) -> LaterSales {
+        let mut sales = LaterSales::default();
+        for order in self.orders() {
+            sales.highest_number =
+                order.also.iter().chain([&order.number]).map(|number| number.0).fold(sales.highest_number, u64::max);
+            for line in order.open_lines().filter(|_| order.fulfilment() != Fulfilment::Cancelled) {
+                *sales.copies.entry(line.item).or_default() += order.held_units(line.item);
+            }
+        }
+        sales
+    }
+}
+
+impl fmt::Display for Loss {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.catalogs.is_none() {
+            return write!(
+                f,
+                "The present data can't be read. All that has happened since is lost, and sold copies are for sale again."
+            );
+        }
+        let orders = self.orders();
+        let numbers = |condition: fn(&Order) -> bool| {
+            list(orders.iter().filter(|order| condition(order)).map(|order| order.number.short()))
+        };
+        writeln!(f, "This is lost:")?;
+        writeln!(f, "- New orders and counter sales: {}", numbers(|_| true))?;
+        if !orders.is_empty() {
+            writeln!(f, "  Paid in full or in part: {}", numbers(|order| order.paid_cents() > 0))?;
+            writeln!(
+                f,
+                "  Still to be handed over: {}",
+                numbers(|order| matches!(order.fulfilment(), Fulfilment::Placed | Fulfilment::Packed))
+            )?;
+            writeln!(f, "  Their copies stay out of stock: {}", self.sales().copies.values().sum::<u32>())?;
+        }
+        writeln!(f, "- Invoices and credit notes: {}", list(self.documents.iter().map(|(.., number)| number.clone())))?;
+        writeln!(
+            f,
+            "- Earlier orders that lose a step, such as a payment or the handover: {}",
+            self.changed_orders.len() - orders.len()
+        )?;
+        write!(f, "- Any deliveries, erasures, and changes of books, settings, accounts and staff.")
+    }
+}
+
+fn list(numbers: impl Iterator<Item = String>) -> String {
+    let numbers: Vec<String> = numbers.collect();
+    match numbers.len() {
+        0 => "0".into(),
+        count @ ..=MAX_LISTED => format!("{count} ({})", numbers.join(", ")),
+        count => format!("{count} ({} and {} more)", numbers[..MAX_LISTED].join(", "), count - MAX_LISTED),
+    }
+}

@@ -1,0 +1,163 @@
+//! `bookend up --url`: the address, the safe defaults, and certificates from an authority.
+
+mod authority;
+
+use crate::installation::Installation;
+use crate::shop_backups::{add_to_env_cfg, beside};
+use authority::Authority;
+use reqwest::Method;
+use std::collections::BTreeSet;
+use std::fs;
+use std::time::Instant;
+use tests::service::{Service, TASK_TIMEOUT, until_status};
+use tests::special_orders::{ORDERABLE_STOCK, waits_for};
+use tests::{Answer, Cluster, assert_has};
+
+#[tokio::test]
+async fn a_stored_address_is_in_links_and_keeps_strangers_out() {
+    const URL: &str = "https://xn--bcher-kva.example";
+    let service = Service::start_with_stock(Cluster::builder().in_files(), ORDERABLE_STOCK).await;
+    let shop = &service.shop;
+    shop.closes().await;
+    let mut bookend = Installation::new(shop);
+    bookend.variables.push(("SHOP_URL", "https://old.example".into()));
+    assert_has(&bookend.run("up", 0).await, &["https://old.example/desk/welcome?code="]);
+    for path in ["/metrics", "/buy?id=1"] {
+        until_status(200, async || shop.get("frontend", path).await).await;
+    }
+
+    bookend.variables.clear();
+    assert_has(
+        &bookend.run("up --url https://Bücher.example/ --behind-proxy", 0).await,
+        &[&format!("{URL}/desk/welcome?code=")],
+    );
+    assert_eq!(shop.get("frontend", "/readyz").await.has_status(200).text, r#"{"ready":true}"#);
+    shop.get("frontend", "/metrics").await.has_status(401);
+    Answer::to(shop.operator().request(Method::GET, "frontend", "/metrics")).await.has_status(200);
+    service.desk.wait_for_text("/desk/today", &["lead to another web address"]).await;
+    service.submits("/desk/settings", &[("url", "")]).await;
+    waits_for(&service, "elif", 1, "on-receipt", 201).await;
+    service.mail("elif@example.org", &format!("{URL}/orders/")).await;
+
+    shop.get("frontend", "/buy?id=1").await.has_status(401);
+    service.submits("/desk/settings", &[("open_purchases", "everyone")]).await;
+    until_status(200, async || shop.get("frontend", "/buy?id=1").await).await;
+    // A frontend that can't read the settings stays on the safe side.
+    bookend.run("down", 0).await;
+    shop.restart("frontend").await;
+    shop.get("frontend", "/buy?id=1").await.has_status(401);
+}
+
+#[tokio::test]
+async fn a_refused_address_changes_nothing() {
+    let shop = Cluster::builder().in_files().bare();
+    let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
+    let port = taken.local_addr().expect("an address").port();
+    add_to_env_cfg(&shop, &format!("acme_http_port={port}\n"));
+    let env_cfg = || fs::read_to_string(beside(&shop, "env.cfg")).expect("read");
+    let before = env_cfg();
+    let bookend = Installation::new(&shop);
+    for (url, words) in [
+        ("shop.example.org", "write the whole address"),
+        ("https://example.org/shop", "only scheme, host and port"),
+        ("https://a;b.example.org", "letters, digits and hyphens"),
+        ("https://192.0.2.1", "your own domain"),
+        ("https://shop.example", "your own domain"),
+        ("https://shop.example.org", &format!("port {port} is used by another program")),
+    ] {
+        assert_has(&bookend.run(&format!("up --url {url}"), 2).await, &[words]);
+        assert_eq!(env_cfg(), before);
+    }
+}
+
+/// Returns the shop's program, and its future address.
+fn install<'a>(shop: &'a Cluster, authority: &Authority, directory: &str) -> (Installation<'a>, String) {
+    let [http, https, _] = authority.free_ports();
+    add_to_env_cfg(shop, &format!("acme_directory={directory}\nacme_http_port={http}\nalarm_after=1s\n"));
+    let mut bookend = Installation::new(shop);
+    bookend.variables.push(("SSL_CERT_FILE", authority.certificate_file()));
+    (bookend, format!("https://localhost:{https}"))
+}
+
+#[tokio::test]
+async fn two_frontends_renew_once_and_lose_no_request_with_pebble() {
+    let mut authority = Authority::new();
+    let [http, ..] = authority.free_ports();
+    authority.start(http).await;
+    let (advice, is_due) = tokio::sync::watch::channel(false);
+    let shop = Cluster::builder().frontends(2).in_files().prepare().await;
+    let (bookend, url) = install(&shop, &authority, &authority.with_renewal_information(is_due).await);
+    let output = bookend.run(&format!("up --url {url}"), 0).await;
+    let browser = authority.browser().await;
+    Answer::to(browser.get(output.split_whitespace().find(|word| word.contains("welcome")).expect(&output)))
+        .await
+        .has_status(200);
+    let moved = browser.get(format!("http://localhost:{http}/lookup?id=1")).send().await.expect("an answer");
+    assert_eq!(moved.url().as_str(), format!("{url}/lookup?id=1"));
+
+    // Without their history, the frontends ask for advice at their start, and not after half a day.
+    bookend.run("down", 0).await;
+    let folder = shop.paths().root().join("acme/127.0.0.1");
+    fs::remove_file(folder.join("localhost.json")).expect("removed");
+    let lock = fs::File::open(folder).expect("a folder");
+    lock.lock().expect("locked");
+    advice.send_replace(true);
+    let began = Instant::now();
+    let visit = async || {
+        let response = browser
+            .get(format!("{url}/lookup?id=1"))
+            .send()
+            .await
+            .and_then(reqwest::Response::error_for_status)
+            .expect("a book");
+        response
+            .extensions()
+            .get::<reqwest::tls::TlsInfo>()
+            .and_then(|info| info.peer_certificate())
+            .expect("a certificate")
+            .to_vec()
+    };
+    bookend.kill_at("up", "replicas are ready").await;
+    let old = visit().await;
+    let customer = async |_| {
+        let mut last = vec![old.clone()];
+        while last.contains(&old) {
+            assert!(began.elapsed() < TASK_TIMEOUT * 2, "no renewal");
+            last.insert(0, visit().await);
+            last.truncate(20);
+        }
+        last
+    };
+    drop(lock);
+    let certificates: BTreeSet<_> =
+        futures::future::join_all((0..8).map(customer)).await.into_iter().flatten().collect();
+    assert_eq!((certificates.len(), authority.count("Issued certificate")), (1, 2));
+}
+
+#[tokio::test]
+async fn failures_name_their_cause_and_stay_within_the_limits_with_pebble() {
+    let mut authority = Authority::new();
+    let [http, _, elsewhere] = authority.free_ports();
+    let shop = Cluster::builder().carts(0).in_files().prepare().await;
+    let (bookend, url) = install(&shop, &authority, &authority.directory());
+    assert_has(&bookend.run(&format!("up --url {url}"), 1).await, &["can't be reached: Connection refused"]);
+    tests::desk::at_desk(&shop, "Ann").await.wait_for_text("/desk/alarms", &["No certificate", "bookend up"]).await;
+
+    authority.start(elsewhere).await;
+    assert_has(
+        &bookend.run("up", 1).await,
+        &["connection refused", "localhost points to", &format!("port {http} through")],
+    );
+    for _ in 0..4 {
+        bookend.run("reload frontend", 0).await;
+        bookend.run("up", 1).await;
+    }
+    assert!(authority.count("Added order") <= 3);
+    assert_has(&bookend.run("status --ignore-alarms", 0).await, &["Because of the authority's limits"]);
+
+    // As after an hour.
+    authority.start(http).await;
+    fs::remove_file(shop.paths().root().join("acme/127.0.0.1/localhost.json")).expect("removed");
+    bookend.run("up", 0).await;
+    Answer::to(authority.browser().await.get(url)).await.has_status(200);
+}

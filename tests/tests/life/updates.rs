@@ -1,0 +1,149 @@
+//! Updates with their backup, and `bookend rollback`.
+
+use crate::installation::Installation;
+use crate::shop_backups::{add_to_env_cfg, names_in};
+use crate::{buys, buys_the_rest, passes_its_checks, stock};
+use std::fs::{self, File};
+use std::time::{Duration, SystemTime};
+use tests::counter::wait_for_stock;
+use tests::desk::at_desk;
+use tests::service::Service;
+use tests::special_orders::{LEDGER, ORDERABLE_STOCK, import, number_in, orders_for};
+use tests::{Builder, Cluster, assert_has, seed};
+
+/// Sells a copy, and returns the numbers of its order and its invoice.
+async fn sell(service: &Service, name: &str) -> (u64, String) {
+    let order = orders_for(service, name, &[LEDGER], &tests::special_orders::BY_POST).await;
+    for step in ["packed", "shipped"] {
+        service.submits(&order, &[("to", step)]).await;
+    }
+    let number = number_in(&order);
+    let invoice = tests::wait_until(tests::service::TASK_TIMEOUT, "the invoice is issued", async || {
+        let receipt = service.shop.operator().as_replica(reqwest::Method::GET, "orderA", &wire::paths::receipt(number));
+        let receipt: domain::order::Receipt =
+            serde_json::from_value(tests::Answer::to(receipt).await.json()).expect("an order");
+        receipt.order.documents().next().map(|(_, document)| document.number()).ok_or(String::new())
+    });
+    (number.parse().expect("a number"), invoice.await)
+}
+
+async fn update_sell_and_roll_back(builder: Builder) {
+    let mut service = Service::start_with_stock(builder, ORDERABLE_STOCK).await;
+    let shop = &service.shop;
+    let before = sell(&service, "elif").await;
+    shop.closes().await;
+    let mut bookend = Installation::new(shop);
+    bookend.run("up", 0).await;
+    assert_has(&bookend.run("rollback", 2).await, &["no update to undo"]);
+
+    bookend.install_next_version();
+    bookend.run("up", 0).await;
+    assert!(bookend.is_used_by("frontend"));
+    let lost = sell(&service, "tom").await;
+    assert!(import(&service, "id,title\n1,Renamed\n", &[]).await.status.success());
+    shop.customer().wait_for_text("/find?q=renamed", &["€24.00"]).await;
+    let refusal = bookend.run("rollback", 1).await;
+    let order = format!("New orders and counter sales: 1 ({})", domain::OrderNumber(lost.0).short());
+    assert_has(&refusal, &[&order, &format!("Invoices and credit notes: 1 ({})", lost.1), "nothing was changed"]);
+
+    bookend.run("rollback --yes", 0).await;
+    bookend.run("down", 0).await;
+    assert_has(&bookend.run("up", 0).await, &["was rolled back"]);
+    assert!(!bookend.is_used_by("frontend"));
+    assert_eq!(names_in(&shop.paths().root().join("before-rollback")).len(), 1);
+    wait_for_stock(shop, &[3, 0, 0, 0]).await;
+    shop.customer().wait_for_text("/find?q=lighthouse", &["The Lighthouse Ledger"]).await;
+    service.desk = at_desk(shop, "Ann").await;
+    service.desk.wait_for_text(&format!("/desk/orders/{}", before.0), &["elif", &before.1]).await;
+    let after = sell(&service, "noor").await;
+    assert!(after.0 > lost.0 && ![&before.1, &lost.1].contains(&&after.1), "{before:?} {lost:?} {after:?}");
+
+    bookend.run("up --update", 0).await;
+    assert!(bookend.is_used_by("frontend"));
+}
+
+#[tokio::test]
+async fn a_rollback_names_its_loss_and_repeats_no_number_or_copy() {
+    update_sell_and_roll_back(Cluster::pairs().carts(3).in_files()).await;
+}
+
+#[tokio::test]
+async fn a_rollback_replaces_the_tables_with_postgres() {
+    update_sell_and_roll_back(Cluster::builder().in_postgres()).await;
+}
+
+async fn small_shop() -> Cluster {
+    Cluster::builder().carts(0).in_files().stock(seed::books(stock(10))).prepare().await
+}
+
+#[tokio::test]
+async fn a_killed_update_or_rollback_leaves_a_shop_that_opens() {
+    let shop = small_shop().await;
+    let mut bookend = Installation::new(&shop);
+    bookend.run("up", 0).await;
+    let mut bought = Vec::new();
+    let steps = [
+        ("Updating", "stopped"),
+        ("stopped", "checked"),
+        ("checked", "lost orders"),
+        ("undoes", "Restoring"),
+        ("started", "is back"),
+    ];
+    for (of_update, of_rollback) in steps {
+        bought.extend(buys(&shop, "orderA", 1).await);
+        bookend.install_next_version();
+        bookend.kill_at("up", of_update).await;
+        bookend.run("up", 0).await;
+        assert!(["frontend", "catalogA", "orderA"].iter().all(|replica| bookend.is_used_by(replica)));
+        bookend.kill_at("rollback --yes", of_rollback).await;
+        bookend.run("up", 0).await;
+        shop.assert_only_orders(&bought).await;
+    }
+    assert_eq!(buys_the_rest(&shop, "orderA").await.len() + bought.len(), 40);
+    bookend.run("down", 0).await;
+    passes_its_checks(&shop).await;
+}
+
+#[tokio::test]
+async fn no_other_version_opens_the_data_without_a_backup() {
+    let shop = small_shop().await;
+    let mut bookend = Installation::new(&shop);
+    bookend.install_next_version();
+    bookend.run("up", 0).await;
+    bookend.install_next_version();
+    bookend.run("reload catalogA", 0).await;
+    assert!(!bookend.is_used_by("catalogA"));
+    assert_has(&bookend.run("catalog check --name catalogA", 0).await, &["is not in use yet"]);
+
+    fs::write(shop.paths().root().join("program/1/backup"), "in the place of the folder").expect("written");
+    assert_has(&bookend.run("up", 1).await, &["NOT UPDATED"]);
+    assert!(!bookend.is_used_by("catalogA"));
+    buys(&shop, "orderA", 1).await;
+    bookend.run("up --no-backup", 0).await;
+    assert!(bookend.is_used_by("catalogA"));
+    bookend.run("rollback", 2).await;
+}
+
+#[tokio::test]
+async fn the_backup_of_an_update_is_unencrypted_private_and_expires() {
+    let shop = small_shop().await;
+    let recipient = "age15sq7nxvj7ssv6pzt0w0vjqth5qu8nsdswwl0gtnplnh7g4u8jsgstgzpm6";
+    add_to_env_cfg(
+        &shop,
+        &format!("backup_every=off\nbackup_dir=usb\nbackup_command=false\nbackup_recipient={recipient}\n"),
+    );
+    let mut bookend = Installation::new(&shop);
+    bookend.run("up", 0).await;
+    bookend.install_next_version();
+    bookend.run("up", 0).await;
+    assert!(!shop.paths().root().with_file_name("usb").exists());
+    let backup = names_in(&shop.paths().root().join("program/1/backup")).remove(0);
+    for (days, status) in [(13, 1), (15, 2)] {
+        File::open(&backup)
+            .and_then(|file| file.set_modified(SystemTime::now() - Duration::from_hours(24 * days)))
+            .expect("written");
+        bookend.run("up", 0).await;
+        bookend.run("rollback", status).await;
+    }
+    assert!(!backup.exists());
+}
