@@ -70,7 +70,7 @@ groups:
         expr: max without (instance, replica) (frontend_alarms{kind="certificate"}) > 0
         labels: { severity: warning }
         annotations:
-          summary: "The certificate ends within two weeks, is not valid, or its renewal was rejected."
+          summary: "The certificate ends soon, is not valid, or its renewal was rejected."
           description: "`bookend status` names the cause."
 
       - alert: BookendClockJumped
