@@ -1,6 +1,6 @@
 //! Tests of renewals and restarts, with real files and a clock that the test sets.
 
-use super::{COPY_FILE, Certificate, CertificateError, CertificateFault};
+use super::{COPY_FILE, Certificate, CertificateError, CertificateFault, CertificateStatus};
 use cluster::CertificateFiles;
 use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair, date_time_ymd};
 use std::fs;
