@@ -212,7 +212,6 @@ pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
 }
 
 async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
-    update::before_start(shop, UpdateArgs::default(), Opener::Run).await?;
     shop.reject_lost_data()?;
     let roster = shop.roster()?;
     shop.create_directories()?;
@@ -230,11 +229,12 @@ async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> 
     if !script.exists() {
         return Ok(());
     }
+    update::before_start(shop, UpdateArgs::default(), Opener::Run).await?;
     shop.check_data(&roster).await?;
     shop.reject_lost_database(&roster).await?;
     shop.reject_second_shop(&roster).await?;
     start_here(shop, &roster, how, false).await?;
-    update::after_start(shop, true);
+
     if !script.exists() {
         // `down` came just before the start, and has found nothing to stop.
         let _lock = shop.lock()?;

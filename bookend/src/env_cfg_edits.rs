@@ -43,8 +43,11 @@ pub(crate) fn with_unattended_settings(text: &str, original: &str, can_change: b
         let own: Vec<&str> =
             lines(text).filter_map(setting).filter(|(own, _)| *own == key).map(|(_, value)| value).collect();
         let is_unattended = ["backup_", "alarm_", "heartbeat_", "url"].iter().any(|prefix| key.starts_with(prefix));
-        if own.is_empty() && is_unattended && can_change {
-            merged = format!("{}\n{line}\n", merged.trim_end());
+        let longer = format!("{}\n{line}\n", merged.trim_end());
+        // These don't fit every shop.
+        let is_fitting_acme = key.starts_with("acme") && cluster::Roster::parse(&longer, "".as_ref()).is_ok();
+        if own.is_empty() && (is_unattended || is_fitting_acme) && can_change {
+            merged = longer;
             additions.push(key);
         } else if !own.contains(&value) && !key.ends_with("_ip") && !key.ends_with("_port") {
             differences.push(key);

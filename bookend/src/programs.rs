@@ -87,11 +87,13 @@ impl Programs {
             fs::copy(&self.own, staged.file())?;
             let file = File::open(staged.file())?;
             file.set_modified(own.modified()?)?;
-            file.sync_all()
+            file.sync_all()?;
+            // The disk may be mounted with `noexec`.
+            Command::new(staged.file()).arg("--version").output().map(drop)
         };
         copy()
             .inspect_err(|_| drop(staged.remove()))
-            .map_err(|error| failed(format!("the program can't be copied to {}: {error}", self.directory.display())))?;
+            .map_err(|error| failed(format!("the program can't be kept in {}: {error}", self.directory.display())))?;
         Ok(staged)
     }
 

@@ -162,7 +162,13 @@ pub(crate) async fn replace_data(shop: Shop, path: PathBuf, later: LaterSales) -
     let lines = fs::read_to_string(shop.paths.root().join(Restore::FILE)).unwrap_or_default();
     cluster::write_secret(shop.paths.root(), Restore::FILE, &with_restore(&lines, &header))
         .map_err(crate::shop::failed)?;
-    blocking(move || targets.load(&shop, &Input { path, keys: PrivateKeys::default() }, &later)).await.map(drop)
+    let loaded = blocking(move || targets.load(&shop, &Input { path, keys: PrivateKeys::default() }, &later)).await?;
+    for (title, copies) in loaded.catalog.shortfalls {
+        warn(format_args!(
+            "Count {title:?}, and check its open orders: lost orders have {copies} more of it than the backup had for sale."
+        ));
+    }
+    Ok(())
 }
 
 /// The file of a backup, and the keys for it.

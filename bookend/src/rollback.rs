@@ -15,6 +15,7 @@ use backup::Header;
 use clap::Args;
 use cluster::Secrets;
 use loss::Loss;
+use replica::DataPlace;
 use serve::command_line::Fatal;
 use std::fs::{self, File};
 use std::os::unix::process::CommandExt;
@@ -57,6 +58,10 @@ pub(crate) async fn rollback(mut shop: Shop, arguments: &RollbackArgs) -> Result
         return Err(failed("nothing was changed"));
     }
     shop.stop_for_restart().await?;
+    // A sale after this would be lost without a word.
+    let roster = shop.roster()?;
+    let _closed = shop.lock_closed(&roster).await?;
+    let _files = shop.places(&roster).iter().map(DataPlace::lock).collect::<Result<Vec<_>, _>>()?;
     let loss = find_loss(&shop, &header, arguments).await?;
     if loss.to_string() != shown {
         say(format_args!("The shop has gone on meanwhile. {loss}"));

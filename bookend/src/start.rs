@@ -20,7 +20,7 @@ use serve::clock;
 use serve::command_line::Fatal;
 use std::fs;
 use std::net::IpAddr;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 /// The options of `up` and `run`.
 #[derive(Args)]
@@ -47,6 +47,15 @@ pub(crate) enum Opener {
     Up,
     /// It may be a service, which has the same arguments at each boot, and can wait for PostgreSQL.
     Run,
+}
+
+impl Opener {
+    pub(crate) fn postgres_timeout(self) -> Option<Duration> {
+        match self {
+            Self::Up => Some(READY_WITHIN),
+            Self::Run => None,
+        }
+    }
 }
 
 /// The result of [`open`].
@@ -97,10 +106,8 @@ pub(crate) async fn up(shop: &mut Shop, arguments: &OpenArgs) -> Result<(), Fata
 /// Checks the data, and creates the files of a new shop. Also returns whether the shop may need an opening stock.
 async fn check(shop: &mut Shop, how: &Start, opener: Opener) -> Result<(Roster, bool), Fatal> {
     shop.reject_unfinished_restore()?;
-    let (is_new_on_purpose, postgres_timeout) = match opener {
-        Opener::Up => (how.opening_stock.as_ref().is_some_and(|stock| stock.is_file()), Some(READY_WITHIN)),
-        Opener::Run => (false, None),
-    };
+    let is_new_on_purpose =
+        matches!(opener, Opener::Up) && how.opening_stock.as_ref().is_some_and(|stock| stock.is_file());
     let is_lost = |check: Result<(), Fatal>| if is_new_on_purpose { Ok(check.is_err()) } else { check.map(|()| false) };
     let lacks_data = is_lost(shop.reject_lost_data())?;
     if let Some(text) = shop.new_env_cfg() {
@@ -109,7 +116,7 @@ async fn check(shop: &mut Shop, how: &Start, opener: Opener) -> Result<(Roster, 
     let roster = shop.roster()?;
     shop.create_directories()?;
     let here = shop.members_here(&roster)?;
-    wait_for_postgres(&roster, &here, postgres_timeout).await?;
+    wait_for_postgres(&roster, &here, opener.postgres_timeout()).await?;
 
     let may_need_opening_stock = shop.may_need_opening_stock(&roster, &here).await?;
     shop.check_data(&roster).await?;

@@ -105,8 +105,11 @@ impl Shop {
         }
         let secrets = Secrets::open(self.paths.root()).map_err(failed)?;
         let others = roster.members().iter().filter(|member| !self.is_on_this_machine(member));
-        let states = join_all(others.map(|member| self.state(member))).await;
-        let mut proofs = states.into_iter().flatten().filter_map(|state| state.restore);
-        if proofs.any(|proof| proof.outdates(&secrets)) { Err(fence::mark_outdated(&self.paths)) } else { Ok(()) }
+        let proofs = join_all(others.map(async |member| fence::fetch_proof(&self.http, &member.url()).await)).await;
+        if proofs.iter().flatten().any(|proof| proof.outdates(&secrets)) {
+            Err(fence::mark_outdated(&self.paths))
+        } else {
+            Ok(())
+        }
     }
 }

@@ -99,14 +99,16 @@ impl Shop {
     /// Stops a shop that this command starts again with the same settings. If it is killed first, the next boot does that.
     pub(crate) async fn stop_for_restart(&mut self) -> Result<(), Fatal> {
         self.inherit_settings();
-        let others = self.other_machines(&self.roster()?);
+        let roster = self.roster()?;
+        let others = self.other_machines(&roster);
         let results = join_all(others.iter().map(|machine| machine.bookend(&["down"]))).await;
-        // The start reports these machines again, and fails.
+        // A machine that is off is no obstacle.
         reached(others, results);
         self.run_dir.create().map_err(crate::shop::failed)?;
-        let _lock = self.lock()?;
+        let lock = self.lock()?;
         self.stop_all().await;
-        Ok(())
+        drop(lock);
+        if self.only_here && roster.spans_machines() { Ok(()) } else { self.lock_closed(&roster).await.map(drop) }
     }
 
     /// Stops all replicas, frontends first: a tier stops before the tiers that it calls. Returns how many ran.

@@ -3,7 +3,6 @@
 //! Its output is the replica's log. SIGTERM stops both; SIGUSR1 ends a delay before a restart. A replica that ends with
 //! status 2 is not restarted: its configuration has to be changed first. No full disk ends a supervisor.
 
-use crate::programs::Programs;
 use crate::shop::{Shop, failed, failed_at};
 use cluster::ReplicaName;
 use launch::{Program, RestartDelay, Signal, rotate_log, send_signal};
@@ -44,7 +43,7 @@ pub(crate) async fn supervise(shop: &Shop, name: &ReplicaName) -> Result<(), Fat
     let is_stopped = tokio::select! {
         is_stopped = supervision => is_stopped?,
         never = keep_files(shop, name) => match never {},
-        never = expire_rollback(shop) => match never {},
+        never = crate::update::follow_up(shop) => match never {},
     };
     if is_stopped {
         shop.run_dir.forget(name);
@@ -61,13 +60,6 @@ async fn keep_files(shop: &Shop, name: &ReplicaName) -> Infallible {
             rotate_log(log, &shop.log_of(name));
         }
         drop(shop.run_dir.write_supervisor(name, std::process::id()));
-    }
-}
-
-async fn expire_rollback(shop: &Shop) -> Infallible {
-    loop {
-        tokio::time::sleep(Duration::from_hours(1)).await;
-        Programs::new(shop).expire();
     }
 }
 

@@ -1,17 +1,21 @@
 //! Updates. Before another version opens the data, the [kept program](crate::programs) makes a backup: only that program is sure to
 //! restore it (decision 22). Until then, and after a rollback, it also runs the commands that open data.
 
+use crate::database::wait_for_postgres;
 use crate::out::{say, warn};
 use crate::programs::{KeptProgram, Programs, ROLLBACK_DAYS, VERSION};
 use crate::shop::{Shop, failed, failed_at};
 use crate::start::Opener;
 use clap::{Args, Parser};
+use cluster::{Roster, Tier};
 use serve::command_line::{Fatal, ShopArgs};
+use std::convert::Infallible;
 use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::Duration;
 
 #[derive(Args, Clone, Copy, Default)]
 pub(crate) struct UpdateArgs {
@@ -26,16 +30,25 @@ pub(crate) struct UpdateArgs {
 /// Returns when the running program may open the data. If the kept one has to, that replaces this process.
 pub(crate) async fn before_start(shop: &mut Shop, arguments: UpdateArgs, opener: Opener) -> Result<(), Fatal> {
     let programs = Programs::new(shop);
-    if programs.current().is_none() {
-        return stop_other_version(shop, &programs).await;
+    let Some(current) = programs.current() else { return stop_other_version(shop, &programs).await };
+    let is_held = || !arguments.update && reason_to_stay(&programs).is_some();
+    if programs.other().is_some() && !is_held() || current.rollback_plan().exists() {
+        let roster = shop.roster()?;
+        wait_for_postgres(&roster, &shop.members_here(&roster)?, opener.postgres_timeout()).await?;
+        if roster.spans_machines() && !shop.only_here && !arguments.no_backup && programs.other().is_some() {
+            // A backup reads other machines through their replicas. That command needs the lock too.
+            succeed(current.command(shop).arg("up").stdout(Stdio::null())).unwrap_or_else(warn);
+        }
     }
     let lock = programs.lock()?;
     let Some(kept) = programs.other() else { return crate::rollback::finish(shop, &programs).await };
-    if kept.rollback_plan().exists() || !arguments.update && reason_to_stay(&programs).is_some() {
+    if kept.rollback_plan().exists() || is_held() {
         return pass_on(shop, std::env::args_os().skip(1));
     }
     shop.inherit_settings();
     if arguments.no_backup || !has_data_to_keep(shop)? {
+        // Its script may name a kept program.
+        crate::autostart::renew(shop);
         shop.stop_for_restart().await?;
         return programs.forget_all();
     }
@@ -77,9 +90,6 @@ async fn back_up(shop: &mut Shop, kept: &KeptProgram) -> Result<(), Fatal> {
     let spans_machines = shop.roster()?.spans_machines();
     if !spans_machines {
         shop.stop_for_restart().await?;
-    } else if !shop.only_here {
-        // A backup reads other machines through their replicas. It may do without one that does not start.
-        succeed(kept.command(shop).arg("up").stdout(Stdio::null())).unwrap_or_else(warn);
     }
     kept.remove_backup()?;
     let mut command = kept.command(shop);
@@ -147,14 +157,42 @@ fn keep(programs: &Programs) -> Result<(), Fatal> {
     programs.current().map_or(Ok(()), |current| fs::write(current.success_mark(), "").map_err(failed))
 }
 
+/// Records the success of a start that no command has waited for, and ends the time for a rollback. Supervisors run this.
+pub(crate) async fn follow_up(shop: &Shop) -> Infallible {
+    let programs = Programs::new(shop);
+    while let Some(mark) = programs.current().map(|current| current.success_mark()).filter(|mark| !mark.exists()) {
+        tokio::time::sleep(Duration::from_secs(5)).await;
+        if can_sell(shop).await {
+            drop(fs::write(mark, ""));
+        }
+    }
+    loop {
+        tokio::time::sleep(Duration::from_hours(1)).await;
+        programs.expire();
+    }
+}
+
+async fn can_sell(shop: &Shop) -> bool {
+    let mut missing = vec![Tier::Frontend, Tier::Catalog, Tier::Order];
+    for member in shop.roster().iter().flat_map(Roster::members) {
+        if shop.not_ready(member).await.is_none() {
+            missing.retain(|tier| *tier != member.tier);
+        }
+    }
+    missing.is_empty()
+}
+
 /// Why `up` does not update to the running program by itself.
 fn reason_to_stay(programs: &Programs) -> Option<&'static str> {
     if programs.is_own(&programs.rejected().file()) {
         return Some("was rolled back: `bookend up --update` tries it again");
     }
-    programs
-        .is_own(&programs.previous()?.file())
-        .then_some("is from before the last update: `bookend rollback` goes back to it")
+    if programs.previous().is_some_and(|previous| programs.is_own(&previous.file())) {
+        return Some("is from before the last update: `bookend rollback` goes back to it");
+    }
+    let numbers = |version: &str| version.split(['.', '-', '+']).take(3).flat_map(str::parse).collect::<Vec<u64>>();
+    (numbers(VERSION) < numbers(&programs.current()?.version()))
+        .then_some("is older, and may not be able to read its data")
 }
 
 /// Says so if the shop has another version than this command, and returns that program.

@@ -25,11 +25,13 @@ const COMMAND: &str = "restore";
 pub struct CatalogLoader(Copied<CatalogTables>);
 
 /// The content of a restored catalog.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct LoadedCatalog {
     pub titles: u64,
     /// The number of units that it can sell.
     pub units: u64,
+    /// The titles of which more copies were sold later than it had, with that excess.
+    pub shortfalls: Vec<(String, u64)>,
 }
 
 /// What is known of the sales after the backup. A later version writes this for an earlier one, so its fields stay.
@@ -78,12 +80,12 @@ impl CatalogLoader {
             .map_err(|error| problem(&error.problem()))?;
         take_over(&copied, &store, last_sales, COMMAND)?;
         settle_debts(&copied, &store, me)?;
-        remove_copies(&copied, &store, &later.copies, me)?;
+        let shortfalls = remove_copies(&copied, &store, &later.copies, me)?;
         let left = copied.wait(store.left_by_others(BTreeSet::new()))?;
         let units = left.into_iter().map(|(.., (_, units))| units).sum();
         let titles = copied.wait(store.titles())?;
         copied.close();
-        Ok(LoadedCatalog { titles, units })
+        Ok(LoadedCatalog { titles, units, shortfalls })
     }
 }
 
@@ -92,7 +94,7 @@ fn remove_copies(
     store: &Store,
     sold: &BTreeMap<ItemId, u32>,
     me: ActorId,
-) -> Result<(), Fatal> {
+) -> Result<Vec<(String, u64)>, Fatal> {
     let cause = Cause { by: "rollback".parse().unwrap_or_default(), way: ChangeKind::Other };
     let remove = |book: stock::Book| {
         let item = book.state.id;
@@ -102,7 +104,14 @@ fn remove_copies(
         (units > 0).then(|| copied.replica.execute(command.caused(cause.clone())))
     };
     let books = copied.wait(store.books(sold.keys().copied().collect()))?;
-    copied.wait(try_join_all(books.into_iter().filter_map(remove))).map(drop).map_err(|error| problem(&error.problem()))
+    let excess = |book: &stock::Book| {
+        (book.state.title.value.clone(), u64::from(sold[&book.state.id]).saturating_sub(book.units_of(me)))
+    };
+    let shortfalls = books.iter().map(excess).filter(|(_, copies)| *copies > 0).collect();
+    copied
+        .wait(try_join_all(books.into_iter().filter_map(remove)))
+        .map(|_| shortfalls)
+        .map_err(|error| problem(&error.problem()))
 }
 
 /// Gives up the units that were inherited twice.

@@ -26,7 +26,7 @@ pub(crate) fn known_key(key: &str) -> Option<String> {
         .chain(settings().map(str::to_owned))
         .map(|candidate| (edit_distance(&folded, &candidate.to_lowercase()), edit_distance(key, &candidate), candidate))
         .min_by_key(|(folded, exact, _)| (*folded, *exact))
-        .filter(|(folded, _, _)| *folded <= MAX_CHANGES)
+        .filter(|(folded, _, candidate)| *folded <= MAX_CHANGES.min(candidate.len() / 2))
         .map(|(_, _, candidate)| candidate)
 }
 

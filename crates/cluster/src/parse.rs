@@ -35,7 +35,8 @@ pub(crate) fn roster(bytes: &[u8], path: &Path) -> Result<Roster, EnvCfgErrors> 
     draft.check_machines();
     draft.mistakes.extend(draft.membership.check(&draft.meant));
     let spans_machines = draft.replicas.values().filter_map(|address| address.ip?.value).any(|ip| !is_address_here(ip));
-    draft.mistakes.extend(draft.settings.check(spans_machines).filter(|_| draft.meant.is_empty()));
+    let ports: Vec<u16> = draft.replicas.values().filter_map(|address| address.port?.value).collect();
+    draft.mistakes.extend(draft.settings.check(spans_machines, &ports).filter(|_| draft.meant.is_empty()));
     if draft.mistakes.is_empty() { Ok(draft.into_roster(path)) } else { Err(EnvCfgErrors::wrong(path, draft.mistakes)) }
 }
 

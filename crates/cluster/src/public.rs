@@ -59,11 +59,18 @@ impl PublicSettings {
     }
 
     /// Returns why `acme=on` can't work in this shop.
-    pub(crate) fn acme_obstacle(&self, has_certificate: bool, spans_machines: bool) -> Option<&'static str> {
+    pub(crate) fn acme_obstacle(
+        &self,
+        has_certificate: bool,
+        spans_machines: bool,
+        replica_ports: &[u16],
+    ) -> Option<&'static str> {
         if !self.has_acme {
             None
         } else if !self.url.as_ref().is_some_and(|url| url.is_https() && url.ip().is_none()) {
             Some("that needs an address with HTTPS and a name, such as url=https://shop.example")
+        } else if self.acme()?.ports().iter().any(|port| replica_ports.contains(port)) {
+            Some("no replica may have a public port as its own. Change that to another, such as frontend_port=8010")
         } else if has_certificate {
             Some("remove either that line, or frontend_cert and frontend_key")
         } else {

@@ -93,6 +93,11 @@ impl DataPlace {
         }))
     }
 
+    /// Keeps replicas from opening a file while the result lives, also those of other containers.
+    pub fn lock(&self) -> Result<Option<File>, OpenError> {
+        self.store.is_none().then(|| lock(&self.directory())).transpose()
+    }
+
     /// Opens the data for changes. Creates or migrates the tables if necessary.
     pub(crate) fn open(&self) -> Result<OpenData, OpenError> {
         if let Some((address, tables)) = self.store.as_ref().zip(self.kind.shared) {

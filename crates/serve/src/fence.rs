@@ -5,7 +5,7 @@
 //! outdated and ends.
 
 use crate::command_line::{Fatal, ReplicaConfig};
-use crate::health::Ready;
+use crate::health::PublicReady;
 use cluster::{Member, Paths, Secrets};
 use futures::future::join_all;
 use serde::{Deserialize, Serialize};
@@ -25,7 +25,11 @@ pub struct RestoreProof {
 }
 
 impl RestoreProof {
-    pub(crate) fn new(secrets: &Secrets, at_ms: u64) -> Self {
+    pub(crate) fn from_secrets(secrets: &Secrets) -> Option<Self> {
+        secrets.restore().map(|restore| Self::new(secrets, restore.at_ms))
+    }
+
+    fn new(secrets: &Secrets, at_ms: u64) -> Self {
         let key = blake3::derive_key("bookend proof of a restore v1", secrets.names.expose().as_bytes());
         Self { at_ms, signature: blake3::keyed_hash(&key, &at_ms.to_be_bytes()).to_hex().to_string() }
     }
@@ -87,8 +91,9 @@ pub(crate) fn watch(ReplicaConfig { roster, paths, secrets, member }: &ReplicaCo
     });
 }
 
-async fn fetch_proof(http: &reqwest::Client, url: &str) -> Option<RestoreProof> {
-    http.get(format!("{url}/readyz")).send().await.ok()?.json::<Ready>().await.ok()?.restore
+/// Returns the last restore that the replica at this URL knows.
+pub async fn fetch_proof(http: &reqwest::Client, url: &str) -> Option<RestoreProof> {
+    http.get(format!("{url}/readyz")).send().await.ok()?.json::<PublicReady>().await.ok()?.restore
 }
 
 #[cfg(test)]

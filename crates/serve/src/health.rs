@@ -100,6 +100,14 @@ pub struct Ready {
     pub detail: Value,
 }
 
+/// The part of [`Ready`] that everybody gets. A machine from before a restore has to see the proof, and has no valid token.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct PublicReady {
+    ready: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) restore: Option<RestoreProof>,
+}
+
 impl Readiness {
     /// The readiness of `replica` at its start.
     pub fn new(replica: &ReplicaName) -> Self {
@@ -221,7 +229,7 @@ impl Readiness {
             disk: self.disk(),
             certificate: self.certificate(),
             clock_jump: clock::jump(),
-            restore: secrets.restore().map(|restore| RestoreProof::new(secrets, restore.at_ms)),
+            restore: RestoreProof::from_secrets(secrets),
             detail: detail.map_or_else(|| json!({}), |detail| detail()),
         }
     }
@@ -259,7 +267,7 @@ async fn readyz(
     let answer = |ready| if ready { HttpResponse::Ok() } else { HttpResponse::ServiceUnavailable() };
     if check_access(&request, &secrets).is_err() {
         let ready = readiness.is_ready();
-        return Ok(answer(ready).json(json!({ "ready": ready })));
+        return Ok(answer(ready).json(PublicReady { ready, restore: RestoreProof::from_secrets(&secrets) }));
     }
     let state = readiness.state(&secrets);
     Ok(answer(state.ready).json(state))

@@ -274,3 +274,24 @@ fn the_first_machine_is_replaced_with_namespaces_with_ssh() {
     shop.has_orders("orderA", 2);
     assert_eq!(shop.exits(0, &["down"]).matches(" stopped").count(), 9);
 }
+
+#[test]
+fn an_update_backs_up_and_restarts_all_machines_with_namespaces_with_ssh() {
+    let shop = Shop::on_three_machines();
+    assert_has(
+        &shop.exits(0, &["up", "--url", SHOP_URL]),
+        &["A proxy has to pass", &format!("{SHOP_URL}/desk/welcome")],
+    );
+    shop.get("frontendB", "/metrics", None).has_status(401);
+    // With one more byte, the kept program is another version.
+    let kept = shop.data(1).join("program/1/bookend");
+    fs::File::options()
+        .append(true)
+        .open(&kept)
+        .and_then(|file| file.set_len(file.metadata()?.len() + 1))
+        .expect("written");
+    let output = shop.exits(0, &["up"]);
+    assert_eq!((output.matches("checked").count(), output.matches(" stopped").count()), (1, THREE.len()), "{output}");
+    assert_has(&shop.exits(2, &["rollback"]), &[&kept.display().to_string(), ".bookend"]);
+    shop.exits(0, &["down"]);
+}

@@ -44,7 +44,7 @@ fn readyz() -> Described {
     };
     let reasons = vec![Reason { topic: "starting".into(), message: "the replica is starting".into() }];
     let starting = Ready { ready: false, reasons, ..ready.clone() };
-    Described::new(HEALTH, "readyz", "Readiness", "Whether this frontend accepts requests, with the reasons if not. A shop with `url` in env.cfg shows only `ready`, unless the \
+    Described::new(HEALTH, "readyz", "Readiness", "Whether this frontend accepts requests, with the reasons if not. A shop with `url` in env.cfg shows only `ready` and `restore`, unless the \
          request has the operator's token.")
         .answers(200, "Ready.", &ready)
         .answers(503, "Not ready, with the reasons.", &starting)
