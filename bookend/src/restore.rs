@@ -44,7 +44,7 @@ Until you dismiss the notice on the desk's page Today, no order of the backup is
 Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
 
 Next: bookend up
-To open the shop again after each reboot: bookend host autostart on";
+Without the Debian package, this opens the shop again after each reboot: bookend host autostart on";
 
 const AFTER_REHEARSAL: &str = "
 This copy is a rehearsal. It sends no mail and no alarm, moves no money, and makes no backups.
