@@ -24,7 +24,7 @@ impl Shop {
         match phone_address(frontend) {
             _ if public_url.is_some() => (),
             _ if self.paths.rehearsal().exists() => {
-                say(format_args!("From afar:    first run `ssh -L {0}:127.0.0.1:{0} SERVER`", frontend.port))
+                say(format_args!("Over SSH:     first run `ssh -L {0}:127.0.0.1:{0} SERVER`", frontend.port));
             }
             Some(address) => say(format_args!("On a phone:   {scheme}://{address}/ (in the same network)")),
             None => say(format_args!(

@@ -1,4 +1,4 @@
-//! What `bookend up` does for a shop that gets its certificate by itself: it checks the ports, and waits for the certificate.
+//! The steps of `bookend up` for a shop with `acme=on`: it checks the ports, and waits for the certificate.
 
 use crate::out::{say, warn};
 use crate::shop::{Shop, failed};

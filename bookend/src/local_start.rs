@@ -71,6 +71,7 @@ pub(crate) fn prepare_here(
     how: &Start,
     may_need_opening_stock: bool,
 ) -> Result<(Vec<Member>, Vec<Before>), Fatal> {
+    crate::rollback::reject_unfinished(shop)?;
     let here = shop.members_here(roster)?;
     let before = shop.processes(&here, how.supervise);
     shop.check_addresses(&here, &before)?;

@@ -3,7 +3,6 @@
 //! The whole file and the target are checked first, so a refusal changes nothing.
 
 mod batches;
-
 mod load;
 mod machines;
 mod unfinished;

@@ -108,9 +108,9 @@ async fn find_loss(shop: &Shop, header: &Header, arguments: &RollbackArgs) -> Re
     let (shop, heads) = (shop.clone(), header.journals.clone());
     let loss = blocking(move || {
         let secrets = Secrets::open(shop.paths.root()).map_err(failed)?;
-        let mut loss = Loss::since(&heads);
-        Sources::open(&shop, &shop.roster()?, &secrets)?
-            .read_entries(&heads, |part, run| loss.add(part, &run).map_err(failed))?;
+        let sources = Sources::open(&shop, &shop.roster()?, &secrets)?;
+        let mut loss = Loss::since(&heads, sources.has_all_replicas());
+        sources.read_entries(&heads, |part, run| loss.add(part, &run).map_err(failed))?;
         Ok(loss)
     });
     loss.await.or_else(|error| {
@@ -129,6 +129,14 @@ fn is_confirmed() -> bool {
 
 fn open_with(shop: &Shop, program: &KeptProgram) -> Fatal {
     failed_at(&program.file())(program.command(shop).arg("up").exec())
+}
+
+/// Refuses a start during a rollback, whose restore would discard the new sales.
+pub(crate) fn reject_unfinished(shop: &Shop) -> Result<(), Fatal> {
+    if Programs::new(shop).current().is_some_and(|current| current.rollback_plan().exists()) {
+        return Err(Fatal::Usage("a rollback is unfinished: run `bookend up`".into()));
+    }
+    Ok(())
 }
 
 /// Restores the backup of the running program, if a later one has asked for that. It can be repeated after an interruption.
@@ -151,7 +159,7 @@ pub(crate) async fn finish(shop: &Shop, programs: &Programs) -> Result<(), Fatal
         ));
         say("Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.");
     }
-    // An interrupted update leaves one too. If it stays, the next update reports why.
+    // An interrupted update leaves a backup too. If it stays, the next update reports why.
     drop(current.remove_backup());
     Ok(())
 }

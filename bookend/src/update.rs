@@ -36,7 +36,7 @@ pub(crate) async fn before_start(shop: &mut Shop, arguments: UpdateArgs, opener:
         let roster = shop.roster()?;
         wait_for_postgres(&roster, &shop.members_here(&roster)?, opener.postgres_timeout()).await?;
         if roster.spans_machines() && !shop.only_here && !arguments.no_backup && programs.other().is_some() {
-            // A backup reads other machines through their replicas. That command needs the lock too.
+            // A backup reads other machines through their replicas. This `up` takes the lock, so it comes first.
             succeed(current.command(shop).arg("up").stdout(Stdio::null())).unwrap_or_else(warn);
         }
     }
@@ -47,7 +47,7 @@ pub(crate) async fn before_start(shop: &mut Shop, arguments: UpdateArgs, opener:
     }
     shop.inherit_settings();
     if arguments.no_backup || !has_data_to_keep(shop)? {
-        // Its script may name a kept program.
+        // The boot script may name a kept program.
         crate::autostart::renew(shop);
         shop.stop_for_restart().await?;
         return programs.forget_all();
@@ -210,7 +210,9 @@ pub(crate) fn pass_on(shop: &Shop, arguments: impl IntoIterator<Item = impl AsRe
         .map_or(Ok(()), |kept| Err(failed_at(&kept.file())(kept.command(shop).args(arguments).exec())))
 }
 
-/// Like [`pass_on`], with arguments whose first ends with the name of a tier. Whoever starts replicas by hand also updates them.
+/// Like [`pass_on`], for a command of a tier. The first argument ends with the name of the tier.
+///
+/// `serve` always runs the installed program: an operator who starts replicas that way may never run `up`.
 pub(crate) fn pass_on_tier_command(arguments: &[OsString]) -> Result<(), Fatal> {
     #[derive(Parser)]
     struct Location {

@@ -34,10 +34,11 @@ pub struct LoadedCatalog {
     pub shortfalls: Vec<(String, u64)>,
 }
 
-/// What is known of the sales after the backup. A later version writes this for an earlier one, so its fields stay.
+/// The sales after the backup. A rollback passes them to the earlier version as JSON, so no field may change.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct LaterSales {
-    pub highest_number: u64,
+    /// Their highest order number; `None` unless all sales are known.
+    pub highest_number: Option<u64>,
     /// The copies that must not be for sale again.
     pub copies: BTreeMap<ItemId, u32>,
 }
@@ -76,7 +77,7 @@ impl CatalogLoader {
             copied.wait(copied.replica.record(Fact::Currency, currency)).map_err(|error| problem(&error.problem()))?;
         }
         copied
-            .wait(skip(&copied.replica, OrderNumber(later.highest_number), COMMAND))
+            .wait(skip(&copied.replica, later.highest_number.map(OrderNumber), COMMAND))
             .map_err(|error| problem(&error.problem()))?;
         take_over(&copied, &store, last_sales, COMMAND)?;
         settle_debts(&copied, &store, me)?;

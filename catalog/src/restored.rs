@@ -18,7 +18,7 @@ pub async fn skip_order_numbers(config: &ReplicaConfig) -> Result<OrderNumber, F
     let tables = CatalogTables::new(name.clone(), ChangedBooks::default(), clock::now_ms);
     let setup = Setup::new(config, JOURNALLED, None).without_restore_watch();
     let (replica, writer) = Replica::start(setup, tables, Caller::new(&config.secrets, name), Readiness::new(name))?;
-    let skipped = skip(&replica, OrderNumber(0), "store restored").await;
+    let skipped = skip(&replica, None, "store restored").await;
     replica.stop().await;
     writer.finished().await;
     skipped.map_err(|error| Fatal::Failed(format!("{error}. Run the command again")))
@@ -27,7 +27,7 @@ pub async fn skip_order_numbers(config: &ReplicaConfig) -> Result<OrderNumber, F
 /// Skips the numbers, and notes that in the record of changes under the name of the `command`.
 pub(crate) async fn skip(
     replica: &Replica<CatalogTables>,
-    lost: OrderNumber,
+    lost: Option<OrderNumber>,
     command: &str,
 ) -> Result<OrderNumber, WriteError> {
     let highest = replica.execute(Command::SkipNumbers { lost }).await?.skipped();

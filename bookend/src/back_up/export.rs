@@ -80,8 +80,12 @@ impl Sources {
         Ok(Self { tiers, missing })
     }
 
+    pub(crate) fn has_all_replicas(&self) -> bool {
+        self.missing.is_empty()
+    }
+
     /// Returns the header of a backup that was begun at this time.
-    pub(crate) fn header(&self, at_ms: u64, files: ShopFiles) -> Header {
+    pub(super) fn header(&self, at_ms: u64, files: ShopFiles) -> Header {
         let ends =
             |tier: &TierSources| (tier.part, tier.journals.iter().map(|(actor, plan)| (*actor, plan.end)).collect());
         let overviews = self.tiers.iter().flat_map(|tier| &tier.sources).map(|(_, overview)| overview);
@@ -120,7 +124,7 @@ impl Sources {
     }
 
     /// Calls `write` with each record, and with the progress in percent.
-    pub(crate) fn export(&self, mut write: impl FnMut(&Record, u8) -> Result<(), Fatal>) -> Result<(), Fatal> {
+    pub(super) fn export(&self, mut write: impl FnMut(&Record, u8) -> Result<(), Fatal>) -> Result<(), Fatal> {
         let total = self.tiers.iter().flat_map(|tier| tier.journals.values()).map(|plan| plan.end.seq).sum();
         let mut done = 0;
         self.read_entries(&BTreeMap::new(), |part, run| {

@@ -64,7 +64,8 @@ impl Targets {
 
     /// Checks that no data would be replaced.
     pub(super) async fn check_empty(self) -> Result<Self, Fatal> {
-        blocking(move || { self.target.check_empty().map_err(|error| match error {
+        blocking(move || {
+            self.target.check_empty().map_err(|error| match error {
                 Fatal::Failed(error) => Fatal::Failed(format!(
                     "{error}. The shop keeps its data in PostgreSQL: create its database, name another one with --store, or \
                      restore with `--store files`"

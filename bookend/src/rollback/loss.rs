@@ -1,4 +1,4 @@
-//! What a rollback loses, from the journal entries after its backup. Pure.
+//! Finds the orders and invoices that a rollback loses, in the journal entries after its backup. Pure.
 
 use backup::Part;
 use catalog::LaterSales;
@@ -19,14 +19,16 @@ const MAX_LISTED: usize = 30;
 pub(super) struct Loss {
     /// The last entries of the catalogs in the backup.
     catalogs: Option<Heads>,
+    /// Whether all replicas were read.
+    is_complete: bool,
     ledger: Ledger,
     changed_orders: BTreeSet<OrderId>,
     documents: BTreeSet<(String, u64, String)>,
 }
 
 impl Loss {
-    pub(super) fn since(heads: &BTreeMap<Part, Heads>) -> Self {
-        Self { catalogs: Some(heads.get(&Part::Catalog).cloned().unwrap_or_default()), ..Self::default() }
+    pub(super) fn since(heads: &BTreeMap<Part, Heads>, is_complete: bool) -> Self {
+        Self { is_complete, catalogs: Some(heads.get(&Part::Catalog).cloned().unwrap_or_default()), ..Self::default() }
     }
 
     pub(super) fn add(&mut self, part: Part, run: &Run) -> serde_json::Result<()> {
@@ -66,10 +68,11 @@ impl Loss {
     }
 
     pub(super) fn sales(&self) -> LaterSales {
-        let mut sales = LaterSales::default();
+        let numbers =
+            self.ledger.orders.values().flat_map(|stored| stored.order.also.iter().chain([&stored.order.number]));
+        let highest_number = self.is_complete.then(|| numbers.map(|number| number.0).max().unwrap_or(0));
+        let mut sales = LaterSales { highest_number, copies: BTreeMap::new() };
         for order in self.orders() {
-            sales.highest_number =
-                order.also.iter().chain([&order.number]).map(|number| number.0).fold(sales.highest_number, u64::max);
             for line in order.open_lines().filter(|_| order.fulfilment() != Fulfilment::Cancelled) {
                 *sales.copies.entry(line.item).or_default() += order.held_units(line.item);
             }

@@ -15,7 +15,7 @@ const LIMIT: usize = 4;
 const PAUSES_MS: [u64; 5] = [0, MINUTE_MS, 10 * MINUTE_MS, 100 * MINUTE_MS, DAY_MS];
 const ADVICE_INTERVAL_MS: u64 = 12 * HOUR_MS;
 
-/// What the shop has asked of the authority.
+/// The shop's recent requests to the authority.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct History {

@@ -315,7 +315,9 @@ impl Machine for Batch {
                 Reply::TakenOver(self.adopt(&from, &sales, &lost_deliveries, entry_writer))
             }
             Command::SkipNumbers { lost } => {
-                let highest = Numbers::highest_after_restore(self.shelf.highest_number().max(lost.0), self.now_ms);
+                let stored = self.shelf.highest_number();
+                let highest =
+                    lost.map_or_else(|| Numbers::highest_after_restore(stored, self.now_ms), |lost| lost.0.max(stored));
                 self.write(entry_writer, Op::Skip { highest });
                 Reply::Skipped(OrderNumber(highest))
             }

@@ -112,8 +112,8 @@ pub enum Command {
     },
     /// Skip all order numbers that may have been given since the backup from which the data was restored.
     SkipNumbers {
-        /// The highest of them that is known.
-        lost: OrderNumber,
+        /// The highest of them, if all are known.
+        lost: Option<OrderNumber>,
     },
     /// Record an action that no other entry shows.
     Note {

@@ -82,7 +82,7 @@ pub struct ShopSettings {
     deployment: Deployment,
 }
 
-/// What the operator has decided about the shop, outside the desk.
+/// The operator's settings, which the desk can't change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Deployment {
     /// The address that customers type; empty if the operator has named none.

@@ -58,6 +58,8 @@ async fn update_sell_and_roll_back(builder: Builder) {
     let after = sell(&service, "noor").await;
     assert!(after.0 > lost.0 && ![&before.1, &lost.1].contains(&&after.1), "{before:?} {lost:?} {after:?}");
 
+    assert!(domain::OrderNumber(after.0).short().len() <= 5, "{after:?} is short enough to read out");
+
     bookend.run("up --update", 0).await;
     assert!(bookend.is_used_by("frontend"));
 }
@@ -102,6 +104,16 @@ async fn a_killed_update_or_rollback_leaves_a_shop_that_opens() {
     assert_eq!(buys_the_rest(&shop, "orderA").await.len() + bought.len(), 40);
     bookend.run("down", 0).await;
     passes_its_checks(&shop).await;
+}
+
+#[tokio::test]
+async fn no_replica_starts_during_an_unfinished_rollback() {
+    let shop = small_shop().await;
+    let bookend = Installation::new(&shop);
+    bookend.run("up", 0).await;
+    bookend.run("down", 0).await;
+    fs::write(shop.paths().root().join("program/1/rollback.json"), "").expect("written");
+    assert_has(&bookend.run("reload", 2).await, &["a rollback is unfinished"]);
 }
 
 #[tokio::test]
