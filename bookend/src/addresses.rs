@@ -28,7 +28,8 @@ impl Shop {
             }
             Some(address) => say(format_args!("On a phone:   {scheme}://{address}/ (in the same network)")),
             None => say(format_args!(
-                "On a phone:   set frontend_ip=0.0.0.0 in {}, then `bookend down` and `bookend up`",
+                "On a phone:   set frontend_ip=0.0.0.0 in {}, then `bookend down` and `bookend up`\n\
+                 On a server:  run `bookend up --url https://shop.example` instead, with your own address",
                 self.env_cfg.display()
             )),
         }

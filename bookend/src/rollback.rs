@@ -17,6 +17,7 @@ use cluster::Secrets;
 use loss::Loss;
 use replica::DataPlace;
 use serve::command_line::Fatal;
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::os::unix::process::CommandExt;
 use std::process::Stdio;
@@ -37,7 +38,8 @@ pub(crate) async fn rollback(mut shop: Shop, arguments: &RollbackArgs) -> Result
     let programs = Programs::new(&shop);
     let nothing = || {
         Fatal::Usage(format!(
-            "there is no update to undo. That works once, within {ROLLBACK_DAYS} days. For an older state, see docs/backups.md"
+            "there is no update to undo. That works once, within {ROLLBACK_DAYS} days, and not after an update from 0.3.0 or with \
+             --no-backup. For an older state, see docs/backups.md"
         ))
     };
     let current = programs.current().ok_or_else(nothing)?;
@@ -111,6 +113,9 @@ async fn find_loss(shop: &Shop, header: &Header, arguments: &RollbackArgs) -> Re
         let sources = Sources::open(&shop, &shop.roster()?, &secrets)?;
         let mut loss = Loss::since(&heads, sources.has_all_replicas());
         sources.read_entries(&heads, |part, run| loss.add(part, &run).map_err(failed))?;
+        if loss.has_earlier_orders() {
+            sources.read_entries(&BTreeMap::new(), |part, run| loss.find_numbers(part, &run).map_err(failed))?;
+        }
         Ok(loss)
     });
     loss.await.or_else(|error| {

@@ -5,7 +5,7 @@ use catalog::LaterSales;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::sale::{RecordedSale, SaleRef};
-use domain::{Fulfilment, OrderId};
+use domain::{Fulfilment, OrderId, OrderNumber};
 use journal::{Heads, Run};
 use order_rules::ledger::{Ledger, Op};
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,6 +23,8 @@ pub(super) struct Loss {
     is_complete: bool,
     ledger: Ledger,
     changed_orders: BTreeSet<OrderId>,
+    /// The numbers of the changed orders that the backup has.
+    earlier_orders: BTreeMap<OrderId, OrderNumber>,
     documents: BTreeSet<(String, u64, String)>,
 }
 
@@ -56,12 +58,31 @@ impl Loss {
         Ok(())
     }
 
+    pub(super) fn has_earlier_orders(&self) -> bool {
+        self.changed_orders.len() > self.orders().len()
+    }
+
+    /// Looks for the numbers of these orders in a second pass over all entries. A later entry may have only their ids.
+    pub(super) fn find_numbers(&mut self, part: Part, run: &Run) -> serde_json::Result<()> {
+        for body in run.bodies.iter().filter(|_| matches!(part, Part::Order)) {
+            if let Op::Place { recorded, .. } = body.read()?
+                && self.is_in_backup(&recorded.at)
+                && self.changed_orders.contains(&recorded.sale.order)
+            {
+                self.earlier_orders.insert(recorded.sale.order, recorded.sale.number);
+            }
+        }
+        Ok(())
+    }
+
+    fn is_in_backup(&self, sale: &SaleRef) -> bool {
+        self.catalogs.as_ref().and_then(|heads| heads.get(&sale.actor)).is_some_and(|head| sale.seq <= head.seq)
+    }
+
     /// The orders that the backup lacks, by number.
     fn orders(&self) -> Vec<&Order> {
-        let is_in_backup = |sale: &SaleRef| {
-            self.catalogs.as_ref().and_then(|heads| heads.get(&sale.actor)).is_some_and(|head| sale.seq <= head.seq)
-        };
-        let later = self.ledger.orders.values().filter(|stored| !stored.sales.keys().any(is_in_backup));
+        let later =
+            self.ledger.orders.values().filter(|stored| !stored.sales.keys().any(|sale| self.is_in_backup(sale)));
         let mut orders: Vec<&Order> = later.map(|stored| &stored.order).collect();
         orders.sort_by_key(|order| order.number);
         orders
@@ -108,7 +129,7 @@ impl fmt::Display for Loss {
         writeln!(
             f,
             "- Earlier orders that lose a step, such as a payment or the handover: {}",
-            self.changed_orders.len() - orders.len()
+            list(self.earlier_orders.values().collect::<BTreeSet<_>>().into_iter().map(|number| number.short()))
         )?;
         write!(f, "- Any deliveries, erasures, and changes of books, settings, accounts and staff.")
     }

@@ -130,7 +130,7 @@ async fn describe_name(settings: &AcmeSettings) -> String {
         );
     }
     format!(
-        "{host} points to {}. Each of these has to be this server, and its firewall has to let port {} through.",
+        "{host} points to {}. Its A and AAAA records have to name only this server, whose firewall has to let port {} through.",
         addresses.join(" and "),
         settings.http_port
     )

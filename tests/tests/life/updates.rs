@@ -42,7 +42,9 @@ async fn update_sell_and_roll_back(builder: Builder) {
     let lost = sell(&service, "tom").await;
     assert!(import(&service, "id,title\n1,Renamed\n", &[]).await.status.success());
     shop.customer().wait_for_text("/find?q=renamed", &["€24.00"]).await;
+    service.submits(&format!("/desk/orders/{}/record", before.0), &[("what", "paid"), ("cents", "100")]).await;
     let refusal = bookend.run("rollback", 1).await;
+    assert_has(&refusal, &[&format!("or the handover: 1 ({})", domain::OrderNumber(before.0).short())]);
     let order = format!("New orders and counter sales: 1 ({})", domain::OrderNumber(lost.0).short());
     assert_has(&refusal, &[&order, &format!("Invoices and credit notes: 1 ({})", lost.1), "nothing was changed"]);
 

@@ -108,8 +108,8 @@ texts! {
         shop_language: en "Language of e-mails to the shop", de "Sprache der E-Mails an den Laden";
         open_purchases: en "Open purchases", de "Offene Käufe";
         open_purchases_hint:
-            en "Orders by programs, without a customer’s name. Require a token before your shop goes public. The checkout is not affected.",
-            de "Bestellungen von Programmen, ohne Kundennamen. Verlangen Sie ein Token, bevor Ihr Laden öffentlich wird. Die Kasse betrifft das nicht.";
+            en "Orders by programs, without a customer’s name. A public shop should require a token. The checkout is not affected.",
+            de "Bestellungen von Programmen, ohne Kundennamen. Ein öffentlicher Laden sollte ein Token verlangen. Die Kasse betrifft das nicht.";
         for_everyone: en "For everyone", de "Für alle";
         with_token: en "Only with an API token", de "Nur mit API-Token";
 

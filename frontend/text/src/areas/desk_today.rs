@@ -50,14 +50,14 @@ texts! {
             de "Er wurde aus einer Sicherung wiederhergestellt. Was danach geschah, fehlt hier. Solange dieser Hinweis steht, wird keine ältere Bestellung angemahnt oder als überfällig storniert, außer sie war online zu bezahlen.";
         restored_steps:
             en [
-                "Look for later orders, invoices and payments in your mailbox, on paper, and at your bank or Stripe. After a rollback, they are also in the backup that it has named.",
-                "Count the shelf, but first put the books of those orders aside. Deliveries are missing, and sold copies may be on sale again.",
+                "Look for later orders, invoices and payments in your mailbox, on paper, and at your bank or Stripe. After a rollback, they are also in the backup in data/before-rollback.",
+                "Count the shelf, but first put the books of those orders aside. Deliveries are missing, and sold copies may be on sale again, unless a rollback has kept them out of stock.",
                 "Check each open order: it may have been paid, sent, collected or refunded since. Record that again.",
                 "Repeat later changes of books, settings, staff, API tokens and secrets, and erasures of customers’ data.",
             ],
             de [
-                "Suchen Sie spätere Bestellungen, Rechnungen und Zahlungen im Postfach, auf Papier und bei Ihrer Bank oder Stripe. Nach einem Rollback stehen sie auch in der dabei genannten Sicherung.",
-                "Legen Sie die Bücher dieser Bestellungen beiseite, und zählen Sie dann das Regal. Lieferungen fehlen, und Verkauftes kann wieder im Verkauf sein.",
+                "Suchen Sie spätere Bestellungen, Rechnungen und Zahlungen im Postfach, auf Papier und bei Ihrer Bank oder Stripe. Nach einem Rollback stehen sie auch in der Sicherung in data/before-rollback.",
+                "Legen Sie die Bücher dieser Bestellungen beiseite, und zählen Sie dann das Regal. Lieferungen fehlen, und Verkauftes kann wieder im Verkauf sein, wenn kein Rollback es abgezogen hat.",
                 "Prüfen Sie jede offene Bestellung: Sie kann seither bezahlt, versandt, abgeholt oder erstattet sein. Tragen Sie das nach.",
                 "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal, API-Tokens und Geheimnissen sowie Löschungen von Kundendaten.",
             ];
