@@ -31,6 +31,8 @@ pub(crate) enum Ask {
     OneTitle,
     /// Buy any of the shop's books.
     AnyTitle,
+    /// Buy any book of a small shop.
+    FewTitles,
     /// Put any book into a new cart, and check out with an address.
     Delivery,
     /// Search, look up and buy any of the shop's books, as the classic client does.
@@ -53,7 +55,7 @@ impl Ask {
             Self::Lookup => Scenario::Lookup,
             Self::Search => Scenario::Search,
             Self::OneTitle => Scenario::FlashSale,
-            Self::AnyTitle => Scenario::LongTail,
+            Self::AnyTitle | Self::FewTitles => Scenario::LongTail,
             Self::Delivery => Scenario::Delivery,
             Self::Mixed => Scenario::Mixed,
             Self::Lists => Scenario::Lists,
@@ -61,10 +63,11 @@ impl Ask {
     }
 
     /// Returns how many titles the client must know.
-    fn titles(self) -> usize {
+    pub(crate) fn titles(self) -> u32 {
         match self {
             Self::Lookup | Self::Search | Self::OneTitle | Self::Lists => 1,
-            Self::AnyTitle | Self::Delivery | Self::Mixed => TITLES as usize,
+            Self::AnyTitle | Self::Delivery | Self::Mixed => TITLES,
+            Self::FewTitles => crate::shop::FEW_TITLES,
         }
     }
 }
@@ -79,6 +82,7 @@ impl fmt::Display for Ask {
             Self::Search => "cached search",
             Self::OneTitle => "buys of one title",
             Self::AnyTitle => "buys of 10,000 titles",
+            Self::FewTitles => "buys of 400 titles",
             Self::Delivery => "purchases through the cart",
             Self::Mixed => "searches, lookups and buys",
             Self::Lists => "lists",
@@ -105,7 +109,7 @@ fn plan(origin: &str, ask: Ask, load: Load, span: Duration) -> Plan {
         warm_up: if matches!(load, Load::Clients(clients) if clients > MANY_CLIENTS) { LONG_WARM_UP } else { WARM_UP },
         span,
         seed: SEED,
-        titles: ask.titles(),
+        titles: ask.titles() as usize,
         title: Some(TITLE),
         topic: None,
         faults: None,

@@ -11,22 +11,19 @@ pub(crate) use staff::Session;
 
 use crate::error::{BenchError, While};
 use crate::load::{self, Ask, Load};
-use crate::shop::{Shop, ShopPaths};
+use crate::shop::{CARTS, Shop, ShopPaths};
 use mail_server::MailServer;
 use reqwest::redirect::Policy;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use tokio::task::JoinSet;
 
 /// Guests who buy at the same time in a busy shop.
 pub(crate) const CLIENTS: u32 = 32;
 /// Orders that are shipped at the same time.
 const SHIPPING_BATCH: usize = 8;
-const CARTS: [&str; 3] = ["cartA", "cartB", "cartC"];
 /// A shop is idle after this time without a commit. It is longer than the pauses of the shop's background work.
-const IDLE_AFTER: Duration = Duration::from_secs(4);
-/// Maximum time until a shop is idle.
-const IDLE_TIMEOUT: Duration = Duration::from_mins(10);
+const IDLE_AFTER: Duration = Duration::from_secs(9);
 
 /// A running shop with its mail server.
 pub(crate) struct RetailShop {
@@ -142,16 +139,6 @@ impl RetailShop {
     /// Waits until the shop has sent its mails and finished its background work, such as the index of customers.
     pub(crate) async fn wait_until_idle(&self) -> Result<(), BenchError> {
         self.wait_for_mails().await?;
-        let began = Instant::now();
-        let mut before = self.shop.activity().await?;
-        while began.elapsed() < IDLE_TIMEOUT {
-            tokio::time::sleep(IDLE_AFTER).await;
-            let after = self.shop.activity().await?;
-            if !after.has_journal_commits_since(&before) {
-                return Ok(());
-            }
-            before = after;
-        }
-        Err(BenchError::new("the shop does not become idle"))
+        self.shop.wait_for_last_commit(IDLE_AFTER).await
     }
 }

@@ -4,6 +4,7 @@ mod activity;
 mod clock;
 mod memory;
 mod opening;
+mod usage;
 
 use crate::error::{BenchError, While};
 use crate::floor::client;
@@ -23,6 +24,11 @@ use tempfile::TempDir;
 use tokio::process::Command;
 
 pub(crate) const TITLES: u32 = 10_000;
+/// The titles of a small shop.
+pub(crate) const FEW_TITLES: u32 = 400;
+pub(crate) const CARTS: [&str; 3] = ["cartA", "cartB", "cartC"];
+/// Time without a commit after which the catalogs have spread their stock.
+const SETTLED_AFTER: Duration = Duration::from_millis(1500);
 /// Units of each title: more than any run sells.
 const UNITS: u64 = 1_000_000;
 
@@ -37,6 +43,7 @@ pub(crate) struct ShopPaths {
 /// A running shop. Dropping it stops it and removes its data.
 pub(crate) struct Shop {
     place: ShopPaths,
+    titles: u32,
     http: reqwest::Client,
     ports: BTreeMap<&'static str, u16>,
     // This directory must outlive the shop, which `drop` stops.
@@ -72,6 +79,33 @@ impl Shop {
         Self::open_as(place, carts, "").await
     }
 
+    /// Starts a shop with all eight replicas and so many titles, and waits until it has indexed and spread them.
+    pub(crate) async fn open_settled(place: &ShopPaths, titles: u32) -> Result<Self, BenchError> {
+        let mut shop = Self::create(place, &CARTS, "")?;
+        shop.titles = titles;
+        std::fs::write(shop.folder().join("books.csv"), opening::csv(titles, UNITS))
+            .during("writing the opening stock")?;
+        shop.up().await?;
+        shop.wait_for_search().await?;
+        shop.wait_for_last_commit(SETTLED_AFTER).await?;
+        Ok(shop)
+    }
+
+    /// Waits until no catalog or order replica has committed for `quiet`.
+    pub(crate) async fn wait_for_last_commit(&self, quiet: Duration) -> Result<(), BenchError> {
+        let began = Instant::now();
+        let mut before = self.activity().await?;
+        while began.elapsed() < Duration::from_mins(10) {
+            tokio::time::sleep(quiet).await;
+            let after = self.activity().await?;
+            if !after.has_journal_commits_since(&before) {
+                return Ok(());
+            }
+            before = after;
+        }
+        Err(BenchError::new("the shop does not become idle"))
+    }
+
     /// Starts a shop with these cart replicas and further lines in `env.cfg`.
     async fn open_as(place: &ShopPaths, carts: &[&'static str], settings: &str) -> Result<Self, BenchError> {
         let shop = Self::create(place, carts, settings)?;
@@ -93,7 +127,7 @@ impl Shop {
             env_cfg("The shop that is measured.", ports.iter().map(|(name, port)| (name, *port))) + settings,
         )?;
         write_stock(&directory.path().join("books.csv"))?;
-        Ok(Self { place: place.clone(), http: client()?, ports, directory, _reserved: reserved })
+        Ok(Self { place: place.clone(), titles: TITLES, http: client()?, ports, directory, _reserved: reserved })
     }
 
     /// Starts all replicas that are not running, and waits until all are ready.
@@ -125,7 +159,7 @@ impl Shop {
     /// Waits until both catalogs have indexed the opening stock, which takes processor time from a measurement.
     pub(crate) async fn wait_for_search(&self) -> Result<(), BenchError> {
         let began = Instant::now();
-        let complete = Some(format!("{TITLES} titles"));
+        let complete = Some(format!("{} titles", self.titles));
         for catalog in ["catalogA", "catalogB"] {
             while self.state(catalog).await.is_none_or(|state| state.search != complete) {
                 if began.elapsed() > Duration::from_mins(1) {
@@ -225,7 +259,7 @@ impl Shop {
         })
     }
 
-    async fn text(&self, replica: &str, path: &str) -> Result<String, BenchError> {
+    pub(crate) async fn text(&self, replica: &str, path: &str) -> Result<String, BenchError> {
         let doing = format!("asking {replica} for {path}");
         let answer = self.http.get(format!("{}{path}", self.origin_of(replica))).send().await.during(&doing)?;
         answer.text().await.during(&doing)

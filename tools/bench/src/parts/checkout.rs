@@ -51,7 +51,11 @@ async fn count_cost(setting: &Setting, place: &ShopPaths) -> Result<Cost, BenchE
     retail.wait_for_mails().await?;
     tokio::time::sleep(RECORDING_TIME).await;
     let start = retail.shop.activity().await?;
-    tokio::time::sleep(IDLE_TIME).await;
+    // Without a visitor, the shop would poll less often than during the purchases.
+    for _ in 0..IDLE_TIME.as_secs() {
+        retail.shop.text("frontend", "/api/openapi.json").await?;
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
     let before = retail.shop.activity().await?;
     let idle = before.subtract(&start, 1.0);
 

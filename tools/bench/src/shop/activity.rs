@@ -4,14 +4,18 @@ use std::collections::BTreeMap;
 
 /// Routes that watch a process.
 const PROBES: [&str; 3] = ["/healthz", "/readyz", "/metrics"];
-/// The beginning of the routes that customers' programs request.
-const API_PREFIX: &str = "/api/";
+
+fn is_for_customers(route: &str) -> bool {
+    route.starts_with("/api/") || route == "/buy"
+}
 
 /// Counts of calls and commits.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Activity {
     /// Calls from other replicas, by the tier that answered and its route.
     pub(crate) calls: BTreeMap<String, f64>,
+    /// Requests for `/readyz`.
+    pub(crate) probes: f64,
     /// Commits by tier.
     pub(crate) commits: BTreeMap<String, f64>,
     /// Those of the commits that catalogs and order replicas made.
@@ -30,8 +34,10 @@ impl Activity {
             match name {
                 "http_requests_total" => {
                     let route = labels.split("route=\"").nth(1).and_then(|rest| rest.split('"').next());
-                    if let Some(route) = route.filter(|route| !PROBES.contains(route) && !route.starts_with(API_PREFIX))
-                    {
+                    if route == Some("/readyz") {
+                        self.probes += count;
+                    }
+                    if let Some(route) = route.filter(|route| !PROBES.contains(route) && !is_for_customers(route)) {
                         *self.calls.entry(format!("{tier} {route}")).or_default() += count;
                     }
                 }
@@ -56,6 +62,7 @@ impl Activity {
         };
         Self {
             calls: subtract(&self.calls, &other.calls),
+            probes: self.probes - other.probes * factor,
             commits: subtract(&self.commits, &other.commits),
             journal_commits: self.journal_commits - other.journal_commits * factor,
         }
