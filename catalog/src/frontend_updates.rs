@@ -12,8 +12,8 @@ use wire::paths;
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(500);
 /// Maximum time that changes are kept for a frontend that is down. Its cached states are too old by then.
 const MAX_DOWNTIME: Duration = Duration::from_secs(1);
-/// Time between two requests. A popular title is reported a hundred times a second, not for each batch.
-const REQUEST_INTERVAL: Duration = Duration::from_millis(10);
+/// Time between two requests. A popular title is reported twenty times a second, not for each batch.
+const REQUEST_INTERVAL: Duration = Duration::from_millis(50);
 /// Maximum books per request. With the longest descriptions, the body stays below the frontend's limit.
 const MAX_BOOKS: usize = 400;
 
@@ -36,7 +36,8 @@ pub(crate) async fn push_to_frontend(follower: Follower<ItemState>, frontend: Me
             if let Err(error) = result {
                 tracing::debug!(frontend = %frontend.name, %error, "can't push a change to a frontend");
             }
-            tokio::time::sleep(REQUEST_INTERVAL).await;
+            // After a full request, more books are waiting.
+            tokio::time::sleep(if news.len() < MAX_BOOKS { REQUEST_INTERVAL } else { REQUEST_INTERVAL / 5 }).await;
         }
     }
 }

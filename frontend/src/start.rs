@@ -11,7 +11,6 @@ use desk_system::System;
 use membership::{Membership, View};
 use operations::{Config, Operations};
 use payments::stripe::StripeApi;
-use placement::home::Homes;
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::disk::DiskProbe;
 use serve::endpoint::{self, Endpoint, Listed};
@@ -173,7 +172,7 @@ pub fn bind(
     let clients = Clients {
         cache: Arc::new(Cache::new(cache)),
         catalogs: Arc::new(Catalogs::watch(&caller, tiers.catalogs)),
-        orders: Arc::new(Orders::watch(&caller, tiers.orders, Homes::new(tiers.share_database))),
+        orders: Arc::new(Orders::watch(&caller, tiers.orders)),
         objects: Objects::new(objects::Replicas::watch(&caller, tiers.carts.clone(), tiers.share_database)),
     };
     if let Some(listed) = listed {

@@ -1,4 +1,4 @@
-//! A purchase as a frontend sees it: asks the order's home first, then the other order replicas.
+//! A purchase as a frontend sees it: asks one order replica after the other.
 //!
 //! A purchase contains the order's id. So it can be repeated at any replica, and is never bought twice. `R` identifies an order
 //! replica for the driver.
@@ -110,7 +110,7 @@ struct Failures {
 }
 
 impl<R: Clone> Buying<R> {
-    /// Starts a purchase. `ranked` are the order replicas that can be asked, the order's home first.
+    /// Starts a purchase. `ranked` are the order replicas that can be asked, the preferred one first.
     pub fn begin(ranked: Vec<R>) -> (Self, BuyingStep<R>) {
         let mut buying = Self { to_ask: ranked.into(), pending: None, rounds: 0, failures: Failures::default() };
         let step = buying.next(Duration::ZERO);

@@ -18,6 +18,8 @@ use std::io::{self, ErrorKind, Read as _, Write as _};
 use std::path::Path;
 use std::time::Duration;
 
+/// The size of the pages in which this module counts, whatever size a database has.
+const COUNTED_PAGE_BYTES: i64 = 4096;
 /// Pages in the log at which a checkpoint runs: 16 MiB. A page that many commits change is copied once.
 const CHECKPOINT_PAGES: u32 = 4000;
 /// Further pages before the next attempt, while readers prevent the log from restarting at its beginning.
@@ -90,7 +92,7 @@ pub fn truncate_log(database: &Connection) {
 /// SQLite overwrites deleted rows, but the log has older versions of their pages, and a page may keep the bytes of a row that
 /// has moved. Only a rebuild removes those. It blocks the writer, so a large database is not rebuilt.
 pub fn scrub(database: &Connection) {
-    let pages = database.query_row("pragma page_count", (), |row| row.get::<_, u32>(0));
+    let pages = count_pages(database, "pragma page_count", "page_count");
     let rebuilt =
         pages.and_then(|pages| if pages <= MAX_REBUILT_PAGES { database.execute_batch("vacuum") } else { Ok(()) });
     if let Err(error) = rebuilt {
@@ -139,9 +141,14 @@ pub(crate) fn write_log_again(path: &Path) -> io::Result<()> {
 }
 
 fn log_pages(database: &Connection) -> rusqlite::Result<u32> {
-    let pages: i64 = database.query_row(LOG_PAGES, (), |row| row.get("log"))?;
+    count_pages(database, LOG_PAGES, "log")
+}
+
+fn count_pages(database: &Connection, pragma: &str, column: &str) -> rusqlite::Result<u32> {
+    let pages: i64 = database.query_row(pragma, (), |row| row.get(column))?;
+    let page_bytes: i64 = database.query_row("pragma page_size", (), |row| row.get(0))?;
     // Negative without a log.
-    Ok(u32::try_from(pages).unwrap_or(0))
+    Ok(u32::try_from(pages * page_bytes / COUNTED_PAGE_BYTES).unwrap_or(0))
 }
 
 /// Runs a checkpoint. Returns whether the whole log was copied and no reader needs it any more.

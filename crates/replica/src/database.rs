@@ -27,6 +27,8 @@ pub const SHARED_JOURNAL_TABLES: &str = include_str!("../tables/postgres/1_journ
 /// Deleted content is overwritten, because it may be personal data.
 const DURABLE: &str = "pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0;
     pragma journal_size_limit = 16777216; pragma secure_delete = on";
+/// The page size of a new database. A sale changes a few bytes in each of several pages, and a commit writes whole pages.
+const PAGE_BYTES: u32 = 2048;
 /// Maximum time that a connection waits for a lock. Only a checkpoint or an operator's tool ever holds one.
 pub(crate) const LOCKED: Duration = Duration::from_secs(5);
 /// Maximum cached statements per connection, more than any tier has.
@@ -100,6 +102,7 @@ impl Database {
         write_log_again(&path).map_err(|error| OpenError::Log(path.clone(), error))?;
         let broken = |error: rusqlite::Error| OpenError::Database(path.clone(), error.into());
         let mut writer = Connection::open(&path).map_err(broken)?;
+        writer.pragma_update(None, "page_size", PAGE_BYTES).map_err(broken)?;
         configure(&writer).map_err(broken)?;
         // Closing would ignore the errors of its checkpoint.
         writer.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true).map_err(broken)?;

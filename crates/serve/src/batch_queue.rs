@@ -1,7 +1,7 @@
 //! Sends many small requests to one replica in few calls.
 //!
-//! Requests queue while earlier calls are running. As soon as a slot is free, all queued ones are sent as one JSON array. There
-//! is no timer: a single request is sent at once, and under load the batches grow, so that the receiver commits each with one
+//! Requests queue while earlier calls are running. As soon as a slot is free, all queued ones are sent as one JSON array. A
+//! single request is sent at once, and under load the batches grow, so that the receiver commits each with one
 //! write. The response is an array of the same length and order. The caller selects the replica and retries.
 //!
 //! A request that is not urgent can wait a moment for the next call, and so needs no call and no commit of its own.
@@ -17,6 +17,11 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
 use tokio::time::{Instant, timeout_at};
+
+/// A batch of this size shows that many callers are at work.
+const BUSY_BATCH: usize = 4;
+/// Time for which the next batch then waits. Those callers return together, and the first would otherwise get a call of its own.
+const GATHER_TIME: Duration = Duration::from_millis(1);
 
 /// The limits of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -123,6 +128,7 @@ where
     A: DeserializeOwned + Send + 'static,
 {
     let slots = Arc::new(Semaphore::new(settings.limits.in_flight.max(1)));
+    let mut last_size = 0;
     loop {
         // The slot comes first, so that requests which arrive meanwhile are included.
         let Ok(slot) = Arc::clone(&slots).acquire_owned().await else { return };
@@ -130,6 +136,11 @@ where
         if batch.is_empty() {
             return;
         }
+        if last_size >= BUSY_BATCH && batch.len() < settings.limits.batch {
+            tokio::time::sleep(GATHER_TIME).await;
+            batch.extend(std::iter::from_fn(|| waiting.try_recv().ok()).take(settings.limits.batch - batch.len()));
+        }
+        last_size = batch.len();
         batch.retain(|queued| !queued.answer.is_closed() && !queued.taken.swap(true, Ordering::AcqRel));
         if !batch.is_empty() {
             tokio::spawn(send_batch(Arc::clone(&settings), batch, slot));

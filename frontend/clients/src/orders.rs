@@ -1,4 +1,4 @@
-//! The client of the order tier. A purchase goes to the order's home first, then to the other replicas.
+//! The client of the order tier. A purchase goes to the first replica that answers.
 //!
 //! Executes the steps of `order_rules::buying`. An order's id grants access to the order, so it is never logged; the request id
 //! links the logs of the tiers.
@@ -6,22 +6,22 @@
 mod customers;
 mod desk;
 mod events;
-mod full;
 mod listing;
+mod refusals;
 mod tasks;
 
 use crate::replicas::Replicas;
 use cluster::{Member, ReplicaName, Tier};
 use domain::order::{Outcome, Purchase, Receipt};
 use domain::{OrderId, OrderNumber, Problem, ProblemKind};
-use full::FullReplicas;
 use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use order_rules::Pace;
 use order_rules::buying::{Buying, BuyingStep};
 use order_rules::events::EventRequest;
 use order_rules::{PurchaseRequests, Unanswered};
-use placement::home::Homes;
+use placement::home;
+use refusals::RecentRefusals;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -73,8 +73,7 @@ pub struct Orders {
     replicas: Replicas<Purchase, Outcome>,
     /// The events that are recorded in batches, for each replica.
     event_queues: BTreeMap<ReplicaName, BatchQueue<(OrderId, EventRequest), bool>>,
-    homes: Homes,
-    full: FullReplicas,
+    refusals: RecentRefusals,
     unanswered: Unanswered<ReplicaName>,
     started: Instant,
 }
@@ -84,14 +83,14 @@ impl Orders {
     ///
     /// # Panics
     /// Outside a tokio runtime.
-    pub fn watch(caller: &Caller, members: Vec<Member>, homes: Homes) -> Self {
+    pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
         let limits = BatchLimits { deadline: PATIENT_TIMEOUT, ..BatchLimits::default() };
         let queue =
             |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), paths::ORDER_EVENTS, limits));
         let event_queues = members.iter().map(queue).collect();
         let replicas = Replicas::watch(Tier::Order, caller, members, paths::BUY, QUICK_TIMEOUT);
-        let (full, unanswered) = (FullReplicas::default(), Unanswered::default());
-        Self { replicas, event_queues, homes, full, unanswered, started: Instant::now() }
+        let (refusals, unanswered) = (RecentRefusals::default(), Unanswered::default());
+        Self { replicas, event_queues, refusals, unanswered, started: Instant::now() }
     }
 
     /// Returns the replicas and their states.
@@ -159,7 +158,7 @@ impl Orders {
     ) -> Result<Receipt, PurchaseError> {
         let began = Instant::now();
         self.replicas.first_try();
-        let (mut buying, mut step) = Buying::begin(self.ranked_for(purchase, requests));
+        let (mut buying, mut step) = Buying::begin(self.ranked_for(requests));
         loop {
             step = match step {
                 BuyingStep::Ask { again: true, .. } if !self.replicas.may_retry() => buying.give_up(),
@@ -177,24 +176,24 @@ impl Orders {
                     if !came {
                         tracing::warn!(replicas = self.fleet().summary(), "no order replica is ready");
                     }
-                    buying.waited(came, self.ranked_for(purchase, requests), began.elapsed())
+                    buying.waited(came, self.ranked_for(requests), began.elapsed())
                 }
                 BuyingStep::Done(receipt) => return receipt.map(|receipt| *receipt),
             };
         }
     }
 
-    /// Returns the replicas that are ready, the order's home first.
-    fn ranked(&self, key: &[u8]) -> Vec<Member> {
+    /// Returns the ready replicas. All frontends ask the same one first, so that purchases share its commits (decision 25).
+    fn ranked(&self) -> Vec<Member> {
         let mut candidates = self.fleet().ready();
-        self.homes.rank(key, &mut candidates, |member| member.name.as_str());
+        home::rank(b"", &mut candidates, |member| member.name.as_str());
         candidates
     }
 
     /// Returns the ready replicas for a purchase: replicas with unanswered requests first, those with a full disk last.
-    fn ranked_for(&self, purchase: &Purchase, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
-        let mut candidates = self.ranked(purchase.order.0.as_bytes());
-        self.full.put_last(&mut candidates, Instant::now());
+    fn ranked_for(&self, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
+        let mut candidates = self.ranked();
+        self.refusals.put_last(&mut candidates, Instant::now());
         requests.put_first(&mut candidates, |member| &member.name);
         candidates
     }
@@ -203,7 +202,7 @@ impl Orders {
     /// has restarted may have room.
     async fn until_any_has_room(&self, most: Duration) -> bool {
         let (now, ready) = (Instant::now(), self.fleet().ready());
-        let is_full = |member: &&Member| self.full.contains(&member.name, now) && ready.contains(member);
+        let is_full = |member: &&Member| self.refusals.is_full(&member.name, now) && ready.contains(member);
         let members = self.fleet().members().iter().filter(|member| !is_full(member));
         let waits = members.map(|member| self.fleet().until_ready(&member.name, most));
         waits.collect::<FuturesUnordered<_>>().any(future::ready).await
@@ -236,7 +235,7 @@ impl Orders {
         match &answer {
             Ok(outcome) => {
                 self.replicas.answered(&member.name);
-                self.full.note(&member.name, outcome, Instant::now());
+                self.refusals.note(&member.name, outcome, Instant::now());
                 requests.answered(outcome);
             }
             Err(error) => requests.unanswered(error.definite()),
@@ -245,18 +244,18 @@ impl Orders {
     }
 
     pub async fn order(&self, order: OrderId) -> Result<Receipt, OrderLookupError> {
-        self.named(&order.to_string(), order.0.as_bytes()).await
+        self.named(&order.to_string()).await
     }
 
     /// Returns the order with this number, for operators.
     pub async fn numbered(&self, number: OrderNumber) -> Result<Receipt, OrderLookupError> {
-        self.named(&number.to_string(), &number.0.to_be_bytes()).await
+        self.named(&number.to_string()).await
     }
 
-    async fn named(&self, order: &str, key: &[u8]) -> Result<Receipt, OrderLookupError> {
-        let mut candidates = self.ranked(key);
+    async fn named(&self, order: &str) -> Result<Receipt, OrderLookupError> {
+        let mut candidates = self.ranked();
         if candidates.is_empty() && self.fleet().until_any_ready(READ_TIMEOUT).await {
-            candidates = self.ranked(key);
+            candidates = self.ranked();
         }
         // Replicas that count as down are asked if no other answers: their state may be outdated.
         let (others, ready) = (self.others(&candidates), candidates.len());

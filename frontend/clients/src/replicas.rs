@@ -33,13 +33,18 @@ where
         let limits = BatchLimits { deadline, ..BatchLimits::default() };
         let queue = |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), path, limits));
         let queues = members.iter().map(queue).collect();
+        let budget = match tier {
+            // Twice the usual one, because the failure of one replica meets all purchases.
+            Tier::Order => RetryBudget::new(400, 40, 400, clock::steady_ms()),
+            Tier::Frontend | Tier::Catalog | Tier::Cart => RetryBudget::usual(clock::steady_ms()),
+        };
         Self {
             tier,
             fleet: Fleet::watch(caller.clone(), members),
             caller: caller.clone(),
             queues,
             deadline,
-            budget: Mutex::new(RetryBudget::usual(clock::steady_ms())),
+            budget: Mutex::new(budget),
             last: Mutex::new(None),
         }
     }

@@ -11,7 +11,7 @@ async fn classic_mix_notices_no_crash_and_passes_the_audit() {
     let plan = plan(&shop, Scenario::Mixed, Load::Clients(8));
     let customers = load_client::run(&plan, Progress::Silent, std::future::pending());
     let crashes = async {
-        for name in ["catalogA", "orderB"] {
+        for name in ["catalogA", "orderA"] {
             shop.crashes(name, Duration::from_millis(300)).await;
         }
     };

@@ -41,7 +41,7 @@ impl Orders {
     /// [`OrderLookupError::Unreachable`] if a replica that may have them does not answer.
     pub async fn customer(&self, id: CustomerId) -> Result<Option<Vec<u8>>, OrderLookupError> {
         let (path, mut without) = (paths::customer(id), 0);
-        let ready = self.ranked(id.0.as_bytes());
+        let ready = self.ranked();
         // The only copy may be on a replica that has returned since the last probe.
         let others = self.others(&ready);
         for member in ready.iter().chain(&others) {

@@ -87,13 +87,13 @@ impl Orders {
 
     /// Returns the replica that queries go to first.
     pub fn first_replica(&self) -> Option<Member> {
-        self.ranked(b"").into_iter().next()
+        self.ranked().into_iter().next()
     }
 
     async fn read<Q: Serialize, T: DeserializeOwned>(&self, path: &str, query: &Q) -> Result<Reading<T>, Problem> {
-        let mut ready = self.ranked(b"");
+        let mut ready = self.ranked();
         if ready.is_empty() && self.fleet().until_any_ready(READ_TIMEOUT).await {
-            ready = self.ranked(b"");
+            ready = self.ranked();
         }
         // Replicas that count as down are asked if no other answers: their state may be outdated.
         let mut members = [ready.clone(), self.others(&ready)].concat();

@@ -75,7 +75,7 @@ impl Orders {
 
     /// Adds an event to an order, together with others of the next moment. For events that no visitor waits for.
     pub async fn record_event_in_batch(&self, order: &Order, request: EventRequest) -> Result<(), Problem> {
-        let queue = self.ranked(b"").first().and_then(|member| self.event_queues.get(&member.name));
+        let queue = self.ranked().first().and_then(|member| self.event_queues.get(&member.name));
         if let Some(queue) = queue
             && matches!(queue.ask_within((order.id, request.clone()), EVENT_DELAY).await, Ok(true))
         {
@@ -102,7 +102,7 @@ impl Orders {
         timeout: Duration,
     ) -> Result<T, Problem> {
         let mut last_error = Problem::from(OrderLookupError::Unreachable).because(self.fleet().summary());
-        for member in self.ranked(b"") {
+        for member in self.ranked() {
             let problem = match self.replicas.caller().post(&member, path, body, timeout).await {
                 Ok(answer) => return Ok(answer),
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => OrderLookupError::Unknown.into(),

@@ -39,7 +39,7 @@ impl Orders {
     /// another attempt.
     pub async fn claim_mails(&self, mut claims: Vec<(Claim, Order)>) -> Vec<(Claim, TaskOrder)> {
         // In turn, so that the first replica decides between two attempts.
-        for member in self.ranked(b"") {
+        for member in self.ranked() {
             let requests: Vec<_> = claims.iter().map(|(claim, _)| LeaseRequest::Claim(*claim)).collect();
             let mut grants = self.grants(&member, &requests).await.into_iter();
             // A replica that does not answer refuses nothing.
@@ -52,7 +52,7 @@ impl Orders {
 
     /// Sends requests about the leases of mails to all replicas.
     pub async fn change_mail_leases(&self, requests: &[LeaseRequest]) {
-        let members = self.ranked(b"");
+        let members = self.ranked();
         let calls: Vec<_> = members.iter().map(|member| self.grants(member, requests)).collect();
         join_all(calls).await;
     }
@@ -69,7 +69,7 @@ impl Orders {
     /// Returns the tasks of older orders first. Replicas that do not answer are left out.
     async fn lease(&self, path: &str) -> Vec<(Order, Task)> {
         let mut leased = BTreeMap::new();
-        for (rank, member) in self.ranked(b"").iter().enumerate() {
+        for (rank, member) in self.ranked().iter().enumerate() {
             let due: Vec<(Order, Task)> =
                 self.replicas.caller().post(member, path, &(), QUICK_TIMEOUT).await.unwrap_or_default();
             let taken = due
@@ -90,7 +90,7 @@ impl Orders {
         if ids.is_empty() {
             return merged;
         }
-        for member in self.ranked(b"") {
+        for member in self.ranked() {
             let states: Vec<TaskOrder> =
                 self.replicas.caller().post(&member, paths::TASK_ORDERS, &ids, QUICK_TIMEOUT).await.unwrap_or_default();
             for mut state in states {

@@ -101,6 +101,7 @@ impl FrontendNode {
                 ready.push((node, name));
             }
         }
+        // Real frontends differ in their first replica only while they differ about which is up. Here that is the usual case.
         home::rank(purchase.order.0.as_bytes(), &mut ready, |(_, name)| *name);
         requests.put_first(&mut ready, |(node, _)| node);
         ready.into_iter().map(|(node, _)| node).collect()
