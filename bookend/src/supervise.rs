@@ -20,7 +20,7 @@ use tokio::signal::unix::{Signal as Signals, SignalKind, signal};
 /// Interval for polling a replica that another process started.
 const POLL: Duration = Duration::from_millis(200);
 /// Time between two looks at the log and the files with process ids.
-const FILE_INTERVAL: Duration = Duration::from_secs(1);
+const FILE_INTERVAL: Duration = Duration::from_secs(3);
 
 /// Replaces this process with the replica (`exec`).
 pub(crate) fn run_alone(shop: &Shop, name: &ReplicaName) -> Result<(), Fatal> {

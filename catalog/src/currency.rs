@@ -186,7 +186,7 @@ impl Currency {
 
     async fn follow(self, peers: Fleet, mut named: Option<String>) {
         loop {
-            tokio::time::sleep(FOLLOW_INTERVAL).await;
+            serve::idle::pause(FOLLOW_INTERVAL).await;
             let heard = latest_of(&peers.view());
             let may_change = named.is_some() || self.replica.is_shared() || heard > self.current();
             if may_change && self.update(heard, named.as_deref()).await.is_ok() {

@@ -49,7 +49,7 @@ impl Totals {
             {
                 self.0.units_held.store(units, Ordering::Relaxed);
             }
-            tokio::time::sleep(PAUSE).await;
+            serve::idle::pause(PAUSE).await;
         }
     }
 }

@@ -23,7 +23,7 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 pub(crate) async fn keep_fetching(coordinator: Coordinator) {
     let mut cleaning = Instant::now() + FIRST_CLEANING;
     loop {
-        tokio::time::sleep(INTERVAL).await;
+        serve::idle::pause(INTERVAL).await;
         fetch_missing(&coordinator).await;
         if Instant::now() >= cleaning && serve::clock::jump().is_none() {
             cleaning = Instant::now() + CLEANING_INTERVAL;

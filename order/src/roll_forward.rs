@@ -27,7 +27,7 @@ pub(crate) async fn roll_forward(coordinator: Coordinator) {
     let compared = coordinator.store.compared().await;
     let mut comparison = Comparison::from(compared.unwrap_or_default());
     loop {
-        tokio::time::sleep(EVERY).await;
+        serve::idle::pause(EVERY).await;
         for catalog in coordinator.catalogs.ready() {
             if let Err(error) = compare_and_list_sales(&mut comparison, &coordinator, &catalog).await {
                 tracing::debug!(catalog = %catalog.name, %error, "can't compare a catalog's sales; will retry");

@@ -93,7 +93,7 @@ fn show_detail(readiness: &Readiness, coordinator: Coordinator) {
             if let Ok(count) = coordinator.store.count().await {
                 counted.store(count, Ordering::Relaxed);
             }
-            tokio::time::sleep(Duration::from_secs(5)).await;
+            serve::idle::pause(Duration::from_secs(5)).await;
         }
     });
     readiness.set_detail(Arc::new(move || {

@@ -65,7 +65,7 @@ impl Loss {
     /// Looks for the numbers of these orders in a second pass over all entries. A later entry may have only their ids.
     pub(super) fn find_numbers(&mut self, part: Part, run: &Run) -> serde_json::Result<()> {
         for body in run.bodies.iter().filter(|_| matches!(part, Part::Order)) {
-            if let Op::Place { recorded, .. } = body.read()?
+            if let Op::Place { recorded, .. } | Op::Event { recorded, .. } = body.read()?
                 && self.is_in_backup(&recorded.at)
                 && self.changed_orders.contains(&recorded.sale.order)
             {

@@ -17,7 +17,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 /// Compares with one peer as long as the process runs.
 pub(crate) async fn compare(peers: Peers, with: Member) {
     loop {
-        tokio::time::sleep(INTERVAL).await;
+        serve::idle::pause(INTERVAL).await;
         if peers.fleet.is_down(&with.name) {
             continue;
         }

@@ -15,7 +15,7 @@ const INTERVAL: Duration = Duration::from_millis(100);
 pub(crate) async fn deliver(peers: Peers) {
     let mut sending = JoinSet::new();
     loop {
-        tokio::time::sleep(INTERVAL).await;
+        serve::idle::pause(INTERVAL).await;
         while sending.try_join_next().is_some() {}
         let ready = |name: &String| name.parse::<ReplicaName>().is_ok_and(|name| peers.fleet.is_ready(&name));
         let due = {

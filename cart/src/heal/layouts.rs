@@ -173,11 +173,12 @@ pub(crate) async fn join_layout(peers: &Peers, members: &[Member]) {
 /// Records that this replica's data is complete as soon as it is. Runs as long as the process.
 pub(crate) async fn mark_complete_when_synced(peers: Peers) {
     loop {
-        tokio::time::sleep(INTERVAL).await;
+        serve::idle::pause(INTERVAL).await;
         let Some(layout_status) = peers.app.objects.layout_status().filter(|layout_status| !layout_status.is_whole())
         else {
             continue;
         };
+        serve::idle::wake();
         let epoch = layout_status.epoch();
         let heard = peers.compared.under(epoch);
         if layout_status.lacks_nothing(peers.app.me.name.as_str(), &heard) {

@@ -16,7 +16,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 /// Runs as long as the process.
 pub(crate) async fn move_misplaced_objects(peers: Peers) {
     loop {
-        tokio::time::sleep(INTERVAL).await;
+        serve::idle::pause(INTERVAL).await;
         let app = &peers.app;
         let Some(layout_status) = app.objects.layout_status() else { continue };
         let here = app.objects.digests().counts().into_keys();

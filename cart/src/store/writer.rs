@@ -240,6 +240,9 @@ impl Writer {
                     self.update_digests(&changes, &after);
                     self.add_hints(owed);
                 }
+                if layout_status.is_some() || !changes.is_empty() {
+                    serve::idle::wake();
+                }
                 if layout_status.is_some() {
                     self.stands.send_replace(layout_status);
                 }

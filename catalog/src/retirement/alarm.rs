@@ -59,7 +59,7 @@ impl StrandedUnits {
         loop {
             let began = Instant::now();
             self.count().await;
-            tokio::time::sleep(PAUSE.max(began.elapsed() * PAUSE_FACTOR)).await;
+            serve::idle::pause(PAUSE.max(began.elapsed() * PAUSE_FACTOR)).await;
         }
     }
 

@@ -177,7 +177,7 @@ impl<M: Stored> Links<M> {
                 Err(_) if self.fleet.until_ready(&peer.name, INTERVAL).await => PAUSE / 4,
                 Err(_) => PAUSE,
             };
-            tokio::time::sleep(pause).await;
+            serve::idle::pause(pause).await;
         }
     }
 

@@ -96,7 +96,7 @@ fn identify(connection: &Postgres) -> sql::Result<ActorId> {
 /// Periodically publishes the writes of other replicas, by queueing an empty batch that reads them.
 async fn poll_other_writers<M: Stored>(queue: mpsc::Sender<Work<M>>) {
     loop {
-        tokio::time::sleep(POLL_INTERVAL).await;
+        serve::idle::pause(POLL_INTERVAL).await;
         let (answer, answered) = oneshot::channel();
         if queue.send(Work::Absorb(Vec::new(), answer)).await.is_err() {
             return;

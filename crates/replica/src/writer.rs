@@ -178,6 +178,9 @@ impl<M: Stored> Writer<M> {
         if shown.me.is_none() || (&shown.held.frozen, &shown.held.retired) != (&held.frozen, &held.retired) {
             export_ended_journals(self.me, &held);
         }
+        if shown.held != held {
+            serve::idle::wake();
+        }
         let is_full = shown.is_full && shown.held == held;
         self.published.send_replace(Arc::new(Published {
             me: Some(self.me),

@@ -91,6 +91,7 @@ where
 
     fn call(&self, mut request: ServiceRequest) -> Self::Future {
         let started = Instant::now();
+        wake_for(&request, started);
         let body = arriving::bound(&mut request, self.body);
         let is_crowded = self.slots.is_nearly_full();
         let id = RequestId::choose(request.headers().get(request_id::HEADER));
@@ -133,6 +134,16 @@ where
             Ok(response)
         })
         .boxed_local()
+    }
+}
+
+/// Wakes an idle process, except for monitoring and for the polls of idle replicas.
+fn wake_for(request: &ServiceRequest, now: Instant) {
+    let has = |name: &str| request.headers().keys().any(|header| header.as_str() == name);
+    let is_visit = !has(guard::REPLICA_HEADER);
+    let is_routine = if is_visit { PROBES.contains(&request.path()) } else { has(crate::idle::HEADER) };
+    if !is_routine {
+        crate::idle::record_request(now, is_visit);
     }
 }
 

@@ -222,6 +222,7 @@ impl Caller {
             Some(id) => request.header(request_id::HEADER, id.as_str()),
             None => request,
         };
+        let request = if crate::idle::wakes_others() { request } else { request.header(crate::idle::HEADER, 1) };
         let exchange = async {
             let response = request.send().await.map_err(|error| CallError::unsent(to, error))?;
             let status = response.status().as_u16();

@@ -26,6 +26,7 @@ mod framing;
 pub mod guard;
 mod handler;
 pub mod health;
+pub mod idle;
 pub mod input;
 pub mod intent;
 pub mod keyed_lock;

@@ -208,6 +208,7 @@ impl Bound {
         let failed = |error| ServeError::Failed { replica: replica.clone(), error };
         let mut stop_signals = StopSignals::listen(stopper).map_err(failed)?;
         let handle = http.handle();
+        crate::idle::enable();
         let upkeep = task::spawn(telemetry::upkeep());
         tracing::info!(%address, "listening");
 

@@ -33,7 +33,7 @@ use std::time::Duration;
 use text::Texts;
 use tier_clients::Clients;
 use timers::Timers;
-use tokio::time::{Instant, sleep};
+use tokio::time::Instant;
 use webhook::Webhooks;
 use wire::alarms::{AlarmKind, AlarmReport};
 use wire::readiness::JournalDetail;
@@ -167,7 +167,7 @@ impl Alarms {
             self.state().others = others;
             self.look();
             self.save().await;
-            sleep(TICK).await;
+            serve::idle::pause(TICK).await;
         }
     }
 
@@ -202,7 +202,7 @@ impl Alarms {
             let start = Instant::now();
             // `alarm_after` may change meanwhile.
             while start.elapsed() < (self.after() / 2).min(RECHECK_INTERVAL) {
-                sleep(TICK).await;
+                serve::idle::pause(TICK).await;
             }
             self.shop.payments.status();
             self.shop.mailer.recheck().await;

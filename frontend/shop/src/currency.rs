@@ -74,7 +74,7 @@ impl Currency {
         }
         loop {
             self.read_reports();
-            tokio::time::sleep(INTERVAL).await;
+            serve::idle::pause(INTERVAL).await;
         }
     }
 

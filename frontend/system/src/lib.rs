@@ -18,7 +18,6 @@ use shop::Shop;
 use std::sync::Arc;
 use std::time::Duration;
 use tier_clients::Clients;
-use tokio::time::MissedTickBehavior;
 use trail::Trails;
 
 /// Time between two checks of what the catalogs last reported about their journals.
@@ -58,10 +57,8 @@ impl System {
 
     /// Records which catalogs have read the latest entries. This runs more often than the catalogs are probed.
     async fn update_trails(self: Arc<Self>) {
-        let mut looks = tokio::time::interval(TRAIL_INTERVAL);
-        looks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
-            looks.tick().await;
+            serve::idle::pause(TRAIL_INTERVAL).await;
             self.trails.look(clock::now_ms(), &self.clients.catalogs.fleet().view());
         }
     }

@@ -71,6 +71,42 @@ async fn no_customer_notices_when_every_inner_replica_is_restarted_in_turn() {
     shop.assert_only_orders(&ledger.bought).await;
 }
 
+/// Counts the probes that a catalog answers in two seconds.
+async fn count_probes(shop: &Cluster) -> u64 {
+    let total = async || {
+        let metrics = shop.get("catalogA", "/metrics").await.text;
+        let lines = metrics.lines().filter(|line| line.starts_with("http_requests_total") && line.contains("/readyz"));
+        lines.filter_map(|line| line.rsplit(' ').next()?.parse::<u64>().ok()).sum::<u64>()
+    };
+    let before = total().await;
+    tokio::time::sleep(SECOND * 2).await;
+    total().await - before
+}
+
+#[tokio::test]
+async fn an_idle_shop_probes_less_and_its_first_customer_passes_a_hanging_replica() {
+    let shop = shop_with_plenty().await;
+    // Four replicas probe it: each once a second, or four times.
+    wait_until(AGREEMENT * 3, "the shop is idle", async || {
+        let probes = count_probes(&shop).await;
+        if (1..=10).contains(&probes) { Ok(()) } else { Err(format!("{probes} probes")) }
+    })
+    .await;
+
+    let first = placement::home::home(b"", ["orderA", "orderB"]).expect("there are two");
+    shop.pause(first);
+    let bought = shop.customer().buys(1, 1).await.expect("the other one sells");
+    shop.resume(first);
+    wait_until(AGREEMENT * 3, "a visitor keeps all replicas awake", async || {
+        shop.get("frontend", "/lookup?id=1").await;
+        let probes = count_probes(&shop).await;
+        if probes > 20 { Ok(()) } else { Err(format!("{probes} probes")) }
+    })
+    .await;
+    shop.wait_for_agreement(AGREEMENT).await;
+    shop.assert_only_orders(&[bought]).await;
+}
+
 /// One replica of a pair misses orders, then the other dies too. They restart one after the other.
 async fn assert_pair_catches_up(pair: [&str; 2], first_back: usize) {
     let shop = shop_with_plenty().await;
@@ -275,7 +311,7 @@ async fn sold_out_stays_final_when_a_silent_replica_resumes() {
     let customer = shop.customer();
     let mut bought = vec![customer.buys(1, 1).await.expect("there is one copy")];
     shop.wait_for_agreement(AGREEMENT).await;
-    // Some of these purchases wait at orderA, while orderB has no units left to sell.
+    // These purchases wait at orderA, while orderB has no units left to sell.
     shop.pause("orderA");
     let keys: Vec<String> = (0..16).map(|nth| format!("late-{nth}")).collect();
     let answers = join_all(keys.iter().map(|key| customer.buys_with_key(1, 1, key))).await;
@@ -303,16 +339,16 @@ async fn sold_out_stays_final_when_a_silent_replica_resumes() {
 #[tokio::test]
 async fn an_order_replica_whose_disk_is_full_sends_no_customer_away() {
     let shop = shop_with_plenty().await;
-    shop.stop("orderB").await;
-    shop.launch_with("orderB", &["--most-data-mib", "0.3"]);
-    shop.wait_until_ready("orderB").await;
+    shop.stop("orderA").await;
+    shop.launch_with("orderA", &["--most-data-mib", "0.3"]);
+    shop.wait_until_ready("orderA").await;
     let (operator, customer, mut bought) = (shop.operator(), shop.customer(), Vec::new());
     for nth in 0..5_000 {
         let key = format!("full-{nth}");
-        if let Ok(order) = operator.buys("orderB", 1, 1, &key).await {
+        if let Ok(order) = operator.buys("orderA", 1, 1, &key).await {
             bought.push(order);
         } else {
-            // The sale succeeded, but orderB had no space for the order. orderA stores it.
+            // The sale succeeded, but orderA had no space for the order. orderB stores it.
             bought.push(sold(&customer, 1, &key).await);
             break;
         }
@@ -322,8 +358,8 @@ async fn an_order_replica_whose_disk_is_full_sends_no_customer_away() {
     let ledger = crowd.stop().await;
     ledger.has_no_refusals();
     bought.extend(ledger.bought);
-    shop.stop("orderB").await;
-    shop.restart("orderB").await;
+    shop.stop("orderA").await;
+    shop.restart("orderA").await;
     shop.wait_for_agreement(AGREEMENT).await;
     shop.assert_only_orders(&bought).await;
 }

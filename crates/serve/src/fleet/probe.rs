@@ -26,9 +26,13 @@ pub(super) async fn forever(table: Arc<Table>, at: usize, caller: Caller, member
             tokio::time::sleep(Duration::from_millis(1)).await;
             continue;
         }
-        let pause = if ready { READY_INTERVAL } else { NOT_READY_INTERVAL };
-        // A timeout and a request both lead to the next probe.
-        let _ = tokio::time::timeout(pause, table.nudged(at)).await;
+        if !ready {
+            crate::idle::wake();
+        }
+        tokio::select! {
+            () = crate::idle::pause(if ready { READY_INTERVAL } else { NOT_READY_INTERVAL }) => (),
+            () = table.nudged(at) => (),
+        }
     }
 }
 

@@ -107,7 +107,7 @@ impl Alarms {
     pub(super) async fn keep_announcing(self: Arc<Self>, channel: Channel) {
         let mut retry: Option<Retry> = None;
         loop {
-            sleep(TICK).await;
+            serve::idle::pause(TICK).await;
             let Some(notice) = self.due_notice(channel) else {
                 match channel {
                     Channel::Mail => self.state().own.notice_failure = None,
@@ -242,7 +242,7 @@ impl Alarms {
             let is_due = self.frontends.is_first() && self.state().reports.is_empty();
             let Some(url) = settings.heartbeat_url.filter(|_| is_due) else {
                 self.state().own.heartbeat_failure = None;
-                sleep(TICK).await;
+                serve::idle::pause(TICK).await;
                 continue;
             };
             futures::join!(self.beat(&url), sleep(settings.after.min(HEARTBEAT_INTERVAL)));

@@ -22,7 +22,7 @@ impl Customers {
         let mut has_more = false;
         loop {
             if !has_more {
-                tokio::time::sleep(POLL_INTERVAL).await;
+                serve::idle::pause(POLL_INTERVAL).await;
             }
             has_more = false;
             for member in self.orders.fleet().ready() {

@@ -27,7 +27,7 @@ impl OrderService {
         serve::task::spawn(Arc::clone(&self).follow_settings());
         serve::task::spawn(Arc::clone(&self).keep_serving());
         loop {
-            tokio::time::sleep(POLL_INTERVAL).await;
+            serve::idle::pause(POLL_INTERVAL).await;
             while self.do_due_tasks().await {}
         }
     }
@@ -38,6 +38,7 @@ impl OrderService {
         if leased.is_empty() {
             return false;
         }
+        serve::idle::wake();
         // Another frontend may have changed the letterhead a moment ago.
         self.settings.refresh().await;
         let count = leased.len();

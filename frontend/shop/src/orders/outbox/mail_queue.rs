@@ -59,7 +59,7 @@ impl OrderService {
     /// Leases and sends mails as long as the frontend runs.
     pub(super) async fn run_mail_queue(self: Arc<Self>) {
         loop {
-            sleep(POLL_INTERVAL).await;
+            serve::idle::pause(POLL_INTERVAL).await;
             self.mailer.close_idle_connections().await;
             while !self.mailer.is_paused() && self.start_due_mails().await {}
         }
@@ -79,7 +79,7 @@ impl OrderService {
     pub(super) async fn follow_settings(self: Arc<Self>) {
         let mut last = self.settings.current();
         loop {
-            sleep(POLL_INTERVAL).await;
+            serve::idle::pause(POLL_INTERVAL).await;
             let current = self.settings.current();
             if current != last {
                 self.retry_mails().await;
@@ -102,6 +102,7 @@ impl OrderService {
         if leased.is_empty() {
             return has_more;
         }
+        serve::idle::wake();
         // Another frontend may have got a mail server a moment ago.
         self.settings.refresh().await;
         let attempt = Uuid::new_v4().as_u64_pair().1;
