@@ -39,7 +39,7 @@ async fn an_order_replica_that_dies_midway_sells_no_book_twice() {
 }
 
 #[actix_web::test]
-async fn equal_purchases_go_to_one_home_and_different_ones_to_both() {
+async fn all_purchases_go_to_one_order_replica() {
     let stage = Stage::open().await;
     for _ in 0..5 {
         stage.buy(1, "same").await;
@@ -48,7 +48,7 @@ async fn equal_purchases_go_to_one_home_and_different_ones_to_both() {
     for key in 0..12 {
         stage.buy(2, &format!("key-{key}")).await;
     }
-    assert_eq!(stage.replicas_asked().len(), 2);
+    assert_eq!(stage.replicas_asked().len(), 1);
 }
 
 #[actix_web::test]
@@ -124,10 +124,8 @@ async fn sold_out_is_uncertain_until_the_order_replica_that_was_silent_says_so_t
     let keys: Vec<String> = (0..8).map(|key| format!("key-{key}")).collect();
     let statuses = async || join_all(keys.iter().map(async |key| stage.buy(5, key).await.status)).await;
     let first = statuses().await;
-    assert!(first.contains(&503) && first.contains(&404), "some were sent to orderA: {first:?}");
-    let again = statuses().await;
-    let stays_uncertain = |(first, again): (&u16, &u16)| *first != 503 || *again == 503;
-    assert!(first.iter().zip(&again).all(stays_uncertain), "asked again, while orderA is silent: {first:?} {again:?}");
+    assert_eq!(first, [503; 8], "all were sent to orderA");
+    assert_eq!(statuses().await, first, "asked again, while orderA is silent");
     stage.world.set_mood("orderA", ReplicaBehaviour::Well);
     stage.eventually(async || statuses().await.iter().all(|status| *status == 404)).await;
 }

@@ -11,6 +11,11 @@ use tests::service::Service;
 use tests::special_orders::{LEDGER, ORDERABLE_STOCK, import, number_in, orders_for};
 use tests::{Builder, Cluster, assert_has, seed};
 
+async fn read_order(service: &Service, number: &str) -> domain::order::Order {
+    let request = service.shop.operator().as_replica(reqwest::Method::GET, "orderA", &wire::paths::receipt(number));
+    serde_json::from_value::<domain::order::Receipt>(tests::Answer::to(request).await.json()).expect("an order").order
+}
+
 /// Sells a copy, and returns the numbers of its order and its invoice.
 async fn sell(service: &Service, name: &str) -> (u64, String) {
     let order = orders_for(service, name, &[LEDGER], &tests::special_orders::BY_POST).await;
@@ -19,10 +24,7 @@ async fn sell(service: &Service, name: &str) -> (u64, String) {
     }
     let number = number_in(&order);
     let invoice = tests::wait_until(tests::service::TASK_TIMEOUT, "the invoice is issued", async || {
-        let receipt = service.shop.operator().as_replica(reqwest::Method::GET, "orderA", &wire::paths::receipt(number));
-        let receipt: domain::order::Receipt =
-            serde_json::from_value(tests::Answer::to(receipt).await.json()).expect("an order");
-        receipt.order.documents().next().map(|(_, document)| document.number()).ok_or(String::new())
+        read_order(service, number).await.documents().next().map(|(_, document)| document.number()).ok_or(String::new())
     });
     (number.parse().expect("a number"), invoice.await)
 }
@@ -42,7 +44,8 @@ async fn update_sell_and_roll_back(builder: Builder) {
     let lost = sell(&service, "tom").await;
     assert!(import(&service, "id,title\n1,Renamed\n", &[]).await.status.success());
     shop.customer().wait_for_text("/find?q=renamed", &["€24.00"]).await;
-    service.submits(&format!("/desk/orders/{}/record", before.0), &[("what", "paid"), ("cents", "100")]).await;
+    let cents = read_order(&service, &before.0.to_string()).await.payable_amounts().total_cents().to_string();
+    service.submits(&format!("/desk/orders/{}/record", before.0), &[("what", "paid"), ("cents", &cents)]).await;
     let refusal = bookend.run("rollback", 1).await;
     assert_has(&refusal, &[&format!("or the handover: 1 ({})", domain::OrderNumber(before.0).short())]);
     let order = format!("New orders and counter sales: 1 ({})", domain::OrderNumber(lost.0).short());
