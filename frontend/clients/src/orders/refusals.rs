@@ -27,7 +27,7 @@ impl RecentRefusals {
     pub(super) fn note(&self, replica: &ReplicaName, outcome: &Outcome, now: Instant) {
         match outcome {
             Err(Refused::NotNow { status: 507, .. }) => {
-                drop(self.refused_at().insert(replica.clone(), (now, Cause::FullDisk)));
+                self.refused_at().insert(replica.clone(), (now, Cause::FullDisk));
             }
             Err(Refused::NotNow { .. } | Refused::Unsure { .. }) => {
                 self.refused_at().insert(replica.clone(), (now, Cause::Failure));
