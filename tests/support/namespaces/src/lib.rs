@@ -7,14 +7,14 @@
 use rustix::process::{Pid, Signal, kill_process};
 use std::fs::{self, File, Permissions};
 use std::io::Read as _;
-use std::net::Ipv4Addr;
+use std::net::{Ipv4Addr, TcpStream};
 use std::os::fd::AsFd as _;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// The number of this machine in the network of the others.
 const OWN_NUMBER: u8 = 254;
@@ -127,6 +127,15 @@ impl Machines {
             let mut server = self.command(number, Path::new("sh"));
             server.args(["-c", script, &home, &path("host")]).stdin(Stdio::null()).stderr(Stdio::null());
             self.ssh_servers.push(server.spawn().expect("a shell"));
+            self.wait_for_ssh(number);
+        }
+    }
+
+    fn wait_for_ssh(&self, number: u8) {
+        let deadline = Instant::now() + Duration::from_secs(30);
+        while let Err(error) = self.run(number, async || TcpStream::connect((self.address(number), 22))) {
+            assert!(Instant::now() < deadline, "the SSH server of machine {number} does not listen: {error}");
+            thread::sleep(Duration::from_millis(10));
         }
     }
 
