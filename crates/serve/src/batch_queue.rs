@@ -21,7 +21,7 @@ use tokio::time::{Instant, timeout_at};
 /// A batch of this size shows that many callers are at work.
 const BUSY_BATCH: usize = 4;
 /// Time for which the next batch then waits. Those callers return together, and the first would otherwise get a call of its own.
-const GATHER_TIME: Duration = Duration::from_millis(1);
+const GATHER_TIME: Duration = Duration::from_millis(2);
 
 /// The limits of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
