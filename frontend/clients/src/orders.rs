@@ -190,7 +190,7 @@ impl Orders {
         candidates
     }
 
-    /// Returns the ready replicas for a purchase: replicas with unanswered requests first, those with a full disk last.
+    /// Returns the ready replicas for a purchase: replicas with unanswered requests first, those that just refused last.
     fn ranked_for(&self, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut candidates = self.ranked();
         self.refusals.put_last(&mut candidates, Instant::now());
