@@ -82,7 +82,7 @@ texts! {
             de "über dieses Frontend, höchstens {most} in dieser Minute";
         purchases_curve: en "Orders a second, the last minute", de "Bestellungen je Sekunde in der letzten Minute";
         hits: en "% answered from memory", de "% aus dem Zwischenspeicher";
-        hits_hint(books): en "{books} books are remembered", de "{books} Bücher sind zwischengespeichert";
+        hits_hint(books): en "books in memory: {books}", de "Bücher im Zwischenspeicher: {books}";
         hits_curve:
             en "Share of questions answered from memory, the last minute",
             de "Anteil der Antworten aus dem Zwischenspeicher in der letzten Minute";
