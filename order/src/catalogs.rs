@@ -18,6 +18,9 @@ use wire::paths;
 
 /// Timeout of a catalog that decides from one commit.
 const QUICK_TIMEOUT: Duration = Duration::from_secs(1);
+/// Age of a quick sale from which it waits for no catalog that counts as down. That leaves time to sell elsewhere within a
+/// second. It can't be much shorter, because a busy catalog also misses probes.
+const DOWN_TIMEOUT: Duration = Duration::from_millis(600);
 /// Timeout of a catalog that may ask others.
 const PATIENT_TIMEOUT: Duration = Duration::from_millis(2200);
 
@@ -70,7 +73,7 @@ impl Catalogs {
         while requests.has_unanswered() && matches!(sold, Err(Refused::Short { .. })) {
             let silent = self.ranked(purchase, &requests).into_iter().find(|catalog| requests.is_silent(&catalog.name));
             let Some(catalog) = silent else { break };
-            match self.ask(&catalog, purchase, pace, &mut requests).await {
+            match self.ask(&catalog, purchase, pace, Instant::now(), &mut requests).await {
                 Ok(answer @ (Ok(_) | Err(Refused::Short { .. } | Refused::NeedsPatience { .. }))) => sold = answer,
                 _ => break,
             }
@@ -93,10 +96,13 @@ impl Catalogs {
         let (mut selling, mut step) = Selling::begin(pace, self.ranked(purchase, requests));
         loop {
             step = match step {
-                SellingStep::Ask(catalog) => match self.ask(&catalog, purchase, pace, requests).await {
+                SellingStep::Ask(catalog) => match self.ask(&catalog, purchase, pace, began, requests).await {
                     Ok(answer) => selling.answered(answer, began.elapsed()),
                     Err(error) => {
-                        self.fleet.failed(&catalog.name, &error);
+                        // Each further report would void the running probe, and delay the catalog's return.
+                        if !self.fleet.is_down(&catalog.name) {
+                            self.fleet.failed(&catalog.name, &error);
+                        }
                         tracing::info!(catalog = %catalog.name, %error, "a catalog replica did not answer; asking the next");
                         selling.unanswered(error.definite(), error.to_string(), began.elapsed())
                     }
@@ -146,12 +152,17 @@ impl Catalogs {
         catalog: &Member,
         purchase: &Purchase,
         pace: Pace,
+        began: Instant,
         requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Result<CommittedSale, Refused>, CallError> {
         requests.record_request(catalog.name.clone());
         let purchase = Purchase { repeated: false, ..purchase.clone() };
-        // No `Fleet::while_up` here: a busy catalog can miss its health probes, and the request would be abandoned too early.
+        let give_up = async {
+            tokio::time::sleep(DOWN_TIMEOUT.saturating_sub(began.elapsed())).await;
+            self.fleet.until_down(&catalog.name).await;
+        };
         let answer = match (pace, self.queues.get(&catalog.name)) {
+            (Pace::Quick, Some(queue)) if self.queues.len() > 1 => queue.ask_until(purchase, give_up).await,
             (Pace::Quick, Some(queue)) => queue.ask(purchase).await,
             _ => self.caller.post(catalog, paths::SELL_PATIENTLY, &purchase, PATIENT_TIMEOUT).await,
         };
@@ -171,5 +182,40 @@ impl Catalogs {
         };
         tokio::time::sleep(wait.pause).await;
         Some(came)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use cluster::Secrets;
+    use domain::{Basket, Buyer, ItemId, Quantity};
+    use std::net::TcpListener;
+
+    /// A catalog that accepts connections, but never answers.
+    fn hanging_catalog(name: &str) -> (Member, TcpListener) {
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
+        let address = listener.local_addr().expect("its address");
+        let name: ReplicaName = name.parse().expect("a name");
+        (Member { tier: name.tier(), letter: name.letter(), name, ip: address.ip(), port: address.port() }, listener)
+    }
+
+    #[tokio::test]
+    async fn a_sale_leaves_hanging_catalogs_before_its_calls_time_out() {
+        let directory = tempfile::tempdir().expect("a directory");
+        let secrets = Secrets::open(directory.path()).expect("new secrets");
+        let caller = Caller::new(&secrets, &"orderA".parse().expect("a name"));
+        let (members, _listeners): (Vec<_>, Vec<_>) = ["catalogA", "catalogB"].into_iter().map(hanging_catalog).unzip();
+        let mut catalogs = Catalogs::new(caller.clone(), members.clone(), Homes::Spread);
+        let limits = BatchLimits { deadline: Duration::from_hours(1), ..BatchLimits::default() };
+        for member in members {
+            catalogs.queues.insert(member.name.clone(), BatchQueue::new(caller.clone(), member, paths::SELL, limits));
+        }
+
+        let basket = Basket::single(ItemId(1), Quantity::ONE);
+        let purchase = Purchase::new(OrderId(uuid::Uuid::from_u128(1)), Buyer::default(), basket);
+        let sold = tokio::time::timeout(Duration::from_secs(30), catalogs.sell(&purchase, Pace::Quick)).await;
+        assert!(matches!(sold, Ok(Err(Refused::Unsure { .. }))), "{sold:?}");
+        assert!(catalogs.started.elapsed() >= DOWN_TIMEOUT, "a busy catalog gets its time");
     }
 }

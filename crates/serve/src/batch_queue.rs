@@ -99,11 +99,28 @@ where
 
     /// Like [`Self::ask`], but joins the next call that starts within `delay`, and only then makes one.
     pub async fn ask_within(&self, request: Q, delay: Duration) -> Result<A, CallError> {
+        self.enqueue(request, delay, &Arc::default()).await
+    }
+
+    /// Like [`Self::ask`], but stops waiting when `give_up` ends. The error is definite only if the request was still queued.
+    pub async fn ask_until(&self, request: Q, give_up: impl Future<Output = ()>) -> Result<A, CallError> {
+        let began = Instant::now();
+        let taken = Arc::new(AtomicBool::new(false));
+        tokio::select! {
+            biased;
+            answer = self.enqueue(request, Duration::ZERO, &taken) => answer,
+            () = give_up => {
+                let is_sent = taken.swap(true, Ordering::AcqRel);
+                Err(if is_sent { CallError::timed_out(&self.to, began.elapsed()) } else { self.busy() })
+            }
+        }
+    }
+
+    async fn enqueue(&self, request: Q, delay: Duration, taken: &Arc<AtomicBool>) -> Result<A, CallError> {
         let due = (!delay.is_zero()).then(|| Instant::now() + delay);
         let (answer, mut answered) = oneshot::channel();
-        let taken = Arc::new(AtomicBool::new(false));
         let queued =
-            QueuedRequest { request, answer, taken: Arc::clone(&taken), request_id: request_id::current(), due };
+            QueuedRequest { request, answer, taken: Arc::clone(taken), request_id: request_id::current(), due };
         // The queue is full or closed. Nothing was sent.
         self.queue.try_send(queued).map_err(|_| self.busy())?;
 
@@ -269,6 +286,20 @@ mod tests {
         assert!(timeout(DEADLINE * 5, &mut asking).await.is_err(), "no answer yet, and no verdict either");
         queued.answer.send(Ok(49)).expect("the asker still waits");
         assert_eq!(asking.await, Ok(49));
+    }
+
+    #[tokio::test]
+    async fn giving_up_is_definite_only_for_a_request_that_was_not_sent() {
+        let (mut test_queue, mut waiting) = test_queue();
+        test_queue.deadline = Duration::from_mins(1);
+        let outcome = test_queue.ask_until(7, async {}).await;
+        assert!(matches!(outcome, Err(CallError::Busy { .. })), "{outcome:?}");
+        let queued = waiting.recv().await.expect("it is still in the queue");
+        assert!(queued.taken.load(Ordering::Acquire), "and will not be sent");
+
+        let send = async { waiting.recv().await.expect("it is in the queue").taken.store(true, Ordering::Release) };
+        let outcome = test_queue.ask_until(8, send).await;
+        assert!(matches!(outcome, Err(CallError::TimedOut { .. })), "{outcome:?}");
     }
 
     #[tokio::test]

@@ -137,6 +137,11 @@ impl Fleet {
         tokio::time::timeout(patience, ready).await.is_ok()
     }
 
+    /// Waits until this member is down. Does not poll.
+    pub async fn until_down(&self, name: &ReplicaName) {
+        self.0.table.until(|seen| seen.member.name == *name && matches!(seen.state, State::Down(_))).await;
+    }
+
     /// Returns the state of all members in one line, for the log when no member is available.
     pub fn summary(&self) -> String {
         let states = self.view().into_iter().map(|seen| format!("{} {}", seen.member.name, seen.state));

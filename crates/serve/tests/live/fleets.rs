@@ -101,7 +101,8 @@ async fn a_member_that_does_not_listen_or_respond_is_down() {
     let (_listener, port) = listener().await;
     for port in [port, free_port().await] {
         let fleet = watch(&secrets, &[&member("catalogA", port)]);
-        wait_for_state(&fleet, |state| matches!(state, State::Down(_))).await;
+        timeout(WAIT_TIMEOUT, fleet.until_down(&fleet.members()[0].name)).await.unwrap();
+        assert!(matches!(fleet.view()[0].state, State::Down(_)));
         assert!(fleet.ready().is_empty());
     }
 }
