@@ -189,7 +189,8 @@ impl Catalogs {
 mod tests {
     use super::*;
     use cluster::Secrets;
-    use domain::{Basket, Buyer, ItemId, Quantity};
+    use domain::sale::Basket;
+    use domain::{Buyer, ItemId, Quantity};
     use std::net::TcpListener;
 
     /// A catalog that accepts connections, but never answers.
