@@ -18,7 +18,7 @@ use wire::paths;
 
 /// Timeout of a catalog that decides from one commit.
 const QUICK_TIMEOUT: Duration = Duration::from_secs(1);
-/// Age of a quick sale from which it waits for no catalog that counts as down. That leaves time to sell elsewhere within a
+/// Time after which a quick sale stops waiting for a catalog that is marked down, so that it can sell elsewhere within a
 /// second. It can't be much shorter, because a busy catalog also misses probes.
 const DOWN_TIMEOUT: Duration = Duration::from_millis(600);
 /// Timeout of a catalog that may ask others.
@@ -163,6 +163,7 @@ impl Catalogs {
         };
         let answer = match (pace, self.queues.get(&catalog.name)) {
             (Pace::Quick, Some(queue)) if self.queues.len() > 1 => queue.ask_until(purchase, give_up).await,
+            // With a single catalog there is no other to ask, so it gets the whole timeout.
             (Pace::Quick, Some(queue)) => queue.ask(purchase).await,
             _ => self.caller.post(catalog, paths::SELL_PATIENTLY, &purchase, PATIENT_TIMEOUT).await,
         };

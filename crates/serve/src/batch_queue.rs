@@ -102,7 +102,7 @@ where
         self.enqueue(request, delay, &Arc::default()).await
     }
 
-    /// Like [`Self::ask`], but stops waiting when `give_up` ends. The error is definite only if the request was still queued.
+    /// Like [`Self::ask`], but stops waiting when `give_up` ends. That error is definite only if the request was still queued.
     pub async fn ask_until(&self, request: Q, give_up: impl Future<Output = ()>) -> Result<A, CallError> {
         let began = Instant::now();
         let taken = Arc::new(AtomicBool::new(false));
