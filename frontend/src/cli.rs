@@ -56,7 +56,7 @@ struct Serve {
     stripe_api_url: Option<String>,
     /// For tests: the address of a program on this machine that plays the library catalogues
     #[arg(long, env = "LIBRARY_API_URL", value_name = "URL")]
-    library_api_url: Option<libraries::SimulationUrl>,
+    library_api_url: Option<isbn_lookup::SimulationUrl>,
 }
 
 /// Runs the command in these arguments. The first argument is the name of the program.

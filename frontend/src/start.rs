@@ -54,7 +54,7 @@ pub struct Settings {
     pub renewer: Option<Renewer>,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
-    pub library_api_url: Option<libraries::SimulationUrl>,
+    pub library_api_url: Option<isbn_lookup::SimulationUrl>,
 }
 
 /// Runs the frontend until it is stopped. The desk reads `env_cfg` to find new replicas.

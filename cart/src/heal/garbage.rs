@@ -4,7 +4,7 @@
 //! every holder must confirm the same state, and every other replica the same state or none. If a replica does not answer,
 //! nothing is deleted. The first holder of each bucket does this.
 //!
-//! A frontend writes back a state that it read within a minute or not at all (`frontend/clients/src/objects.rs`). That is far
+//! A frontend writes back a state that it read within a minute or not at all (`frontend/tier-clients/src/objects.rs`). That is far
 //! less than the default of `serve --forget-after`.
 
 use super::{HealError, PORTION, Peers, REQUEST_TIMEOUT};

@@ -90,7 +90,7 @@ pub struct Shop {
     pub imports: Imports,
     pub sourcing: sourcing::Sourcing,
     pub purchasing: purchasing::Purchasing,
-    pub libraries: libraries::Libraries,
+    pub libraries: isbn_lookup::Libraries,
     pub publishers: publishers::Publishers,
     pub set_aside: set_aside::SetAside,
     /// The record of changes to prices, stock and settings.

@@ -67,7 +67,7 @@ pub struct ShopConfig {
     pub is_public: bool,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
-    pub library_api_url: Option<libraries::SimulationUrl>,
+    pub library_api_url: Option<isbn_lookup::SimulationUrl>,
     /// The layout of the data directory.
     pub paths: Paths,
 }
@@ -156,7 +156,7 @@ impl Shop {
             counter,
             purchasing,
             inventory,
-            libraries: libraries::Libraries::new(config.library_api_url.as_ref()),
+            libraries: isbn_lookup::Libraries::new(config.library_api_url.as_ref()),
             publishers: Publishers::new(objects),
             set_aside: SetAside::new(objects.clone()),
             imports: Imports::new(Arc::clone(catalogs)),

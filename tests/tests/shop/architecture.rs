@@ -228,7 +228,7 @@ fn the_time_of_day_is_read_in_one_place() {
         .collect();
     // The load client reads the clock only to record when a run began. The double of Stripe shares no code with the shop.
     let readers: BTreeSet<PathBuf> = readers.into_iter().collect();
-    let expected = ["crates/serve/src/clock.rs", "crates/stripe-double/src/clock.rs", "tools/load/src/run.rs"];
+    let expected = ["crates/serve/src/clock.rs", "crates/stripe-double/src/clock.rs", "tools/load-client/src/run.rs"];
     assert_eq!(readers, expected.map(PathBuf::from).into());
 }
 
@@ -284,9 +284,9 @@ fn only_work_for_one_request_may_fail_alone() {
         "catalog/src/imports/importer.rs",
         "crates/serve/src/batch_queue.rs",
         "crates/sql/src/tunnel.rs",
-        "frontend/clients/src/cache/single_flight.rs",
-        "frontend/clients/src/objects.rs",
-        "frontend/office/src/settings/backups.rs",
+        "frontend/tier-clients/src/cache/single_flight.rs",
+        "frontend/tier-clients/src/objects.rs",
+        "frontend/desk-office/src/settings/backups.rs",
         "frontend/operations/src/backups/child.rs",
     ];
     assert_eq!(files, expected.map(PathBuf::from).into());

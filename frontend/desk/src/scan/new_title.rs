@@ -11,7 +11,7 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{BookField, Isbn, OperatorName, Problem};
-use libraries::Lookup;
+use isbn_lookup::Lookup;
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;

@@ -35,7 +35,7 @@ impl FrontendNode {
         [20, 21].map(|node| Rc::new(Self { node, cache: RefCell::default(), unanswered: Unanswered::default() })).into()
     }
 
-    /// Buys a basket, as `frontend/clients/src/orders.rs` does.
+    /// Buys a basket, as `frontend/tier-clients/src/orders.rs` does.
     ///
     /// # Errors
     /// [`PurchaseError`] says whether the purchase may still have happened.

@@ -1,7 +1,7 @@
 //! Fills the form of an unknown ISBN from a library. Nothing is stored until staff save it.
 
 use super::BookForm;
-use libraries::{Lookup, Record};
+use isbn_lookup::{Lookup, Record};
 use shop::settings::Setting;
 
 impl BookForm<'_> {

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 
 /// Time after which the frontend no longer answers from its cache: a little more than `TTL` in
-/// `frontend/clients/src/cache/freshness.rs`.
+/// `frontend/tier-clients/src/cache/freshness.rs`.
 const CACHE_LIFETIME: Duration = Duration::from_secs(2);
 /// Maximum titles of one client in a round.
 const MAX_TITLES_PER_ROUND: usize = 100;
