@@ -1,5 +1,6 @@
 //! The calls to the authority, and the explanation of their errors.
 
+use crate::certificate_id::certificate_id;
 use crate::files::{Files, new_key};
 use bytes::Bytes;
 use cluster::AcmeSettings;
@@ -86,7 +87,7 @@ impl<'a> Authority<'a> {
     }
 
     fn present_certificate(&self) -> Result<CertificateIdentifier<'static>, Error> {
-        (&CertificateDer::from_pem_file(self.files.certificate_path()).map_err(other)?).try_into().map_err(other)
+        certificate_id(&CertificateDer::from_pem_file(self.files.certificate_path()).map_err(other)?).map_err(other)
     }
 }
 

@@ -4,6 +4,7 @@
 //! decides when to ask, `authority` asks, and a file lock lets one process do so at a time.
 
 mod authority;
+mod certificate_id;
 mod files;
 mod schedule;
 

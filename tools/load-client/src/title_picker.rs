@@ -4,15 +4,13 @@
 
 use domain::ItemId;
 use public_api::v1::Book;
+use rand::distr::Distribution as _;
+use rand::distr::weighted::WeightedIndex;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom;
 use rand::{RngExt, SeedableRng};
-use rand_distr::{Distribution, Zipf};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-
-/// Exponent of Zipf's law. 1 is the classic value, observed for word frequencies.
-const EXPONENT: f64 = 1.0;
 
 /// Units left by title.
 pub(crate) type Stock = BTreeMap<ItemId, u64>;
@@ -34,7 +32,7 @@ pub(crate) struct Title {
 #[derive(Clone, Debug)]
 pub(crate) struct TitlePicker {
     titles: Vec<Title>,
-    ranks: Zipf<f64>,
+    ranks: WeightedIndex<f64>,
 }
 
 impl TitlePicker {
@@ -48,8 +46,9 @@ impl TitlePicker {
         };
         let mut titles: Vec<Title> = books.iter().map(&mut title).collect();
         titles.shuffle(&mut SmallRng::seed_from_u64(seed));
-        #[expect(clippy::cast_precision_loss, reason = "no shop has 2^52 titles")]
-        let ranks = Zipf::new(titles.len() as f64, EXPONENT).ok()?;
+        // Zipf's law: the second title is wanted half as often as the first, the third a third as often, and so on.
+        let weights = (1_u32..).take(titles.len()).map(|rank| 1.0 / f64::from(rank));
+        let ranks = WeightedIndex::new(weights).ok()?;
         Some(Self { titles, ranks })
     }
 
@@ -60,13 +59,7 @@ impl TitlePicker {
 
     /// Returns a random title by popularity.
     pub(crate) fn popular(&self, rng: &mut SmallRng) -> &Title {
-        #[expect(
-            clippy::cast_possible_truncation,
-            clippy::cast_sign_loss,
-            reason = "a rank is 1 to the number of titles"
-        )]
-        let rank = self.ranks.sample(rng) as usize;
-        &self.titles[rank.clamp(1, self.titles.len()) - 1]
+        &self.titles[self.ranks.sample(rng)]
     }
 
     /// Returns a random title, each with the same probability.
