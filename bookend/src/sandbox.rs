@@ -4,15 +4,14 @@ mod payments;
 
 use crate::local_start::Start;
 use crate::out::{say, warn};
-use crate::shop::{Shop, failed, failed_at};
+use crate::shop::{Shop, failed};
 use crate::signals::Signals;
 use crate::{start, stop};
 use clap::Args;
 use cluster::Tier;
-use launch::{Ports, env_cfg};
+use launch::TemporaryShop;
 use serve::command_line::{Fatal, ShopArgs};
 use std::ffi::OsString;
-use std::fs;
 use std::process::ExitCode;
 use stripe_double::Double;
 
@@ -33,12 +32,8 @@ const REPLICAS: [&str; 8] = ["frontend", "catalogA", "catalogB", "orderA", "orde
 
 /// Runs the command, and returns its exit status. A signal ends the command and closes the shop.
 pub(crate) async fn sandbox(options: &Sandbox) -> Result<ExitCode, Fatal> {
-    let directory = tempfile::Builder::new().prefix("bookend-sandbox-").tempdir().map_err(failed)?;
-    let ports = Ports::reserve(REPLICAS.len()).map_err(failed)?;
-    let env = directory.path().join("env.cfg");
-    let replicas = REPLICAS.into_iter().enumerate().map(|(index, name)| (name, ports.port(index)));
-    fs::write(&env, env_cfg("A temporary shop.", replicas)).map_err(failed_at(&env))?;
-    let mut shop = Shop::new(&ShopArgs { env, data: directory.path().join("data") }, None, true)?;
+    let files = TemporaryShop::new(&REPLICAS, "").map_err(failed)?;
+    let mut shop = Shop::new(&ShopArgs { env: files.env_cfg(), data: files.data() }, None, true)?;
     // The only place where the program starts the simulation.
     let stripe = options.payments.then(Double::start).transpose().map_err(failed)?;
     if let Some(stripe) = &stripe {

@@ -118,11 +118,9 @@ async fn a_sandbox_with_payments_takes_one_without_an_account() {
 
 #[test]
 fn up_starts_no_simulation_and_names_an_inherited_one() {
+    let files = launch::TemporaryShop::new(&["frontend", "catalogA", "orderA"], "").expect("free ports");
     let folder = Folder(tempfile::tempdir().expect("a folder"));
-    let ports = launch::Ports::reserve(3).expect("free ports");
-    let replicas =
-        ["frontend", "catalogA", "orderA"].into_iter().enumerate().map(|(index, name)| (name, ports.port(index)));
-    fs::write(folder.0.path().join("env.cfg"), launch::env_cfg("A test.", replicas)).expect("written");
+    fs::copy(files.env_cfg(), folder.0.path().join("env.cfg")).expect("copied");
     for command in ["up", "run"] {
         let refusal = bookend(folder.0.path()).args([command, "--payments"]).output().expect("it can be run");
         assert_eq!(refusal.status.code(), Some(2), "{refusal:?}");

@@ -2,14 +2,12 @@
 
 use crate::certificate::ShopCertificate;
 use crate::shop::Cluster;
-use crate::{Ports, ShiftedClock, Tiers, seed};
+use crate::{Ports, ShiftedClock, TemporaryShop, Tiers, seed};
 use cluster::CertificateFiles;
-use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
-use tempfile::TempDir;
 
 /// Time limit until all cart replicas have compared their data after the start.
 const COUNTS_WITHIN: Duration = Duration::from_secs(20);
@@ -194,21 +192,18 @@ impl Builder {
 
     /// Creates the shop without data and starts no replica.
     pub fn bare(self) -> Cluster {
-        let directory = TempDir::with_prefix("bookend-test-").expect("the temporary directory can be written");
-        let ports = Ports::reserve(1).expect("free ports");
-        let config = directory.path().join("env.cfg");
-        fs::write(&config, self.env_cfg(&ports)).expect("env.cfg can be written");
-        let seed = self.seed(&directory);
+        let files = self.files();
+        let seed = self.seed(&files);
         if let Some(archive) = &self.archive {
             let unpacked =
-                Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(directory.path()).arg("data").status();
+                Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(files.folder()).arg("data").status();
             assert!(unpacked.is_ok_and(|status| status.success()), "{} can't be unpacked", archive.display());
         }
-        Cluster::new(directory, ports, config, seed, self.variables)
+        Cluster::new(files, seed, self.variables)
     }
 
-    /// Returns the text of `env.cfg`.
-    pub fn env_cfg(&self, ports: &Ports) -> String {
+    /// Creates only the shop's folder and its `env.cfg`.
+    pub fn files(&self) -> TemporaryShop {
         let tiers =
             [("catalog", self.catalogs), ("order", self.orders), ("cart", self.carts), ("frontend", self.frontends)];
         let names = tiers.into_iter().flat_map(|(tier, replicas)| {
@@ -217,24 +212,24 @@ impl Builder {
                 _ => format!("{tier}{letter}"),
             })
         });
-        let mut text =
-            launch::env_cfg("The shop of one test.", names.enumerate().map(|(index, name)| (name, ports.port(index))));
-        if let Some(address) = &self.zookeeper {
-            writeln!(text, "membership=zookeeper\nzookeeper={address}").expect("writing to a String can't fail");
-        }
-        if let Some(address) = &self.store {
-            writeln!(text, "store={address}").expect("writing to a String can't fail");
-        }
-        if let Some(CertificateFiles { certificate, key }) = &self.certificate {
-            writeln!(text, "frontend_cert={}\nfrontend_key={}", certificate.display(), key.display())
-                .expect("writing to a String can't fail");
-        }
-        text
+        let names: Vec<String> = names.collect();
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        TemporaryShop::new(&names, &self.settings()).expect("a temporary folder and free ports")
     }
 
-    fn seed(&self, directory: &TempDir) -> PathBuf {
+    /// Returns the lines of `env.cfg` that follow the replicas.
+    fn settings(&self) -> String {
+        let zookeeper = self.zookeeper.iter().map(|address| format!("membership=zookeeper\nzookeeper={address}\n"));
+        let store = self.store.iter().map(|address| format!("store={address}\n"));
+        let certificate = self.certificate.iter().map(|CertificateFiles { certificate, key }| {
+            format!("frontend_cert={}\nfrontend_key={}\n", certificate.display(), key.display())
+        });
+        zookeeper.chain(store).chain(certificate).collect()
+    }
+
+    fn seed(&self, files: &TemporaryShop) -> PathBuf {
         let Some(stock) = &self.stock else { return seed::opening_stock() };
-        let path = directory.path().join("stock.csv");
+        let path = files.folder().join("stock.csv");
         fs::write(&path, stock).expect("the opening stock can be written");
         path
     }

@@ -3,11 +3,11 @@
 use crate::service::TASK_TIMEOUT;
 use crate::{Answer, hidden, plain_text, wait_until};
 use public_api::classic::{Item, Items};
-use reqwest::header::{ACCEPT, COOKIE, SET_COOKIE};
+use reqwest::header::ACCEPT;
 use reqwest::{Client, Method, RequestBuilder};
 use serde_json::json;
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use user_agent::Cookies;
 use uuid::Uuid;
 
 /// A customer. Clones share their cookies.
@@ -15,8 +15,7 @@ use uuid::Uuid;
 pub struct Customer {
     http: Client,
     frontend: String,
-    /// Cookies belong to a host regardless of the port, so all frontends on one machine get the same ones.
-    cookies: Arc<Mutex<BTreeMap<String, String>>>,
+    cookies: Arc<Mutex<Cookies>>,
 }
 
 /// A confirmed purchase.
@@ -155,45 +154,31 @@ impl Customer {
 
     /// Sends a request with the stored cookies, and stores those of the answer.
     pub async fn send(&self, request: RequestBuilder) -> Answer {
-        let answer = Answer::to(self.with_cookies(request)).await;
-        for cookie in answer.headers.get_all(SET_COOKIE) {
-            let text = cookie.to_str().expect("a cookie is ASCII");
-            let (name, value) = text.split(';').next().and_then(|pair| pair.split_once('=')).expect("name=value");
-            self.cookies(|jar| jar.insert(name.to_owned(), value.to_owned()));
-        }
+        let request = self.cookies().add_to(request);
+        let answer = Answer::to(request).await;
+        self.cookies().store(&answer.headers);
         answer
     }
 
     /// Returns the bytes of a file.
     pub async fn download(&self, path: &str) -> Vec<u8> {
-        let response = self
-            .with_cookies(self.request(Method::GET, path))
-            .send()
-            .await
-            .and_then(reqwest::Response::error_for_status);
+        let request = self.cookies().add_to(self.request(Method::GET, path));
+        let response = request.send().await.and_then(reqwest::Response::error_for_status);
         response.expect("a file").bytes().await.expect("the whole file").into()
-    }
-
-    fn with_cookies(&self, request: RequestBuilder) -> RequestBuilder {
-        let cookies = self.cookies(|jar| {
-            let pairs: Vec<String> = jar.iter().map(|(name, value)| format!("{name}={value}")).collect();
-            pairs.join("; ")
-        });
-        if cookies.is_empty() { request } else { request.header(COOKIE, cookies) }
     }
 
     /// Stores the cookie that selects a language, such as `de`.
     pub fn chooses_language(&self, tag: &str) {
-        self.cookies(|jar| jar.insert("language".to_owned(), tag.to_owned()));
+        self.cookies().set("language", tag);
     }
 
     /// Returns the value of a stored cookie.
     pub fn cookie(&self, name: &str) -> Option<String> {
-        self.cookies(|jar| jar.get(name).cloned())
+        self.cookies().get(name).map(str::to_owned)
     }
 
-    fn cookies<T>(&self, use_them: impl FnOnce(&mut BTreeMap<String, String>) -> T) -> T {
-        use_them(&mut self.cookies.lock().unwrap_or_else(PoisonError::into_inner))
+    fn cookies(&self) -> MutexGuard<'_, Cookies> {
+        self.cookies.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -47,14 +47,15 @@ pub use certificate::ShopCertificate;
 pub use crowd::{Crowd, Ledger};
 pub use customer::{Bought, Customer};
 pub use holding_proxy::HoldingProxy;
-pub use launch::Ports;
+pub use launch::{Ports, TemporaryShop};
 pub use lists::{new_gift_list, new_list, shown};
-pub use markup::{between, hidden, plain_text};
+pub use markup::{between, plain_text};
 #[cfg(target_os = "linux")]
 pub use namespaces::Machines;
 pub use operator::Operator;
 pub use process::Process;
 pub use shifted_clock::ShiftedClock;
 pub use shop::{Cluster, Tiers};
+pub use user_agent::hidden;
 pub use waiting::wait_until;
 pub use zookeeper::ZooKeeper;

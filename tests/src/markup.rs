@@ -8,16 +8,6 @@ pub fn plain_text(html: &str) -> String {
     texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the value of the first hidden field with this `name` on a page.
-pub fn hidden(page: &str, name: &str) -> Option<String> {
-    let field = page.split("<input").skip(1).find(|input| {
-        let input = input.split('>').next().unwrap_or_default();
-        input.contains(&format!("name=\"{name}\"")) && input.contains("type=\"hidden\"")
-    })?;
-    let value = field.split("value=\"").nth(1)?.split('"').next()?;
-    Some(value.to_owned())
-}
-
 /// Returns the text between two others.
 #[track_caller]
 pub fn between<'a>(text: &'a str, before: &str, after: &str) -> &'a str {

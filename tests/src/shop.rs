@@ -8,19 +8,17 @@ pub use in_process::Tiers;
 
 use crate::builder::Database;
 use crate::process::{Process, tail};
-use crate::{Answer, Builder, Customer, Operator, Ports, bookend, online, wait_until};
+use crate::{Answer, Builder, Customer, Operator, TemporaryShop, bookend, online, wait_until};
 use ::cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use in_process::CommandThread;
 use reqwest::{Client, Method, RequestBuilder};
 use rustix::process::Signal;
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-use tempfile::TempDir;
 
 /// Time limit until all replicas are ready, on a busy machine with unoptimised programs.
 const READY_WITHIN: Duration = Duration::from_secs(20);
@@ -32,20 +30,18 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
 /// A shop with its own data, ports and secrets. Dropping it ends all replicas.
 #[derive(Debug)]
 pub struct Cluster {
-    // Must be declared before the directory: fields are dropped in this order, and the processes write to the directory.
+    // Must be declared before the files: fields are dropped in this order, and the processes write to the files.
     processes: Mutex<BTreeMap<String, Process>>,
     threads: Vec<CommandThread>,
     roster: Roster,
     paths: Paths,
     secrets: Secrets,
-    config: PathBuf,
     seed: PathBuf,
     /// Environment variables of all replicas, and of the launcher.
     variables: Vec<(String, String)>,
     http: Client,
     database: Option<Database>,
-    _directory: TempDir,
-    ports: Ports,
+    files: TemporaryShop,
 }
 
 impl Cluster {
@@ -69,31 +65,22 @@ impl Cluster {
         Self::pairs().carts(3)
     }
 
-    pub(crate) fn new(
-        directory: TempDir,
-        ports: Ports,
-        config: PathBuf,
-        seed: PathBuf,
-        variables: Vec<(String, String)>,
-    ) -> Self {
-        let roster = Roster::load(&config).expect("the harness writes a correct env.cfg");
-        let paths = Paths::new(directory.path().join("data"));
+    pub(crate) fn new(files: TemporaryShop, seed: PathBuf, variables: Vec<(String, String)>) -> Self {
+        let roster = Roster::load(&files.env_cfg()).expect("the harness writes a correct env.cfg");
+        let paths = Paths::new(files.data());
         fs::create_dir_all(paths.logs()).expect("the data directory can be made");
         let secrets = Secrets::open(paths.root()).expect("the data directory takes its secrets");
-        let processes = Mutex::default();
         Self {
-            processes,
+            processes: Mutex::default(),
             threads: Vec::new(),
             roster,
             paths,
             secrets,
-            config,
             seed,
             variables,
             http: client(),
             database: None,
-            _directory: directory,
-            ports,
+            files,
         }
     }
 
@@ -109,7 +96,12 @@ impl Cluster {
         &self.roster
     }
 
-    /// Returns the paths of the shop's files.
+    /// Returns the shop's folder and its `env.cfg`.
+    pub fn files(&self) -> &TemporaryShop {
+        &self.files
+    }
+
+    /// Returns the paths of the shop's data.
     pub fn paths(&self) -> &Paths {
         &self.paths
     }
@@ -148,13 +140,10 @@ impl Cluster {
     /// # Panics
     /// If the file can't be written.
     pub fn env_cfg_gains(&mut self, names: &[&str]) {
-        let mut text = fs::read_to_string(&self.config).expect("env.cfg is there");
-        for (index, name) in (self.roster.members().len()..).zip(names) {
-            let port = self.ports.port(index);
-            writeln!(text, "{name}_ip=127.0.0.1\n{name}_port={port}").expect("writing to a String can't fail");
+        for name in names {
+            self.files.add_replica(name).expect("env.cfg can be written");
         }
-        fs::write(&self.config, text).expect("env.cfg can be written");
-        self.roster = Roster::load(&self.config).expect("the harness writes a correct env.cfg");
+        self.roster = Roster::load(&self.files.env_cfg()).expect("the harness writes a correct env.cfg");
     }
 
     /// Changes where replicas keep their data: in this PostgreSQL, or in files. Running replicas do not read the change.
@@ -162,10 +151,10 @@ impl Cluster {
     /// # Panics
     /// If `env.cfg` can't be written.
     pub fn stores_in(&self, address: Option<&str>) {
-        let text = fs::read_to_string(&self.config).expect("env.cfg is there");
+        let text = fs::read_to_string(&self.files.env_cfg()).expect("env.cfg is there");
         let others = text.lines().filter(|line| !line.starts_with("store=")).map(|line| format!("{line}\n"));
         let store = address.map(|address| format!("store={address}\n"));
-        fs::write(&self.config, others.chain(store).collect::<String>()).expect("env.cfg can be written");
+        fs::write(&self.files.env_cfg(), others.chain(store).collect::<String>()).expect("env.cfg can be written");
     }
 
     // ---- starting and stopping replicas
@@ -219,8 +208,7 @@ impl Cluster {
 
     fn launch_as(&self, name: &str, further: impl FnOnce(&mut Command) -> &mut Command) {
         let member = self.member(name);
-        let mut command = bookend().serve(&member.name);
-        command.env("ENV_CFG", &self.config).env("DATA_DIR", self.paths.root()).env_remove("MOST_DATA_MIB");
+        let mut command = self.files.direct(bookend().serve(&member.name));
         // No test reaches Stripe, whatever key it saves.
         command.env(online::API_URL, online::closed_url());
         further(command.envs(self.variables.iter().cloned()));
@@ -309,24 +297,23 @@ impl Cluster {
 
     /// Runs a command of the launcher, such as `store copy`, and returns its output.
     pub async fn bookend(&self, arguments: &[&str]) -> Output {
-        let mut command = tokio::process::Command::from(bookend().command());
-        command.args(arguments).env("ENV_CFG", &self.config).env("DATA_DIR", self.paths.root()).kill_on_drop(true);
-        command.envs(self.variables.iter().cloned());
+        let mut command = tokio::process::Command::from(self.files.direct(bookend().command()));
+        command.args(arguments).envs(self.variables.iter().cloned()).kill_on_drop(true);
         let output = tokio::time::timeout(Duration::from_mins(1), command.output());
         output.await.expect("a command ends within a minute").expect("the program starts")
     }
 
     /// Runs a subcommand of a tier, such as `catalog export`, and returns its output.
     pub async fn command(&self, tier: &str, arguments: &[&str]) -> Output {
-        self.command_at(&self.config, tier, arguments).await
+        self.command_at(&self.files.env_cfg(), tier, arguments).await
     }
 
     /// Like [`Cluster::command`], but with another `env.cfg`.
     pub async fn command_at(&self, config: &Path, tier: &str, arguments: &[&str]) -> Output {
         let tier =
             Tier::START_ORDER.into_iter().find(|candidate| candidate.as_str() == tier).expect("the name of a tier");
-        let mut command = tokio::process::Command::from(bookend().tier_command(tier));
-        command.args(arguments).env("ENV_CFG", config).env("DATA_DIR", self.paths.root()).kill_on_drop(true);
+        let mut command = tokio::process::Command::from(self.files.direct(bookend().tier_command(tier)));
+        command.args(arguments).env("ENV_CFG", config).kill_on_drop(true);
         let output = tokio::time::timeout(Duration::from_mins(1), command.output());
         output.await.expect("a subcommand ends within a minute").expect("the program starts")
     }
@@ -405,11 +392,5 @@ impl Drop for Cluster {
 
 /// Returns an HTTP client that reuses connections and does not follow redirects.
 pub(crate) fn client() -> Client {
-    web_client::plain()
-        .redirect(reqwest::redirect::Policy::none())
-        .timeout(REQUEST_TIMEOUT)
-        .tcp_nodelay(true)
-        .http1_only()
-        .build()
-        .expect("the HTTP client can be built")
+    user_agent::client().timeout(REQUEST_TIMEOUT).build().expect("the HTTP client can be built")
 }

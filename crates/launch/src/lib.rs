@@ -11,12 +11,14 @@ mod process;
 mod program;
 mod restart;
 mod run_dir;
+mod temporary;
 
 pub use attached::{AttachedGroup, attach, end_with_parent};
 pub use config::env_cfg;
 pub use log::rotate_log;
-pub use ports::{Ports, PortsError};
+pub use ports::Ports;
 pub use process::{Signal, process_exists, send_signal};
 pub use program::Program;
 pub use restart::RestartDelay;
 pub use run_dir::{ALONE, RunDir, RunLock, SUPERVISE};
+pub use temporary::TemporaryShop;

@@ -1,60 +1,42 @@
 //! Free ports for a temporary shop.
 //!
 //! The ports are below the range that the system uses for outgoing connections, so a replica that restarts finds its port
-//! free. Processes reserve blocks of ports by file locks, which the system releases when a process ends.
+//! free. A process reserves a block of ports by listening on the port after it. That holds against the processes of all users,
+//! and ends with the process.
 
-use std::fs::{self, File};
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
-use std::path::Path;
 
 const FIRST: u16 = 12_000;
 const END: u16 = 31_000;
-/// Ports in a block.
+/// Usable ports in a block.
 const BLOCK: u16 = 16;
 
 /// Reserved ports; dropping this releases them.
 #[derive(Debug)]
 pub struct Ports {
     ports: Vec<u16>,
-    /// A block is reserved until its file is closed.
-    locks: Vec<File>,
-}
-
-/// Why no ports could be reserved.
-#[derive(Debug, thiserror::Error)]
-pub enum PortsError {
-    /// Fewer ports are free.
-    #[error("{requested} free ports are needed between {FIRST} and {END}")]
-    TooFew {
-        /// How many were wanted.
-        requested: usize,
-    },
-    /// The files for the locks can't be written.
-    #[error("ports can't be reserved in the temporary directory: {0}")]
-    Locks(io::Error),
+    locks: Vec<TcpListener>,
 }
 
 impl Ports {
     /// Reserves at least `count` free ports.
-    pub fn reserve(count: usize) -> Result<Self, PortsError> {
-        let directory = std::env::temp_dir().join("bookend-test-ports");
-        fs::create_dir_all(&directory).map_err(PortsError::Locks)?;
-        let blocks = (END - FIRST) / BLOCK;
+    pub fn reserve(count: usize) -> io::Result<Self> {
+        let blocks = (END - FIRST) / (BLOCK + 1);
         // Each process starts its search at another block, so that they rarely meet.
         let begin = u16::try_from(std::process::id() % u32::from(blocks)).unwrap_or(0);
         let mut reserved = Self { ports: Vec::new(), locks: Vec::new() };
         for step in 0..blocks {
-            if reserved.ports.len() >= count {
-                break;
-            }
-            let first = FIRST + (begin + step) % blocks * BLOCK;
-            if let Some(lock) = lock_block(&directory, first).map_err(PortsError::Locks)? {
+            let first = FIRST + (begin + step) % blocks * (BLOCK + 1);
+            if let Some(lock) = lock_block(first) {
                 reserved.ports.extend(first..first + BLOCK);
                 reserved.locks.push(lock);
             }
+            if reserved.ports.len() >= count {
+                return Ok(reserved);
+            }
         }
-        if reserved.ports.len() < count { Err(PortsError::TooFew { requested: count }) } else { Ok(reserved) }
+        Err(io::Error::other(format!("{count} free ports are needed between {FIRST} and {END}")))
     }
 
     /// Returns the port with this index.
@@ -67,17 +49,19 @@ impl Ports {
 }
 
 /// Reserves the block that starts at this port; `None` where another process has it or uses one of its ports.
-fn lock_block(directory: &Path, first: u16) -> io::Result<Option<File>> {
-    let lock = File::create(directory.join(format!("{first}.lock")))?;
-    let is_free = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
-    Ok((lock.try_lock().is_ok() && (first..first + BLOCK).all(is_free)).then_some(lock))
+fn lock_block(first: u16) -> Option<TcpListener> {
+    let lock = listen(first + BLOCK)?;
+    (first..first + BLOCK).all(|port| listen(port).is_some()).then_some(lock)
+}
+
+fn listen(port: u16) -> Option<TcpListener> {
+    TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{BLOCK, Ports, lock_block};
+    use super::{Ports, listen, lock_block};
     use std::collections::BTreeSet;
-    use std::net::{Ipv4Addr, TcpListener};
 
     #[test]
     fn no_port_is_reserved_twice() {
@@ -89,11 +73,9 @@ mod tests {
 
     #[test]
     fn a_block_with_a_used_port_is_skipped() {
+        // No other test tries these ports: they are reserved, and none of them is the lock of a real block.
         let reserved = Ports::reserve(1).expect("free ports");
-        let (first, locks) = (reserved.port(0), tempfile::tempdir().expect("a directory"));
-        let used = TcpListener::bind((Ipv4Addr::LOCALHOST, first + BLOCK / 2)).expect("the port is free");
-        assert!(lock_block(locks.path(), first).expect("a lock").is_none());
-        drop(used);
-        assert!(lock_block(locks.path(), first).expect("a lock").is_some());
+        let _used = listen(reserved.port(8)).expect("the port is free");
+        assert!(lock_block(reserved.port(0)).is_none());
     }
 }

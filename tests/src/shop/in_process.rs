@@ -18,8 +18,8 @@ pub type Tiers = fn(Tier, Vec<OsString>) -> LocalBoxFuture<'static, Result<(), S
 impl Cluster {
     /// Imports the opening stock, and starts all replicas on threads of this process.
     pub(crate) async fn open_in_process(&mut self, tiers: Tiers) {
-        let files =
-            ["--env", &self.config.to_string_lossy(), "--data", &self.paths.root().to_string_lossy()].map(String::from);
+        let files = ["--env", &self.files.env_cfg().to_string_lossy(), "--data", &self.paths.root().to_string_lossy()]
+            .map(String::from);
         let start = |tier, arguments: &[&str]| {
             CommandThread::start(tiers, tier, arguments.iter().copied().chain(files.iter().map(String::as_str)))
         };

@@ -38,9 +38,8 @@ impl<'a> Installation<'a> {
     }
 
     fn command(&self, arguments: &str) -> Command {
-        let mut command = Command::new(&self.program);
+        let mut command = self.shop.files().direct(Command::new(&self.program));
         command.args(arguments.split(' ')).envs(self.variables.clone()).stdin(Stdio::null());
-        command.env("ENV_CFG", beside(self.shop, "env.cfg")).env("DATA_DIR", self.shop.paths().root());
         command
     }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use std::time::Duration;
-use tests::{Bought, Builder, Cluster, Crowd, Ports, seed};
+use tests::{Bought, Cluster, Crowd, seed};
 
 const AGREEMENT: Duration = Duration::from_secs(10);
 const TITLES: [u32; 4] = [1, 2, 3, 4];
@@ -258,12 +258,9 @@ fn copy_files(from: &Path, to: &Path) {
 #[tokio::test]
 async fn data_that_is_in_use_and_a_port_that_is_in_use_are_refused_in_a_clear_sentence() {
     let shop = shop_with(10).await;
-    let ports = Ports::reserve(1).expect("free ports");
-    let elsewhere = shop.paths().root().join("other.cfg");
-    let usual: Builder = Cluster::pairs();
-    fs::write(&elsewhere, usual.env_cfg(&ports)).expect("a file can be written");
+    let other_ports = Cluster::pairs().files();
     for (tier, name) in [("catalog", "catalogA"), ("order", "orderB")] {
-        let second = shop.command_at(&elsewhere, tier, &["serve", "--name", name]).await;
+        let second = shop.command_at(&other_ports.env_cfg(), tier, &["serve", "--name", name]).await;
         let printed = format!("{}{}", String::from_utf8_lossy(&second.stdout), String::from_utf8_lossy(&second.stderr));
         assert!(matches!(second.status.code(), Some(1 | 2)), "{second:?}");
         assert!(printed.contains(&*shop.data_of(name).to_string_lossy()), "it names the directory: {printed}");

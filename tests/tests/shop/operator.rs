@@ -1,19 +1,14 @@
 //! Tests of `./runme.sh` as an operator uses it: up, status, down, and automatic restarts.
 
-use cluster::Tier;
-use std::fmt::Write as _;
 use std::fs;
 use std::net::TcpListener;
-use std::path::PathBuf;
 use std::process::{Command, Output};
 use std::time::Duration;
-use tempfile::TempDir;
-use tests::{Answer, Builder, Cluster, Ports, bookend, programs, repository, seed, wait_until};
+use tests::{Answer, Builder, Cluster, Customer, TemporaryShop, programs, repository, seed, wait_until};
 
 /// A shop run by `runme.sh`. Dropping it stops the shop.
 struct Site {
-    directory: TempDir,
-    ports: Ports,
+    files: TemporaryShop,
 }
 
 /// The output and exit status of a command.
@@ -28,27 +23,13 @@ impl Site {
     }
 
     fn with_replicas(replicas: &Builder) -> Self {
-        let site = Self {
-            directory: TempDir::with_prefix("bookend-runme-").expect("a directory"),
-            ports: Ports::reserve(1).expect("free ports"),
-        };
-        fs::write(site.config(), replicas.env_cfg(&site.ports)).expect("env.cfg can be written");
-        site
-    }
-
-    fn config(&self) -> PathBuf {
-        self.directory.path().join("env.cfg")
-    }
-
-    fn data(&self) -> PathBuf {
-        self.directory.path().join("data")
+        Self { files: replicas.files() }
     }
 
     /// Runs `./runme.sh` with these arguments and additional environment variables.
     fn runs(&self, arguments: &[&str], more: &[(&str, &str)]) -> CommandOutput {
-        let mut command = Command::new(repository().join("runme.sh"));
-        command.args(arguments).env("ENV_CFG", self.config()).env("DATA_DIR", self.data()).env("BIN_DIR", programs());
-        command.env_remove("SUPERVISE").envs(more.iter().copied());
+        let mut command = self.files.direct(Command::new(repository().join("runme.sh")));
+        command.args(arguments).env("BIN_DIR", programs()).envs(more.iter().copied());
         let Output { status, stdout, stderr } = command.output().expect("runme.sh can be run");
         let text = format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
         CommandOutput { code: status.code(), text }
@@ -56,15 +37,11 @@ impl Site {
 
     /// Runs a subcommand of `catalog`.
     fn catalog(&self, arguments: &[&str]) -> CommandOutput {
-        let mut command = bookend().tier_command(Tier::Catalog);
-        command.args(arguments).env("ENV_CFG", self.config()).env("DATA_DIR", self.data());
-        let Output { status, stdout, stderr } = command.output().expect("catalog can be run");
-        let text = format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
-        CommandOutput { code: status.code(), text }
+        self.runs(&[&["catalog"], arguments].concat(), &[])
     }
 
     fn pid(&self, name: &str) -> Option<u32> {
-        fs::read_to_string(self.data().join("run").join(format!("{name}.pid"))).ok()?.trim().parse().ok()
+        fs::read_to_string(self.files.data().join("run").join(format!("{name}.pid"))).ok()?.trim().parse().ok()
     }
 
     fn kills(&self, name: &str) -> u32 {
@@ -74,13 +51,8 @@ impl Site {
         pid
     }
 
-    /// Returns an address of the nth replica in `env.cfg`: catalogs, orders, frontend.
-    fn url(&self, nth: usize, path: &str) -> String {
-        format!("http://127.0.0.1:{}{path}", self.ports.port(nth))
-    }
-
-    async fn get(&self, nth: usize, path: &str) -> Answer {
-        Answer::to(web_client::plain().build().expect("a client").get(self.url(nth, path))).await
+    async fn get(&self, replica: &str, path: &str) -> Answer {
+        Customer::from_address(self.files.url(replica)).get(path).await
     }
 }
 
@@ -112,7 +84,7 @@ async fn can_sell_all(site: &Site) {
     let stocked = seed::opening_units().values().sum::<u64>();
     wait_until(Duration::from_secs(20), &format!("{stocked} units can be sold"), async || {
         let mut held = [0; 2];
-        for (catalog, held) in held.iter_mut().enumerate() {
+        for (catalog, held) in ["catalogA", "catalogB"].into_iter().zip(&mut held) {
             *held = site.get(catalog, "/readyz").await.integer("/detail/units_held");
         }
         let all = held.iter().sum::<u64>() == stocked && held.iter().all(|held| *held > 0);
@@ -121,7 +93,6 @@ async fn can_sell_all(site: &Site) {
     .await;
 }
 
-const FRONTEND: usize = 4;
 const NAMES: [&str; 5] = ["catalogA", "catalogB", "orderA", "orderB", "frontend"];
 
 #[tokio::test]
@@ -134,17 +105,17 @@ async fn up_and_down_are_idempotent_and_keep_the_data() {
     assert_eq!(NAMES.map(|name| site.pid(name)), pids, "nothing was started twice");
     site.runs(&["status"], &[]).ended_with(0).says(5, " ready").says(0, "unsupervised");
 
-    let bought = site.get(FRONTEND, "/buy?id=1").await;
+    let bought = site.get("frontend", "/buy?id=1").await;
     let number = bought.has_status(200).integer("/order/id");
     site.runs(&["down"], &[]).ended_with(0).says(5, "stopped");
     site.runs(&["down"], &[]).ended_with(0).says(1, "Nothing is running.");
-    assert_eq!(site.get(FRONTEND, "/healthz").await.status, 0, "the frontend no longer answers");
+    assert_eq!(site.get("frontend", "/healthz").await.status, 0, "the frontend no longer answers");
 
     site.runs(&["up"], &[]).ended_with(0).says(5, "started (pid").says(0, "opening stock");
-    for order in [2, 3] {
+    for order in ["orderA", "orderB"] {
         site.get(order, &format!("/orders/{number}")).await.has_status(200);
     }
-    let left = site.get(FRONTEND, "/lookup?id=1").await;
+    let left = site.get("frontend", "/lookup?id=1").await;
     assert_eq!(left.integer("/item/0/count"), seed::opening_units()[&1] - 1, "{left}");
 }
 
@@ -152,10 +123,10 @@ async fn up_and_down_are_idempotent_and_keep_the_data() {
 async fn a_killed_replica_is_started_again_by_itself_within_a_second() {
     let site = Site::new();
     site.runs(&["up"], &[]).ended_with(0);
-    for (nth, name) in NAMES.iter().enumerate() {
+    for name in NAMES {
         let killed = site.kills(name);
         wait_until(Duration::from_secs(1), &format!("{name} runs again"), async || match site.pid(name) {
-            Some(pid) if pid != killed && site.get(nth, "/healthz").await.status == 200 => Ok(()),
+            Some(pid) if pid != killed && site.get(name, "/healthz").await.status == 200 => Ok(()),
             pid => Err(format!("its process is {pid:?}, killed was {killed}")),
         })
         .await;
@@ -165,7 +136,7 @@ async fn a_killed_replica_is_started_again_by_itself_within_a_second() {
         if status.code == Some(0) { Ok(()) } else { Err(status.text) }
     })
     .await;
-    site.get(FRONTEND, "/buy?id=1").await.has_status(200);
+    site.get("frontend", "/buy?id=1").await.has_status(200);
 }
 
 #[tokio::test]
@@ -180,7 +151,7 @@ async fn without_supervision_a_killed_replica_stays_dead_until_the_next_up() {
         if status.code == Some(1) && status.text.contains("stopped") { Ok(()) } else { Err(status.text) }
     })
     .await;
-    site.get(FRONTEND, "/buy?id=1").await.has_status(200);
+    site.get("frontend", "/buy?id=1").await.has_status(200);
     site.runs(&["up"], &alone).ended_with(0).says(4, "already running").says(1, "started (pid");
     site.runs(&["status"], &[]).ended_with(0);
     let logs = site.runs(&["logs", "orderB"], &[]);
@@ -190,39 +161,36 @@ async fn without_supervision_a_killed_replica_stays_dead_until_the_next_up() {
 #[tokio::test]
 async fn failed_start_is_explained_and_leaves_nothing_running() {
     let site = Site::new();
-    let busy = TcpListener::bind(("127.0.0.1", site.ports.port(1))).expect("the port is free");
-    site.runs(&["up"], &[]).ended_with(1).says(1, &format!("Port {}", site.ports.port(1))).says(0, "started");
+    let busy = TcpListener::bind(("127.0.0.1", site.files.port("catalogB"))).expect("the port is free");
+    site.runs(&["up"], &[]).ended_with(1).says(1, &format!("Port {}", site.files.port("catalogB"))).says(0, "started");
     drop(busy);
-    let good = fs::read_to_string(site.config()).expect("it is there");
-    fs::write(site.config(), good.replace("orderB_port=", "orderB_prt=")).expect("it can be written");
+    let good = fs::read_to_string(site.files.env_cfg()).expect("it is there");
+    fs::write(site.files.env_cfg(), good.replace("orderB_port=", "orderB_prt=")).expect("it can be written");
     let wrong = site.runs(&["up"], &[]);
     assert!(wrong.ended_with(2).text.contains("orderB_prt"), "{}", wrong.text);
     site.runs(&["nonsense"], &[]).ended_with(2).says(1, "unrecognized subcommand 'nonsense'");
     site.runs(&["up"], &[("BIN_DIR", "/no/such/directory")]).ended_with(1).says(1, "/no/such/directory");
-    fs::write(site.config(), good).expect("it can be written");
+    fs::write(site.files.env_cfg(), good).expect("it can be written");
     site.runs(&["status"], &[]).ended_with(1).says(5, "stopped");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn reload_restarts_outdated_replicas_in_turn_while_selling() {
-    let site = Site::new();
+    let mut site = Site::new();
     // The stock must not run out: while a replica restarts, the shop can't give a definite "sold out".
-    let stock = site.directory.path().join("plenty.csv");
+    let stock = site.files.folder().join("plenty.csv");
     fs::write(&stock, seed::books((1..=7).map(|id| (id, 100_000)))).expect("it can be written");
     site.runs(&["up"], &[("SEED", &stock.to_string_lossy())]).ended_with(0);
     site.runs(&["reload"], &[]).ended_with(0).says(0, "restarted").says(5, "already running");
     let before = NAMES.map(|name| site.pid(name));
-    let mut config = fs::read_to_string(site.config()).expect("it is there");
-    for (name, nth) in [("catalogC", 5), ("orderC", 6)] {
-        let port = site.ports.port(nth);
-        writeln!(config, "{name}_ip=127.0.0.1\n{name}_port={port}").expect("writing to a String can't fail");
+    for name in ["catalogC", "orderC"] {
+        site.files.add_replica(name).expect("env.cfg can be written");
     }
-    fs::write(site.config(), config).expect("it can be written");
     let over = std::sync::atomic::AtomicBool::new(false);
     let buying = async {
         let mut bought = 0;
         while !over.load(std::sync::atomic::Ordering::Relaxed) {
-            let answer = site.get(FRONTEND, &format!("/buy?id={}", 1 + bought % 7)).await;
+            let answer = site.get("frontend", &format!("/buy?id={}", 1 + bought % 7)).await;
             assert_eq!(answer.status, 200, "{answer}");
             bought += 1;
         }
@@ -253,31 +221,30 @@ async fn reload_restarts_outdated_replicas_in_turn_while_selling() {
 #[tokio::test]
 async fn a_catalog_is_taken_away_and_nothing_of_the_stock_goes_with_it() {
     let site = Site::with_replicas(&Cluster::pairs().catalogs(3));
-    let frontend = FRONTEND + 1;
     site.runs(&["up"], &[]).ended_with(0);
-    site.get(frontend, "/buy?id=1").await.has_status(200);
+    site.get("frontend", "/buy?id=1").await.has_status(200);
     wait_until(Duration::from_secs(30), "catalogC has its share", async || {
-        let ready = site.get(2, "/readyz").await;
+        let ready = site.get("catalogC", "/readyz").await;
         if ready.integer("/detail/units_held") > 200 { Ok(()) } else { Err(ready.to_string()) }
     })
     .await;
     site.runs(&["down", "catalogC"], &[]).ended_with(0).says(1, "stopped");
     site.catalog(&["retire", "catalogC"]).ended_with(0).says(1, "took over");
-    let config = fs::read_to_string(site.config()).expect("it is there");
+    let config = fs::read_to_string(site.files.env_cfg()).expect("it is there");
     let without: Vec<&str> = config.lines().filter(|line| !line.starts_with("catalogC")).collect();
-    fs::write(site.config(), without.join("\n")).expect("it can be written");
+    fs::write(site.files.env_cfg(), without.join("\n")).expect("it can be written");
     site.runs(&["reload"], &[]).ended_with(0).says(4, "restarted (pid").says(1, "is the only frontend");
     site.runs(&["reload", "frontend"], &[]).ended_with(0).says(1, "restarted (pid");
     site.runs(&["status"], &[]).ended_with(0).says(5, " ready");
     let list = site.catalog(&["retire", "--list"]);
     list.ended_with(0).says(1, ": 0 units of 0 titles (it was retired at entry");
-    let left = site.get(frontend, "/lookup?id=1").await.has_status(200).integer("/item/0/count");
+    let left = site.get("frontend", "/lookup?id=1").await.has_status(200).integer("/item/0/count");
     for _ in 0..left {
-        site.get(frontend, "/buy?id=1").await.has_status(200);
+        site.get("frontend", "/buy?id=1").await.has_status(200);
     }
-    site.get(frontend, "/buy?id=1").await.has_status(404);
+    site.get("frontend", "/buy?id=1").await.has_status(404);
     // Its data still exists. When added again, it joins as a new replica.
-    fs::write(site.config(), config).expect("it can be written");
+    fs::write(site.files.env_cfg(), config).expect("it can be written");
     site.catalog(&["join", "--name", "catalogC"]).ended_with(0).says(1, "catalogC has read");
 }
 
@@ -286,7 +253,7 @@ async fn restore_recovers_all_units_and_alerts_on_lost_data() {
     let site = Site::new();
     site.runs(&["up"], &[]).ended_with(0).says(0, "ALARM");
     can_sell_all(&site).await;
-    let (backup, lost) = (site.directory.path().join("backup"), site.data().join("catalogB"));
+    let (backup, lost) = (site.files.folder().join("backup"), site.files.data().join("catalogB"));
     let (directory, file) = (backup.to_string_lossy(), backup.join("catalogB.db"));
     let file = file.to_string_lossy();
     site.catalog(&["backup", "--name", "catalogB", &directory]).ended_with(0);

@@ -20,6 +20,12 @@ impl From<pg_cluster::ClusterError> for BenchError {
     }
 }
 
+impl From<user_agent::DeskError> for BenchError {
+    fn from(error: user_agent::DeskError) -> Self {
+        Self(error.to_string())
+    }
+}
+
 /// Adds the failed step to an error.
 pub(crate) trait While<T> {
     /// `doing` is the beginning of the sentence, such as `starting the standby`.

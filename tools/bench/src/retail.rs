@@ -4,19 +4,17 @@
 
 mod guests;
 mod mail_server;
-mod staff;
 
 pub(crate) use guests::{Channel, Order};
-pub(crate) use staff::Session;
 
 use crate::error::{BenchError, While};
 use crate::load::{self, Ask, Load};
 use crate::shop::{CARTS, Shop, ShopPaths};
 use mail_server::MailServer;
-use reqwest::redirect::Policy;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::task::JoinSet;
+use user_agent::{DeskError, DeskSession};
 
 /// Guests who buy at the same time in a busy shop.
 pub(crate) const CLIENTS: u32 = 32;
@@ -53,8 +51,7 @@ impl RetailShop {
     }
 
     async fn set_up(shop: Shop) -> Result<Self, BenchError> {
-        let http = web_client::plain().redirect(Policy::none()).tcp_nodelay(true).timeout(Duration::from_secs(30));
-        let http = http.build().during("making an HTTP client")?;
+        let http = user_agent::client().timeout(Duration::from_secs(30)).build().during("making an HTTP client")?;
         let retail = Self { shop, http, mail_server: MailServer::start().await?, due_mails: AtomicU64::new(0) };
         let settings = [
             ("address", "Example Street 1\n10115 Berlin"),
@@ -74,8 +71,8 @@ impl RetailShop {
     }
 
     /// Returns a new session at the desk.
-    pub(crate) async fn sign_in(&self) -> Result<Session, BenchError> {
-        Session::open(&self.http, &self.shop).await
+    pub(crate) async fn sign_in(&self) -> Result<DeskSession, BenchError> {
+        self.shop.sign_in(&self.http).await
     }
 
     /// Returns the purchases a second of [`CLIENTS`] clients of the load client, which audits them.
@@ -111,7 +108,7 @@ impl RetailShop {
             let mut tasks = JoinSet::new();
             for &order in batch {
                 let session = session.clone();
-                tasks.spawn(async move { session.ship(&order).await });
+                tasks.spawn(async move { ship(&session, order).await });
             }
             for result in tasks.join_all().await {
                 result?;
@@ -141,4 +138,12 @@ impl RetailShop {
         self.wait_for_mails().await?;
         self.shop.wait_for_last_commit(IDLE_AFTER).await
     }
+}
+
+/// Records the payment of an order, packs and ships it.
+async fn ship(desk: &DeskSession, order: Order) -> Result<(), DeskError> {
+    let path = format!("/desk/orders/{}", order.number);
+    desk.submit(&format!("{path}/record"), &[("what", "paid"), ("cents", &order.total_cents.to_string())]).await?;
+    desk.submit(&path, &[("to", "packed")]).await?;
+    desk.submit(&path, &[("to", "shipped")]).await
 }

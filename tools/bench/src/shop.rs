@@ -9,8 +9,8 @@ mod usage;
 use crate::error::{BenchError, While};
 use crate::floor::client;
 use activity::Activity;
-use cluster::Tier;
-use launch::{Ports, Program, env_cfg};
+use cluster::{Secrets, Tier};
+use launch::{Program, TemporaryShop};
 use load_client::Faults;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -20,8 +20,8 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
-use tempfile::TempDir;
 use tokio::process::Command;
+use user_agent::DeskSession;
 
 pub(crate) const TITLES: u32 = 10_000;
 /// The titles of a small shop.
@@ -45,10 +45,7 @@ pub(crate) struct Shop {
     place: ShopPaths,
     titles: u32,
     http: reqwest::Client,
-    ports: BTreeMap<&'static str, u16>,
-    // This directory must outlive the shop, which `drop` stops.
-    directory: TempDir,
-    _reserved: Ports,
+    files: TemporaryShop,
 }
 
 /// The status that a replica with a journal reports.
@@ -115,19 +112,11 @@ impl Shop {
 
     /// Writes the files of such a shop, and starts nothing.
     pub(crate) fn create(place: &ShopPaths, carts: &[&'static str], settings: &str) -> Result<Self, BenchError> {
-        let directory = tempfile::Builder::new().prefix("shop-").tempdir_in(&place.scratch);
-        let directory = directory.during("making the directory of the shop")?;
-        let names: Vec<_> = opening::REPLICAS.iter().chain(carts).copied().collect();
-        let reserved = Ports::reserve(names.len()).during("looking for free ports")?;
-        let ports: BTreeMap<_, _> = names.into_iter().zip((0..).map(|index| reserved.port(index))).collect();
-        let write =
-            |name: &str, text: String| std::fs::write(directory.path().join(name), text).during("writing a file");
-        write(
-            "env.cfg",
-            env_cfg("The shop that is measured.", ports.iter().map(|(name, port)| (name, *port))) + settings,
-        )?;
-        write_stock(&directory.path().join("books.csv"))?;
-        Ok(Self { place: place.clone(), titles: TITLES, http: client()?, ports, directory, _reserved: reserved })
+        let replicas = [&opening::REPLICAS, carts].concat();
+        let files =
+            TemporaryShop::new_in(&place.scratch, &replicas, settings).during("making the files of the shop")?;
+        write_stock(&files.folder().join("books.csv"))?;
+        Ok(Self { place: place.clone(), titles: TITLES, http: client()?, files })
     }
 
     /// Starts all replicas that are not running, and waits until all are ready.
@@ -139,7 +128,7 @@ impl Shop {
     pub(crate) async fn up_days_ago(&self, days: u32) -> Result<(), BenchError> {
         let mut command = self.bookend("up");
         clock::set_back(&mut command, days)?;
-        let log_path = self.directory.path().join("up.log");
+        let log_path = self.folder().join("up.log");
         let output = File::create(&log_path).during("making a log")?;
         let errors = output.try_clone().during("making a log")?;
         let mut up = UpCommand(command.stdout(output).stderr(errors).spawn().during("bookend up")?);
@@ -184,24 +173,30 @@ impl Shop {
 
     /// Returns the URL for customers, without a slash at the end.
     pub(crate) fn origin(&self) -> String {
-        self.origin_of("frontend")
+        self.files.url("frontend")
     }
 
     /// Returns the folder with the shop's `env.cfg` and its data directory.
     pub(crate) fn folder(&self) -> &Path {
-        self.directory.path()
+        self.files.folder()
     }
 
     /// Returns the shop's data directory.
     pub(crate) fn data(&self) -> PathBuf {
-        self.directory.path().join("data")
+        self.files.data()
+    }
+
+    /// Returns a new session at the desk.
+    pub(crate) async fn sign_in(&self, http: &reqwest::Client) -> Result<DeskSession, BenchError> {
+        let secrets = Secrets::open(&self.data()).during("reading the token of the shop")?;
+        DeskSession::sign_in(http, &self.origin(), "Bench", secrets.token.expose()).await.during("signing in")
     }
 
     /// Returns the faults that kill this replica. Its supervisor restarts it.
     pub(crate) fn kills(&self, name: &str) -> Faults {
         Faults {
             runme: self.place.program.path().to_owned(),
-            environment: self.environment().map(|(name, value)| (name.to_owned(), value.into())).into(),
+            environment: self.files.variables().map(|(name, value)| (name.to_owned(), value.into())).into(),
             victims: vec![name.to_owned()],
         }
     }
@@ -229,8 +224,8 @@ impl Shop {
 
     /// Runs an operator's command of the catalog tier and waits for its end. Its messages go to stderr.
     pub(crate) async fn catalog(&self, arguments: &[&OsStr]) -> Result<(), BenchError> {
-        let mut command = Command::from(self.place.program.tier_command(Tier::Catalog));
-        command.args(arguments).envs(self.environment()).stdin(Stdio::null()).stdout(Stdio::null()).kill_on_drop(true);
+        let mut command = Command::from(self.files.direct(self.place.program.tier_command(Tier::Catalog)));
+        command.args(arguments).stdin(Stdio::null()).stdout(Stdio::null()).kill_on_drop(true);
         let status = command.status().await.during("running a command of the catalog tier")?;
         let message =
             || format!("catalog {} ended with {status}", arguments.first().unwrap_or(&OsStr::new("")).display());
@@ -240,7 +235,7 @@ impl Shop {
     /// Returns the calls and commits of all replicas since their start.
     pub(crate) async fn activity(&self) -> Result<Activity, BenchError> {
         let mut activity = Activity::default();
-        for replica in self.ports.keys() {
+        for replica in self.files.replicas() {
             activity.add_metrics(replica, &self.text(replica, "/metrics").await?);
         }
         Ok(activity)
@@ -261,12 +256,8 @@ impl Shop {
 
     pub(crate) async fn text(&self, replica: &str, path: &str) -> Result<String, BenchError> {
         let doing = format!("asking {replica} for {path}");
-        let answer = self.http.get(format!("{}{path}", self.origin_of(replica))).send().await.during(&doing)?;
+        let answer = self.http.get(format!("{}{path}", self.files.url(replica))).send().await.during(&doing)?;
         answer.text().await.during(&doing)
-    }
-
-    fn origin_of(&self, name: &str) -> String {
-        format!("http://127.0.0.1:{}", self.ports.get(name).copied().unwrap_or_default())
     }
 
     fn run_file(&self, name: &str) -> PathBuf {
@@ -285,17 +276,11 @@ impl Shop {
         if status.success() { Ok(()) } else { Err(BenchError::new(format!("process {pid} of {file} is not running"))) }
     }
 
-    /// Returns the environment variables with which `bookend` finds this shop.
-    fn environment(&self) -> [(&'static str, PathBuf); 3] {
-        let directory = self.directory.path();
-        [("ENV_CFG", directory.join("env.cfg")), ("DATA_DIR", self.data()), ("SEED", directory.join("books.csv"))]
-    }
-
     fn bookend(&self, command: &str) -> std::process::Command {
-        let mut bookend = self.place.program.command();
-        bookend.arg(command).stdin(Stdio::null()).envs(self.environment());
+        let mut bookend = self.files.direct(self.place.program.command());
+        bookend.arg(command).stdin(Stdio::null()).env("SEED", self.folder().join("books.csv"));
         // Ctrl-C must not reach `bookend`: this program could not find replicas that are still starting, to stop them.
-        bookend.env_remove("SUPERVISE").env_remove("FRONTEND_CACHE").process_group(0);
+        bookend.process_group(0);
         bookend
     }
 }
@@ -306,7 +291,7 @@ impl Drop for Shop {
             return;
         }
         if self.down().is_err() {
-            eprintln!("The shop in {} did not stop cleanly.", self.directory.path().display());
+            eprintln!("The shop in {} did not stop cleanly.", self.folder().display());
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::customer::CUSTOMERS;
 use crate::ledger::Answer;
 use crate::run_context::LETTERS;
 use domain::{Buyer, IdempotencyKey, OrderId};
-use reqwest::header::COOKIE;
+use user_agent::DeskSession;
 use uuid::Uuid;
 
 /// The clerk's number among the customers. It is not that of a regular, so the clerk competes for scarce titles.
@@ -31,8 +31,7 @@ pub(crate) fn order_of(namespace: Uuid, key: Uuid) -> Uuid {
 /// A session at the desk.
 #[derive(Clone)]
 pub(crate) struct Clerk {
-    pub(crate) cookie: String,
-    pub(crate) token: String,
+    pub(crate) desk: DeskSession,
     /// The namespace of the shop's order ids.
     pub(crate) namespace: Uuid,
 }
@@ -47,22 +46,21 @@ impl Clerk {
         key: Uuid,
     ) -> reqwest::RequestBuilder {
         let list = format!("{key} open {copies}::{item}");
-        let fields = [("token", self.token.as_str()), ("mode", "hand-over"), ("list", list.as_str()), ("do", "book")];
-        post.header(COOKIE, &self.cookie).form(&fields)
+        self.desk.add_form(post, &[("mode", "hand-over"), ("list", &list), ("do", "book")])
     }
+}
 
-    /// Reads the page that answers the form. It names only the order's number; the judges check that this finds the key's order.
-    pub(crate) fn answer(&self, key: Uuid, status: u16, page: &str) -> Answer {
-        let number = page.split("value=\"undo-sale ").nth(1).and_then(|rest| rest.split('"').next()?.parse().ok());
-        let message = page.split("id=\"last\"").nth(1).unwrap_or(page);
-        let says: String = message.chars().take(LETTERS).collect();
-        match (status, number) {
-            (200, Some(number)) => Answer::Bought { uuid: order_of(self.namespace, key), number, copies: 1 },
-            (409, _) => Answer::No { status, says },
-            // A frontend that has restarted refuses older sessions until the other one has told it the sign-outs.
-            (403 | 408 | 429 | 500..600, _) => Answer::NotNow { status, says },
-            _ => Answer::Nonsense { says: format!("{status} {says}") },
-        }
+/// Reads the page that answers the form. It names only the order's number; the judges check that this finds the key's order.
+pub(crate) fn read_answer(namespace: Uuid, key: Uuid, status: u16, page: &str) -> Answer {
+    let number = page.split("value=\"undo-sale ").nth(1).and_then(|rest| rest.split('"').next()?.parse().ok());
+    let message = page.split("id=\"last\"").nth(1).unwrap_or(page);
+    let says: String = message.chars().take(LETTERS).collect();
+    match (status, number) {
+        (200, Some(number)) => Answer::Bought { uuid: order_of(namespace, key), number, copies: 1 },
+        (409, _) => Answer::No { status, says },
+        // A frontend that has restarted refuses older sessions until the other one has told it the sign-outs.
+        (403 | 408 | 429 | 500..600, _) => Answer::NotNow { status, says },
+        _ => Answer::Nonsense { says: format!("{status} {says}") },
     }
 }
 
@@ -73,12 +71,12 @@ mod tests {
 
     #[test]
     fn only_a_page_with_an_order_confirms_a_sale() {
-        let clerk = Clerk { cookie: String::new(), token: String::new(), namespace: Uuid::from_u128(1) };
-        let uuid = order_of(clerk.namespace, key(7));
+        let namespace = Uuid::from_u128(1);
+        let uuid = order_of(namespace, key(7));
         let page = r#"<button name="do" value="undo-sale 27">"#;
-        assert_eq!(clerk.answer(key(7), 200, page), Answer::Bought { uuid, number: 27, copies: 1 });
-        assert!(matches!(clerk.answer(key(7), 200, "<p>"), Answer::Nonsense { .. }));
-        assert!(matches!(clerk.answer(key(7), 503, page), Answer::NotNow { .. }));
+        assert_eq!(read_answer(namespace, key(7), 200, page), Answer::Bought { uuid, number: 27, copies: 1 });
+        assert!(matches!(read_answer(namespace, key(7), 200, "<p>"), Answer::Nonsense { .. }));
+        assert!(matches!(read_answer(namespace, key(7), 503, page), Answer::NotNow { .. }));
     }
 
     #[test]

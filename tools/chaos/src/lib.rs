@@ -9,7 +9,6 @@ mod clerk;
 mod cli;
 mod closing;
 mod customer;
-mod desk;
 mod error;
 pub mod fault;
 mod inject;

@@ -1,17 +1,17 @@
 //! The clients of a run: how customers and the operator send requests, and where they record the answers.
 
-use crate::clerk::Clerk;
+use crate::clerk::{self, Clerk};
 use crate::error::ChaosError;
 use crate::fault::{Caller, Replica};
 use crate::ledger::{Answer, Ask, Entry, Ledger, Who};
 use crate::lists::ListEntry;
 use crate::shop::{Shop, client};
-use reqwest::header::{COOKIE, SET_COOKIE};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, watch};
+use user_agent::Cookies;
 use uuid::Uuid;
 
 /// Timeout of a request. The shop itself may take longer for one request in a thousand.
@@ -41,7 +41,7 @@ pub(crate) struct Asker {
     run_context: RunContext,
     who: Who,
     http: reqwest::Client,
-    cookie: Option<String>,
+    cookies: Cookies,
     /// The session at the desk, if the client buys at the counter.
     clerk: Option<Clerk>,
     /// The client's address, as a proxy in front of the shop names it.
@@ -97,7 +97,7 @@ impl RunContext {
 impl Asker {
     /// Creates a client with its own connections.
     pub(crate) fn new(run_context: RunContext, who: Who) -> Result<Self, ChaosError> {
-        Ok(Self { run_context, who, http: client()?, cookie: None, clerk: None, address: None })
+        Ok(Self { run_context, who, http: client()?, cookies: Cookies::default(), clerk: None, address: None })
     }
 
     /// Makes the client buy at the counter, if there is a session for it.
@@ -155,10 +155,7 @@ impl Asker {
     }
 
     async fn ask(&mut self, of: Replica, ask: Ask, request: reqwest::RequestBuilder) -> Answer {
-        let request = match &self.cookie {
-            Some(cookie) => request.header(COOKIE, cookie),
-            None => request,
-        };
+        let request = self.cookies.add_to(request);
         let at_ms = self.run_context.now_ms();
         let answer = match request.timeout(REQUEST_TIMEOUT).send().await {
             Ok(response) => self.read(&ask, response).await,
@@ -172,20 +169,17 @@ impl Asker {
     async fn read(&mut self, ask: &Ask, response: reqwest::Response) -> Answer {
         let status = response.status().as_u16();
         let stale = response.headers().contains_key("x-stale");
-        let cookie = response.headers().get(SET_COOKIE).and_then(|cookie| cookie.to_str().ok());
-        let cookie = cookie.and_then(|cookie| cookie.split(';').next()).map(str::to_owned);
+        let headers = response.headers().clone();
         let text = match response.text().await {
             Ok(text) => text,
             Err(error) => return Answer::Silence { says: cause(&error) },
         };
         if let (Some(clerk), Ask::Buy { key, .. }) = (&self.clerk, ask) {
-            return clerk.answer(*key, status, &text);
+            return clerk::read_answer(clerk.namespace, *key, status, &text);
         }
         // Stores the cookie only after the whole answer was read: a browser keeps no cookie from an answer that it did
         // not get.
-        if cookie.is_some() {
-            self.cookie = cookie;
-        }
+        self.cookies.store(&headers);
         let body: Value = serde_json::from_str(&text).unwrap_or_default();
         parse_answer(ask, status, &body, stale).unwrap_or_else(|| {
             let says: String = body["message"].as_str().unwrap_or(&text).chars().take(LETTERS).collect();

@@ -3,7 +3,6 @@
 
 use crate::clerk::Clerk;
 use crate::customer::CUSTOMERS;
-use crate::desk::DeskSession;
 use crate::error::{ChaosError, While as _};
 use crate::fault::Replica;
 use crate::ledger::{Answer, Who};
@@ -11,7 +10,6 @@ use crate::run_context::{Asker, REQUEST_TIMEOUT, RunContext};
 use crate::shop::{Shop, client};
 use crate::wares;
 use domain::order::{Order, Receipt};
-use reqwest::header::COOKIE;
 use serde_json::{Value, json};
 use smtp_sink::SmtpSink;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,6 +19,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::Mutex;
+use user_agent::DeskSession;
 use uuid::Uuid;
 use wire::paths;
 
@@ -65,8 +64,7 @@ pub struct ServiceView {
 /// A session at the desk, the shop's mail server, and the orders so far.
 pub(crate) struct Service {
     http: reqwest::Client,
-    cookie: String,
-    token: String,
+    desk: DeskSession,
     smtp: SmtpSink,
     orders: Mutex<Vec<Served>>,
 }
@@ -76,14 +74,10 @@ impl Service {
     pub(crate) async fn open(shop: &Shop) -> Result<Self, ChaosError> {
         let http = client()?;
         let url = shop.url(Replica::FRONTENDS[0]);
-        let (DeskSession { cookie, token }, _) = DeskSession::open(&http, &url, shop.secrets.token.expose()).await?;
-        let service = Self {
-            http,
-            cookie,
-            token,
-            smtp: SmtpSink::start().during("starting a mail server")?,
-            orders: Mutex::default(),
-        };
+        let desk =
+            DeskSession::sign_in(&http, &url, "chaos", shop.secrets.token.expose()).await.during("signing in")?;
+        let smtp = SmtpSink::start().during("starting a mail server")?;
+        let service = Self { http, desk, smtp, orders: Mutex::default() };
         let settings = [
             ("address", "1 Example Street"),
             ("name", "Corner Books"),
@@ -109,12 +103,12 @@ impl Service {
     /// Returns the session for a clerk at the counter.
     pub(crate) fn clerk(&self, shop: &Shop) -> Clerk {
         let namespace = domain::ids::shop_namespace(shop.secrets.names.expose());
-        Clerk { cookie: self.cookie.clone(), token: self.token.clone(), namespace }
+        Clerk { desk: self.desk.clone(), namespace }
     }
 
     /// Returns the request for a form of the desk.
     pub(crate) fn form(&self, url: String, fields: &[(&str, &str)]) -> reqwest::RequestBuilder {
-        self.http.post(url).header(COOKIE, &self.cookie).form(&[fields, &[("token", &self.token)]].concat())
+        self.desk.add_form(self.http.post(url), fields)
     }
 
     /// Sends a form of the desk, and returns whether it was accepted.

@@ -15,7 +15,7 @@ use crate::fault::{Caller, Link, Replica};
 use crate::payments::provider::Provider;
 use crate::proxy::Proxies;
 use cluster::{Paths, ReplicaName, Secrets};
-use launch::{Ports, Program};
+use launch::{Ports, Program, TemporaryShop};
 use std::collections::BTreeMap;
 use std::fs;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -23,7 +23,6 @@ use std::path::{Path, PathBuf};
 use std::process::{Output, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
-use tempfile::TempDir;
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::Command;
 
@@ -35,15 +34,14 @@ pub(crate) struct Shop {
     replicas: BTreeMap<Replica, Supervised>,
     pub(crate) proxies: Proxies,
     pub(crate) provider: Arc<Provider>,
-    ports: BTreeMap<Replica, u16>,
     pub(crate) secrets: Secrets,
     pub(crate) http: reqwest::Client,
     program: Program,
     logs: PathBuf,
     disk: Option<Disk>,
     spare: u16,
-    directory: TempDir,
-    _ports: Ports,
+    files: TemporaryShop,
+    _other_ports: Ports,
 }
 
 impl Shop {
@@ -56,43 +54,37 @@ impl Shop {
         length: Duration,
     ) -> Result<Self, ChaosError> {
         let program = Program::in_directory(programs).during("looking for the program of the shop")?;
-        let directory = tempfile::Builder::new().prefix("bookend-chaos-").tempdir().during("making a directory")?;
+        let files =
+            TemporaryShop::new(&Replica::ALL.map(Replica::as_str), "").during("making the files of the shop")?;
         fs::create_dir_all(logs).during(format!("making {}", logs.display()))?;
         let all = Link::all();
-        let taken = Ports::reserve(Replica::ALL.len() + all.len() + 1).during("looking for free ports")?;
-        let ports: BTreeMap<_, _> = Replica::ALL.into_iter().zip((0..).map(|index| taken.port(index))).collect();
-        let begin = Replica::ALL.len();
-        let links: BTreeMap<_, _> = all.iter().copied().zip((begin..).map(|index| taken.port(index))).collect();
-        let spare = taken.port(begin + all.len());
-        let routes: Vec<_> = links.iter().map(|(link, port)| (*link, *port, address(ports[&link.to]))).collect();
+        let other_ports = Ports::reserve(all.len() + 1).during("looking for free ports")?;
+        let links: BTreeMap<_, _> = all.iter().copied().zip((0..).map(|index| other_ports.port(index))).collect();
+        let routes: Vec<_> =
+            links.iter().map(|(link, port)| (*link, *port, address(files.port(link.to.as_str())))).collect();
         let proxies = Proxies::open(&routes).await.during("listening for the links")?;
-        let data = directory.path().join("data");
+        let data = files.data();
         fs::create_dir_all(&data).during("making the data directory")?;
         let secrets = Secrets::open(&data).during("making the secrets")?;
         let write =
-            |name: &str, text: String| fs::write(directory.path().join(name), text).during(format!("writing {name}"));
-        write(
-            "env.cfg",
-            files::env_cfg("The addresses of the replicas, for commands of the operator.", |replica| ports[&replica]),
-        )?;
+            |name: &str, text: String| fs::write(files.folder().join(name), text).during(format!("writing {name}"));
         write("books.csv", files::books(stock))?;
         for replica in Replica::ALL {
-            write(&format!("{replica}.cfg"), files::seen_by(replica, ports[&replica], &links))?;
+            write(&format!("{replica}.cfg"), files::seen_by(replica, files.port(replica.as_str()), &links))?;
         }
         let disk = Disk::under(&data.join(Replica::OrderB.as_str()), length).await;
         let mut shop = Self {
             replicas: BTreeMap::new(),
             proxies,
             provider: Arc::new(Provider::start()?),
-            ports,
             secrets,
             http: client()?,
             program,
             logs: logs.to_owned(),
             disk,
-            spare,
-            directory,
-            _ports: taken,
+            spare: other_ports.port(all.len()),
+            files,
+            _other_ports: other_ports,
         };
         shop.import_stock().await?;
         for replica in Replica::ALL {
@@ -103,7 +95,7 @@ impl Shop {
 
     /// Imports the opening stock.
     async fn import_stock(&self) -> Result<(), ChaosError> {
-        let csv = self.directory.path().join("books.csv");
+        let csv = self.files.folder().join("books.csv");
         let init = self.command(Replica::CatalogA, &["init", "--seed", &csv.to_string_lossy()]).await?;
         if init.status.success() {
             return Ok(());
@@ -115,8 +107,8 @@ impl Shop {
     pub(crate) fn start_of(&self, replica: Replica) -> Start {
         Start {
             program: self.program.clone(),
-            config: self.directory.path().join(format!("{replica}.cfg")),
-            data: self.directory.path().join("data"),
+            config: self.files.folder().join(format!("{replica}.cfg")),
+            data: self.files.data(),
             log: self.logs.join(format!("{replica}.log")),
             provider_url: self.provider.double.url().to_owned(),
         }
@@ -129,7 +121,7 @@ impl Shop {
 
     /// Returns the address of a replica itself, without a proxy.
     pub(crate) fn url(&self, replica: Replica) -> String {
-        format!("http://{}", address(self.ports[&replica]))
+        self.files.url(replica.as_str())
     }
 
     /// Returns the address of a replica for a caller from outside, which is that of a proxy.
@@ -144,12 +136,12 @@ impl Shop {
 
     /// Returns the directory of the run, which contains the data.
     pub(crate) fn directory(&self) -> &Path {
-        self.directory.path()
+        self.files.folder()
     }
 
     /// Returns the paths of the shop's data.
     pub(crate) fn paths(&self) -> Paths {
-        Paths::new(self.directory.path().join("data"))
+        Paths::new(self.files.data())
     }
 
     /// Returns the data directory of a replica.
@@ -194,11 +186,8 @@ impl Shop {
     }
 
     fn operator_command(&self, program: &str, arguments: &[&str]) -> Command {
-        let mut command = Command::from(self.program.command());
+        let mut command = Command::from(self.files.direct(self.program.command()));
         command.arg(program).args(arguments).kill_on_drop(true);
-        command
-            .env("ENV_CFG", self.directory.path().join("env.cfg"))
-            .env("DATA_DIR", self.directory.path().join("data"));
         command
     }
 
@@ -223,6 +212,5 @@ fn address(port: u16) -> SocketAddr {
 
 /// Creates an HTTP client without proxies and redirects.
 pub(crate) fn client() -> Result<reqwest::Client, ChaosError> {
-    let client = web_client::plain().redirect(reqwest::redirect::Policy::none()).tcp_nodelay(true);
-    client.connect_timeout(Duration::from_secs(1)).http1_only().build().during("making an HTTP client")
+    user_agent::client().connect_timeout(Duration::from_secs(1)).build().during("making an HTTP client")
 }

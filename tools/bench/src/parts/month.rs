@@ -1,7 +1,7 @@
 //! The download for the tax adviser, with many documents and with a tenth of them.
 
 use super::Setting;
-use crate::error::BenchError;
+use crate::error::{BenchError, While as _};
 use crate::figures::{Figure, Unit};
 use crate::retail::{CLIENTS, Channel, RetailShop};
 use std::time::{Duration, Instant};
@@ -44,7 +44,7 @@ async fn open(setting: &Setting, documents: u32) -> Result<RetailShop, BenchErro
 async fn download(retail: &RetailShop) -> Result<[f64; 3], BenchError> {
     let session = retail.sign_in().await?;
     let began = Instant::now();
-    let mut download = std::pin::pin!(session.download("/desk/reports/accounts.zip"));
+    let mut download = std::pin::pin!(discard(session.get("/desk/reports/accounts.zip")));
     let (mut frontend, mut all) = (0.0_f64, 0.0_f64);
     loop {
         let result = tokio::time::timeout(SAMPLE_INTERVAL, &mut download).await;
@@ -52,7 +52,14 @@ async fn download(retail: &RetailShop) -> Result<[f64; 3], BenchError> {
         frontend = frontend.max(memory[0]);
         all = all.max(memory.iter().sum());
         if let Ok(result) = result {
-            return result.map(|()| [began.elapsed().as_secs_f64(), frontend, all]);
+            return result.map(|()| [began.elapsed().as_secs_f64(), frontend, all]).during("downloading the accounts");
         }
     }
+}
+
+/// Reads a large file, and keeps nothing of it.
+async fn discard(request: reqwest::RequestBuilder) -> reqwest::Result<()> {
+    let mut response = request.timeout(Duration::from_mins(10)).send().await?.error_for_status()?;
+    while response.chunk().await?.is_some() {}
+    Ok(())
 }

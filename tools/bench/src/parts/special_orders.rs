@@ -4,13 +4,13 @@ use super::Setting;
 use super::million::{self, questions::Questions};
 use crate::error::{BenchError, While};
 use crate::figures::{Figure, Unit};
-use crate::retail::Session;
 use crate::shop::{Shop, ShopPaths};
 use crate::stats::{float, median};
 use serde_json::json;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
+use user_agent::DeskSession;
 
 const SHELF_TITLES: u64 = 5_000;
 const SUPPLIER_FLAG: &str = "--supplier=Wholesale";
@@ -21,7 +21,7 @@ const DESK_PAGES: u64 = 7;
 struct OrderingShop {
     shop: Shop,
     http: reqwest::Client,
-    desk: Session,
+    desk: DeskSession,
 }
 
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
@@ -83,12 +83,8 @@ impl OrderingShop {
         let shop = Shop::create(place, &["cartA"], "")?;
         copy_rows(list, &shop.folder().join("books.csv"), SHELF_TITLES, ["remark", ""])?;
         shop.up().await?;
-        let http = web_client::plain()
-            .redirect(reqwest::redirect::Policy::none())
-            .tcp_nodelay(true)
-            .build()
-            .during("making an HTTP client")?;
-        Ok(Self { desk: Session::open(&http, &shop).await?, http, shop })
+        let http = user_agent::client().build().during("making an HTTP client")?;
+        Ok(Self { desk: shop.sign_in(&http).await?, http, shop })
     }
 
     async fn import(&self, list: &Path, flag: &str, titles: u64) -> Result<(), BenchError> {

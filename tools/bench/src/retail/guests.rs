@@ -3,12 +3,12 @@
 use crate::error::{BenchError, While};
 use crate::shop::TITLES;
 use load_client::guest;
-use reqwest::header::{COOKIE, SET_COOKIE};
 use reqwest::{RequestBuilder, Response, StatusCode};
 use serde::Deserialize;
 use serde_json::json;
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
+use user_agent::Cookies;
 use uuid::Uuid;
 
 /// Attempts of a request that the shop answers with 503, and the pause between them.
@@ -80,11 +80,11 @@ pub(super) async fn place_order(
     let request = match channel {
         Channel::Cart => {
             let cart = send(post("cart/items").json(&json!({"item": item}))).await?;
-            let cookie = cart.headers().get(SET_COOKIE).and_then(|cookie| cookie.to_str().ok()?.split(';').next());
-            let request = post("cart/checkout").header(COOKIE, cookie.unwrap_or_default());
+            let mut cookies = Cookies::default();
+            cookies.store(cart.headers());
             // The connection is used again only if the body was read.
             cart.bytes().await.during("reading a cart")?;
-            request.json(&json!({"customer": customer}))
+            cookies.add_to(post("cart/checkout")).json(&json!({"customer": customer}))
         }
         Channel::Direct => {
             let lines = json!([{"item": item, "quantity": 1}]);

@@ -19,7 +19,7 @@ pub(crate) struct Usage {
 impl Shop {
     pub(crate) fn usage(&self) -> Result<Usage, BenchError> {
         let mut usage = Usage::default();
-        for file in self.ports.keys().flat_map(|name| [format!("{name}.pid"), format!("{name}.supervisor.pid")]) {
+        for file in self.files.replicas().flat_map(|name| [format!("{name}.pid"), format!("{name}.supervisor.pid")]) {
             let pid = self.pid(&file)?;
             let read = |name: &str, label: &str, position: usize| {
                 let doing = format!("reading /proc/{pid}/{name}");

@@ -1,14 +1,12 @@
 //! A shop as `bookend up` opens it, with its data, logs and process ids on one small disk, and a clock that can be set.
 
-use crate::desk::DeskSession;
 use crate::error::{ChaosError, While as _};
 use crate::judge::machine::{MachineState, Visit};
 use crate::run::Plan;
 use crate::shop::{Disk, files};
 use cluster::Secrets;
-use launch::{Ports, Program};
-use reqwest::header::COOKIE;
-use reqwest::{Client, Response};
+use launch::{Program, TemporaryShop};
+use reqwest::Client;
 use serde_json::{Value, json};
 use shifted_clock::ShiftedClock;
 use smtp_sink::SmtpSink;
@@ -18,7 +16,7 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 use std::sync::Arc;
 use std::time::Duration;
-use tempfile::TempDir;
+use user_agent::{DeskError, DeskSession};
 use uuid::Uuid;
 
 pub(super) const REPLICAS: [&str; 6] = ["frontend", "catalogA", "catalogB", "orderA", "orderB", "cartA"];
@@ -44,35 +42,28 @@ pub(crate) struct MachineShop {
     orders: Vec<String>,
     /// Where its logs are kept afterwards.
     logs: PathBuf,
-    ports: Ports,
-    directory: TempDir,
+    files: TemporaryShop,
 }
 
 impl MachineShop {
     pub(crate) async fn open(plan: &Plan) -> Result<Self, ChaosError> {
-        let directory = TempDir::with_prefix("bookend-chaos-").during("making a directory")?;
-        let ports = Ports::reserve(REPLICAS.len()).during("looking for free ports")?;
-        let replicas = REPLICAS.into_iter().enumerate().map(|(index, name)| (name, ports.port(index)));
-        let env_cfg = launch::env_cfg("A shop on one machine.", replicas) + "alarm_after=1s\n";
-        fs::write(directory.path().join("env.cfg"), env_cfg).during("writing env.cfg")?;
-        fs::write(directory.path().join("books.csv"), files::books(&[(1, 500_000)].into()))
+        let files = TemporaryShop::new(&REPLICAS, "alarm_after=1s\n").during("making the files of the shop")?;
+        fs::write(files.folder().join("books.csv"), files::books(&[(1, 500_000)].into()))
             .during("writing the books")?;
-        let data = directory.path().join("data");
-        let http = web_client::plain().redirect(reqwest::redirect::Policy::none()).timeout(TIMEOUT);
+        let data = files.data();
         let shop = Self {
             // Each replica has a log of 16 MiB beside its database.
             disk: Disk::under(&data, plan.length + Duration::from_mins(3)).await.map(Arc::new),
             clock: ShiftedClock::new(0).ok().map(Arc::new),
             program: Program::in_directory(&plan.programs).during("looking for the program of the shop")?,
-            http: http.build().during("making an HTTP client")?,
-            url: format!("http://127.0.0.1:{}", ports.port(0)),
+            http: user_agent::client().timeout(TIMEOUT).build().during("making an HTTP client")?,
+            url: files.url("frontend"),
             password: Secrets::open(&data).during("making the secrets")?.operator.expose().to_owned(),
             smtp: SmtpSink::start().during("starting a mail server")?,
             read_mails: 0,
             orders: Vec::new(),
             logs: plan.report.join("logs/machine"),
-            ports,
-            directory,
+            files,
         };
         let up = shop.bookend(&["up", "--stock", "books.csv"]).await?;
         if !up.status.success() {
@@ -83,9 +74,8 @@ impl MachineShop {
     }
 
     async fn save_settings(&self) -> Result<(), ChaosError> {
-        let (session, _) = DeskSession::open(&self.http, &self.url, &self.password).await?;
+        let desk = self.sign_in().await.during("signing in")?;
         let form = [
-            ("token", session.token.as_str()),
             ("email", "shop@example.org"),
             ("language", "en"),
             ("bank", "Pay to account 12345."),
@@ -93,15 +83,18 @@ impl MachineShop {
             ("url", &self.url),
             ("smtp", &self.smtp.address()),
         ];
-        let request = self.http.post(format!("{}/desk/settings", self.url)).header(COOKIE, &session.cookie).form(&form);
-        request.send().await.and_then(Response::error_for_status).map(drop).during("saving the settings")
+        desk.submit("/desk/settings", &form).await.during("saving the settings")
+    }
+
+    async fn sign_in(&self) -> Result<DeskSession, DeskError> {
+        DeskSession::sign_in(&self.http, &self.url, "chaos", &self.password).await
     }
 
     /// Orders and searches as a customer, and reads the desk and the new mails as the owner.
     pub(super) async fn visit(&mut self, state: MachineState, at: Duration) -> Visit {
         let order = self.order().await;
         let search = self.http.get(format!("{}/api/v1/books?q=title", self.url)).send().await;
-        let page = DeskSession::open(&self.http, &self.url, &self.password).await.ok().map(|(_, page)| page);
+        let page = async { self.sign_in().await?.page("/desk/alarms").await }.await.ok();
         let mails = self.smtp.mails().split_off(self.read_mails);
         self.read_mails += mails.len();
         let mut messages = page.iter().chain(mails.iter().map(|mail| &mail.text));
@@ -141,9 +134,9 @@ impl MachineShop {
     /// Runs `bookend down`, and returns the replicas that still answer.
     pub(super) async fn close(&self) -> Result<Vec<String>, ChaosError> {
         self.bookend(&["down"]).await?;
-        files::copy(&self.directory.path().join("data/logs"), &self.logs).during("keeping the logs")?;
-        let answers = |index: &usize| TcpStream::connect((Ipv4Addr::LOCALHOST, self.ports.port(*index))).is_ok();
-        Ok((0..REPLICAS.len()).filter(answers).map(|index| REPLICAS[index].to_owned()).collect())
+        files::copy(&self.files.data().join("logs"), &self.logs).during("keeping the logs")?;
+        let answers = |name: &&str| TcpStream::connect((Ipv4Addr::LOCALHOST, self.files.port(name))).is_ok();
+        Ok(REPLICAS.into_iter().filter(answers).map(str::to_owned).collect())
     }
 
     pub(super) async fn bookend(&self, arguments: &[&str]) -> Result<Output, ChaosError> {
@@ -157,11 +150,8 @@ impl MachineShop {
     }
 
     fn command(&self) -> Command {
-        let mut command = Command::new(std::path::absolute(self.program.path()).unwrap_or_default());
-        command.current_dir(&self.directory).envs(self.clock.iter().flat_map(|clock| clock.variables()));
-        for setting in ["ENV_CFG", "DATA_DIR", "SUPERVISE", "MOST_DATA_MIB", "SHOP_URL"] {
-            command.env_remove(setting);
-        }
+        let mut command = self.files.direct(Command::new(std::path::absolute(self.program.path()).unwrap_or_default()));
+        command.current_dir(self.files.folder()).envs(self.clock.iter().flat_map(|clock| clock.variables()));
         command
     }
 }

@@ -11,20 +11,14 @@ use std::path::Path;
 /// Bytes of a copy that are written before a sync.
 const BYTES_PER_SYNC: u64 = 8 << 20;
 
-/// Returns the text of an `env.cfg` with these ports.
-pub(super) fn env_cfg(reason: &str, port: impl Fn(Replica) -> u16) -> String {
-    launch::env_cfg(reason, Replica::ALL.map(|replica| (replica, port(replica))))
-}
-
 /// Returns the `env.cfg` of replica `me`: its own port, and the ports of proxies for all others.
 pub(super) fn seen_by(me: Replica, mine: u16, links: &BTreeMap<Link, u16>) -> String {
-    env_cfg(
-        &format!("The addresses for {me}: those of all other replicas are proxies, which can cause faults."),
-        |other| {
-            let link = Link { from: Caller::Replica(me), to: other };
-            links.get(&link).copied().filter(|_| other != me).unwrap_or(mine)
-        },
-    )
+    let port = |other| {
+        let link = Link { from: Caller::Replica(me), to: other };
+        links.get(&link).copied().filter(|_| other != me).unwrap_or(mine)
+    };
+    let comment = format!("The addresses for {me}: those of all other replicas are proxies, which can cause faults.");
+    launch::env_cfg(&comment, Replica::ALL.map(|replica| (replica, port(replica))))
 }
 
 /// Returns the opening stock as a CSV file for `catalog init`.
