@@ -13,6 +13,7 @@ pub mod browser;
 mod builder;
 pub mod busy_desk;
 mod certificate;
+pub mod commands;
 pub mod counter;
 mod crowd;
 mod customer;

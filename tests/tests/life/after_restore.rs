@@ -1,10 +1,11 @@
 //! What follows `bookend restore`: the notice on Today, data from before it, and a rehearsal.
 
-use crate::shop_backups::{add_to_env_cfg, back_up, beside, restore};
-use crate::{objection, output_text};
+use crate::objection;
+use crate::shop_backups::add_to_env_cfg;
 use std::fs;
 use std::process::Output;
 use tempfile::TempDir;
+use tests::commands::{back_up, beside, output_text, restore};
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::online::{API_URL, PayingShop};
 use tests::service::{STOCK, Service, orders, until_status};

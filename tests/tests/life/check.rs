@@ -1,10 +1,11 @@
 //! `check` finds and names every kind of damage.
 
-use super::{buys, done, output_text, passes_its_checks, shares, shop_with};
+use super::{buys, passes_its_checks, shares, shop_with};
 use rusqlite::Connection;
 use serde_json::json;
 use std::fs;
 use tests::Cluster;
+use tests::commands::{done, output_text};
 
 /// Damages the data of a stopped replica in several ways, and checks the report of `check` for each.
 async fn assert_damage_found(shop: &Cluster, tier: &str, name: &str, damages: &[(&str, &str)]) {

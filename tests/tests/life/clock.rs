@@ -1,7 +1,8 @@
 //! The clock of a running shop is set back or ahead.
 
-use crate::shop_backups::{add_to_env_cfg, names_in, succeeds};
+use crate::shop_backups::{add_to_env_cfg, names_in};
 use serde_json::json;
+use tests::commands::succeeds;
 use tests::desk::at_desk;
 use tests::online::PayingShop;
 use tests::service::{STOCK, Service, TASK_TIMEOUT};

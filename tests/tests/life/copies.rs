@@ -1,13 +1,14 @@
 //! Backups during operation, restores, and the limits of restoring data without the documented commands.
 
 use super::{
-    AGREEMENT, TITLES, actor_of, buys, buys_the_rest, done, metric, passes_its_checks, readyz, refused, shares,
-    shop_with, stock,
+    AGREEMENT, TITLES, actor_of, buys, buys_the_rest, metric, passes_its_checks, readyz, refused, shares, shop_with,
+    stock,
 };
 use reqwest::Method;
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
+use tests::commands::done;
 use tests::desk::at_desk;
 use tests::{Answer, Cluster, Crowd, wait_until};
 

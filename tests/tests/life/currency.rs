@@ -1,8 +1,9 @@
 //! The currency is stored with the shop.
 
-use super::{AGREEMENT, done, readyz, shop_with};
+use super::{AGREEMENT, readyz, shop_with};
 use std::fs;
 use std::path::Path;
+use tests::commands::done;
 use tests::desk::{at_desk, sends_file, with_file};
 use tests::{Cluster, hidden, wait_until};
 

@@ -1,10 +1,9 @@
 //! A program as an operator has installed it, for the files of a test's shop.
 
-use crate::output_text;
-use crate::shop_backups::beside;
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
+use tests::commands::{beside, output_text};
 use tests::{Cluster, bookend};
 use tokio::io::{AsyncBufReadExt, BufReader};
 

@@ -1,8 +1,9 @@
 //! Replicas join a shop while it sells.
 
-use super::{AGREEMENT, actor_of, done, passes_its_checks, readyz};
+use super::{AGREEMENT, actor_of, passes_its_checks, readyz};
 use std::collections::BTreeMap;
 use std::time::Duration;
+use tests::commands::done;
 use tests::{Cluster, Crowd, seed, wait_until};
 
 const TITLES: [u32; 8] = [1, 2, 3, 4, 5, 6, 7, 8];

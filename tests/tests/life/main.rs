@@ -16,7 +16,6 @@ mod missing_disk;
 mod moves;
 mod proxy;
 mod public_shop;
-mod released;
 mod retire;
 mod secrets;
 mod shop_backups;
@@ -26,8 +25,8 @@ mod updates;
 use cluster::Tier;
 use serde_json::Value;
 use std::collections::BTreeMap;
-use std::process::Output;
 use std::time::Duration;
+use tests::commands::{done, output_text};
 use tests::{Bought, Cluster, seed, wait_until};
 
 const AGREEMENT: Duration = Duration::from_secs(10);
@@ -49,18 +48,6 @@ async fn shares(shop: &Cluster) {
         if given == TITLES.len() { Ok(()) } else { Err(format!("{given} titles are given")) }
     })
     .await;
-}
-
-/// Returns the stdout and stderr of a command.
-fn output_text(output: &Output) -> String {
-    format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
-}
-
-/// Runs a command that must succeed, and returns its output.
-async fn done(shop: &Cluster, tier: &str, arguments: &[&str]) -> String {
-    let output = shop.command(tier, arguments).await;
-    assert!(output.status.success(), "{tier} {arguments:?}: {}", output_text(&output));
-    output_text(&output)
 }
 
 /// Runs a command that must fail with status 1, and returns its output.

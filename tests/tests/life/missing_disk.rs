@@ -1,10 +1,11 @@
 //! The disk of the data or of the backups is missing, read-only or full. Chaos fills the disk of a shop that sells.
 
-use crate::shop_backups::{add_to_env_cfg, back_up, beside, lose_data, succeeds};
-use crate::{objection, output_text};
+use crate::objection;
+use crate::shop_backups::add_to_env_cfg;
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::Command;
+use tests::commands::{back_up, beside, lose_data, output_text, succeeds};
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::{Cluster, assert_has, bookend, wait_until};
 

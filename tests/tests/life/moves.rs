@@ -1,9 +1,10 @@
 //! `store copy`: only one of the two places of a shop can be opened, whatever happens to the copy.
 
-use super::{assert_start_refused, objection, output_text, readyz, stock};
+use super::{assert_start_refused, objection, readyz, stock};
 use pg_cluster::Cluster as Database;
 use std::fs;
 use std::time::Duration;
+use tests::commands::output_text;
 use tests::{Cluster, Ports, new_list, seed, wait_until};
 
 /// A closed shop in files with one order and one list, and an empty PostgreSQL.

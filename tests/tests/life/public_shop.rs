@@ -3,12 +3,13 @@
 mod authority;
 
 use crate::installation::Installation;
-use crate::shop_backups::{add_to_env_cfg, beside};
+use crate::shop_backups::add_to_env_cfg;
 use authority::Authority;
 use reqwest::Method;
 use std::collections::BTreeSet;
 use std::fs;
 use std::time::Instant;
+use tests::commands::beside;
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::special_orders::{ORDERABLE_STOCK, waits_for};
 use tests::{Answer, Cluster, assert_has};

@@ -1,13 +1,13 @@
 //! Replicas are retired because their disk is lost, because they are removed, or by mistake.
 
 use super::{
-    AGREEMENT, actor_of, buys, buys_the_rest, done, metric, passes_its_checks, readyz, refused, shares, shop_with,
-    stock,
+    AGREEMENT, actor_of, buys, buys_the_rest, metric, passes_its_checks, readyz, refused, shares, shop_with, stock,
 };
 use domain::sale::{Basket, Purchase};
 use domain::{Buyer, ItemId, OrderId, Quantity};
 use reqwest::Method;
 use std::time::Duration;
+use tests::commands::done;
 use tests::desk::at_desk;
 use tests::{Cluster, seed, wait_until};
 

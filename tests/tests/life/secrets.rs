@@ -1,11 +1,12 @@
 //! Data opens only with its own secrets, and only its owner can read it.
 
-use super::{assert_start_refused, done, objection, output_text};
+use super::{assert_start_refused, objection};
 use cluster::SECRET_FILES;
 use pg_cluster::Cluster as Database;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
+use tests::commands::{done, output_text};
 use tests::service::{Service, orders};
 use tests::{Cluster, Ports, new_list};
 

@@ -1,41 +1,13 @@
 //! `bookend backup` and `bookend restore` on one machine. `machines/total_loss.rs` has the loss of three.
 
-use super::{buys, buys_the_rest, objection, output_text, passes_its_checks, shares, shop_with, stock};
+use super::{buys, buys_the_rest, objection, passes_its_checks, shares, shop_with, stock};
 use pg_cluster::Cluster as Database;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use tests::commands::{back_up, beside, lose_data, output_text, restore, succeeds};
 use tests::{Bought, Cluster, Crowd, Ports, new_list, seed};
-
-/// Runs a command that must succeed, and returns its output.
-pub(super) async fn succeeds(shop: &Cluster, arguments: &[&str]) -> String {
-    let output = shop.bookend(arguments).await;
-    assert!(output.status.success(), "{arguments:?}: {}", output_text(&output));
-    output_text(&output)
-}
-
-/// Returns a path beside the data directory.
-pub(super) fn beside(shop: &Cluster, name: &str) -> String {
-    shop.paths().root().with_file_name(name).display().to_string()
-}
-
-/// Makes a backup, and returns its file.
-pub(super) async fn back_up(shop: &Cluster) -> String {
-    let output = succeeds(shop, &["backup", &beside(shop, "copies")]).await;
-    output.split(' ').find(|word| word.contains(".bookend")).expect("the file is named").to_owned()
-}
-
-/// Deletes the data directory of a closed shop, with its secrets.
-pub(super) fn lose_data(shop: &Cluster) {
-    fs::remove_dir_all(shop.paths().root()).expect("removed");
-}
-
-/// Restores a backup in place of all data of a closed shop.
-pub(super) async fn restore(shop: &Cluster, arguments: &[&str]) -> String {
-    lose_data(shop);
-    succeeds(shop, &[&["restore"], arguments].concat()).await
-}
 
 pub(super) fn add_to_env_cfg(shop: &Cluster, lines: &str) {
     let path = beside(shop, "env.cfg");

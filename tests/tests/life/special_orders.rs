@@ -1,7 +1,6 @@
 //! Waiting orders through a lost disk, a restore and a killed frontend, and a wholesaler's list through a week.
 
-use crate::shop_backups::{back_up, restore};
-use crate::{done, output_text};
+use tests::commands::{back_up, done, output_text, restore};
 use tests::counter::{Clerk, list_of, wait_for_stock};
 use tests::desk::at_desk;
 use tests::service::Service;

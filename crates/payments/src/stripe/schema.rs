@@ -1,4 +1,4 @@
-//! The fields and values of Stripe's API that the shop uses. `tests/stripe_library.rs` includes this file, and compares its names
+//! The fields and values of Stripe's API that the shop uses. `tests/payments/stripe_library.rs` includes this file, and compares its names
 //! with the types of Stripe's own library.
 
 use serde::Deserialize;

@@ -10,7 +10,7 @@ mod framing;
 mod lanes;
 #[cfg(target_os = "linux")]
 mod machines;
-mod slow;
+mod slow_clients;
 mod stage;
 mod stopping;
 #[cfg(target_os = "linux")]

@@ -1,7 +1,6 @@
 //! Machines that are started over SSH: reboots, failures, commands for their replicas, and the loss of the first machine.
 
 use super::{CUSTOMERS, Shop, THREE, four_machines};
-use crate::output_text;
 use std::fs::{self, Permissions};
 use std::io::{BufRead as _, BufReader};
 use std::os::unix::fs::PermissionsExt as _;
@@ -9,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 use std::time::Duration;
 use tempfile::TempDir;
+use tests::commands::output_text;
 use tests::{assert_has, wait_until};
 
 const TIMEOUT: Duration = Duration::from_secs(30);

@@ -1,7 +1,7 @@
 //! A shop on three machines, each with Caddy and keepalived, and a customer who knows only the shared address.
 
 use super::{TIMEOUT, assert_own_rate_limit, caddy_home, exhaust_rate_limit, server_program};
-use crate::{TITLES, output_text};
+use crate::TITLES;
 use reqwest::{Client, Method};
 use serde_json::json;
 use std::fs::{self, File};
@@ -13,6 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
+use tests::commands::output_text;
 use tests::{Answer, Customer, Machines, Process, bookend, seed, wait_until};
 
 const SERVERS: [u8; 3] = [1, 2, 3];

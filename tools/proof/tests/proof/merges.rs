@@ -1,11 +1,17 @@
-//! Random histories against the reference model. `CRDT_SEED` and `CRDT_ROUNDS` replace the default seed and number of rounds.
+//! Random histories of carts and lists. Simulated replicas are compared with a model that stores every edit and computes the
+//! visible content by definition. Wrong merges must be detected.
+//!
+//! `CRDT_SEED` and `CRDT_ROUNDS` replace the default seed and number of rounds.
 
-mod reference;
+mod chance;
+mod model;
+mod mutants;
+mod world;
 
-use reference::mutants::MUTANTS;
-use reference::world::{PRODUCT, round};
+use mutants::MUTANTS;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::{env, thread};
+use world::{PRODUCT, round};
 
 /// An almost correct merge passed 3,000 rounds and failed in one of the next 3,000.
 const ROUNDS: u64 = 30_000;

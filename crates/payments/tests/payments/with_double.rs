@@ -1,12 +1,10 @@
 //! Tests the adapter for Stripe against the double, with its faults.
 
-mod support;
-
+use crate::support::{connect, order, pay, refund};
 use payments::stripe::{API_VERSION, Stripe};
 use payments::{Failure, Item, Provider as _, ProviderId, RefundState, Session, SessionRequest, SessionState};
 use std::time::Duration;
 use stripe_double::{Double, Fault, KEY, OTHER_ACCOUNT_KEY, Operation, READ_ONLY_KEY, SPARE_KEY, Times};
-use support::{connect, order, pay, refund};
 
 fn start() -> (Double, Stripe) {
     let double = Double::start().expect("a free port");

@@ -1,11 +1,11 @@
 //! Tests valid membership settings and all mistakes in them.
 
-use crate::{SMALLEST, mistakes_after_smallest};
+use super::{SMALLEST, mistakes_after_smallest};
 use cluster::{Ensemble, MembershipSetting, Roster};
 
 /// Parses the smallest shop with these additional lines, which start at line 7.
 fn read(lines: &str) -> Roster {
-    crate::read(&format!("{SMALLEST}{lines}"))
+    super::read(&format!("{SMALLEST}{lines}"))
 }
 
 const SERVER_HINT: &str = "write the address and port of each server, such as 127.0.0.1:2181, [::1]:2181 or \

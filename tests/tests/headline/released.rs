@@ -1,13 +1,13 @@
 //! The current version works with the data of each release.
 
-use super::done;
-use super::shop_backups::{back_up, restore};
 use cluster::Tier;
 use pg_cluster::{Cluster as Database, Server};
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use tests::commands::{back_up, done, output_text, restore};
+use tests::counter::{Clerk, list_of};
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::{TASK_TIMEOUT, until_status};
 use tests::{Answer, Cluster, Ports, ShiftedClock, wait_until};
@@ -161,10 +161,41 @@ async fn reads_desk_orders_and_reports(shop: &Cluster, expected: &Value) {
     let day = expected["day"].as_str().expect("a day");
     for (name, expected) in expected["reports"].as_object().expect("reports") {
         let file = desk.opens(&format!("/desk/reports/{name}.csv?from={day}&to={day}")).await;
-        let rows: Result<Vec<BTreeMap<String, String>>, _> =
-            csv::Reader::from_reader(file.has_status(200).text.as_bytes()).deserialize().collect();
-        assert!(includes(&json!(rows.expect("a table")), expected), "{file}");
+        assert!(includes(&rows_of(&file.has_status(200).text), expected), "{file}");
     }
+}
+
+/// Finds a used copy and a book with a supplier in the catalog's export, with all their fields.
+async fn exports_books(shop: &Cluster, books: &Value) {
+    let output = shop.command("catalog", &["export", "--name", "catalogA", "--units"]).await;
+    let rows = rows_of(&String::from_utf8_lossy(&output.stdout));
+    for book in books.as_array().expect("a list") {
+        assert!(
+            rows.as_array().expect("a list").iter().any(|row| includes(row, book)),
+            "{book}: {}",
+            output_text(&output)
+        );
+    }
+}
+
+/// An order that waited for its book in the release gets the first copy that arrives.
+async fn serves_waiting_order(shop: &Cluster, waiting: &Value) {
+    let clerk = Clerk::at_desk(shop, "receive").await;
+    clerk.books(&list_of(&clerk.scans(&[waiting["isbn"].as_str().expect("an ISBN")]).await)).await;
+    let path = format!("/api/v1/orders/{}", waiting["uuid"].as_str().expect("an id"));
+    wait_until(TASK_TIMEOUT, "the order no longer waits", async || {
+        let order = shop.customer().get(&path).await;
+        let has_its_book = order.status == 200 && order.json()["awaited"].is_null();
+        if has_its_book { Ok(()) } else { Err(order.to_string()) }
+    })
+    .await;
+}
+
+/// Returns the rows of a CSV file as a list of objects.
+fn rows_of(file: &str) -> Value {
+    let rows: Result<Vec<BTreeMap<String, String>>, _> =
+        csv::Reader::from_reader(file.as_bytes()).deserialize().collect();
+    json!(rows.expect("a table"))
 }
 
 /// How the data of a release gets into the shop.
@@ -258,6 +289,18 @@ async fn format_3(route: Route<'_>) {
     sells_and_passes_its_checks(&shop).await;
 }
 
+async fn format_4(route: Route<'_>) {
+    let (shop, expected) = open_release("1def0d83", route).await;
+    reads_customers_and_documents(&shop, &expected["customer_orders"]).await;
+    finds_customers(&shop, &expected["customer_orders"]).await;
+    reads_staff_and_settings(&shop, &expected).await;
+    reads_desk_orders_and_reports(&shop, &expected).await;
+    exports_books(&shop, &expected["books"]).await;
+    serves_waiting_order(&shop, &expected["waiting"]).await;
+    corrects_invoices(&shop, &expected["customer_orders"]).await;
+    sells_and_passes_its_checks(&shop).await;
+}
+
 #[tokio::test]
 async fn data_of_format_1_opens_whole() {
     format_1(Route::Update).await;
@@ -266,6 +309,16 @@ async fn data_of_format_1_opens_whole() {
 #[tokio::test]
 async fn data_of_format_2_opens_whole() {
     format_2(Route::Update).await;
+}
+
+#[tokio::test]
+async fn data_of_format_3_opens_whole() {
+    format_3(Route::Update).await;
+}
+
+#[tokio::test]
+async fn data_of_format_4_opens_whole() {
+    format_4(Route::Update).await;
 }
 
 #[tokio::test]
@@ -278,26 +331,35 @@ async fn data_of_format_2_opens_whole_with_postgres() {
 }
 
 #[tokio::test]
-async fn data_of_format_1_is_backed_up_whole() {
-    format_1(Route::Backup).await;
-}
-
-#[tokio::test]
-async fn data_of_format_2_is_backed_up_whole() {
-    format_2(Route::Backup).await;
-}
-
-#[tokio::test]
-async fn data_of_format_3_opens_whole() {
-    format_3(Route::Update).await;
-}
-
-#[tokio::test]
-async fn data_of_format_3_is_backed_up_whole() {
-    format_3(Route::Backup).await;
-}
-
-#[tokio::test]
-async fn backup_file_of_format_1_is_restored_whole() {
+async fn backup_file_of_data_format_3_is_restored_whole() {
     format_3(Route::BackupFile).await;
+}
+
+#[tokio::test]
+async fn backup_file_of_data_format_4_is_restored_whole() {
+    format_4(Route::BackupFile).await;
+}
+
+mod slow {
+    use super::{Route, format_1, format_2, format_3, format_4};
+
+    #[tokio::test]
+    async fn data_of_format_1_is_backed_up_whole() {
+        format_1(Route::Backup).await;
+    }
+
+    #[tokio::test]
+    async fn data_of_format_2_is_backed_up_whole() {
+        format_2(Route::Backup).await;
+    }
+
+    #[tokio::test]
+    async fn data_of_format_3_is_backed_up_whole() {
+        format_3(Route::Backup).await;
+    }
+
+    #[tokio::test]
+    async fn data_of_format_4_is_backed_up_whole() {
+        format_4(Route::Backup).await;
+    }
 }

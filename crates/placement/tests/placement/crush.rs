@@ -14,8 +14,8 @@ use proptest::prelude::{Just, Strategy, any, prop, prop_assert, prop_assert_eq, 
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-const GIVEN: &str = include_str!("vectors/crush.json");
-const NESTED: &str = include_str!("vectors/nested.json");
+const GIVEN: &str = include_str!("../vectors/crush.json");
+const NESTED: &str = include_str!("../vectors/nested.json");
 
 fn read(map: &Value, kept: &BTreeMap<i64, u64>) -> Map {
     let mut read = Map::parse(&map.to_string()).expect("a good map");

@@ -17,7 +17,7 @@ pub(crate) struct Oracle<'a> {
 }
 
 static FIGURES: LazyLock<Value> = LazyLock::new(|| {
-    let vectors: Value = serde_json::from_str(include_str!("../vectors/crush.json")).expect("JSON");
+    let vectors: Value = serde_json::from_str(include_str!("../../vectors/crush.json")).expect("JSON");
     vectors["straw2_ln"].clone()
 });
 

@@ -104,7 +104,7 @@ async fn https_trusts_only_the_systems_certificates() {
             let file = tempfile::NamedTempFile::new().expect("a file");
             fs::write(&file, certificates).expect("room for it");
             let output = Command::new(env::current_exe().expect("this program"))
-                .args(["--exact", "https_trusts_only_the_systems_certificates", "--nocapture"])
+                .args(["--exact", "transport::https_trusts_only_the_systems_certificates", "--nocapture"])
                 .env(SERVER, &url)
                 .env("SSL_CERT_FILE", file.path())
                 .env_remove("SSL_CERT_DIR")

@@ -3,10 +3,10 @@
 //! `STRIPE_PYTHON` names a Python that has the library; `./runme.sh test` installs one.
 
 #[expect(dead_code, reason = "only its names are read")]
-#[path = "../src/stripe/schema.rs"]
+#[path = "../../src/stripe/schema.rs"]
 mod schema;
-mod support;
 
+use crate::support::{connect, order, pay, refund};
 use payments::Provider as _;
 use payments::stripe::API_VERSION;
 use serde::de::{self, DeserializeOwned, Visitor, value};
@@ -15,7 +15,6 @@ use std::collections::BTreeSet;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 use stripe_double::{Double, Fault, KEY, Operation, READ_ONLY_KEY, Request, Times};
-use support::{connect, order, pay, refund};
 
 /// Runs a script of the directory `stripe_library` with this input, and returns the lines of its output.
 fn run_script(name: &str, input: &Value) -> Vec<String> {

@@ -2,20 +2,11 @@
 //! fault; `CHAOS_SEED` sets another one.
 
 use chaos::{Outcome, Plan, Progress};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
+use tests::programs;
 
 const LENGTH: Duration = Duration::from_secs(36);
-
-/// Returns the directory of the programs: `BIN_DIR` if it is set, else that of the running test.
-fn programs() -> PathBuf {
-    if let Some(directory) = std::env::var_os("BIN_DIR") {
-        return directory.into();
-    }
-    // target/<profile>/deps/<test>
-    let test = std::env::current_exe().expect("a running program has a path");
-    test.parent().and_then(Path::parent).expect("tests run from target/<profile>/deps").to_owned()
-}
 
 async fn run_and_check(seed: u64) {
     let seed = std::env::var("CHAOS_SEED").ok().and_then(|seed| seed.parse().ok()).unwrap_or(seed);

@@ -1,0 +1,46 @@
+//! Commands of `bookend` that must succeed, among them backup and restore.
+
+use crate::Cluster;
+use std::fs;
+use std::process::Output;
+
+/// Returns the stdout and stderr of a command.
+pub fn output_text(output: &Output) -> String {
+    format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
+}
+
+/// Runs a command of a tier that must succeed, and returns its output.
+pub async fn done(shop: &Cluster, tier: &str, arguments: &[&str]) -> String {
+    let output = shop.command(tier, arguments).await;
+    assert!(output.status.success(), "{tier} {arguments:?}: {}", output_text(&output));
+    output_text(&output)
+}
+
+/// Runs a command of the launcher that must succeed, and returns its output.
+pub async fn succeeds(shop: &Cluster, arguments: &[&str]) -> String {
+    let output = shop.bookend(arguments).await;
+    assert!(output.status.success(), "{arguments:?}: {}", output_text(&output));
+    output_text(&output)
+}
+
+/// Returns a path beside the data directory.
+pub fn beside(shop: &Cluster, name: &str) -> String {
+    shop.paths().root().with_file_name(name).display().to_string()
+}
+
+/// Makes a backup, and returns its file.
+pub async fn back_up(shop: &Cluster) -> String {
+    let output = succeeds(shop, &["backup", &beside(shop, "copies")]).await;
+    output.split(' ').find(|word| word.contains(".bookend")).expect("the file is named").to_owned()
+}
+
+/// Deletes the data directory of a closed shop, with its secrets.
+pub fn lose_data(shop: &Cluster) {
+    fs::remove_dir_all(shop.paths().root()).expect("removed");
+}
+
+/// Restores a backup in place of all data of a closed shop.
+pub async fn restore(shop: &Cluster, arguments: &[&str]) -> String {
+    lose_data(shop);
+    succeeds(shop, &[&["restore"], arguments].concat()).await
+}

@@ -1,0 +1,4 @@
+//! Tests with real shops and faults.
+
+mod partition;
+mod short;
