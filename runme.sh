@@ -16,10 +16,12 @@ Usage: ./runme.sh [COMMAND]
 
   (none)         build, open the shop, buy a few books, and stay in the foreground; Ctrl-C closes the shop
   build          build the program bookend with all optimisations, which later starts use
-  test [ARGS]    run all tests, with a browser, ZooKeeper and PostgreSQL too where they can be installed, and check the API against
-                 its document; arguments go to the test runner, which is then all that runs
+  test           run the everyday tests, which need nothing but Rust and a C compiler
+  test --slow    run all other tests: browsers, database servers, model checks and faults; as root, install their programs
+  test --all     run both
   test --quick [ARGS]
-                 run the tests that start no replica as a process, and no browser or server
+                 run those everyday tests that start no replica as a process; arguments go to the test runner
+  test ARGS      run the tests of both suites that these arguments of the test runner select, such as a part of a name
   sandbox --payments
                  open a temporary shop with a simulation of Stripe, to try online payment without an account
   load           run a load test against the open shop: throughput, latency, and an audit of every order
@@ -58,8 +60,7 @@ build() {
         for package in "$@"; do [ -x "$BIN_DIR/$package" ] || die "There is no $package in BIN_DIR, which is $BIN_DIR."; done
         return 0
     fi
-    PATH=$PATH:${CARGO_HOME:-${HOME:-}/.cargo}/bin
-    if ! command -v cargo >/dev/null; then
+    if ! has cargo; then
         [ -x "$BIN_DIR/$1" ] || die "cargo is missing: install Rust from https://rustup.rs and try again."
         say "cargo is missing: starting what was built before."
         return 0
@@ -67,6 +68,7 @@ build() {
     need cc gcc "a C compiler, which builds SQLite" || exit 1
     for package in "$@"; do packages+=(-p "${package/#client/load-client}"); done
     (cd -- "$HERE" && cargo build --profile "$PROFILE" --locked "${packages[@]}") >&2 || die "The build failed."
+    [ "$1" = bookend ] || return 0
     # The programs of the tiers had files of their own once.
     for package in catalog order cart frontend; do ln -sf bookend "$BIN_DIR/$package"; done
 }
@@ -80,9 +82,14 @@ tool() {
 }
 
 load() {
-    local shop
+    local pid shop
     build bookend client
-    shop=$("$BIN_DIR/bookend" status | awk '$1 == "frontend" { print $3 }')
+    read -r pid shop < <("$BIN_DIR/bookend" status | awk '$1 == "frontend" { print $2, $3 }') || exit
+    # The shop may have been opened before the optimised program was built.
+    if [ "${PROFILE:-}" = dev ] || cmp -s "/proc/$pid/exe" "$TARGET/debug/bookend"; then
+        say "This measures an unoptimised build, which is several times slower than a real shop."
+        say "For real figures, run ./runme.sh build, and close and open the shop."
+    fi
     exec "$BIN_DIR/client" run --target "$shop" --runme "$BIN_DIR/bookend" "$@"
 }
 
@@ -92,20 +99,19 @@ build_unless_open() {
 }
 
 lighthouse() {
-    local target version=12.8.2 stock
-    target=$(cd -- "$HERE" && absolute "${CARGO_TARGET_DIR:-target}")
-    browser_tool "$target/lighthouse-$version" lighthouse "$version"
+    local version=12.8.2 stock
+    browser_tool "$TARGET/lighthouse-$version" lighthouse "$version"
     build bookend
-    stock=$target/lighthouse-titles.csv
+    stock=$TARGET/lighthouse-titles.csv
     "$BIN_DIR/bookend" catalog generate 5000 >"$stock"
     # A frontend that the script kills has to stay away.
     exec "$BIN_DIR/bookend" sandbox --stock "$stock" --supervise off -- node "$HERE/tools/scripts/lighthouse.mjs" \
-        "$target/lighthouse-$version" "$target/lighthouse" "$HERE/docs/figures.md" "$@"
+        "$TARGET/lighthouse-$version" "$TARGET/lighthouse" "$HERE/docs/figures.md" "$@"
 }
 
 pictures() {
     local version=24.43.1 tools language
-    tools=$(cd -- "$HERE" && absolute "${CARGO_TARGET_DIR:-target}")/puppeteer-$version
+    tools=$TARGET/puppeteer-$version
     browser_tool "$tools" puppeteer-core "$version"
     build bookend
     unset SEED SHOP_CURRENCY SHOP_URL
@@ -129,23 +135,25 @@ browser_tool() {
 ENV_CFG=$(absolute "${ENV_CFG:-$HERE/env.cfg}")
 DATA_DIR=$(absolute "${DATA_DIR:-$HERE/data}")
 export ENV_CFG DATA_DIR
+PATH=$PATH:${CARGO_HOME:-${HOME:-}/.cargo}/bin
+TARGET=$(cd -- "$HERE" && absolute "${CARGO_TARGET_DIR:-target}")
 if [ -n "${BIN_DIR:-}" ]; then
     BUILT=yes BIN_DIR=$(absolute "$BIN_DIR")
 else
-    BIN_DIR=$(cd -- "$HERE" && absolute "${CARGO_TARGET_DIR:-target}") PROFILE=release
-    # The first start should not take long. What measures, and every later start, takes the optimised program.
+    # The first start shares its build with the tests. Once there is an optimised program, every start takes that.
     case ${1:-} in
-        build | bench | chaos | simulate | explore | lighthouse) ;;
+        build | bench | chaos | lighthouse) PROFILE=release ;;
+        simulate | explore) PROFILE=proof ;;
         # The first release had a program for each tier.
-        *) [ -x "$BIN_DIR/release/bookend" ] || [ -x "$BIN_DIR/release/catalog" ] || PROFILE=quick ;;
+        *) if [ -x "$TARGET/release/bookend" ] || [ -x "$TARGET/release/catalog" ]; then PROFILE=release; else PROFILE=dev; fi ;;
     esac
-    BIN_DIR=$BIN_DIR/$PROFILE
+    BIN_DIR=$TARGET/${PROFILE/dev/debug}
 fi
 
 case ${1:-} in
     '')
         build_unless_open
-        [ "${PROFILE:-}" != quick ] || say "This program was built quickly. For a faster shop, run ./runme.sh build once."
+        [ "${PROFILE:-}" != dev ] || say "This program is not optimised, so that it compiles sooner. For a faster shop, run ./runme.sh build once."
         exec "$BIN_DIR/bookend" run --sample-purchases
         ;;
     build) build bookend ;;
@@ -157,7 +165,7 @@ case ${1:-} in
     load) load "${@:2}" ;;
     bench) tool bench run "${@:2}" ;;
     chaos) tool chaos "${@:2}" ;;
-    simulate | explore) tool proof "$@" ;;
+    simulate | explore) build proof; exec "$BIN_DIR/proof" "$@" ;;
     lighthouse) lighthouse "${@:2}" ;;
     pictures) pictures ;;
     help | -h | --help) usage ;;

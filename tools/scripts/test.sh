@@ -2,192 +2,173 @@
 #
 # `./runme.sh test`, which reads this file and provides the functions that are not defined here.
 #
-# A test that needs another program has `with_NAME` in its name, and fails without the program. This script lets the runner skip
-# the tests that the machine can't run, and counts them in its last line.
+# Every test is in one of two suites. It is in the slow suite if one of the next three lists has its package, its test program or a
+# part of its name. All other tests are the everyday suite.
 
-# The test programs that start shops as processes.
-SHOP_TESTS='browser|launcher|life|shop|short'
+# shellcheck source=tools/scripts/test_programs.sh
+. "$HERE/tools/scripts/test_programs.sh"
 
-# The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.
-SKIP=() SKIPPED_NAMES='' MISSING=''
+SLOW_PACKAGES=(bench chaos proof)
+SLOW_PROGRAMS=(browser life shop)
+SLOW_NAMES=(slow:: "${PROGRAMS[@]/#/with_}")
 
-has_age() { has age && has age-keygen; }
-has_caddy() { has caddy; }
-has_chromium() { has chromium && has chromedriver; }
-has_firefox() { has geckodriver && { has firefox-esr || has firefox; }; }
-has_fonts() { [[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf && -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ]]; }
-has_keepalived() { has_server keepalived && [ -x /usr/bin/curl ]; }
-has_nginx() { has_server nginx; }
-has_node() { has node; }
-has_pdftotext() { has pdftotext; }
-has_pebble() { has pebble; }
-has_zbar() { has zbarimg && has pdftoppm; }
-has_ssh() { has dropbear && has ssh-keygen && has ip; }
-has_zookeeper() { has java && { [[ -f /usr/share/java/zookeeper.jar && -d /usr/share/zookeeper ]] || has zkServer.sh; }; }
-has_postgres() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || { has initdb && has pgbench && has psql; }; }
+# The everyday test programs that start shops as processes. `--quick` leaves them out.
+SHOP_PROGRAMS=(headline launcher)
 
-# Only root has /usr/sbin on its path.
-has_server() { has "$1" || [ -x "/usr/sbin/$1" ]; }
+# The options of cargo for all packages that share the build of the first start. The model checks have an optimised one.
+SHARED_BUILD=(--workspace --exclude proof)
 
-# Tries what the tests do, because root in a container may not be allowed to.
-has_namespaces() {
-    local name=bookend-probe-$$ status=0
-    ip netns add "$name" || return 1
-    ip -n "$name" link add bridge type bridge && ip -n "$name" link add port type veth peer name eth0 &&
-        ip netns exec "$name" true || status=1
-    ip netns delete "$name"
+# The number of tests that have run, the test runner, and whether missing programs are installed.
+RAN=0 RUNNER=cargo MAY_INSTALL=0
+
+# alternatives WORD...: prints a regular expression for any of these words.
+alternatives() { local IFS='|'; printf '%s' "$*"; }
+
+# run_nextest PROFILE ARGS...
+run_nextest() {
+    local report=target/nextest/$1/junit.xml status=0 count
+    rm -f -- "$report"
+    cargo nextest run --locked --no-tests=pass --profile "$@" || status=$?
+    count=$(sed -n 's/^<testsuites .* tests="\([0-9]*\)".*/\1/p' "$report" 2>/dev/null) || true
+    RAN=$((RAN + ${count:-0}))
     return $status
-} 2>/dev/null
-
-# skip NAME REASON: leaves out the tests that have with_NAME in their names.
-skip() {
-    SKIP+=(--skip "with_$1")
-    SKIPPED_NAMES+=${SKIPPED_NAMES:+|}with_$1
-    MISSING+=${MISSING:+; }$2
 }
 
-# install_server PACKAGES: installs them, and keeps the service of the first one from starting, now and at the next boot.
-install_server() (
-    local server=${1%% *} policy=/usr/sbin/policy-rc.d is_new=1
-    ! has_server "$server" || is_new=0
-    # Debian's packages ask this script whether they may start a service; 101 forbids it. Most containers have one.
-    if [ ! -e "$policy" ]; then
-        trap 'rm -f /usr/sbin/policy-rc.d' EXIT
-        printf '#!/bin/sh\nexit 101\n' >"$policy" && chmod 755 "$policy" || return 1
-    fi
-    install_packages "$1" || return 1
-    [ "$is_new" = 0 ] || { systemctl disable "$server" || update-rc.d "$server" disable; } >/dev/null 2>&1 || true
-)
-
-# provide NAME PACKAGES [INSTALLER]: skips the tests with_NAME unless their program is there. Only a run of all tests installs it.
-provide() {
-    "has_$1" && return 0
-    if [ "$MODE" = all ] && can_install; then
-        "${3:-install_packages}" "$2" && "has_$1" && return 0
-        [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but apt-get install $2 did not provide $1."
-    fi
-    skip "$1" "$2"
+run_cargo_test() {
+    local log status=0
+    log=$(mktemp)
+    # Many tests wait most of the time, but more shops at once would starve each other on two cores.
+    RUST_TEST_THREADS=${RUST_TEST_THREADS:-4} cargo test --locked --no-fail-fast "$@" | tee "$log" || status=$?
+    RAN=$((RAN + $(awk '/^test result: / { count += $4 + $6 } END { print count + 0 }' "$log")))
+    rm -f -- "$log"
+    return $status
 }
 
-# install_python_package DIRECTORY PACKAGE: installs it in a virtual environment of its own, or leaves nothing.
-install_python_package() {
-    { python3 -m venv --clear "$1" && "$1/bin/pip" install -q "$2"; } >/dev/null 2>&1 && return 0
-    rm -rf -- "$1"
-    return 1
-}
-
-# Gives the tests a Python with Stripe's library, in the release of the API version that crates/payments names.
-provide_stripe_library() {
-    local version=17.2.0 venv
-    venv=$(absolute "${CARGO_TARGET_DIR:-target}")/stripe-$version
-    export STRIPE_PYTHON=$venv/bin/python
-    "$STRIPE_PYTHON" -c 'import stripe' 2>/dev/null && return 0
-    if [ "$MODE" = all ]; then
-        install_python_package "$venv" "stripe==$version" && return 0
-        [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but python3 can't install stripe $version."
-    fi
-    skip stripe_library "stripe $version for Python, which a run of all tests installs with python3 and its venv"
-}
-
-provide_programs() {
-    provide node nodejs
-    [ "${REQUIRE_NODE:-}" != 1 ] || has_node || die "REQUIRE_NODE is 1: install nodejs."
-    provide pdftotext poppler-utils
-    provide zbar "zbar-tools poppler-utils"
-    provide fonts "fonts-noto-core fonts-noto-cjk"
-    provide_stripe_library
-    if [ "$MODE" = quick ]; then
-        SKIP+=(--skip with_postgres --skip with_zookeeper)
-        return 0
-    fi
-    provide chromium "chromium chromium-driver"
-    [ "${REQUIRE_BROWSER:-}" != 1 ] || has_chromium || die "REQUIRE_BROWSER is 1: install chromium and chromium-driver."
-    # It only makes the tests faster, so they run without it too.
-    has chromium-headless-shell || [ "$MODE" != all ] || ! can_install || install_packages chromium-headless-shell || true
-    provide zookeeper zookeeper
-    provide postgres postgresql
-    provide ssh "dropbear-bin openssh-client iproute2"
-    provide age age
-    provide pebble pebble
-    provide caddy caddy install_server
-    provide nginx nginx install_server
-    provide keepalived "keepalived curl" install_server
-    # Debian 12 has it only in the package of the whole server.
-    has promtool || skip promtool "promtool, of Prometheus"
-    # No package of Debian provides these two.
-    has_firefox || skip firefox "Firefox with geckodriver"
-    has_namespaces || skip namespaces "network namespaces, which need root and iproute2"
-}
-
-# Prints the options of cargo that select the test programs without shops.
-quick_targets() {
-    cargo metadata --no-deps --format-version 1 --locked | grep -o '"kind":\["test"\],[^}]*' |
-        sed 's/.*"name":"\([^"]*\)".*/\1/' | sort -u | grep -Evx "$SHOP_TESTS" | sed 's/^/--test=/'
-}
-
-# run_selection ARGS...: runs cargo-nextest, or cargo test without it, and skips what can't run.
-run_selection() {
+# run ARGS...: runs tests of the shared build, without those in SKIP.
+run() {
     case " $* " in *" -- "*) ;; *) set -- "$@" -- ;; esac
-    set -- --workspace --locked "$@" ${SKIP[@]+"${SKIP[@]}"}
-    if cargo nextest --version >/dev/null 2>&1; then
-        cargo nextest run "$@"
+    set -- "$@" ${SKIP[@]+"${SKIP[@]}"}
+    if [ $RUNNER = nextest ]; then run_nextest default "$@"; else run_cargo_test "$@"; fi
+}
+
+# run_model_checks [ARGS...]
+run_model_checks() {
+    set -- --package proof --lib --bins --tests "$@"
+    if [ $RUNNER = nextest ]; then
+        run_nextest proof --cargo-profile proof "$@"
     else
-        say "cargo-nextest is missing (cargo install --locked cargo-nextest): running the slower cargo test."
-        [ "$MODE" = quick ] || set -- --lib --bins --tests "$@"
-        cargo test "$@"
+        RUST_TEST_THREADS=1 run_cargo_test --profile proof "$@"
     fi
 }
 
-# count_skipped TARGETS...: prints the number of skipped tests in these targets of cargo.
-count_skipped() {
-    local names
-    names=$(cargo test --workspace --locked "$@" -- --list 2>/dev/null) || return 1
-    grep -Ec "(${SKIPPED_NAMES:-^$}).*: test$" <<<"$names" || true
+# everyday_targets [PROGRAM...]: prints the options of cargo that select the everyday test programs, without these.
+everyday_targets() {
+    printf '%s\n' --workspace "${SLOW_PACKAGES[@]/#/--exclude=}" --lib --bins
+    # The test program of a slow package has the name of that package.
+    cargo metadata --no-deps --format-version 1 --locked | grep -o '"kind":\["test"\],[^}]*' | sed 's/.*"name":"\([^"]*\)".*/\1/' |
+        sort -u | grep -Evx "$(alternatives "${SLOW_PACKAGES[@]}" "${SLOW_PROGRAMS[@]}" "$@")" | sed 's/^/--test=/'
+}
+
+# shellcheck disable=SC2046 # one word in each line
+run_everyday() {
+    local SKIP=("${SLOW_NAMES[@]/#/--skip=}")
+    run $(everyday_targets)
+}
+
+# run_quick [ARGS...]
+# shellcheck disable=SC2046 # one word in each line
+run_quick() {
+    local SKIP=("${SLOW_NAMES[@]/#/--skip=}")
+    run $(everyday_targets "${SHOP_PROGRAMS[@]}") "$@"
+}
+
+# shellcheck disable=SC2046 # one word in each line
+run_slow() {
+    local packages programs names
+    MAY_INSTALL=1
+    provide_programs
+    if [ $RUNNER = nextest ]; then
+        packages="package(/^($(alternatives "${SLOW_PACKAGES[@]}"))$/)"
+        programs="package(tests) and binary(/^($(alternatives "${SLOW_PROGRAMS[@]}"))$/)"
+        names="test(/$(alternatives "${SLOW_NAMES[@]}")/)"
+        run "${SHARED_BUILD[@]}" -E "$packages or ($programs) or $names" || return
+    else
+        # `cargo test` has no such filter. The first run also builds the program that the others start.
+        run $(everyday_targets) -- "${SLOW_NAMES[@]}" || return
+        run "${SHARED_BUILD[@]}" "${SLOW_PROGRAMS[@]/#/--test=}" || return
+        run --package bookend --package bench --package chaos --lib --bin bench --bin chaos --test chaos || return
+    fi
+    check_api && run_model_checks
+}
+
+# run_selection ARGS...
+run_selection() {
+    provide_programs
+    run "${SHARED_BUILD[@]}" --lib --bins --tests "$@" || return
+    # The model checks need a build of their own, so they are looked at only if nothing else matches.
+    [ $RAN != 0 ] || run_model_checks "$@"
 }
 
 # Sends a temporary shop what its OpenAPI document allows and forbids. Rules that the document can't state are in contract_hooks.py.
 check_api() {
-    local version=4.32.5 venv=$1/contract-4.32.5
+    local version=4.32.5 venv=$TARGET/contract-4.32.5
     if [ ! -x "$venv/bin/st" ] && ! install_python_package "$venv" "schemathesis==$version"; then
-        MISSING+="${MISSING:+; }schemathesis $version, which python3 can't install"
-        SKIPPED_CHECK=" and the check of the API"
+        MISSING+="${MISSING:+; }schemathesis $version for the check of the API, which python3 can't install"
         return 0
     fi
     export SCHEMATHESIS_HOOKS=$HERE/tools/scripts/contract_hooks.py NO_PROXY='*'
     # shellcheck disable=SC2016 # the shop's address is known in the sandbox
-    "$1/debug/bookend" sandbox -- sh -c 'cd "$DATA_DIR" && "$0" --no-color run "$SHOP_ORIGIN/api/openapi.json" --seed 677 \
+    "$TARGET/debug/bookend" sandbox -- sh -c 'cd "$DATA_DIR" && "$0" --no-color run "$SHOP_ORIGIN/api/openapi.json" --seed 677 \
         --max-examples 50 --checks all --continue-on-failure --request-timeout 10 --no-shrink' "$venv/bin/st"
 }
 
+# count_skipped: prints the number of tests whose program is missing.
+count_skipped() {
+    cargo test "${SHARED_BUILD[@]}" --locked --lib --bins --tests -- --list 2>/dev/null | grep -Ec "(${SKIPPED_NAMES:-^$}).*: test$" || true
+}
+
+# report MODE STATUS: prints the last line, with what ran and how to run the rest.
+report() {
+    local suite rest='' result=Passed
+    [ "$2" = 0 ] || result=FAILED
+    case $1 in
+        everyday) suite='the everyday suite' rest='For the rest (browsers, servers, model checks, faults), run ./runme.sh test --slow' ;;
+        quick) suite='the tests in process' rest='For real shops, run ./runme.sh test; for all tests, ./runme.sh test --all' ;;
+        slow) suite='the slow suite' rest='For the rest, run ./runme.sh test' ;;
+        all) suite='the everyday suite and the slow suite' ;;
+        selection) suite='the selected tests' rest='For all tests, run ./runme.sh test --all' ;;
+    esac
+    if [ -n "$MISSING" ] && [ "$1" = selection ]; then
+        rest="Tests that need these were skipped: $MISSING. $rest"
+    elif [ -n "$MISSING" ]; then
+        rest="$(count_skipped) more were skipped, because they need: $MISSING. $rest"
+    fi
+    say "$result: $suite, $RAN tests in $((SECONDS / 60)) min $((SECONDS % 60)) s. $rest"
+}
+
 run_tests() {
-    local status=0 count='' targets=(--lib --bins --tests) SKIPPED_CHECK=''
+    local mode=selection status=0
     cd -- "$HERE" || exit
     unset ENV_CFG DATA_DIR BIN_DIR SUPERVISE
-    need cc gcc "a C compiler, which builds SQLite" || exit 1
+    has cargo || die "cargo is missing: install Rust from https://rustup.rs and try again."
+    has cc || die "cc is missing: install a C compiler, which builds SQLite. On Debian or Ubuntu: sudo apt install gcc"
+    ! cargo nextest --version >/dev/null 2>&1 || RUNNER=nextest
     case ${1:-} in
-        '') MODE=all ;;
-        --quick) MODE=quick; shift ;;
-        *) MODE=selection ;;
-    esac
-    provide_programs
-    case $MODE in
-        all) run_selection && check_api "$(absolute "${CARGO_TARGET_DIR:-target}")" || status=$? ;;
-        selection) run_selection "$@" || status=$? ;;
-        quick)
-            # shellcheck disable=SC2207 # one word in each line
-            targets=(--lib --bins $(quick_targets))
-            run_selection "${targets[@]}" "$@" || status=$?
-            # These are in the program with the tests of shops, but only read the repository.
-            SKIP=()
-            [ $# != 0 ] || [ $status != 0 ] || run_selection --test shop architecture:: || status=$?
+        '') mode=everyday ;;
+        --quick) mode=quick; shift ;;
+        --slow | --all)
+            [ $# = 1 ] || die "$1 runs whole suites, and takes no further arguments. To select tests, leave it out: ./runme.sh test ${*:2}"
+            mode=${1#--}
             ;;
     esac
-    if [ -z "$MISSING" ]; then
-        say "No test was skipped for a missing program."
-    elif [ $# = 0 ] && count=$(count_skipped "${targets[@]}"); then
-        say "Skipped $count tests$SKIPPED_CHECK. Missing: $MISSING."
-    else
-        say "Tests that need what is missing were skipped: $MISSING."
-    fi
+    case $mode in
+        everyday) run_everyday ;;
+        quick) run_quick "$@" ;;
+        slow) run_slow ;;
+        all) run_everyday && run_slow ;;
+        selection) run_selection "$@" ;;
+    esac || status=$?
+    [ $status != 0 ] || [ $RAN != 0 ] || die "No test matches: ${*}. ./runme.sh help lists the options."
+    report $mode $status
     return $status
 }

@@ -1,6 +1,7 @@
 //! Checks what the shortcuts of the test build rely on: `.ci/rustc`, the profiles in `Cargo.toml`, and `tools/scripts/test.sh`.
 
-use super::{crates, sources};
+use super::{cargo, crates, sources};
+use std::collections::BTreeSet;
 use std::fs;
 use tests::repository;
 
@@ -9,6 +10,22 @@ fn sources_where(condition: impl Fn(&str) -> bool) -> Vec<String> {
     let all = crates().into_values().flat_map(|member| sources(&member.directory));
     let paths = all.filter(|(_, text)| condition(text)).map(|(path, _)| path);
     paths.map(|path| path.strip_prefix(repository()).expect("in the repository").display().to_string()).collect()
+}
+
+/// Returns the packages that Cargo compiles for this selection, each with its features.
+fn packages_with_features(selection: &str) -> BTreeSet<String> {
+    let tree = cargo(&format!("tree --offline --prefix=none --format={{p}}|{{f}} {selection}"));
+    tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+}
+
+/// A package whose features differ is compiled again, and so is everything that depends on it.
+#[test]
+fn tests_and_tools_change_no_feature_of_the_shop() {
+    let shop = packages_with_features("--package=bookend --edges=no-dev");
+    assert!(shop.iter().any(|package| package.starts_with("tantivy ")), "{shop:#?}");
+    let all = packages_with_features("--workspace --exclude=proof --edges=normal,build,dev");
+    let changed: Vec<_> = shop.difference(&all).collect();
+    assert!(changed.is_empty(), "`cargo tree --workspace -e features -i NAME` shows who changes these: {changed:#?}");
 }
 
 /// Clippy sees a crate only together with its unit tests, and allows wildcard imports there.

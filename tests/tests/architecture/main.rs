@@ -21,13 +21,17 @@ struct Crate {
     needs: BTreeSet<String>,
 }
 
-fn crates() -> BTreeMap<String, Crate> {
-    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
-    let mut command = Command::new(cargo);
-    command.args(["metadata", "--no-deps", "--format-version", "1", "--offline"]).current_dir(repository());
-    let output = command.output().expect("cargo can be run");
+/// Runs cargo in the repository, and returns its output. No argument may contain a space.
+fn cargo(arguments: &str) -> String {
+    let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    let output = command.args(arguments.split(' ')).current_dir(repository()).output().expect("cargo can be run");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let metadata: Value = serde_json::from_slice(&output.stdout).expect("cargo writes JSON");
+    String::from_utf8(output.stdout).expect("cargo writes UTF-8")
+}
+
+fn crates() -> BTreeMap<String, Crate> {
+    let metadata = cargo("metadata --no-deps --format-version 1 --offline");
+    let metadata: Value = serde_json::from_str(&metadata).expect("cargo writes JSON");
     let packages = metadata["packages"].as_array().expect("a list of packages");
     let text = |value: &Value| value.as_str().expect("a text").to_owned();
     packages
