@@ -1,7 +1,7 @@
 //! Controls a real browser with its own profile, to test pages with and without JavaScript.
 //!
 //! The tests use `WebDriver`, a W3C protocol with HTTP and JSON; this module has the commands that they need. The browsers
-//! must be installed: `./runme.sh test` does that if it can. Differences between browsers are in `engine` and `looks`.
+//! must be installed: `./runme.sh test --slow` does that if it can. Differences between browsers are in `engine` and `looks`.
 
 mod audit;
 mod driver;

@@ -2,7 +2,7 @@
 //! accessibility of every page in light and dark.
 //!
 //! Tests of customer journeys run in Chromium and in Firefox. The name of each test has `with_chromium` or `with_firefox`, by which
-//! `./runme.sh test` skips it if that browser is missing.
+//! `./runme.sh test --slow` skips it if that browser is missing.
 
 /// Makes two tests of each of these functions: `…::with_chromium` and `…::with_firefox`.
 macro_rules! in_each_browser {

@@ -1,6 +1,6 @@
 //! Checks the adapter and the double with Stripe's own library for Python, whose types are generated from the real API.
 //!
-//! `STRIPE_PYTHON` names a Python that has the library; `./runme.sh test` installs one.
+//! `STRIPE_PYTHON` names a Python that has the library; `./runme.sh test --slow` installs one.
 
 #[expect(dead_code, reason = "only its names are read")]
 #[path = "../../src/stripe/schema.rs"]
