@@ -21,7 +21,7 @@ Usage: ./runme.sh [COMMAND]
   test --all     run both
   test --quick [ARGS]
                  run those everyday tests that start no replica as a process; arguments go to the test runner
-  test ARGS      run the tests of both suites that these arguments of the test runner select, such as a part of a name
+  test ARGS      run the tests that these arguments of the test runner select, such as a part of a name
   sandbox --payments
                  open a temporary shop with a simulation of Stripe, to try online payment without an account
   load           run a load test against the open shop: throughput, latency, and an audit of every order
@@ -68,6 +68,11 @@ build() {
     need cc gcc "a C compiler, which builds SQLite" || exit 1
     for package in "$@"; do packages+=(-p "${package/#client/load-client}"); done
     (cd -- "$HERE" && cargo build --profile "$PROFILE" --locked "${packages[@]}") >&2 || die "The build failed."
+    if [ "$PROFILE" = dev ]; then
+        # An open shop restarts its replicas from these links, so a build for the tests does not change its program.
+        mkdir -p -- "$BIN_DIR"
+        for package in "$@"; do [ "$TARGET/debug/$package" -ef "$BIN_DIR/$package" ] || ln -f -- "$TARGET/debug/$package" "$BIN_DIR"; done
+    fi
     [ "$1" = bookend ] || return 0
     # The programs of the tiers had files of their own once.
     for package in catalog order cart frontend; do ln -sf bookend "$BIN_DIR/$package"; done
@@ -82,11 +87,13 @@ tool() {
 }
 
 load() {
-    local pid shop
+    local frontend pid shop
     build bookend client
-    read -r pid shop < <("$BIN_DIR/bookend" status | awk '$1 == "frontend" { print $2, $3 }') || exit
+    frontend=$("$BIN_DIR/bookend" status | awk '$1 == "frontend" { print $2, $3 }') ||
+        die "The shop is closed or has an alarm: see ./runme.sh status. To open it, run ./runme.sh up."
+    read -r pid shop <<<"$frontend"
     # The shop may have been opened before the optimised program was built.
-    if [ "${PROFILE:-}" = dev ] || cmp -s "/proc/$pid/exe" "$TARGET/debug/bookend"; then
+    if [ "${PROFILE:-}" = dev ] || cmp -s "/proc/$pid/exe" "$TARGET/quick/bookend"; then
         say "This measures an unoptimised build, which is several times slower than a real shop."
         say "For real figures, run ./runme.sh build, and close and open the shop."
     fi
@@ -147,7 +154,7 @@ else
         # The first release had a program for each tier.
         *) if [ -x "$TARGET/release/bookend" ] || [ -x "$TARGET/release/catalog" ]; then PROFILE=release; else PROFILE=dev; fi ;;
     esac
-    BIN_DIR=$TARGET/${PROFILE/dev/debug}
+    BIN_DIR=$TARGET/${PROFILE/dev/quick}
 fi
 
 case ${1:-} in

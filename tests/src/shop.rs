@@ -66,7 +66,7 @@ impl Cluster {
     }
 
     pub(crate) fn new(files: TemporaryShop, seed: PathBuf, variables: Vec<(String, String)>) -> Self {
-        let roster = Roster::load(&files.env_cfg()).expect("the harness writes a correct env.cfg");
+        let roster = Roster::load(files.env_cfg()).expect("the harness writes a correct env.cfg");
         let paths = Paths::new(files.data());
         fs::create_dir_all(paths.logs()).expect("the data directory can be made");
         let secrets = Secrets::open(paths.root()).expect("the data directory takes its secrets");
@@ -143,7 +143,7 @@ impl Cluster {
         for name in names {
             self.files.add_replica(name).expect("env.cfg can be written");
         }
-        self.roster = Roster::load(&self.files.env_cfg()).expect("the harness writes a correct env.cfg");
+        self.roster = Roster::load(self.files.env_cfg()).expect("the harness writes a correct env.cfg");
     }
 
     /// Changes where replicas keep their data: in this PostgreSQL, or in files. Running replicas do not read the change.
@@ -151,10 +151,10 @@ impl Cluster {
     /// # Panics
     /// If `env.cfg` can't be written.
     pub fn stores_in(&self, address: Option<&str>) {
-        let text = fs::read_to_string(&self.files.env_cfg()).expect("env.cfg is there");
+        let text = fs::read_to_string(self.files.env_cfg()).expect("env.cfg is there");
         let others = text.lines().filter(|line| !line.starts_with("store=")).map(|line| format!("{line}\n"));
         let store = address.map(|address| format!("store={address}\n"));
-        fs::write(&self.files.env_cfg(), others.chain(store).collect::<String>()).expect("env.cfg can be written");
+        fs::write(self.files.env_cfg(), others.chain(store).collect::<String>()).expect("env.cfg can be written");
     }
 
     // ---- starting and stopping replicas

@@ -24,11 +24,10 @@ RAN=0 RUNNER=cargo MAY_INSTALL=0
 # alternatives WORD...: prints a regular expression for any of these words.
 alternatives() { local IFS='|'; printf '%s' "$*"; }
 
-# run_nextest PROFILE ARGS...
 run_nextest() {
-    local report=target/nextest/$1/junit.xml status=0 count
+    local report=target/nextest/${NEXTEST_PROFILE:-default}/junit.xml status=0 count
     rm -f -- "$report"
-    cargo nextest run --locked --no-tests=pass --profile "$@" || status=$?
+    NEXTEST_NO_TESTS=pass cargo nextest run --locked "$@" || status=$?
     count=$(sed -n 's/^<testsuites .* tests="\([0-9]*\)".*/\1/p' "$report" 2>/dev/null) || true
     RAN=$((RAN + ${count:-0}))
     return $status
@@ -37,8 +36,11 @@ run_nextest() {
 run_cargo_test() {
     local log status=0
     log=$(mktemp)
+    # The documentation has no tests, and looking for them takes long.
+    case " $* " in *" --lib "* | *" --bin"* | *" --test"[s=\ ]*) ;; *) set -- --lib --bins --tests "$@" ;; esac
+    case " $* " in *" --no-fail-fast "*) ;; *) set -- --no-fail-fast "$@" ;; esac
     # Many tests wait most of the time, but more shops at once would starve each other on two cores.
-    RUST_TEST_THREADS=${RUST_TEST_THREADS:-4} cargo test --locked --no-fail-fast "$@" | tee "$log" || status=$?
+    RUST_TEST_THREADS=${RUST_TEST_THREADS:-4} cargo test --locked "$@" | tee "$log" || status=$?
     RAN=$((RAN + $(awk '/^test result: / { count += $4 + $6 } END { print count + 0 }' "$log")))
     rm -f -- "$log"
     return $status
@@ -48,14 +50,14 @@ run_cargo_test() {
 run() {
     case " $* " in *" -- "*) ;; *) set -- "$@" -- ;; esac
     set -- "$@" ${SKIP[@]+"${SKIP[@]}"}
-    if [ $RUNNER = nextest ]; then run_nextest default "$@"; else run_cargo_test "$@"; fi
+    if [ $RUNNER = nextest ]; then run_nextest "$@"; else run_cargo_test "$@"; fi
 }
 
 # run_model_checks [ARGS...]
 run_model_checks() {
-    set -- --package proof --lib --bins --tests "$@"
+    set -- --package proof "$@"
     if [ $RUNNER = nextest ]; then
-        run_nextest proof --cargo-profile proof "$@"
+        NEXTEST_PROFILE=proof run_nextest --cargo-profile proof "$@"
     else
         RUST_TEST_THREADS=1 run_cargo_test --profile proof "$@"
     fi
@@ -69,18 +71,18 @@ everyday_targets() {
         sort -u | grep -Evx "$(alternatives "${SLOW_PACKAGES[@]}" "${SLOW_PROGRAMS[@]}" "$@")" | sed 's/^/--test=/'
 }
 
-# shellcheck disable=SC2046 # one word in each line
-run_everyday() {
-    local SKIP=("${SLOW_NAMES[@]/#/--skip=}")
-    run $(everyday_targets)
+# run_without_slow_names ARGS...
+run_without_slow_names() {
+    local SKIP=() name
+    for name in "${SLOW_NAMES[@]}"; do SKIP+=(--skip "$name"); done
+    run "$@"
 }
 
-# run_quick [ARGS...]
 # shellcheck disable=SC2046 # one word in each line
-run_quick() {
-    local SKIP=("${SLOW_NAMES[@]/#/--skip=}")
-    run $(everyday_targets "${SHOP_PROGRAMS[@]}") "$@"
-}
+run_everyday() { run_without_slow_names $(everyday_targets); }
+
+# shellcheck disable=SC2046 # one word in each line
+run_quick() { run_without_slow_names $(everyday_targets "${SHOP_PROGRAMS[@]}") "$@"; }
 
 # shellcheck disable=SC2046 # one word in each line
 run_slow() {
@@ -101,10 +103,16 @@ run_slow() {
     check_api && run_model_checks
 }
 
+# exit_unless_tests_run ARGS...: ends the script if these arguments told the runner to run no test.
+exit_unless_tests_run() {
+    case " $* " in *" --no-run "* | *" --list "* | *" --help "* | *" -h "*) exit 0 ;; esac
+}
+
 # run_selection ARGS...
 run_selection() {
     provide_programs
-    run "${SHARED_BUILD[@]}" --lib --bins --tests "$@" || return
+    run "${SHARED_BUILD[@]}" "$@" || return
+    exit_unless_tests_run "$@"
     # The model checks need a build of their own, so they are looked at only if nothing else matches.
     [ $RAN != 0 ] || run_model_checks "$@"
 }
@@ -124,7 +132,7 @@ check_api() {
 
 # count_skipped: prints the number of tests whose program is missing.
 count_skipped() {
-    cargo test "${SHARED_BUILD[@]}" --locked --lib --bins --tests -- --list 2>/dev/null | grep -Ec "(${SKIPPED_NAMES:-^$}).*: test$" || true
+    cargo test "${SHARED_BUILD[@]}" --locked --lib --bins --tests -- --list 2>/dev/null | grep -Ec "($SKIPPED_NAMES).*: test$" || true
 }
 
 # report MODE STATUS: prints the last line, with what ran and how to run the rest.
@@ -136,9 +144,9 @@ report() {
         quick) suite='the tests in process' rest='For real shops, run ./runme.sh test; for all tests, ./runme.sh test --all' ;;
         slow) suite='the slow suite' rest='For the rest, run ./runme.sh test' ;;
         all) suite='the everyday suite and the slow suite' ;;
-        selection) suite='the selected tests' rest='For all tests, run ./runme.sh test --all' ;;
+        selection) suite='the selected tests' rest='Model checks are selected only if nothing else matches. For all tests, run ./runme.sh test --all' ;;
     esac
-    if [ -n "$MISSING" ] && [ "$1" = selection ]; then
+    if [ -n "$MISSING" ] && { [ "$1" = selection ] || [ -z "$SKIPPED_NAMES" ]; }; then
         rest="Tests that need these were skipped: $MISSING. $rest"
     elif [ -n "$MISSING" ]; then
         rest="$(count_skipped) more were skipped, because they need: $MISSING. $rest"
@@ -163,7 +171,7 @@ run_tests() {
     esac
     case $mode in
         everyday) run_everyday ;;
-        quick) run_quick "$@" ;;
+        quick) run_quick "$@" && exit_unless_tests_run "$@" ;;
         slow) run_slow ;;
         all) run_everyday && run_slow ;;
         selection) run_selection "$@" ;;

@@ -50,8 +50,11 @@ impl Ports {
 
 /// Reserves the block that starts at this port; `None` where another process has it or uses one of its ports.
 fn lock_block(first: u16) -> Option<TcpListener> {
-    let lock = listen(first + BLOCK)?;
-    (first..first + BLOCK).all(|port| listen(port).is_some()).then_some(lock)
+    listen(first + BLOCK).filter(|_| is_block_free(first))
+}
+
+fn is_block_free(first: u16) -> bool {
+    (first..first + BLOCK).all(|port| listen(port).is_some())
 }
 
 fn listen(port: u16) -> Option<TcpListener> {
@@ -60,7 +63,7 @@ fn listen(port: u16) -> Option<TcpListener> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Ports, listen, lock_block};
+    use super::{Ports, is_block_free, listen};
     use std::collections::BTreeSet;
 
     #[test]
@@ -73,9 +76,8 @@ mod tests {
 
     #[test]
     fn a_block_with_a_used_port_is_skipped() {
-        // No other test tries these ports: they are reserved, and none of them is the lock of a real block.
         let reserved = Ports::reserve(1).expect("free ports");
         let _used = listen(reserved.port(8)).expect("the port is free");
-        assert!(lock_block(reserved.port(0)).is_none());
+        assert!(!is_block_free(reserved.port(0)));
     }
 }

@@ -105,7 +105,7 @@ mod tests {
     fn env_cfg_has_the_addresses_of_first_and_added_replicas() {
         let mut shop = TemporaryShop::new(&["frontend", "catalogA", "orderA"], "alarm_after=1s").expect("created");
         shop.add_replica("orderB").expect("added");
-        let roster = Roster::load(&shop.env_cfg()).expect("a valid env.cfg");
+        let roster = Roster::load(shop.env_cfg()).expect("a valid env.cfg");
         assert_eq!(roster.members().len(), 4);
         for member in roster.members() {
             assert_eq!(member.url(), shop.url(member.name.as_str()));

@@ -5,9 +5,9 @@
 
 use actix_web::web::{self, ServiceConfig};
 use cluster::{Member, Secrets};
+use rustix::process::{Signal, getpid, kill_process};
 use serve::{Limits, Readiness, Server, telemetry};
 use std::net::Ipv4Addr;
-use std::process::Command;
 use std::time::Duration;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -43,8 +43,7 @@ async fn a_process_counts_its_requests_and_shuts_down_gracefully_on_sigterm() {
         assert!(metrics.contains(line), "no {line} in\n{metrics}");
     }
 
-    let me = std::process::id().to_string();
-    assert!(Command::new("kill").args(["-TERM", &me]).status().unwrap().success());
+    kill_process(getpid(), Signal::TERM).unwrap();
     tokio::time::timeout(Duration::from_secs(20), ended).await.unwrap().unwrap().unwrap();
     assert!(readiness.reasons().iter().any(|reason| reason.topic == "stopping"));
 }

@@ -180,9 +180,10 @@ async fn exports_books(shop: &Cluster, books: &Value) {
 
 /// An order that waited for its book in the release gets the first copy that arrives.
 async fn serves_waiting_order(shop: &Cluster, waiting: &Value) {
+    let path = format!("/api/v1/orders/{}", waiting["uuid"].as_str().expect("an id"));
+    assert_eq!(shop.customer().get(&path).await.integer("/awaited/0/missing"), 1);
     let clerk = Clerk::at_desk(shop, "receive").await;
     clerk.books(&list_of(&clerk.scans(&[waiting["isbn"].as_str().expect("an ISBN")]).await)).await;
-    let path = format!("/api/v1/orders/{}", waiting["uuid"].as_str().expect("an id"));
     wait_until(TASK_TIMEOUT, "the order no longer waits", async || {
         let order = shop.customer().get(&path).await;
         let has_its_book = order.status == 200 && order.json()["awaited"].is_null();

@@ -7,7 +7,7 @@ use domain::sale::{Basket, Purchase};
 use domain::{Buyer, ItemId, OrderId, Quantity};
 use reqwest::Method;
 use std::time::Duration;
-use tests::commands::done;
+use tests::commands::{done, output_text};
 use tests::desk::at_desk;
 use tests::{Cluster, seed, wait_until};
 
@@ -324,7 +324,7 @@ async fn interrupted_retirement_is_resumed_without_repeats() {
     let (first, ()) = tokio::join!(retire, crash);
     shop.restart("catalogB").await;
     let second = done(&shop, "catalog", &["retire", "catalogA"]).await;
-    println!("first: {}\nsecond: {second}", super::output_text(&first));
+    println!("first: {}\nsecond: {second}", output_text(&first));
     let list = done(&shop, "catalog", &["retire", "--list"]).await;
     assert!(list.contains(": 0 units"), "{list}");
     shop.restart("catalogA").await;

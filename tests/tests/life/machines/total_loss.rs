@@ -8,6 +8,7 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 use tempfile::TempDir;
+use tests::commands::output_text;
 use tests::desk::{sends_file, sends_from, signs_in_as, with_file};
 use tests::service::{TASK_TIMEOUT, orders, until_status};
 use tests::{Bought, Crowd, Customer, assert_has, hidden, repository, seed, wait_until};
@@ -146,7 +147,7 @@ impl Shop {
         let mut command = self.command(machine, arguments);
         let output =
             command.env_remove("ENV_CFG").env_remove("DATA_DIR").current_dir(folder).output().expect("it runs");
-        (output.status.code(), crate::output_text(&output))
+        (output.status.code(), output_text(&output))
     }
 
     /// Ends all processes, and deletes the data of all machines.

@@ -4,6 +4,7 @@ use std::fs;
 use std::process::Output;
 use tempfile::TempDir;
 use tests::bookend;
+use tests::commands::output_text;
 
 const ONE_MACHINE: &str = "frontend_ip=0.0.0.0\nfrontend_port=8010\nfrontendB_ip=::\nfrontendB_port=8020\n\
     catalogA_ip=127.0.0.1\ncatalogA_port=8011\norderA_ip=127.0.0.1\norderA_port=8013\n";
@@ -112,6 +113,6 @@ fn the_programs_accept_their_configurations_with_namespaces_with_caddy_with_ngin
             _ => command.args(["--config-test", "--use-file"]).arg(file),
         };
         let output = command.current_dir(&folder).output().expect("it can be run");
-        assert!(output.status.success(), "{name}: {}", crate::output_text(&output));
+        assert!(output.status.success(), "{name}: {}", output_text(&output));
     }
 }
