@@ -70,6 +70,20 @@ impl Cluster {
         }
     }
 
+    /// Waits until no frontend counts a catalog or an order replica as down. A frontend that has started before one of them learns
+    /// of it only by its next probe, and sends all requests to the others until then.
+    pub(crate) async fn wait_for_probes(&self, deadline: Duration) {
+        let replicas = [self.names(Tier::Catalog), self.names(Tier::Order)].concat();
+        for frontend in self.names(Tier::Frontend) {
+            wait_until(deadline, &format!("{frontend} knows that all replicas are ready"), async || {
+                let report = self.get(frontend, "/readyz").await.text;
+                let is_ready = |name: &&str| report.contains(&format!(r#""{name}":"ready""#));
+                if replicas.iter().all(is_ready) { Ok(()) } else { Err(report) }
+            })
+            .await;
+        }
+    }
+
     /// Waits until every catalog has all books in its search index. The index follows the entries read from other catalogs.
     ///
     /// # Panics

@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
-/// Time limit until all cart replicas have compared their data after the start.
+/// Time limit until the replicas know of each other after the start.
 const COUNTS_WITHIN: Duration = Duration::from_secs(20);
 
 /// The PostgreSQL of one shop. Dropping it stops it.
@@ -159,6 +159,7 @@ impl Builder {
         };
         // A cart replica that starts after the first layout must compare its data before it counts towards a quorum.
         shop.wait_for_complete_carts(COUNTS_WITHIN).await;
+        shop.wait_for_probes(COUNTS_WITHIN).await;
         shop
     }
 

@@ -121,13 +121,11 @@ async fn an_order_replica_whose_disk_is_full_costs_no_customer_a_purchase() {
 async fn sold_out_is_uncertain_until_the_order_replica_that_was_silent_says_so_too() {
     let stage = Stage::open().await;
     stage.world.set_mood("orderA", ReplicaBehaviour::Silent);
-    let keys: Vec<String> = (0..8).map(|key| format!("key-{key}")).collect();
-    let statuses = async || join_all(keys.iter().map(async |key| stage.buy(5, key).await.status)).await;
-    let first = statuses().await;
-    assert_eq!(first, [503; 8], "all were sent to orderA");
-    assert_eq!(statuses().await, first, "asked again, while orderA is silent");
+    // One purchase: further ones might still be queued when orderA times out, and those leave no doubt.
+    assert_eq!(stage.buy(5, "key").await.status, 503, "it was sent to orderA");
+    assert_eq!(stage.buy(5, "key").await.status, 503, "asked again, while orderA is silent");
     stage.world.set_mood("orderA", ReplicaBehaviour::Well);
-    stage.eventually(async || statuses().await.iter().all(|status| *status == 404)).await;
+    stage.eventually(async || stage.buy(5, "key").await.status == 404).await;
 }
 
 #[actix_web::test]
