@@ -137,7 +137,8 @@ count_skipped() {
 
 # report MODE STATUS: prints the last line, with what ran and how to run the rest.
 report() {
-    local suite rest='' result=Passed
+    local suite rest='' result=Passed noun=tests
+    [ $RAN != 1 ] || noun='test'
     [ "$2" = 0 ] || result=FAILED
     case $1 in
         everyday) suite='the everyday suite' rest='For the rest (browsers, servers, model checks, faults), run ./runme.sh test --slow' ;;
@@ -151,7 +152,7 @@ report() {
     elif [ -n "$MISSING" ]; then
         rest="$(count_skipped) more were skipped, because they need: $MISSING. $rest"
     fi
-    say "$result: $suite, $RAN tests in $((SECONDS / 60)) min $((SECONDS % 60)) s. $rest"
+    say "$result: $suite, $RAN $noun in $((SECONDS / 60)) min $((SECONDS % 60)) s. $rest"
 }
 
 run_tests() {
@@ -177,6 +178,6 @@ run_tests() {
         selection) run_selection "$@" ;;
     esac || status=$?
     [ $status != 0 ] || [ $RAN != 0 ] || die "No test matches: ${*}. ./runme.sh help lists the options."
-    report $mode $status
+    report "$mode" $status
     return $status
 }

@@ -6,6 +6,7 @@
 # tests that the machine can't run.
 
 # Every NAME that the function provide_programs looks for.
+# shellcheck disable=SC2034 # test.sh reads it
 PROGRAMS=(age caddy chromium firefox fonts keepalived namespaces nginx node pdftotext pebble postgres promtool ssh stripe_library zbar zookeeper)
 
 # The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.

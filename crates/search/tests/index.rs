@@ -115,60 +115,6 @@ prop_compose! {
     }
 }
 
-proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
-
-    #[test]
-    fn the_index_finds_the_same_as_a_scan_of_all_books(
-        written in prop::collection::vec(document(), 0..40),
-        queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..]), 1_usize..8), 24),
-    ) {
-        let (index, _writer) = index(&written);
-        // The last book with an id replaces the others.
-        let books: BTreeMap<ItemId, Document> = written.into_iter().map(|book| (book.id, book)).collect();
-        let books: Vec<Document> = books.into_values().collect();
-        prop_assert_eq!(index.books(), books.len() as u64);
-        for (typed, filters, sort, limit) in queries {
-            let query = Query::parse(&typed).expect("understood");
-            let mut ask = IndexRequest { query, filters, sort, limit, after: None, by_title: false, typed: String::new() };
-            // Page after page, to the end.
-            loop {
-                let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
-                prop_assert_eq!(&actual, &expected, "{:?}: {:?}", typed, ask);
-                // Formats and parses the cursor, as a URL does.
-                ask.after = actual.next.map(|next| next.to_string().parse().expect("a cursor"));
-                if ask.after.is_none() {
-                    break;
-                }
-            }
-        }
-    }
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig { cases: 4, ..ProptestConfig::default() })]
-
-    /// With a thousand matching books in a segment, the index uses sets instead of posting lists.
-    #[test]
-    fn among_many_books_the_index_finds_the_same_as_a_scan_of_all_books(
-        kinds in prop::collection::vec(document(), 20..40), rare in prop::collection::vec(document(), 0..4),
-        queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..])), 8),
-    ) {
-        let copies = kinds.iter().cycle().take(10_000).chain(&rare);
-        let books: Vec<Document> = (0..).zip(copies).map(|(id, book)| Document { id: ItemId(id), ..book.clone() }).collect();
-        let (index, _writer) = index(&books);
-        for (typed, filters, sort) in queries {
-            let query = Query::parse(&typed).expect("understood");
-            let mut ask = IndexRequest { query, filters, sort, limit: 24, after: None, by_title: false, typed: String::new() };
-            for _ in 0..2 {
-                let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
-                prop_assert_eq!(&actual, &expected, "{:?}: {:?}", typed, ask);
-                ask.after = actual.next;
-            }
-        }
-    }
-}
-
 #[test]
 fn a_book_is_found_by_title_author_topic_and_isbn_however_they_are_written() {
     let mut emma = book(1, "Emma", "Jane Austen");
@@ -517,4 +463,62 @@ fn a_removed_book_is_not_found_until_it_is_put_again() {
     writer.put(&books[0]).expect("puts");
     writer.commit("here").expect("commits");
     assert_eq!(found(&index, "emma"), [1, 2]);
+}
+
+mod slow {
+    use super::*;
+
+    proptest! {
+        #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
+
+        #[test]
+        fn the_index_finds_the_same_as_a_scan_of_all_books(
+            written in prop::collection::vec(document(), 0..40),
+            queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..]), 1_usize..8), 24),
+        ) {
+            let (index, _writer) = index(&written);
+            // The last book with an id replaces the others.
+            let books: BTreeMap<ItemId, Document> = written.into_iter().map(|book| (book.id, book)).collect();
+            let books: Vec<Document> = books.into_values().collect();
+            prop_assert_eq!(index.books(), books.len() as u64);
+            for (typed, filters, sort, limit) in queries {
+                let query = Query::parse(&typed).expect("understood");
+                let mut ask = IndexRequest { query, filters, sort, limit, after: None, by_title: false, typed: String::new() };
+                // Page after page, to the end.
+                loop {
+                    let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
+                    prop_assert_eq!(&actual, &expected, "{:?}: {:?}", typed, ask);
+                    // Formats and parses the cursor, as a URL does.
+                    ask.after = actual.next.map(|next| next.to_string().parse().expect("a cursor"));
+                    if ask.after.is_none() {
+                        break;
+                    }
+                }
+            }
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { cases: 4, ..ProptestConfig::default() })]
+
+        /// With a thousand matching books in a segment, the index uses sets instead of posting lists.
+        #[test]
+        fn among_many_books_the_index_finds_the_same_as_a_scan_of_all_books(
+            kinds in prop::collection::vec(document(), 20..40), rare in prop::collection::vec(document(), 0..4),
+            queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..])), 8),
+        ) {
+            let copies = kinds.iter().cycle().take(10_000).chain(&rare);
+            let books: Vec<Document> = (0..).zip(copies).map(|(id, book)| Document { id: ItemId(id), ..book.clone() }).collect();
+            let (index, _writer) = index(&books);
+            for (typed, filters, sort) in queries {
+                let query = Query::parse(&typed).expect("understood");
+                let mut ask = IndexRequest { query, filters, sort, limit: 24, after: None, by_title: false, typed: String::new() };
+                for _ in 0..2 {
+                    let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
+                    prop_assert_eq!(&actual, &expected, "{:?}: {:?}", typed, ask);
+                    ask.after = actual.next;
+                }
+            }
+        }
+    }
 }

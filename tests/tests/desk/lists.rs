@@ -267,17 +267,21 @@ async fn a_bulk_action_names_what_it_left_out_and_can_be_repeated() {
     }
 }
 
-#[tokio::test]
-async fn a_whole_page_of_orders_is_packed_at_once() {
-    let service = start(replicated_shop()).await;
-    for _ in 0..4 {
-        join_all((0..13).map(|_| PlacedOrder::place(&service, &[(1, 1)], None))).await;
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_whole_page_of_orders_is_packed_at_once() {
+        let service = start(replicated_shop()).await;
+        for _ in 0..4 {
+            join_all((0..13).map(|_| PlacedOrder::place(&service, &[(1, 1)], None))).await;
+        }
+        let page = service.shows("/desk/orders?tab=to-pack", "1–50 of 52 orders").await;
+        let shown = page.text.split("name=\"shown\" value=\"").skip(1).filter_map(|rest| rest.split('"').next());
+        let mut fields = vec![("do", "pack"), ("all", "yes"), ("back", "tab=to-pack")];
+        fields.extend(shown.map(|value| ("shown", value)));
+        acts(&service, &fields, &[]).await.has_text(&["50 orders were marked as packed."]);
+        let page = service.shows("/desk/orders?tab=to-pack", ">2 orders<").await;
+        page.has_text(&["To pack 2 To ship 0 To collect 50"]);
     }
-    let page = service.shows("/desk/orders?tab=to-pack", "1–50 of 52 orders").await;
-    let shown = page.text.split("name=\"shown\" value=\"").skip(1).filter_map(|rest| rest.split('"').next());
-    let mut fields = vec![("do", "pack"), ("all", "yes"), ("back", "tab=to-pack")];
-    fields.extend(shown.map(|value| ("shown", value)));
-    acts(&service, &fields, &[]).await.has_text(&["50 orders were marked as packed."]);
-    let page = service.shows("/desk/orders?tab=to-pack", ">2 orders<").await;
-    page.has_text(&["To pack 2 To ship 0 To collect 50"]);
 }

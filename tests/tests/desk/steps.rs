@@ -58,59 +58,64 @@ async fn prepare(shop: &PayingShop, payment: &str, history: &str) -> PlacedOrder
     order
 }
 
-#[tokio::test]
-async fn button_bulk_action_and_api_agree_on_every_prohibition() {
-    let stock = STOCK.replace(",20\n", ",99\n");
-    let shop = PayingShop::start_with_settings(small_shop(), &stock, &[]).await;
-    shop.save_key(stripe_double::KEY).await;
-    let service = &shop.service;
-    service.submits("/desk/settings", &[("delivery_payments", "online invoice in-advance")]).await;
-    let api = ApiClient::new(service, "Till", "seller").await;
-    for (payment, history, step, expected) in CASES {
-        let to = match step {
-            "pack" => "packed",
-            "ship" => "shipped",
-            _ => "cancelled",
-        };
-        let mut ways = Vec::new();
-        let mut unchanged = None;
-        // No bulk action ships.
-        for way in ["button", "bulk", "api"].into_iter().filter(|way| (*way, step) != ("bulk", "ship")) {
-            let order = match unchanged.take() {
-                Some(order) => order,
-                None => prepare(&shop, payment, history).await,
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn button_bulk_action_and_api_agree_on_every_prohibition() {
+        let stock = STOCK.replace(",20\n", ",99\n");
+        let shop = PayingShop::start_with_settings(small_shop(), &stock, &[]).await;
+        shop.save_key(stripe_double::KEY).await;
+        let service = &shop.service;
+        service.submits("/desk/settings", &[("delivery_payments", "online invoice in-advance")]).await;
+        let api = ApiClient::new(service, "Till", "seller").await;
+        for (payment, history, step, expected) in CASES {
+            let to = match step {
+                "pack" => "packed",
+                "ship" => "shipped",
+                _ => "cancelled",
             };
-            let number = order.short_number();
-            let is_accepted = match way {
-                "button" => {
-                    let page = service.desk.opens(&order.desk).await.text;
-                    let is_offered = [format!(r#"name="to" value="{to}""#), format!("{}/{step}", order.desk)]
-                        .iter()
-                        .any(|markup| page.contains(markup));
-                    // A page that was opened earlier sends the form all the same.
-                    let mut answer = service.posts(&order.desk, &[("to", to), ("sure", "yes")]).await;
-                    if let Some(doubt) = tests::hidden(&page, "doubt") {
-                        answer.has_status(409);
-                        answer = service.posts(&order.desk, &[("to", to), ("doubt", &doubt)]).await;
+            let mut ways = Vec::new();
+            let mut unchanged = None;
+            // No bulk action ships.
+            for way in ["button", "bulk", "api"].into_iter().filter(|way| (*way, step) != ("bulk", "ship")) {
+                let order = match unchanged.take() {
+                    Some(order) => order,
+                    None => prepare(&shop, payment, history).await,
+                };
+                let number = order.short_number();
+                let is_accepted = match way {
+                    "button" => {
+                        let page = service.desk.opens(&order.desk).await.text;
+                        let is_offered = [format!(r#"name="to" value="{to}""#), format!("{}/{step}", order.desk)]
+                            .iter()
+                            .any(|markup| page.contains(markup));
+                        // A page that was opened earlier sends the form all the same.
+                        let mut answer = service.posts(&order.desk, &[("to", to), ("sure", "yes")]).await;
+                        if let Some(doubt) = tests::hidden(&page, "doubt") {
+                            answer.has_status(409);
+                            answer = service.posts(&order.desk, &[("to", to), ("doubt", &doubt)]).await;
+                        }
+                        answer.has_status(if is_offered { 303 } else { 409 });
+                        is_offered
                     }
-                    answer.has_status(if is_offered { 303 } else { 409 });
-                    is_offered
+                    "bulk" => {
+                        let answer = service
+                            .submits("/desk/orders/bulk", &[("do", step), ("order", number), ("sure", "yes")])
+                            .await;
+                        answer.header("location").contains(&format!("orders={number}"))
+                    }
+                    _ => api.post(&format!("/orders/{number}/{step}"), &json!({})).await.status != 409,
+                };
+                let state = api.get(&format!("/orders/{number}")).await;
+                assert_eq!(state.string("/fulfilment") == to, is_accepted, "{way}: {state}");
+                if is_accepted {
+                    ways.push(way);
+                } else {
+                    unchanged = Some(order);
                 }
-                "bulk" => {
-                    let answer =
-                        service.submits("/desk/orders/bulk", &[("do", step), ("order", number), ("sure", "yes")]).await;
-                    answer.header("location").contains(&format!("orders={number}"))
-                }
-                _ => api.post(&format!("/orders/{number}/{step}"), &json!({})).await.status != 409,
-            };
-            let state = api.get(&format!("/orders/{number}")).await;
-            assert_eq!(state.string("/fulfilment") == to, is_accepted, "{way}: {state}");
-            if is_accepted {
-                ways.push(way);
-            } else {
-                unchanged = Some(order);
             }
+            assert_eq!(ways.join(" "), expected, "{step} after {payment} {history}");
         }
-        assert_eq!(ways.join(" "), expected, "{step} after {payment} {history}");
     }
 }

@@ -92,7 +92,8 @@ async fn corrects_invoices(shop: &Cluster, orders: &Value) {
         let documents = old["documents"].as_array().expect("documents");
         let gross: i64 = documents.iter().filter_map(|document| document["gross_cents"].as_i64()).sum();
         if gross > 0 {
-            let body = json!({"replaces": documents[0]["number"], "recipient": "Another Name", "reason": "recipient"});
+            let invoice = documents.iter().rfind(|document| document["kind"] == "invoice").expect("an invoice");
+            let body = json!({"replaces": invoice["number"], "recipient": "Another Name", "reason": "recipient"});
             wait_until(TASK_TIMEOUT, "the invoice is replaced", async || {
                 let new = Answer::to(
                     shop.operator().request(Method::POST, "frontend", &format!("{path}/reissue")).json(&body),
@@ -168,7 +169,8 @@ async fn reads_desk_orders_and_reports(shop: &Cluster, expected: &Value) {
 /// Finds a used copy and a book with a supplier in the catalog's export, with all their fields.
 async fn exports_books(shop: &Cluster, books: &Value) {
     let output = shop.command("catalog", &["export", "--name", "catalogA", "--units"]).await;
-    let rows = rows_of(&String::from_utf8_lossy(&output.stdout));
+    // The export puts a hyphen into each ISBN, so that a spreadsheet keeps it as text.
+    let rows = rows_of(&String::from_utf8_lossy(&output.stdout).replace(",979-", ",979"));
     for book in books.as_array().expect("a list") {
         assert!(
             rows.as_array().expect("a list").iter().any(|row| includes(row, book)),
@@ -331,16 +333,6 @@ async fn data_of_format_2_opens_whole_with_postgres() {
     format_2(Route::Postgres(&database)).await;
 }
 
-#[tokio::test]
-async fn backup_file_of_data_format_3_is_restored_whole() {
-    format_3(Route::BackupFile).await;
-}
-
-#[tokio::test]
-async fn backup_file_of_data_format_4_is_restored_whole() {
-    format_4(Route::BackupFile).await;
-}
-
 mod slow {
     use super::{Route, format_1, format_2, format_3, format_4};
 
@@ -362,5 +354,15 @@ mod slow {
     #[tokio::test]
     async fn data_of_format_4_is_backed_up_whole() {
         format_4(Route::Backup).await;
+    }
+
+    #[tokio::test]
+    async fn backup_file_of_data_format_3_is_restored_whole() {
+        format_3(Route::BackupFile).await;
+    }
+
+    #[tokio::test]
+    async fn backup_file_of_data_format_4_is_restored_whole() {
+        format_4(Route::BackupFile).await;
     }
 }

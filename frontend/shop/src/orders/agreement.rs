@@ -363,41 +363,45 @@ fn by_rate(amounts: impl Iterator<Item = TaxedAmount>) -> BTreeMap<Option<Tax>, 
     sums
 }
 
-proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(677), failure_persistence: None, ..ProptestConfig::default() })]
+mod slow {
+    use super::*;
 
-    #[test]
-    fn all_amounts_of_an_order_agree(
-        shop in prop::sample::select(&SHOPS[..]),
-        is_delivery in prop::bool::weighted(0.7),
-        is_online in prop::bool::weighted(0.3),
-        lines in prop::collection::vec((0..1500_u64, 1..4_u64, 0..CLASSES.len()), 1..5),
-        actions in prop::collection::vec(action(), 0..24),
-        waits in prop::bool::weighted(0.3),
-    ) {
-        let mut trade = Trade::place(shop, is_delivery, &lines);
-        if waits {
-            trade.await_first_line();
-        }
-        if is_online {
-            trade.order.terms.as_mut().expect("its terms").payment = payment::from_form_value("online").expect("a way to pay");
-        }
-        trade.check();
-        for action in actions {
-            let yesterday = trade.now_ms;
-            let before = trade.report_until(yesterday);
-            trade.act(action);
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(677), failure_persistence: None, ..ProptestConfig::default() })]
+
+        #[test]
+        fn all_amounts_of_an_order_agree(
+            shop in prop::sample::select(&SHOPS[..]),
+            is_delivery in prop::bool::weighted(0.7),
+            is_online in prop::bool::weighted(0.3),
+            lines in prop::collection::vec((0..1500_u64, 1..4_u64, 0..CLASSES.len()), 1..5),
+            actions in prop::collection::vec(action(), 0..24),
+            waits in prop::bool::weighted(0.3),
+        ) {
+            let mut trade = Trade::place(shop, is_delivery, &lines);
+            if waits {
+                trade.await_first_line();
+            }
+            if is_online {
+                trade.order.terms.as_mut().expect("its terms").payment = payment::from_form_value("online").expect("a way to pay");
+            }
             trade.check();
-            let after = trade.report_until(yesterday);
-            let takings = |report: &Report| report.days.values().flat_map(|day| day.takings.clone()).collect::<Vec<_>>();
-            prop_assert_eq!((takings(&before), &before.documents), (takings(&after), &after.documents), "the past has changed");
-            prop_assert_eq!(before.payments, after.payments);
-        }
-        trade.undo();
-        trade.check();
-        // Copies that came back without a credit stay charged.
-        if trade.order.lines.iter().all(|line| trade.order.returns(line.item).all(|one| one.is_credited)) {
-            prop_assert_eq!((trade.order.payable_amounts().rates, trade.held), (Vec::new(), 0));
+            for action in actions {
+                let yesterday = trade.now_ms;
+                let before = trade.report_until(yesterday);
+                trade.act(action);
+                trade.check();
+                let after = trade.report_until(yesterday);
+                let takings = |report: &Report| report.days.values().flat_map(|day| day.takings.clone()).collect::<Vec<_>>();
+                prop_assert_eq!((takings(&before), &before.documents), (takings(&after), &after.documents), "the past has changed");
+                prop_assert_eq!(before.payments, after.payments);
+            }
+            trade.undo();
+            trade.check();
+            // Copies that came back without a credit stay charged.
+            if trade.order.lines.iter().all(|line| trade.order.returns(line.item).all(|one| one.is_credited)) {
+                prop_assert_eq!((trade.order.payable_amounts().rates, trade.held), (Vec::new(), 0));
+            }
         }
     }
 }

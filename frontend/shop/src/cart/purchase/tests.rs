@@ -318,32 +318,6 @@ fn two_at_once(
 }
 
 #[test]
-fn two_frontends_that_check_out_one_cart_at_once_make_one_order() {
-    let cart = filled(&[(1, 2), (3, 1)]);
-    two_at_once(&[cart.clone(), CounterMap::new()], true, |cart, desk, results| {
-        let whole = basket_of(&[(1, 2), (3, 1)]);
-        assert!(
-            results.iter().all(|results| *results == Ok(whole.clone()) || *results == Err(Stopped::Empty)),
-            "{results:?}"
-        );
-        assert_eq!((desk.orders.len(), in_it(cart)), (1, counts(&[])));
-    });
-}
-
-#[test]
-fn frontends_with_different_carts_make_one_order() {
-    let old = filled(&[(1, 2), (3, 1)]);
-    let mut new = old.clone();
-    put(&mut new, 1, 1);
-    put(&mut new, 7, 1);
-    two_at_once(&[old, new], false, |cart, desk, results| {
-        let [Ok(one), Ok(other)] = &results else { panic!("{results:?}") };
-        assert_eq!((one, desk.orders.len()), (other, 1));
-        assert_eq!(all(cart, desk), counts(&[(1, 3), (3, 1), (7, 1)]));
-    });
-}
-
-#[test]
 fn a_sold_out_book_ends_the_attempt_and_the_cart_can_be_corrected() {
     let (mut cart, mut desk) = (filled(&[(1, 2), (5, 1)]), Desk { gone: vec![5], ..Desk::default() });
     let refused = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END).expect("an end");
@@ -400,4 +374,34 @@ fn a_cart_that_holds_too_much_says_so_and_buys_nothing() {
     let refused = checkout(&mut cart, &mut desk, 10, "k", TO_THE_END);
     assert!(matches!(refused, Some(Err(Stopped::TooMuch(_)))), "{refused:?}");
     assert!(desk.orders.is_empty());
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn two_frontends_that_check_out_one_cart_at_once_make_one_order() {
+        let cart = filled(&[(1, 2), (3, 1)]);
+        two_at_once(&[cart.clone(), CounterMap::new()], true, |cart, desk, results| {
+            let whole = basket_of(&[(1, 2), (3, 1)]);
+            assert!(
+                results.iter().all(|results| *results == Ok(whole.clone()) || *results == Err(Stopped::Empty)),
+                "{results:?}"
+            );
+            assert_eq!((desk.orders.len(), in_it(cart)), (1, counts(&[])));
+        });
+    }
+
+    #[test]
+    fn frontends_with_different_carts_make_one_order() {
+        let old = filled(&[(1, 2), (3, 1)]);
+        let mut new = old.clone();
+        put(&mut new, 1, 1);
+        put(&mut new, 7, 1);
+        two_at_once(&[old, new], false, |cart, desk, results| {
+            let [Ok(one), Ok(other)] = &results else { panic!("{results:?}") };
+            assert_eq!((one, desk.orders.len()), (other, 1));
+            assert_eq!(all(cart, desk), counts(&[(1, 3), (3, 1), (7, 1)]));
+        });
+    }
 }
