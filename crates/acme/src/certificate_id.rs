@@ -1,5 +1,10 @@
 //! The id by which an authority knows a certificate that it has issued (RFC 9773, section 4.1).
 
+#![expect(
+    clippy::redundant_closure_for_method_calls,
+    reason = "the methods of `BERReader` are not general over its lifetimes"
+)]
+
 use instant_acme::CertificateIdentifier;
 use yasna::{ASN1Error, ASN1ErrorKind, ASN1Result, Tag};
 
