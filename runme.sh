@@ -21,7 +21,9 @@ Usage: ./runme.sh [COMMAND]
   test --all     run both
   test --quick [ARGS]
                  run those everyday tests that start no replica as a process; arguments go to the test runner
-  test ARGS      run the tests that these arguments of the test runner select, such as a part of a name
+  test [--slow] ARGS
+                 run the tests that these arguments of the test runner select, such as a part of a name; --slow selects them in
+                 the optimised build of the slow suite, which also has the model checks and faults
   sandbox --payments
                  open a temporary shop with a simulation of Stripe, to try online payment without an account
   load           run a load test against the open shop: throughput, latency, and an audit of every order
@@ -149,8 +151,7 @@ if [ -n "${BIN_DIR:-}" ]; then
 else
     # The first start shares its build with the tests. Once there is an optimised program, every start takes that.
     case ${1:-} in
-        build | bench | chaos | lighthouse) PROFILE=release ;;
-        simulate | explore) PROFILE=proof ;;
+        build | bench | chaos | simulate | explore | lighthouse) PROFILE=release ;;
         # The first release had a program for each tier.
         *) if [ -x "$TARGET/release/bookend" ] || [ -x "$TARGET/release/catalog" ]; then PROFILE=release; else PROFILE=dev; fi ;;
     esac

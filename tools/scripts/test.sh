@@ -15,8 +15,8 @@ SLOW_NAMES=(slow:: "${PROGRAMS[@]/#/with_}")
 # The everyday test programs that start shops as processes. `--quick` leaves them out.
 SHOP_PROGRAMS=(headline launcher)
 
-# The options of cargo for all packages that share the build of the first start. The model checks have an optimised one.
-SHARED_BUILD=(--workspace --exclude proof)
+# The everyday suite shares the build of the first start, unless TEST_PROFILE names another profile of Cargo.toml.
+TEST_PROFILE=${TEST_PROFILE:-dev}
 
 # The number of tests that have run, the test runner, and whether missing programs are installed.
 RAN=0 RUNNER=cargo MAY_INSTALL=0
@@ -27,7 +27,7 @@ alternatives() { local IFS='|'; printf '%s' "$*"; }
 run_nextest() {
     local report=target/nextest/${NEXTEST_PROFILE:-default}/junit.xml status=0 count
     rm -f -- "$report"
-    NEXTEST_NO_TESTS=pass cargo nextest run --locked "$@" || status=$?
+    NEXTEST_NO_TESTS=pass cargo nextest run --locked --cargo-profile "$TEST_PROFILE" "$@" || status=$?
     count=$(sed -n 's/^<testsuites .* tests="\([0-9]*\)".*/\1/p' "$report" 2>/dev/null) || true
     RAN=$((RAN + ${count:-0}))
     return $status
@@ -40,27 +40,17 @@ run_cargo_test() {
     case " $* " in *" --lib "* | *" --bin"* | *" --test"[s=\ ]*) ;; *) set -- --lib --bins --tests "$@" ;; esac
     case " $* " in *" --no-fail-fast "*) ;; *) set -- --no-fail-fast "$@" ;; esac
     # Many tests wait most of the time, but more shops at once would starve each other on two cores.
-    RUST_TEST_THREADS=${RUST_TEST_THREADS:-4} cargo test --locked "$@" | tee "$log" || status=$?
+    RUST_TEST_THREADS=${RUST_TEST_THREADS:-4} cargo test --locked --profile "$TEST_PROFILE" "$@" | tee "$log" || status=$?
     RAN=$((RAN + $(awk '/^test result: / { count += $4 + $6 } END { print count + 0 }' "$log")))
     rm -f -- "$log"
     return $status
 }
 
-# run ARGS...: runs tests of the shared build, without those in SKIP.
+# run ARGS...: runs tests, without those in SKIP.
 run() {
     case " $* " in *" -- "*) ;; *) set -- "$@" -- ;; esac
     set -- "$@" ${SKIP[@]+"${SKIP[@]}"}
     if [ $RUNNER = nextest ]; then run_nextest "$@"; else run_cargo_test "$@"; fi
-}
-
-# run_model_checks [ARGS...]
-run_model_checks() {
-    set -- --package proof "$@"
-    if [ $RUNNER = nextest ]; then
-        NEXTEST_PROFILE=proof run_nextest --cargo-profile proof "$@"
-    else
-        RUST_TEST_THREADS=1 run_cargo_test --profile proof "$@"
-    fi
 }
 
 # everyday_targets [PROGRAM...]: prints the options of cargo that select the everyday test programs, without these.
@@ -93,14 +83,15 @@ run_slow() {
         packages="package(/^($(alternatives "${SLOW_PACKAGES[@]}"))$/)"
         programs="package(tests) and binary(/^($(alternatives "${SLOW_PROGRAMS[@]}"))$/)"
         names="test(/$(alternatives "${SLOW_NAMES[@]}")/)"
-        run "${SHARED_BUILD[@]}" -E "$packages or ($programs) or $names" || return
+        run --workspace -E "$packages or ($programs) or $names" || return
     else
         # `cargo test` has no such filter. The first run also builds the program that the others start.
         run $(everyday_targets) -- "${SLOW_NAMES[@]}" || return
-        run "${SHARED_BUILD[@]}" "${SLOW_PROGRAMS[@]/#/--test=}" || return
-        run --package bookend --package bench --package chaos --lib --bin bench --bin chaos --test chaos || return
+        run --workspace "${SLOW_PROGRAMS[@]/#/--test=}" || return
+        # With the tests of the program, its dependencies keep their features. The fault tests and model checks need both cores.
+        RUST_TEST_THREADS=1 run --package=bookend "${SLOW_PACKAGES[@]/#/--package=}" || return
     fi
-    check_api && run_model_checks
+    check_api
 }
 
 # exit_unless_tests_run ARGS...: ends the script if these arguments told the runner to run no test.
@@ -110,11 +101,11 @@ exit_unless_tests_run() {
 
 # run_selection ARGS...
 run_selection() {
+    local packages=(--workspace)
+    # The fault tests and the model checks are of no use without optimisation.
+    [ "$TEST_PROFILE" != dev ] || packages+=(--exclude chaos --exclude proof)
     provide_programs
-    run "${SHARED_BUILD[@]}" "$@" || return
-    exit_unless_tests_run "$@"
-    # The model checks need a build of their own, so they are looked at only if nothing else matches.
-    [ $RAN != 0 ] || run_model_checks "$@"
+    run "${packages[@]}" "$@" && exit_unless_tests_run "$@"
 }
 
 # Sends a temporary shop what its OpenAPI document allows and forbids. Rules that the document can't state are in contract_hooks.py.
@@ -126,26 +117,30 @@ check_api() {
     fi
     export SCHEMATHESIS_HOOKS=$HERE/tools/scripts/contract_hooks.py NO_PROXY='*'
     # shellcheck disable=SC2016 # the shop's address is known in the sandbox
-    "$TARGET/debug/bookend" sandbox -- sh -c 'cd "$DATA_DIR" && "$0" --no-color run "$SHOP_ORIGIN/api/openapi.json" --seed 677 \
+    "$TARGET/$TEST_PROFILE/bookend" sandbox -- sh -c 'cd "$DATA_DIR" && "$0" --no-color run "$SHOP_ORIGIN/api/openapi.json" --seed 677 \
         --max-examples 50 --checks all --continue-on-failure --request-timeout 10 --no-shrink' "$venv/bin/st"
 }
 
 # count_skipped: prints the number of tests whose program is missing.
 count_skipped() {
-    cargo test "${SHARED_BUILD[@]}" --locked --lib --bins --tests -- --list 2>/dev/null | grep -Ec "($SKIPPED_NAMES).*: test$" || true
+    cargo test --workspace --locked --profile "$TEST_PROFILE" --lib --bins --tests -- --list 2>/dev/null |
+        grep -Ec "($SKIPPED_NAMES).*: test$" || true
 }
 
 # report MODE STATUS: prints the last line, with what ran and how to run the rest.
 report() {
     local suite rest='' result=Passed noun=tests
-    [ $RAN != 1 ] || noun='test'
+    [ "$RAN" != 1 ] || noun='test'
     [ "$2" = 0 ] || result=FAILED
     case $1 in
         everyday) suite='the everyday suite' rest='For the rest (browsers, servers, model checks, faults), run ./runme.sh test --slow' ;;
         quick) suite='the tests in process' rest='For real shops, run ./runme.sh test; for all tests, ./runme.sh test --all' ;;
         slow) suite='the slow suite' rest='For the rest, run ./runme.sh test' ;;
         all) suite='the everyday suite and the slow suite' ;;
-        selection) suite='the selected tests' rest='Model checks are selected only if nothing else matches. For all tests, run ./runme.sh test --all' ;;
+        selection)
+            suite='the selected tests' rest='For all tests, run ./runme.sh test --all'
+            [ "$TEST_PROFILE" != dev ] || rest="To select model checks and fault tests too, add --slow. $rest"
+            ;;
     esac
     if [ -n "$MISSING" ] && { [ "$1" = selection ] || [ -z "$SKIPPED_NAMES" ]; }; then
         rest="Tests that need these were skipped: $MISSING. $rest"
@@ -166,8 +161,9 @@ run_tests() {
         '') mode=everyday ;;
         --quick) mode=quick; shift ;;
         --slow | --all)
-            [ $# = 1 ] || die "$1 runs whole suites, and takes no further arguments. To select tests, leave it out: ./runme.sh test ${*:2}"
-            mode=${1#--}
+            TEST_PROFILE=optimised
+            [ $# != 1 ] || mode=${1#--}
+            shift
             ;;
     esac
     case $mode in
@@ -177,7 +173,8 @@ run_tests() {
         all) run_everyday && run_slow ;;
         selection) run_selection "$@" ;;
     esac || status=$?
-    [ $status != 0 ] || [ $RAN != 0 ] || die "No test matches: ${*}. ./runme.sh help lists the options."
+    [ $status != 0 ] || [ $RAN != 0 ] ||
+        die "No test matches \"$*\". For a model check or a fault test, run ./runme.sh test --slow NAME"
     report "$mode" $status
     return $status
 }

@@ -23,7 +23,7 @@ fn packages_with_features(selection: &str) -> BTreeSet<String> {
 fn tests_and_tools_change_no_feature_of_the_shop() {
     let shop = packages_with_features("--package=bookend --edges=no-dev");
     assert!(shop.iter().any(|package| package.starts_with("tantivy ")), "{shop:#?}");
-    let all = packages_with_features("--workspace --exclude=proof --edges=normal,build,dev");
+    let all = packages_with_features("--workspace --edges=normal,build,dev");
     let changed: Vec<_> = shop.difference(&all).collect();
     assert!(changed.is_empty(), "`cargo tree --workspace -e features -i NAME` shows who changes these: {changed:#?}");
 }

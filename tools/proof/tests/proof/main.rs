@@ -1,4 +1,4 @@
-//! The model checks and simulations. `./runme.sh test --slow` builds them with optimisations.
+//! The model checks and simulations. `./runme.sh test --slow` runs them, because they need an optimised build.
 
 mod explore;
 mod merges;
