@@ -26,7 +26,8 @@ Usage: ./runme.sh [COMMAND]
                  the optimised build of the slow suite, which also has the model checks and faults
   sandbox --payments
                  open a temporary shop with a simulation of Stripe, to try online payment without an account
-  load           run a load test against the open shop: throughput, latency, and an audit of every order
+  load [SCENARIO]
+                 run a load test against the open shop: throughput, latency, and an audit of every order; the default is mixed
   bench          measure a temporary shop beside a bare handler, PostgreSQL or another build
   chaos          break links, processes and data of a temporary shop while customers buy, and check its promises
   lighthouse     measure all pages with Lighthouse
@@ -90,6 +91,7 @@ tool() {
 
 load() {
     local frontend pid shop
+    [ $# != 0 ] || set -- mixed
     build bookend client
     frontend=$("$BIN_DIR/bookend" status | awk '$1 == "frontend" { print $2, $3 }') ||
         die "The shop is closed or has an alarm: see ./runme.sh status. To open it, run ./runme.sh up."
