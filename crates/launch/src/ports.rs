@@ -77,7 +77,9 @@ mod tests {
     #[test]
     fn a_block_with_a_used_port_is_skipped() {
         let reserved = Ports::reserve(1).expect("free ports");
-        let _used = listen(reserved.port(8)).expect("the port is free");
+        let used = listen(reserved.port(8)).expect("the port is free");
         assert!(!is_block_free(reserved.port(0)));
+        drop(used);
+        assert!(is_block_free(reserved.port(0)));
     }
 }
