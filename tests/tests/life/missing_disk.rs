@@ -6,11 +6,25 @@ use std::fs::{self, File};
 use std::path::Path;
 use std::process::Command;
 use tests::commands::{back_up, beside, lose_data, output_text, succeeds};
-use tests::service::{Service, TASK_TIMEOUT, until_status};
-use tests::{Cluster, assert_has, bookend, wait_until};
+use tests::service::{Service, TASK_TIMEOUT};
+use tests::{Answer, Cluster, assert_has, bookend, wait_until};
 
 async fn wait_for_file(path: &Path) {
     wait_until(TASK_TIMEOUT, "the file exists", async || path.metadata().map_err(|error| error.to_string())).await;
+}
+
+/// Repeats a write, with the number of the attempt, until the shop answers 507.
+///
+/// The first writes may still fit: a catalog deletes the search index that it could not finish, which frees some room.
+async fn write_until_refused(write: impl AsyncFn(u32) -> Answer) {
+    let mut attempt = 0;
+    wait_until(TASK_TIMEOUT, "the shop has no room", async || {
+        attempt += 1;
+        let answer = write(attempt).await;
+        if matches!(answer.status, 200 | 201 | 503) { Err(answer.to_string()) } else { Ok(answer) }
+    })
+    .await
+    .has_status(507);
 }
 
 #[tokio::test]
@@ -97,11 +111,12 @@ async fn a_shop_on_a_full_disk_answers_and_is_backed_up_with_namespaces() {
     wait_for_file(Path::new(&beside(&shop, "full"))).await;
     let customer = shop.customer();
     customer.opens("/").await.has_status(200);
-    let account = serde_json::json!({"email": "ada@example.org", "password": "correct horse"});
-    let sign_up =
-        async || customer.send(customer.request(reqwest::Method::POST, "/api/v1/accounts").json(&account)).await;
-    until_status(507, sign_up).await;
-    until_status(507, async || customer.get("/buy?id=1").await).await;
+    write_until_refused(async |attempt| {
+        let account = serde_json::json!({"email": format!("ada{attempt}@example.org"), "password": "correct horse"});
+        customer.send(customer.request(reqwest::Method::POST, "/api/v1/accounts").json(&account)).await
+    })
+    .await;
+    write_until_refused(async |_| customer.get("/buy?id=1").await).await;
     let output = child.wait_with_output().await.expect("it ends");
     assert!(output.status.success(), "{}", output_text(&output));
 }
