@@ -63,7 +63,7 @@ fn listen(port: u16) -> Option<TcpListener> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Ports, is_block_free, listen};
+    use super::{Ports, is_block_free, listen, lock_block};
     use std::collections::BTreeSet;
 
     #[test]
@@ -77,9 +77,11 @@ mod tests {
     #[test]
     fn a_block_with_a_used_port_is_skipped() {
         let reserved = Ports::reserve(1).expect("free ports");
-        let used = listen(reserved.port(8)).expect("the port is free");
-        assert!(!is_block_free(reserved.port(0)));
-        drop(used);
-        assert!(is_block_free(reserved.port(0)));
+        let first = reserved.port(0);
+        drop(listen(reserved.port(8)).expect("the port is free"));
+        assert!(is_block_free(first), "a port that was used is free again");
+        let _used = listen(reserved.port(8)).expect("the port is free");
+        drop(reserved);
+        assert!(lock_block(first).is_none());
     }
 }

@@ -121,11 +121,12 @@ async fn an_order_replica_whose_disk_is_full_costs_no_customer_a_purchase() {
 async fn sold_out_is_uncertain_until_the_order_replica_that_was_silent_says_so_too() {
     let stage = Stage::open().await;
     stage.world.set_mood("orderA", ReplicaBehaviour::Silent);
-    // One purchase: further ones might still be queued when orderA times out, and those leave no doubt.
-    assert_eq!(stage.buy(5, "key").await.status, 503, "it was sent to orderA");
-    assert_eq!(stage.buy(5, "key").await.status, 503, "asked again, while orderA is silent");
+    // A frontend makes two calls to a replica at once. A third purchase might stay in the queue, which leaves no doubt.
+    let statuses = async || join_all(["one", "two"].map(async |key| stage.buy(5, key).await.status)).await;
+    assert_eq!(statuses().await, [503; 2], "both were sent to orderA");
+    assert_eq!(statuses().await, [503; 2], "asked again, while orderA is silent");
     stage.world.set_mood("orderA", ReplicaBehaviour::Well);
-    stage.eventually(async || stage.buy(5, "key").await.status == 404).await;
+    stage.eventually(async || statuses().await == [404; 2]).await;
 }
 
 #[actix_web::test]
