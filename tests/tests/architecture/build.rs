@@ -14,7 +14,8 @@ fn sources_where(condition: impl Fn(&str) -> bool) -> Vec<String> {
 
 /// Returns the packages that Cargo compiles for this selection, each with its features.
 fn packages_with_features(selection: &str) -> BTreeSet<String> {
-    let tree = cargo(&format!("tree --offline --prefix=none --format={{p}}|{{f}} {selection}"));
+    // Not `--offline`: no everyday command has downloaded what only the model checker needs.
+    let tree = cargo(&format!("tree --locked --prefix=none --format={{p}}|{{f}} {selection}"));
     tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
 }
 
