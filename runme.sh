@@ -20,13 +20,14 @@ Usage: ./runme.sh [COMMAND]
   test --slow    run all other tests: browsers, database servers, model checks and faults; as root, install their programs
   test --all     run both
   test --quick [ARGS]
-                 run those everyday tests that start no replica as a process; arguments go to the test runner
+                 run those everyday tests that start no replica as a process; arguments of the test runner select among all
+                 tests in process, the slow ones too
   test [--slow] ARGS
                  run the tests that these arguments of the test runner select, such as a part of a name; --slow selects them in
                  the optimised build of the slow suite, which also has the model checks and faults
   sandbox --payments
                  open a temporary shop with a simulation of Stripe, to try online payment without an account
-  load [SCENARIO]
+  load [SCENARIO [OPTIONS]]
                  run a load test against the open shop: throughput, latency, and an audit of every order; the default is mixed
   bench          measure a temporary shop beside a bare handler, PostgreSQL or another build
   chaos          break links, processes and data of a temporary shop while customers buy, and check its promises

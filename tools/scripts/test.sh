@@ -24,15 +24,22 @@ RAN=0 RUNNER=cargo MAY_INSTALL=0
 # alternatives WORD...: prints a regular expression for any of these words.
 alternatives() { local IFS='|'; printf '%s' "$*"; }
 
+# profile_option OPTION ARGS...: prints the runner's option that selects TEST_PROFILE, unless these arguments select a profile.
+profile_option() {
+    case " ${*:2} " in *" --release "* | *" -r "* | *" $1"[=\ ]*) ;; *) printf '%s=%s' "$1" "$TEST_PROFILE" ;; esac
+}
+
+# shellcheck disable=SC2046 # one word or none
 run_nextest() {
     local report=target/nextest/${NEXTEST_PROFILE:-default}/junit.xml status=0 count
     rm -f -- "$report"
-    NEXTEST_NO_TESTS=pass cargo nextest run --locked --cargo-profile "$TEST_PROFILE" "$@" || status=$?
+    NEXTEST_NO_TESTS=pass cargo nextest run --locked $(profile_option --cargo-profile "$@") "$@" || status=$?
     count=$(sed -n 's/^<testsuites .* tests="\([0-9]*\)".*/\1/p' "$report" 2>/dev/null) || true
     RAN=$((RAN + ${count:-0}))
     return $status
 }
 
+# shellcheck disable=SC2046 # one word or none
 run_cargo_test() {
     local log status=0
     log=$(mktemp)
@@ -40,7 +47,7 @@ run_cargo_test() {
     case " $* " in *" --lib "* | *" --bin"* | *" --test"[s=\ ]*) ;; *) set -- --lib --bins --tests "$@" ;; esac
     case " $* " in *" --no-fail-fast "*) ;; *) set -- --no-fail-fast "$@" ;; esac
     # Many tests wait most of the time, but more shops at once would starve each other on two cores.
-    RUST_TEST_THREADS=${RUST_TEST_THREADS:-4} cargo test --locked --profile "$TEST_PROFILE" "$@" | tee "$log" || status=$?
+    RUST_TEST_THREADS=${RUST_TEST_THREADS:-4} cargo test --locked $(profile_option --profile "$@") "$@" | tee "$log" || status=$?
     RAN=$((RAN + $(awk '/^test result: / { count += $4 + $6 } END { print count + 0 }' "$log")))
     rm -f -- "$log"
     return $status
@@ -72,7 +79,16 @@ run_without_slow_names() {
 run_everyday() { run_without_slow_names $(everyday_targets); }
 
 # shellcheck disable=SC2046 # one word in each line
-run_quick() { run_without_slow_names $(everyday_targets "${SHOP_PROGRAMS[@]}") "$@"; }
+run_quick() {
+    if [ $# = 0 ]; then
+        run_without_slow_names $(everyday_targets "${SHOP_PROGRAMS[@]}")
+        return
+    fi
+    # A test that is asked for runs even if it is slow or needs a program, unless that is a server.
+    provide_small_programs
+    SKIP+=(--skip with_postgres --skip with_zookeeper)
+    run $(everyday_targets "${SHOP_PROGRAMS[@]}") "$@"
+}
 
 # shellcheck disable=SC2046 # one word in each line
 run_slow() {
@@ -142,7 +158,7 @@ report() {
             [ "$TEST_PROFILE" != dev ] || rest="To select model checks and fault tests too, add --slow. $rest"
             ;;
     esac
-    if [ -n "$MISSING" ] && { [ "$1" = selection ] || [ -z "$SKIPPED_NAMES" ]; }; then
+    if [ -n "$MISSING" ] && { [ "$1" = selection ] || [ "$1" = quick ] || [ -z "$SKIPPED_NAMES" ]; }; then
         rest="Tests that need these were skipped: $MISSING. $rest"
     elif [ -n "$MISSING" ]; then
         rest="$(count_skipped) more were skipped, because they need: $MISSING. $rest"
@@ -155,7 +171,6 @@ run_tests() {
     cd -- "$HERE" || exit
     unset ENV_CFG DATA_DIR BIN_DIR SUPERVISE
     has cargo || die "cargo is missing: install Rust from https://rustup.rs and try again."
-    has cc || die "cc is missing: install a C compiler, which builds SQLite. On Debian or Ubuntu: sudo apt install gcc"
     ! cargo nextest --version >/dev/null 2>&1 || RUNNER=nextest
     case ${1:-} in
         '') mode=everyday ;;
@@ -165,6 +180,10 @@ run_tests() {
             [ $# != 1 ] || mode=${1#--}
             shift
             ;;
+    esac
+    case $mode in
+        slow | all) need cc gcc "a C compiler, which builds SQLite" || exit 1 ;;
+        *) has cc || die "cc is missing: install a C compiler, which builds SQLite. On Debian or Ubuntu: sudo apt install gcc" ;;
     esac
     case $mode in
         everyday) run_everyday ;;

@@ -90,13 +90,18 @@ provide_stripe_library() {
     skip stripe_library "stripe $version for Python, which ./runme.sh test --slow installs with python3 and its venv"
 }
 
-provide_programs() {
+# Provides the programs that tests in process run.
+provide_small_programs() {
     provide node nodejs
     [ "${REQUIRE_NODE:-}" != 1 ] || has_node || die "REQUIRE_NODE is 1: install nodejs."
     provide pdftotext poppler-utils
     provide zbar "zbar-tools poppler-utils"
     provide fonts "fonts-noto-core fonts-noto-cjk"
     provide_stripe_library
+}
+
+provide_programs() {
+    provide_small_programs
     provide chromium "chromium chromium-driver"
     [ "${REQUIRE_BROWSER:-}" != 1 ] || has_chromium || die "REQUIRE_BROWSER is 1: install chromium and chromium-driver."
     # It only makes the tests faster, so they run without it too.
