@@ -20,8 +20,8 @@ Usage: ./runme.sh [COMMAND]
   test --slow    run all other tests: browsers, database servers, model checks and faults; as root, install their programs
   test --all     run both
   test --quick [ARGS]
-                 run those everyday tests that start no replica as a process; arguments of the test runner select among all
-                 tests in process, the slow ones too
+                 run those everyday tests that start no replica as a process; arguments go to the test runner, and can
+                 also select tests in process that are slow or need a program such as node
   test [--slow] ARGS
                  run the tests that these arguments of the test runner select, such as a part of a name; --slow selects them in
                  the optimised build of the slow suite, which also has the model checks and faults
