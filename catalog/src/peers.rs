@@ -16,6 +16,8 @@ use wire::paths;
 
 /// Timeout of a request to a peer.
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
+/// Maximum wait until the peers have the entries of this replica.
+const PROPAGATION_WAIT: Duration = Duration::from_millis(500);
 
 /// The peers of this replica. Cheap to clone.
 #[derive(Clone)]
@@ -89,6 +91,14 @@ impl Peers {
     pub(crate) fn others(&self) -> BTreeMap<ActorId, Member> {
         let ready = self.fleet.members().iter().filter(|peer| self.fleet.is_ready(&peer.name));
         ready.filter_map(|peer| Some((self.replica.actor_of(peer.name.as_str())?, peer.clone()))).collect()
+    }
+
+    /// Waits a moment until the ready peers have all entries that this replica has written so far.
+    pub(crate) async fn wait_for_propagation(&self) {
+        let published = self.replica.published();
+        let Some(me) = published.me else { return };
+        let peers: Vec<_> = self.links.ready_peers().iter().map(|peer| peer.name.to_string()).collect();
+        self.replica.wait_for_copies(&peers, me, published.seq(me), PROPAGATION_WAIT).await;
     }
 
     /// Asks a peer for units in one request, and reads the entries that transfer them.

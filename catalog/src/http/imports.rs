@@ -54,7 +54,11 @@ pub(super) async fn import(
     let way = if typed { ChangeKind::Edit } else { ChangeKind::Import };
     let shelved = Command::Shelve(books.into_inner()).caused(Cause { by, way });
     let shelved = app.peers.replica.execute(shelved).await.map(Reply::shelved);
-    shelved.map(Json).map_err(|error| Refusal(error.problem()))
+    let shelved = shelved.map_err(|error| Refusal(error.problem()))?;
+    // An import must not outrun its propagation. A peer that falls behind pulls the entries that are also being pushed to it, and
+    // both have to be read from the disk again, which slows the whole import down.
+    app.peers.wait_for_propagation().await;
+    Ok(Json(shelved))
 }
 
 /// Whether it is this import's turn, anywhere in the shop. A waiting or running import repeats this request.
