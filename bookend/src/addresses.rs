@@ -3,11 +3,12 @@
 use crate::out::say;
 use crate::shop::Shop;
 use cluster::{Member, Roster, Tier};
+use serde::de::DeserializeOwned;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::time::{Duration, Instant};
 
-/// Maximum wait for the link. A frontend that has just started may not have reached the cart replicas yet.
-const INVITATION_TIMEOUT: Duration = Duration::from_secs(3);
+/// Maximum wait for an answer. A frontend that has just started may not have reached the cart replicas yet.
+const FRONTEND_TIMEOUT: Duration = Duration::from_secs(3);
 /// Delay before the frontend is asked again.
 const RETRY_DELAY: Duration = Duration::from_millis(100);
 
@@ -19,7 +20,8 @@ impl Shop {
         let scheme = if roster.certificate().is_some() { "https" } else { "http" };
         let public_url = self.public_url(roster);
         let url = public_url.as_ref().map_or_else(|| frontend.url().replacen("http", scheme, 1), ToString::to_string);
-        let invitation = self.invitation(roster, frontend).await;
+        let invitation =
+            self.ask_frontend::<Option<String>>(roster, frontend, frontend::INVITATION_PATH).await.flatten();
         say(format_args!("\nThe shop:     {url}/"));
         match phone_address(frontend) {
             _ if public_url.is_some() => (),
@@ -45,13 +47,18 @@ impl Shop {
         }
     }
 
-    /// Asks a frontend for the path of the link; `None` if the shop needs none, or the frontend can't tell.
-    async fn invitation(&self, roster: &Roster, frontend: &Member) -> Option<String> {
+    /// Asks a frontend something that depends on the shop's settings; `None` if it can't tell.
+    pub(crate) async fn ask_frontend<T: DeserializeOwned>(
+        &self,
+        roster: &Roster,
+        frontend: &Member,
+        path: &str,
+    ) -> Option<T> {
         let caller = self.caller(roster, frontend)?;
         let began = Instant::now();
-        while began.elapsed() < INVITATION_TIMEOUT {
-            if let Ok(link) = caller.get(frontend, frontend::INVITATION_PATH, INVITATION_TIMEOUT).await {
-                return link;
+        while began.elapsed() < FRONTEND_TIMEOUT {
+            if let Ok(answer) = caller.get(frontend, path, FRONTEND_TIMEOUT).await {
+                return Some(answer);
             }
             tokio::time::sleep(RETRY_DELAY).await;
         }

@@ -43,7 +43,7 @@ enum Command {
     Run {
         #[command(flatten)]
         start: OpenArgs,
-        /// Buy a few books first, as a client of the classic API
+        /// First show the cache, round robin and propagation with two purchases, unless the shop has its own books or settings
         #[arg(long)]
         sample_purchases: bool,
     },

@@ -4,7 +4,7 @@ use crate::out::{say, warn};
 use crate::shop::Shop;
 use crate::signals::Signals;
 use crate::start::OpenArgs;
-use crate::{purchases, start, stop, update};
+use crate::{sample_client, start, stop, update};
 use cluster::Tier;
 use serve::command_line::Fatal;
 use std::process::ExitCode;
@@ -51,7 +51,7 @@ async fn open(shop: &mut Shop, how: &OpenArgs, sample_purchases: bool) -> Result
         // Over a network, a frontend with a certificate takes HTTPS only.
         let nearest = frontends.clone().find(|frontend| shop.is_on_this_machine(frontend));
         if let Some(frontend) = nearest.or_else(|| frontends.next().filter(|_| roster.certificate().is_none())) {
-            purchases::make(&shop.http, &frontend.url()).await;
+            sample_client::run(shop, &roster, frontend).await;
         }
     }
     // A service may restart often, so it keeps the pauses between attempts. The frontends go on trying.

@@ -131,3 +131,41 @@ fn up_starts_no_simulation_and_names_an_inherited_one() {
         format!("frontend   sends online payments to a simulation, not to Stripe: STRIPE_API_URL is {}", stripe.url());
     assert_eq!(up.lines().filter(|line| line.contains("simulation")).collect::<Vec<_>>(), [notice]);
 }
+
+/// Runs `bookend run --sample-purchases` in the open shop of this folder, and returns its lines about the sample client.
+async fn sample_client_output(folder: &Path) -> Vec<String> {
+    let mut command = tokio::process::Command::from(bookend(folder));
+    // Killing it leaves the shop open.
+    command.args(["run", "--sample-purchases"]).stdout(Stdio::piped()).kill_on_drop(true);
+    let mut run = command.spawn().expect("it can be run");
+    let mut lines = BufReader::new(run.stdout.take().expect("a pipe")).lines();
+    let mut output: Vec<String> = Vec::new();
+    while let Some(line) = lines.next_line().await.expect("text").filter(|line| !line.starts_with("The shop:")) {
+        output.push(line.split_whitespace().collect::<Vec<_>>().join(" "));
+    }
+    output.into_iter().skip_while(|line| !line.contains("sample client")).filter(|line| !line.is_empty()).collect()
+}
+
+#[tokio::test]
+async fn the_sample_client_shows_the_design_until_the_shop_has_a_book_of_its_own() {
+    let replicas = ["frontend", "catalogA", "catalogB", "orderA", "orderB"];
+    let files = launch::TemporaryShop::new(&replicas, "").expect("free ports");
+    let folder = Folder(tempfile::tempdir().expect("a folder"));
+    fs::copy(files.env_cfg(), folder.0.path().join("env.cfg")).expect("copied");
+    output_of(bookend(folder.0.path()).arg("up"));
+    let output = sample_client_output(folder.0.path()).await;
+    let lines_with = |start: &str| output.iter().filter_map(|line| line.strip_prefix(start)).collect::<Vec<_>>();
+    let lookups = lines_with("GET /lookup?id=1 ");
+    assert!(lookups[0].starts_with("catalog") && lookups[0].ends_with("20 in stock, cache miss"), "{output:#?}");
+    assert_eq!(lookups[1..], ["frontend 20 in stock, cache hit", "frontend 18 in stock, cache hit"]);
+    let buyers: Vec<_> = lines_with("POST /buy?id=1 ").into_iter().filter_map(|line| line.split(' ').next()).collect();
+    assert_eq!(buyers, ["orderA", "orderB"]);
+    assert_eq!(lines_with("GET /item/1 "), ["catalogA 18 in stock", "catalogB 18 in stock"]);
+
+    fs::write(folder.0.path().join("own.csv"), "isbn,title,price,units\n9780306406157,Emma,9,3\n").expect("written");
+    output_of(bookend(folder.0.path()).args(["catalog", "import", "own.csv"]));
+    assert_eq!(
+        sample_client_output(folder.0.path()).await,
+        ["This shop has its own books, staff or settings, so the sample client buys nothing."]
+    );
+}

@@ -13,4 +13,4 @@ pub mod start;
 
 pub use cli::{execute, run};
 pub use start::endpoints;
-pub use storefront::api::INVITATION_PATH;
+pub use storefront::api::{INVITATION_PATH, SAMPLE_SHOP_PATH};

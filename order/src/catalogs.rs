@@ -123,6 +123,7 @@ impl Catalogs {
     pub(crate) async fn advance_order(&self, path: &str, request: &impl Serialize) -> Result<RecordedSale, Problem> {
         let mut last_error =
             Problem::definite(503, ProblemKind::SellerUnavailable, "no catalog replica answers; try again in a moment");
+        let mut failure = None;
         for catalog in self.fleet.ready() {
             match self.caller.post(&catalog, path, request, PATIENT_TIMEOUT).await {
                 Ok(recorded) => return Ok(recorded),
@@ -132,6 +133,8 @@ impl Catalogs {
                 }
                 // It does not know the sale or its release yet.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => (),
+                // It can't write, for example, but the order may be another catalog's.
+                Err(CallError::Refused { problem, .. }) if problem.status >= 500 => failure = Some(*problem),
                 Err(CallError::Refused { problem, .. }) => return Err(*problem),
                 Err(error) => {
                     self.fleet.failed(&catalog.name, &error);
@@ -144,7 +147,8 @@ impl Catalogs {
                 }
             }
         }
-        Err(last_error)
+        // A catalog that did not answer may have taken the step, which matters more than the failure of another.
+        Err(failure.filter(|_| last_error.definite).unwrap_or(last_error))
     }
 
     async fn ask(
@@ -174,14 +178,19 @@ impl Catalogs {
         answer
     }
 
-    /// Waits, and returns whether a catalog is ready; `None` if the holder is not a replica name: its units are stranded, so
+    /// Waits, and returns whether the awaited catalog is ready; `None` if the holder is not a replica name: its units are stranded, so
     /// waiting can't help.
     async fn wait(&self, wait: &Wait) -> Option<bool> {
         let came = match &wait.holder {
-            Some(holder) => self.fleet.until_ready(&holder.parse::<ReplicaName>().ok()?, wait.most).await,
+            Some(holder) => {
+                let holder: ReplicaName = holder.parse().ok()?;
+                self.fleet.until_ready(&holder, wait.time_for_restart(self.fleet.downtime(&holder))).await
+            }
             None => self.fleet.until_any_ready(wait.most).await,
         };
-        tokio::time::sleep(wait.pause).await;
+        if came {
+            tokio::time::sleep(wait.pause).await;
+        }
         Some(came)
     }
 }

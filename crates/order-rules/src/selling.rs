@@ -10,6 +10,8 @@ use std::time::Duration;
 
 /// Maximum time that a purchase waits for the replica that holds the units. A supervisor restarts a failed one within a second.
 const MAX_WAIT: Duration = Duration::from_millis(3200);
+/// Time within which a probe notices that a replica has returned.
+const PROBE_WAIT: Duration = Duration::from_millis(200);
 /// Maximum wait if no catalog is up. The frontend may have to ask two order replicas, and gets an answer within a second.
 const MAX_CATALOG_WAIT: Duration = Duration::from_millis(250);
 /// Delay between two rounds of a sale that may wait.
@@ -41,6 +43,16 @@ pub struct Wait {
     pub most: Duration,
     /// Additional delay afterwards.
     pub pause: Duration,
+}
+
+impl Wait {
+    /// Returns how long to wait for a holder that has been away for this time.
+    ///
+    /// All purchases share one period in which a restart is likely, and which begins with the outage. Later ones only wait for the
+    /// next probe, because the holder may have returned a moment ago.
+    pub fn time_for_restart(&self, downtime: Duration) -> Duration {
+        MAX_WAIT.saturating_sub(downtime).max(PROBE_WAIT).min(self.most)
+    }
 }
 
 /// A sale, as the order replica sees it.
@@ -86,10 +98,9 @@ impl<R> Selling<R> {
         self.next(elapsed)
     }
 
-    /// Handles the end of a wait. `came` is whether a catalog is ready; `ranked` are the catalogs that can be asked now.
+    /// Handles the end of a wait. `came` is whether the awaited catalog is ready; `ranked` are the catalogs that can be asked now.
     pub fn waited(&mut self, came: bool, ranked: Vec<R>, elapsed: Duration) -> SellingStep<R> {
-        let holder = matches!(self.last_refusal, Refused::HeldElsewhere { .. });
-        if !came && !holder {
+        if !came {
             return self.give_up();
         }
         self.rounds += 1;
@@ -178,8 +189,19 @@ mod tests {
         let step = selling.answered(away(), AT_ONCE);
         let wait = Wait { holder: Some("catalogB".into()), most: MAX_WAIT, pause: PAUSE };
         assert_eq!(step, SellingStep::Wait(wait));
-        assert_eq!(selling.waited(false, vec!["A"], MAX_WAIT), SellingStep::Ask("A"));
+        assert_eq!(selling.clone().waited(false, vec!["A"], AT_ONCE), SellingStep::Done(away()));
+        assert_eq!(selling.waited(true, vec!["B", "A"], MAX_WAIT), SellingStep::Ask("B"));
+        assert_eq!(selling.answered(away(), MAX_WAIT), SellingStep::Ask("A"));
         assert_eq!(selling.answered(away(), MAX_WAIT), SellingStep::Done(away()));
+    }
+
+    #[test]
+    fn a_holder_is_waited_for_only_at_the_start_of_its_outage() {
+        let second = Duration::from_secs(1);
+        let wait = Wait { holder: Some("catalogB".into()), most: second * 2, pause: PAUSE };
+        assert_eq!(wait.time_for_restart(Duration::ZERO), second * 2);
+        assert_eq!(wait.time_for_restart(MAX_WAIT.saturating_sub(second)), second);
+        assert_eq!(wait.time_for_restart(MAX_WAIT + second), PROBE_WAIT);
     }
 
     #[test]

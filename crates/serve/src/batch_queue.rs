@@ -47,6 +47,8 @@ pub struct BatchQueue<Q, A> {
     to: Member,
     deadline: Duration,
     queue: mpsc::Sender<QueuedRequest<Q, A>>,
+    /// Set by each request, and cleared when a batch leaves.
+    is_gathering: Arc<AtomicBool>,
 }
 
 /// A queued request, and where its answer goes.
@@ -82,8 +84,14 @@ where
     pub fn new(caller: Caller, to: Member, path: impl Into<String>, limits: BatchLimits) -> Self {
         let (queue, waiting) = mpsc::channel(limits.queue.max(1));
         let settings = Arc::new(CallSettings { caller, to: to.clone(), path: path.into(), limits });
-        task::spawn(dispatch(settings, waiting));
-        Self { to, deadline: limits.deadline, queue }
+        let is_gathering = Arc::default();
+        task::spawn(dispatch(settings, waiting, Arc::clone(&is_gathering)));
+        Self { to, deadline: limits.deadline, queue, is_gathering }
+    }
+
+    /// Whether requests wait for their call, so that another one would join their batch. It is a hint, and may be a moment old.
+    pub fn is_gathering(&self) -> bool {
+        self.is_gathering.load(Ordering::Relaxed)
     }
 
     /// Sends a request and waits for the answer: at most twice the timeout, once in the queue and once for the call.
@@ -121,6 +129,7 @@ where
         let (answer, mut answered) = oneshot::channel();
         let queued =
             QueuedRequest { request, answer, taken: Arc::clone(taken), request_id: request_id::current(), due };
+        self.is_gathering.store(true, Ordering::Relaxed);
         // The queue is full or closed. Nothing was sent.
         self.queue.try_send(queued).map_err(|_| self.busy())?;
 
@@ -139,8 +148,11 @@ where
 }
 
 /// Waits for a free slot, then sends all queued requests.
-async fn dispatch<Q, A>(settings: Arc<CallSettings>, mut waiting: mpsc::Receiver<QueuedRequest<Q, A>>)
-where
+async fn dispatch<Q, A>(
+    settings: Arc<CallSettings>,
+    mut waiting: mpsc::Receiver<QueuedRequest<Q, A>>,
+    is_gathering: Arc<AtomicBool>,
+) where
     Q: Serialize + Send + Sync + 'static,
     A: DeserializeOwned + Send + 'static,
 {
@@ -157,6 +169,7 @@ where
             tokio::time::sleep(GATHER_TIME).await;
             batch.extend(std::iter::from_fn(|| waiting.try_recv().ok()).take(settings.limits.batch - batch.len()));
         }
+        is_gathering.store(false, Ordering::Relaxed);
         last_size = batch.len();
         batch.retain(|queued| !queued.answer.is_closed() && !queued.taken.swap(true, Ordering::AcqRel));
         if !batch.is_empty() {
@@ -235,7 +248,12 @@ fn batch_id<Q, A>(batch: &[QueuedRequest<Q, A>]) -> RequestId {
 
 impl<Q, A> Clone for BatchQueue<Q, A> {
     fn clone(&self) -> Self {
-        Self { to: self.to.clone(), deadline: self.deadline, queue: self.queue.clone() }
+        Self {
+            to: self.to.clone(),
+            deadline: self.deadline,
+            queue: self.queue.clone(),
+            is_gathering: Arc::clone(&self.is_gathering),
+        }
     }
 }
 
@@ -264,7 +282,7 @@ mod tests {
         let (tier, letter) = (name.tier(), name.letter());
         let to = Member { name, tier, letter, ip: Ipv4Addr::LOCALHOST.into(), port: 1 };
         let (queue, waiting) = mpsc::channel(4);
-        (BatchQueue { to, deadline: DEADLINE, queue }, waiting)
+        (BatchQueue { to, deadline: DEADLINE, queue, is_gathering: std::sync::Arc::default() }, waiting)
     }
 
     #[tokio::test]

@@ -14,7 +14,6 @@ use crate::clock;
 use cluster::{Member, ReplicaName};
 use std::fmt;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 use table::Table;
 use tokio::task::JoinSet;
@@ -29,8 +28,6 @@ pub struct Fleet(Arc<Inner>);
 struct Inner {
     members: Vec<Member>,
     table: Arc<Table>,
-    /// Counter for the round robin.
-    turn: AtomicUsize,
     /// Aborts the probers when dropped.
     _probers: JoinSet<()>,
 }
@@ -47,7 +44,7 @@ impl Fleet {
         for (at, member) in members.iter().enumerate() {
             probers.spawn(task::essential(probe::forever(Arc::clone(&table), at, caller.clone(), member.clone())));
         }
-        Self(Arc::new(Inner { members, table, turn: AtomicUsize::new(0), _probers: probers }))
+        Self(Arc::new(Inner { members, table, _probers: probers }))
     }
 
     /// Probes a member once, without monitoring it.
@@ -62,17 +59,11 @@ impl Fleet {
         &self.0.members
     }
 
-    /// Returns the ready members, starting with another one each time (round robin).
+    /// Returns the ready members, in the order of [`Self::watch`].
     ///
     /// If none is ready, returns those in unknown state. Empty if all are down or not ready.
     pub fn ready(&self) -> Vec<Member> {
-        let mut candidates = self.0.table.candidates();
-        if !candidates.is_empty() {
-            let turn = self.0.turn.fetch_add(1, Ordering::Relaxed);
-            let first = turn % candidates.len();
-            candidates.rotate_left(first);
-        }
-        candidates
+        self.0.table.candidates()
     }
 
     /// Whether this member is ready; false for other replicas.
@@ -83,6 +74,11 @@ impl Fleet {
     /// Whether this member does not respond. A member that is starting or in unknown state is not down.
     pub fn is_down(&self, name: &ReplicaName) -> bool {
         self.0.table.is_down(name)
+    }
+
+    /// Returns for how long this member has not been ready, whether it is down or starting; zero if it is ready.
+    pub fn downtime(&self, name: &ReplicaName) -> Duration {
+        self.0.table.downtime(name)
     }
 
     /// Executes `call` to `member`, but gives up when the member stops answering probes. A paused process and a broken link keep
@@ -96,17 +92,19 @@ impl Fleet {
         call: impl Future<Output = Result<T, CallError>>,
     ) -> Result<T, CallError> {
         let began = Instant::now();
-        let silent = async {
-            let mut silent_for = 0;
-            while silent_for < 2 {
-                tokio::time::sleep(CHECK_INTERVAL).await;
-                silent_for = if self.is_down(&member.name) { silent_for + 1 } else { 0 };
-            }
-        };
         tokio::select! {
             biased;
             answer = call => answer,
-            () = silent => Err(CallError::timed_out(member, began.elapsed())),
+            () = self.until_silent(&member.name) => Err(CallError::timed_out(member, began.elapsed())),
+        }
+    }
+
+    /// Waits until this member has been down at two checks in a row, so that a single late probe ends no call.
+    pub async fn until_silent(&self, name: &ReplicaName) {
+        let mut silent_for = 0;
+        while silent_for < 2 {
+            tokio::time::sleep(CHECK_INTERVAL).await;
+            silent_for = if self.is_down(name) { silent_for + 1 } else { 0 };
         }
     }
 

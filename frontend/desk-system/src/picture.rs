@@ -79,6 +79,20 @@ struct Tier {
     behind: BTreeMap<String, u64>,
 }
 
+impl Tier {
+    /// Adds each replica's share of the requests to its facts, once there are any. `describe` gets the percentage and the number.
+    fn with_shares(mut self, served: &BTreeMap<String, u64>, describe: impl Fn(u64, u64) -> String) -> Self {
+        let total: u64 = served.values().sum();
+        for replica in &mut self.replicas {
+            let count = served.get(&replica.name).copied().unwrap_or_default();
+            if let Some(percent) = (count * 100 + total / 2).checked_div(total) {
+                replica.facts.insert(0, describe(percent, count));
+            }
+        }
+        self
+    }
+}
+
 #[derive(Deserialize)]
 struct PictureQuery {
     /// The id of a book, as it was typed.
@@ -98,18 +112,22 @@ impl Picture {
     async fn load(system: &System, operations: &Operations, texts: Texts, book: Option<ItemId>) -> Self {
         let (catalogs, orders, carts) =
             (&system.clients.catalogs, &system.clients.orders, system.clients.objects.fleet());
-        let tiers = [
-            (cluster::Tier::Order, orders.fleet(), orders.answered_last()),
-            (cluster::Tier::Catalog, catalogs.fleet(), catalogs.answered_last()),
-            (cluster::Tier::Cart, &carts, None),
-        ];
-        let tier = |(tier, fleet, last): (_, &Fleet, Option<ReplicaName>)| Tier {
+        let words = texts.desk_system();
+        let tier = |tier, fleet: &Fleet, last: Option<ReplicaName>| Tier {
             name: tier_name(texts, tier),
             replicas: replicas(texts, fleet, last.as_ref()),
             behind: lags(&fleet.view()),
         };
-        let tiers: Vec<Tier> =
-            tiers.into_iter().filter(|(_, fleet, _)| !fleet.members().is_empty()).map(tier).collect();
+        let mut tiers = vec![
+            tier(cluster::Tier::Order, orders.fleet(), orders.answered_last())
+                .with_shares(&orders.purchases_served(), |percent, count| {
+                    words.purchase_share(percent, texts.number(count))
+                }),
+            tier(cluster::Tier::Catalog, catalogs.fleet(), catalogs.answered_last())
+                .with_shares(&catalogs.reads_served(), |percent, count| words.read_share(percent, texts.number(count))),
+            tier(cluster::Tier::Cart, &carts, None),
+        ];
+        tiers.retain(|tier| !tier.replicas.is_empty());
         let names: Vec<String> = catalogs.fleet().members().iter().map(|member| member.name.to_string()).collect();
         let seconds = system.counters.per_second();
         let share = |second: &Counts| (second.hits * 100).checked_div(second.hits + second.misses);

@@ -120,10 +120,19 @@ impl SettingsStore {
         if is_loaded() { Ok(self.current()) } else { Err(ObjectsError::Unreachable) }
     }
 
+    /// Whether the shop has staff or settings.
+    ///
+    /// # Errors
+    /// [`ObjectsError`] if none are known, and no quorum can tell.
+    pub async fn is_set_up(&self) -> Result<bool, ObjectsError> {
+        let is_certain = self.objects.is_none() || self.refresh().await;
+        let is_set_up = self.cached.borrow().as_ref().is_some_and(|(object, _)| has_entries(object));
+        if is_set_up || is_certain { Ok(is_set_up) } else { Err(ObjectsError::Unreachable) }
+    }
+
     /// Waits until the shop has staff or settings.
     pub async fn until_set_up(&self) {
-        let is_set_up =
-            |cached: &Option<_>| matches!(cached, Some((Object::Counters(map), _)) if !map.lines().is_empty());
+        let is_set_up = |cached: &Option<_>| matches!(cached, Some((object, _)) if has_entries(object));
         // The sender lives as long as `self`.
         drop(self.cached.subscribe().wait_for(is_set_up).await);
     }
@@ -254,6 +263,10 @@ impl SettingsStore {
         self.merge(&self.objects.change(&key(), empty_map, edit).await?.object);
         Ok(())
     }
+}
+
+fn has_entries(object: &Object) -> bool {
+    matches!(object, Object::Counters(map) if !map.lines().is_empty())
 }
 
 fn key() -> Key {

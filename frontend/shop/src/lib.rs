@@ -28,6 +28,7 @@ pub mod payments;
 pub mod privacy;
 pub mod purchasing;
 pub mod restore_notice;
+pub mod sample_shop;
 mod served_by;
 pub mod set_aside;
 mod shop_object;
@@ -122,6 +123,6 @@ pub struct Shop {
     pub feed_ids: Uuid,
     /// Drawn covers as PNG.
     pub png_covers: PngCovers,
-    /// The values of the header `X-Served-By`.
+    /// The values of the headers `X-Served-By` and `X-Replica`.
     pub served_by: ServedBy,
 }

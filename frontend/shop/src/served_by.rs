@@ -1,29 +1,42 @@
-//! The header `X-Served-By`, which names the frontend and says whether its cache answered.
+//! The values of two headers. `X-Served-By` names the frontend and says whether its cache answered. `X-Replica` names the replica
+//! that served the request.
 
 use actix_web::http::header::HeaderValue;
+use std::pin::Pin;
+use tier_clients::serving_replica;
 
-/// The values of the header `X-Served-By`.
 #[derive(Clone, Debug)]
 pub struct ServedBy {
     /// For a response from the cache.
-    pub hit: HeaderValue,
+    hit: HeaderValue,
     /// For a response from a catalog.
-    pub miss: HeaderValue,
+    miss: HeaderValue,
+    frontend: HeaderValue,
 }
 
 impl ServedBy {
-    /// Creates the header's values for the frontend `name`.
+    /// Creates the headers' values for the frontend `name`.
     pub fn new(name: &str) -> Self {
-        let value = |cache: &str| {
-            let text = format!("{name}; cache={cache}");
-            // Names of replicas contain only letters.
-            HeaderValue::from_str(&text).unwrap_or_else(|_| HeaderValue::from_static("frontend"))
-        };
-        Self { hit: value("hit"), miss: value("miss") }
+        Self {
+            hit: header_value(&format!("{name}; cache=hit")),
+            miss: header_value(&format!("{name}; cache=miss")),
+            frontend: header_value(name),
+        }
     }
 
-    /// Returns the value for an answer that came from the cache, or not.
+    /// Returns the value of `X-Served-By` for an answer that came from the cache, or not.
     pub fn header_value(&self, hit: bool) -> HeaderValue {
         if hit { self.hit.clone() } else { self.miss.clone() }
     }
+
+    /// Returns the result of `work`, and the value of `X-Replica` for it.
+    pub async fn track_replica<T>(&self, work: Pin<&mut impl Future<Output = T>>) -> (T, HeaderValue) {
+        let (result, replica) = serving_replica::track(work).await;
+        (result, replica.map_or_else(|| self.frontend.clone(), |replica| header_value(replica.as_str())))
+    }
+}
+
+fn header_value(text: &str) -> HeaderValue {
+    // Names of replicas contain only letters.
+    HeaderValue::from_str(text).unwrap_or_else(|_| HeaderValue::from_static("frontend"))
 }

@@ -11,6 +11,7 @@ mod lookup;
 pub mod openapi;
 mod products;
 mod push;
+mod sample_shop;
 mod search;
 mod users;
 mod v1;
@@ -20,14 +21,18 @@ use actix_web::HttpResponse;
 use actix_web::http::header;
 use actix_web::web::{Bytes, Data, ServiceConfig};
 use openapi::{by_title, classic as docs};
+use serve::ClassicRefusal;
 use serve::endpoint::{self, Endpoint, at, classic, internal};
 use shop::Shop;
 use shop::browse::Found;
+use std::pin::Pin;
 use web::{headers, visitor};
 use wire::paths;
 
 /// Where `bookend up` asks for the link that creates the first administrator.
 pub const INVITATION_PATH: &str = "/internal/invitation";
+/// Where the sample client of `./runme.sh` asks whether it may buy.
+pub const SAMPLE_SHOP_PATH: &str = "/internal/sample-shop";
 /// Maximum size of a push from another replica, in bytes.
 const PUSH_BYTES: usize = 4 * 1024 * 1024;
 
@@ -66,6 +71,7 @@ fn internal_endpoints() -> Vec<Endpoint> {
             .post(push::sign_outs)
             .example(r#"{"since_s":9999999999,"ended":{}}"#),
         internal(paths::within_scope(INVITATION_PATH)).read(invitation::issue),
+        internal(paths::within_scope(SAMPLE_SHOP_PATH)).read(sample_shop::show),
         internal(paths::within_scope(paths::TAX_RATES)).read(import_settings::tax_rates),
         internal(paths::within_scope(paths::SUPPLIERS)).read(import_settings::suppliers),
     ]
@@ -125,4 +131,15 @@ fn ready(shop: &Shop, found: Found<Bytes>) -> HttpResponse {
         .insert_header((headers::SERVED_BY, shop.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
     answer.body(found.value)
+}
+
+/// Returns the response or the refusal of `handler`, with the header that names the replica that served it.
+async fn with_replica_header(
+    shop: &Shop,
+    handler: Pin<&mut impl Future<Output = Result<HttpResponse, ClassicRefusal>>>,
+) -> HttpResponse {
+    let (result, replica) = shop.served_by.track_replica(handler).await;
+    let mut response = result.unwrap_or_else(HttpResponse::from_error);
+    response.headers_mut().insert(headers::REPLICA, replica);
+    response
 }

@@ -16,10 +16,6 @@ impl Stage {
     fn orders_asked_for(&self) -> BTreeSet<OrderId> {
         self.world.purchases.lock().expect("no panic").iter().map(|(_, order)| *order).collect()
     }
-
-    fn replicas_asked(&self) -> BTreeSet<String> {
-        self.world.purchases.lock().expect("no panic").iter().map(|(replica, _)| replica.clone()).collect()
-    }
 }
 
 #[actix_web::test]
@@ -39,16 +35,22 @@ async fn an_order_replica_that_dies_midway_sells_no_book_twice() {
 }
 
 #[actix_web::test]
-async fn all_purchases_go_to_one_order_replica() {
-    let stage = Stage::open().await;
-    for _ in 0..5 {
-        stage.buy(1, "same").await;
+async fn order_replicas_take_turns_and_the_answer_names_the_one_that_served() {
+    let mut stage = Stage::open().await;
+    for name in ["orderA", "orderB"] {
+        stage.until(name, "ready").await;
     }
-    assert_eq!(stage.replicas_asked().len(), 1);
-    for key in 0..12 {
-        stage.buy(2, &format!("key-{key}")).await;
+    let mut served = Vec::new();
+    // Book 5 is sold out. The lookups must not use up a turn of the purchases.
+    for (key, item) in [1, 1, 5, 5].into_iter().enumerate() {
+        stage.get(&format!("/lookup?id={item}")).await;
+        let answer = stage.buy(item, &format!("key-{key}")).await;
+        served.push(format!("{} {}", answer.status, answer.header("x-replica")));
     }
-    assert_eq!(stage.replicas_asked().len(), 1);
+    assert_eq!(served, ["200 orderA", "200 orderB", "404 orderA", "404 orderB"]);
+
+    stage.stop("orderA").await;
+    assert_eq!(stage.buy(1, "passed-on").await.header("x-replica"), "orderB");
 }
 
 #[actix_web::test]
@@ -121,12 +123,16 @@ async fn an_order_replica_whose_disk_is_full_costs_no_customer_a_purchase() {
 async fn sold_out_is_uncertain_until_the_order_replica_that_was_silent_says_so_too() {
     let stage = Stage::open().await;
     stage.world.set_mood("orderA", ReplicaBehaviour::Silent);
-    // A frontend makes two calls to a replica at once. A third purchase might stay in the queue, which leaves no doubt.
-    let statuses = async || join_all(["one", "two"].map(async |key| stage.buy(5, key).await.status)).await;
-    assert_eq!(statuses().await, [503; 2], "both were sent to orderA");
-    assert_eq!(statuses().await, [503; 2], "asked again, while orderA is silent");
+    let statuses = async |keys: &[&str]| join_all(keys.iter().map(async |key| stage.buy(5, key).await.status)).await;
+    // Only a purchase that has left the frontend's queue is in doubt. The first one goes to orderA at once.
+    let keys = ["one", "two", "three", "four"];
+    let first = statuses(&keys).await;
+    let in_doubt: Vec<_> =
+        keys.into_iter().zip(&first).filter(|(_, status)| **status != 404).map(|(key, _)| key).collect();
+    assert!(!in_doubt.is_empty(), "{first:?}");
+    assert_eq!(statuses(&in_doubt).await, vec![503; in_doubt.len()], "asked again, while orderA is silent");
     stage.world.set_mood("orderA", ReplicaBehaviour::Well);
-    stage.eventually(async || statuses().await == [404; 2]).await;
+    stage.eventually(async || statuses(&keys).await == [404; 4]).await;
 }
 
 #[actix_web::test]

@@ -25,10 +25,27 @@ async fn a_cache_hit_asks_no_catalog_and_is_marked() {
     let second = stage.get("/lookup?id=1").await;
     assert_eq!(first.header("x-served-by"), "frontend; cache=miss");
     assert_eq!(second.header("x-served-by"), "frontend; cache=hit");
+    assert_eq!(second.header("x-replica"), "frontend");
     assert_eq!(first.body, second.body);
     assert_eq!(stage.reads_of(1), 1);
     stage.get("/search?topic=novels").await;
     assert_eq!(stage.get("/search?topic=novels").await.header("x-served-by"), "frontend; cache=hit");
+}
+
+#[actix_web::test]
+async fn catalogs_take_turns_and_the_answer_names_the_one_that_served() {
+    let stage = Stage::open().await;
+    for name in ["catalogA", "catalogB"] {
+        stage.until(name, "ready").await;
+    }
+    let mut served = Vec::new();
+    for path in ["/lookup?id=1", "/search?topic=novels", "/search?q=xen", "/search?id=2"] {
+        served.push(stage.get(path).await.header("x-replica").to_owned());
+    }
+    assert!(served.iter().all(|name| name.starts_with("catalog")), "{served:?}");
+    assert!(served.windows(2).all(|pair| pair[0] != pair[1]), "{served:?}");
+    assert!(stage.get("/lookup?id=77").await.header("x-replica").starts_with("catalog"), "a refusal names it too");
+    assert_eq!(stage.get("/lookup?id=many").await.header("x-replica"), "frontend", "no catalog was needed");
 }
 
 #[actix_web::test]

@@ -1,4 +1,4 @@
-//! The cache of catalog answers. It never shows an older state after a newer one.
+//! The moka cache of catalog answers. A purchase refreshes it, and it never shows an older state after a newer one.
 //!
 //! It stores the *mergeable* state of each book. All states (answers, pushes, receipts) go through [`Cache::absorb`], which
 //! merges old and new under the key's lock. So a late, outdated answer does no harm, and only a retirement clears the cache.
@@ -15,14 +15,13 @@ pub use freshness::{Age, BookUpdate, CachedBook};
 pub use list::{BookList, ListKey};
 pub use single_flight::{Flight, SingleFlight};
 
+use crate::counter::Counter;
 use domain::{ItemId, ItemState};
 use freshness::{Joined, join};
-use metrics::Counter;
 use moka::ops::compute::{CompResult, Op};
 use moka::sync::Cache as Moka;
 use std::str::FromStr;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 /// Maximum memory for books, in bytes: about 15,000 books.
@@ -67,29 +66,8 @@ pub struct Cache {
     unknown: Moka<ItemId, ()>,
     topics: Moka<String, Arc<BookList>>,
     lists: Moka<ListKey, Arc<BookList>>,
-    hits: Count,
-    misses: Count,
-}
-
-/// A counter that the shop's own pages and Prometheus read.
-struct Count {
-    total: AtomicU64,
-    metric: Counter,
-}
-
-impl Count {
-    fn new(metric: Counter) -> Self {
-        Self { total: AtomicU64::new(0), metric }
-    }
-
-    fn add(&self) {
-        self.total.fetch_add(1, Ordering::Relaxed);
-        self.metric.increment(1);
-    }
-
-    fn so_far(&self) -> u64 {
-        self.total.load(Ordering::Relaxed)
-    }
+    hits: Counter,
+    misses: Counter,
 }
 
 /// Statistics of the cache.
@@ -125,8 +103,8 @@ impl Cache {
                 .weigher(move |key: &ListKey, list: &Arc<BookList>| weight(key.weight() + list.weight()))
                 .time_to_idle(IDLE)
                 .build(),
-            hits: Count::new(metrics::counter!("frontend_cache_hits_total")),
-            misses: Count::new(metrics::counter!("frontend_cache_misses_total")),
+            hits: Counter::new(metrics::counter!("frontend_cache_hits_total")),
+            misses: Counter::new(metrics::counter!("frontend_cache_misses_total")),
         }
     }
 
@@ -267,17 +245,17 @@ impl Cache {
 
     /// Counts a lookup that the cache answered.
     pub fn count_hit(&self) {
-        self.hits.add();
+        self.hits.increment();
     }
 
     /// Counts a lookup that needed a catalog.
     pub fn count_miss(&self) {
-        self.misses.add();
+        self.misses.increment();
     }
 
     /// Returns the statistics of the cache.
     pub fn tally(&self) -> Tally {
-        Tally { items: self.books.entry_count(), hits: self.hits.so_far(), misses: self.misses.so_far() }
+        Tally { items: self.books.entry_count(), hits: self.hits.total(), misses: self.misses.total() }
     }
 }
 

@@ -1,4 +1,4 @@
-//! The client of the catalog tier: asks a ready replica, and another one if it does not answer.
+//! The client of the catalog tier: asks the ready replicas in turn, and the next one if one does not answer.
 //!
 //! Each request has a timeout, and a retry costs a part of the retry budget, so that callers do not keep an overloaded tier
 //! down. `shop::browse` interprets and caches the answers.
@@ -12,6 +12,7 @@ pub mod stocking;
 mod supplier_lists;
 
 use crate::replicas::Replicas;
+use crate::round_robin::{RoundRobin, Traffic};
 use cluster::{Member, ReplicaName, Tier};
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem, ProblemKind};
@@ -19,6 +20,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::de::DeserializeOwned;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 use wire::book::CodeMatch;
 use wire::paths;
@@ -54,6 +56,7 @@ impl From<CatalogsError> for Problem {
 
 pub struct Catalogs {
     replicas: Replicas<ItemId, Option<ItemState>>,
+    round_robin: Mutex<RoundRobin>,
 }
 
 impl Catalogs {
@@ -62,7 +65,9 @@ impl Catalogs {
     /// # Panics
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
-        Self { replicas: Replicas::watch(Tier::Catalog, caller, members, paths::READ_ITEMS, REQUEST_TIMEOUT) }
+        let metric = "frontend_replica_reads_total";
+        let replicas = Replicas::watch(Tier::Catalog, caller, members, paths::READ_ITEMS, REQUEST_TIMEOUT, metric);
+        Self { replicas, round_robin: Mutex::default() }
     }
 
     /// Returns the replicas and their states.
@@ -72,6 +77,20 @@ impl Catalogs {
 
     pub fn answered_last(&self) -> Option<ReplicaName> {
         self.replicas.answered_last()
+    }
+
+    /// Returns how many reads each catalog has served.
+    pub fn reads_served(&self) -> BTreeMap<String, u64> {
+        self.replicas.served()
+    }
+
+    /// Returns the ready catalogs, the one whose turn it is first. Reads share no commit, so each has a turn of its own.
+    fn ready_in_turn(&self) -> Vec<Member> {
+        let mut ready = self.fleet().ready();
+        let turn =
+            self.round_robin.lock().unwrap_or_else(PoisonError::into_inner).next_turn(ready.len(), Traffic::Alone);
+        turn.apply(&mut ready);
+        ready
     }
 
     /// Returns a book; `None` if two catalogs, or the only one that answers, do not know it.
@@ -90,7 +109,11 @@ impl Catalogs {
             .fleet()
             .ready()
             .into_iter()
-            .map(|member| async move { self.replicas.ask(&member, item).await.ok().flatten() })
+            .map(|member| async move {
+                let state = self.replicas.ask(&member, item).await.ok()?;
+                self.replicas.count_served(&member.name);
+                state
+            })
             .collect();
         futures::StreamExt::filter_map(calls, std::future::ready)
     }
@@ -251,7 +274,7 @@ impl Catalogs {
         self.replicas.first_try();
         let (mut perhaps, mut last_error) = (None, None);
         for round in 0..2 {
-            for member in self.fleet().ready() {
+            for member in self.ready_in_turn() {
                 if last_error.is_some() && !self.replicas.may_retry() {
                     break;
                 }
@@ -259,6 +282,7 @@ impl Catalogs {
                 match ask(member).await {
                     Ok(response) => {
                         self.replicas.answered(&name);
+                        self.replicas.count_served(&name);
                         match response {
                             CatalogAnswer::Answer(answer) => return Ok(answer),
                             CatalogAnswer::Perhaps(answer) => perhaps = Some(answer),

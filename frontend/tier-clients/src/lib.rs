@@ -2,9 +2,12 @@
 
 pub mod cache;
 pub mod catalogs;
+mod counter;
 pub mod objects;
 pub mod orders;
 pub mod replicas;
+mod round_robin;
+pub mod serving_replica;
 
 use cache::Cache;
 use cache::freshness::FRESH;

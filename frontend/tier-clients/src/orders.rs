@@ -1,4 +1,4 @@
-//! The client of the order tier. A purchase goes to the first replica that answers.
+//! The client of the order tier. Purchases go to the ready replicas in turn, and to the next one if one does not answer.
 //!
 //! Executes the steps of `order_rules::buying`. An order's id grants access to the order, so it is never logged; the request id
 //! links the logs of the tiers.
@@ -9,10 +9,13 @@ mod events;
 mod listing;
 mod refusals;
 mod tasks;
+mod turns;
 
 use crate::replicas::Replicas;
+use crate::round_robin::Turn;
 use cluster::{Member, ReplicaName, Tier};
 use domain::order::{Outcome, Purchase, Receipt};
+use domain::sale::Refused;
 use domain::{OrderId, OrderNumber, Problem, ProblemKind};
 use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
@@ -25,13 +28,15 @@ use refusals::RecentRefusals;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
+use turns::PurchaseTurns;
 use wire::paths;
 
 pub use desk::Reading;
 pub use listing::OrdersPart;
 pub use order_rules::buying::PurchaseError;
 
-/// Maximum time after its start at which an uncertain purchase is tried again, and the pause before that.
+/// Maximum time after its start at which an uncertain purchase is tried again, and the pause before the first retry. Each
+/// further pause is that much longer, so that a few buyers do not use up the retry budget.
 const UNCERTAIN_RETRY_WINDOW: Duration = Duration::from_millis(2_500);
 const UNCERTAIN_RETRY_DELAY: Duration = Duration::from_millis(50);
 /// Timeout of an order replica that decides from one commit.
@@ -73,6 +78,7 @@ pub struct Orders {
     replicas: Replicas<Purchase, Outcome>,
     /// The events that are recorded in batches, for each replica.
     event_queues: BTreeMap<ReplicaName, BatchQueue<(OrderId, EventRequest), bool>>,
+    turns: PurchaseTurns,
     refusals: RecentRefusals,
     unanswered: Unanswered<ReplicaName>,
     started: Instant,
@@ -88,9 +94,15 @@ impl Orders {
         let queue =
             |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), paths::ORDER_EVENTS, limits));
         let event_queues = members.iter().map(queue).collect();
-        let replicas = Replicas::watch(Tier::Order, caller, members, paths::BUY, QUICK_TIMEOUT);
-        let (refusals, unanswered) = (RecentRefusals::default(), Unanswered::default());
-        Self { replicas, event_queues, refusals, unanswered, started: Instant::now() }
+        let metric = "frontend_replica_purchases_total";
+        Self {
+            replicas: Replicas::watch(Tier::Order, caller, members, paths::BUY, QUICK_TIMEOUT, metric),
+            event_queues,
+            turns: PurchaseTurns::default(),
+            refusals: RecentRefusals::default(),
+            unanswered: Unanswered::default(),
+            started: Instant::now(),
+        }
     }
 
     /// Returns the replicas and their states.
@@ -102,6 +114,11 @@ impl Orders {
         self.replicas.answered_last()
     }
 
+    /// Returns how many purchases each order replica has answered, with an order or a refusal.
+    pub fn purchases_served(&self) -> BTreeMap<String, u64> {
+        self.replicas.served()
+    }
+
     /// Buys. A repeated purchase gets the same answer.
     ///
     /// While it is uncertain whether the purchase has happened, this asks again for a limited time: a replica that crashed
@@ -111,16 +128,18 @@ impl Orders {
     /// [`PurchaseError`] says whether it may have happened all the same.
     pub async fn buy(&self, purchase: &Purchase) -> Result<Receipt, PurchaseError> {
         let began = Instant::now();
+        let in_progress =
+            self.turns.begin(purchase.order, &self.fleet().ready(), |member| self.replicas.is_gathering(member));
         let mut tries = 0;
         loop {
             let mut requests = self.unanswered.begin(purchase.order, self.started.elapsed());
-            let bought = self.buy_anywhere(purchase, &mut requests).await;
+            let bought = self.buy_anywhere(purchase, in_progress.turn, &mut requests).await;
             let bought = bought.map_err(|error| error.uncertain_if_unanswered(&requests));
             let left = UNCERTAIN_RETRY_WINDOW.saturating_sub(began.elapsed());
             tries += 1;
             if !matches!(bought, Err(PurchaseError::Uncertain(_)))
                 || left.is_zero()
-                || !self.wait_for_silent_replicas(&requests, tries > 1, left).await
+                || !self.wait_for_silent_replicas(&requests, tries, left).await
                 || !self.replicas.may_retry()
             {
                 return bought;
@@ -134,31 +153,32 @@ impl Orders {
             .uncertain_if_unanswered(&self.unanswered.begin(order, self.started.elapsed()))
     }
 
-    /// Waits until one of the replicas with unanswered requests is ready, or all of them; returns false if that takes too long.
+    /// Waits until one of the replicas with unanswered requests is ready, or all of them after the second try; returns false if that takes too long.
     ///
     /// One can confirm the purchase. Only all of them together can refuse it.
     async fn wait_for_silent_replicas(
         &self,
         requests: &PurchaseRequests<'_, ReplicaName>,
-        all: bool,
+        tries: u32,
         most: Duration,
     ) -> bool {
         let waits = requests.silent().map(|name| self.fleet().until_ready(name, most));
         let waits: FuturesUnordered<_> = waits.collect();
         let are_back =
-            if all { waits.all(future::ready).await } else { waits.is_empty() || waits.any(future::ready).await };
-        tokio::time::sleep(UNCERTAIN_RETRY_DELAY).await;
+            if tries > 1 { waits.all(future::ready).await } else { waits.is_empty() || waits.any(future::ready).await };
+        tokio::time::sleep(UNCERTAIN_RETRY_DELAY * tries).await;
         are_back
     }
 
     async fn buy_anywhere(
         &self,
         purchase: &Purchase,
+        turn: Turn,
         requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Receipt, PurchaseError> {
         let began = Instant::now();
         self.replicas.first_try();
-        let (mut buying, mut step) = Buying::begin(self.ranked_for(requests));
+        let (mut buying, mut step) = Buying::begin(self.ranked_for(turn, requests));
         loop {
             step = match step {
                 BuyingStep::Ask { again: true, .. } if !self.replicas.may_retry() => buying.give_up(),
@@ -176,23 +196,26 @@ impl Orders {
                     if !came {
                         tracing::warn!(replicas = self.fleet().summary(), "no order replica is ready");
                     }
-                    buying.waited(came, self.ranked_for(requests), began.elapsed())
+                    buying.waited(came, self.ranked_for(turn, requests), began.elapsed())
                 }
                 BuyingStep::Done(receipt) => return receipt.map(|receipt| *receipt),
             };
         }
     }
 
-    /// Returns the ready replicas. All frontends ask the same one first, so that purchases share its commits (decision 25).
+    /// Returns the ready replicas. For reads, events and tasks, all frontends ask the same one first, so that it decides between two
+    /// of them, and a page shows what the one before has changed.
     fn ranked(&self) -> Vec<Member> {
         let mut candidates = self.fleet().ready();
         home::rank(b"", &mut candidates, |member| member.name.as_str());
         candidates
     }
 
-    /// Returns the ready replicas for a purchase: replicas with unanswered requests first, those that just refused last.
-    fn ranked_for(&self, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
-        let mut candidates = self.ranked();
+    /// Returns the ready replicas for a purchase, the one whose turn it is first. A replica that owes an answer comes before it, and
+    /// one that has just refused comes last.
+    fn ranked_for(&self, turn: Turn, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
+        let mut candidates = self.fleet().ready();
+        turn.apply(&mut candidates);
         self.refusals.put_last(&mut candidates, Instant::now());
         requests.put_first(&mut candidates, |member| &member.name);
         candidates
@@ -223,18 +246,20 @@ impl Orders {
     ) -> Result<Outcome, CallError> {
         let purchase = Purchase { repeated: requests.is_silent(&member.name), ..purchase.clone() };
         requests.record_request(member.name.clone());
-        let call = async {
-            match pace {
-                Pace::Quick => self.replicas.ask(member, purchase).await,
-                Pace::Patient => {
-                    self.replicas.caller().post(member, paths::BUY_PATIENTLY, &purchase, PATIENT_TIMEOUT).await
-                }
+        let answer = match pace {
+            Pace::Quick => self.replicas.ask_while_up(member, purchase).await,
+            Pace::Patient => {
+                let call = self.replicas.caller().post(member, paths::BUY_PATIENTLY, &purchase, PATIENT_TIMEOUT);
+                self.fleet().while_up(member, call).await
             }
         };
-        let answer = self.fleet().while_up(member, call).await;
         match &answer {
             Ok(outcome) => {
                 self.replicas.answered(&member.name);
+                // After this refusal, the same replica gets the purchase again.
+                if !matches!((outcome, pace), (Err(Refused::NeedsPatience { .. }), Pace::Quick)) {
+                    self.replicas.count_served(&member.name);
+                }
                 self.refusals.note(&member.name, outcome, Instant::now());
                 requests.answered(outcome);
             }

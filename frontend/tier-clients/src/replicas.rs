@@ -1,11 +1,14 @@
-//! The connections to the replicas of one tier: their states, a batch queue to each, and the retry budget.
+//! The connections to the replicas of one tier: their states, a batch queue to each, their shares, and the retry budget.
 //!
 //! `catalogs.rs` and `orders.rs` choose the replica and interpret the answers.
 
+use crate::counter::Counter;
+use crate::serving_replica;
 use cluster::{Member, ReplicaName, Tier};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet, RetryBudget, clock};
+use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -14,10 +17,12 @@ pub struct Replicas<Q, A> {
     tier: Tier,
     fleet: Fleet,
     caller: Caller,
-    queues: Vec<(ReplicaName, BatchQueue<Q, A>)>,
+    queues: BTreeMap<ReplicaName, BatchQueue<Q, A>>,
     deadline: Duration,
     budget: Mutex<RetryBudget>,
     last: Mutex<Option<ReplicaName>>,
+    /// The reads that each catalog has served, or the purchases of each order replica.
+    served: BTreeMap<ReplicaName, Counter>,
 }
 
 impl<Q, A> Replicas<Q, A>
@@ -25,19 +30,32 @@ where
     Q: Serialize + Send + Sync + 'static,
     A: DeserializeOwned + Send + 'static,
 {
-    /// Starts to watch the replicas. Requests go to `path` and time out after `deadline`.
+    /// Starts to watch the replicas. Requests go to `path`, time out after `deadline`, and are counted in `metric`.
     ///
     /// # Panics
     /// Outside a tokio runtime.
-    pub fn watch(tier: Tier, caller: &Caller, members: Vec<Member>, path: &str, deadline: Duration) -> Self {
-        let limits = BatchLimits { deadline, ..BatchLimits::default() };
+    pub fn watch(
+        tier: Tier,
+        caller: &Caller,
+        members: Vec<Member>,
+        path: &str,
+        deadline: Duration,
+        metric: &'static str,
+    ) -> Self {
+        let mut limits = BatchLimits { deadline, ..BatchLimits::default() };
+        if tier == Tier::Order && members.len() > 1 {
+            // Each replica works on one batch while the next one gathers. More calls at once would only make smaller batches.
+            limits.in_flight = 1;
+        }
         let queue = |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), path, limits));
         let queues = members.iter().map(queue).collect();
         let budget = match tier {
-            // Twice the usual one, because the failure of one replica meets all purchases.
+            // Twice the usual one: within moments, all busy clients have had a turn at a replica that hangs, and wait there.
             Tier::Order => RetryBudget::new(400, 40, 400, clock::steady_ms()),
             Tier::Frontend | Tier::Catalog | Tier::Cart => RetryBudget::usual(clock::steady_ms()),
         };
+        let counter = |to: &Member| Counter::new(metrics::counter!(metric, "to" => to.name.to_string()));
+        let served = members.iter().map(|to| (to.name.clone(), counter(to))).collect();
         Self {
             tier,
             fleet: Fleet::watch(caller.clone(), members),
@@ -46,6 +64,7 @@ where
             deadline,
             budget: Mutex::new(budget),
             last: Mutex::new(None),
+            served,
         }
     }
 
@@ -61,12 +80,27 @@ where
 
     /// Sends a request to one replica, in a batch with other requests. The timeout includes the wait for a place in a batch.
     pub async fn ask(&self, member: &Member, question: Q) -> Result<A, CallError> {
-        let Some((_, queue)) = self.queues.iter().find(|(name, _)| *name == member.name) else {
-            return Err(CallError::Busy { to: member.name.clone() });
-        };
         let began = Instant::now();
-        let answer = tokio::time::timeout(self.deadline, queue.ask(question)).await;
+        let answer = tokio::time::timeout(self.deadline, self.queue(member)?.ask(question)).await;
         answer.unwrap_or_else(|_| Err(CallError::timed_out(member, began.elapsed())))
+    }
+
+    /// Like [`Self::ask`], but also gives up when the replica stops answering probes. If the request was still in the queue, the
+    /// error is definite, so its buyer is left in no doubt.
+    pub async fn ask_while_up(&self, member: &Member, question: Q) -> Result<A, CallError> {
+        let give_up = async {
+            let _ = tokio::time::timeout(self.deadline, self.fleet.until_silent(&member.name)).await;
+        };
+        self.queue(member)?.ask_until(question, give_up).await
+    }
+
+    /// Whether a request to this replica would join others that wait for their call.
+    pub fn is_gathering(&self, member: &Member) -> bool {
+        self.queue(member).is_ok_and(BatchQueue::is_gathering)
+    }
+
+    fn queue(&self, member: &Member) -> Result<&BatchQueue<Q, A>, CallError> {
+        self.queues.get(&member.name).ok_or_else(|| CallError::Busy { to: member.name.clone() })
     }
 
     pub fn answered_last(&self) -> Option<ReplicaName> {
@@ -77,6 +111,19 @@ where
     pub fn answered(&self, name: &ReplicaName) {
         self.fleet.worked(name);
         *self.last.lock().unwrap_or_else(PoisonError::into_inner) = Some(name.clone());
+    }
+
+    /// Records that a replica has served a read or a purchase, for its share and for the header of the response.
+    pub fn count_served(&self, name: &ReplicaName) {
+        serving_replica::record(name);
+        if let Some(counter) = self.served.get(name) {
+            counter.increment();
+        }
+    }
+
+    /// Returns how many reads or purchases each replica has served since this frontend started.
+    pub fn served(&self) -> BTreeMap<String, u64> {
+        self.served.iter().map(|(name, counter)| (name.to_string(), counter.total())).collect()
     }
 
     /// Counts a request that is sent for the first time. It earns a part of a retry.

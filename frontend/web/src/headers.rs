@@ -12,6 +12,9 @@ use actix_web::middleware::{DefaultHeaders, Next};
 /// Header that names the frontend, and whether it answered from its cache.
 pub const SERVED_BY: HeaderName = HeaderName::from_static("x-served-by");
 
+/// Header that names the catalog or order replica that served the request, or the frontend if it needed none.
+pub const REPLICA: HeaderName = HeaderName::from_static("x-replica");
+
 /// Header for responses that no cache may store: they are private, or their address is a secret.
 pub const NOT_KEPT: (HeaderName, HeaderValue) = (CACHE_CONTROL, HeaderValue::from_static("no-store"));
 

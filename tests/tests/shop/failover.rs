@@ -93,10 +93,10 @@ async fn an_idle_shop_probes_less_and_its_first_customer_passes_a_hanging_replic
     })
     .await;
 
-    let first = placement::home::home(b"", ["orderA", "orderB"]).expect("there are two");
-    shop.pause(first);
+    // It has the first turn.
+    shop.pause("orderA");
     let bought = shop.customer().buys(1, 1).await.expect("the other one sells");
-    shop.resume(first);
+    shop.resume("orderA");
     wait_until(AGREEMENT * 3, "a visitor keeps all replicas awake", async || {
         shop.get("frontend", "/lookup?id=1").await;
         let probes = count_probes(&shop).await;
@@ -268,6 +268,28 @@ async fn buy_without_catalogs_is_503_within_a_second() {
     shop.restart("catalogB").await;
     shop.wait_for_agreement(AGREEMENT).await;
     shop.conserves(&plenty()).await;
+}
+
+#[tokio::test]
+async fn a_copy_at_a_catalog_that_stays_down_is_refused_within_a_second() {
+    let shop = Cluster::pairs().in_files().stock(seed::books([(1, 1)])).start().await;
+    let holder = placement::home::home(&domain::ItemId(1).key(), ["catalogA", "catalogB"]).expect("there are two");
+    wait_until(AGREEMENT, "the copy is at its home", async || {
+        let report = shop.get(holder, "/readyz").await;
+        if report.integer("/detail/units_held") == 1 { Ok(()) } else { Err(report.to_string()) }
+    })
+    .await;
+    shop.wait_for_agreement(AGREEMENT).await;
+    shop.kill(holder).await;
+    let customer = shop.customer();
+    let first = customer.buys(1, 1).await.expect_err("its catalog is down");
+    assert!(first.fails(503, holder).took > SECOND * 2, "the first buyer waits for a restart: {first}");
+    // One for each order replica.
+    for _ in 0..2 {
+        assert_in_time(customer.buys(1, 1).await.expect_err("its catalog is still down").fails(503, holder));
+    }
+    shop.restart(holder).await;
+    sold(&customer, 1, "back").await;
 }
 
 /// Checks that the shop sells while a replica accepts connections but does not answer.

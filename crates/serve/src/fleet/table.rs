@@ -7,6 +7,7 @@ use crate::health::Ready;
 use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
 use std::fmt;
+use std::time::{Duration, Instant};
 use tokio::sync::{Notify, watch};
 
 /// The state of a member.
@@ -129,12 +130,18 @@ struct Row {
     seen: Seen,
     /// Number of times that callers have marked this member down.
     marks: u64,
+    /// When it stopped being ready, or was first watched; `None` while it is ready.
+    outage_start: Option<Instant>,
 }
 
 impl Table {
     pub(super) fn new(members: &[Member]) -> Self {
         let since_ms = clock::now_ms();
-        let unknown = |member: &Member| Row { seen: Seen::unknown(member, since_ms), marks: 0 };
+        let unknown = |member: &Member| Row {
+            seen: Seen::unknown(member, since_ms),
+            marks: 0,
+            outage_start: Some(Instant::now()),
+        };
         let rows = watch::Sender::new(members.iter().map(unknown).collect());
         Self { rows, nudges: members.iter().map(|_| Notify::new()).collect() }
     }
@@ -149,6 +156,12 @@ impl Table {
 
     pub(super) fn is_down(&self, name: &ReplicaName) -> bool {
         self.rows.borrow().iter().any(|row| row.seen.member.name == *name && matches!(row.seen.state, State::Down(_)))
+    }
+
+    pub(super) fn downtime(&self, name: &ReplicaName) -> Duration {
+        let rows = self.rows.borrow();
+        let start = rows.iter().find(|row| row.seen.member.name == *name).and_then(|row| row.outage_start);
+        start.map_or(Duration::ZERO, |start| start.elapsed())
     }
 
     /// Returns the ready members, or if there are none, those in unknown state.
@@ -239,6 +252,7 @@ impl Row {
             }
             metrics::gauge!("peer_ready", "peer" => replica).set(if state == State::Ready { 1.0 } else { 0.0 });
             self.seen.since_ms = clock::now_ms();
+            self.outage_start = (state != State::Ready).then(|| self.outage_start.unwrap_or_else(Instant::now));
         }
         self.seen.state = state;
         changed

@@ -5,7 +5,6 @@ use actix_web::web::ServiceConfig;
 use cluster::{Member, Secrets};
 use serde_json::{Value, json};
 use serve::{CallError, Fleet, State};
-use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::io::AsyncReadExt as _;
@@ -122,19 +121,14 @@ async fn another_replica_or_cluster_at_the_address_makes_a_member_not_ready() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ready_lists_all_members_and_starts_with_each_in_turn() {
+async fn ready_lists_all_members_in_their_order() {
     let secrets = secrets();
     let shops = ["catalogA", "catalogB"].map(|name| start(member(name, 0), &secrets, no_routes));
     let fleet = watch(&secrets, &[&shops[0].member, &shops[1].member]);
     for shop in &shops {
         assert!(fleet.until_ready(&shop.member.name, WAIT_TIMEOUT).await);
     }
-    let rounds: Vec<Vec<Member>> = (0..4).map(|_| fleet.ready()).collect();
-    assert!(rounds.iter().all(|round| round.len() == 2));
-    assert_ne!(rounds[0], rounds[1]);
-    assert_eq!((&rounds[0], &rounds[1]), (&rounds[2], &rounds[3]));
-    let first: BTreeSet<_> = rounds.iter().map(|round| round[0].name.clone()).collect();
-    assert_eq!(first.len(), 2);
+    assert_eq!(fleet.ready(), fleet.members());
     for shop in shops {
         shop.stop().await;
     }

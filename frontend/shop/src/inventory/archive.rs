@@ -55,6 +55,12 @@ impl Inventory {
         Ok(counts)
     }
 
+    /// Whether the shop has books, and all of them are samples. It asks the catalogs, because the cache may lack a new book.
+    pub async fn has_only_samples(&self) -> Result<bool, Problem> {
+        let titles: u64 = self.catalogs.topics().await?.iter().map(|topic| topic.titles).sum();
+        Ok(titles > 0 && titles == self.count_samples().await?.on_sale)
+    }
+
     fn remember_samples(&self, samples: u64) {
         *self.samples.lock().unwrap_or_else(PoisonError::into_inner) = Some((samples, Instant::now()));
     }

@@ -1,6 +1,7 @@
 //! `GET /buy` and `POST /buy`: buys one book, once per `Idempotency-Key`.
 
 use super::keyed::keyed;
+use super::with_replica_header;
 use crate::anonymous::check_anonymous_purchase;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
@@ -11,6 +12,7 @@ use serve::ErrorStyle;
 use serve::params::Params;
 use shop::Shop;
 use shop::checkout::KeyedPurchase;
+use std::pin::pin;
 use web::headers::SERVED_BY;
 use web::visitor;
 
@@ -25,7 +27,8 @@ pub(super) async fn post(shop: Data<Shop>, request: HttpRequest, body: Bytes) ->
 }
 
 async fn buy(shop: &Shop, request: &HttpRequest, body: &Bytes) -> HttpResponse {
-    keyed(request, ErrorStyle::Classic, async |key| buy_one(shop, request, body, key).await).await
+    let buy = async |key| buy_one(shop, request, body, key).await;
+    with_replica_header(shop, pin!(async { Ok(keyed(request, ErrorStyle::Classic, buy).await) })).await
 }
 
 async fn buy_one(

@@ -1,6 +1,6 @@
 //! `GET /search`: the books of a topic, or those that match search words.
 
-use super::ready;
+use super::{ready, with_replica_header};
 use actix_web::http::header::{HeaderValue, LINK};
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
@@ -12,6 +12,7 @@ use shop::Shop;
 use shop::browse::{Book, list_body};
 use std::borrow::Cow;
 use std::fmt::Display;
+use std::pin::pin;
 use std::sync::Arc;
 use web::cursor::Cursor;
 use web::visitor;
@@ -26,23 +27,23 @@ const MAX_PLAIN_LENGTH: usize = 128;
 /// Lists the books of a topic by id, or those that match search words, best match first.
 ///
 /// The address of the next page is in the `Link` header, because the published body has no field for it.
-pub(super) async fn search(
-    shop: Data<Shop>,
-    request: HttpRequest,
-    body: Bytes,
-) -> Result<HttpResponse, ClassicRefusal> {
+pub(super) async fn search(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
+    with_replica_header(&shop, pin!(respond(&shop, &request, &body))).await
+}
+
+async fn respond(shop: &Shop, request: &HttpRequest, body: &Bytes) -> Result<HttpResponse, ClassicRefusal> {
     if let Some(topic) = plain_topic(request.query_string()).filter(|_| body.is_empty()) {
-        return by_topic(&shop, &request, &topic, None, None).await;
+        return by_topic(shop, request, &topic, None, None).await;
     }
-    let params = Params::read(&request, &body)?;
+    let params = Params::read(request, body)?;
     let limit = params.limit()?;
     match (params.id()?, params.text("topic")?, params.text("q")?) {
-        (Some(id), None, None) => super::lookup::answer(&shop, &request, id).await,
+        (Some(id), None, None) => super::lookup::answer(shop, request, id).await,
         (None, Some(topic), None) => {
             let after = params.parsed("cursor")?.map(|Cursor(id)| id);
-            by_topic(&shop, &request, topic, after, limit).await
+            by_topic(shop, request, topic, after, limit).await
         }
-        (None, None, Some(words)) => by_words(&shop, &request, words, params.text("cursor")?, limit).await,
+        (None, None, Some(words)) => by_words(shop, request, words, params.text("cursor")?, limit).await,
         (None, None, None) => {
             Err(Problem::missing("topic", "Give topic, q or id: what to search for is missing.").into())
         }

@@ -81,6 +81,12 @@ texts! {
             en "through this frontend, at most {most} in this minute",
             de "über dieses Frontend, höchstens {most} in dieser Minute";
         purchases_curve: en "Orders a second, the last minute", de "Bestellungen je Sekunde in der letzten Minute";
+        purchase_share(percent, count):
+            en "{percent} % of this frontend’s purchases ({count} since its start)",
+            de "{percent} % der Käufe dieses Frontends ({count} seit dessen Start)";
+        read_share(percent, count):
+            en "{percent} % of this frontend’s reads ({count} since its start)",
+            de "{percent} % der Abfragen dieses Frontends ({count} seit dessen Start)";
         hits: en "% answered from memory", de "% aus dem Zwischenspeicher";
         hits_hint(books): en "books in memory: {books}", de "Bücher im Zwischenspeicher: {books}";
         hits_curve:

@@ -2,18 +2,24 @@
 //!
 //! The request runs as its own task, so it continues if the first caller goes away.
 
+use crate::serving_replica;
+use cluster::ReplicaName;
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, Shared};
 use std::collections::HashMap;
 use std::future::Future;
 use std::hash::Hash;
+use std::pin::pin;
 use std::sync::{Arc, Mutex, PoisonError};
 use tokio::sync::oneshot;
 
 /// A shared answer; `None` only if the request panicked or the process is stopping.
-pub type Flight<T> = Shared<BoxFuture<'static, Option<T>>>;
+pub type Flight<T> = BoxFuture<'static, Option<T>>;
 
-type InProgress<K, T> = Mutex<HashMap<K, Flight<T>>>;
+/// The answer, with the replica that served it.
+type SharedAnswer<T> = Shared<BoxFuture<'static, Option<(T, Option<ReplicaName>)>>>;
+
+type InProgress<K, T> = Mutex<HashMap<K, SharedAnswer<T>>>;
 
 /// The requests in progress, by key.
 pub struct SingleFlight<K, T> {
@@ -50,6 +56,20 @@ where
     where
         F: Future<Output = T> + Send + 'static,
     {
+        let shared = self.join_or_start(key, ask);
+        Box::pin(async move {
+            let (answer, replica) = shared.await?;
+            if let Some(replica) = &replica {
+                serving_replica::record(replica);
+            }
+            Some(answer)
+        })
+    }
+
+    fn join_or_start<F>(&self, key: K, ask: impl FnOnce() -> F) -> SharedAnswer<T>
+    where
+        F: Future<Output = T> + Send + 'static,
+    {
         let (answer, flight) = {
             let mut in_progress = self.in_progress.lock().unwrap_or_else(PoisonError::into_inner);
             if let Some(flight) = in_progress.get(&key) {
@@ -64,7 +84,7 @@ where
         let removal = RemoveOnDrop { in_progress: Arc::clone(&self.in_progress), key };
         let question = ask();
         tokio::spawn(async move {
-            let result = question.await;
+            let result = serving_replica::track(pin!(question)).await;
             // Remove the key first: a caller that has this answer and asks again needs a new request.
             drop(removal);
             // Fails if no caller waits any more.

@@ -22,7 +22,7 @@ impl Catalogs {
     /// The refusal of the last catalog that was asked, or 503.
     pub async fn archive(&self, request: &ArchiveRequest) -> Result<Vec<ItemState>, Problem> {
         let mut failure = Problem::from(CatalogsError(self.fleet().summary()));
-        for member in self.fleet().ready() {
+        for member in self.ready_in_turn() {
             let changed: Result<Vec<ItemState>, _> =
                 self.replicas.caller().post(&member, paths::ARCHIVE_BOOKS, request, REQUEST_TIMEOUT).await;
             failure = match changed {

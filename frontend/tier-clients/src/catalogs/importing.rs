@@ -33,7 +33,7 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn begin_upload(&self, options: &ImportOptions) -> Result<Sending<'_>, Problem> {
         let mut answer = Err(Problem::from(CatalogsError("none is ready".into())));
-        for to in self.fleet().ready() {
+        for to in self.ready_in_turn() {
             match self.replicas.caller().post(&to, paths::IMPORTS, options, REQUEST_TIMEOUT).await {
                 Ok(id) => return Ok(Sending { catalogs: self, to, id, sent: 0, rest: BytesMut::new() }),
                 Err(CallError::Refused { problem, .. }) if problem.status == 422 => return Err(*problem),

@@ -31,7 +31,7 @@ impl Catalogs {
     pub async fn note(&self, cause: &Cause, item: Option<ItemId>, note: &Note) -> Result<(), Problem> {
         let request = |value| NoteRequest { cause: cause.clone(), item, text: note.to_string(), note: value };
         let mut answer = Err(Problem::from(CatalogsError(self.fleet().summary())));
-        let ready = self.fleet().ready();
+        let ready = self.ready_in_turn();
         // A catalog of 0.3.0 takes only the text.
         let requests = [Some(note.clone()), None].map(request);
         let attempts: Vec<_> =

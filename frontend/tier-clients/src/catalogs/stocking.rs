@@ -86,7 +86,7 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn enter_book(&self, entry: &BookEntry) -> Result<EntryOutcome, Problem> {
         let member =
-            self.fleet().ready().into_iter().next().ok_or_else(|| super::CatalogsError(self.fleet().summary()))?;
+            self.ready_in_turn().into_iter().next().ok_or_else(|| super::CatalogsError(self.fleet().summary()))?;
         let outcome = self.replicas.caller().post(&member, paths::ENTER_BOOK, entry, ENTRY_TIMEOUT).await;
         outcome.map_err(|error| to_problem(&member, error))
     }

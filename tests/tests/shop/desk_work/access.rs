@@ -17,6 +17,13 @@ async fn invitation(shop: &Cluster) -> Option<String> {
     until_status(200, request).await.json().as_str().map(str::to_owned)
 }
 
+/// Asks whether the sample client may buy, as `./runme.sh` does.
+async fn is_sample_shop(shop: &Cluster) -> bool {
+    let request =
+        async || Answer::to(shop.operator().as_replica(Method::GET, "frontend", "/internal/sample-shop")).await;
+    until_status(200, request).await.json() == true
+}
+
 async fn accepts(browser: &Customer, link: &str, name: &str, repeat: &str) -> Answer {
     let (path, code) = link.split_once("?code=").expect("a link with a code");
     let form = [("code", code), ("name", name), ("password", PASSWORD), ("repeat", repeat)];
@@ -31,6 +38,7 @@ async fn accepts(browser: &Customer, link: &str, name: &str, repeat: &str) -> An
 async fn all_links_together_admit_one_administrator() {
     let shop = Cluster::replicated().frontends(2).start().await;
     let link = invitation(&shop).await.expect("a new shop has no administrator");
+    assert!(is_sample_shop(&shop).await);
     let visitor = shop.customer();
     assert_eq!(visitor.opens(&link).await.status_and_heading(), (200, "Welcome to your shop"));
     let second_link = invitation(&shop).await.expect("each `bookend up` prints one");
@@ -57,6 +65,7 @@ async fn all_links_together_admit_one_administrator() {
         statuses.iter().position(|status| *status == 303).unwrap_or_else(|| panic!("nobody gets in: {statuses:?}"));
     statuses.sort_unstable();
     assert_eq!((statuses, answers[winner].header("location")), (vec![303, 410, 410, 410], "/desk/today"));
+    assert!(!is_sample_shop(&shop).await);
     let staff = browsers[winner].opens("/desk/staff").await;
     assert_eq!(staff.has_status(200).text.matches("/desk/staff?name=").count(), 1, "{staff}");
     accepts(&shop.customer(), &link, names[winner], PASSWORD).await.has_status(303);

@@ -11,7 +11,6 @@ use domain::{ItemId, ItemState};
 use order_rules::Pace;
 use order_rules::buying::{Buying, BuyingStep, PurchaseError};
 use order_rules::{PurchaseRequests, Unanswered};
-use placement::home;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -53,7 +52,7 @@ impl FrontendNode {
         requests: &mut PurchaseRequests<'_, Node>,
     ) -> Result<Receipt, PurchaseError> {
         let began = world.executor.now();
-        let (mut buying, mut step) = Buying::begin(self.ranked(world, purchase, requests).await);
+        let (mut buying, mut step) = Buying::begin(self.ranked(world, requests).await);
         loop {
             let elapsed = || world.executor.since(began);
             step = match step {
@@ -79,7 +78,7 @@ impl FrontendNode {
                 }
                 BuyingStep::Wait(most) => {
                     world.executor.sleep(most.min(Duration::from_millis(300))).await;
-                    let ranked = self.ranked(world, purchase, requests).await;
+                    let ranked = self.ranked(world, requests).await;
                     buying.waited(!ranked.is_empty(), ranked, elapsed())
                 }
                 BuyingStep::Done(Ok(receipt)) => {
@@ -93,18 +92,19 @@ impl FrontendNode {
         }
     }
 
-    async fn ranked(&self, world: &Rc<World>, purchase: &Purchase, requests: &PurchaseRequests<'_, Node>) -> Vec<Node> {
+    async fn ranked(&self, world: &Rc<World>, requests: &PurchaseRequests<'_, Node>) -> Vec<Node> {
         let mut ready = Vec::new();
-        for (node, name) in world.order_nodes() {
+        for (node, _) in world.order_nodes() {
             let probe = world.call(self.node, node, Ask::Ready, Duration::from_millis(50)).await;
             if matches!(probe, Ok(Answer::Ready(true))) {
-                ready.push((node, name));
+                ready.push(node);
             }
         }
-        // Real frontends differ in their first replica only while they differ about which is up. Here that is the usual case.
-        home::rank(purchase.order.0.as_bytes(), &mut ready, |(_, name)| *name);
-        requests.put_first(&mut ready, |(node, _)| node);
-        ready.into_iter().map(|(node, _)| node).collect()
+        // Real frontends take turns, so a repeated purchase can come to any replica first.
+        let first = world.pick(ready.len().max(1) as u64);
+        ready.rotate_left(usize::try_from(first).unwrap_or_default());
+        requests.put_first(&mut ready, |node| node);
+        ready
     }
 
     fn join(&self, world: &World, state: ItemState) {

@@ -1,0 +1,123 @@
+//! Round robin: the ready replicas of a tier take turns.
+//!
+//! The requests of a single client alternate strictly: A, B, A, B. Under load, the turn passes with each batch, so that the requests
+//! of a batch still share one commit. Batches differ in size, so a replica that is behind keeps its turn until it has caught up.
+
+use cluster::Member;
+
+/// The number of requests by which a replica can get ahead of the next one. Then its turn ends, even within a batch.
+const MAX_LEAD: u64 = 32;
+
+/// Says which replica is asked first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Turn(usize);
+
+impl Turn {
+    /// Moves the replica whose turn it is to the front. The others follow, in case it fails.
+    pub(crate) fn apply(self, members: &mut [Member]) {
+        members.rotate_left(self.0 % members.len().max(1));
+    }
+
+    /// Returns the replica whose turn it is.
+    pub(crate) fn member(self, members: &[Member]) -> Option<&Member> {
+        members.get(self.0 % members.len().max(1))
+    }
+}
+
+/// What a new request finds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Traffic {
+    /// No other request is in progress.
+    Alone,
+    /// Others wait for their call to the replica whose turn it is, so it can join their batch.
+    Gathering,
+    /// Others are in progress, but their batches have left.
+    Sent,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct RoundRobin {
+    /// `None` before the first request.
+    turn: Option<Turn>,
+    /// The requests that each ready replica has got.
+    requests: Vec<u64>,
+    /// Whether the last request was the only one in progress.
+    was_alone: bool,
+}
+
+impl RoundRobin {
+    /// Returns the turn of the last request.
+    pub(crate) fn turn(&self) -> Option<Turn> {
+        self.turn
+    }
+
+    /// Returns the turn of the next request, while this number of replicas is ready.
+    pub(crate) fn next_turn(&mut self, replicas: usize, traffic: Traffic) -> Turn {
+        let replicas = replicas.max(1);
+        // One request by itself may be the first of a new crowd. Two in a row are a single client, who makes up for no earlier batch.
+        let is_single_client = traffic == Traffic::Alone && self.was_alone;
+        self.was_alone = traffic == Traffic::Alone;
+        if is_single_client || self.requests.len() != replicas {
+            self.requests.clear();
+            self.requests.resize(replicas, 0);
+        }
+        let position = self.turn.map_or(0, |Turn(current)| {
+            let (current, next) = (current % replicas, (current + 1) % replicas);
+            let lead_to_pass = if traffic == Traffic::Gathering { MAX_LEAD } else { 0 };
+            if self.requests[current] >= self.requests[next] + lead_to_pass { next } else { current }
+        });
+        self.requests[position] += 1;
+        *self.turn.insert(Turn(position))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Traffic::{Alone, Gathering, Sent};
+    use super::*;
+    use proptest::prelude::*;
+    use std::iter::{once, repeat_n};
+
+    /// Returns the letter of the replica that gets each request.
+    fn letters(replicas: usize, traffic: impl IntoIterator<Item = Traffic>) -> String {
+        let mut round_robin = RoundRobin::default();
+        traffic.into_iter().map(|traffic| ['A', 'B', 'C'][round_robin.next_turn(replicas, traffic).0]).collect()
+    }
+
+    /// Returns the traffic of batches of these sizes. `first` is what the first request of each finds.
+    fn batches(first: Traffic, sizes: Vec<usize>) -> impl Iterator<Item = Traffic> {
+        sizes.into_iter().flat_map(move |size| once(first).chain(repeat_n(Gathering, size - 1)))
+    }
+
+    #[test]
+    fn a_single_client_alternates_strictly() {
+        assert_eq!(letters(2, [Alone; 6]), "ABABAB");
+        assert_eq!(letters(3, [Alone; 6]), "ABCABC");
+    }
+
+    #[test]
+    fn the_turn_passes_with_each_batch() {
+        assert_eq!(letters(2, batches(Sent, vec![3, 4, 3])), "AAABBBBAAA");
+    }
+
+    #[test]
+    fn a_replica_that_is_behind_keeps_its_turn() {
+        assert_eq!(letters(2, batches(Sent, vec![5, 2, 3, 1])), "AAAAABBBBBA");
+    }
+
+    #[test]
+    fn a_single_client_alternates_after_a_crowd() {
+        assert_eq!(letters(2, batches(Sent, vec![5]).chain([Alone; 4])), "AAAAABABA");
+    }
+
+    proptest! {
+        #[test]
+        fn shares_stay_equal_for_batches_of_any_size(
+            first in prop::sample::select(&[Alone, Sent][..]),
+            sizes in prop::collection::vec(2..=200_usize, 0..50),
+        ) {
+            let letters = letters(2, batches(first, sizes));
+            prop_assert!(letters.matches('A').count().abs_diff(letters.matches('B').count()) as u64 <= MAX_LEAD);
+        }
+    }
+}
