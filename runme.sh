@@ -14,7 +14,7 @@ usage() {
     cat <<'TEXT'
 Usage: ./runme.sh [COMMAND]
 
-  (none)         build, open the shop, buy a few books, and stay in the foreground; Ctrl-C closes the shop
+  (none)         build, open the shop, show how it works, and stay in the foreground; Ctrl-C closes the shop
   build          build the program bookend with all optimisations, which later starts use
   test           run the everyday tests, which need nothing but Rust and a C compiler
   test --slow    run all other tests: browsers, database servers, model checks and faults; as root, install their programs
@@ -125,8 +125,12 @@ pictures() {
     local version=24.43.1 tools language
     tools=$TARGET/puppeteer-$version
     browser_tool "$tools" puppeteer-core "$version"
-    build bookend
+    build bookend client
     unset SEED SHOP_CURRENCY SHOP_URL
+    "$BIN_DIR/bookend" catalog generate 10000 >"$TARGET/load-titles.csv"
+    "$BIN_DIR/bookend" sandbox --stock "$TARGET/load-titles.csv" -- "$HERE/runme.sh" load failover --report "$TARGET/load-report"
+    "$CHROME_PATH" --headless --no-sandbox --hide-scrollbars --window-size=1100,1305 --screenshot="$HERE/docs/pictures/load.png" \
+        "file://$TARGET/load-report/failover.html"
     for language in en de; do
         "$BIN_DIR/bookend" sandbox -- node "$HERE/tools/scripts/first_day.mjs" "$tools" "$HERE/docs/pictures" "$BIN_DIR/bookend" "$language"
     done

@@ -7,7 +7,7 @@
 
 # Every NAME that the function provide_programs looks for.
 # shellcheck disable=SC2034 # test.sh reads it
-PROGRAMS=(age caddy chromium firefox fonts keepalived namespaces nginx node pdftotext pebble postgres promtool ssh stripe_library zbar zookeeper)
+PROGRAMS=(age caddy chromium curl firefox fonts keepalived namespaces nginx node pdftotext pebble postgres promtool ssh stripe_library zbar zookeeper)
 
 # The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.
 SKIP=() SKIPPED_NAMES='' MISSING=''
@@ -15,6 +15,7 @@ SKIP=() SKIPPED_NAMES='' MISSING=''
 has_age() { has age && has age-keygen; }
 has_caddy() { has caddy; }
 has_chromium() { has chromium && has chromedriver; }
+has_curl() { has curl; }
 has_firefox() { has geckodriver && { has firefox-esr || has firefox; }; }
 has_fonts() { [[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf && -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ]]; }
 has_keepalived() { has_server keepalived && [ -x /usr/bin/curl ]; }
@@ -110,6 +111,7 @@ provide_programs() {
     provide postgres postgresql
     provide ssh "dropbear-bin openssh-client iproute2"
     provide age age
+    provide curl curl
     provide pebble pebble
     provide caddy caddy install_server
     provide nginx nginx install_server
