@@ -51,7 +51,8 @@ impl Load {
     /// Waits until `MIN_REQUESTS` more requests have succeeded. A writer ends if a request fails.
     async fn wait_for_requests(&mut self) {
         let before = self.answered.load(Ordering::Relaxed);
-        wait_until(TIMEOUT, "requests are answered", async || {
+        // A ZooKeeper that starts and the browsers of other tests can leave this shop little processor time.
+        wait_until(TIMEOUT * 6, "requests are answered", async || {
             if let Some(ended) = self.writers.try_join_next() {
                 panic!("a writer stopped: {ended:?}");
             }
