@@ -17,11 +17,12 @@ Usage: ./runme.sh [COMMAND]
   (none)         build, open the shop, show how it works, and stay in the foreground; Ctrl-C closes the shop
   build          build the program bookend with all optimisations, which later starts use
   test           run the everyday tests, which need nothing but Rust and a C compiler
-  test --slow    run all other tests: browsers, database servers, model checks and faults; as root, install their programs
+  test --slow    run all other tests, in an optimised build: browsers, database servers, model checks and faults. As root, it
+                 installs the programs that they need; otherwise it skips the tests whose program is missing
   test --all     run both
   test --quick [ARGS]
-                 run those everyday tests that start no replica as a process; arguments go to the test runner, and can
-                 also select tests in process that are slow or need a program such as node
+                 run the everyday tests without those that start replicas as processes. ARGS go to the test runner, and
+                 may also name a slow test that starts no such process
   test [--slow] ARGS
                  run the tests that these arguments of the test runner select, such as a part of a name; --slow selects them in
                  the optimised build of the slow suite, which also has the model checks and faults
@@ -169,6 +170,7 @@ case ${1:-} in
     '')
         build_unless_open
         [ "${PROFILE:-}" != dev ] || say "This program is not optimised, so that it compiles sooner. For a faster shop, run ./runme.sh build once."
+        say "Where a message or the manual names a command such as \`bookend down\`, type ./runme.sh down."
         exec "$BIN_DIR/bookend" run --sample-purchases
         ;;
     build) build bookend ;;

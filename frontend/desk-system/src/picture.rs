@@ -77,15 +77,18 @@ struct Tier {
     replicas: Vec<Replica>,
     /// The largest lag of each replica behind the journal of a peer, in entries.
     behind: BTreeMap<String, u64>,
+    /// The percentage of the reads or purchases that each replica has served; empty while there were none.
+    shares: BTreeMap<String, u64>,
 }
 
 impl Tier {
-    /// Adds each replica's share of the requests to its facts, once there are any. `describe` gets the percentage and the number.
+    /// Adds each replica's share of the requests, also to its facts, once there are any. `describe` gets the percentage and the number.
     fn with_shares(mut self, served: &BTreeMap<String, u64>, describe: impl Fn(u64, u64) -> String) -> Self {
         let total: u64 = served.values().sum();
         for replica in &mut self.replicas {
             let count = served.get(&replica.name).copied().unwrap_or_default();
             if let Some(percent) = (count * 100 + total / 2).checked_div(total) {
+                self.shares.insert(replica.name.clone(), percent);
                 replica.facts.insert(0, describe(percent, count));
             }
         }
@@ -117,6 +120,7 @@ impl Picture {
             name: tier_name(texts, tier),
             replicas: replicas(texts, fleet, last.as_ref()),
             behind: lags(&fleet.view()),
+            shares: BTreeMap::new(),
         };
         let mut tiers = vec![
             tier(cluster::Tier::Order, orders.fleet(), orders.answered_last())

@@ -37,6 +37,8 @@ pub(super) struct MapNode {
     pub(super) state: String,
     /// How far it is behind the others of its tier; empty if unknown.
     pub(super) behind: String,
+    /// Its percentage of the reads or purchases.
+    pub(super) share: Option<u64>,
     /// The upper left corner.
     pub(super) left: u32,
     pub(super) top: u32,
@@ -66,6 +68,7 @@ impl Map {
                     style: replica.style,
                     state,
                     behind: behind.unwrap_or_default(),
+                    share: tier.shares.get(&replica.name).copied(),
                     left,
                     top,
                     height: BOX.1,
@@ -129,7 +132,7 @@ mod tests {
 
     fn tier(replicas: Vec<Replica>, behind: &[(&str, u64)]) -> Tier {
         let behind = behind.iter().map(|(name, entries)| ((*name).to_owned(), *entries)).collect();
-        Tier { name: "a tier", replicas, behind }
+        Tier { name: "a tier", replicas, behind, shares: [("orderA".to_owned(), 100)].into() }
     }
 
     #[test]
@@ -142,6 +145,7 @@ mod tests {
         assert_eq!((map.places[0].middle, map.places[1].middle, map.places[1].state.as_str()), (180, 540, "Not ready"));
         let behind: Vec<&str> = map.places[..3].iter().map(|place| place.behind.as_str()).collect();
         assert_eq!(behind, ["in step", "12 behind", ""]);
+        assert_eq!((map.places[0].share, map.places[2].share), (Some(100), None));
         assert!(map.places[2].top > map.places[1].top && map.height > map.places[2].top);
         assert!(map.places[2..].windows(2).all(|pair| pair[0].left < pair[1].left && pair[1].middle < WIDTH));
         assert_eq!(map.words, "frontend and 11 replicas behind it, 10 of them up");
