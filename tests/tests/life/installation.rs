@@ -3,8 +3,9 @@
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
+use std::time::Duration;
 use tests::commands::{beside, output_text};
-use tests::{Cluster, bookend};
+use tests::{Cluster, bookend, wait_until};
 use tokio::io::{AsyncBufReadExt, BufReader};
 
 /// Dropping it closes the shop.
@@ -30,10 +31,15 @@ impl<'a> Installation<'a> {
     }
 
     /// Whether this replica runs the installed version.
-    pub(super) fn is_used_by(&self, replica: &str) -> bool {
-        let pid = fs::read_to_string(self.shop.paths().run().join(format!("{replica}.pid"))).expect("it runs");
-        let size = |path: &PathBuf| path.metadata().expect("a program").len();
-        size(&format!("/proc/{}/exe", pid.trim()).into()) == size(&self.program)
+    pub(super) async fn is_used_by(&self, replica: &str) -> bool {
+        let pid_file = self.shop.paths().run().join(format!("{replica}.pid"));
+        // A killed `up` can leave a supervisor that the next `up` does not see yet, so it starts another. The replica of one of them
+        // ends at once, and its id may be in the file until the other supervisor writes it again.
+        let program = wait_until(Duration::from_secs(10), "the file has the id of the replica", async || {
+            let pid = fs::read_to_string(&pid_file).map_err(|error| error.to_string())?;
+            fs::metadata(format!("/proc/{}/exe", pid.trim())).map_err(|error| error.to_string())
+        });
+        program.await.len() == self.program.metadata().expect("a program").len()
     }
 
     fn command(&self, arguments: &str) -> Command {

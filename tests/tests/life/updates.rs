@@ -40,7 +40,7 @@ async fn update_sell_and_roll_back(builder: Builder) {
 
     bookend.install_next_version();
     bookend.run("up", 0).await;
-    assert!(bookend.is_used_by("frontend"));
+    assert!(bookend.is_used_by("frontend").await);
     let lost = sell(&service, "tom").await;
     assert!(import(&service, "id,title\n1,Renamed\n", &[]).await.status.success());
     shop.customer().wait_for_text("/find?q=renamed", &["€24.00"]).await;
@@ -54,7 +54,7 @@ async fn update_sell_and_roll_back(builder: Builder) {
     bookend.run("rollback --yes", 0).await;
     bookend.run("down", 0).await;
     assert_has(&bookend.run("up", 0).await, &["was rolled back"]);
-    assert!(!bookend.is_used_by("frontend"));
+    assert!(!bookend.is_used_by("frontend").await);
     assert_eq!(names_in(&shop.paths().root().join("before-rollback")).len(), 1);
     wait_for_stock(shop, &[3, 0, 0, 0]).await;
     shop.customer().wait_for_text("/find?q=lighthouse", &["The Lighthouse Ledger"]).await;
@@ -66,7 +66,7 @@ async fn update_sell_and_roll_back(builder: Builder) {
     assert!(domain::OrderNumber(after.0).short().len() <= 5, "{after:?} is short enough to read out");
 
     bookend.run("up --update", 0).await;
-    assert!(bookend.is_used_by("frontend"));
+    assert!(bookend.is_used_by("frontend").await);
 }
 
 #[tokio::test]
@@ -101,7 +101,9 @@ async fn a_killed_update_or_rollback_leaves_a_shop_that_opens() {
         bookend.install_next_version();
         bookend.kill_at("up", of_update).await;
         bookend.run("up", 0).await;
-        assert!(["frontend", "catalogA", "orderA"].iter().all(|replica| bookend.is_used_by(replica)));
+        for replica in ["frontend", "catalogA", "orderA"] {
+            assert!(bookend.is_used_by(replica).await, "{replica}");
+        }
         bookend.kill_at("rollback --yes", of_rollback).await;
         bookend.run("up", 0).await;
         shop.assert_only_orders(&bought).await;
@@ -129,15 +131,15 @@ async fn no_other_version_opens_the_data_without_a_backup() {
     bookend.run("up", 0).await;
     bookend.install_next_version();
     bookend.run("reload catalogA", 0).await;
-    assert!(!bookend.is_used_by("catalogA"));
+    assert!(!bookend.is_used_by("catalogA").await);
     assert_has(&bookend.run("catalog check --name catalogA", 0).await, &["is not in use yet"]);
 
     fs::write(shop.paths().root().join("program/1/backup"), "in the place of the folder").expect("written");
     assert_has(&bookend.run("up", 1).await, &["NOT UPDATED"]);
-    assert!(!bookend.is_used_by("catalogA"));
+    assert!(!bookend.is_used_by("catalogA").await);
     buys(&shop, "orderA", 1).await;
     bookend.run("up --no-backup", 0).await;
-    assert!(bookend.is_used_by("catalogA"));
+    assert!(bookend.is_used_by("catalogA").await);
     bookend.run("rollback", 2).await;
 }
 
