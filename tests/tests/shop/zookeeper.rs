@@ -51,8 +51,7 @@ impl Load {
     /// Waits until `MIN_REQUESTS` more requests have succeeded. A writer ends if a request fails.
     async fn wait_for_requests(&mut self) {
         let before = self.answered.load(Ordering::Relaxed);
-        // A ZooKeeper that starts and the browsers of other tests can leave this shop little processor time.
-        wait_until(TIMEOUT * 6, "requests are answered", async || {
+        wait_until(TIMEOUT, "requests are answered", async || {
             if let Some(ended) = self.writers.try_join_next() {
                 panic!("a writer stopped: {ended:?}");
             }
