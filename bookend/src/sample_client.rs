@@ -33,7 +33,7 @@ struct Response<T> {
     cache: String,
 }
 
-/// Runs the client, unless somebody has made the shop their own.
+/// Runs the client, unless the shop has its own books, staff or settings.
 pub(crate) async fn run(shop: &Shop, roster: &Roster, frontend: &Member) {
     match shop.ask_frontend(roster, frontend, frontend::SAMPLE_SHOP_PATH).await {
         Some(true) => {
@@ -42,7 +42,7 @@ pub(crate) async fn run(shop: &Shop, roster: &Roster, frontend: &Member) {
             }
         }
         Some(false) => say("\nThis shop has its own books, staff or settings, so the sample client buys nothing."),
-        None => say("\nThe shop can't tell yet whether it is somebody's own, so the sample client buys nothing."),
+        None => say("\nThe shop's books and settings can't be read yet, so the sample client buys nothing."),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Tells a new shop with its sample books from one that somebody has made their own.
+//! Checks whether a shop is still the sample shop, or an owner has set it up.
 
 use crate::Shop;
 use domain::Problem;
