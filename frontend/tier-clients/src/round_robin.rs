@@ -57,14 +57,14 @@ impl RoundRobin {
         // One request by itself may be the first of a new crowd. Two in a row are a single client, who makes up for no earlier batch.
         let is_single_client = traffic == Traffic::Alone && self.was_alone;
         self.was_alone = traffic == Traffic::Alone;
-        if is_single_client || self.requests.len() != replicas {
-            self.requests.clear();
-            self.requests.resize(replicas, 0);
+        if self.requests.len() != replicas {
+            self.requests = vec![0; replicas];
         }
         let position = self.turn.map_or(0, |Turn(current)| {
             let (current, next) = (current % replicas, (current + 1) % replicas);
             let lead_to_pass = if traffic == Traffic::Gathering { MAX_LEAD } else { 0 };
-            if self.requests[current] >= self.requests[next] + lead_to_pass { next } else { current }
+            let is_ahead = self.requests[current] >= self.requests[next] + lead_to_pass;
+            if is_single_client || is_ahead { next } else { current }
         });
         self.requests[position] += 1;
         *self.turn.insert(Turn(position))
@@ -110,14 +110,23 @@ mod tests {
         assert_eq!(letters(2, batches(Sent, vec![5]).chain([Alone; 4])), "AAAAABABA");
     }
 
+    #[test]
+    fn bursts_between_single_requests_are_shared() {
+        let letters = letters(2, batches(Alone, [1, 20].repeat(50)));
+        assert!(
+            letters.matches('A').count().abs_diff(letters.matches('B').count()) as u64 <= MAX_LEAD + 1,
+            "{letters}"
+        );
+    }
+
     proptest! {
         #[test]
         fn shares_stay_equal_for_batches_of_any_size(
             first in prop::sample::select(&[Alone, Sent][..]),
-            sizes in prop::collection::vec(2..=200_usize, 0..50),
+            sizes in prop::collection::vec(prop_oneof![Just(1), 2..=200_usize], 0..50),
         ) {
             let letters = letters(2, batches(first, sizes));
-            prop_assert!(letters.matches('A').count().abs_diff(letters.matches('B').count()) as u64 <= MAX_LEAD);
+            prop_assert!(letters.matches('A').count().abs_diff(letters.matches('B').count()) as u64 <= MAX_LEAD + 1);
         }
     }
 }
