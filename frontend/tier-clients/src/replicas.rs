@@ -85,13 +85,12 @@ where
         answer.unwrap_or_else(|_| Err(CallError::timed_out(member, began.elapsed())))
     }
 
-    /// Like [`Self::ask`], but also gives up when the replica stops answering probes. If the request was still in the queue, the
-    /// error is definite, so its buyer is left in no doubt.
+    /// Sends a request to one replica, and gives up when the replica stops answering probes. If the request was still in the queue,
+    /// the error is definite, so its buyer is left in no doubt.
+    ///
+    /// The call has the whole timeout, however long the request was queued. Otherwise a replica with a slow disk would count as down.
     pub async fn ask_while_up(&self, member: &Member, question: Q) -> Result<A, CallError> {
-        let give_up = async {
-            let _ = tokio::time::timeout(self.deadline, self.fleet.until_silent(&member.name)).await;
-        };
-        self.queue(member)?.ask_until(question, give_up).await
+        self.queue(member)?.ask_until(question, self.fleet.until_silent(&member.name)).await
     }
 
     /// Whether a request to this replica would join others that wait for their call.
