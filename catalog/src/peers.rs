@@ -18,6 +18,8 @@ use wire::paths;
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
 /// Maximum wait until the peers have the entries of this replica.
 const PROPAGATION_WAIT: Duration = Duration::from_millis(500);
+/// A peer that lacks more entries than this is not waited for. It may have a full disk, and would hold up every batch of an import.
+const MAX_LAG: u64 = 10_000;
 
 /// The peers of this replica. Cheap to clone.
 #[derive(Clone)]
@@ -97,8 +99,11 @@ impl Peers {
     pub(crate) async fn wait_for_propagation(&self) {
         let published = self.replica.published();
         let Some(me) = published.me else { return };
-        let peers: Vec<_> = self.links.ready_peers().iter().map(|peer| peer.name.to_string()).collect();
-        self.replica.wait_for_copies(&peers, me, published.seq(me), PROPAGATION_WAIT).await;
+        let last = published.seq(me);
+        let keeps_up = |peer: &String| self.replica.held_by(peer, me) + MAX_LAG >= last;
+        let peers: Vec<_> =
+            self.links.ready_peers().iter().map(|peer| peer.name.to_string()).filter(keeps_up).collect();
+        self.replica.wait_for_copies(&peers, me, last, PROPAGATION_WAIT).await;
     }
 
     /// Asks a peer for units in one request, and reads the entries that transfer them.

@@ -57,7 +57,9 @@ pub(super) async fn import(
     let shelved = shelved.map_err(|error| Refusal(error.problem()))?;
     // An import must not outrun its propagation. A peer that falls behind pulls the entries that are also being pushed to it, and
     // both have to be read from the disk again, which slows the whole import down.
-    app.peers.wait_for_propagation().await;
+    if !typed {
+        app.peers.wait_for_propagation().await;
+    }
     Ok(Json(shelved))
 }
 
