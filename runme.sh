@@ -123,14 +123,16 @@ lighthouse() {
 }
 
 pictures() {
-    local version=24.43.1 tools language
+    local version=24.43.1 tools language chrome_options=(--headless)
     tools=$TARGET/puppeteer-$version
     browser_tool "$tools" puppeteer-core "$version"
     build bookend client
     unset SEED SHOP_CURRENCY SHOP_URL
     "$BIN_DIR/bookend" catalog generate 10000 >"$TARGET/load-titles.csv"
     "$BIN_DIR/bookend" sandbox --stock "$TARGET/load-titles.csv" -- "$HERE/runme.sh" load failover --report "$TARGET/load-report"
-    "$CHROME_PATH" --headless --no-sandbox --hide-scrollbars --window-size=1100,1305 --screenshot="$HERE/docs/pictures/load.png" \
+    # Chrome's sandbox refuses to run as root.
+    [ "$(id -u)" != 0 ] || chrome_options+=(--no-sandbox)
+    "$CHROME_PATH" "${chrome_options[@]}" --hide-scrollbars --window-size=1100,1305 --screenshot="$HERE/docs/pictures/load.png" \
         "file://$TARGET/load-report/failover.html"
     for language in en de; do
         "$BIN_DIR/bookend" sandbox -- node "$HERE/tools/scripts/first_day.mjs" "$tools" "$HERE/docs/pictures" "$BIN_DIR/bookend" "$language"
