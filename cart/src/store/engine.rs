@@ -42,17 +42,18 @@ impl Engine {
         }
     }
 
-    /// Maintenance after each batch.
-    pub(super) fn after_commit(&mut self) {
+    /// Maintenance after each batch. It may go on until the writer has further work.
+    pub(super) fn after_commit(&mut self, has_work: impl Fn() -> bool) {
         if let Self::Own(database, checkpoints) = self {
             checkpoints.after_commit(&database.writer);
+            checkpoints.finish_scrub(&database.writer, has_work);
         }
     }
 
     /// Removes deleted content from the files. PostgreSQL does that in its own time.
-    pub(super) fn scrub(&self) {
-        if let Self::Own(database, _) = self {
-            replica::scrub(&database.writer);
+    pub(super) fn scrub(&mut self) {
+        if let Self::Own(database, checkpoints) = self {
+            checkpoints.scrub(&database.writer);
         }
     }
 

@@ -213,7 +213,7 @@ impl Writer {
             }
             metrics::histogram!("cart_batch_size").record(u32::try_from(work.len()).unwrap_or(u32::MAX));
             self.commit(std::mem::take(&mut work));
-            self.database.after_commit();
+            self.database.after_commit(|| !queue.is_empty() || queue.is_closed());
         }
         self.database.close();
     }

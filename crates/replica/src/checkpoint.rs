@@ -27,7 +27,10 @@ const RETRY_PAGES: u32 = 1000;
 /// Maximum time that such an attempt, and thus every write, waits for readers.
 const READER_TIMEOUT: Duration = Duration::from_millis(100);
 
-/// Maximum pages of a database that [`scrub`] rebuilds: 16 MiB.
+/// Pause between two attempts to empty a log with deleted content. New work waits that long at most.
+const TRUNCATION_PAUSE: Duration = Duration::from_millis(20);
+
+/// Maximum pages of a database that [`Checkpoints::scrub`] rebuilds: 16 MiB.
 const MAX_REBUILT_PAGES: u32 = 4000;
 
 const LOG_PAGES: &str = "pragma wal_checkpoint(noop)";
@@ -45,6 +48,8 @@ const INDEX_HEADERS: [u8; 96] = [0; 96];
 pub struct Checkpoints {
     /// The pages in the log at the last attempt; 0 if the log has restarted since.
     attempted_at: u32,
+    /// Whether the log still has deleted content, because it was being read.
+    is_truncation_due: bool,
 }
 
 impl Checkpoints {
@@ -57,6 +62,34 @@ impl Checkpoints {
         if let Err(error) = checkpointed {
             report(error, database);
         }
+    }
+
+    /// Removes deleted content from the files of a database.
+    ///
+    /// SQLite overwrites deleted rows, but the log has older versions of their pages, and a page may keep the bytes of a row that
+    /// has moved. Only a rebuild removes those. It blocks the writer, so a large database is not rebuilt.
+    pub fn scrub(&mut self, database: &Connection) {
+        let pages = count_pages(database, "pragma page_count", "page_count");
+        let rebuilt =
+            pages.and_then(|pages| if pages <= MAX_REBUILT_PAGES { database.execute_batch("vacuum") } else { Ok(()) });
+        if let Err(error) = rebuilt {
+            report(error, database);
+        }
+        self.truncate(database, READER_TIMEOUT);
+    }
+
+    /// Tries to empty a log with deleted content until its readers have left, or the writer has other work. Call it after each batch.
+    pub fn finish_scrub(&mut self, database: &Connection, has_work: impl Fn() -> bool) {
+        while self.is_truncation_due && self.truncate(database, Duration::ZERO) && !has_work() {
+            std::thread::sleep(TRUNCATION_PAUSE);
+        }
+    }
+
+    /// Empties the log. Returns whether readers have prevented that.
+    fn truncate(&mut self, database: &Connection, patience: Duration) -> bool {
+        let is_empty = run(database, AND_TRUNCATE, patience).map_err(|error| report(error, database));
+        self.is_truncation_due = is_empty != Ok(true);
+        is_empty == Ok(false)
     }
 
     /// The checkpoint that is due at this size of the log.
@@ -85,20 +118,6 @@ pub fn truncate_log(database: &Connection) {
         Ok(false) => tracing::warn!("the database's log is still being read, so it stays; the next start reads it"),
         Err(error) => report(error, database),
     }
-}
-
-/// Removes deleted content from the files of a database.
-///
-/// SQLite overwrites deleted rows, but the log has older versions of their pages, and a page may keep the bytes of a row that
-/// has moved. Only a rebuild removes those. It blocks the writer, so a large database is not rebuilt.
-pub fn scrub(database: &Connection) {
-    let pages = count_pages(database, "pragma page_count", "page_count");
-    let rebuilt =
-        pages.and_then(|pages| if pages <= MAX_REBUILT_PAGES { database.execute_batch("vacuum") } else { Ok(()) });
-    if let Err(error) = rebuilt {
-        report(error, database);
-    }
-    truncate_log(database);
 }
 
 /// Copies the log of an earlier process into the database. If the file can't be written, the replica must not start. With a
@@ -204,6 +223,27 @@ mod tests {
         reader.execute_batch("commit").expect("ends");
         let (pages, mib) = write(8);
         assert!(pages < 4000 && mib <= 16, "{pages} pages, {mib} MiB");
+    }
+
+    #[test]
+    fn deleted_content_leaves_the_log_after_a_long_read() {
+        let directory = tempfile::tempdir().expect("a directory");
+        let database = Database::open(directory.path(), "test.db", TABLES).expect("opens");
+        let has_address = || {
+            let log = fs::read(directory.path().join("test.db-wal")).expect("there is a log");
+            String::from_utf8_lossy(&log).contains("ann@example.org")
+        };
+        database.writer.execute("insert into t values ('ann@example.org')", ()).expect("writes");
+        let reader = reader(&directory.path().join("test.db")).expect("opens");
+        reader.execute_batch("begin; select count(*) from t").expect("reads");
+        database.writer.execute("delete from t", ()).expect("deletes");
+
+        let mut checkpoints = Checkpoints::default();
+        checkpoints.scrub(&database.writer);
+        checkpoints.finish_scrub(&database.writer, || true);
+        assert!(has_address(), "the read keeps the log, and does not hold up other work");
+        checkpoints.finish_scrub(&database.writer, || reader.execute_batch("commit").is_err());
+        assert!(!has_address());
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The database that the writer uses: its own SQLite file, or a PostgreSQL that all replicas of the tier share.
 
-use crate::checkpoint::{Checkpoints, scrub, truncate_log};
+use crate::checkpoint::{Checkpoints, truncate_log};
 use crate::database::OpenError;
 use crate::facts::Fact;
 use crate::readers::Readers;
@@ -126,17 +126,18 @@ impl Engine {
         trial.inspect_err(|_| shared.connection = None).is_ok()
     }
 
-    /// Maintenance after each batch.
-    pub(crate) fn after_commit(&mut self) {
+    /// Maintenance after each batch. It may go on until the writer has further work.
+    pub(crate) fn after_commit(&mut self, has_work: impl Fn() -> bool) {
         if let Self::Own(own) = self {
             own.checkpoints.after_commit(&own.database);
+            own.checkpoints.finish_scrub(&own.database, has_work);
         }
     }
 
     /// Removes deleted content from the files. PostgreSQL does that when it vacuums.
-    pub(crate) fn scrub(&self) {
+    pub(crate) fn scrub(&mut self) {
         if let Self::Own(own) = self {
-            scrub(&own.database);
+            own.checkpoints.scrub(&own.database);
         }
     }
 

@@ -36,7 +36,7 @@ mod upkeep;
 mod witness;
 mod writer;
 
-pub use checkpoint::{Checkpoints, scrub, truncate_log};
+pub use checkpoint::{Checkpoints, truncate_log};
 pub use copies::BackupCommand;
 pub use database::{Database, JOURNAL_TABLES, OpenError, RETIRED_TABLE, SHARED_JOURNAL_TABLES, Tables};
 pub use engine::Shared;

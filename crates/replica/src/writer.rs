@@ -87,7 +87,7 @@ impl<M: Stored> Writer<M> {
                 }
             }
             metrics::histogram!("journal_commit_seconds").record(started.elapsed());
-            self.database.after_commit();
+            self.database.after_commit(|| !queue.is_empty() || queue.is_closed());
             if self.published.borrow().is_full && last_trial.elapsed() > TRIAL_INTERVAL {
                 let is_full = !self.database.has_room();
                 self.published.send_modify(|published| Arc::make_mut(published).is_full = is_full);
