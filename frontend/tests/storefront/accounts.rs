@@ -103,6 +103,11 @@ async fn enters(stage: &Stage, frontend: usize, path: &str, email: &str) -> u16 
     browser.calls(Method::POST, path, Some(given)).await.status
 }
 
+fn account_key(stage: &Stage, email: &str) -> Key {
+    let names = blake3::derive_key("bookend frontend account name v1", stage.secrets.token.expose().as_bytes());
+    Key::from_parts("account", blake3::keyed_hash(&names, email.as_bytes()).to_hex()).expect("a key")
+}
+
 const SPELLINGS: [&str; 3] = ["ada@example.org", "ADA@Example.org", "Ada@example.org"];
 
 #[actix_web::test]
@@ -125,8 +130,7 @@ async fn older_and_newer_frontends_find_the_accounts_of_each_other() {
     let mut stage = Stage::open().await;
     assert_eq!(enters(&stage, 0, "/api/v1/accounts", "Ada@example.org").await, 201);
     // The first release looks for an account under the address exactly as typed.
-    let names = blake3::derive_key("bookend frontend account name v1", stage.secrets.token.expose().as_bytes());
-    let key = Key::from_parts("account", blake3::keyed_hash(&names, b"Ada@example.org").to_hex()).expect("a key");
+    let key = account_key(&stage, "Ada@example.org");
     let found = stage.world.object("cartA", &key).or_else(|| stage.world.object("cartB", &key)).expect("an account");
     let Content::Counters { items } = found.content() else { panic!("{found:?}") };
     assert!(items.values().any(|line| line.fields.contains_key("password") && line.fields.contains_key("sure")));
@@ -136,6 +140,28 @@ async fn older_and_newer_frontends_find_the_accounts_of_each_other() {
     stage.add_frontend("frontendB", CacheMode::Join).await;
     stage.eventually(async || enters(&stage, 1, SESSION, "ada@example.org").await == 200).await;
     assert_eq!(enters(&stage, 1, "/api/v1/accounts", "ADA@example.org").await, 409);
+}
+
+#[actix_web::test]
+async fn a_frontend_that_starts_during_a_deletion_leaves_no_address_behind() {
+    let mut stage = Stage::open().await;
+    let mut browser = Browser::new(&stage);
+    let account = json!({"email": "Ada@example.org", "password": "correct horse"});
+    assert_eq!(browser.calls(Method::POST, "/api/v1/accounts", Some(account)).await.status, 201);
+    let form = [("token", &*browser.opens("/account/delete").await.field("token")), ("password", "correct horse")]
+        .map(|(name, value)| (name, value.to_owned()));
+    let request = stage.request(Method::POST, "/account/delete").header("Cookie", &browser.cookie).form(&form);
+
+    // The deletion removes the reference first. While it waits for the account's object, the new frontend writes the reference again.
+    *stage.world.paused_object.lock().expect("no panic") = Some(account_key(&stage, "Ada@example.org"));
+    let deletion = tokio::spawn(Stage::send(request.header("Sec-Fetch-Site", "same-origin")));
+    stage.eventually(async || stage.world.account_objects() == 1).await;
+    stage.add_frontend("frontendB", CacheMode::Join).await;
+    stage.eventually(async || stage.world.account_objects() == 2).await;
+    *stage.world.paused_object.lock().expect("no panic") = None;
+
+    assert_eq!(deletion.await.expect("no panic").status, 303);
+    stage.eventually(async || stage.world.account_objects() == 0).await;
 }
 
 #[actix_web::test]

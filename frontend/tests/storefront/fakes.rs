@@ -84,6 +84,8 @@ pub(crate) struct World {
     customers: Mutex<BTreeMap<String, Vec<u8>>>,
     /// Number of further writes that cart replicas neither store nor answer.
     pub(crate) stalled_writes: AtomicUsize,
+    /// The object whose writes wait at all cart replicas.
+    pub(crate) paused_object: Mutex<Option<wire::cart::Key>>,
     /// The objects of each cart replica.
     objects: Mutex<BTreeMap<String, carts::Held>>,
 }
@@ -105,6 +107,7 @@ impl World {
             left_behind: Mutex::default(),
             customers: Mutex::default(),
             stalled_writes: AtomicUsize::new(0),
+            paused_object: Mutex::default(),
             objects: Mutex::default(),
         }
     }

@@ -125,7 +125,12 @@ impl Directory {
     pub(super) async fn remove(&self, account: &Record) -> Result<(), AccountError> {
         let (home, common) = (self.name_as_typed(&account.email), self.common_name(&account.email));
         self.withdraw(common, account.id).await?;
-        if common == home { Ok(()) } else { self.withdraw(home, account.id).await }
+        if common == home {
+            return Ok(());
+        }
+        self.withdraw(home, account.id).await?;
+        // `add_reference` may have written it again between the two steps.
+        self.withdraw(common, account.id).await
     }
 
     async fn withdraw(&self, name: Name, id: Uuid) -> Result<(), AccountError> {
@@ -225,12 +230,26 @@ impl Directory {
         let page = self.objects.list(Listing::Kind("account"), after).await?;
         for key in &page.keys {
             let Some(account) = self.account_at(key, self.objects.certain(key).await?.as_ref()) else { continue };
-            match self.refer_to(&account).await {
-                // The first release created an account for each spelling. Both stay as they are.
-                Ok(()) | Err(AccountError::Taken) => (),
-                Err(error) => return Err(error),
-            }
+            self.add_reference(key, &account).await?;
         }
         Ok(page.next)
+    }
+
+    /// Adds the reference of the account under this key, and takes it back if the member has deleted the account meanwhile.
+    async fn add_reference(&self, at: &Key, account: &Record) -> Result<(), AccountError> {
+        let common = self.common_name(&account.email);
+        if key(common) == *at {
+            return Ok(());
+        }
+        let result = self.refer_to(account).await;
+        let current = self.account_at(at, self.objects.certain(at).await?.as_ref());
+        if current.is_none_or(|current| current.id != account.id) {
+            return self.withdraw(common, account.id).await;
+        }
+        match result {
+            // The first release created an account for each spelling. Both stay as they are.
+            Ok(()) | Err(AccountError::Taken) => Ok(()),
+            Err(error) => Err(error),
+        }
     }
 }

@@ -36,6 +36,19 @@ impl World {
         self.objects.lock().expect("no panic").get(replica)?.get(key).cloned()
     }
 
+    /// Returns the number of objects that have an account or a reference to one, as all cart replicas together know them.
+    pub(crate) fn account_objects(&self) -> usize {
+        let mut merged = Held::new();
+        for (key, object) in self.objects.lock().expect("no panic").values().flatten() {
+            merged.entry(key.clone()).or_insert_with(|| object.clone()).merge(object).expect("of one type");
+        }
+        let has_address = |object: &&Object| match object.content() {
+            Content::Counters { items } => items.values().any(|line| line.fields.contains_key("email")),
+            Content::Elements { .. } => false,
+        };
+        merged.values().filter(has_address).count()
+    }
+
     /// Removes the references to accounts, as in shops of the first release.
     pub(crate) fn loses_references(&self) {
         let has_password = |object: &Object| match object.content() {
@@ -57,6 +70,10 @@ async fn read(replica: Data<Replica>, _: Insider, requests: Json<Vec<ReadRequest
 async fn merge(replica: Data<Replica>, _: Insider, merges: Json<Vec<Merge>>) -> HttpResponse {
     if replica.world.stalled_writes.fetch_update(SeqCst, SeqCst, |left| left.checked_sub(1)).is_ok() {
         return std::future::pending().await;
+    }
+    let is_paused = |merge: &Merge| replica.world.paused_object.lock().expect("no panic").as_ref() == Some(&merge.key);
+    while merges.iter().any(is_paused) {
+        tokio::time::sleep(std::time::Duration::from_millis(5)).await;
     }
     let join = |held: &mut Held| {
         for Merge { key, object, .. } in merges.iter() {
