@@ -5,11 +5,13 @@
 use crate::seller::Seller;
 use crate::store::UnpackedOrders;
 use domain::note::Note;
+use domain::waiting::{WaitingAction, WaitingRequest};
 use domain::{Cause, IdempotencyKey, ItemId, Problem, shortfall};
 use futures::future::try_join_all;
 use replica::ReadError;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use stock::UnpackedLine;
 use stock::command::Command;
 use tokio::sync::Mutex;
 use wire::count::{BookCount, BookedCount, BookedQuery, CountOutcome, CountRequest, ShelfStock};
@@ -48,7 +50,7 @@ impl Counting {
     /// Books a count.
     ///
     /// # Errors
-    /// If a catalog does not answer, or the data can't be read. Nothing has changed.
+    /// If a catalog does not answer, or the data can't be read. The stock is unchanged, but orders may have lost their missing copies.
     pub(crate) async fn count(&self, request: CountRequest) -> Result<BTreeMap<ItemId, CountOutcome>, Problem> {
         let CountRequest { key, books, force, cause } = request;
         let _turn = self.turn.lock().await;
@@ -68,6 +70,8 @@ impl Counting {
                 Some(stock) => compare(count, *stock),
             };
             if let CountOutcome::Booked(booked) = outcome {
+                // First, because a repetition stops at the reference of the command.
+                self.record_losses(item, booked.missing(), &cause).await?;
                 let command = Command::BookCount { item, difference: booked.difference(), reference };
                 commands.insert(item, command.caused(cause.clone()));
             }
@@ -77,6 +81,30 @@ impl Counting {
         outcomes.extend(failures.into_iter().map(|(item, problem)| (item, CountOutcome::Failed(Box::new(problem)))));
         self.record_shortages(&outcomes, &cause).await;
         Ok(outcomes)
+    }
+
+    /// Takes the `missing` copies of a book away from the orders that hold them, so that no customer is told of them.
+    async fn record_losses(&self, item: ItemId, missing: u64, cause: &Cause) -> Result<(), ReadError> {
+        if missing == 0 {
+            return Ok(());
+        }
+        let unpacked = Arc::clone(&self.unpacked).lock_owned().await;
+        let lines = self.seller.peers.store.unpacked_lines(unpacked, item).await?;
+        for UnpackedLine { order, copies, .. } in stock::losses(lines, missing) {
+            let request = WaitingRequest {
+                order,
+                action: WaitingAction::Recount { item, present: copies },
+                by: cause.by.clone(),
+                steps: Vec::new(),
+                only_sale: None,
+                cents: 0,
+            };
+            // Only a forced count gets this far without the catalog that sold the order.
+            if let Err(error) = self.seller.serve_at_seller(request).await {
+                tracing::warn!(%item, %error, "an order keeps a copy that a count did not find; count the book again");
+            }
+        }
+        Ok(())
     }
 
     /// Adds a note to the changes of each book that lacks ordered copies. The stock can't show that: it is never negative.

@@ -86,6 +86,15 @@ impl Store {
         self.0.read(move |data| unpacked.shelves(data, &items)).await
     }
 
+    /// The lines of the unpacked orders of a book whose shelf was just read.
+    pub(crate) async fn unpacked_lines(
+        &self,
+        unpacked: OwnedMutexGuard<UnpackedOrders>,
+        item: ItemId,
+    ) -> Result<Vec<stock::UnpackedLine>, ReadError> {
+        self.0.read(move |data| unpacked.lines(data, item)).await
+    }
+
     /// The references among these under which an adjustment was made.
     pub(crate) async fn used_references(&self, names: Vec<String>) -> Result<BTreeSet<String>, ReadError> {
         let used = self.0.read(move |data| ledger::references(data, &names)).await?;

@@ -4,10 +4,10 @@ use std::sync::LazyLock;
 use storefront::api::{self, Scopes, openapi};
 use utoipa::openapi::OpenApi;
 
-pub(crate) static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| openapi::build(scopes(), desk::api::SCHEMAS));
+pub(crate) static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| openapi::build(scopes(), desk_api::SCHEMAS));
 
 pub(crate) fn scopes() -> Scopes {
-    api::scopes(desk::api::endpoints(), operations::endpoints())
+    api::scopes(desk_api::endpoints(), operations::endpoints())
 }
 
 #[cfg(test)]

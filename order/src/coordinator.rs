@@ -8,12 +8,12 @@ use crate::store::{OrderTables, Store};
 use domain::customer::SealedCustomer;
 use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
-use domain::{OrderId, Uncertainty};
+use domain::{ItemId, OrderId, Uncertainty};
 use futures::future::join_all;
 use order_rules::{Command, Pace, PurchaseStep, StoredOrder, purchase_step};
 use replica::{Links, ReadError, Replica, WriteError};
 use serve::KeyedLock;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 /// Maximum time that an answer waits for copies at the peers. Peers that are down are not waited for.
@@ -48,10 +48,9 @@ impl Coordinator {
 
     /// Buys a batch: each purchase that a catalog can decide without asking other catalogs. The others get
     /// [`Refused::NeedsPatience`]. The results are in the order of the purchases.
-    pub(crate) async fn buy_batch(&self, purchases: Vec<Purchase>) -> Vec<Outcome> {
-        let ids: Vec<OrderId> = purchases.iter().map(|purchase| purchase.order).collect();
-        // One query for the batch. It is safe to miss an order that is stored just afterwards: the catalog returns the same sale.
-        let stored = self.load_orders(&ids).await;
+    pub(crate) async fn buy_batch(&self, mut purchases: Vec<Purchase>) -> Vec<Outcome> {
+        // One read for the batch. It is safe to miss an order that is stored just afterwards: the catalog returns the same sale.
+        let stored = self.prepare(&mut purchases).await;
         let buy = |purchase: Purchase| {
             let stored = stored.as_ref().map(|stored| stored.get(&purchase.order).cloned()).map_err(Clone::clone);
             async move {
@@ -66,10 +65,10 @@ impl Coordinator {
     }
 
     /// Buys, and may wait for units of other catalogs.
-    pub(crate) async fn buy_patiently(&self, purchase: Purchase) -> Outcome {
+    pub(crate) async fn buy_patiently(&self, mut purchase: Purchase) -> Outcome {
         let order = purchase.order;
         let bought = async {
-            let stored = self.load_orders(&[order]).await?.remove(&order);
+            let stored = self.prepare(std::slice::from_mut(&mut purchase)).await?.remove(&order);
             self.replay_or_sell(purchase, stored, Pace::Patient).await
         };
         self.locks.run_locked(order, bought).await
@@ -192,11 +191,23 @@ impl Coordinator {
         self.replica.wait_for_standbys(entries).await
     }
 
-    async fn load_orders(&self, orders: &[OrderId]) -> Result<BTreeMap<OrderId, StoredOrder>, Refused> {
-        self.confirmed_orders(orders.to_vec()).await.map_err(|error| {
+    /// Returns the orders that these purchases have made before. Tells each purchase which copies earlier orders wait for: whichever
+    /// way a copy comes into the stock, no newcomer gets it before them.
+    async fn prepare(&self, purchases: &mut [Purchase]) -> Result<BTreeMap<OrderId, StoredOrder>, Refused> {
+        let unreadable = |error: ReadError| {
             tracing::error!(%error, "the orders can't be read");
             Refused::NotNow { status: 503, reason: "this order replica can't read its data; try again".into() }
-        })
+        };
+        let ids = purchases.iter().map(|purchase| purchase.order).collect();
+        let items: BTreeSet<ItemId> =
+            purchases.iter().flat_map(|one| one.basket.lines()).map(|line| line.item).collect();
+        let (orders, missing) = self.store.orders_and_demand(ids, Vec::from_iter(items)).await.map_err(unreadable)?;
+        self.wait_for_standbys(orders.values()).await.map_err(unreadable)?;
+        for purchase in purchases {
+            let lines = purchase.basket.lines().iter();
+            purchase.reserved = lines.filter_map(|line| Some((line.item, *missing.get(&line.item)?))).collect();
+        }
+        Ok(orders)
     }
 
     /// Returns the receipt. Waits a moment until the other order replicas have a copy of the order.

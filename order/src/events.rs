@@ -4,6 +4,7 @@ use crate::coordinator::Coordinator;
 use cluster::ReplicaName;
 use domain::billing::TEST_SERIES_PREFIX;
 use domain::event::EventKind;
+use domain::online_payment::PaymentEvent;
 use domain::order::Order;
 use domain::{OrderId, Problem, ProblemKind};
 use order_rules::Command;
@@ -29,7 +30,14 @@ impl Events {
     /// # Errors
     /// 409 if the order does not accept the event; 503 or 507 if it can't be written.
     pub(crate) async fn record_event(&self, order: OrderId, request: EventRequest) -> Result<Order, Problem> {
-        if matches!(request, EventRequest::Record(EventKind::Booked(_) | EventKind::Paid(_) | EventKind::Kept, _)) {
+        let prevents_lapse = match &request {
+            EventRequest::Record(EventKind::Online(event), _) => **event == PaymentEvent::Waived,
+            EventRequest::Record(kind, _) => {
+                matches!(kind, EventKind::Booked(_) | EventKind::Paid(_) | EventKind::Kept)
+            }
+            EventRequest::Withdraw(..) | EventRequest::Issue(_) => false,
+        };
+        if prevents_lapse {
             return self.booking_locks.run_locked(order, self.write_event(order, request)).await;
         }
         self.write_event(order, request).await

@@ -54,6 +54,15 @@ impl Store {
         self.0.read_once(move |data| tables::stored(data, &ids)).await
     }
 
+    /// Like [`Self::orders`], with the copies of these books that orders wait for. The two need not be of one snapshot.
+    pub(crate) async fn orders_and_demand(
+        &self,
+        ids: Vec<OrderId>,
+        items: Vec<ItemId>,
+    ) -> Result<(BTreeMap<OrderId, StoredOrder>, BTreeMap<ItemId, u64>), ReadError> {
+        self.0.read_once(move |data| Ok((tables::stored(data, &ids)?, pages::missing(data, &items)?))).await
+    }
+
     /// The encrypted data of a customer, if they are here.
     pub(crate) async fn customer(&self, id: CustomerId) -> Result<Option<Vec<u8>>, ReadError> {
         self.0.read_once(move |data| customers::sealed(data, id)).await

@@ -1,4 +1,4 @@
--- Sums leave out test payments, and searches have further terms. Replicas list all orders again while they serve.
+-- The step after a change of the rules for lists, sums or search terms. Replicas list all orders again while they serve.
 update orders set listing = null;
 delete from list_row;
 delete from tally;

@@ -60,6 +60,7 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
         | Op::CancelLine { .. }
         | Op::Fill { .. }
         | Op::Release { .. }
+        | Op::Shortage { .. }
         | Op::Skip { .. }
         | Op::Inherit { .. } => Changed::Note("An entry of another kind.".into()),
     };

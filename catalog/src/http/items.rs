@@ -243,3 +243,12 @@ pub(super) async fn adjust_here(
     app.seller.adjust(item, delta, reference, &edited(&by)).await.map_err(Refusal)?;
     Ok(HttpResponse::NoContent().finish())
 }
+
+/// Returns those of the references under which the stock was changed.
+pub(super) async fn used_references(
+    _: Insider,
+    app: Data<AppState>,
+    references: input::Json<Vec<String>>,
+) -> Result<HttpResponse, Refusal> {
+    Ok(HttpResponse::Ok().json(app.store.used_references(references.into_inner()).await?))
+}

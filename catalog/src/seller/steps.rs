@@ -4,11 +4,13 @@
 use super::{Seller, TRIES};
 use domain::fulfilment::AdvanceOrder;
 use domain::sale::RecordedSale;
+use domain::shortage::present_units;
 use domain::waiting::{WaitingAction, WaitingRequest, newest_fill};
 use domain::{Cause, ChangeKind, OrderId, Problem, ProblemKind};
 use journal::ActorId;
 use stock::AdvanceError;
 use stock::command::{Command, Reply};
+use wire::paths;
 
 impl Seller {
     /// Packs, ships or cancels an order. After an error, nothing has changed.
@@ -33,7 +35,10 @@ impl Seller {
         let WaitingAction::Fill { item, total } = request.action else { return Ok(recorded) };
         // The home of a book asks for its last copy back at once, and may get it before the fill. It then pauses.
         for _ in 0..TRIES {
-            let missing = total.saturating_sub(newest_fill(&recorded.advances, item).map_or(0, |fill| fill.total));
+            let filled = newest_fill(&recorded.advances, item).map_or(0, |fill| fill.total);
+            // A line from the shelf has no fills, and lacks only the copies that a count did not find.
+            let booked = if recorded.sale.awaits(item) { filled } else { total };
+            let missing = total.saturating_sub(present_units(&recorded.advances, item, booked));
             if missing == 0 {
                 break;
             }
@@ -45,6 +50,22 @@ impl Seller {
             }
         }
         Ok(recorded)
+    }
+
+    /// Like [`Self::serve_order`], at whichever catalog decides about the order. This one has its entries afterwards.
+    pub(crate) async fn serve_at_seller(&self, request: WaitingRequest) -> Result<(), Problem> {
+        let refusal = match self.serve_order(request.clone()).await {
+            Err(problem) if problem.kind == ProblemKind::DecidedElsewhere => problem,
+            result => return result.map(drop),
+        };
+        for peer in self.peers.fleet.members() {
+            if self.peers.post::<_, RecordedSale>(peer, paths::SERVE_SALE, &request).await.is_ok() {
+                // If this fails, the entries come with the next push.
+                drop(self.peers.links.catch_up_with(peer).await);
+                return Ok(());
+            }
+        }
+        Err(refusal)
     }
 
     /// `command` gets the retired actor for which this replica decides, and whether all journals were read.

@@ -63,7 +63,7 @@ impl Order {
                     |line: &SoldLine| line.cost.times(line.quantity.units() - self.self_cancelled_units(line));
                 tariff.price_for(self.lines.iter().map(kept_cents).sum())
             }
-            _ => terms.delivery,
+            _ => self.inherited_delivery().unwrap_or(terms.delivery),
         });
         Charges { lines, delivery: delivery.unwrap_or_default() }
     }

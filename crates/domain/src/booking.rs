@@ -18,6 +18,9 @@ pub struct Booking {
     pub cents: u64,
     /// How it was paid; `None` if that was not recorded.
     pub method: Option<Method>,
+    /// A random number of the form or request. It tells apart two equal payments that disconnected replicas have recorded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub form: Option<u32>,
 }
 
 /// The direction of the money.
@@ -87,7 +90,8 @@ impl Order {
         let mut marked_refunded = 0;
         let mut references = Vec::new();
         for event in &self.events {
-            let marked = |direction, cents| Booking { before: bookings.len(), direction, cents, method: None };
+            let marked =
+                |direction, cents| Booking { before: bookings.len(), direction, cents, method: None, form: None };
             let booking = match event.kind {
                 EventKind::Booked(booking) => booking,
                 EventKind::Paid(cents) if !is_marked_paid => {
@@ -236,7 +240,9 @@ const fn movement(event: &PaymentEvent) -> Option<(&ProviderId, Direction, u64)>
         PaymentEvent::Charged(charge) => Some((&charge.payment, Direction::Payment, charge.cents)),
         PaymentEvent::Refunded(refund) => Some((&refund.id, Direction::Refund, refund.cents)),
         PaymentEvent::Disputed(dispute) => match dispute.state {
-            DisputeState::Open | DisputeState::Lost => Some((&dispute.id, Direction::Refund, dispute.cents)),
+            DisputeState::Open | DisputeState::Lost | DisputeState::Refunded => {
+                Some((&dispute.id, Direction::Refund, dispute.cents))
+            }
             DisputeState::Inquiry | DisputeState::Dropped | DisputeState::Won => None,
         },
         PaymentEvent::Opened(_)
@@ -247,6 +253,7 @@ const fn movement(event: &PaymentEvent) -> Option<(&ProviderId, Direction, u64)>
         | PaymentEvent::NotReviewed(_)
         | PaymentEvent::RefundStopped(_)
         | PaymentEvent::RefundResumed(_)
+        | PaymentEvent::Waived
         | PaymentEvent::LookedUp(_) => None,
     }
 }

@@ -5,7 +5,7 @@
 
 use crate::billing::Tariff;
 use crate::characters::{is_invisible, is_stray};
-use crate::delay::SplitOrigin;
+use crate::delay::{LaterOrder, SplitOrigin};
 use crate::follow_up::FollowUp;
 use crate::order::Order;
 use crate::tax::TaxRate;
@@ -128,6 +128,8 @@ pub struct Terms {
     pub awaited: Vec<AwaitedLine>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub origin: Option<SplitOrigin>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub later: Option<Box<LaterOrder>>,
 }
 
 /// The buyer of everything that staff hand over at the counter. Sessions and accounts are UUIDs, so none has this name.

@@ -3,9 +3,9 @@
 use crate::event::EventKind;
 use crate::fulfilment::FulfilmentStep;
 use crate::order::Order;
-use crate::sale::SoldLine;
+use crate::sale::{QuoteLine, SoldLine};
 use crate::waiting::AwaitedLine;
-use crate::{Fulfilment, ItemId, OrderId, OrderNumber, Quantity, range};
+use crate::{Fulfilment, ItemId, Money, OrderId, OrderNumber, Quantity, range};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use uuid::Uuid;
@@ -20,6 +20,9 @@ pub struct Reduction {
     /// Whether those that the order holds are damaged or not there, and so return to no stock.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_written_off: bool,
+    /// A random number of the form on which staff have cancelled the copies. It tells a repetition from a second form.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub form: Option<u32>,
 }
 
 /// The order from which another one was split off.
@@ -32,6 +35,19 @@ pub struct SplitOrigin {
     /// Whether copies of the first order were written off.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_replacement: bool,
+    /// Whether it is the first order's [`LaterOrder`].
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_from_checkout: bool,
+}
+
+/// The copies of a checkout that are too far away for the others to wait. They get an order of their own, with its own delivery.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LaterOrder {
+    pub lines: Vec<QuoteLine>,
+    pub awaited: Vec<AwaitedLine>,
+    /// The price of the delivery.
+    #[serde(default, skip_serializing_if = "Money::is_zero")]
+    pub delivery: Money,
 }
 
 impl Order {
@@ -47,6 +63,51 @@ impl Order {
     /// The id of that second order.
     pub fn split_id(&self) -> OrderId {
         OrderId(Uuid::new_v5(&self.id.0, b"split"))
+    }
+
+    pub fn later_order(&self) -> Option<&LaterOrder> {
+        self.terms.as_ref()?.later.as_deref()
+    }
+
+    /// The id of the [`LaterOrder`].
+    pub fn later_id(&self) -> OrderId {
+        OrderId(Uuid::new_v5(&self.id.0, b"later"))
+    }
+
+    /// The ids of the orders that have been split off from this one, by the checkout and by staff.
+    pub fn second_orders(&self) -> impl Iterator<Item = OrderId> {
+        let later = self.has_event(&EventKind::LaterOrderPlaced).then(|| self.later_id());
+        later.into_iter().chain(self.has_moved_copies().then(|| self.split_id()))
+    }
+
+    /// Whether copies of a split have left it. Their second order is placed before that.
+    pub fn has_moved_copies(&self) -> bool {
+        let has_left = |line: &Reduction| self.open_units(line.item) <= line.remaining;
+        self.split_lines().iter().any(has_left) || self.has_written_off_copies()
+    }
+
+    /// The lines that the customer has chosen, with the copies of the [`LaterOrder`], by book.
+    pub fn chosen_lines(&self) -> Vec<SoldLine> {
+        let mut lines = self.lines.clone();
+        for QuoteLine { line, .. } in self.later_order().into_iter().flat_map(|later| &later.lines) {
+            match lines.iter_mut().find(|first| first.item == line.item) {
+                Some(first) => {
+                    let units = u64::from(first.quantity) + u64::from(line.quantity);
+                    first.quantity = units.try_into().unwrap_or(first.quantity);
+                }
+                None => lines.push(*line),
+            }
+        }
+        lines.sort_unstable();
+        lines
+    }
+
+    /// The price of the delivery that it has taken over from its cancelled first part.
+    pub fn inherited_delivery(&self) -> Option<Money> {
+        self.events.iter().find_map(|event| match event.kind {
+            EventKind::DeliveryInherited(price) => Some(price),
+            _ => None,
+        })
     }
 
     pub fn split_origin(&self) -> Option<SplitOrigin> {

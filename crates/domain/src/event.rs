@@ -7,6 +7,7 @@ use crate::amendment::{Credit, Reissue, RemovalReason};
 use crate::billing::{Document, Hold};
 use crate::booking::Booking;
 use crate::correction::Correction;
+use crate::customer::CustomerId;
 use crate::delay::Reduction;
 use crate::follow_up::ShopMail;
 use crate::mail_detail::MailDetail;
@@ -16,7 +17,7 @@ use crate::tax::{Exemption, Taxes};
 use crate::tracking::TrackingChange;
 use crate::waiting::AwaitedLine;
 use crate::withdrawal::Withdrawal;
-use crate::{Fulfilment, ItemId, OperatorName, Quantity, range};
+use crate::{Fulfilment, ItemId, Money, OperatorName, Quantity, range};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
@@ -109,6 +110,20 @@ pub enum EventKind {
     CreditUndone(Credit),
     /// Staff corrected the invoice.
     Reissued(Box<Reissue>),
+    /// The copies that the checkout has left for later have their order.
+    LaterOrderPlaced,
+    /// The first part of this order was cancelled, so this part costs the delivery.
+    DeliveryInherited(Money),
+    /// The second part of this cancelled order has been asked to take the price of the delivery over.
+    DeliveryPassedOn,
+    /// Staff have taken so many copies of each book off the shelf, counted from the sale. The last such event applies.
+    PutAside(Vec<(ItemId, u32)>),
+    /// Staff wrote a note. Its text is stored and erased like the customer's data.
+    Noted(CustomerId),
+    /// Staff removed that note from the order's page.
+    NoteRemoved(CustomerId),
+    /// Staff have looked at so many events that could not apply beside another one.
+    ConflictsChecked(usize),
 }
 
 /// A return of copies of one line.
@@ -210,6 +225,19 @@ impl Order {
     /// The number of times that staff have sent one of its mails once more.
     pub fn resent_count(&self) -> usize {
         self.events.iter().filter(|event| matches!(event.kind, EventKind::Resent(..))).count()
+    }
+
+    /// The notes of staff by time, each with the id of its text. Removed ones are included.
+    pub fn notes(&self) -> Vec<(CustomerId, &Event)> {
+        let mut notes: Vec<(CustomerId, &Event)> = Vec::new();
+        for event in &self.events {
+            if let EventKind::Noted(id) = event.kind
+                && notes.iter().all(|(other, _)| *other != id)
+            {
+                notes.push((id, event));
+            }
+        }
+        notes
     }
 
     /// The returns of this book, without repetitions.

@@ -81,7 +81,7 @@ pub struct FulfilmentStep {
     /// The copies of that line that remain ordered.
     #[serde(default, skip_serializing_if = "range::is_zero")]
     pub remaining: u32,
-    /// A fill or a release. The order stays placed.
+    /// A fill, a release or a shortage. The order stays placed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub waiting: Option<WaitingStep>,
 }

@@ -41,6 +41,7 @@ pub mod sale;
 #[cfg(feature = "openapi")]
 pub mod schema;
 pub mod shelf;
+pub mod shortage;
 pub mod shortfall;
 pub mod supplier;
 pub mod supply;

@@ -37,6 +37,10 @@ pub enum Note {
     CustomerExported(String),
     #[error("The customer of order {0} erased their data.")]
     ErasedByCustomer(String),
+    #[error("Downloaded the personal data of a customer's account.")]
+    MemberExported,
+    #[error("Deleted a customer's account.")]
+    MemberDeleted,
     #[error("Downloaded the backup {0}.")]
     BackupDownloaded(String),
     #[error("Confirmed the date after a jump of the clock.")]

@@ -54,6 +54,8 @@ pub enum PaymentEvent {
     Reviewed(usize),
     /// The order took this step although its refunds or disputes could not be read.
     NotReviewed(Fulfilment),
+    /// The customer wants to pay in the shop instead. The page is closed before staff can record that payment.
+    Waived,
 }
 
 /// The page on which the customer pays.
@@ -109,6 +111,8 @@ pub enum DisputeState {
     /// The bank has taken the money back, and has yet to decide.
     Open,
     Lost,
+    /// The provider has paid the customer back, so that no chargeback follows.
+    Refunded,
     /// The shop has the money again.
     Won,
 }
@@ -157,6 +161,11 @@ impl Order {
     /// Whether the customer chose to pay online, and the order costs anything.
     pub fn is_paid_online(&self) -> bool {
         self.terms.as_ref().is_some_and(|terms| terms.payment.is_online()) && self.sold_cents() > 0
+    }
+
+    /// Whether staff have given the online payment up, and the provider has taken no money.
+    pub fn is_paid_in_shop(&self) -> bool {
+        self.payment_events().any(|event| *event == PaymentEvent::Waived) && self.charges().is_empty()
     }
 
     /// The total at the sale or the release, in cents. A payment page asks for this amount, also after copies were cancelled.
@@ -236,7 +245,7 @@ impl Order {
     /// Whether its payment page was one of the provider's test mode.
     pub fn has_test_payment(&self) -> bool {
         self.payment_events().any(|event| match event {
-            PaymentEvent::Opened(page) => page.is_test,
+            PaymentEvent::Opened(page) => page.is_test && !self.is_paid_in_shop(),
             PaymentEvent::Charged(charge) => charge.is_test,
             _ => false,
         })

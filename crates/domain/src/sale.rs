@@ -202,6 +202,9 @@ pub struct Purchase {
     /// The day in the shop, for books with a first day of sale. Without it, the catalog takes that of UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub day: Option<Date>,
+    /// The copies of its books that earlier orders wait for. The sale has to leave as many. An order replica fills this in.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub reserved: Vec<(ItemId, u64)>,
 }
 
 impl Purchase {
@@ -209,6 +212,10 @@ impl Purchase {
     #[must_use]
     pub fn quoted(&self, item: ItemId) -> Option<&QuoteLine> {
         self.quote.iter().find(|one| one.line.item == item)
+    }
+
+    pub fn reserved_units(&self, item: ItemId) -> u64 {
+        self.reserved.iter().find(|(reserved, _)| *reserved == item).map_or(0, |(_, units)| *units)
     }
 
     /// A first request that belongs to no other one.
@@ -224,6 +231,7 @@ impl Purchase {
             terms: None,
             taxes: None,
             day: None,
+            reserved: Vec::new(),
         }
     }
 }

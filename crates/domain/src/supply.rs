@@ -12,6 +12,8 @@ pub const NO_SUPPLIER: &str = "none";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Availability {
     Available,
+    /// No list has the book. A list never says this itself.
+    NotKnown,
     Expected(Date),
     NoDate,
     Discontinued,
@@ -53,9 +55,9 @@ impl<'a> Source<'a> {
 pub const LIST_DAYS: i32 = 7;
 
 impl ItemState {
-    /// A supplier is taken to have a book that is in no list, once it is published.
+    /// The availability of a book that is in no list.
     pub fn assumed_availability(&self, today: Date) -> Availability {
-        self.future_publication(today).map_or(Availability::Available, Availability::Expected)
+        self.future_publication(today).map_or(Availability::NotKnown, Availability::Expected)
     }
 
     pub fn future_publication(&self, today: Date) -> Option<Date> {
@@ -76,7 +78,8 @@ impl Supply {
         if !book.can_be_reordered() {
             return Self::Unknown;
         }
-        let delivery_day = source.and_then(|source| source.supplier).map(|supplier| supplier.delivery_day(now));
+        let supplier = source.and_then(|source| source.supplier);
+        let delivery_day = supplier.map(|supplier| supplier.delivery_day(now));
         Self::Orderable(match (source.map(|source| source.availability), book.embargo(now.date())) {
             (Some(Availability::Discontinued), _) => return Self::Unobtainable,
             (Some(Availability::Expected(later)), Some(day)) if day.last_of_month() < later => {
@@ -85,6 +88,9 @@ impl Supply {
             (_, Some(day)) => Expectation::OnSale(day),
             (None, None) => return Self::Unknown,
             (Some(Availability::Available), None) => delivery_day.map_or(Expectation::NoDate, Expectation::By),
+            (Some(Availability::NotKnown), None) => supplier.map_or(Expectation::NoDate, |supplier| {
+                Expectation::Usually(supplier.working_days, supplier.delivery_day(now))
+            }),
             (Some(Availability::Expected(day)), None) if now.date() <= day.last_of_month() => {
                 Expectation::Month(day.max(delivery_day.unwrap_or(day)))
             }

@@ -7,6 +7,7 @@ use crate::calendar::Date;
 use crate::customer::Terms;
 use crate::order::Order;
 use crate::sale::{Sale, SaleRef, SoldLine};
+use crate::shortage::Shortage;
 use crate::{Fulfilment, FulfilmentStep, ItemId, OperatorName, OrderId, RecordedSale, range};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -16,6 +17,8 @@ use uuid::Uuid;
 #[serde(rename_all = "kebab-case")]
 pub enum Expectation {
     By(Date),
+    /// No list says that the supplier has the book. If it does, it needs so many working days, and delivers by this day.
+    Usually(u8, Date),
     /// In the month of this day.
     Month(Date),
     /// The book must not be sold before this day.
@@ -27,7 +30,7 @@ impl Expectation {
     /// The last day that it includes.
     pub fn last_day(self) -> Option<Date> {
         match self {
-            Self::By(day) | Self::OnSale(day) => Some(day),
+            Self::By(day) | Self::Usually(_, day) | Self::OnSale(day) => Some(day),
             Self::Month(day) => Some(day.last_of_month()),
             Self::NoDate => None,
         }
@@ -73,6 +76,7 @@ pub struct Release {
 pub enum WaitingStep {
     Fill(Fill),
     Release(Release),
+    Shortage(Shortage),
 }
 
 /// What a frontend wants for a waiting order. A repetition changes nothing.
@@ -91,6 +95,10 @@ pub enum WaitingAction {
         #[serde(deserialize_with = "range::count_if_any")]
         pay_by_ms: Option<u64>,
     },
+    /// Record that a count has found only so many copies of a line, also after the release.
+    Recount { item: ItemId, present: u32 },
+    /// Change nothing, and return the steps that the catalog has written by itself.
+    Refresh,
 }
 
 /// A [`WaitingAction`] with what the order replica knows, for the selling catalog.
@@ -113,15 +121,25 @@ impl FulfilmentStep {
     pub const fn fill(&self) -> Option<Fill> {
         match self.waiting {
             Some(WaitingStep::Fill(fill)) => Some(fill),
-            Some(WaitingStep::Release(_)) | None => None,
+            Some(WaitingStep::Release(_) | WaitingStep::Shortage(_)) | None => None,
         }
     }
 
     pub const fn release(&self) -> Option<Release> {
         match self.waiting {
             Some(WaitingStep::Release(release)) => Some(release),
-            Some(WaitingStep::Fill(_)) | None => None,
+            Some(WaitingStep::Fill(_) | WaitingStep::Shortage(_)) | None => None,
         }
+    }
+
+    /// The copies of a book that this step gives to its order, and the delivery that brought them.
+    pub fn added_units(&self, book: ItemId) -> Option<(u32, Option<Uuid>)> {
+        let (item, units, delivery) = match self.waiting? {
+            WaitingStep::Fill(Fill { item, units, delivery, .. })
+            | WaitingStep::Shortage(Shortage { item, replaced: units, delivery, .. }) => (item, units, delivery),
+            WaitingStep::Release(_) => return None,
+        };
+        (item == book && units > 0).then_some((units, delivery))
     }
 }
 
@@ -190,27 +208,52 @@ impl Order {
         self.release().map_or(self.created_ms, |(at_ms, _)| at_ms)
     }
 
-    /// The open copies of a book that the shop holds for this order.
-    pub fn held_units(&self, item: ItemId) -> u32 {
+    pub fn awaits(&self, item: ItemId) -> bool {
+        self.terms.as_ref().is_some_and(|terms| terms.awaits(item))
+    }
+
+    /// The open copies of a book that the stock's accounts have for this order, also lost ones.
+    pub fn booked_units(&self, item: ItemId) -> u32 {
         let open = self.open_units(item);
-        if self.lacks_release() && self.awaited_lines().iter().any(|line| line.item == item) {
+        if self.awaits(item) && self.lacks_release() {
             newest_fill(&self.advances, item).map_or(0, |fill| fill.total.min(open))
         } else {
             open
         }
     }
 
-    /// The copies of a book that the shop still has to get for this order.
-    pub fn missing_units(&self, item: ItemId) -> u32 {
-        let remainders = self.reductions().filter(|line| line.item == item).map(|line| line.remaining);
-        let wanted = remainders.fold(self.wanted_units(item), u32::min);
-        if self.is_waiting() && !self.is_undeliverable() { wanted.saturating_sub(self.held_units(item)) } else { 0 }
+    /// The open copies of a book that the shop holds for this order.
+    pub fn held_units(&self, item: ItemId) -> u32 {
+        self.booked_units(item) - self.lost_units(item)
     }
 
-    /// When a book is expected; `None` unless it is an open awaited line of a waiting order.
+    /// The copies of a book that the shop still has to get for this order.
+    pub fn missing_units(&self, item: ItemId) -> u32 {
+        if !self.is_waiting() && !self.has_lost_copies() || self.is_undeliverable() {
+            return 0;
+        }
+        let remainders = self.reductions().filter(|line| line.item == item).map(|line| line.remaining);
+        remainders.fold(self.wanted_units(item), u32::min).saturating_sub(self.held_units(item))
+    }
+
+    /// The copies of a book that this delivery has brought for the order; with `None`, those that it got from the shelf after its sale.
+    pub fn added_units(&self, item: ItemId, delivery: Option<Uuid>) -> u32 {
+        let additions = self.advances.iter().filter_map(|step| step.added_units(item));
+        additions.filter(|(_, source)| *source == delivery).map(|(units, _)| units).fold(0, u32::saturating_add)
+    }
+
+    /// When a book is expected; `None` unless the order waits for it.
     pub fn expectation(&self, item: ItemId) -> Option<Expectation> {
-        let dates = self.awaited_lines().iter().copied().chain(self.postponements().map(|(_, line)| line));
-        let line = dates.filter(|line| line.item == item).last()?;
-        (self.is_waiting() && self.open_units(item) > 0).then_some(line.expectation)
+        let first = self.awaited_lines().iter().map(|line| (0, *line));
+        let last = first.chain(self.postponements()).filter(|(_, line)| line.item == item).last();
+        let Some(lost_ms) = self.lost_since_ms(item) else {
+            let is_awaited = self.is_waiting() && self.awaits(item) && self.open_units(item) > 0;
+            return last.filter(|_| is_awaited).map(|(_, line)| line.expectation);
+        };
+        // An earlier date was about the copy that is lost.
+        let applies = |(at_ms, line): &(u64, AwaitedLine)| {
+            lost_ms <= *at_ms || self.is_waiting() && matches!(line.expectation, Expectation::OnSale(_))
+        };
+        Some(last.filter(applies).map_or(Expectation::NoDate, |(_, line)| line.expectation))
     }
 }

@@ -2,9 +2,9 @@
 
 use crate::online_payment;
 use crate::tasks::DAY_MS;
-use domain::Fulfilment;
 use domain::event::{Mail, MailOutcome};
 use domain::order::Order;
+use domain::{Fulfilment, FulfilmentStep};
 
 /// Delay of a lapse. The catalog stamps the cancellation by its own clock, and [`has_lapsed`] needs that after the deadline.
 pub(crate) const CLOCK_MARGIN_MS: u64 = 60_000;
@@ -18,10 +18,17 @@ pub fn deadline_ms(order: &Order) -> Option<u64> {
 
 /// Whether the order can't be packed because money is missing.
 pub fn is_awaited(order: &Order) -> bool {
-    if order.is_paid_online() {
+    if order.is_paid_online() && !order.is_paid_in_shop() {
         return online_payment::is_awaited(order);
     }
     deadline_ms(order).is_some() && order.fulfilment() == Fulfilment::Placed && order.payment_due_cents() > 0
+}
+
+/// Whether the deadline no longer applies, because a count missed a copy after the customer was asked to pay. It still does for
+/// the hour after an online checkout: a customer who does not pay then has left.
+pub fn is_deadline_lifted(order: &Order) -> bool {
+    let is_later_count = |step: &FulfilmentStep| step.shortage().is_some() && order.complete_ms() <= step.at_ms;
+    (order.release().is_some() || !order.is_paid_online()) && order.advances.iter().any(is_later_count)
 }
 
 /// The time from which the order is to be cancelled, in Unix milliseconds.
@@ -34,7 +41,7 @@ pub fn lapse_ms(order: &Order) -> Option<u64> {
     }
     let deadline_ms = deadline_ms(order)?;
     let is_untold = order.release().is_some() && order.mail_outcome(Mail::Arrived) != Some(MailOutcome::Accepted);
-    if is_untold || !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
+    if is_untold || is_deadline_lifted(order) || !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
         return None;
     }
     Some(correction_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
@@ -47,6 +54,9 @@ pub(crate) fn correction_ends_ms(order: &Order) -> impl Iterator<Item = u64> {
 
 /// Whether the order was cancelled after its deadline, with nothing paid until then.
 pub fn has_lapsed(order: &Order) -> bool {
+    if is_deadline_lifted(order) {
+        return false;
+    }
     if order.is_paid_online() {
         return online_payment::has_lapsed(order);
     }

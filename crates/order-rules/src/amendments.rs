@@ -142,10 +142,14 @@ pub fn removal(
 ) -> Result<Reduction, AmendmentError> {
     check_line(order, item)?;
     check_unpacked(order)?;
-    if reason.writes_off() && order.held_units(item) < order.open_units(item) {
+    if reason.writes_off() && order.booked_units(item) < order.open_units(item) {
+        return Err(AmendmentError::Awaited);
+    }
+    // A cancellation takes the lost copies first, so the damaged one would stay.
+    if reason == RemovalReason::Damaged && order.lost_units(item) > 0 && remaining > 0 {
         return Err(AmendmentError::Awaited);
     }
     let copies = u64::from(order.open_units(item).saturating_sub(remaining)).try_into().ok();
     let copies = copies.filter(|_| open_reductions(order).is_empty()).ok_or(AmendmentError::Outdated)?;
-    Ok(Reduction { item, copies, remaining, is_written_off: reason.writes_off() })
+    Ok(Reduction { item, copies, remaining, is_written_off: reason.writes_off(), form: None })
 }

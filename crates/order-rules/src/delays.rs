@@ -1,5 +1,6 @@
 //! Decides when an awaited line is overdue, and what follows from the events of [`domain::delay`].
 
+use crate::long_waits::is_later_order_due;
 use crate::tasks::{DAY_MS, Task};
 use domain::calendar::{Date, Zone, add_days};
 use domain::customer::{SealedCustomer, Terms};
@@ -24,7 +25,8 @@ const CORRECTION_MS: u64 = DAY_MS / 24;
 pub fn last_day(order: &Order, item: ItemId, zone: &Zone) -> Option<Date> {
     order.expectation(item).filter(|_| order.missing_units(item) > 0)?.last_day().or_else(|| {
         let last = order.postponements().filter(|(_, line)| line.item == item).last();
-        Some(add_days(zone.day(last.map_or(order.queued_ms(), |(at_ms, _)| at_ms)), UNDATED_DAYS))
+        let since_ms = last.map(|(at_ms, _)| at_ms).max(order.lost_since_ms(item)).unwrap_or(order.queued_ms());
+        Some(add_days(zone.day(since_ms), UNDATED_DAYS))
     })
 }
 
@@ -44,7 +46,7 @@ pub fn changed_sale_day(order: &Order, item: ItemId, embargo: Option<Date>, toda
 /// The reduction that leaves so many copies of a line; `None` if it has no others.
 pub fn reduction(order: &Order, item: ItemId, remaining: u32) -> Option<Reduction> {
     let copies = u64::from(order.wanted_units(item).saturating_sub(remaining)).try_into().ok()?;
-    Some(Reduction { item, copies, remaining, is_written_off: false })
+    Some(Reduction { item, copies, remaining, is_written_off: false, form: None })
 }
 
 /// The reductions whose copies are not cancelled yet.
@@ -56,8 +58,8 @@ pub fn open_reductions(order: &Order) -> Vec<Remainder> {
 /// The copies that keep the others from leaving; `None` unless the order can be split.
 pub fn split_proposal(order: &Order, is_on_sale: impl Fn(ItemId) -> bool) -> Option<Vec<Reduction>> {
     let ready = |item| if is_on_sale(item) { order.held_units(item) } else { 0 };
-    let lines: Vec<_> =
-        order.awaited_lines().iter().filter_map(|line| reduction(order, line.item, ready(line.item))).collect();
+    let awaited = order.lines.iter().filter(|line| order.is_waiting() && order.expectation(line.item).is_some());
+    let lines: Vec<_> = awaited.filter_map(|line| reduction(order, line.item, ready(line.item))).collect();
     accepts_split(order, &lines).then_some(lines)
 }
 
@@ -82,16 +84,17 @@ fn leaves_copies(order: &Order, lines: &[Reduction]) -> bool {
 pub(crate) fn accepts_split(order: &Order, lines: &[Reduction]) -> bool {
     !lines.is_empty()
         && order.split_lines().is_empty()
-// The second order would have the uncorrected prices, rates and recipient.
-&& order.credits().is_empty() && order.reissues().next().is_none()
+        // The second order would have the uncorrected prices, rates and recipient.
+        && order.credits().is_empty()
+        && order.reissues().next().is_none()
         && !order.has_event(&EventKind::Erased)
         && lines.iter().all(|line| accepts_reduction(order, *line))
         && (leaves_copies(order, lines) || lines.iter().all(|line| line.is_written_off))
 }
 
 pub(crate) fn accepts_reduction(order: &Order, line: Reduction) -> bool {
-    (order.is_waiting() || line.is_written_off && order.fulfilment() == Fulfilment::Placed)
-        && order.awaited_lines().iter().any(|awaited| awaited.item == line.item)
+    let is_replaceable = line.is_written_off && order.fulfilment() == Fulfilment::Placed && order.awaits(line.item);
+    (is_replaceable || order.expectation(line.item).is_some())
         && reduction(order, line.item, line.remaining).is_some_and(|valid| valid.copies == line.copies)
         && Remainder::smallest(&open_reductions(order), line.item).is_none()
 }
@@ -113,7 +116,7 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
     let first = order.terms.as_deref()?.clone();
     let terms = Terms {
         customer: customer.id,
-        delivery: if leaves_copies(order, order.split_lines()) { Money::default() } else { first.delivery },
+        delivery: if leaves_copies(order, order.split_lines()) { Money::default() } else { order.ordered().delivery },
         tariff: None,
         follow_up: FollowUp { mails_shop: false, ..first.follow_up },
         no_mail: !order.has_email_address(),
@@ -122,7 +125,10 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
             number: order.number,
             queued_ms: order.queued_ms(),
             is_replacement: moved().any(|line| line.is_written_off),
+            is_from_checkout: false,
         }),
+        pay_by_ms: None,
+        later: None,
         ..first
     };
     Some(Purchase {
@@ -132,6 +138,36 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
         taxes: Some(Box::new(taxes)),
         ..Purchase::new(order.split_id(), order.buyer.clone(), basket)
     })
+}
+
+/// The price that the second part of a split order costs for its delivery if this first part is cancelled; `None` if it stays free.
+///
+/// As after any cancellation, the customer pays what the delivery of the remaining books would have cost.
+pub fn delivery_for_rest(order: &Order) -> Option<Money> {
+    let moved = order.split_lines();
+    // Copies from which the customer has withdrawn count: the order is usually cancelled because of that.
+    let kept: Vec<SoldLine> = order.open_lines().collect();
+    let has_kept_copies =
+        kept.iter().any(|line| moved.iter().all(|other| other.item != line.item || other.remaining > 0));
+    if !order.has_moved_copies() || !has_kept_copies {
+        return None;
+    }
+    let cents = |line: &Reduction| {
+        order.lines.iter().find(|sold| sold.item == line.item).map_or(0, |sold| sold.cost.times(line.copies.units()))
+    };
+    // Books that the shop can't supply make the delivery no dearer.
+    let is_given_up = |line: &SoldLine| order.reductions().any(|other| other.item == line.item && other.remaining == 0);
+    let price = match &order.terms.as_ref()?.tariff {
+        Some(tariff) if !kept.iter().all(is_given_up) => tariff.price_for(moved.iter().map(cents).sum()),
+        Some(_) | None => order.ordered().delivery,
+    };
+    (!price.is_zero()).then_some(price)
+}
+
+/// Whether the second part of a split order can still take the price of the delivery over: its customer has not been asked to pay.
+pub(crate) fn accepts_delivery(order: &Order) -> bool {
+    let has_price_to_pay = order.invoice().is_some() || order.pay_by_ms().is_some() || order.paid_cents() > 0;
+    order.split_origin().is_some() && order.fulfilment() == Fulfilment::Placed && !has_price_to_pay
 }
 
 fn last_announcement(order: &Order) -> Option<(u64, usize)> {
@@ -149,6 +185,13 @@ pub fn is_announcement_held(order: &Order, now_ms: u64) -> bool {
 
 /// The task of a waiting order, with the time from which it is due, in Unix milliseconds.
 pub(crate) fn task(order: &Order) -> Option<(Task, u64)> {
+    if is_later_order_due(order) {
+        return Some((Task::PlaceLaterOrder, 0));
+    }
+    let is_cancelled = order.fulfilment() == Fulfilment::Cancelled;
+    if is_cancelled && delivery_for_rest(order).is_some() && !order.has_event(&EventKind::DeliveryPassedOn) {
+        return Some((Task::PassDeliveryOn, 0));
+    }
     if let Some(line) = open_reductions(order).first() {
         return Some((Task::Reduce(line.item), 0));
     }
@@ -156,11 +199,15 @@ pub(crate) fn task(order: &Order) -> Option<(Task, u64)> {
     let (due_ms, announced) =
         last_announcement(order).map_or((0, 0), |(at_ms, count)| (at_ms + ANNOUNCEMENT_GAP_MS, count));
     let is_held = is_announcement_held(order, order.postponements().last()?.0);
-    (order.is_waiting() && announced < count).then_some((Task::AnnounceDelay(count), if is_held { due_ms } else { 0 }))
+    (is_waiting(order) && announced < count).then_some((Task::AnnounceDelay(count), if is_held { due_ms } else { 0 }))
+}
+
+fn is_waiting(order: &Order) -> bool {
+    order.is_waiting() || order.has_lost_copies()
 }
 
 pub(crate) fn mails(order: &Order) -> impl Iterator<Item = Mail> {
-    let postponed = last_announcement(order).filter(|_| order.is_waiting()).map(|(_, count)| Mail::Postponed(count));
+    let postponed = last_announcement(order).filter(|_| is_waiting(order)).map(|(_, count)| Mail::Postponed(count));
     let given_up = order.unobtainable_lines().filter(|line| order.is_reduced(*line));
     postponed.into_iter().chain(given_up.map(|line| Mail::Unobtainable(line.item)))
 }

@@ -3,9 +3,10 @@
 use crate::tasks::ToDo;
 use crate::tasks::enclosures::unenclosed;
 use crate::withdrawals::{WithdrawalRequest, undoable};
-use crate::{amendments, corrections, delays, online_payment, uncollected};
+use crate::{amendments, conflicts, corrections, delays, online_payment, put_aside, uncollected};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction, Method};
+use domain::delay::Reduction;
 use domain::event::{EventKind, Return};
 use domain::fulfilment::Remainder;
 use domain::order::Order;
@@ -44,6 +45,8 @@ impl EventRequest {
             Self::Record(EventKind::Postponed(line), _) => order.expectation(line.item) == Some(line.expectation),
             Self::Record(EventKind::Reissued(reissue), _) => order.reissue_of(reissue.replaces).is_some(),
             Self::Record(EventKind::Credited(credit), _) => order.credits().iter().any(|other| other.is_same(*credit)),
+            Self::Record(EventKind::PutAside(lines), _) => put_aside::recorded(order) == lines,
+            Self::Record(EventKind::DeliveryInherited(_), _) => order.inherited_delivery().is_some(),
             Self::Record(kind, _) => order.has_event(kind),
             Self::Issue(draft) => order.valid_document(draft.due.index).is_some(),
         }
@@ -122,7 +125,8 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Unobtainable(line) => delays::accepts_reduction(order, *line),
         EventKind::Split(lines) => delays::accepts_split(order, lines),
         EventKind::Removed(line, reason) => {
-            amendments::removal(order, Remainder { item: line.item, copies: line.remaining }, *reason) == Ok(*line)
+            amendments::removal(order, Remainder { item: line.item, copies: line.remaining }, *reason)
+                == Ok(Reduction { form: None, ..*line })
         }
         EventKind::Credited(credit) => {
             amendments::credit(order, credit.item, credit.amount, credit.reason) == Ok(*credit)
@@ -134,7 +138,21 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Reminded => uncollected::reminder_ms(order).is_some(),
         EventKind::Kept => order.fulfilment() == Fulfilment::Packed && !order.is_delivery(),
         EventKind::Reshelved => ToDo::Reshelve.applies_to(order),
+        EventKind::LaterOrderPlaced => order.later_order().is_some(),
+        EventKind::DeliveryInherited(_) => delays::accepts_delivery(order),
+        EventKind::DeliveryPassedOn => order.fulfilment() == Fulfilment::Cancelled,
+        EventKind::PutAside(lines) => {
+            order.fulfilment() == Fulfilment::Placed && (lines.is_empty() || *lines == put_aside::completion(order))
+        }
+        EventKind::Noted(_) => takes_notes(order),
+        EventKind::NoteRemoved(note) => order.has_event(&EventKind::Noted(*note)),
+        EventKind::ConflictsChecked(count) => *count == conflicts::conflicts(order).len(),
     }
+}
+
+/// Whether staff can write a note. It is erased with the customer, so the order needs one.
+pub fn takes_notes(order: &Order) -> bool {
+    order.terms.is_some() && !order.has_event(&EventKind::Erased)
 }
 
 /// Whether the order has a parcel whose tracking staff can change.

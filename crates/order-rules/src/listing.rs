@@ -8,8 +8,10 @@ pub mod messages;
 
 use crate::report::Period;
 use crate::tasks::{ToDo, last_activity_ms};
+use crate::waiting::missing_lines;
 use crate::{advance_payment, online_payment};
 use domain::calendar::Date;
+use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OrderNumber};
 use serde::{Deserialize, Serialize};
@@ -28,7 +30,7 @@ pub enum Tab {
     ToCollect,
     /// Orders that wait for their payment in advance, by transfer or online, or whose online payment has gone back.
     OnHold,
-    /// Orders that wait for books, in the sequence in which they get them.
+    /// Orders that wait for books, also for lost ones, in the sequence in which they get them.
     Waiting,
     /// Orders with a withdrawal whose copies are not back.
     Withdrawals,
@@ -38,6 +40,8 @@ pub enum Tab {
     State(Fulfilment),
     /// The orders with this reason for staff to look at them.
     ToDo(ToDo),
+    /// Orders that also have former data of their customer, which no search finds.
+    Corrected,
 }
 
 impl Tab {
@@ -54,7 +58,11 @@ impl Tab {
     ];
 
     pub fn all() -> impl Iterator<Item = Self> {
-        Self::MAIN.into_iter().chain(Fulfilment::ALL.map(Self::State)).chain(ToDo::ALL.map(Self::ToDo))
+        Self::MAIN
+            .into_iter()
+            .chain(Fulfilment::ALL.map(Self::State))
+            .chain(ToDo::ALL.map(Self::ToDo))
+            .chain([Self::Corrected])
     }
 
     /// Its name in addresses and in the tables.
@@ -68,6 +76,7 @@ impl Tab {
             Self::Waiting => "waiting",
             Self::Withdrawals => "withdrawals",
             Self::Closed => "closed",
+            Self::Corrected => "corrected",
             Self::State(state) => state.as_str(),
             Self::ToDo(to_do) => to_do.queue(),
         }
@@ -81,7 +90,7 @@ impl Tab {
     /// Whether staff work it off. Such a list begins with the oldest order, the others with the latest.
     pub fn is_work_list(self) -> bool {
         match self {
-            Self::All | Self::Closed => false,
+            Self::All | Self::Closed | Self::Corrected => false,
             Self::State(state) => !state.next().is_empty(),
             Self::ToPack
             | Self::ToShip
@@ -100,8 +109,9 @@ impl Tab {
             || order.lines.iter().any(|line| order.wanted_units(line.item) > 0) && !Self::OnHold.contains(order);
         match self {
             Self::All => true,
-            Self::ToPack => state == Fulfilment::Placed && is_wanted() && !order.is_waiting(),
-            Self::Waiting => order.is_waiting(),
+            Self::ToPack => state == Fulfilment::Placed && is_wanted() && !Self::Waiting.contains(order),
+            Self::Waiting => order.is_waiting() || order.has_lost_copies() && missing_lines(order).next().is_some(),
+            Self::Corrected => order.correction_number() > 0 && !order.has_event(&EventKind::Erased),
             Self::ToShip => state == Fulfilment::Packed && is_wanted() && order.is_delivery(),
             Self::ToCollect => state == Fulfilment::Packed && is_wanted() && !order.is_delivery(),
             Self::OnHold => advance_payment::is_awaited(order) || online_payment::is_paid_back(order),

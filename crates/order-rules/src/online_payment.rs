@@ -34,6 +34,7 @@ pub fn is_awaited(order: &Order) -> bool {
         && order.fulfilment() == Fulfilment::Placed
         && !order.lacks_release()
         && order.charges().is_empty()
+        && !order.is_paid_in_shop()
 }
 
 /// Whether the customer can still pay at this time, in Unix milliseconds. The page may not be open yet.
@@ -52,7 +53,7 @@ pub fn payment_url(order: &Order, now_ms: u64) -> Option<&str> {
 
 /// Whether the order is to be cancelled, because the provider has said that it will never be paid.
 pub fn is_overdue(order: &Order) -> bool {
-    is_awaited(order) && !is_undecided(order)
+    is_awaited(order) && !is_undecided(order) && !advance_payment::is_deadline_lifted(order)
 }
 
 /// Whether the order was cancelled because the customer did not pay in time.
@@ -63,6 +64,7 @@ pub fn has_lapsed(order: &Order) -> bool {
     });
     let is_late = || advance_payment::deadline_ms(order).is_some_and(|deadline_ms| deadline_ms <= order.reached_ms());
     let has_expired = match first_ending {
+        _ if order.is_paid_in_shop() || advance_payment::is_deadline_lifted(order) => false,
         Some(Ending::Lapse) => true,
         // The first record of the lapse may have been lost with a disk.
         Some(Ending::Cancellation) => is_late(),
@@ -192,6 +194,7 @@ pub fn lost_session(order: &Order) -> Option<&ProviderId> {
 pub fn takes_booking(order: &Order, direction: Direction) -> bool {
     match direction {
         Direction::Payment if order.is_waiting() => false,
+        Direction::Payment if order.is_paid_in_shop() => !is_undecided(order),
         Direction::Payment => !order.is_paid_online() || !order.charges().is_empty(),
         Direction::Refund => refund_under_way(order).is_none() || staff_refund_cents(order) > 0,
     }
@@ -212,5 +215,6 @@ pub(crate) fn accepts(order: &Order, event: &PaymentEvent) -> bool {
         | PaymentEvent::RefundStopped(_) => true,
         PaymentEvent::RefundResumed(obstacle) => obstacles(order).contains(&obstacle),
         PaymentEvent::LookedUp(session) => lost_session(order) == Some(session),
+        PaymentEvent::Waived => is_awaited(order),
     }
 }

@@ -168,14 +168,14 @@ impl Report {
 
     fn add_sale(&mut self, order: &Order, period: &Period) {
         let day = period.zone.day(order.complete_ms());
-        if !period.contains(day) || !order.counts_as_sale() {
+        if !period.contains(day) {
             return;
         }
         for (item, copies) in written_off(order) {
             *self.written_off.entry(item).or_default() += u64::from(copies);
         }
         let lines = order.payable().lines;
-        if !lines.is_empty() {
+        if order.counts_as_sale() && !lines.is_empty() {
             let day = self.days.entry(day).or_default();
             day.orders += 1;
             day.sales_cents += order.payable_amounts().total_cents();
@@ -228,13 +228,14 @@ impl ListedDocument {
     }
 }
 
-/// The credited or cancelled copies of an order that have not returned to the shelf.
+/// The credited or cancelled copies of an order that have not returned to the shelf. A damaged copy is gone, also if its order is
+/// never paid.
 pub(crate) fn written_off(order: &Order) -> impl Iterator<Item = (ItemId, u32)> {
-    let returns = order.lines.iter().flat_map(|line| order.returns(line.item));
+    let returns = order.lines.iter().filter(|_| order.counts_as_sale()).flat_map(|line| order.returns(line.item));
     let removed = order
-        .completed_removals()
-        .filter(|(line, _)| line.is_written_off)
-        .map(|(line, _)| (line.item, line.copies.units()));
+        .reductions()
+        .filter(|line| line.is_written_off && order.is_reduced(*line))
+        .map(|line| (line.item, line.copies.units()));
     returns
         .filter(|one| one.is_credited && one.disposal != Disposal::Shelf)
         .map(|one| (one.item, one.quantity.units()))

@@ -3,6 +3,7 @@
 //! The order tier enforces prohibitions. Buttons, bulk actions and the API only show the answer, and each decides whether a
 //! warning stops it.
 
+use crate::listing::Tab;
 use crate::{advance_payment, online_payment};
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
@@ -52,6 +53,8 @@ pub enum Warning {
     /// A part of the online payment has gone back, or a bank asks about it.
     PaymentInDoubt,
     TestPayment,
+    /// A count did not find copies of the order.
+    LostCopies,
 }
 
 impl From<Prohibition> for Problem {
@@ -85,6 +88,7 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         (Placed, Packed) | (Packed, Shipped) if online_payment::is_paid_back(order) => forbid(Prohibition::PaidBack),
         (Placed | Packed, Packed) | (Packed, Shipped) if awaits_cancellation(order) => warn(Warning::Withdrawn),
         (Placed, Packed) | (Packed, Shipped) if online_payment::is_in_doubt(order) => warn(Warning::PaymentInDoubt),
+        (Placed, Packed) if Tab::Waiting.contains(order) => warn(Warning::LostCopies),
         (Placed, Packed) if has_test_money(order) => warn(Warning::TestPayment),
         (Packed, Shipped) if order.is_undeliverable() => warn(Warning::AddressErased),
         (Placed, Placed) | (Placed | Packed, Packed) | (Packed | Shipped, Shipped) | (_, Cancelled) => None,

@@ -6,7 +6,7 @@ pub mod enclosures;
 pub mod leases;
 pub mod shop_mails;
 
-use crate::{advance_payment, delays, online_payment, uncollected};
+use crate::{advance_payment, conflicts, delays, long_waits, online_payment, put_aside, uncollected};
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::{Direction, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
@@ -15,6 +15,7 @@ use domain::online_payment::PaymentEvent;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// One day in milliseconds.
 pub const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -57,6 +58,10 @@ pub enum Task {
     Reduce(ItemId),
     /// Put the mail about this many new dates into the outbox.
     AnnounceDelay(usize),
+    /// Order the copies that the checkout has left for later.
+    PlaceLaterOrder,
+    /// Move the price of the delivery to the second part of this cancelled order.
+    PassDeliveryOn,
 }
 
 impl Task {
@@ -76,7 +81,7 @@ impl Task {
             Self::Restock(_) => "restock",
             Self::Collect | Self::CollectRound | Self::Refund => "provider",
             Self::Review => "review",
-            Self::Reduce(_) => "reduce",
+            Self::Reduce(_) | Self::PlaceLaterOrder | Self::PassDeliveryOn => "reduce",
             Self::AnnounceDelay(_) | Self::Remind | Self::Lapse => "lapse",
             Self::Erase | Self::EraseInvoiceAddress => "erase",
         }
@@ -109,10 +114,19 @@ pub enum ToDo {
     MissingFont,
     /// The customer did not collect the order. Its copies are for sale again, but still packed.
     Reshelve,
+    /// Copies of a waiting order are still on the shelf.
+    PutAside,
+    /// Copies that are in the shop wait for a book that is far away.
+    LongWait,
+    /// Two forms were confirmed, and only one of them applies.
+    Conflict,
 }
 
 impl ToDo {
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 14] = [
+        Self::PutAside,
+        Self::LongWait,
+        Self::Conflict,
         Self::Withdrawal,
         Self::Refund,
         Self::Payment,
@@ -139,6 +153,9 @@ impl ToDo {
             Self::DocumentAwaitsCustomer => "document-awaits-customer",
             Self::MissingFont => "missing-font",
             Self::Reshelve => "reshelve",
+            Self::PutAside => "put-aside",
+            Self::LongWait => "long-wait",
+            Self::Conflict => "conflict",
         }
     }
 
@@ -154,7 +171,10 @@ impl ToDo {
             Self::Payment => {
                 order.terms.is_some() && order.fulfilment() == Fulfilment::Shipped && order.payment_due_cents() > 0
             }
-            Self::AdvancePayment => advance_payment::is_awaited(order) && !order.is_paid_online(),
+            Self::AdvancePayment => advance_payment::is_awaited(order) && !online_payment::is_awaited(order),
+            Self::PutAside => put_aside::is_due(order),
+            Self::LongWait => long_waits::holds_copies_for_long(order),
+            Self::Conflict => conflicts::has_unchecked_conflicts(order),
             Self::UnevenPayment => online_payment::is_uneven(order),
             Self::RefusedMail => has_mail(Some(MailOutcome::Refused)),
             Self::WaitingMail => has_mail(None),
@@ -188,13 +208,11 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     let removals = order.completed_removals().count();
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
     let has_late_tracking = order.tracking_changes().last().is_some_and(|last| last.is_late && last.tracking.is_some());
+    let has_all_books = state == Fulfilment::Placed && !order.has_lost_copies();
     let of_steps = [
         (Mail::Changed(cancelled), cancelled > 0),
         (Mail::Removed(removals), removals > 0 && state != Fulfilment::Cancelled),
-        (
-            Mail::Arrived,
-            order.release().is_some() && (state == Fulfilment::Placed || order.mail_outcome(Mail::Arrived).is_some()),
-        ),
+        (Mail::Arrived, order.release().is_some() && (has_all_books || order.mail_outcome(Mail::Arrived).is_some())),
         (Mail::Ready, has_been_packed && !order.is_delivery()),
         (Mail::Reminder, state == Fulfilment::Packed && order.has_event(&EventKind::Reminded)),
         (Mail::Sent, state == Fulfilment::Shipped && order.is_delivery()),
@@ -235,7 +253,9 @@ fn payment_mails(order: &Order) -> Vec<Mail> {
     if advance_payment::deadline_ms(order).is_none() {
         return Vec::new();
     }
-    order.valid_bookings(Direction::Payment).map(|one| Mail::Paid(one.booking.before)).collect()
+    // Disconnected replicas may have given two payments the same position.
+    let positions: BTreeSet<usize> = order.valid_bookings(Direction::Payment).map(|one| one.booking.before).collect();
+    positions.into_iter().map(Mail::Paid).collect()
 }
 
 /// A customer who has been told of a payment or a refund has to learn that it was a slip.
@@ -281,7 +301,7 @@ pub fn missed_mails(order: &Order) -> Vec<Mail> {
 /// Whether staff can send a mail once more that the customer has got, but lost.
 pub fn is_repeatable(order: &Order, mail: Mail) -> bool {
     let is_outdated = mail == Mail::Ready && order.fulfilment() != Fulfilment::Packed
-        || mail == Mail::Arrived && order.fulfilment() != Fulfilment::Placed;
+        || mail == Mail::Arrived && (order.fulfilment() != Fulfilment::Placed || order.has_lost_copies());
     !is_outdated && order.mail_outcome(mail) == Some(MailOutcome::Accepted) && mails(order).contains(&mail)
 }
 

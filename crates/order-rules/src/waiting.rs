@@ -5,7 +5,7 @@ use crate::ledger::StoredOrder;
 use crate::step_obstacle::awaits_cancellation;
 use domain::order::Order;
 use domain::waiting::{WaitingAction, WaitingRequest};
-use domain::{ItemId, OperatorName};
+use domain::{ItemId, OperatorName, OrderNumber};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,17 +14,23 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Demand {
     /// The missing copies of each book.
     pub missing: BTreeMap<ItemId, u64>,
-    /// The awaited books of orders that lack only their release.
+    /// The [`release_keys`] of all orders.
     pub complete: BTreeSet<ItemId>,
 }
 
 /// The books of which copies are missing, with their number.
 pub fn missing_lines(order: &Order) -> impl Iterator<Item = (ItemId, u32)> {
-    order
-        .awaited_lines()
-        .iter()
-        .map(|line| (line.item, order.missing_units(line.item)))
-        .filter(|(_, copies)| *copies > 0)
+    order.lines.iter().map(|line| (line.item, order.missing_units(line.item))).filter(|(_, copies)| *copies > 0)
+}
+
+/// The books under which the sweep finds an order that lacks only its release: its awaited ones, or else the ones that remain.
+pub fn release_keys(order: &Order) -> Vec<ItemId> {
+    if !is_releasable(order) {
+        return Vec::new();
+    }
+    let (awaited, others): (Vec<_>, Vec<_>) =
+        order.open_lines().map(|line| line.item).partition(|item| order.awaits(*item));
+    if awaited.is_empty() { others } else { awaited }
 }
 
 /// Whether the order shows all its copies as put aside. Only the catalog knows whether they are.
@@ -45,12 +51,24 @@ pub fn share_out<T>(mut copies: u64, queue: impl IntoIterator<Item = (T, u32)>) 
     })
 }
 
+/// Decides who gets copies of a book: the orders of its `queue` that lack some, the oldest first. `promised` are the copies that
+/// are already on their way to an order.
+pub fn assign<'a>(
+    item: ItemId,
+    copies: u64,
+    queue: impl IntoIterator<Item = &'a Order>,
+    promised: impl Fn(&Order) -> u32,
+) -> BTreeMap<OrderNumber, u32> {
+    let need = |order: &Order| (order.number, order.missing_units(item).saturating_sub(promised(order)));
+    share_out(copies, queue.into_iter().map(need)).collect()
+}
+
 /// Returns the request to the catalogs; `None` if the order needs nothing. Delivered copies are booked in any case.
 pub fn request(stored: &StoredOrder, action: WaitingAction, by: OperatorName) -> Option<WaitingRequest> {
     let order = &stored.order;
     let is_needed = match action {
         WaitingAction::Fill { item, .. } => order.missing_units(item) > 0,
-        WaitingAction::Receive { .. } => true,
+        WaitingAction::Receive { .. } | WaitingAction::Recount { .. } | WaitingAction::Refresh => true,
         WaitingAction::WriteOff { item, remaining } => order.open_units(item) > remaining,
         WaitingAction::Release { .. } => is_releasable(order),
     };

@@ -6,7 +6,7 @@ mod import;
 mod waiting;
 
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
-use crate::waiting::delivery_reference;
+use crate::serve::delivery_reference;
 use crate::{
     AdjustError, Adjusted, AdvanceError, Book, ConservationError, Fields, Granted, KnownSale, Missing, Numbers, Op,
     Provenance, Reference, Shelf, Sold,
@@ -140,6 +140,7 @@ impl Batch {
             | Op::CancelLine { .. }
             | Op::Fill { .. }
             | Op::Release { .. }
+            | Op::Shortage { .. }
             | Op::Inherit { .. }
             | Op::Skip { .. }
             | Op::Note { .. } => (),
@@ -177,6 +178,18 @@ impl Batch {
             Lack { item: missing.item, held: missing.held, required: missing.required, holders }
         };
         missing.iter().map(lack).collect()
+    }
+
+    /// Writes the steps that pack, ship or cancel. Cancelled copies that a count did not find leave the stock in the same batch.
+    fn advance(
+        &mut self,
+        order: OrderId,
+        steps: Result<Vec<Op>, AdvanceError>,
+        entry_writer: &mut EntryWriter<Op>,
+    ) -> Result<RecordedSale, AdvanceError> {
+        let lost = self.shelf.lost_lines(order);
+        self.write_each(entry_writer, steps?);
+        self.write_steps(order, Ok(self.shelf.remove_cancelled_losses(order, &lost)), entry_writer)
     }
 
     fn write_steps(
@@ -221,6 +234,9 @@ impl Batch {
             let is_new = !ops.is_empty();
             self.write_each(entry_writer, ops);
             let is_released = self.adopt_waiting(placed, from, lost_deliveries, entry_writer)?;
+            if let Some(valid) = self.shelf.sale_for_replay(placed.sale.order) {
+                self.write_each(entry_writer, self.shelf.missed_losses(valid, &placed.advances, self.now_ms));
+            }
             adopted += u64::from(is_new || is_released);
         }
         Ok(adopted)
@@ -291,11 +307,11 @@ impl Machine for Batch {
             }
             Command::Advance { order, from, to, instead_of } => {
                 let steps = self.shelf.advance(order, (from, to), instead_of, self.now_ms);
-                Reply::Advanced(self.write_steps(order, steps, entry_writer))
+                Reply::Advanced(self.advance(order, steps, entry_writer))
             }
             Command::CancelLines { order, from, lines, instead_of } => {
                 let steps = self.shelf.cancel_lines(order, (from, &lines), instead_of, self.now_ms);
-                Reply::Advanced(self.write_steps(order, steps, entry_writer))
+                Reply::Advanced(self.advance(order, steps, entry_writer))
             }
             Command::Serve { request, instead_of, has_all_journals } => {
                 Reply::Advanced(self.serve(&request, instead_of, has_all_journals, entry_writer))

@@ -3,6 +3,7 @@
 use domain::calendar::Date;
 use domain::note::Note;
 use domain::sale::{Sale, SaleRef};
+use domain::shortage::Shortage;
 use domain::tax::TaxClass;
 use domain::waiting::{Fill, Release, WaitingStep};
 use domain::{
@@ -103,6 +104,13 @@ pub enum Op {
     Release {
         order: OrderId,
         release: Release,
+        #[serde(deserialize_with = "range::moment")]
+        at_ms: u64,
+    },
+    /// Says how many copies of an order's line are really there. It moves no units.
+    Shortage {
+        order: OrderId,
+        shortage: Shortage,
         #[serde(deserialize_with = "range::moment")]
         at_ms: u64,
     },
@@ -309,6 +317,7 @@ impl Op {
             Self::Open { .. }
             | Self::Void { .. }
             | Self::Release { .. }
+            | Self::Shortage { .. }
             | Self::Advance { .. }
             | Self::Retire { .. }
             | Self::Skip { .. }
@@ -358,6 +367,9 @@ impl Op {
             Self::Release { release, at_ms, .. } => {
                 FulfilmentStep { waiting: Some(WaitingStep::Release(release)), ..placed(at_ms) }
             }
+            Self::Shortage { shortage, at_ms, .. } => {
+                FulfilmentStep { waiting: Some(WaitingStep::Shortage(shortage)), ..placed(at_ms) }
+            }
             _ => return None,
         };
         Some((self.order()?, step))
@@ -371,6 +383,7 @@ impl Op {
             | Self::Advance { order, .. }
             | Self::CancelLine { order, .. }
             | Self::Fill { order, .. }
+            | Self::Shortage { order, .. }
             | Self::Release { order, .. } => Some(*order),
             _ => None,
         }

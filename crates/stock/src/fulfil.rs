@@ -65,16 +65,6 @@ impl Shelf {
         domain::fulfilment::reached(&self.advances(order))
     }
 
-    /// The lines of `order` whose copies are sold but still stand on the shelf. An order that two actors sold has them twice,
-    /// until one takes its sale back. An awaited line may have 0.
-    pub fn unpacked_lines(&self, order: OrderId) -> Vec<(ItemId, u32)> {
-        let copies = |sale| self.open_lines(sale).map(move |line| (line.item, self.held_units(sale, line)));
-        match self.fulfilment(order) {
-            Fulfilment::Placed => self.live_sales(order).into_iter().flat_map(copies).collect(),
-            Fulfilment::Packed | Fulfilment::Cancelled | Fulfilment::Shipped => Vec::new(),
-        }
-    }
-
     /// Whether `actor` has shipped `order`.
     fn shipped_by(&self, order: OrderId, actor: ActorId) -> bool {
         self.steps(order).any(|step| step.at.actor == actor && step.to == Fulfilment::Shipped)

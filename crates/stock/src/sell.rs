@@ -54,18 +54,11 @@ impl Shelf {
             };
         }
         let missing = self.missing(purchase);
-        let is_early = purchase.basket.lines().iter().any(|line| self.embargo(purchase, *line, now_ms).is_some());
-        let lines = match self.price(purchase) {
-            Some(lines) if missing.is_empty() && !is_early => lines,
-            _ => {
-                let lines = self.shortfalls(purchase, now_ms);
-                return if lines.is_empty() {
-                    Sold::NeedsUnits(missing)
-                } else {
-                    Sold::Refused(Refused::Short { lines })
-                };
-            }
-        };
+        let shortfalls = self.shortfalls(purchase, now_ms);
+        if !shortfalls.is_empty() {
+            return Sold::Refused(Refused::Short { lines: shortfalls });
+        }
+        let Some(lines) = self.price(purchase).filter(|_| missing.is_empty()) else { return Sold::NeedsUnits(missing) };
         let number = OrderNumber(self.numbers.draw());
         let (order, buyer) = (purchase.order, purchase.buyer.clone());
         let terms =
@@ -122,13 +115,17 @@ impl Shelf {
         lines.filter(|line| line.held < line.required).collect()
     }
 
-    /// Each line that no replica can sell, as far as known here. An archived book counts as one that the shop does not have.
+    /// Each line that no replica can sell, as far as known here. An archived book counts as one that the shop does not have,
+    /// and copies that earlier orders wait for are not for sale.
     fn shortfalls(&self, purchase: &Purchase, now_ms: u64) -> Vec<Shortfall> {
         let short = |line: &Line| {
             let book = self.book(line.item).filter(|book| is_offered(book, purchase));
             let left = book.map(|book| book.accounts.values().map(Account::units).sum::<u64>());
             let on_sale = self.embargo(purchase, *line, now_ms);
-            let left = left.map(|left| if on_sale.is_some() { 0 } else { left });
+            let left =
+                left.map(
+                    |left| if on_sale.is_some() { 0 } else { left.saturating_sub(purchase.reserved_units(line.item)) },
+                );
             let shortfall = Shortfall { item: line.item, requested: line.quantity, left, on_sale };
             left.is_none_or(|left| left < required_units(purchase, *line)).then_some(shortfall)
         };

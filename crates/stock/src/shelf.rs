@@ -160,7 +160,7 @@ impl Shelf {
             Op::Inherit { item, from, cum } => self.touch(item).give(from, actor, cum),
             Op::Sell(sale) => self.apply_sale(at, sale),
             Op::Void { order } => self.cancel_sale(at, order),
-            Op::Advance { .. } | Op::CancelLine { .. } | Op::Fill { .. } | Op::Release { .. } => {
+            Op::Advance { .. } | Op::CancelLine { .. } | Op::Fill { .. } | Op::Release { .. } | Op::Shortage { .. } => {
                 if let Some((order, step)) = op.step(at) {
                     self.apply_step(order, step);
                 }

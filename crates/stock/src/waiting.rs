@@ -3,10 +3,9 @@
 //! Each names its sale, so two sales of an order never count each other's copies. A sale holds the highest total of its fills, less
 //! what was cancelled.
 
-use crate::{AdjustError, Adjusted, AdvanceError, KnownSale, Op, Shelf};
-use domain::fulfilment::Remainder;
+use crate::{KnownSale, Op, Shelf};
 use domain::sale::SoldLine;
-use domain::waiting::{Fill, Release, WaitingAction, WaitingRequest, newest_fill};
+use domain::waiting::{Fill, newest_fill};
 use domain::{Fulfilment, FulfilmentStep};
 
 /// Returns the part of an open line that a sale holds after these steps; `None` if it holds no copy.
@@ -21,14 +20,6 @@ pub(crate) fn held_line<'a>(
     let fills = steps.filter_map(FulfilmentStep::fill).filter(|fill| fill.sale == sale.at && fill.item == line.item);
     let units = fills.map(|fill| fill.total).max()?.min(line.quantity.units());
     Some(SoldLine { quantity: u64::from(units).try_into().ok()?, ..line })
-}
-
-/// The reference under which a request adds delivered copies: that of any change of stock with this key.
-pub(crate) fn delivery_reference(request: &WaitingRequest) -> Option<String> {
-    match request.action {
-        WaitingAction::Receive { delivery, .. } => Some(format!("key-{}", delivery.simple())),
-        WaitingAction::Fill { .. } | WaitingAction::Release { .. } | WaitingAction::WriteOff { .. } => None,
-    }
 }
 
 impl Shelf {
@@ -46,7 +37,7 @@ impl Shelf {
     }
 
     /// Whether an order is neither cancelled nor released, here or in the `shown` steps of an order replica.
-    fn is_waiting(&self, sale: &KnownSale, shown: &[FulfilmentStep]) -> bool {
+    pub(crate) fn is_waiting(&self, sale: &KnownSale, shown: &[FulfilmentStep]) -> bool {
         self.steps(sale.sale.order).chain(shown).all(|step| step.to == Fulfilment::Placed) && !self.is_released(sale)
     }
 
@@ -58,68 +49,6 @@ impl Shelf {
             (remaining < quantity.units()).then_some(Op::CancelLine { order: sale.sale.order, item, remaining, at_ms })
         };
         self.open_lines(sale).filter(|_| self.is_waiting(sale, shown)).filter_map(repeat).collect()
-    }
-
-    /// Returns the entries for a request about the valid sale. There are none if it can't be met now.
-    pub(crate) fn serve(
-        &self,
-        sale: &KnownSale,
-        request: &WaitingRequest,
-        at_ms: u64,
-    ) -> Result<Vec<Op>, AdvanceError> {
-        let order = request.order;
-        let is_waiting = self.is_waiting(sale, &request.steps);
-        let fill = |item, total: u32, available: u32, delivery| {
-            let line = self.open_lines(sale).find(|line| line.item == item && is_waiting)?;
-            let units = total.min(line.quantity.units()).saturating_sub(self.held_units(sale, line)).min(available);
-            let fill = Fill { delivery, ..self.next_fill(sale, line, units, &request.steps) };
-            (units > 0).then_some(Op::Fill { order, fill, at_ms })
-        };
-        match request.action {
-            WaitingAction::Fill { item, total } => {
-                let own = self.book(item).map_or(0, |book| book.units_of(self.me));
-                Ok(Vec::from_iter(fill(item, total, own.try_into().unwrap_or(u32::MAX), None)))
-            }
-            WaitingAction::Receive { item, copies, delivery } => {
-                // The entries of the first booking may be lost, and an adoption has then added its copies.
-                let mut shown = request.steps.iter().filter_map(FulfilmentStep::fill);
-                let is_adopted = !is_waiting && shown.any(|fill| fill.item == item && fill.delivery == Some(delivery));
-                match self.adjust(item, copies.into(), &delivery_reference(request).unwrap_or_default()) {
-                    Ok(Adjusted::Now(mint)) if !is_adopted => {
-                        Ok(mint.into_iter().chain(fill(item, u32::MAX, copies, Some(delivery))).collect())
-                    }
-                    Ok(_) => Ok(Vec::new()),
-                    Err(AdjustError::OtherUse) => Err(AdvanceError::OtherDelivery),
-                    Err(AdjustError::NoSuchItem { .. } | AdjustError::Short { .. }) => Err(AdvanceError::Unknown),
-                }
-            }
-            WaitingAction::WriteOff { item, remaining } => {
-                let lines = [Remainder { item, copies: remaining }];
-                let mut ops = self.cancel_lines(
-                    order,
-                    (domain::fulfilment::reached(&request.steps), &lines),
-                    Some(sale.at.actor),
-                    at_ms,
-                )?;
-                let line = self.open_lines(sale).find(|line| line.item == item && !ops.is_empty());
-                let n = line.map_or(0, |line| self.held_units(sale, line).saturating_sub(remaining).into());
-                ops.extend((n > 0).then(|| Op::Burn {
-                    item,
-                    n,
-                    reference: format!("written-off-{}-{item}-to-{remaining}", order.without_secret()),
-                    provenance: None,
-                }));
-                Ok(ops)
-            }
-            WaitingAction::Release { day, pay_by_ms } => {
-                let is_here = |line: SoldLine| self.held_units(sale, line) == line.quantity.units();
-                let is_on_sale =
-                    |line: SoldLine| self.book(line.item).is_some_and(|book| book.state.embargo(day).is_none());
-                let release = Release { sale: sale.at, cents: request.cents, pay_by_ms };
-                let is_due = is_waiting && self.open_lines(sale).all(|line| is_here(line) && is_on_sale(line));
-                Ok(Vec::from_iter(is_due.then_some(Op::Release { order, release, at_ms })))
-            }
-        }
     }
 
     pub(crate) fn next_fill(&self, sale: &KnownSale, line: SoldLine, units: u32, shown: &[FulfilmentStep]) -> Fill {

@@ -129,9 +129,7 @@ impl Ledger {
 
     pub(crate) fn create_refund(&mut self, account: Account, request: NewRefund) -> Result<&mut Refund, Error> {
         let session = self.paid_session(account, &request.payment)?;
-        let is_charged_back =
-            |dispute: &Dispute| matches!(dispute.status.as_str(), "needs_response" | "under_review" | "lost");
-        if self.disputes.iter().any(|dispute| dispute.session.id == session.id && is_charged_back(dispute)) {
+        if self.disputes.iter().any(|dispute| dispute.session.id == session.id && dispute.is_withdrawn) {
             return Err(Error::disputed());
         }
         let earlier = self.refunds.iter().filter(|refund| refund.payment == request.payment && !refund.has_failed);
@@ -184,12 +182,12 @@ impl Ledger {
         Some(())
     }
 
-    pub(crate) fn dispute(&mut self, payment: &str, status: &str) -> Option<()> {
+    pub(crate) fn dispute(&mut self, payment: &str, status: &str, is_withdrawn: bool) -> Option<()> {
         let position = *self.positions.get(payment)?;
         let id = self.id("du", position);
         self.disputes.retain(|dispute| dispute.id != id);
         let session = self.sessions[position].clone();
-        self.disputes.push(Dispute { id, session, status: status.to_owned(), created_ms: self.now_ms });
+        self.disputes.push(Dispute { id, session, status: status.to_owned(), is_withdrawn, created_ms: self.now_ms });
         Some(())
     }
 

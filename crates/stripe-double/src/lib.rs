@@ -91,7 +91,14 @@ impl Double {
     /// Opens the dispute of a payment with this `status` of Stripe, or changes that. Returns `false` if the payment is unknown.
     #[must_use]
     pub fn dispute(&self, payment: &str, status: &str) -> bool {
-        self.shared.api().ledger.dispute(payment, status).is_some()
+        let is_withdrawn = matches!(status, "needs_response" | "under_review" | "lost");
+        self.shared.api().ledger.dispute(payment, status, is_withdrawn).is_some()
+    }
+
+    /// Prevents the dispute of a payment by paying the customer back. Returns `false` if the payment is unknown.
+    #[must_use]
+    pub fn prevent_dispute_by_refund(&self, payment: &str) -> bool {
+        self.shared.api().ledger.dispute(payment, "prevented", true).is_some()
     }
 
     /// Returns the sessions of all accounts, oldest first.

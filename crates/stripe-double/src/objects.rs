@@ -130,10 +130,13 @@ impl Object for Dispute {
     }
 
     fn to_json(&self) -> Value {
+        let amount = 0_i64.saturating_sub_unsigned(self.session.amount);
+        let withdrawal = json!({"id": format!("txn_{}", self.id), "object": "balance_transaction", "amount": amount});
         json!({
             "id": self.id,
             "object": Self::NAME,
             "amount": self.session.amount,
+            "balance_transactions": Vec::from_iter(self.is_withdrawn.then_some(withdrawal)),
             "created": self.created_ms / 1_000,
             "currency": self.session.currency,
             "payment_intent": self.payment(),

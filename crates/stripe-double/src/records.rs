@@ -113,6 +113,8 @@ pub(crate) struct Dispute {
     pub(crate) session: Session,
     /// Its `status`, such as `needs_response`.
     pub(crate) status: String,
+    /// Whether the money has left the account.
+    pub(crate) is_withdrawn: bool,
     pub(crate) created_ms: u64,
 }
 

@@ -102,6 +102,8 @@ pub const TAKE_STOCK: &str = "/internal/stock-take";
 pub const COUNT_SHELF: &str = "/internal/count";
 /// Returns the [`ShelfStock`](crate::count::ShelfStock) of a list of books.
 pub const READ_SHELVES: &str = "/internal/shelves/read";
+/// Returns those of a list of references under which the stock was changed.
+pub const READ_REFERENCES: &str = "/internal/references/read";
 pub const READ_BOOKED_COUNTS: &str = "/internal/shelves/booked";
 
 // Catalogs: imports.

@@ -63,7 +63,7 @@ impl SupplierList {
 fn encode(availability: Availability) -> [u8; 4] {
     match availability {
         Availability::Available => [0, 0, 0, 0],
-        Availability::NoDate => [0, 0, 0, 1],
+        Availability::NotKnown | Availability::NoDate => [0, 0, 0, 1],
         Availability::Discontinued => [0, 0, 0, 2],
         Availability::Expected(day) => {
             let [high, low] = day.year().to_be_bytes();

@@ -1,10 +1,9 @@
-//! `/desk`: the daily work of staff, as pages and as an API: Today, orders, the counter and reports.
+//! `/desk`: the pages for the daily work of staff: Today, orders, the counter and reports.
 //!
 //! A handler reads the request, calls a service of [`shop`], and renders the result. The crates `desk-office` and `desk-system`
 //! add pages, with the frame and the sessions of this one.
 
 pub mod access;
-pub mod api;
 pub mod backup_warnings;
 mod badges;
 pub mod csv;

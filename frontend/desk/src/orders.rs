@@ -3,6 +3,7 @@
 //! These pages name orders by number. The id of an order gives access to it, so no address here contains one. The id of the
 //! buyer is not shown either: it is a secret of guests.
 
+pub(super) mod account;
 pub(super) mod amendment;
 pub(crate) mod badges;
 pub(super) mod bookings;
@@ -16,12 +17,14 @@ mod history;
 mod items;
 pub(super) mod list;
 pub(crate) mod next_action;
+pub(super) mod notes;
 pub(crate) mod online;
 pub(super) mod online_refund;
 pub(crate) mod outcome;
 pub(super) mod packing;
 pub(crate) mod payments;
 pub(super) mod person;
+pub(crate) mod put_aside;
 mod question;
 pub(super) mod recipient;
 pub(super) mod record;

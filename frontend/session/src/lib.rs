@@ -63,6 +63,18 @@ pub struct Session {
     pub seen: Seen,
 }
 
+impl Member {
+    /// Returns the customer of the member's cart and orders.
+    pub fn buyer(&self) -> Buyer {
+        buyer(self.account)
+    }
+}
+
+fn buyer(id: Uuid) -> Buyer {
+    // A UUID is 36 visible ASCII characters, and 64 are allowed.
+    id.to_string().parse().unwrap_or_default()
+}
+
 impl Session {
     /// Creates a session; `id` must be random and unused.
     pub fn new(id: Uuid) -> Self {
@@ -118,7 +130,7 @@ impl Session {
 
     /// Subtracts the units of an order that was made from the cart.
     pub fn bought_of_cart(&mut self, order: &Order) {
-        let bought: u64 = order.lines.iter().map(|line| u64::from(line.quantity.units())).sum();
+        let bought: u64 = order.chosen_lines().iter().map(|line| u64::from(line.quantity.units())).sum();
         self.in_cart = self.in_cart.map(|units| units.saturating_sub(u8::try_from(bought).unwrap_or(u8::MAX)));
     }
 
@@ -143,9 +155,7 @@ impl Session {
 
     /// Returns the owner of the cart and the orders: the member, on every device, or else this browser.
     pub fn buyer(&self) -> Buyer {
-        let who = self.member.map_or(self.id, |member| member.account);
-        // A UUID is 36 visible ASCII characters, and 64 are allowed.
-        who.to_string().parse().unwrap_or_default()
+        buyer(self.member.map_or(self.id, |member| member.account))
     }
 
     fn forget_old(&mut self, now_s: u64) {

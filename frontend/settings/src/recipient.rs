@@ -2,10 +2,11 @@
 
 use super::ShopSettings;
 use crate::{payment, payments};
-use domain::billing::Tariff;
+use domain::billing::{Tariff, goods_cents};
 use domain::customer::{CustomerId, Handover, Payment, Terms};
+use domain::delay::LaterOrder;
 use domain::follow_up::FollowUp;
-use domain::sale::Basket;
+use domain::sale::{Basket, Line, QuoteLine, SoldLine};
 use domain::tax::Taxes;
 use domain::waiting::AwaitedLine;
 use domain::{Money, Problem, ProblemKind};
@@ -41,6 +42,7 @@ impl ShopSettings {
             follow_up: self.follow_up(handover),
             is_gift: false,
             awaited: Vec::new(),
+            later: Vec::new(),
         })
     }
 
@@ -124,6 +126,8 @@ pub struct Recipient {
     is_gift: bool,
     /// The lines for which the customer has agreed to wait.
     pub awaited: Vec<AwaitedLine>,
+    /// The awaited copies that get a later order of their own.
+    pub later: Vec<Line>,
 }
 
 impl Recipient {
@@ -135,20 +139,34 @@ impl Recipient {
     /// The same customer, who orders from a gift list. A gift does not wait.
     #[must_use]
     pub fn for_gift(&self) -> Self {
-        Self { is_gift: true, awaited: Vec::new(), ..self.clone() }
+        Self { is_gift: true, awaited: Vec::new(), later: Vec::new(), ..self.clone() }
     }
 
-    /// The terms of an order whose goods cost this many cents.
-    pub fn terms(&self, id: CustomerId, goods_cents: u64, basket: &Basket) -> Terms {
+    /// The later order of these lines.
+    pub fn later_order(&self, lines: Vec<QuoteLine>) -> LaterOrder {
+        let mut awaited = self.awaited.clone();
+        awaited.retain(|awaited| lines.iter().any(|one| one.line.item == awaited.item));
+        let goods: Vec<SoldLine> = lines.iter().map(|one| one.line).collect();
+        LaterOrder { lines, awaited, delivery: self.delivery_price(goods_cents(&goods)) }
+    }
+
+    fn delivery_price(&self, goods_cents: u64) -> Money {
+        self.tariff.as_ref().map_or(Money::default(), |tariff| tariff.price_for(goods_cents))
+    }
+
+    /// The terms of an order whose goods cost this many cents. Of a book that is also in its `later` order, it has only the copies
+    /// from the shelf.
+    pub fn terms(&self, id: CustomerId, goods_cents: u64, basket: &Basket, later: Option<LaterOrder>) -> Terms {
         let mut awaited = self.awaited.clone();
         awaited.retain(|awaited| basket.lines().iter().any(|line| line.item == awaited.item));
+        awaited.retain(|awaited| later.as_ref().is_none_or(|later| !later.awaited.contains(awaited)));
         Terms {
             customer: id,
             handover: if self.tariff.is_some() { Handover::Delivery } else { Handover::Collection },
             payment: self.payment,
             pay_by_ms: self.pay_by_ms.filter(|_| awaited.is_empty()),
             follow_up: self.follow_up,
-            delivery: self.tariff.as_ref().map_or(Money::default(), |tariff| tariff.price_for(goods_cents)),
+            delivery: self.delivery_price(goods_cents),
             tariff: self.tariff.clone().filter(|tariff| !tariff.steps.is_empty()),
             vat: None,
             language: self.language.tag().into(),
@@ -157,6 +175,7 @@ impl Recipient {
             is_gift: self.is_gift,
             awaited,
             origin: None,
+            later: later.map(Box::new),
         }
     }
 }

@@ -204,6 +204,11 @@ impl Accounts {
         Ok(self.directory.find(email).await?.map(|(_, account)| account.id))
     }
 
+    /// Returns the member with this address, for an administrator who acts on their request.
+    pub async fn find_member(&self, email: &Email) -> Result<Option<Member>, AccountError> {
+        Ok(self.directory.find(email).await?.map(|(name, account)| self.member(name, &account)))
+    }
+
     /// Returns the member as a visitor.
     ///
     /// # Errors

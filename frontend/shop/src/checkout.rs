@@ -4,13 +4,17 @@
 //! sold books go into the cache before the response leaves, so the customer's next page does not show the old count.
 //! [`tier_clients::orders`] selects the replicas.
 
+mod later;
 mod total;
 
 pub use tier_clients::orders::PurchaseError;
+pub use total::order_totals;
 
 use crate::browse::Browse;
 use crate::currency::Currency;
 use crate::customers::Customers;
+use crate::orders::OrderReader;
+use crate::queues::Queues;
 use crate::session::Seen;
 use crate::settings::{Recipient, SettingsStore};
 use cluster::Secrets;
@@ -65,6 +69,7 @@ pub struct Checkout {
     orders: Arc<Orders>,
     customers: Arc<Customers>,
     settings: Arc<SettingsStore>,
+    queues: Arc<Queues>,
     currency: Arc<Currency>,
     /// The namespace of the shop's order ids.
     shop: Uuid,
@@ -76,19 +81,13 @@ pub struct Checkout {
 
 impl Checkout {
     /// Creates a checkout with these order replicas, for the shop with these secrets; see [`domain::ids::shop_namespace`].
-    pub(crate) fn new(
-        browse: Browse,
-        orders: Arc<Orders>,
-        customers: Arc<Customers>,
-        settings: Arc<SettingsStore>,
-        currency: Arc<Currency>,
-        secrets: &Secrets,
-    ) -> Self {
+    pub(crate) fn new(reader: &OrderReader, queues: Arc<Queues>, currency: Arc<Currency>, secrets: &Secrets) -> Self {
         Self {
-            browse,
-            orders,
-            customers,
-            settings,
+            browse: reader.browse.clone(),
+            orders: Arc::clone(&reader.orders),
+            customers: Arc::clone(&reader.customers),
+            settings: Arc::clone(&reader.settings),
+            queues,
             currency,
             shop: domain::ids::shop_namespace(secrets.names.expose()),
             restores: secrets.restores.iter().map(|restore| restore.at_ms).collect(),
@@ -156,10 +155,11 @@ impl Checkout {
         match self.orders.order(purchase.order).await {
             // A repeated purchase keeps the customer of the first one. It names the terms again, because it may reach replicas
             // that lack the first sale and make another one.
-            Ok(Receipt { order, .. }) => self
-                .execute(Purchase { terms: order.terms, taxes: order.sold_taxes, ..purchase }, seen)
-                .await
-                .map(Bought::from),
+            Ok(Receipt { order, .. }) => {
+                let basket = later::repeated_basket(&order, purchase.basket);
+                let purchase = Purchase { basket, terms: order.terms, taxes: order.sold_taxes, ..purchase };
+                self.execute(purchase, seen).await.map(Bought::from)
+            }
             Err(OrderLookupError::Unknown | OrderLookupError::Unreachable) => {
                 self.buy_for(purchase, recipient, seen).await
             }
@@ -173,6 +173,7 @@ impl Checkout {
         recipient: &Recipient,
         seen: &mut Seen,
     ) -> Result<Bought, PurchaseError> {
+        let (purchase, later) = self.set_later_order_apart(purchase, recipient, seen).await?;
         // Only a delivery has a price that depends on the books.
         let books_cents = match recipient.tariff {
             Some(_) => self.price(&purchase, seen).await,
@@ -185,7 +186,7 @@ impl Checkout {
         let id = sealed.id;
         let purchase = Purchase {
             customer: Some(Box::new(sealed)),
-            terms: Some(Box::new(recipient.terms(id, books_cents, &purchase.basket))),
+            terms: Some(Box::new(recipient.terms(id, books_cents, &purchase.basket, later))),
             taxes: Some(Box::new(recipient.taxes.clone())),
             ..purchase
         };
@@ -218,6 +219,7 @@ impl Checkout {
         self.purchases.fetch_add(1, Ordering::Relaxed);
         self.browse.absorb_sale(&receipt.items, asked_at);
         seen.remember_order(&receipt, clock::now_ms() / 1000);
+        self.queues.after_sale(&receipt.order).await;
         Ok(receipt)
     }
 
@@ -229,7 +231,11 @@ impl Checkout {
         Ok(self.order_of_key(&purchase.buyer, &purchase.key).await?.is_some())
     }
 
-    pub(crate) async fn order_of_key(
+    /// Returns the order that this key has made, if any.
+    ///
+    /// # Errors
+    /// [`PurchaseError::Unreachable`] if no order replica answers.
+    pub async fn order_of_key(
         &self,
         buyer: &Buyer,
         key: &IdempotencyKey,

@@ -15,7 +15,7 @@ use crate::inventory::Inventory;
 use crate::orders::OrderService;
 use crate::orders::listing::{HandoverFilter, ListedOrder, OrderFilter, Page, Tab};
 use crate::orders::packing::StaffStep;
-use crate::purchasing::Purchasing;
+use crate::purchasing::OnOrder;
 use crate::session::Seen;
 use crate::settings::Recipient;
 use domain::event::{Disposal, Return};
@@ -62,7 +62,7 @@ pub struct Counter {
     pub(crate) checkout: Arc<Checkout>,
     pub(crate) orders: Arc<OrderService>,
     pub(crate) inventory: Inventory,
-    pub(crate) purchasing: Purchasing,
+    pub(crate) on_order: OnOrder,
     pub(crate) catalogs: Arc<Catalogs>,
 }
 
@@ -83,7 +83,7 @@ impl Counter {
     ///
     /// # Errors
     /// [`HandOverError`]. The line is refused while an open order has this book, because the copy may be that order's,
-    /// and unless the frontend [knows all stock](Self::knows_all_stock).
+    /// and unless the frontend [knows all stock](Self::knows_all_stock). If an order waits for the book, it gets the copy.
     pub async fn hand_over_found(
         &self,
         key: &IdempotencyKey,
@@ -101,7 +101,7 @@ impl Counter {
                 return Err(PurchaseError::Refused(Refused::short(item, quantity, Some(standing.for_sale))).into());
             }
             let key = derived_key(attempt, &format!("found-{item}"));
-            self.inventory.add_units(item, missing.cast_signed(), Some(&key), by).await?;
+            self.inventory.restock(item, missing, &key, by).await?;
         }
         self.hand_over(key, basket, by).await
     }
@@ -233,9 +233,7 @@ impl Counter {
         if !is_as_shown && !self.checkout.has_order(&purchase).await? {
             return Ok(None);
         }
-        let order = self.checkout.buy(&purchase, &mut seen).await?.receipt.order;
-        self.orders.serve_books_of(&order).await;
-        Ok(Some(order))
+        Ok(Some(self.checkout.buy(&purchase, &mut seen).await?.receipt.order))
     }
 }
 

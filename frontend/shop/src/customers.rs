@@ -68,6 +68,11 @@ impl Customers {
         self.orders.keep_customer(&customer).await.map(|()| customer.id)
     }
 
+    /// Like [`Self::store`], under an id that is used for no other data.
+    pub(crate) async fn store_as(&self, id: CustomerId, data: &impl Serialize) -> Result<(), OrderLookupError> {
+        self.orders.keep_customer(&SealedCustomer { id, sealed: self.cipher.seal(id, data) }).await
+    }
+
     /// Returns personal data; `None` if they are erased or lost.
     pub(crate) async fn load<T: DeserializeOwned>(&self, id: CustomerId) -> Result<Option<T>, OrderLookupError> {
         Ok(self.orders.customer(id).await?.and_then(|sealed| self.open(id, &sealed)))

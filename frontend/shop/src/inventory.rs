@@ -1,21 +1,25 @@
 //! [`Inventory`]: staff change the prices, stock and covers of books, and archive them.
 
 mod archive;
+mod copies;
 
 pub use tier_clients::catalogs::stocking::NewBook;
 
 use crate::browse::Browse;
+use crate::purchasing::OnOrder;
+use crate::queues::Queues;
 use crate::session::Seen;
 use bytes::Bytes;
 use cluster::Member;
 use domain::message::{CoverError, Message};
-use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
+use domain::{Isbn, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
+use tier_clients::Clients;
 use tier_clients::cache::{BookUpdate, Cache};
 use tier_clients::catalogs::Catalogs;
 use wire::book::{BookEdit, BookEntry, EntryOutcome};
-use wire::count::{BookCount, CountOutcome, ShelfStock};
+use wire::count::ShelfStock;
 
 /// Changes books at the catalogs. The new state goes into the cache, so the next page shows it.
 ///
@@ -25,6 +29,8 @@ pub struct Inventory {
     catalogs: Arc<Catalogs>,
     cache: Arc<Cache>,
     browse: Browse,
+    queues: Arc<Queues>,
+    on_order: OnOrder,
     /// The number of samples on sale, and when it was requested.
     samples: Arc<Mutex<Option<(u64, Instant)>>>,
 }
@@ -51,8 +57,9 @@ pub enum HolderState {
 }
 
 impl Inventory {
-    pub(crate) fn new(catalogs: Arc<Catalogs>, cache: Arc<Cache>, browse: Browse) -> Self {
-        Self { catalogs, cache, browse, samples: Arc::default() }
+    pub(crate) fn new(clients: &Clients, browse: Browse, queues: Arc<Queues>, on_order: OnOrder) -> Self {
+        let (catalogs, cache) = (Arc::clone(&clients.catalogs), Arc::clone(&clients.cache));
+        Self { catalogs, cache, browse, queues, on_order, samples: Arc::default() }
     }
 
     /// Adds a book under an id that no other book has.
@@ -79,32 +86,6 @@ impl Inventory {
     /// Sets the price of a book.
     pub async fn set_price(&self, item: ItemId, price: Money, by: &OperatorName) -> Result<ItemState, Problem> {
         self.change(self.catalogs.set_price(item, price, by)).await
-    }
-
-    /// Adds copies of a book, or removes them if `units` is negative.
-    pub async fn add_units(
-        &self,
-        item: ItemId,
-        units: i64,
-        key: Option<&IdempotencyKey>,
-        by: &OperatorName,
-    ) -> Result<ItemState, Problem> {
-        self.change(self.catalogs.add_units(item, units, key, by)).await
-    }
-
-    /// Books the count of a book's copies on the shelf. With `force`, it is booked even if a catalog does not answer.
-    pub async fn count_shelf(
-        &self,
-        item: ItemId,
-        count: BookCount,
-        key: IdempotencyKey,
-        force: bool,
-        by: &OperatorName,
-    ) -> Result<CountOutcome, Problem> {
-        let asked_at = Some(Instant::now());
-        let (outcome, state) = self.catalogs.count(item, count, key, force, by).await?;
-        self.cache.absorb(BookUpdate { state, asked_at });
-        Ok(outcome)
     }
 
     /// Sets the cover of a book.

@@ -21,12 +21,12 @@ pub mod gifts;
 pub mod imports;
 pub mod inventory;
 pub mod labels;
-pub mod lists;
 pub mod mails;
 pub mod orders;
 pub mod payments;
 pub mod privacy;
 pub mod purchasing;
+pub mod queues;
 pub mod restore_notice;
 pub mod sample_shop;
 mod served_by;
@@ -39,6 +39,7 @@ pub mod totals;
 pub mod watchers;
 
 pub use covers as cover;
+pub use lists;
 pub use served_by::ServedBy;
 pub use session;
 pub use settings::{self, payment};
@@ -91,6 +92,7 @@ pub struct Shop {
     pub imports: Imports,
     pub sourcing: sourcing::Sourcing,
     pub purchasing: purchasing::Purchasing,
+    pub on_order: purchasing::OnOrder,
     pub libraries: isbn_lookup::Libraries,
     pub publishers: publishers::Publishers,
     pub set_aside: set_aside::SetAside,

@@ -11,6 +11,7 @@ mod delays;
 mod documents;
 pub mod listing;
 pub(crate) mod lookups;
+pub mod notes;
 mod online_payment;
 mod order_mails;
 mod outbox;
@@ -21,8 +22,8 @@ mod personal_data;
 pub mod progress;
 mod reader;
 mod reports;
+mod second_orders;
 mod shop_mails;
-mod waiting;
 pub mod withdrawals;
 pub mod without_link;
 
@@ -39,6 +40,7 @@ use crate::currency::Currency;
 use crate::customers::Customers;
 use crate::inventory::Inventory;
 use crate::mails::Mailer;
+use crate::queues::Queues;
 use crate::restore_notice::RestoreNotice;
 use crate::settings::SettingsStore;
 use lookups::Lookups;
@@ -56,6 +58,7 @@ pub struct OrderService {
     pub(crate) lookups: Lookups,
     pub(crate) browse: Browse,
     pub(crate) inventory: Inventory,
+    pub(crate) queues: Arc<Queues>,
     pub(crate) settings: Arc<SettingsStore>,
     pub(crate) currency: Arc<Currency>,
     pub(crate) mailer: Arc<Mailer>,

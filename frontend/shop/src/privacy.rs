@@ -2,6 +2,7 @@
 
 use crate::Shop;
 use crate::session::{Member, Seen};
+use domain::note::Note;
 use domain::order::{Order, Receipt};
 use domain::{Buyer, OperatorName, OrderNumber, Problem};
 use order_rules::tasks::is_completed;
@@ -38,12 +39,36 @@ async fn all_orders(shop: &Shop, buyer: &Buyer) -> Result<Vec<Receipt>, Problem>
 ///
 /// # Errors
 /// 503 if a part of it can't be read now.
-pub async fn export_account(shop: &Shop, member: &Member, buyer: &Buyer) -> Result<Value, Problem> {
-    let email = shop.accounts.who(member).await?.email;
-    let (mut orders, mut lists) = (Vec::new(), Vec::new());
-    for receipt in all_orders(shop, buyer).await? {
+pub async fn export_account(shop: &Shop, member: &Member) -> Result<Value, Problem> {
+    let mut account = export_without_orders(shop, member).await?;
+    let mut orders = Vec::new();
+    for receipt in all_orders(shop, &member.buyer()).await? {
         orders.push(shop.orders.export_order(&receipt).await?);
     }
+    account["orders"] = orders.into();
+    Ok(account)
+}
+
+/// Like [`export_account`], without what opens the member's orders or lists. The download is recorded.
+///
+/// # Errors
+/// 503 if a part of it can't be read now.
+pub async fn export_account_for_staff(shop: &Shop, member: &Member, by: &OperatorName) -> Result<Value, Problem> {
+    let mut account = export_without_orders(shop, member).await?;
+    let lists = account["lists"].as_array().into_iter().flatten();
+    account["lists"] = lists.map(|list| json!({"content": list["content"]})).collect();
+    let mut orders = Vec::new();
+    for receipt in all_orders(shop, &member.buyer()).await? {
+        orders.push(shop.orders.export_for_staff(receipt.order.number, by).await?);
+    }
+    account["orders"] = orders.into();
+    shop.changes.record(by, Note::MemberExported).await;
+    Ok(account)
+}
+
+async fn export_without_orders(shop: &Shop, member: &Member) -> Result<Value, Problem> {
+    let email = shop.accounts.who(member).await?.email;
+    let mut lists = Vec::new();
     for id in shop.lists.of_account(member.account).await? {
         match shop.lists.show(id).await.map_err(Problem::from) {
             Ok(list) => lists.push(json!({"id": id, "content": list.object})),
@@ -51,29 +76,33 @@ pub async fn export_account(shop: &Shop, member: &Member, buyer: &Buyer) -> Resu
             Err(problem) => return Err(problem),
         }
     }
-    let cart = shop.carts.show(buyer, &Seen::default()).await?;
-    Ok(json!({"email": email, "cart": cart, "lists": lists, "orders": orders}))
+    let cart = shop.carts.show(&member.buyer(), &Seen::default()).await?;
+    Ok(json!({"email": email, "cart": cart, "lists": lists}))
 }
 
-/// Deletes a member's data. The account goes last, so that the member can try again after a failure.
+/// Deletes a member's data. `by` is empty if the member does it. The account goes last, so that the member can try again after a failure.
 ///
 /// # Errors
 /// 503 if a part of the data can't be deleted now.
 pub async fn delete_account(
     shop: &Shop,
     member: &Member,
-    buyer: &Buyer,
     empties_lists: bool,
+    by: &OperatorName,
 ) -> Result<Deletion, Problem> {
+    let buyer = &member.buyer();
     let orders: Vec<Order> = all_orders(shop, buyer).await?.into_iter().map(|receipt| receipt.order).collect();
     if let Some(open) = orders.iter().find(|order| order.terms.is_some() && !is_completed(order)) {
         return Ok(Deletion::OpenOrder(open.number));
     }
     for order in &orders {
-        shop.orders.erase_customer(order, &OperatorName::default()).await?;
+        shop.orders.erase_customer(order, by).await?;
     }
     shop.lists.forget_account(member.account, empties_lists).await?;
     shop.carts.erase(buyer).await?;
     shop.accounts.delete(member).await?;
+    if !by.is_anonymous() {
+        shop.changes.record(by, Note::MemberDeleted).await;
+    }
     Ok(Deletion::Done)
 }

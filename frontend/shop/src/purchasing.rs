@@ -1,36 +1,31 @@
 //! [`Purchasing`]: what the shop should order from its suppliers, what is on order, and what is overdue.
 
+mod on_order;
 mod order_book;
 
+pub use on_order::OnOrder;
 pub use order_book::{OrderBook, SupplierLine, Wish};
 
 use crate::browse::Book;
-use crate::counter::derived_key;
 use crate::inventory::Inventory;
 use crate::orders::OrderReader;
 use crate::orders::listing::{ListedOrder, TopSeller};
-use crate::shop_object::ShopObject;
 use crate::sourcing::Sourcing;
-use crdt::Lines;
 use domain::calendar::{Date, Zone, add_days};
 use domain::supply::Supply;
-use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
-use futures::future::try_join_all;
+use domain::{ItemId, ItemState, OperatorName, Problem};
 use order_rules::delays;
 use order_rules::waiting::missing_lines;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use tier_clients::objects::Objects;
 use wire::book::{BookEdit, Detail};
 
 /// The days whose sales decide which sold-out titles are proposed for the shelf.
 const REORDER_DAYS: i32 = 7;
-/// The objects among which the lines on order are divided. The cart tier allows 1,000 items in each.
-const SHARDS: usize = 8;
 
 #[derive(Clone)]
 pub struct Purchasing {
-    shards: [ShopObject; SHARDS],
+    on_order: OnOrder,
     reader: Arc<OrderReader>,
     sourcing: Sourcing,
     inventory: Inventory,
@@ -76,57 +71,8 @@ pub struct OverdueTitle<'a> {
 }
 
 impl Purchasing {
-    pub(crate) fn new(objects: &Objects, reader: Arc<OrderReader>, sourcing: Sourcing, inventory: Inventory) -> Self {
-        Self {
-            shards: std::array::from_fn(|shard| ShopObject::new(objects.clone(), &format!("on-order-{shard}"))),
-            reader,
-            sourcing,
-            inventory,
-        }
-    }
-
-    pub async fn order_book(&self) -> Result<OrderBook, Problem> {
-        Ok(OrderBook::from_stored(&self.stored_lines().await?))
-    }
-
-    async fn stored_lines(&self) -> Result<Lines, Problem> {
-        Ok(try_join_all(self.shards.iter().map(ShopObject::lines)).await?.into_iter().flatten().collect())
-    }
-
-    /// Writes the lines that differ. After an error some may be written, and the same change writes the rest.
-    pub async fn change(&self, change: impl FnOnce(&mut OrderBook)) -> Result<(), Problem> {
-        let today = self.reader.settings.current().today();
-        let before = self.stored_lines().await?;
-        let mut book = OrderBook::from_stored(&before);
-        change(&mut book);
-        let after = &book.to_stored(today);
-        let mut changed: BTreeMap<usize, Vec<&String>> = BTreeMap::new();
-        for id in before.keys().chain(after.keys()).filter(|id| before.get(*id) != after.get(*id)) {
-            changed.entry(usize::from(blake3::hash(id.as_bytes()).as_bytes()[0]) % SHARDS).or_default().push(id);
-        }
-        let writes = changed.into_iter().map(|(shard, ids)| {
-            self.shards[shard].change(move |lines| {
-                for id in ids {
-                    match after.get(id) {
-                        Some(line) => lines.insert(id.clone(), line.clone()),
-                        None => lines.remove(id),
-                    };
-                }
-            })
-        });
-        try_join_all(writes).await.map(drop)
-    }
-
-    /// Takes the copies of a delivery off those on order. The same key again replaces its numbers.
-    pub async fn record_receipt(&self, key: &IdempotencyKey, titles: &BTreeMap<ItemId, u32>) -> Result<(), Problem> {
-        let today = self.reader.settings.current().today();
-        let delivery = derived_key(key, "receipt").to_string();
-        let record = |book: &mut OrderBook| {
-            for (item, copies) in titles {
-                book.set_receipt(&delivery, *item, *copies, today);
-            }
-        };
-        self.change(record).await
+    pub(crate) fn new(on_order: OnOrder, reader: Arc<OrderReader>, sourcing: Sourcing, inventory: Inventory) -> Self {
+        Self { on_order, reader, sourcing, inventory }
     }
 
     /// Returns the copies that customers wait for and staff have added, less free ones and those on order.
@@ -138,7 +84,9 @@ impl Purchasing {
             missing.keys().filter(|item| uncovered(**item) > 0).chain(ordered.wishes.keys()).copied().collect();
         let proposals = self.reader.browse.known_books(items).await?.into_iter().map(|(item, book)| {
             let for_shelf = ordered.wishes.get(&item).map_or(0, |wish| wish.copies.into());
-            let copies = uncovered(item).saturating_sub(book.state().count()) + for_shelf;
+            // A used copy that a count did not find can't be ordered.
+            let awaited = if book.state().is_new() { uncovered(item) } else { 0 };
+            let copies = awaited.saturating_sub(book.state().count()) + for_shelf;
             Proposal { supplier: self.supplier_of(book.state(), ordered), book, copies, is_reorder: false }
         });
         Ok(proposals.filter(|proposal| proposal.copies > 0).collect())
@@ -198,12 +146,12 @@ impl Purchasing {
     pub async fn give_up(&self, item: ItemId, by: &OperatorName) -> Result<(), Problem> {
         let details = vec![Detail::Supply(domain::supply::NO_SUPPLIER.into())];
         self.inventory.edit_book(&BookEdit { item, details, by: by.clone() }).await?;
-        self.change(|book| book.remove_title(item)).await
+        self.on_order.change(|book| book.remove_title(item)).await
     }
 
     /// The number of titles that customers or staff need.
     pub async fn titles_to_order(&self) -> Result<usize, Problem> {
-        Ok(self.needs(&self.order_book().await?).await?.len())
+        Ok(self.needs(&self.on_order.order_book().await?).await?.len())
     }
 
     fn supplier_of(&self, book: &ItemState, ordered: &OrderBook) -> String {

@@ -81,7 +81,7 @@ impl Sourcing {
         Supply::new(book, self.source(book, &settings), &settings.now())
     }
 
-    /// The date for an order by staff, who expect the usual supplier to have a book of which nothing is known.
+    /// The date for an order by staff, who ask the usual supplier for a book of which nothing is known.
     pub fn staff_expectation(&self, book: &ItemState) -> Expectation {
         let settings = self.settings.current();
         let availability = book.assumed_availability(settings.today());

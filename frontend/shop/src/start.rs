@@ -20,7 +20,8 @@ use crate::orders::lookups::Lookups;
 use crate::orders::{Documents, OnlinePayments, OrderReader, OrderService, UnfinishedMails};
 use crate::payments::Payments;
 use crate::publishers::Publishers;
-use crate::purchasing::Purchasing;
+use crate::purchasing::{OnOrder, Purchasing};
+use crate::queues::Queues;
 use crate::restore_notice::RestoreNotice;
 use crate::session::Signer;
 use crate::session::contexts::Contexts;
@@ -85,7 +86,6 @@ impl Shop {
         let is_rehearsal = config.paths.rehearsal().exists();
         let secret = secrets.names.expose();
         let browse = Browse::new(Arc::clone(cache), Arc::clone(catalogs));
-        let inventory = Inventory::new(Arc::clone(catalogs), Arc::clone(cache), browse.clone());
         let currency = Arc::new(Currency::new(catalogs.fleet().clone(), caller.clone(), config.currency));
         let deployment = Deployment { url: config.url.unwrap_or_default(), is_public: config.is_public, is_rehearsal };
         let settings = Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency), deployment));
@@ -96,25 +96,21 @@ impl Shop {
         let stripe_api = if is_rehearsal { StripeApi::disconnected() } else { config.stripe_api };
         let payments = Arc::new(Payments::new(stripe_api, Arc::clone(&settings), Arc::clone(&currency), default_url));
         let customers = Arc::new(Customers::new(Arc::clone(orders), secret));
-        let checkout = Arc::new(Checkout::new(
-            browse.clone(),
-            Arc::clone(orders),
-            Arc::clone(&customers),
-            Arc::clone(&settings),
-            Arc::clone(&currency),
-            secrets,
-        ));
-        let changes = ChangeRecord::new(Arc::clone(catalogs));
-        let folder = objects.is_none().then(|| config.paths.root());
-        let restore = secrets
-            .restore()
-            .map(|restore| RestoreNotice::new(restore, Arc::clone(&settings), changes.clone(), folder));
         let reader = Arc::new(OrderReader {
             orders: Arc::clone(orders),
             customers: Arc::clone(&customers),
             browse: browse.clone(),
             settings: Arc::clone(&settings),
         });
+        let queues = Arc::new(Queues::new(&reader, Arc::clone(catalogs)));
+        let on_order = OnOrder::new(objects, Arc::clone(&settings));
+        let inventory = Inventory::new(clients, browse.clone(), Arc::clone(&queues), on_order.clone());
+        let checkout = Arc::new(Checkout::new(&reader, Arc::clone(&queues), Arc::clone(&currency), secrets));
+        let changes = ChangeRecord::new(Arc::clone(catalogs));
+        let folder = objects.is_none().then(|| config.paths.root());
+        let restore = secrets
+            .restore()
+            .map(|restore| RestoreNotice::new(restore, Arc::clone(&settings), changes.clone(), folder));
         let order_service = Arc::new(OrderService {
             restore: restore.clone(),
             orders: Arc::clone(orders),
@@ -128,13 +124,14 @@ impl Shop {
             mailer: Arc::clone(&mailer),
             unfinished_mails: UnfinishedMails::new(),
             documents: Arc::new(Documents::new(&reader, &currency)),
-            online_payments: Arc::new(OnlinePayments::new(&reader, &currency, Arc::clone(&payments))),
+            online_payments: Arc::new(OnlinePayments::new(&reader, &currency, &payments, &queues)),
+            queues,
             reader,
         });
         let purchasing =
-            Purchasing::new(objects, Arc::clone(&order_service.reader), sourcing.clone(), inventory.clone());
+            Purchasing::new(on_order.clone(), Arc::clone(&order_service.reader), sourcing.clone(), inventory.clone());
         let counter = Counter {
-            purchasing: purchasing.clone(),
+            on_order: on_order.clone(),
             checkout: Arc::clone(&checkout),
             orders: Arc::clone(&order_service),
             inventory: inventory.clone(),
@@ -155,6 +152,7 @@ impl Shop {
             payments,
             counter,
             purchasing,
+            on_order,
             inventory,
             libraries: isbn_lookup::Libraries::new(config.library_api_url.as_ref()),
             publishers: Publishers::new(objects),
@@ -191,6 +189,7 @@ impl Shop {
         let shop = Arc::clone(self);
         task::spawn(async move { shop.desk.sign_outs.keep_current().await });
         task::spawn(Arc::clone(&self.orders).run_outbox());
+        task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.on_order.clone()));
         task::spawn(self.sourcing.clone().keep_lists_current(Arc::clone(&self.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());
     }

@@ -1,8 +1,9 @@
 //! The words about a book that has yet to come. Every page and every mail takes them from here.
 
 use crate::Texts;
+use crate::formats::Moment;
 use domain::ItemId;
-use domain::calendar::Date;
+use domain::calendar::{Date, Zone};
 use domain::order::Order;
 use domain::waiting::Expectation;
 
@@ -24,7 +25,9 @@ impl Texts {
     pub const fn wait_label(self, expectation: Expectation) -> &'static str {
         match expectation {
             Expectation::OnSale(_) => self.waiting().preorder(),
-            Expectation::By(_) | Expectation::Month(_) | Expectation::NoDate => self.waiting().we_order(),
+            Expectation::By(_) | Expectation::Usually(..) | Expectation::Month(_) | Expectation::NoDate => {
+                self.waiting().we_order()
+            }
         }
     }
 
@@ -33,6 +36,11 @@ impl Texts {
         let words = self.waiting();
         match expectation {
             Expectation::By(day) => words.expected_by(self.near_day(day)),
+            Expectation::Usually(days, _) => {
+                let days = days.max(1);
+                let number = words.small_numbers().get(usize::from(days) - 1).map(ToString::to_string);
+                words.usually_within(days.into(), number.unwrap_or_else(|| days.to_string()))
+            }
             Expectation::Month(day) => {
                 words.expected_in(format!("{} {}", self.month(day.month().unsigned_abs()), day.year()))
             }
@@ -41,13 +49,28 @@ impl Texts {
         }
     }
 
+    /// Returns a deadline, in Unix milliseconds, as it follows "by" or "until". Midnight reads as the end of the day before.
+    pub fn deadline(self, ms: u64, zone: &Zone) -> Moment {
+        let moment = self.moment(ms, zone);
+        let last_day = zone.day(ms.saturating_sub(1));
+        if last_day == zone.day(ms) {
+            moment
+        } else {
+            Moment { shown: self.waiting().end_of(self.day(last_day)), ..moment }
+        }
+    }
+
     /// Returns the label and the date.
     pub fn wait_words(self, expectation: Expectation) -> String {
         format!("{}. {}", self.wait_label(expectation), self.wait_date(expectation))
     }
 
-    /// Returns where the copies of a line are; `None` unless it is an open line of a waiting order.
+    /// Returns where the copies of a line are; `None` unless it is an open line of a waiting order, or lacks a lost copy.
     pub fn whereabouts(self, order: &Order, item: ItemId) -> Option<Whereabouts> {
+        if !order.is_waiting() && order.missing_units(item) > 0 {
+            let text = format!("{}. {}", self.waiting().not_on_shelf(), self.wait_date(order.expectation(item)?));
+            return Some(Whereabouts { text, style: "awaited" });
+        }
         let open = Some(order.open_units(item)).filter(|open| *open > 0 && order.is_waiting())?;
         let held = order.held_units(item);
         let expectation =

@@ -50,6 +50,7 @@ impl Opened {
             is_gift: false,
             awaited: Vec::new(),
             origin: None,
+            later: None,
         }));
         let placed = self.replica.execute(Command::Place { recorded, confirmed: true }).await;
         placed.expect("written").expect("the order").order.id

@@ -43,6 +43,8 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/8_listing.sql"),
         include_str!("../../tables/9_term_periods.sql"),
         include_str!("../../tables/10_relist.sql"),
+        // Again, for the lists about waiting orders.
+        include_str!("../../tables/10_relist.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_order",
@@ -55,9 +57,10 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/4_listing.sql"),
             include_str!("../../tables/postgres/5_term_periods.sql"),
             include_str!("../../tables/10_relist.sql"),
+            include_str!("../../tables/10_relist.sql"),
         ],
-        // Earlier programs would list orders by other rules, and can't read all events of payments.
-        works_since: 8,
+        // Earlier programs would list orders by other rules, and can't read all events.
+        works_since: 9,
     }),
     export: replica::Export { table: "customer", rows: customers::export, layout: None },
     own_table: "orders",

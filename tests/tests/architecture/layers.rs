@@ -5,17 +5,22 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 14] = [
-    ("frontend", &["storefront", "desk-system", "desk-office", "desk", "web", "operations", "shop", "tier-clients"]),
+const LAYERS: [(&str, &[&str]); 16] = [
+    (
+        "frontend",
+        &["storefront", "desk-system", "desk-office", "desk-api", "desk", "web", "operations", "shop", "tier-clients"],
+    ),
     ("storefront", &["web", "shop", "text"]),
     ("desk-system", &["desk", "web", "operations", "shop", "text", "tier-clients"]),
+    ("desk-api", &["web", "shop"]),
     ("desk-office", &["desk", "web", "operations", "shop", "text"]),
     ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
     ("operations", &["shop", "text", "tier-clients"]),
-    ("shop", &["document-text", "session", "settings", "covers", "tier-clients", "text"]),
+    ("shop", &["document-text", "lists", "session", "settings", "covers", "tier-clients", "text"]),
     ("settings", &["tier-clients", "text"]),
     ("document-text", &["settings", "text"]),
+    ("lists", &["session", "text", "tier-clients"]),
     ("session", &[]),
     ("covers", &["text"]),
     ("tier-clients", &[]),
@@ -61,7 +66,7 @@ fn imports_run_downwards() {
 #[test]
 fn no_handler_calls_a_tier_by_itself() {
     // A handler that had a `Caller` could reach the tiers without the crate of their clients.
-    assert_eq!(files_with(&["storefront", "desk-system", "desk-office", "desk", "web"], "Caller"), [""; 0]);
+    assert_eq!(files_with(&["storefront", "desk-system", "desk-office", "desk-api", "desk", "web"], "Caller"), [""; 0]);
 }
 
 #[test]

@@ -44,6 +44,17 @@ async fn missing_copies_are_written_off_and_refunded_with_free_delivery() {
 }
 
 #[tokio::test]
+async fn a_second_form_for_the_same_copy_is_refused_and_not_taken_for_a_repetition() {
+    let service = Service::start_with(small_shop()).await;
+    let order = PlacedOrder::place(&service, &[(1, 3)], None).await;
+    let path = format!("{}/cancel-line", order.desk);
+    let other_tab = hidden(&service.desk.opens(&path).await.text, "basis").expect("a form");
+    let damage = [("keep", "1:2"), ("reason", "damaged")];
+    confirms(&service, &order, "cancel-line", &damage).await;
+    service.posts(&path, &[&damage[..], &[("basis", &other_tab)]].concat()).await.has_status(409);
+}
+
+#[tokio::test]
 async fn the_month_has_each_document_and_the_invoice_of_each_payment() {
     let service = Service::start_with(small_shop()).await;
     let order = PlacedOrder::place(&service, &[(1, 2), (2, 1)], Some(address("10115", "DE"))).await;

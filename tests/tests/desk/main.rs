@@ -32,6 +32,7 @@ mod today;
 mod trade;
 mod unknown_isbns;
 mod used_books;
+mod waiting_orders;
 
 use cluster::Tier;
 use futures::TryFutureExt as _;

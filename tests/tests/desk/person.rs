@@ -2,6 +2,7 @@
 
 use crate::small_shop;
 use serde_json::json;
+use tests::desk::sends_from;
 use tests::service::Service;
 use tests::trade::{EMAIL, PlacedOrder};
 
@@ -46,4 +47,32 @@ async fn all_orders_of_a_person_are_found_exported_and_erased() {
         "work@example.org",
     ]);
     service.desk.opens(&format!("/desk/customers?q={EMAIL}")).await.has_text(&["No order has these data"]);
+}
+
+#[tokio::test]
+async fn an_order_is_found_by_its_former_email_address() {
+    let service = Service::start_with(small_shop()).await;
+    let order = PlacedOrder::place(&service, &[(1, 1)], None).await;
+    let correction = [("correction", "0"), ("name", "Bea Marsh"), ("email", "bea@example.org")];
+    order.submit(&service, "/customer", &correction).await;
+    let page = service.desk.opens(&format!("/desk/customers?q={EMAIL}")).await;
+    assert_eq!(page.has_text(&["Bea Marsh"]).text.matches(" checked").count(), 0, "it may be another person's order");
+    let file = service.posts("/desk/customers", &[("order", order.short_number()), ("download", "yes")]).await;
+    assert_eq!(file.string("/orders/0/customer_before_corrections/0/email"), EMAIL);
+}
+
+#[tokio::test]
+async fn a_member_without_orders_is_found_exported_and_deleted() {
+    let service = Service::start_with(small_shop()).await;
+    let (member, account) = (service.shop.customer(), [("email", EMAIL), ("password", "correct horse")]);
+    sends_from(&member, "/sign-up", "/sign-up", &account).await.has_status(303);
+    service.desk.opens("/desk/customers?q=Ann@example.org").await.has_text(&["has an account in your shop"]);
+
+    let sends = async |action| service.posts("/desk/customers/account", &[("q", EMAIL), ("do", action)]).await;
+    assert_eq!(sends("download").await.string("/account/email"), EMAIL);
+    sends("ask").await.has_text(&["Delete this account?"]);
+    sends("delete").await.has_status(200).has_text(&["The account is deleted."]);
+    sends("download").await.has_status(409).has_text(&["This address has no account."]);
+    sends_from(&service.shop.customer(), "/sign-in", "/sign-in", &account).await.has_status(401);
+    service.desk.wait_for_text("/desk/changes", &["Deleted a customer"]).await;
 }

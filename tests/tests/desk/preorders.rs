@@ -17,7 +17,7 @@ async fn a_line_waits_only_on_request_and_only_with_a_supplier() {
     waits_for(&service, "early", 4, "on-receipt", 409).await;
     service.submits("/desk/settings", &[SUPPLIERS]).await;
     for page in ["/books/4", "/find?q=badger", "/topics/novels", "/checkout?book=4&quantity=1"] {
-        visitor.opens(page).await.has_text(&["We order it for you", "Expected by"]);
+        visitor.opens(page).await.has_text(&["We order it for you", "Usually within two working days"]);
     }
     assert!(visitor.buys(4, 1).await.is_err());
     waits_for(&service, "noor", 3, "on-receipt", 409).await;

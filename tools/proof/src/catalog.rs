@@ -214,6 +214,7 @@ pub(crate) fn awaiting(purchase: Purchase) -> Purchase {
         is_gift: false,
         awaited: vec![AwaitedLine { item: purchase.basket.first(), expectation: Expectation::NoDate }],
         origin: None,
+        later: None,
     };
     Purchase { terms: Some(Box::new(terms)), ..purchase }
 }

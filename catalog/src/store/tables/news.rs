@@ -110,6 +110,7 @@ impl BookChanges {
             Op::Open { .. }
             | Op::Advance { .. }
             | Op::Release { .. }
+            | Op::Shortage { .. }
             | Op::Give { .. }
             | Op::Retire { .. }
             | Op::Inherit { .. }

@@ -8,6 +8,7 @@ use domain::{ItemId, OrderId};
 use journal::ActorId;
 use sql::{Data, all, only, parsed, signed};
 use std::collections::{BTreeMap, BTreeSet};
+use stock::UnpackedLine;
 use wire::count::ShelfStock;
 
 const LAST_SALE: &str = "select coalesce(max(seq), 0) as seq from sale where actor = ?1";
@@ -45,13 +46,19 @@ impl UnpackedOrders {
         for item in shelves.keys() {
             self.by_book.remove(item);
         }
-        for UnpackedLine { order, item, copies } in lines {
+        for UnpackedLine { order, item, copies, .. } in lines {
             if let Some(shelf) = shelves.get_mut(&item) {
-                shelf.ordered += copies;
+                shelf.ordered += u64::from(copies);
                 self.by_book.entry(item).or_default().insert(order);
             }
         }
         Ok(shelves)
+    }
+
+    /// Returns the lines of the unpacked orders of a book, as of the last look at its shelf.
+    pub(crate) fn lines(&self, data: &dyn Data, item: ItemId) -> sql::Result<Vec<UnpackedLine>> {
+        let orders: Vec<OrderId> = self.by_book.get(&item).into_iter().flatten().copied().collect();
+        Ok(unpacked_lines(data, &orders)?.into_iter().filter(|line| line.item == item).collect())
     }
 
     fn read_new_sales(&mut self, data: &dyn Data) -> sql::Result<()> {
@@ -68,21 +75,11 @@ impl UnpackedOrders {
     }
 }
 
-struct UnpackedLine {
-    order: OrderId,
-    item: ItemId,
-    copies: u64,
-}
-
 fn unpacked_lines(data: &dyn Data, orders: &[OrderId]) -> sql::Result<Vec<UnpackedLine>> {
     let mut lines = Vec::new();
     for orders in orders.chunks(PAGE_SIZE) {
         let shelf = ledger::shelf_of_orders(data, orders)?;
-        for &order in orders {
-            for (item, copies) in shelf.unpacked_lines(order) {
-                lines.push(UnpackedLine { order, item, copies: copies.into() });
-            }
-        }
+        lines.extend(orders.iter().flat_map(|order| shelf.unpacked_lines(*order)));
     }
     Ok(lines)
 }

@@ -72,6 +72,12 @@ impl Amounts {
         (if self.is_tax_added { self.net() } else { self.gross() }) - self.delivery()
     }
 
+    /// Returns the sum of these amounts and the others.
+    #[must_use]
+    pub fn plus(self, other: &Self) -> Self {
+        self.minus(&Self::default().minus(other))
+    }
+
     /// Returns these amounts less the others, without the rates at which nothing remains.
     #[must_use]
     pub fn minus(mut self, other: &Self) -> Self {

@@ -143,7 +143,7 @@ pub enum StockRemark {
     #[error("Book {0}: {1} counted, {2} ordered, {3} for sale.")]
     Counted(ItemId, u64, u64, u64),
     #[error(
-        "Book {0}: {1} counted, {2} ordered, {3} for sale. Missing for orders: {4}. If you cancel an order, count the book again."
+        "Book {0}: {1} counted, {2} ordered, {3} for sale. Missing for orders: {4}. Those orders wait for the next copy."
     )]
     CountedTooFew(ItemId, u64, u64, u64, u64),
     #[error("Further books with ordered copies: {0}.")]

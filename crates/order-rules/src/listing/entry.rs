@@ -5,7 +5,7 @@
 
 use super::{HandoverFilter, OrderFilter, PaymentFilter, Tab};
 use crate::report::{Period, written_off};
-use crate::waiting::{is_releasable, missing_lines};
+use crate::waiting::{missing_lines, release_keys};
 use domain::customer::{Country, CustomerId};
 use domain::event::EventKind;
 use domain::order::Order;
@@ -30,10 +30,10 @@ pub const COPIES: &str = "sales:copies";
 
 /// The tally of copies that waiting orders lack. Its parts are books.
 pub const MISSING: &str = "waiting:missing";
-/// The tally of orders that lack only their release. Its parts are their awaited books.
+/// The tally of orders that lack only their release. Its parts are their [`release_keys`].
 pub const COMPLETE: &str = "waiting:complete";
 
-const VERSION: u8 = 1;
+const VERSION: u8 = 2;
 
 /// The contribution of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,7 +54,7 @@ pub struct Entry {
     sold: Vec<(ItemId, u32)>,
     /// Their value with tax and delivery.
     gross_cents: u64,
-    /// The credited copies that have not returned to the shelf.
+    /// The credited or cancelled copies that have not returned to the shelf.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     written_off: Vec<(ItemId, u32)>,
     /// The country and the net value of a delivery that is not tax-free.
@@ -96,7 +96,6 @@ impl Entry {
         let is_erased = order.has_event(&EventKind::Erased);
         let payments = order.charges().into_iter().filter(|_| !is_erased).map(|charge| charge.payment.0.as_str());
         let references = payments.chain(order.tracking().map(Tracking::number)).filter_map(reference_list);
-        let is_releasable = is_releasable(order);
         let is_sale = order.counts_as_sale();
         let amounts = order.payable_amounts();
         let taxes = (is_sale && order.is_delivery()).then(|| order.taxes()).filter(|taxes| taxes.exemption.is_none());
@@ -115,11 +114,11 @@ impl Entry {
                 .map(|line| (line.item, line.quantity.units()))
                 .collect(),
             gross_cents: amounts.total_cents(),
-            written_off: written_off(order).filter(|_| is_sale).collect(),
+            written_off: written_off(order).collect(),
             delivered: taxes.and_then(|taxes| Some((taxes.country?, amounts.net()))),
             released_ms: order.release().map(|(at_ms, _)| at_ms),
             missing: missing_lines(order).collect(),
-            complete: order.awaited_lines().iter().filter(|_| is_releasable).map(|line| line.item).collect(),
+            complete: release_keys(order),
             customer: order.customer_id().filter(|_| !is_erased),
         }
     }

@@ -70,7 +70,7 @@ pub fn news(order: &Order, refunds: &[Refund], disputes: &[Dispute]) -> Vec<Paym
 /// Staff record a chargeback as a refund by card while the shop's key can't read disputes.
 fn is_booked_by_hand(order: &Order, dispute: &Dispute) -> bool {
     let mut refunds = order.valid_bookings(Direction::Refund).map(|one| one.booking);
-    matches!(dispute.state, DisputeState::Open | DisputeState::Lost)
+    matches!(dispute.state, DisputeState::Open | DisputeState::Lost | DisputeState::Refunded)
         && order.disputes().is_empty()
         && refunds.any(|booking| booking.method == Some(Method::Card) && booking.cents == dispute.cents)
 }

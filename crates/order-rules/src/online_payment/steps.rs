@@ -7,7 +7,8 @@
 //! 2. The session ends at the order's deadline, so the provider refuses to open it later.
 //! 3. Only the provider's answer ends the wait for the payment.
 //! 4. If the session can't be opened, it is searched. "None" counts only after the deadline, by the provider's clock.
-//! 5. The session of a cancelled order is closed. If it is paid first, the payment is recorded and refunded.
+//! 5. The session of a cancelled order is closed. If it is paid first, the payment is recorded and refunded. The session of an order
+//!    that is to be paid in the shop is closed too, and staff can record no payment before that.
 //! 6. The provider's refunds are listed before one is requested, and its key contains their number.
 //!
 //! For an order with [`rounds`], rules 1 to 4 hold for each round.

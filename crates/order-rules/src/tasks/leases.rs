@@ -16,8 +16,10 @@ use std::time::Duration;
 
 /// The duration of an offer and of a claim. It is also the delay before a failed task is tried again, unless it is deferred.
 const LEASE: Duration = Duration::from_secs(15);
-/// The duration of an offer of [`Task::CollectRound`]. The order's page asks the provider at once.
-const ROUND_LEASE: Duration = Duration::from_mins(10);
+/// The duration of the first offer of [`Task::CollectRound`], and of the longest. Each takes twice as long as the one before, because
+/// providers limit the number of reads. The order's page asks the provider at once.
+const FIRST_ROUND_LEASE: Duration = Duration::from_mins(10);
+const LONGEST_ROUND_LEASE: Duration = Duration::from_hours(2);
 /// Time between two renewals of a claim. One of them may get lost.
 pub const RENEWAL_INTERVAL: Duration = Duration::from_secs(4);
 
@@ -54,7 +56,7 @@ pub enum LeaseRequest {
 
 #[derive(Clone, Copy, Debug)]
 enum Lease {
-    Offer,
+    Offer { duration: Duration },
     Claim { attempt: u64 },
     Deferral,
 }
@@ -64,16 +66,24 @@ enum Lease {
 pub struct Leases(BTreeMap<(OrderId, Task), (Lease, Duration)>);
 
 impl Leases {
-    /// Forgets the leases that have ended.
+    /// Forgets the leases that have ended, unless the next offer follows from them.
     pub fn expire(&mut self, now: Duration) {
-        self.0.retain(|_, (_, end)| now < *end);
+        self.0.retain(|(_, task), (_, end)| {
+            now < *end || *task == Task::CollectRound && now < *end + LONGEST_ROUND_LEASE
+        });
     }
 
     /// Offers at most `limit` of these tasks that have no lease.
     pub fn offer(&mut self, due: Vec<(OrderId, Task)>, limit: usize, now: Duration) -> Vec<(OrderId, Task)> {
         let free: Vec<_> = due.into_iter().filter(|key| self.lease(*key, now).is_none()).take(limit).collect();
-        let duration = |task| if task == Task::CollectRound { ROUND_LEASE } else { LEASE };
-        self.0.extend(free.iter().map(|key| (*key, (Lease::Offer, now + duration(key.1)))));
+        for key in &free {
+            let duration = match (key.1, self.0.get(key)) {
+                (Task::CollectRound, Some((Lease::Offer { duration }, _))) => LONGEST_ROUND_LEASE.min(*duration * 2),
+                (Task::CollectRound, _) => FIRST_ROUND_LEASE,
+                _ => LEASE,
+            };
+            self.0.insert(*key, (Lease::Offer { duration }, now + duration));
+        }
         free
     }
 
@@ -90,7 +100,7 @@ impl Leases {
         let key = (claim.order, claim.task);
         let is_granted = match self.lease(key, now) {
             // Each replica makes its own offers, so the attempt may have got the task from another one.
-            None | Some(Lease::Offer) => true,
+            None | Some(Lease::Offer { .. }) => true,
             Some(Lease::Claim { attempt }) => attempt == claim.attempt,
             Some(Lease::Deferral) => false,
         };
@@ -151,5 +161,18 @@ mod tests {
             assert!(leases.apply(request, Duration::ZERO));
         }
         assert_eq!([(); 2].map(|()| offer(&mut leases, Duration::ZERO)), [Some(2), None]);
+    }
+
+    #[test]
+    fn an_unpaid_special_order_is_read_at_growing_intervals() {
+        let mut leases = Leases::default();
+        let task = (OrderId(Uuid::from_u128(1)), Task::CollectRound);
+        let is_offered = |minute: &u64| {
+            leases.expire(Duration::from_mins(*minute));
+            !leases.offer(vec![task], 1, Duration::from_mins(*minute)).is_empty()
+        };
+        let minutes: Vec<u64> = (0..7 * 24 * 60).filter(is_offered).collect();
+        assert_eq!(minutes[..7], [0, 10, 30, 70, 150, 270, 390]);
+        assert_eq!(minutes.len(), 87);
     }
 }

@@ -40,7 +40,8 @@ pub(super) fn next(order: &Order) -> Option<ShopMail> {
 
 fn has_happened(order: &Order, mail: ShopMail) -> bool {
     // Staff have nothing to do for an unpaid order, unless they have to get its books.
-    if order.is_paid_online() && order.charges().is_empty() && order.awaited_lines().is_empty() {
+    let is_unpaid = order.is_paid_online() && order.charges().is_empty() && !order.is_paid_in_shop();
+    if is_unpaid && order.awaited_lines().is_empty() {
         return false;
     }
     match mail {

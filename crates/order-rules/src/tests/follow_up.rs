@@ -11,7 +11,7 @@ use domain::order::Order;
 use domain::tracking::{Tracking, TrackingChange};
 use domain::{Buyer, Fulfilment, FulfilmentStep};
 
-const ONE_CENT: Booking = Booking { before: 0, direction: Direction::Payment, cents: 1, method: None };
+const ONE_CENT: Booking = Booking { before: 0, direction: Direction::Payment, cents: 1, method: None, form: None };
 
 /// A collection that was packed at time 0, with a reminder after 3 days and a lapse after 7.
 fn packed() -> Order {

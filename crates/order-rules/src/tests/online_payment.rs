@@ -61,7 +61,7 @@ fn reduced() -> Order {
 }
 
 fn book(order: &mut Order, direction: Direction, method: Method) -> bool {
-    let booking = Booking { before: order.bookings().len(), direction, cents: 1000, method: Some(method) };
+    let booking = Booking { before: order.bookings().len(), direction, cents: 1000, method: Some(method), form: None };
     record(order, EventKind::Booked(booking))
 }
 
@@ -220,7 +220,8 @@ fn a_new_payment_can_replace_a_pending_refund_of_the_owner() {
     charge(&mut order);
     add(&mut order, PaymentEvent::RefundPending(OnlineRefund { id: id("re"), cents: 3400 }));
     assert_eq!(bookable(&order), [3400, 0]);
-    let cash = Booking { before: 1, direction: Direction::Payment, cents: 3400, method: Some(Method::Cash) };
+    let cash =
+        Booking { before: 1, direction: Direction::Payment, cents: 3400, method: Some(Method::Cash), form: None };
     assert!(record(&mut order, EventKind::Booked(cash)));
     assert_eq!((bookable(&order), automatic_refund(&order)), ([0, 0], None));
 }

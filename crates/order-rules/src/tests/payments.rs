@@ -24,7 +24,8 @@ fn cancel(order: &mut Order, at_ms: u64) {
 }
 
 fn book(order: &mut Order, direction: Direction, cents: u64) -> Booking {
-    let booking = Booking { before: order.bookings().len(), direction, cents, method: Some(Method::Transfer) };
+    let booking =
+        Booking { before: order.bookings().len(), direction, cents, method: Some(Method::Transfer), form: None };
     assert!(record(order, EventKind::Booked(booking)));
     booking
 }

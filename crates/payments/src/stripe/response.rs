@@ -137,8 +137,11 @@ impl RefundObject {
 
 impl DisputeObject {
     fn into_dispute(self) -> Result<Dispute, Failure> {
+        let has_taken_money = self.balance_transactions.iter().map(|one| i128::from(one.amount)).sum::<i128>() < 0;
         let state = match known(Some(&self.status)) {
             Some(DisputeStatus::WarningNeedsResponse | DisputeStatus::WarningUnderReview) => DisputeState::Inquiry,
+            // The status does not say whether the dispute was blocked, or settled by paying the customer back.
+            Some(DisputeStatus::WarningClosed | DisputeStatus::Prevented) if has_taken_money => DisputeState::Refunded,
             Some(DisputeStatus::WarningClosed | DisputeStatus::Prevented) => DisputeState::Dropped,
             Some(DisputeStatus::NeedsResponse | DisputeStatus::UnderReview) => DisputeState::Open,
             Some(DisputeStatus::Lost) => DisputeState::Lost,

@@ -75,6 +75,14 @@ pub(super) struct DisputeObject {
     pub(super) status: String,
     pub(super) amount: u64,
     pub(super) currency: String,
+    /// The money that the dispute has taken from the shop's account, and given back.
+    pub(super) balance_transactions: Vec<BalanceTransactionObject>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct BalanceTransactionObject {
+    /// Negative if the shop pays. It is in the currency of the account, and without the fee.
+    pub(super) amount: i64,
 }
 
 #[derive(Deserialize)]

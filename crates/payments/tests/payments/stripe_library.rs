@@ -108,6 +108,7 @@ async fn adapter_uses_only_names_of_the_api_with_stripe_library() {
             "List": names::<schema::ListObject<Value>>(),
             "Session": names::<schema::SessionObject>(),
             "Dispute": names::<schema::DisputeObject>(),
+            "BalanceTransaction": names::<schema::BalanceTransactionObject>(),
             "Refund": names::<schema::RefundObject>(),
             "Error": names::<schema::ErrorObject>(),
         },

@@ -31,6 +31,7 @@ OBJECTS: dict[str, Any] = {
     "Session": stripe.checkout.Session,
     "Refund": stripe.Refund,
     "Dispute": stripe.Dispute,
+    "BalanceTransaction": stripe.BalanceTransaction,
     "Error": stripe.ErrorObject,
     # Only this error has its codes as a type.
     "PaymentError": stripe.PaymentIntent.LastPaymentError,

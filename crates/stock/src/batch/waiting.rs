@@ -1,7 +1,7 @@
 //! Waiting orders in a batch. Each decision here depends on the entries of the one before.
 
 use super::Batch;
-use crate::waiting::delivery_reference;
+use crate::serve::delivery_reference;
 use crate::{AdvanceError, ConservationError, Op};
 use domain::sale::RecordedSale;
 use domain::waiting::WaitingRequest;
@@ -27,6 +27,7 @@ impl Batch {
             }
         }
         self.write_each(entry_writer, self.shelf.missed_cancellations(&sale, &request.steps));
+        self.write_each(entry_writer, self.shelf.missed_losses(&sale, &request.steps, self.now_ms));
         self.write_each(entry_writer, self.shelf.serve(&sale, request, self.now_ms)?);
         self.write_steps(request.order, Ok(self.shelf.corrections(&sale, &request.steps, self.now_ms)), entry_writer)
     }

@@ -175,7 +175,8 @@ proptest! {
                 vec![sale.number.0]
             }
             Op::Open { .. } | Op::Void { .. } | Op::Retire { .. } | Op::Note { .. } => Vec::new(),
-            Op::Advance { at_ms, .. } | Op::Fill { at_ms, .. } | Op::CancelLine { at_ms, .. } => vec![*at_ms], Op::Release { release, at_ms, .. } => vec![*at_ms, release.cents],
+            Op::Advance { at_ms, .. } | Op::Fill { at_ms, .. } | Op::CancelLine { at_ms, .. } | Op::Shortage { at_ms, .. } => vec![*at_ms],
+            Op::Release { release, at_ms, .. } => vec![*at_ms, release.cents],
         };
         prop_assert!(numbers.iter().all(|number| *number <= range::MAX), "{:?}", op);
         // A parsed operation survives a JSON round trip.

@@ -233,7 +233,7 @@ fn a_line_that_was_cancelled_apart_returns_to_stock_unless_it_is_packed() {
 #[test]
 fn sold_copies_stand_on_the_shelf_until_they_are_packed_or_cancelled() {
     let unpacked = |replica: &Replica| -> Vec<ItemId> {
-        replica.shelf.unpacked_lines(ORDER).iter().map(|(item, _)| *item).collect()
+        replica.shelf.unpacked_lines(ORDER).iter().map(|line| line.item).collect()
     };
     for step in [Packed, Cancelled] {
         let mut replica = Replica::sells_two(SMALL);
@@ -258,7 +258,7 @@ fn cancelled_copies_return_once_also_for_a_retired_seller() {
         for (copies, returned, unpacked) in [(9, 0, 4), (3, 1, 3), (3, 1, 3), (1, 3, 1), (3, 3, 1), (0, 4, 0)] {
             assert_eq!(replica.reduce(keep(copies), instead_of), Ok(before + returned), "keep {copies}");
             let lines = replica.shelf.unpacked_lines(ORDER);
-            assert_eq!(lines.iter().map(|(_, copies)| copies).sum::<u32>(), unpacked, "keep {copies}");
+            assert_eq!(lines.iter().map(|line| line.copies).sum::<u32>(), unpacked, "keep {copies}");
         }
         assert_eq!(replica.shelf.fulfilment(ORDER), Cancelled);
     }

@@ -43,7 +43,7 @@ struct AmendmentPage<'a> {
     href: String,
     number: String,
     action: &'a str,
-    /// The state of the order that the form was opened for.
+    /// The state of the order that the form was opened for, or the random number of a form that cancels copies.
     basis: &'a str,
     fields: Fields,
     errors: Vec<Error>,

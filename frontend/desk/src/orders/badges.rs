@@ -7,6 +7,7 @@ use domain::Fulfilment;
 use domain::calendar::Date;
 use domain::online_payment::DisputeState;
 use domain::order::Order;
+use order_rules::listing::Tab;
 use order_rules::step_obstacle::{awaits_cancellation, has_test_money};
 use order_rules::{advance_payment, online_payment};
 use serve::clock;
@@ -44,7 +45,7 @@ pub(crate) fn state_badge(texts: Texts, order: &Order) -> Badge {
         }
         Fulfilment::Packed if order.is_delivery() => (words.to_ship(), "badge state good half"),
         Fulfilment::Packed => (words.to_collect(), "badge state good half"),
-        Fulfilment::Placed if order.is_waiting() => (texts.desk_waiting().waiting(), "badge state wait"),
+        Fulfilment::Placed if Tab::Waiting.contains(order) => (texts.desk_waiting().waiting(), "badge state wait"),
         Fulfilment::Placed if online_payment::is_awaited(order) => (words.on_hold(), "badge state"),
         Fulfilment::Placed if advance_payment::is_awaited(order) => (words.on_hold(), "badge state wait"),
         Fulfilment::Placed => (words.to_pack(), "badge state work"),

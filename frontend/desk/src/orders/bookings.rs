@@ -39,6 +39,8 @@ pub(crate) struct BookingForm {
     what: BookingAction,
     /// The number of bookings before this one.
     before: usize,
+    /// The random number of the page, or that of the booking to reverse. Forms of earlier releases have none.
+    form: Option<u32>,
     /// The amount that staff have typed.
     #[serde(default)]
     amount: String,
@@ -81,7 +83,7 @@ impl BookingForm {
     fn booking(&self, texts: Texts, direction: Direction, cents: u64) -> Result<Booking, Problem> {
         let method = self.method.filter(|method| Method::BY_HAND.contains(method));
         let method = method.ok_or_else(|| Problem::missing("method", texts.desk_outcomes().method_missing()))?;
-        Ok(Booking { before: self.before, direction, cents, method: Some(method) })
+        Ok(Booking { before: self.before, direction, cents, method: Some(method), form: self.form })
     }
 }
 
@@ -92,8 +94,9 @@ async fn reverse(
     order: &Order,
     form: &BookingForm,
 ) -> Result<Order, Rejection> {
-    let mut bookings = order.bookings().into_iter().map(|one| one.booking);
-    let booking = bookings.find(|booking| (booking.before, booking.cents) == (form.before, form.cents));
+    let bookings = order.bookings().into_iter().map(|one| one.booking);
+    let candidates = bookings.filter(|booking| (booking.before, booking.cents) == (form.before, form.cents));
+    let booking = candidates.min_by_key(|booking| booking.form != form.form);
     let booking = booking.ok_or_else(|| Problem::definite(409, ProblemKind::OrderChanged, ""))?;
     if !booking.method.is_none_or(|method| Method::BY_HAND.contains(&method)) {
         return Err(Rejection::conflict(texts.desk_online().no_reversal()));
@@ -183,7 +186,10 @@ fn question(
             ("amount", form.amount.clone()),
             ("method", booking.method.map_or("", Method::as_str).into()),
             ("sure", "yes".into()),
-        ],
+        ]
+        .into_iter()
+        .chain(booking.form.map(|number| ("form", number.to_string())))
+        .collect(),
         button: texts.desk_payments().excess_yes(&amount),
         ..Dialog::new(request, &texts.desk_payments().excess_title(&amount), (&back.0, back.1))
     }

@@ -9,8 +9,9 @@ use super::{href, load, online_refund};
 use crate::access::Seller;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
+use domain::Fulfilment;
 use domain::order::Order;
-use domain::{Fulfilment, ItemId};
+use order_rules::delays::delivery_for_rest;
 use order_rules::online_payment;
 use order_rules::step_obstacle::prohibition;
 use shop::Shop;
@@ -40,7 +41,9 @@ pub(crate) async fn confirm(
     let effect = texts
         .desk_orders()
         .cancel_effect(state, order.lines.iter().map(|line| order.held_units(line.item)).sum::<u32>());
-    let queues = next_in_queues(&shop, texts, &order, |item| order.held_units(item) > 0).await;
+    let queues = next_in_queues(&shop, texts, &order).await;
+    let delivery = delivery_for_rest(&order)
+        .map(|price| texts.waiting().delivery_would_move(texts.money(price.cents().into(), &shop.currency)));
     let money = match online_refund::after_cancellation(&order) {
         Some(cents) => Some(texts.desk_online().will_refund(texts.money(cents, &shop.currency))),
         None => online_payment::is_undecided(&order).then(|| texts.desk_online().page_closes().into()),
@@ -49,6 +52,7 @@ pub(crate) async fn confirm(
         paragraphs: std::iter::once(effect)
             .chain(lines.iter().map(OrderLine::counted))
             .chain(queues)
+            .chain(delivery)
             .chain(money)
             .collect(),
         action: href(&order),
@@ -68,12 +72,7 @@ pub(crate) async fn confirm(
 }
 
 /// Names the orders that will get the books which this one gives back.
-pub(super) async fn next_in_queues(
-    shop: &Shop,
-    texts: Texts,
-    order: &Order,
-    is_given_back: impl Fn(ItemId) -> bool,
-) -> Vec<String> {
+async fn next_in_queues(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
     let sentence = async |item| {
         let queue = shop.order_reader.queue(Some(item)).await.ok()?;
         let next = queue
@@ -83,7 +82,7 @@ pub(super) async fn next_in_queues(
         Some(texts.desk_waiting().next_in_queue(next.number.short(), texts.sold_title(next, item)))
     };
     futures::future::join_all(
-        order.lines.iter().map(|line| line.item).filter(|item| is_given_back(*item)).map(sentence),
+        order.lines.iter().map(|line| line.item).filter(|item| order.held_units(*item) > 0).map(sentence),
     )
     .await
     .into_iter()

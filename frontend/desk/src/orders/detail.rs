@@ -7,9 +7,11 @@ use super::exemption::TaxPart;
 use super::history::{Entry, History};
 use super::items::{ItemRow, ReturnForm};
 use super::next_action::{NextAction, StepButton};
+use super::notes::Notes;
 use super::online::OnlinePart;
 use super::outcome::{Done, Rejection};
 use super::payments::Payments;
+use super::put_aside::ShelfBooks;
 use super::recipient::{CustomerCard, Upkeep};
 use super::steps::{ProgressStep, steps};
 use super::times::Times;
@@ -29,7 +31,7 @@ use domain::amendment::Credit;
 use domain::online_payment::provider::Failure;
 use domain::order::Order;
 use domain::tracking::Tracking;
-use order_rules::{amendments, uncollected};
+use order_rules::{amendments, put_aside, uncollected};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::totals::Totals;
@@ -56,6 +58,10 @@ struct OrderPage<'a> {
     steps: Vec<ProgressStep>,
     next: NextAction,
     split: SplitPart,
+    shelf_books: Option<ShelfBooks>,
+    /// The events that could not apply, until staff have checked them.
+    conflicts: Vec<String>,
+    notes: Option<Notes>,
     step_button: Option<StepButton>,
     tracking: Option<TrackingFields>,
     /// Whether a reminder or a lapse is ahead, which staff can stop.
@@ -98,6 +104,10 @@ impl OrderPage<'_> {
 
     fn can_remove(&self) -> bool {
         amendments::check_unpacked(self.order).is_ok()
+    }
+
+    fn is_marked_aside(&self) -> bool {
+        self.order.fulfilment() == Fulfilment::Placed && !put_aside::recorded(self.order).is_empty()
     }
 
     fn can_erase(&self) -> bool {
@@ -204,6 +214,8 @@ async fn render(
     .await;
     let customer = customer.as_ref();
     let is_reviewed = matches!(occasion, Occasion::Visit { is_reviewed: true, .. });
+    let typed_note =
+        if let Occasion::Rejection(Rejection::Note(text, _)) = &occasion { text.clone() } else { String::new() };
     let (status, notice, failure) = match occasion {
         Occasion::Visit { done, failure, .. } => (
             StatusCode::OK,
@@ -230,7 +242,8 @@ async fn render(
     let next_return =
         returns.iter().position(|form| next == NextAction::TakeBack(form.item)).map(|nth| returns.remove(nth));
     let withdrawals = WithdrawalSection::new(texts, settings.zone(), order, &lines);
-    let history = History { shop, texts, times: &times, order, customer, lines: &lines }.entries();
+    let history = History { shop, texts, times: &times, order, customer, lines: &lines };
+    let (history, conflicts) = (history.entries(), history.unchecked_conflicts());
     let items: Vec<ItemRow> =
         lines.into_iter().zip(&books).map(|(line, book)| ItemRow::new(texts, order, line, book.as_deref())).collect();
     let page = OrderPage {
@@ -247,6 +260,9 @@ async fn render(
         steps: steps(texts, &times, order),
         next,
         split: SplitPart::load(shop, texts, order).await,
+        shelf_books: ShelfBooks::load(shop, texts, order).await,
+        conflicts,
+        notes: Notes::load(shop, texts, &times, order, typed_note).await,
         step_button: StepButton::new(texts, order, next),
         tracking,
         can_keep: uncollected::reminder_ms(order).or_else(|| uncollected::lapse_ms(order)).is_some(),

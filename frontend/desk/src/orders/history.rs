@@ -6,8 +6,10 @@ use super::times::Times;
 use super::{online, payments, recipient, withdrawal};
 use domain::event::{Disposal, Event, EventKind, Mail, MailOutcome};
 use domain::order::Order;
+use domain::shortage::Shortage;
 use domain::waiting::{Fill, WaitingStep};
 use domain::{Fulfilment, FulfilmentStep, ItemId, OperatorName};
+use order_rules::conflicts::{conflicts, has_unchecked_conflicts};
 use order_rules::tasks::enclosures::enclosed;
 use order_rules::tasks::is_repeatable;
 use public_api::customer::Customer;
@@ -42,10 +44,19 @@ pub(super) struct History<'a> {
 impl History<'_> {
     pub(super) fn entries(&self) -> Vec<Entry> {
         let mut entries = vec![(self.order.created_ms, self.sale())];
-        entries.extend(self.order.advances.iter().map(|step| (step.at_ms, self.step(step))));
+        entries.extend(self.order.advances.iter().filter_map(|step| Some((step.at_ms, self.step(step)?))));
         entries.extend(self.order.events.iter().filter_map(|event| Some((event.at_ms, self.event(event)?))));
         entries.sort_by_key(|(ms, _)| *ms);
         entries.into_iter().rev().map(|(_, entry)| entry).collect()
+    }
+
+    /// Describes the events that could not apply beside another one, unless staff have checked them.
+    pub(super) fn unchecked_conflicts(&self) -> Vec<String> {
+        let describe = |event: &Event| {
+            let Entry { what, detail, when, .. } = self.event(event)?;
+            Some([what, detail, when.shown].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", "))
+        };
+        conflicts(self.order).into_iter().filter(|_| has_unchecked_conflicts(self.order)).filter_map(describe).collect()
     }
 
     fn entry(&self, at_ms: u64, what: String, details: impl IntoIterator<Item = String>) -> Entry {
@@ -71,33 +82,38 @@ impl History<'_> {
         Entry { is_step: true, ..self.entry(order.created_ms, what, name.into_iter().chain(payment)) }
     }
 
-    fn step(&self, step: &FulfilmentStep) -> Entry {
+    fn step(&self, step: &FulfilmentStep) -> Option<Entry> {
         let Self { texts, order, .. } = *self;
         let customer = || texts.desk_orders().customer().to_owned();
         if let Some(item) = step.cancelled_line {
             let is_moved = order.split_lines().iter().any(|line| line.item == item && line.remaining == step.remaining);
             let label = if is_moved { texts.desk_waiting().moved() } else { texts.desk_orders().cancelled() };
             let what = format!("{label}: {} × {}", order.cancelled_units(step), self.title(item));
-            return self.entry(step.at_ms, what, (!order.is_reduction(step)).then(customer));
+            return Some(self.entry(step.at_ms, what, (!order.is_reduction(step)).then(customer)));
         }
-        match step.waiting {
-            Some(WaitingStep::Fill(Fill { item, units, total, .. })) => {
-                let words = texts.desk_waiting();
-                let what = if units > 0 {
-                    words.filled(units, self.title(item))
-                } else {
-                    words.fill_corrected(total, self.title(item))
-                };
-                return self.entry(step.at_ms, what, []);
-            }
-            Some(WaitingStep::Release(_)) => {
-                return Entry { is_step: true, ..self.entry(step.at_ms, texts.waiting().books_here().into(), []) };
-            }
-            None => (),
+        if let Some(waiting) = step.waiting {
+            let entry = self.entry(step.at_ms, self.describe_waiting(waiting)?, []);
+            return Some(Entry { is_step: step.release().is_some(), ..entry });
         }
         let name = |by: &OperatorName| if by.is_anonymous() { customer() } else { by.to_string() };
         let what = step_name(texts, order, step.to).into();
-        Entry { is_step: true, ..self.entry(step.at_ms, what, order.step_author(step.to).map(name)) }
+        Some(Entry { is_step: true, ..self.entry(step.at_ms, what, order.step_author(step.to).map(name)) })
+    }
+
+    fn describe_waiting(&self, step: WaitingStep) -> Option<String> {
+        let words = self.texts.desk_waiting();
+        Some(match step {
+            WaitingStep::Fill(Fill { item, units: 0, total, .. }) => words.fill_corrected(total, self.title(item)),
+            WaitingStep::Shortage(Shortage { item, replaced: 0, present, .. }) => {
+                words.lost(present?, self.title(item))
+            }
+            WaitingStep::Fill(Fill { item, units, delivery, .. })
+            | WaitingStep::Shortage(Shortage { item, replaced: units, delivery, .. }) => match delivery {
+                Some(_) => words.filled(units, self.title(item)),
+                None => words.reserved(units, self.title(item)),
+            },
+            WaitingStep::Release(_) => self.texts.waiting().books_here().into(),
+        })
     }
 
     fn event(&self, event: &Event) -> Option<Entry> {
@@ -185,6 +201,16 @@ impl History<'_> {
             EventKind::Unobtainable(line) => {
                 texts.waiting().unobtainable_book(line.copies.units(), self.title(line.item))
             }
+            EventKind::Split(lines) if lines.iter().any(|line| line.is_written_off) => {
+                let copies = lines.iter().map(|line| format!("{} × {}", line.copies.units(), self.title(line.item)));
+                format!("{}: {}", texts.desk_waiting().replace(), copies.collect::<Vec<_>>().join(", "))
+            }
+            EventKind::DeliveryInherited(price) => {
+                texts.desk_waiting().delivery_inherited(texts.money(price.cents().into(), currency))
+            }
+            EventKind::PutAside(lines) if lines.is_empty() => texts.desk_waiting().unmark_aside().into(),
+            EventKind::PutAside(_) => texts.desk_waiting().aside_event().into(),
+            EventKind::ConflictsChecked(_) => words.conflicts_checked().into(),
             EventKind::Split(_) => texts.desk_waiting().was_split().into(),
             EventKind::Removed(line, reason) => {
                 format!("{}: {} × {}", texts.removal_reason(*reason), line.copies.units(), self.title(line.item))
@@ -200,6 +226,10 @@ impl History<'_> {
             | EventKind::Online(_)
             | EventKind::Stepped(_)
             | EventKind::Reminded
+            | EventKind::LaterOrderPlaced
+            | EventKind::DeliveryPassedOn
+            | EventKind::Noted(_)
+            | EventKind::NoteRemoved(_)
             | EventKind::DelayAnnounced(_)
             | EventKind::ShopMailRequested(_)
             | EventKind::ShopMailed(_, MailOutcome::NoServer) => return None,

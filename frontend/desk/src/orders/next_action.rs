@@ -5,6 +5,7 @@ use super::payments::takes_payment_at_handover;
 use domain::booking::Direction;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
+use order_rules::listing::Tab;
 use order_rules::online_payment;
 use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, awaits_cancellation, prohibition, step_obstacle};
 use order_rules::tasks::ToDo;
@@ -43,9 +44,9 @@ impl NextAction {
             _ if awaits_cancellation(order) => Self::Cancel,
             _ if order.is_undeliverable() => Self::CancelUndeliverable,
             _ if online_payment::is_paid_back(order) => Self::CancelPaidBack,
+            (Fulfilment::Placed, _) if Tab::Waiting.contains(order) => Self::AwaitBooks,
             (Fulfilment::Placed, _) => match prohibition(order, Fulfilment::Packed) {
                 None => Self::Pack,
-                Some(Prohibition::Waiting) => Self::AwaitBooks,
                 Some(Prohibition::UnpaidOnline) => Self::AwaitOnlinePayment,
                 Some(Prohibition::Unpaid) => Self::Book(Direction::Payment),
                 Some(_) => Self::Nothing,
@@ -95,6 +96,7 @@ impl StepButton {
         let hint = match next {
             NextAction::Cancel => words.despite_withdrawal().into(),
             NextAction::CancelUndeliverable => words.despite_erasure().into(),
+            NextAction::AwaitBooks => texts.desk_waiting().despite_loss().into(),
             NextAction::Pack => texts.desk_order_page().pack_hint(copies.into()),
             NextAction::HandOverAgainstPayment => texts.desk_order_page().unpaid_handover_hint().into(),
             NextAction::HandOver => texts.desk_order_page().nothing_to_take().into(),

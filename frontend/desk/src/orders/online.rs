@@ -76,6 +76,7 @@ fn test_warning(texts: Texts, order: &Order) -> Option<&'static str> {
 fn outlook(shop: &Shop, texts: Texts, order: &Order) -> String {
     let words = texts.desk_online();
     match advance_payment::deadline_ms(order) {
+        _ if advance_payment::is_deadline_lifted(order) => texts.desk_waiting().deadline_lifted().into(),
         Some(deadline_ms) if order.release().is_some() && online_payment::is_payable(order, clock::trusted_ms()) => {
             texts.desk_waiting().payable_until(texts.day(shop.settings.current().zone().day(deadline_ms - 1)))
         }
@@ -103,6 +104,9 @@ pub(super) fn remark(texts: Texts, currency: &str, order: &Order) -> Option<Stri
     let words = texts.desk_online();
     let due_cents = order.payment_due_cents();
     match order.charges().len() {
+        0 if order.is_paid_in_shop() && order.fulfilment() != Fulfilment::Cancelled => {
+            online_payment::is_undecided(order).then(|| words.page_still_open().into())
+        }
         0 => (online_payment::is_undecided(order) && !online_payment::is_awaited(order))
             .then(|| words.page_closes().into()),
         _ if due_cents > 0 => Some(words.rest_open(texts.money(due_cents, currency))),
@@ -129,6 +133,7 @@ pub(super) fn check_booking(texts: Texts, order: &Order, direction: Direction) -
     }
     Err(Rejection::conflict(match direction {
         Direction::Payment if order.is_waiting() => texts.desk_waiting().takes_no_payment(),
+        Direction::Payment if order.is_paid_in_shop() => texts.desk_online().page_still_open(),
         Direction::Payment => texts.desk_online().takes_no_payment(),
         Direction::Refund => texts.desk_online().takes_no_refund(),
     }))
@@ -138,7 +143,11 @@ pub(super) fn check_booking(texts: Texts, order: &Order, direction: Direction) -
 pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Option<(String, String)> {
     let words = texts.desk_online();
     let money = |direction, cents| {
-        payments::describe(texts, currency, Booking { before: 0, direction, cents, method: Some(Method::Online) })
+        payments::describe(
+            texts,
+            currency,
+            Booking { before: 0, direction, cents, method: Some(Method::Online), form: None },
+        )
     };
     Some(match event {
         PaymentEvent::Opened(page) if page.round_ms.is_some() => return None,
@@ -163,6 +172,7 @@ pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Op
             };
             (explain(texts, obstacle).title.into(), detail)
         }
+        PaymentEvent::Waived => (words.waived().into(), String::new()),
         PaymentEvent::LookedUp(_) => (words.looked_up().into(), String::new()),
         PaymentEvent::RefundResumed(_) => (words.refund_resumed().into(), String::new()),
         PaymentEvent::RefundPending(refund) => {
@@ -173,7 +183,9 @@ pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Op
                 DisputeState::Inquiry => words.inquiry(),
                 DisputeState::Open => words.chargeback(),
                 DisputeState::Lost => words.dispute_lost(),
-                DisputeState::Dropped | DisputeState::Won => words.dispute_won(),
+                DisputeState::Refunded => words.dispute_refunded(),
+                DisputeState::Dropped => words.dispute_dropped(),
+                DisputeState::Won => words.dispute_won(),
             };
             (format!("{state}: {}", texts.money(dispute.cents, currency)), dispute.id.to_string())
         }

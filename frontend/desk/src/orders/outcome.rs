@@ -6,10 +6,12 @@ use super::tracking::TrackingFields;
 use crate::page::Notice;
 use actix_web::http::StatusCode;
 use domain::booking::Direction;
-use domain::event::{Disposal, EventKind, Mail};
+use domain::event::{Disposal, EventKind, Mail, Return};
 use domain::order::Order;
-use domain::{Fulfilment, Problem, ProblemKind};
-use order_rules::online_payment::refund_under_way;
+use domain::{Fulfilment, FulfilmentStep, Problem, ProblemKind};
+use order_rules::listing::Tab;
+use order_rules::online_payment::{refund_under_way, takes_booking};
+use order_rules::put_aside;
 use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, prohibition, step_obstacle};
 use order_rules::tasks::mails;
 use public_api::customer::Customer;
@@ -37,13 +39,23 @@ pub(super) enum Done {
     Reshelved,
     Split,
     Amended,
+    Waived,
+    PutAside,
+    Noted,
+    NoteRemoved,
+    ConflictsChecked,
     Erased,
     /// Other orders still have the same name or address.
     ErasedOne,
 }
 
 impl Done {
-    const EVENTS: [Self; 18] = [
+    const EVENTS: [Self; 23] = [
+        Self::Waived,
+        Self::PutAside,
+        Self::Noted,
+        Self::NoteRemoved,
+        Self::ConflictsChecked,
         Self::ErasedOne,
         Self::Amended,
         Self::Split,
@@ -83,6 +95,11 @@ impl Done {
             Self::Kept => "kept",
             Self::Split => "split",
             Self::Amended => "amended",
+            Self::Waived => "waived",
+            Self::PutAside => "put-aside",
+            Self::Noted => "noted",
+            Self::NoteRemoved => "note-removed",
+            Self::ConflictsChecked => "checked",
             Self::Reshelved => "reshelved",
             Self::Erased => "erased",
             Self::ErasedOne => "erased-one",
@@ -121,14 +138,7 @@ impl Done {
             Self::LookedUp => texts.desk_online().looked_up().into(),
             Self::Returned => {
                 let lead = if order.terms.is_none() { words.returned().into() } else { with_balance(words.returned()) };
-                let is_restocked = |item| order.returns(item).into_iter().any(|one| one.disposal == Disposal::Shelf);
-                let mut sentences = super::cancel::next_in_queues(shop, texts, order, is_restocked).await;
-                // Before the next sweep, a newcomer could buy the copy that staff now put aside.
-                if !sentences.is_empty() {
-                    shop.orders.serve_books(order.lines.iter().map(|line| line.item).collect()).await;
-                }
-                sentences.insert(0, lead);
-                sentences.join(" ")
+                std::iter::once(lead).chain(served_orders(shop, texts, order).await).collect::<Vec<_>>().join(" ")
             }
             Self::Resent => words.resent(customer?.email_text()),
             Self::Corrected => words.corrected().into(),
@@ -144,12 +154,44 @@ impl Done {
             }
             Self::Kept => order.has_event(&EventKind::Kept).then(|| texts.desk_collections().kept().into())?,
             Self::Split => order.split_lines().first().map(|_| texts.desk_waiting().was_split().into())?,
+            Self::Waived => return waived(texts, &shop.currency, order),
+            Self::PutAside if put_aside::recorded(order).is_empty() => return None,
+            Self::PutAside => texts.desk_waiting().marked_aside(order.number.short()),
+            Self::Noted => texts.desk_order_page().note_saved().into(),
+            Self::NoteRemoved => texts.desk_order_page().note_removed().into(),
+            Self::ConflictsChecked => format!("{}.", texts.desk_order_page().conflicts_checked()),
             Self::Reshelved => texts.desk_collections().reshelved().into(),
             Self::ErasedOne => order.has_event(&EventKind::Erased).then(|| texts.desk_person().erased_one().into())?,
             Self::Erased => order.has_event(&EventKind::Erased).then(|| texts.desk_orders().erased().into())?,
         };
         Some(Notice::done(text))
     }
+}
+
+/// Says whether staff may take the money of an order whose online payment they have given up.
+fn waived(texts: Texts, currency: &str, order: &Order) -> Option<Notice> {
+    let words = texts.desk_online();
+    if !order.charges().is_empty() {
+        return Some(Notice::refusal(words.paid_online_first()));
+    }
+    // While the page may be open, the order says so by itself.
+    let is_due = order.is_paid_in_shop() && takes_booking(order, Direction::Payment) && order.payment_due_cents() > 0;
+    is_due.then(|| Notice::done(words.take_money_now(texts.money(order.payment_due_cents(), currency))))
+}
+
+/// Names the waiting orders that have got the copies of an order's last return.
+async fn served_orders(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
+    let last = order.events.iter().rev().find_map(|event| match event.kind {
+        EventKind::Returned(one) => Some((order.clock_ms(event.at_ms), one)),
+        _ => None,
+    });
+    let Some((returned_ms, Return { item, disposal: Disposal::Shelf, .. })) = last else { return Vec::new() };
+    let is_from_return = |step: &FulfilmentStep| {
+        returned_ms <= step.at_ms && step.added_units(item).is_some_and(|(_, delivery)| delivery.is_none())
+    };
+    let open = shop.order_reader.whole_list(Tab::State(Fulfilment::Placed), Some(item)).await.unwrap_or_default();
+    let served = open.iter().map(|listed| &listed.order).filter(|other| other.advances.iter().any(is_from_return));
+    served.map(|other| texts.desk_waiting().got_copy(other.number.short(), texts.sold_title(other, item))).collect()
 }
 
 fn step(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
@@ -194,6 +236,8 @@ pub(super) enum Rejection {
     Text(StatusCode, String),
     /// A field of the tracking is not valid. The page shows what was typed.
     Tracking(Box<TrackingFields>, String),
+    /// A note with this text was not saved. The page shows it again.
+    Note(String, Box<Self>),
 }
 
 impl From<Problem> for Rejection {
@@ -232,6 +276,7 @@ impl Rejection {
             }
             Self::Problem(problem) => (status_of(&problem), Notice::refusal(refusal(texts, &problem))),
             Self::Text(status, text) => (status, Notice::refusal(text)),
+            Self::Note(_, rejection) => rejection.explain(texts, order),
             Self::Tracking(_, text) => (StatusCode::UNPROCESSABLE_ENTITY, Notice::refusal(text)),
         }
     }

@@ -26,6 +26,8 @@ pub(super) struct Payments {
     pub(super) handover: Option<HandoverForm>,
     /// All bookings. The forms send their number back, so that each books once.
     pub(super) bookings: Vec<BookingRow>,
+    /// The random number of this page's forms.
+    pub(super) form_number: u32,
     pub(super) sums: Vec<Fact>,
     /// The other bookings that are possible.
     pub(super) forms: Vec<AmountForm>,
@@ -45,6 +47,7 @@ pub(super) struct BookingRow {
     pub(super) name: String,
     pub(super) amount: String,
     pub(super) before: usize,
+    pub(super) form_number: Option<u32>,
     pub(super) cents: u64,
     pub(super) is_reversed: bool,
     /// The provider's id of money that it has moved. Staff can't reverse such a booking.
@@ -91,6 +94,7 @@ impl Payments {
                 },
                 amount: money(booking.cents),
                 before: booking.before,
+                form_number: booking.form,
                 cents: booking.cents,
                 is_reversed: reversed_ms.is_some(),
                 reference: reference.map(ToString::to_string),
@@ -124,6 +128,7 @@ impl Payments {
                 methods: method_choices(texts, &[Method::Card, Method::Cash], Method::Card),
             }),
             bookings: order.bookings().into_iter().map(row).collect(),
+            form_number: uuid::Uuid::new_v4().as_fields().0,
             sums: sums.map(|(label, cents, _)| Fact { label, value: money(cents) }).collect(),
             forms,
         }
@@ -180,7 +185,10 @@ fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
         return Some(texts.desk_collections().kept().into());
     }
     if online_payment::is_awaited(order) {
-        return Some(texts.desk_online().pays_in_shop().into());
+        return None;
+    }
+    if order.is_paid_in_shop() && advance_payment::is_awaited(order) {
+        return Some(texts.desk_online().kept_until_paid().into());
     }
     if !advance_payment::is_awaited(order) {
         let kept = texts.desk_payments().kept_until(texts.day(last_day_to_collect(&settings, order)?));
@@ -188,7 +196,13 @@ fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
         return Some(if lapses { format!("{kept} {}", texts.desk_collections().lapses()) } else { kept });
     }
     let outlook = match advance_payment::lapse_ms(order) {
-        Some(ms) => texts.desk_payments().lapses(texts.moment(ms, settings.zone()).shown),
+        Some(ms) => {
+            // The lapse follows its deadline by a minute.
+            let deadline_ms = advance_payment::deadline_ms(order).filter(|deadline_ms| ms - deadline_ms <= 60_000);
+            texts.desk_payments().lapses(texts.deadline(deadline_ms.unwrap_or(ms), settings.zone()).shown)
+        }
+        None if advance_payment::is_deadline_lifted(order) => texts.desk_waiting().deadline_lifted().into(),
+        None if order.paid_cents() <= order.refunded_cents() => texts.desk_waiting().not_told().into(),
         None => texts.desk_payments().partly_paid(texts.day(last_day_to_pay(&settings, order)?)),
     };
     let open = texts.money(order.payment_due_cents(), &shop.currency);
@@ -196,8 +210,8 @@ fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
 }
 
 fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
-    let is_transfer =
-        order.is_paid_online() || order.terms.as_ref().is_some_and(|terms| payment::asks_for_transfer(terms.payment));
+    let is_transfer = order.is_paid_online() && !order.is_paid_in_shop()
+        || order.terms.as_ref().is_some_and(|terms| payment::asks_for_transfer(terms.payment));
     let methods = order.valid_bookings(Direction::Payment).filter_map(|one| one.booking.method);
     let last_method = methods.filter(|method| Method::BY_HAND.contains(method)).last();
     let is_stopped = online_refund::current_obstacle(order).is_some();
@@ -235,5 +249,6 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
 /// An order that is paid online has a form only for money that is due, and that the provider does not move.
 fn offers_form(order: &Order, direction: Direction) -> bool {
     let due_cents = online_payment::bookable_cents(order, direction);
-    !order.is_paid_online() && !order.is_waiting() || due_cents > 0 && online_payment::takes_booking(order, direction)
+    let is_by_hand = !order.is_paid_online() && !order.is_waiting();
+    is_by_hand || (due_cents > 0 || order.is_paid_in_shop()) && online_payment::takes_booking(order, direction)
 }

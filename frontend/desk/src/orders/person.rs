@@ -2,7 +2,7 @@
 
 use super::recipient::all_facts;
 use super::row::OrderRow;
-use super::{load, order_numbers, payments};
+use super::{account, load, order_numbers, payments};
 use crate::access::{Administrator, AdministratorForm};
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
@@ -37,20 +37,28 @@ const CONCURRENCY: usize = 8;
 
 #[derive(Template)]
 #[template(path = "pages/desk/person.html")]
-struct PersonPage {
+pub(super) struct PersonPage {
     frame: Frame,
     desk: DeskFrame,
     query: String,
     /// Each order, and whether it is ticked.
     rows: Vec<(OrderRow, bool)>,
     warnings: Vec<String>,
-    notice: Option<Notice>,
-    /// Whether the page asks before the erasure of its rows.
-    is_question: bool,
+    pub(super) notice: Option<Notice>,
+    /// Whether the query is the address of an account.
+    has_account: bool,
+    /// What the page asks about before it is erased.
+    question: Option<Question>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Question {
+    Orders,
+    Account,
 }
 
 impl PersonPage {
-    fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, query: &str) -> Self {
+    pub(super) fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, query: &str) -> Self {
         Self {
             frame: frame(request, visitor::texts(request).desk_person().title()),
             desk: DeskFrame::new(shop, session, Section::Orders),
@@ -58,18 +66,29 @@ impl PersonPage {
             rows: Vec::new(),
             warnings: Vec::new(),
             notice: None,
-            is_question: false,
+            has_account: false,
+            question: None,
         }
     }
 
-    async fn search(&self, shop: &Shop) -> Result<PersonOrders, Problem> {
+    pub(super) fn ask_about_account(self) -> HttpResponse {
+        private_page(StatusCode::OK, &Self { question: Some(Question::Account), ..self })
+    }
+
+    pub(super) async fn search(&self, shop: &Shop) -> Result<PersonOrders, Problem> {
         if self.query.is_empty() { Ok(PersonOrders::default()) } else { shop.order_reader.of_person(&self.query).await }
     }
 
-    async fn show(mut self, shop: &Shop, found: PersonOrders, status: StatusCode) -> HttpResponse {
+    pub(super) async fn show(mut self, shop: &Shop, found: PersonOrders, status: StatusCode) -> HttpResponse {
         let texts = self.frame.texts;
         self.warnings.extend(found.is_cut.then(|| texts.desk_person().too_many().into()));
         self.warnings.extend(found.stale.then(|| texts.desk_person().stale().into()));
+        if self.question.is_none() {
+            match account::find(shop, &self.query).await {
+                Ok(member) => self.has_account = member.is_some(),
+                Err(_) => self.warnings.push(texts.desk_person().account_unknown().into()),
+            }
+        }
         let rows = OrderRow::all(shop, texts, &found.orders.into_values().rev().collect::<Vec<_>>()).await;
         self.rows = rows
             .into_iter()
@@ -133,7 +152,7 @@ pub(crate) async fn submit(
         page.notice = order_numbers(orders.iter()).map(|numbers| Notice::done(words.erased(numbers)));
         page.warnings.extend((!found.orders.is_empty()).then(|| words.others_remain().into()));
     } else {
-        page.is_question = true;
+        page.question = Some(Question::Orders);
         found.certain = orders.iter().filter(|order| is_completed(order)).map(|order| order.number).collect();
         page.warnings.extend(
             order_numbers(orders.iter().filter(|order| !is_completed(order))).map(|numbers| words.still_open(numbers)),
@@ -166,7 +185,11 @@ async fn download(shop: &Shop, orders: &[Order], by: &OperatorName, is_text: boo
     } else {
         ("personal-data.json", "application/json", format!("{data:#}"))
     };
-    Ok(no_store(HttpResponse::Ok().content_type(media).insert_header(ContentDisposition::attachment(name)).body(body)))
+    Ok(file(name, media, body))
+}
+
+pub(super) fn file(name: &str, media: &str, body: String) -> HttpResponse {
+    no_store(HttpResponse::Ok().content_type(media).insert_header(ContentDisposition::attachment(name)).body(body))
 }
 
 /// Returns an order in its customer's language.
@@ -191,6 +214,8 @@ async fn describe(shop: &Shop, order: &Order) -> Result<String, Problem> {
             .filter(|one| one.reversed_ms.is_none())
             .map(|one| format!("{}, {}", payments::describe(texts, &shop.currency, one.booking), day(one.at_ms))),
     );
+    let notes = shop.order_reader.notes(order).await.into_iter().filter_map(|note| note.text);
+    lines.extend(notes.map(|text| format!("{}: {}", texts.desk_order_page().notes(), text.as_str())));
     for document in order.valid_documents() {
         lines.push(format!(
             "{}: {}",

@@ -1,4 +1,5 @@
-//! `/desk/orders/{number}/record`: staff record a return, send mails again, keep a collection, or put it back on the shelf.
+//! `/desk/orders/{number}/record`: staff record a return, send mails again, give an online payment up, check conflicts, keep a
+//! collection, or put it back on the shelf.
 //! Programs also mark an order as paid or refunded here; the page uses `bookings.rs` for that.
 
 use super::detail::{show_rejection, show_result};
@@ -80,6 +81,11 @@ pub(crate) async fn submit(
             (Box::pin(orders.repeat_mail(&order, (mail, form.before as usize), by, texts)).await, Done::Resent)
         }
         ("looked-up", ..) => (shop.online_payments.mark_looked_up(&order, by).await, Done::LookedUp),
+        ("pay-in-shop", ..) if !order.charges().is_empty() => (Ok(order), Done::Waived),
+        ("pay-in-shop", ..) => (Box::pin(shop.online_payments.waive(&order, by)).await, Done::Waived),
+        ("checked", ..) => {
+            (orders.mark_conflicts_checked(&order, form.before as usize, by).await, Done::ConflictsChecked)
+        }
         ("keep", ..) => (orders.keep_order(&order, by).await, Done::Kept),
         ("reshelved", ..) => (orders.mark_reshelved(&order, by).await, Done::Reshelved),
         _ => (Err(Problem::missing("what", "")), Done::Booked),

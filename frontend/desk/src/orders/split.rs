@@ -14,6 +14,7 @@ use domain::{ItemId, OrderNumber};
 use order_rules::delays::replacement;
 use serde::Deserialize;
 use shop::Shop;
+use std::collections::BTreeMap;
 use text::Texts;
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
@@ -34,10 +35,9 @@ impl SplitPart {
         let words = texts.waiting();
         let mut relatives =
             Vec::from_iter(order.split_origin().map(|origin| (origin.number, words.rest_of(origin.number.short()))));
-        if !order.split_lines().is_empty()
-            && let Ok(second) = shop.order_reader.by_link(&order.split_id().to_string()).await
-        {
-            relatives.push((second.order.number, format!("{}: {}", words.second_order(), second.order.number.short())));
+        for second in shop.order_reader.second_orders(order).await {
+            let name = if second.id == order.later_id() { words.later_link() } else { words.second_order() };
+            relatives.push((second.number, format!("{name}: {}", second.number.short())));
         }
         let replaceable = order
             .awaited_lines()
@@ -109,14 +109,24 @@ pub(crate) async fn replace(
         typed.filter_map(|(item, copies)| Some((item.parse().ok()?, copies.parse().unwrap_or(u32::MAX)))).collect();
     let result = match replacement(&order, &copies) {
         Some(lines) => shop.orders.split(&order, lines, session.who()).await.map_err(Into::into),
-        None if order.split_lines().iter().any(|line| line.is_written_off) => Ok(order),
+        None if is_replaced(&order, &copies) => Ok(order),
+        None if !order.split_lines().is_empty() => {
+            Err(Rejection::conflict(visitor::texts(&request).desk_waiting().replaced_before()))
+        }
         None => Err(Rejection::invalid(visitor::texts(&request).desk_waiting().replace_refused())),
     };
     show_result(&shop, &request, &session, &number, result, Done::Split).await
 }
 
+/// Whether the order has replaced exactly these copies, so that their form is a repetition.
+fn is_replaced(order: &Order, copies: &BTreeMap<ItemId, u32>) -> bool {
+    let replaced = order.split_lines().iter().filter(|line| line.is_written_off);
+    let replaced: BTreeMap<ItemId, u32> = replaced.map(|line| (line.item, line.copies.units())).collect();
+    !replaced.is_empty() && replaced.iter().eq(copies.iter().filter(|(_, copies)| **copies > 0))
+}
+
 /// The warning before a change of the customer's data.
 pub(super) fn other_part_note(texts: Texts, order: &Order) -> Option<String> {
-    (order.split_origin().is_some() || !order.split_lines().is_empty())
+    (order.split_origin().is_some() || order.second_orders().next().is_some())
         .then(|| texts.desk_waiting().other_part().into())
 }

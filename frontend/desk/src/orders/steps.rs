@@ -84,9 +84,13 @@ pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<ProgressS
     let current = |name, detail| ProgressStep { name, detail, status: StepStatus::Current };
     let to_come = |name| ProgressStep { name, detail: String::new(), status: StepStatus::ToCome };
     let leaving = step_name(texts, order, Fulfilment::Shipped);
-    let awaited = if order.is_paid_online() { texts.desk_online().awaited() } else { texts.desk_payments().awaited() };
+    let awaited = if order_rules::online_payment::is_awaited(order) {
+        texts.desk_online().awaited()
+    } else {
+        texts.desk_payments().awaited()
+    };
     match state {
-        Fulfilment::Placed if order.is_waiting() => {
+        Fulfilment::Placed if order_rules::listing::Tab::Waiting.contains(order) => {
             steps.extend([
                 current(texts.waiting().state(), String::new()),
                 to_come(texts.desk_orders().packed()),
@@ -111,6 +115,9 @@ pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<ProgressS
 
 /// The name of the payment that lets the order be packed, and its time in Unix milliseconds.
 fn payment_step(texts: Texts, order: &Order) -> Option<(&'static str, u64)> {
+    if order.is_paid_in_shop() {
+        return Some((texts.payments().paid(), order.paid_in_full_ms()?));
+    }
     if order.is_paid_online() {
         let name =
             if order.has_test_payment() { texts.desk_online().test_payment() } else { texts.desk_online().paid() };

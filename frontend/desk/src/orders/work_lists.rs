@@ -24,6 +24,10 @@ pub(crate) fn heading(texts: Texts, tab: Tab) -> &'static str {
         Tab::ToDo(ToDo::UnevenPayment) => texts.desk_online().uneven(),
         Tab::ToDo(ToDo::Payment) => texts.desk_lists().unpaid(),
         Tab::ToDo(ToDo::AdvancePayment) => texts.desk_lists().awaited_payments(),
+        Tab::Corrected => texts.desk_waiting().corrected_orders(),
+        Tab::ToDo(ToDo::PutAside) => texts.desk_waiting().aside_title(),
+        Tab::ToDo(ToDo::LongWait) => texts.desk_waiting().long_waits(),
+        Tab::ToDo(ToDo::Conflict) => texts.desk_order_page().conflicts(),
         Tab::ToDo(ToDo::Reshelve) => texts.desk_collections().to_reshelve(),
         Tab::ToDo(ToDo::RefusedMail) => texts.desk_lists().refused_mails(),
         Tab::ToDo(ToDo::WaitingMail) => texts.desk_lists().waiting_mails(),
@@ -42,9 +46,14 @@ pub(crate) fn href(tab: Tab) -> String {
 pub(super) fn parameter(tab: Tab) -> Option<(&'static str, &'static str)> {
     let name = match tab {
         Tab::All => return None,
-        Tab::ToPack | Tab::ToShip | Tab::ToCollect | Tab::OnHold | Tab::Waiting | Tab::Withdrawals | Tab::Closed => {
-            "tab"
-        }
+        Tab::ToPack
+        | Tab::ToShip
+        | Tab::ToCollect
+        | Tab::OnHold
+        | Tab::Waiting
+        | Tab::Withdrawals
+        | Tab::Closed
+        | Tab::Corrected => "tab",
         Tab::State(_) => "state",
         Tab::ToDo(_) => "to_do",
     };

@@ -1,6 +1,6 @@
 //! The routes of the lists of orders, and their printed sheets.
 
-use crate::orders::{bulk, list, slip};
+use crate::orders::{bulk, list, put_aside, slip};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -9,6 +9,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         page_at("/desk/orders.csv").get(list::export::download),
         page_at("/desk/orders/bulk").read(bulk::confirm).post(bulk::submit).example("token=x&do=pack&order=A1"),
         page_at("/desk/orders/pick").read(slip::pick::show),
+        page_at(put_aside::PATH).read(put_aside::show),
         page_at("/desk/orders/slips").read(slip::slips),
         page_at("/desk/orders/labels").read(slip::labels),
         page_at("/desk/orders/{id}/slip").read(slip::slip),

@@ -19,6 +19,19 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(orders::detail::show)
             .post(orders::bookings::submit)
             .example("token=x&what=paid&before=0&amount=12.50&method=cash"),
+        page_at("/desk/orders/{id}/notes")
+            .body_up_to(32 * 1024)
+            .read(orders::detail::show)
+            .post(orders::notes::submit)
+            .example("token=x&draft=00000000-0000-4000-8000-000000000001&text=Rang"),
+        page_at("/desk/orders/{id}/notes/remove")
+            .read(orders::detail::show)
+            .post(orders::notes::remove)
+            .example("token=x&note=00000000-0000-4000-8000-000000000001"),
+        page_at("/desk/orders/{id}/put-aside")
+            .read(orders::detail::show)
+            .post(orders::put_aside::submit)
+            .example("token=x&copies=1"),
         page_at("/desk/orders/{id}/retry-refund")
             .read(orders::detail::show)
             .post(orders::online_refund::retry)
@@ -74,6 +87,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(orders::person::show)
             .post(orders::person::submit)
             .example("token=x&q=Ann&order=1"),
+        page_at("/desk/customers/account")
+            .read(orders::person::show)
+            .post(orders::account::submit)
+            .example("token=x&q=ann%40example.org&do=download"),
         page_at("/desk/orders/{id}/erase")
             .read(orders::recipient::confirm)
             .post(orders::recipient::erase)

@@ -12,7 +12,7 @@ use crate::orders::badges::{Badge, handover};
 use crate::orders::order_numbers;
 use domain::ItemId;
 use domain::order::Order;
-use order_rules::waiting::{missing_lines, share_out};
+use order_rules::waiting::{assign, missing_lines};
 use shop::counter::{Claim, ClaimOutcome};
 use shop::orders::listing::ListedOrder;
 use text::Texts;
@@ -41,10 +41,10 @@ impl Visit<'_> {
                 continue;
             }
             let Ok(queue) = self.shop.order_reader.queue(Some(item)).await else { break };
-            let need = |order: &Order| order.missing_units(item).saturating_sub(line.claimed_by(order.number));
-            let shares: Vec<_> =
-                share_out(new.into(), queue.iter().map(|listed| (listed, need(&listed.order)))).collect();
-            for (listed, copies) in shares {
+            let orders = queue.iter().map(|listed| &listed.order);
+            let shares = assign(item, new.into(), orders, |order| line.claimed_by(order.number));
+            for listed in &queue {
+                let Some(&copies) = shares.get(&listed.order.number) else { continue };
                 line.add_claim(Claim { order: listed.order.number, copies });
                 self.report.asides.push(aside(self.texts, listed, item, copies));
             }

@@ -165,7 +165,7 @@ impl Visit<'_> {
         self.view.is_review &= mode.is_count() && !self.list.is_sent;
         self.assign_new_copies().await;
         if self.list.lines.iter().any(|line| !line.claims.is_empty()) {
-            self.ordered = self.shop.purchasing.order_book().await.unwrap_or_default();
+            self.ordered = self.shop.on_order.order_book().await.unwrap_or_default();
         }
         let shelves = self.read_shelves().await;
         if mode.is_sale() && !self.list.is_sent {

@@ -22,6 +22,11 @@ impl Visit<'_> {
         };
         let lines: BTreeMap<_, _> = self.list.lines.iter().filter_map(title).collect();
         let texts = self.texts.desk_scan();
+        let items: Vec<ItemId> = lines.keys().copied().collect();
+        // If no catalog can tell, none books a title either.
+        if self.shop.counter.is_receipt_undone(&self.list.key, &items).await.unwrap_or(false) {
+            return self.offer_undone_delivery();
+        }
         let aside = self.set_unknown_aside().await;
         let remark = match aside {
             Ok(0) if lines.is_empty() => return,
@@ -52,7 +57,7 @@ impl Visit<'_> {
         let received = texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64));
         let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();
         sentences.extend(self.describe_claims(&claims));
-        if self.shop.purchasing.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
+        if self.shop.on_order.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
             sentences.push(self.texts.desk_waiting().still_on_order().into());
         }
         if !rejected.is_empty() {
@@ -71,6 +76,17 @@ impl Visit<'_> {
             let value = format!("undo-receipt {delivery}");
             self.report.button = Some(Button { value, label: texts.undo().into() });
         }
+    }
+
+    /// Turns the list of a delivery that was undone into the one that Undo has shown, and says that nothing was booked.
+    fn offer_undone_delivery(&mut self) {
+        let texts = self.texts.desk_scan();
+        self.list.key = derived_key(&self.list.key, "again");
+        self.list.is_sent = false;
+        let for_shelf = self.list.lines.iter().filter(|line| line.for_shelf() > 0);
+        self.list.lines =
+            for_shelf.map(|line| ScanLine::new(line.article.clone(), line.for_shelf(), line.stock)).collect();
+        self.report = Report::problem(StatusCode::CONFLICT, texts.not_received(), texts.undone_before());
     }
 
     /// Takes a delivery back, and puts its books on the list again so that staff can correct it.
@@ -94,7 +110,7 @@ impl Visit<'_> {
             self.change(|list| list.add(ScanLine::new(line.article.clone(), line.for_shelf(), line.stock)));
             kept.extend(line.item().map(|item| (item, line.claimed())));
         }
-        if let Err(error) = self.shop.purchasing.record_receipt(&delivery.key, &kept).await {
+        if let Err(error) = self.shop.on_order.record_receipt(&delivery.key, &kept).await {
             tracing::warn!(%error, "the copies of an undone delivery are not listed as on order again");
         }
         delivery.lines.retain(has_failed);
@@ -113,7 +129,7 @@ impl Visit<'_> {
         if counts.is_empty() {
             return;
         }
-        let mut outcomes = self.shop.counter.count(&self.list.key, &counts, self.session.who()).await;
+        let mut outcomes = self.shop.inventory.count_shelves(&self.list.key, &counts, self.session.who()).await;
         let (mut booked, mut short, mut corrected, mut waiting) = (BTreeSet::new(), Vec::new(), 0, 0);
         for (item, count) in counts {
             match outcomes.remove(&item) {

@@ -77,7 +77,7 @@ pub(super) async fn render(
     let texts = visitor::texts(request);
     let settings = shop.settings.current();
     let today = settings.today();
-    let ordered = shop.purchasing.order_book().await?;
+    let ordered = shop.on_order.order_book().await?;
     let (proposals, queue) =
         futures::try_join!(Box::pin(shop.purchasing.proposals(&ordered)), shop.order_reader.queue(None))?;
     let waiting = lines_by_book(&queue, settings.zone());

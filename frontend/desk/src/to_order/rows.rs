@@ -138,9 +138,9 @@ impl<'a> RowSource<'a> {
         let settings = self.shop.settings.current();
         match Supply::new(book, self.shop.sourcing.source(book, &settings), &settings.now()) {
             Supply::Orderable(Expectation::By(_)) => Badge::new(words.available(), "badge state good full"),
+            Supply::Unknown | Supply::Orderable(Expectation::Usually(..)) => Badge::new(words.not_known(), "badge"),
             Supply::Orderable(expectation) => Badge::new(self.texts.wait_date(expectation), "badge state wait"),
             Supply::Unobtainable => Badge::new(words.unobtainable(), "badge state bad"),
-            Supply::Unknown => Badge::new(words.not_known(), "badge"),
         }
     }
 

@@ -181,7 +181,7 @@ impl<'a> TitleVisit<'a> {
         let missing: u64 =
             self.queue().await?.iter().map(|listed| u64::from(listed.order.missing_units(self.item))).sum();
         self.shop
-            .purchasing
+            .on_order
             .change(|book| {
                 let for_shelf = u32::try_from(book.on_order(self.item).saturating_sub(missing)).unwrap_or(0);
                 let copies = for_shelf + book.wishes.get(&self.item).map_or(0, |wish| wish.copies);

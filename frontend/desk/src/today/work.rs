@@ -1,7 +1,7 @@
 //! The orders that wait for staff: how many each list has, and the oldest to pack.
 
 use crate::orders::row::OrderRow;
-use crate::orders::work_lists;
+use crate::orders::{put_aside, work_lists};
 use crate::to_order::SupplyTab;
 use domain::Problem;
 use order_rules::online_payment::automatic_refund;
@@ -106,7 +106,7 @@ impl Lists<'_> {
     fn describe(&self, tab: Tab) -> WorkList {
         WorkList {
             name: work_lists::heading(self.texts, tab),
-            href: work_lists::href(tab),
+            href: if tab == Tab::ToDo(ToDo::PutAside) { put_aside::PATH.into() } else { work_lists::href(tab) },
             orders: self.texts.number(self.size(tab)),
             note: self.note(tab),
         }
@@ -167,6 +167,9 @@ const fn is_listed_apart(to_do: ToDo) -> bool {
         | ToDo::Payment
         | ToDo::UnevenPayment
         | ToDo::Reshelve
+        | ToDo::PutAside
+        | ToDo::LongWait
+        | ToDo::Conflict
         | ToDo::RefusedMail
         | ToDo::WaitingMail
         | ToDo::DocumentAwaitsSettings

@@ -270,6 +270,6 @@ impl Carts {
 
 /// Returns the edit that records an order in its cart. Another frontend may have made the same one already.
 fn settling(slot: Slot, receipt: &Receipt) -> impl FnOnce(&mut Object, Author) -> Result<(), CartError> + use<> {
-    let lines = receipt.order.lines.clone();
+    let lines = receipt.order.chosen_lines();
     move |object, author| Ok(CartOrders::settle(counters(object)?, author, &slot, &lines)?)
 }

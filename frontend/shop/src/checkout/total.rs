@@ -9,6 +9,7 @@ use domain::sale::{Basket, Line, SoldLine};
 use domain::tax::Taxes;
 use domain::{Problem, ProblemKind};
 use futures::future::join_all;
+use order_rules::long_waits::divide;
 use pricing::QuoteLine;
 
 impl Checkout {
@@ -35,11 +36,11 @@ impl Checkout {
         let Some(total_cents) = total_cents else { return Some(lines.unwrap_or_default()) };
         let lines = lines?;
         let settings = self.settings.current();
-        let amounts = match recipient {
-            Some(recipient) => amounts(recipient, &lines),
-            None => settings.pricing.quote(None, &lines, settings.today(), &self.currency).ok()?,
+        let cents = match recipient {
+            Some(recipient) => order_totals(recipient, &lines).sum(),
+            None => settings.pricing.quote(None, &lines, settings.today(), &self.currency).ok()?.total_cents(),
         };
-        (amounts.total_cents() == total_cents).then_some(lines)
+        (cents == total_cents).then_some(lines)
     }
 
     /// Returns the quote for a form that has shown the price of one copy. It is empty unless the book has that price.
@@ -74,6 +75,12 @@ impl Checkout {
         };
         refusal(&format!("An online payment needs a total of at least {cents} cents"))
     }
+}
+
+/// Returns the total in cents of each order that a checkout of these lines makes.
+pub fn order_totals(recipient: &Recipient, lines: &[QuoteLine]) -> impl Iterator<Item = u64> {
+    let parts: [Vec<QuoteLine>; 2] = divide(lines, &recipient.later).into();
+    parts.into_iter().filter(|part| !part.is_empty()).map(|part| amounts(recipient, &part).total_cents())
 }
 
 /// Uses the terms that the order gets, not the settings, which may have changed since.

@@ -2,10 +2,11 @@
 
 use super::Counter;
 use super::stock::part_key;
+use crate::queues::Allotment;
 use domain::order::Order;
 use domain::waiting::WaitingAction;
-use domain::{FulfilmentStep, IdempotencyKey, ItemId, OperatorName, OrderNumber, Problem, ProblemKind};
-use order_rules::waiting::share_out;
+use domain::{IdempotencyKey, ItemId, OperatorName, OrderNumber, Problem, ProblemKind};
+use order_rules::put_aside::units_on_shelf;
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
@@ -54,7 +55,8 @@ impl Counter {
                     outcome => outcomes.push(outcome),
                 }
             }
-            outcomes.into_iter().collect()
+            let outcomes = outcomes.into_iter().collect::<Result<_, _>>()?;
+            Ok(with_allotments(outcomes, self.orders.queues.serve_book(item).await))
         };
         let for_shelf = titles.iter().map(|(item, title)| (*item, title.for_shelf)).collect();
         self.for_each_title(&for_shelf, receive).await
@@ -69,24 +71,37 @@ impl Counter {
     ) -> Result<ClaimOutcome, Problem> {
         let order =
             self.orders.orders.serve_order(order, WaitingAction::Receive { item, copies, delivery }, by).await?;
-        let mut fills = order.advances.iter().filter_map(FulfilmentStep::fill);
-        let put_aside =
-            fills.find(|fill| fill.item == item && fill.delivery == Some(delivery)).map_or(0, |fill| fill.units);
+        let delivered = order.added_units(item, Some(delivery));
+        // The order may have got a free copy since the scan. That one can stay on the shelf, as the scanned one is put aside already.
+        let from_shelf = units_on_shelf(&order, item).min(order.added_units(item, None));
+        let put_aside = (delivered + from_shelf).min(copies);
         let surplus = copies.saturating_sub(put_aside);
-        if put_aside == 0 && order.missing_units(item) > 0 {
+        if delivered == 0 && order.missing_units(item) > 0 {
             return Err(Problem::definite(
                 422,
                 ProblemKind::KeyReused,
                 "These copies were booked before, for somebody else.",
             ));
         }
-        let mut next_orders = Vec::new();
-        if surplus > 0 {
-            let queue = self.orders.reader.queue(Some(item)).await.unwrap_or_default();
-            let needs = queue.into_iter().map(|listed| (listed.order.number, listed.order.missing_units(item)));
-            next_orders.extend(share_out(surplus.into(), needs).map(|(order, copies)| Claim { order, copies }));
-            self.orders.serve_books_of(&order).await;
-        }
-        Ok(ClaimOutcome { order: self.orders.release(order).await, put_aside, surplus, next_orders })
+        Ok(ClaimOutcome { order: self.orders.queues.release(order).await, put_aside, surplus, next_orders: Vec::new() })
     }
+}
+
+/// Adds the orders that got a title's free copies: first those that another order no longer needed, then those for the shelf.
+fn with_allotments(mut outcomes: Vec<ClaimOutcome>, allotments: Vec<Allotment>) -> Vec<ClaimOutcome> {
+    for Allotment { order, mut copies } in allotments {
+        for outcome in &mut outcomes {
+            let passed_on: u32 = outcome.next_orders.iter().map(|claim| claim.copies).sum();
+            let share = copies.min(outcome.surplus - passed_on);
+            outcome.next_orders.extend((share > 0).then_some(Claim { order: order.number, copies: share }));
+            copies -= share;
+        }
+        outcomes.extend((copies > 0).then_some(ClaimOutcome {
+            order,
+            put_aside: copies,
+            surplus: 0,
+            next_orders: Vec::new(),
+        }));
+    }
+    outcomes
 }

@@ -5,7 +5,7 @@ use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem, ProblemKi
 use futures::StreamExt as _;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
-use wire::count::{BookCount, CountOutcome, ShelfStock};
+use wire::count::ShelfStock;
 
 /// Maximum titles of a delivery.
 pub const MAX_RECEIVED_TITLES: usize = 1_000;
@@ -45,6 +45,10 @@ pub(super) fn part_key(key: &IdempotencyKey, item: ItemId, part: usize) -> Idemp
     derived_key(key, &if part == 0 { format!("receive-{item}") } else { format!("receive-{item}-{part}") })
 }
 
+fn undo_key(key: &IdempotencyKey, item: ItemId) -> IdempotencyKey {
+    derived_key(key, &format!("undo-{item}"))
+}
+
 impl Counter {
     /// Adds delivered copies to the stock, each title once for this key. An archived title goes on sale again.
     /// Returns the result of each title.
@@ -54,12 +58,11 @@ impl Counter {
         lines: &BTreeMap<ItemId, u32>,
         by: &OperatorName,
     ) -> BTreeMap<ItemId, Result<ItemState, Problem>> {
-        let results =
-            self.for_each_title(lines, async |item, copies| self.receive_title(key, item, copies, by).await).await;
+        let receive =
+            async |item, copies| Ok(self.inventory.serve(self.receive_title(key, item, copies, by).await?).await);
+        let results = self.for_each_title(lines, receive).await;
         let received = lines.iter().filter(|(item, _)| results[*item].is_ok()).map(|(item, copies)| (*item, *copies));
-        if let Err(error) = self.purchasing.record_receipt(key, &received.collect()).await {
-            tracing::warn!(%error, "delivered copies are still listed as on order");
-        }
+        self.on_order.record_arrival(key, &received.collect()).await;
         results
     }
 
@@ -89,10 +92,14 @@ impl Counter {
         let undo = async |item, copies| {
             // Normally this changes nothing. It ensures that only received copies are removed, whatever a form claims.
             self.add_delivered(key, item, copies, by).await?;
-            let key = derived_key(key, &format!("undo-{item}"));
-            self.inventory.add_units(item, -i64::from(copies), Some(&key), by).await
+            self.inventory.add_units(item, -i64::from(copies), Some(&undo_key(key, item)), by).await
         };
         self.for_each_title(lines, undo).await
+    }
+
+    /// Whether the delivery with this key was undone for any of these books. The key books none of them again.
+    pub async fn is_receipt_undone(&self, key: &IdempotencyKey, items: &[ItemId]) -> Result<bool, Problem> {
+        self.catalogs.is_any_key_used(&items.iter().map(|item| undo_key(key, *item)).collect::<Vec<_>>()).await
     }
 
     async fn add_delivered(
@@ -102,7 +109,7 @@ impl Counter {
         copies: u32,
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
-        self.inventory.add_units(item, copies.into(), Some(&part_key(key, item, 0)), by).await
+        self.inventory.book_units(item, copies.into(), Some(&part_key(key, item, 0)), by).await
     }
 
     pub(super) async fn for_each_title<T>(
@@ -120,16 +127,6 @@ impl Counter {
             (item, change(item, copies).await)
         };
         futures::stream::iter(lines.iter().map(in_time)).buffer_unordered(CONCURRENT_TITLES).collect().await
-    }
-
-    /// Books a count, each title once for this key. Returns the outcome of each title.
-    pub async fn count(
-        &self,
-        key: &IdempotencyKey,
-        counts: &BTreeMap<ItemId, BookCount>,
-        by: &OperatorName,
-    ) -> BTreeMap<ItemId, CountOutcome> {
-        self.catalogs.count_all(key, counts, by).await
     }
 
     /// Returns the copies that should stand on the shelf. Unknown books are omitted.

@@ -70,7 +70,7 @@ impl<'a> Opening<'a> {
         };
         let is_payable = online::invites_payment(order);
         let button = if is_payable { words.pay_now() } else { texts.mails().order_link() };
-        let is_unpaid = order.is_paid_online() && order.charges().is_empty();
+        let is_unpaid = online::is_uncharged(order);
         let is_online = |before: usize| {
             order
                 .bookings()
@@ -80,6 +80,9 @@ impl<'a> Opening<'a> {
         match mail {
             Mail::Received if order.split_origin().is_some_and(|origin| origin.is_replacement) => {
                 Self { subject: texts.waiting().replacement_subject(), text: "", button }
+            }
+            Mail::Received if order.split_origin().is_some_and(|origin| origin.is_from_checkout) => {
+                Self { subject: texts.waiting().rest_subject(), text: texts.waiting().later_text(), button }
             }
             Mail::Received if order.split_origin().is_some() => {
                 Self { subject: texts.waiting().rest_subject(), text: texts.waiting().rest_text(), button }
@@ -276,8 +279,13 @@ fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -
             };
             format!("{} {rest}", texts.waiting().unobtainable_book(copies, one_line(&texts.sold_title(order, item))))
         }
-        (Mail::Removed(_) | Mail::Cancelled, _) => apologies(texts, order),
+        (Mail::Removed(_), _) => apologies(texts, order),
+        (Mail::Cancelled | Mail::Lapsed | Mail::Uncollected, _) => {
+            let apologies = if mail == Mail::Cancelled { apologies(texts, order) } else { String::new() };
+            format!("{apologies}\n{}", progress::other_part(texts, order).join(" ")).trim().into()
+        }
         (Mail::Received, _) if order.is_waiting() => progress::outlook(settings, texts, order).join(" "),
+        (Mail::Received, _) => progress::other_part(texts, order).join(" "),
         (Mail::Paid(_) | Mail::Arrived, _) => progress::outlook(settings, texts, order).join(" "),
         _ => String::new(),
     }

@@ -152,7 +152,7 @@ impl Trade {
         let order = json!({
             "id": id, "number": 26, "buyer": "", "created_ms": 0, "told": true, "lines": sold,
             "sale": {"actor": "00000000000000000000000000000001", "seq": 1},
-            "terms": recipient.terms(CustomerId(id), domain::billing::goods_cents(&sold), &Basket::single(ItemId(1), Quantity::ONE)),
+            "terms": recipient.terms(CustomerId(id), domain::billing::goods_cents(&sold), &Basket::single(ItemId(1), Quantity::ONE), None),
             "sold_taxes": Taxes { classes, ..recipient.taxes.clone() },
         });
         let order: Order = serde_json::from_str(&order.to_string()).expect("an order");
@@ -217,7 +217,13 @@ impl Trade {
     }
 
     fn book(&mut self, direction: Direction, cents: u64) {
-        let booking = Booking { before: self.order.bookings().len(), direction, cents, method: Some(Method::Transfer) };
+        let booking = Booking {
+            before: self.order.bookings().len(),
+            direction,
+            cents,
+            method: Some(Method::Transfer),
+            form: None,
+        };
         if self.record(EventKind::Booked(booking)) {
             self.held += booking.takings();
         }

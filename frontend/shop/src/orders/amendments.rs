@@ -4,6 +4,7 @@ use super::OrderService;
 use document_text::Addressee;
 use domain::amendment::{Credit, CreditReason, Reissue, ReissueReason, RemovalReason};
 use domain::customer::{CustomerId, PersonalText};
+use domain::delay::Reduction;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
@@ -27,7 +28,12 @@ pub enum Amendment {
         amount: Money,
         reason: CreditReason,
     },
-    Removal(Remainder, RemovalReason),
+    /// `form` is a random number of the form; requests of programs have none.
+    Removal {
+        rest: Remainder,
+        reason: RemovalReason,
+        form: Option<u32>,
+    },
 }
 
 /// How a new invoice differs from the one that it replaces. What is `None` stays.
@@ -87,16 +93,7 @@ impl OrderService {
                 }
                 Some(_) | None => Err(AmendmentError::Outdated.into()),
             },
-            Amendment::Removal(rest, reason) => {
-                let earlier = order
-                    .removals()
-                    .into_iter()
-                    .find(|(line, other)| (line.item, line.remaining, *other) == (rest.item, rest.copies, reason));
-                if earlier.is_some_and(|(line, _)| order.is_reduced(line) || order.fulfilment() == Fulfilment::Placed) {
-                    return Ok(Plan::Repetition);
-                }
-                Ok(Plan::Record(EventKind::Removed(amendments::removal(order, rest, reason)?, reason), None))
-            }
+            Amendment::Removal { rest, reason, form } => Ok(plan_removal(order, rest, reason, form)?),
         }
     }
 
@@ -153,6 +150,24 @@ impl OrderService {
     pub async fn undo_credit(&self, order: &Order, credit: Credit, by: &OperatorName) -> Result<Order, Problem> {
         self.record_for_staff(order, EventKind::CreditUndone(credit), by).await
     }
+}
+
+fn plan_removal(
+    order: &Order,
+    rest: Remainder,
+    reason: RemovalReason,
+    form: Option<u32>,
+) -> Result<Plan, AmendmentError> {
+    let is_same = |(line, other): &(Reduction, RemovalReason)| {
+        let is_other_form = form.is_some() && line.form.is_some() && form != line.form;
+        (line.item, line.remaining, *other) == (rest.item, rest.copies, reason) && !is_other_form
+    };
+    let earlier = order.removals().into_iter().find(is_same);
+    if earlier.is_some_and(|(line, _)| order.is_reduced(line) || order.fulfilment() == Fulfilment::Placed) {
+        return Ok(Plan::Repetition);
+    }
+    let line = Reduction { form, ..amendments::removal(order, rest, reason)? };
+    Ok(Plan::Record(EventKind::Removed(line, reason), None))
 }
 
 /// Once the event is stored, an outage no longer means that nothing has happened.

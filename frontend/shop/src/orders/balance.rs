@@ -59,6 +59,9 @@ pub struct PaymentRequest {
 impl PaymentRequest {
     /// The request for an order with a customer; `None` if nothing is open, or it can't be paid any more.
     pub fn new(settings: &ShopSettings, texts: Texts, currency: &str, order: &Order) -> Option<Self> {
+        if order.has_lost_copies() {
+            return None;
+        }
         let payment = order.terms.as_ref()?.payment;
         let mut facts = vec![Balance::new(texts, currency, order).payment_due?];
         let is_awaited = advance_payment::is_awaited(order);
@@ -66,7 +69,7 @@ impl PaymentRequest {
             let deadline_ms = advance_payment::deadline_ms(order).filter(|_| invites_payment(order))?;
             let facts = vec![
                 Fact { label: texts.payments().due(), value: texts.money(order.sold_cents(), currency) },
-                Fact { label: texts.payments().pay_by(), value: texts.moment(deadline_ms, settings.zone()).shown },
+                Fact { label: texts.payments().pay_by(), value: texts.deadline(deadline_ms, settings.zone()).shown },
             ];
             return Some(Self { sentence: payment::instructions(payment, texts), facts });
         }
@@ -94,13 +97,21 @@ impl PaymentRequest {
             facts.extend(given.map(|(label, value)| Fact { label, value }));
         }
         // The instructions for a payment in advance announce the lapse.
-        let is_rest = payment::is_in_advance(payment) && advance_payment::lapse_ms(order).is_none();
-        let sentence = if is_rest { texts.payments().pay_rest() } else { payment::instructions(payment, texts) };
+        let sentence = if !payment::is_in_advance(payment) || advance_payment::lapse_ms(order).is_some() {
+            payment::instructions(payment, texts)
+        } else if order.paid_cents() > 0 {
+            texts.payments().pay_rest()
+        } else {
+            texts.payments().pay_amount()
+        };
         Some(Self { sentence, facts })
     }
 }
 
 /// The last day for the payment; `None` unless the order is paid in advance.
 pub fn last_day_to_pay(settings: &ShopSettings, order: &Order) -> Option<Date> {
+    if advance_payment::is_deadline_lifted(order) {
+        return None;
+    }
     Some(settings.zone().day(advance_payment::deadline_ms(order)?.saturating_sub(1)))
 }

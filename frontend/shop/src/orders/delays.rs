@@ -1,6 +1,6 @@
 //! Staff postpone an awaited line, give it up, or split its order. `order_rules::delays` decides.
 
-use super::{OrderLookupError, OrderService};
+use super::OrderService;
 use domain::delay::Reduction;
 use domain::event::{Event, EventKind};
 use domain::fulfilment::Remainder;
@@ -26,12 +26,16 @@ impl OrderService {
     pub async fn cancel_missing(&self, order: &Order, item: ItemId, by: &OperatorName) -> Result<Order, Problem> {
         let kept = if order.withdrawn_units(item) > 0 { order.wanted_units(item) } else { 0 };
         let line = Remainder { item, copies: order.held_units(item).max(kept) };
-        Ok(self.release(self.orders.cancel_lines(order.number, &[line], by.clone()).await?.order).await)
+        self.queues.cancel_lines(order.number, &[line], by.clone()).await
     }
 
     /// Returns the copies that "Send what is here" would move; `None` if the order can't be split.
     pub async fn split_proposal(&self, order: &Order) -> Option<Vec<Reduction>> {
-        let books = self.browse.books_by_id(order.awaited_lines().iter().map(|line| line.item)).await.ok()?;
+        let books = self
+            .browse
+            .books_by_id(order.lines.iter().filter(|_| order.is_waiting()).map(|line| line.item))
+            .await
+            .ok()?;
         let today = self.settings.current().today();
         delays::split_proposal(order, |item| {
             books.iter().any(|book| book.id() == item && book.state().embargo(today).is_none())
@@ -55,12 +59,7 @@ impl OrderService {
             return Ok(order.clone());
         }
         if order.split_lines().iter().any(|line| !order.is_reduced(*line)) && !order.has_event(&EventKind::Erased) {
-            // A copy of the data, because each order erases its own.
-            let customer = self.reader.customer(order).await.map(|customer| self.customers.seal(&customer));
-            let purchase = customer
-                .and_then(|customer| delays::second_purchase(order, customer))
-                .ok_or(OrderLookupError::Unreachable)?;
-            self.orders.buy(&purchase).await.map_err(|error| Problem::from(&error))?;
+            self.place_second_order(order, delays::second_purchase).await?;
         }
         let is_open_removal =
             |event: &&Event| matches!(event.kind, EventKind::Removed(line, _) if !order.is_reduced(line));
@@ -72,8 +71,6 @@ impl OrderService {
         for Reduction { item, remaining, .. } in order.reductions().filter(|line| line.is_written_off) {
             self.orders.serve_order(order.number, WaitingAction::WriteOff { item, remaining }, &by).await?;
         }
-        let reduced = self.orders.cancel_lines(order.number, &lines, by).await?.order;
-        self.serve_books_of(&reduced).await;
-        Ok(reduced)
+        self.queues.cancel_lines(order.number, &lines, by).await
     }
 }

@@ -110,6 +110,26 @@ pub struct TopSeller {
 }
 
 impl OrderReader {
+    /// Returns all waiting orders, or those with one book, in the sequence in which they get copies.
+    pub async fn queue(&self, book: Option<ItemId>) -> Result<Vec<ListedOrder>, Problem> {
+        self.whole_list(Tab::Waiting, book).await
+    }
+
+    /// Returns all orders of a list of open work, or those with one book.
+    pub async fn whole_list(&self, tab: Tab, book: Option<ItemId>) -> Result<Vec<ListedOrder>, Problem> {
+        let filter = OrderFilter { book, ..tab.into() };
+        let mut page = Page::first(Page::MAX_SIZE);
+        let mut orders = Vec::new();
+        loop {
+            let part = self.list(&filter, page).await?;
+            orders.extend(part.orders);
+            page.after = part.next;
+            if page.after.is_none() {
+                return Ok(orders);
+            }
+        }
+    }
+
     /// Returns a page of a list. Work lists begin with the oldest order, the others with the latest.
     pub async fn list(&self, filter: &OrderFilter, page: Page) -> Result<OrderPage, Problem> {
         let reading = self.orders.list(&ListQuery { filter: filter.clone(), page }).await?;

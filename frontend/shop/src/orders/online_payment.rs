@@ -6,9 +6,9 @@ mod review;
 mod session_request;
 
 use super::OrderReader;
-use crate::browse::Browse;
 use crate::currency::Currency;
 use crate::payments::{PAGE_TIMEOUT, Payments, timeout};
+use crate::queues::Queues;
 use crate::settings::{SettingsStore, ShopSettings};
 use domain::online_payment::PaymentEvent;
 use domain::order::Order;
@@ -62,20 +62,25 @@ pub struct OnlinePayments {
     orders: Arc<Orders>,
     settings: Arc<SettingsStore>,
     currency: Arc<Currency>,
-    browse: Browse,
+    queues: Arc<Queues>,
     payments: Arc<Payments>,
     limits: PaymentLimits,
 }
 
 impl OnlinePayments {
-    pub(crate) fn new(reader: &Arc<OrderReader>, currency: &Arc<Currency>, payments: Arc<Payments>) -> Self {
+    pub(crate) fn new(
+        reader: &Arc<OrderReader>,
+        currency: &Arc<Currency>,
+        payments: &Arc<Payments>,
+        queues: &Arc<Queues>,
+    ) -> Self {
         Self {
             reader: Arc::clone(reader),
             orders: Arc::clone(&reader.orders),
             settings: Arc::clone(&reader.settings),
             currency: Arc::clone(currency),
-            browse: reader.browse.clone(),
-            payments,
+            queues: Arc::clone(queues),
+            payments: Arc::clone(payments),
             limits: PaymentLimits::default(),
         }
     }
@@ -93,6 +98,14 @@ impl OnlinePayments {
         });
         let result = tokio::time::timeout(PAGE_TIMEOUT, Box::pin(work)).await;
         (order, result.unwrap_or_else(|_| Err(timeout())).err())
+    }
+
+    /// Gives the online payment of an order up, so that its customer can pay in the shop, and closes the provider's page.
+    ///
+    /// The returned order says how that has ended: the customer may have paid a moment earlier, or the page may still be open.
+    pub async fn waive(&self, order: &Order, by: &OperatorName) -> Result<Order, Problem> {
+        let order = self.orders.add_event(order, PaymentEvent::Waived.into(), by.clone()).await?;
+        Ok(self.follow_payment(order).await.0)
     }
 
     /// Clears what has stopped the automatic refunds of an order, and tries again.
@@ -181,10 +194,8 @@ impl OnlinePayments {
             };
         }
         if is_overdue(order) {
-            let lapsed = self.orders.lapse_order(order.number).await;
+            let lapsed = Box::pin(self.queues.lapse(order.number)).await;
             *order = join(order.clone(), lapsed.map_err(|problem| own_failure(order, &problem))?);
-            // The catalogs push the new stock too, but this is sooner.
-            order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
         }
         Ok(())
     }

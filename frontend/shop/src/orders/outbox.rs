@@ -13,6 +13,7 @@ use domain::event::{EventKind, Return};
 use domain::order::Order;
 use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
 use futures::future::join_all;
+use order_rules::long_waits;
 use order_rules::tasks::{Task, tasks};
 use std::sync::Arc;
 use std::time::Duration;
@@ -25,7 +26,6 @@ impl OrderService {
     pub(crate) async fn run_outbox(self: Arc<Self>) {
         serve::task::spawn(Arc::clone(&self).run_mail_queue());
         serve::task::spawn(Arc::clone(&self).follow_settings());
-        serve::task::spawn(Arc::clone(&self).keep_serving());
         loop {
             serve::idle::pause(POLL_INTERVAL).await;
             while self.do_due_tasks().await {}
@@ -65,7 +65,7 @@ impl OrderService {
     /// Issues documents, restocks returns and pays back online at once, so that the next page shows them. The outbox repeats what fails.
     pub(super) async fn do_visible_tasks(&self, order: &Order) {
         for (task, _) in tasks(order) {
-            if matches!(task, Task::Issue(_) | Task::Restock(_) | Task::Reduce(_)) {
+            if matches!(task, Task::Issue(_) | Task::Restock(_) | Task::Reduce(_) | Task::PassDeliveryOn) {
                 self.try_task(order, task).await;
             }
         }
@@ -81,18 +81,19 @@ impl OrderService {
     }
 
     /// Does a task at once and records it. Returns the order.
-    async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
+    pub(super) async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
         let done = match task {
             Task::Issue(_) => return self.documents.issue_documents(order).await,
             Task::Remind | Task::Lapse if self.is_switched_off(order, task).await? => EventKind::Kept,
             Task::Remind => EventKind::Reminded,
             Task::AnnounceDelay(count) => EventKind::DelayAnnounced(count),
             Task::Reduce(_) => return Box::pin(self.reduce(order)).await,
-            Task::Lapse => {
-                let lapsed = self.orders.lapse_order(order.number).await?;
-                self.serve_books_of(&lapsed).await;
-                return Ok(lapsed);
+            Task::Lapse => return Box::pin(self.queues.lapse(order.number)).await,
+            Task::PlaceLaterOrder => {
+                Box::pin(self.place_second_order(order, long_waits::later_purchase)).await?;
+                EventKind::LaterOrderPlaced
             }
+            Task::PassDeliveryOn => self.pass_delivery_on(order).await.map(|()| EventKind::DeliveryPassedOn)?,
             // `mail_queue` and `queue_payment` do these.
             Task::Mail(_) | Task::ShopMail(_) | Task::Collect | Task::CollectRound | Task::Refund | Task::Review => {
                 return Ok(order.clone());
@@ -118,7 +119,7 @@ impl OrderService {
         let key = key.parse().expect("it is short and visible");
         let event = order.events.iter().find(|event| event.kind == EventKind::Returned(one));
         let by = event.map(|event| event.by.clone()).unwrap_or_default();
-        match self.inventory.add_units(one.item, one.quantity.units().into(), Some(&key), &by).await {
+        match self.inventory.restock(one.item, one.quantity.into(), &key, &by).await {
             // A disconnected replica recorded this return with another quantity, and that one is in stock.
             Err(problem) if problem.kind != ProblemKind::KeyReused => Err(problem),
             _ => Ok(()),

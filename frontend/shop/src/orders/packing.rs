@@ -8,7 +8,7 @@ use domain::event::EventKind;
 use domain::online_payment::PaymentEvent;
 use domain::order::{Latest, Order};
 use domain::tracking::{Tracking, TrackingChange};
-use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
+use domain::{Fulfilment, ItemId, OperatorName, Problem, ProblemKind};
 use order_rules::events::takes_tracking;
 use order_rules::step_obstacle::{StepObstacle, step_obstacle};
 use order_rules::uncollected;
@@ -48,15 +48,10 @@ impl OrderService {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
         let is_reviewed = self.review_payment(step.order, to).await?;
-        let mut order = self.orders.advance_order(step.order.number, to, step.by).await?.order;
+        let mut order = self.queues.advance(step.order.number, to, step.by).await?;
         if !is_reviewed {
             let note = PaymentEvent::NotReviewed(to).into();
             order = self.orders.add_event(&order, note, OperatorName::default()).await.unwrap_or(order);
-        }
-        if to == Fulfilment::Cancelled {
-            // The catalogs push the new stock too, but this is sooner.
-            order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
-            self.serve_books(order.lines.iter().map(|line| line.item).collect()).await;
         }
         self.do_visible_tasks(&order).await;
         if step.order.fulfilment() != to && !step.by.is_anonymous() && !order.is_counter_sale() {
@@ -118,6 +113,26 @@ impl OrderService {
     /// Records that the books of a lapsed collection are back on the shelf.
     pub async fn mark_reshelved(&self, order: &Order, by: &OperatorName) -> Result<Order, Problem> {
         self.orders.add_event(order, EventKind::Reshelved, by.clone()).await
+    }
+
+    /// Records how many copies of each book staff have taken off the shelf for an order; none takes that back.
+    pub async fn mark_put_aside(
+        &self,
+        order: &Order,
+        lines: Vec<(ItemId, u32)>,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
+        self.orders.add_event(order, EventKind::PutAside(lines), by.clone()).await
+    }
+
+    /// Records that staff have looked at so many conflicts of an order.
+    pub async fn mark_conflicts_checked(
+        &self,
+        order: &Order,
+        count: usize,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
+        self.orders.add_event(order, EventKind::ConflictsChecked(count), by.clone()).await
     }
 
     /// Records the payment of what is open, and marks the order as handed over. After a failure in between, the same call does

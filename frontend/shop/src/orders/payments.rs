@@ -72,7 +72,7 @@ impl OrderService {
 }
 
 fn next_booking(order: &Order, direction: Direction, cents: u64) -> Booking {
-    Booking { before: order.bookings().len(), direction, cents, method: None }
+    Booking { before: order.bookings().len(), direction, cents, method: None, form: None }
 }
 
 fn left_to_provider(direction: Direction) -> Problem {

@@ -1,8 +1,10 @@
 //! Finds the orders that may be one person's, for a request about their data. Staff decide which are.
 
 use super::OrderReader;
-use super::listing::{ListedOrder, Page};
+use super::listing::{ListedOrder, Page, Tab};
 use domain::{OrderNumber, Problem};
+use futures::future::try_join_all;
+use futures::{StreamExt as _, TryStreamExt as _, stream};
 use order_rules::listing::messages::SearchQuery;
 use order_rules::search::Search;
 use order_rules::search::words::query_words;
@@ -13,6 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub const MAX_ORDERS: usize = 1_000;
 /// Maximum names, addresses and phone numbers of the first results that lead to further orders.
 const MAX_LEADS: usize = 30;
+/// Orders whose former data are read at once.
+const CONCURRENT_ORDERS: usize = 16;
 
 #[derive(Debug, Default)]
 pub struct PersonOrders {
@@ -32,6 +36,7 @@ impl OrderReader {
         let key = &self.customers.search_key;
         let mut found = PersonOrders { stale: !self.customers.index_latest().await, ..PersonOrders::default() };
         self.add_orders(&mut found, Search { title_words: Vec::new(), ..key.search(text) }, |_| true).await?;
+        self.add_corrected_orders(&mut found, text).await?;
         let customers = || found.orders.values().filter_map(|listed| listed.customer.as_ref());
         let contacts: BTreeSet<String> = customers().map(contact).collect();
         let exact = found.orders.values().filter(|listed| is_named(listed, text));
@@ -65,6 +70,28 @@ impl OrderReader {
         };
         found.certain = found.orders.values().filter(is_certain).map(|listed| listed.order.number).collect();
         Ok(found)
+    }
+
+    /// Adds the orders whose customer had this name, e-mail address or phone number before staff corrected it. They are not certain:
+    /// an address is often corrected because it was another person's.
+    async fn add_corrected_orders(&self, found: &mut PersonOrders, text: &str) -> Result<(), Problem> {
+        if text.starts_with('#') {
+            return Ok(());
+        }
+        let page = self.list(&Tab::Corrected.into(), Page::first(Page::MAX_SIZE)).await?;
+        found.is_cut |= page.next.is_some();
+        let with_former_data = async |listed: ListedOrder| {
+            let former = listed.order.customer_ids().filter(|id| Some(*id) != listed.order.customer_id());
+            let former = try_join_all(former.map(|id| self.customers.load::<Customer>(id))).await?;
+            Ok::<_, Problem>((listed, former))
+        };
+        let mut orders = stream::iter(page.orders).map(with_former_data).buffered(CONCURRENT_ORDERS);
+        while let Some((listed, former)) = orders.try_next().await? {
+            if former.iter().flatten().any(|customer| names_customer(customer, text)) {
+                found.orders.insert(listed.order.number, listed);
+            }
+        }
+        Ok(())
     }
 
     async fn add_orders(
@@ -108,16 +135,20 @@ fn contact(customer: &Customer) -> String {
 
 /// Whether a text is all of the customer's name, e-mail address or phone number, or a number of the order.
 fn is_named(ListedOrder { order, customer }: &ListedOrder, text: &str) -> bool {
+    let mut numbers = order.documents().map(|(_, document)| document.number()).chain([order.number.short()]);
+    customer.as_ref().is_some_and(|customer| names_customer(customer, text))
+        || !text.contains('@') && numbers.any(|number| has_same_words(&number, text))
+}
+
+fn names_customer(customer: &Customer, text: &str) -> bool {
     // Two addresses with the same words are different mailboxes.
     if text.contains('@') {
-        return customer.as_ref().is_some_and(|customer| contact(customer) == text.to_lowercase());
+        return contact(customer) == text.to_lowercase();
     }
-    let mut names: Vec<String> =
-        order.documents().map(|(_, document)| document.number()).chain([order.number.short()]).collect();
-    if let Some(customer) = customer {
-        names.push(customer.name.as_str().into());
-        names.extend(customer.phone.clone().map(String::from));
-    }
-    let words = |text: &str| BTreeSet::from_iter(query_words(text));
-    names.iter().any(|name| words(name) == words(text))
+    has_same_words(customer.name.as_str(), text)
+        || customer.phone.as_ref().is_some_and(|phone| has_same_words(phone.as_str(), text))
+}
+
+fn has_same_words(one: &str, other: &str) -> bool {
+    BTreeSet::from_iter(query_words(one)) == BTreeSet::from_iter(query_words(other))
 }

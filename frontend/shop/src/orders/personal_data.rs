@@ -55,10 +55,17 @@ impl OrderService {
         Ok(exported)
     }
 
-    /// Like [`Self::export_order`], without what opens the customer's page of the order. The download is recorded.
+    /// Like [`Self::export_order`], with the notes of staff, and without what opens the customer's page. The download is recorded.
     pub async fn export_for_staff(&self, number: OrderNumber, by: &OperatorName) -> Result<Value, Problem> {
         let receipt = self.orders.numbered(number).await?;
         let mut exported = self.export_order(&receipt).await?;
+        let mut notes: Vec<Value> = Vec::new();
+        for (id, _) in receipt.order.notes() {
+            notes.extend(self.customers.load::<Value>(id).await?);
+        }
+        if !notes.is_empty() {
+            exported["notes_of_staff"] = notes.into();
+        }
         let mut secrets = vec![receipt.order.id.to_string()];
         secrets.extend(receipt.order.payment_events().filter_map(|event| match event {
             PaymentEvent::Opened(page) => page.url.clone(),

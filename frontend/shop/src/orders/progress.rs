@@ -9,6 +9,8 @@ use domain::Fulfilment;
 use domain::customer::Payment;
 use domain::event::MailOutcome;
 use domain::order::Order;
+use order_rules::delays::delivery_for_rest;
+use order_rules::listing::Tab;
 use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::tasks::{ToDo, mails};
 use order_rules::{advance_payment, online_payment, uncollected};
@@ -25,12 +27,12 @@ pub struct Milestone {
 
 /// Whether nothing happens until the customer pays.
 pub fn awaits_payment(order: &Order) -> bool {
-    advance_payment::is_awaited(order)
+    advance_payment::is_awaited(order) && !order.has_lost_copies()
 }
 
 /// Returns the state of an order in a few words.
 pub fn state(texts: Texts, order: &Order) -> &'static str {
-    if order.is_waiting() {
+    if Tab::Waiting.contains(order) {
         texts.waiting().state()
     } else if advance_payment::is_awaited(order) {
         texts.order_page().awaits_payment()
@@ -104,10 +106,24 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
                 }
             });
             let rest = order.split_lines().first().map(|_| texts.waiting().rest_follows().into());
-            return origin.into_iter().chain(placed(settings, texts, order)).chain(rest).collect();
+            return origin
+                .into_iter()
+                .chain(placed(settings, texts, order))
+                .chain(rest)
+                .chain(other_part(texts, order))
+                .collect();
         }
     };
-    vec![sentence]
+    std::iter::once(sentence).chain(other_part(texts, order)).collect()
+}
+
+/// Returns what the customer has to know about the orders that were split off from this one.
+pub fn other_part(texts: Texts, order: &Order) -> Vec<String> {
+    let words = texts.waiting();
+    let is_cancelled = order.fulfilment() == Fulfilment::Cancelled;
+    let later = order.later_order().map(|_| if is_cancelled { words.later_stays() } else { words.later_follows() });
+    let delivery = delivery_for_rest(order).filter(|_| is_cancelled).map(|_| words.delivery_moves());
+    later.into_iter().chain(delivery).map(String::from).collect()
 }
 
 fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
@@ -119,6 +135,9 @@ fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
             format!("{}.", texts.waiting().nothing_due()),
             waiting_terms(settings, texts, terms.payment, gets_mails),
         ];
+    }
+    if order.has_lost_copies() {
+        return vec![texts.waiting().gets_next_copy().into()];
     }
     let news = match (gets_mails, order.is_delivery()) {
         (true, true) => page.writes_when_sent(),

@@ -34,6 +34,12 @@ impl OrderReader {
         Ok(self.orders.numbered(number).await?.order)
     }
 
+    /// Returns the orders that were split off from this one, as far as a replica that answers has them.
+    pub async fn second_orders(&self, order: &Order) -> Vec<Order> {
+        let receipts = join_all(order.second_orders().map(|id| self.orders.order(id))).await;
+        receipts.into_iter().flatten().map(|receipt| receipt.order).collect()
+    }
+
     /// Returns orders of this customer, latest first: at most `limit` after `after`.
     pub async fn by_buyer(
         &self,

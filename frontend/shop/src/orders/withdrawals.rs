@@ -15,11 +15,11 @@ impl OrderService {
     pub async fn cancel_copies(&self, order: &Order, lines: &[Remainder]) -> Result<(), Problem> {
         self.request_shop_mail(order, shop_mails::for_cancellation(order, lines)).await?;
         let by = "the customer".parse().expect("it is a short line");
-        let changed = self.orders.cancel_lines(order.number, lines, by).await?.order;
+        let changed = self.queues.cancel_lines(order.number, lines, by).await?;
         if changed.fulfilment() == Fulfilment::Cancelled && order.fulfilment() != Fulfilment::Cancelled {
             self.record_author(changed.clone(), OperatorName::default()).await;
         }
-        self.serve_books_of(&changed).await;
+        self.follow_second_orders(&changed).await;
         self.online_payments.follow_payment(changed).await;
         Ok(())
     }

@@ -35,7 +35,7 @@ fn to_sign_in() -> HttpResponse {
 pub(super) async fn export(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let session = visitor::session_or_new(&request, &shop.signer);
     let Some(member) = session.member() else { return Ok(to_sign_in()) };
-    let data = match export_account(&shop, member, &session.buyer()).await {
+    let data = match export_account(&shop, member).await {
         Err(problem) if problem.status == 401 => return Ok(to_sign_in()),
         data => data?,
     };
@@ -87,7 +87,7 @@ pub(super) async fn delete(
         let (status, error, _) = describe_refusal(texts, cause);
         return Ok(form.refuse(status, wrong.unwrap_or(error)));
     }
-    Ok(match delete_account(&shop, member, &session.buyer(), fields.item.is_some()).await {
+    Ok(match delete_account(&shop, member, fields.item.is_some(), &domain::OperatorName::default()).await {
         Ok(Deletion::Done) => visitor::with_session(
             &shop,
             &request,

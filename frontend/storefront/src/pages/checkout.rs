@@ -11,6 +11,7 @@ mod page;
 mod purchase;
 mod source;
 mod summary;
+mod waits;
 
 use super::cart::in_words;
 use super::form::{owner, signed_out, verify_form_session};

@@ -4,7 +4,7 @@
 //! catalogs reject it.
 
 use domain::tax::TaxClass;
-use domain::waiting::Expectation;
+use domain::waiting::{AwaitedLine, Expectation};
 use domain::{Quantity, Shortfall};
 use futures::future::join_all;
 use pricing::QuoteLine;
@@ -112,14 +112,16 @@ impl CartWords {
         merge.still_in(cart).filter_map(words).collect()
     }
 
-    /// The ids of the books that have to come first, with spaces between them.
+    /// The books that have to come first.
+    pub(super) fn awaited_lines(&self) -> Vec<AwaitedLine> {
+        let awaited =
+            |line: &LineWords| Some(AwaitedLine { item: line.item.parse().ok()?, expectation: line.expectation? });
+        self.lines.iter().filter_map(awaited).collect()
+    }
+
+    /// Their ids, with spaces between them.
     pub(super) fn awaited_ids(&self) -> String {
-        self.lines
-            .iter()
-            .filter(|line| line.expectation.is_some())
-            .map(|line| line.item.as_str())
-            .collect::<Vec<_>>()
-            .join(" ")
+        self.awaited_lines().iter().map(|line| line.item.to_string()).collect::<Vec<_>>().join(" ")
     }
 
     pub(super) fn waits(&self) -> bool {

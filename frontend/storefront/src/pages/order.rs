@@ -144,7 +144,7 @@ pub(super) async fn order(
         is_unchecked: failure.is_some(),
         is_refused: matches!(failure, Some(Failure::Refused { .. } | Failure::KeyUsed)),
         amount_to_pay: texts.money(order.sold_cents(), &shop.currency),
-        deadline: advance_payment::deadline_ms(order).map(|ms| texts.moment(ms, settings.zone())),
+        deadline: advance_payment::deadline_ms(order).map(|ms| texts.deadline(ms, settings.zone())),
         test_note: is_test(&settings, order).then(|| match stage {
             Some(PaymentStage::Payable(_)) => test_mode_note(&shop, texts),
             _ => texts.payments().test_payment(),
@@ -211,8 +211,9 @@ fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Optio
 fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, String)> {
     let (texts, base) = (visitor::texts(request), format!("/orders/{}", order.id));
     let mut links = document::links(texts, order, &base);
-    if !order.has_event(&EventKind::Erased) && order.split_lines().iter().any(|line| order.is_reduced(*line)) {
-        links.push((format!("/orders/{}", order.split_id()), texts.waiting().second_order().into()));
+    for id in order.second_orders().filter(|_| !order.has_event(&EventKind::Erased)) {
+        let label = if id == order.later_id() { texts.waiting().later_link() } else { texts.waiting().second_order() };
+        links.push((format!("/orders/{id}"), label.into()));
     }
     for (undo, path) in [(Undo::Cancel, "cancel"), (Undo::Withdraw, "withdraw")] {
         if !undo.books(shop, request, order).is_empty() {

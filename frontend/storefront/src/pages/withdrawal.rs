@@ -6,7 +6,8 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::fulfilment::Remainder;
 use domain::order::Order;
-use domain::{ItemId, Problem};
+use domain::{Fulfilment, ItemId, Problem};
+use order_rules::delays::delivery_for_rest;
 use order_rules::online_payment;
 use serve::input::Form;
 use shop::Shop;
@@ -168,12 +169,15 @@ impl Undo {
         if books.is_empty() {
             return Dialog { paragraphs: vec![self.refusal(request).into()], ..dialog };
         }
+        let delivery = delivery_for_rest(order)
+            .filter(|_| order.fulfilment() != Fulfilment::Shipped)
+            .map(|price| texts.waiting().delivery_would_move(texts.money(price.cents().into(), &shop.currency)));
         if self == Self::Cancel && online_payment::is_awaited(order) {
             // The provider's page would still ask for the books that were cancelled.
             let words = texts.payments();
             let sentences = [words.cancel_unpaid_hint(), words.late_payment_returns()].map(String::from);
             return Dialog {
-                paragraphs: std::iter::once(texts.order_name(order)).chain(sentences).collect(),
+                paragraphs: std::iter::once(texts.order_name(order)).chain(sentences).chain(delivery).collect(),
                 hidden: books.iter().map(|item| ("item", item.to_string())).collect(),
                 button: words.cancel_unpaid_button().into(),
                 ..dialog
@@ -185,7 +189,12 @@ impl Undo {
         });
         let lines = OrderLine::all(shop, texts, order).await;
         Dialog {
-            paragraphs: [texts.order_name(order), hint.into()].into_iter().chain(refund).chain(receipt).collect(),
+            paragraphs: [texts.order_name(order), hint.into()]
+                .into_iter()
+                .chain(delivery)
+                .chain(refund)
+                .chain(receipt)
+                .collect(),
             copies: CopiesField::all(texts, &lines, |item| self.copies(order, item), chosen),
             button: button.into(),
             ..dialog

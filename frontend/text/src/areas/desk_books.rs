@@ -174,8 +174,8 @@ texts! {
             en "{counted} counted, {ordered} ordered, {for_sale} for sale.",
             de "{counted} gezählt, {ordered} bestellt, {for_sale} zu verkaufen.";
         ordered_copies_missing(missing):
-            en "Missing for orders: {missing}. The picking list names these orders. If you cancel an order, count the book again.",
-            de "Für Bestellungen fehlen: {missing}. Die Pickliste nennt diese Bestellungen. Wenn Sie eine Bestellung stornieren, zählen Sie das Buch noch einmal.";
+            en "Missing for orders: {missing}. Those orders are under Waiting now. If you find a copy, count the book again.",
+            de "Für Bestellungen fehlen: {missing}. Diese Bestellungen stehen nun unter „Wartet“. Finden Sie ein Exemplar, zählen Sie das Buch noch einmal.";
         counted_before:
             en "This count was saved before. Nothing was changed.",
             de "Diese Zählung wurde schon gespeichert. Nichts wurde geändert.";

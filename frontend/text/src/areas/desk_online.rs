@@ -47,9 +47,24 @@ texts! {
         about_to_lapse:
             en "The customer has not paid in time. The order is being cancelled.",
             de "Die Kundschaft hat nicht rechtzeitig bezahlt. Die Bestellung wird gerade storniert.";
-        pays_in_shop:
-            en "It can’t be packed or marked as paid meanwhile. If the customer wants to pay in the shop instead, cancel this order and sell the books under “Scan”.",
-            de "Solange lässt sie sich weder packen noch als bezahlt markieren. Soll stattdessen im Laden bezahlt werden, stornieren Sie die Bestellung und verkaufen Sie die Bücher unter „Scannen“.";
+        pay_in_shop: en "Paid in the shop instead", de "Stattdessen im Laden bezahlt";
+        pay_in_shop_hint:
+            en "Use this if the customer comes to pay by cash or card. It first closes the payment page, so that they can’t pay twice. Take the money only after that. The page can’t be opened again.",
+            de "Wählen Sie das, wenn die Kundschaft bar oder mit Karte zahlen möchte. Zuerst wird die Zahlungsseite geschlossen, damit nicht doppelt bezahlt wird. Kassieren Sie erst danach. Die Seite lässt sich nicht wieder öffnen.";
+        close_page: en "Close the payment page", de "Zahlungsseite schließen";
+        waived: en "To be paid in the shop instead", de "Wird stattdessen im Laden bezahlt";
+        take_money_now(amount):
+            en "The payment page is closed, and nothing was paid online. Take {amount}, and record it below.",
+            de "Die Zahlungsseite ist geschlossen, online wurde nichts bezahlt. Kassieren Sie {amount} und tragen Sie die Zahlung unten ein.";
+        page_still_open:
+            en "Take no money yet: Stripe has not confirmed that the payment page is closed. Reload this page in a moment.",
+            de "Kassieren Sie noch nicht: Stripe hat noch nicht bestätigt, dass die Zahlungsseite geschlossen ist. Laden Sie diese Seite gleich neu.";
+        paid_online_first:
+            en "Take no money: the customer has already paid online.",
+            de "Kassieren Sie nicht: Die Kundschaft hat schon online bezahlt.";
+        kept_until_paid:
+            en "The customer pays in the shop. The order stays on hold until you record that payment or cancel it.",
+            de "Die Kundschaft zahlt im Laden. Die Bestellung bleibt zurückgestellt, bis Sie die Zahlung eintragen oder sie stornieren.";
         page_closes:
             en "The payment page is closed. If the customer pays at this very moment, the money goes back to their card by itself.",
             de "Die Zahlungsseite wird geschlossen. Zahlt die Kundschaft gerade in diesem Moment, geht das Geld von selbst auf ihre Karte zurück.";
@@ -71,8 +86,8 @@ texts! {
             de "Noch nicht bezahlt. Geben Sie keine Bücher heraus, bis die Zahlung eingegangen ist.";
         is_unpaid: en "It waits for its online payment.", de "Sie wartet auf die Online-Zahlung.";
         takes_no_payment:
-            en "Nothing was recorded: only Stripe can report the payment of this order. If the customer pays in the shop, sell the books under “Scan” once the order is cancelled.",
-            de "Nichts wurde gespeichert: Nur Stripe kann die Zahlung dieser Bestellung melden. Wird im Laden bezahlt, verkaufen Sie die Bücher unter „Scannen“, sobald die Bestellung storniert ist.";
+            en "Nothing was recorded: only Stripe can report the payment of this order. If the customer wants to pay here, choose “Paid in the shop instead” first.",
+            de "Nichts wurde gespeichert: Nur Stripe kann die Zahlung dieser Bestellung melden. Soll hier bezahlt werden, wählen Sie zuerst „Stattdessen im Laden bezahlt“.";
         takes_no_refund:
             en "Nothing was recorded: this money goes back to the customer’s card by itself. Do not pay it back a second time.",
             de "Nichts wurde gespeichert: Dieses Geld geht von selbst auf die Karte der Kundschaft zurück. Erstatten Sie es nicht ein zweites Mal.";
@@ -211,6 +226,8 @@ texts! {
         chargeback: en "Taken back by the bank", de "Von der Bank zurückgebucht";
         dispute_lost: en "Dispute lost", de "Anfechtung verloren";
         dispute_won: en "Dispute ended in your favour", de "Anfechtung zu Ihren Gunsten beendet";
+        dispute_dropped: en "Dispute ended without a chargeback", de "Anfechtung ohne Rückbuchung beendet";
+        dispute_refunded: en "Refunded to prevent a dispute", de "Erstattet, um eine Anfechtung zu verhindern";
         not_reviewed: en "Stripe could not be asked for refunds and disputes", de "Stripe ließ sich nicht nach Erstattungen und Anfechtungen fragen";
         not_reviewed_advice:
             en "Look the payment up in its dashboard. If this keeps happening, check that your key may read both.",

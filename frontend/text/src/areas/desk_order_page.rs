@@ -85,5 +85,23 @@ texts! {
         shop_mail_refused(subject):
             en "Mail to the shop refused: {subject}",
             de "E-Mail an den Laden abgewiesen: {subject}";
+
+        notes: en "Notes", de "Notizen";
+        new_note: en "New note", de "Neue Notiz";
+        note_hint:
+            en "For your colleagues, such as “Rang, left a message”. It is erased with the customer’s data, and is part of them if the customer asks for a copy.",
+            de "Für das Team, etwa „Angerufen, Nachricht hinterlassen“. Sie wird mit den Kundendaten gelöscht und gehört dazu, wenn die Kundschaft Auskunft verlangt.";
+        save_note: en "Save the note", de "Notiz speichern";
+        note_saved: en "The note is saved.", de "Die Notiz ist gespeichert.";
+        note_removed: en "The note is removed.", de "Die Notiz ist entfernt.";
+        note_unreadable: en "This note can’t be read at the moment.", de "Diese Notiz lässt sich gerade nicht lesen.";
+        invalid_note(limit): en "A note has 1 to {limit} characters.", de "Eine Notiz hat 1 bis {limit} Zeichen.";
+
+        conflicts: en "Entered twice, counted once", de "Zweimal eingegeben, einmal gezählt";
+        conflict(entry):
+            en "Two entries were saved while a part of the shop was down, and only one of them counts. The later one is “{entry}”. If both were meant, check the books and the money of this order, and enter what is missing.",
+            de "Während ein Teil des Shops ausgefallen war, wurden zwei Einträge gespeichert, und nur einer davon zählt. Der spätere ist „{entry}“. Waren beide gemeint, prüfen Sie Bücher und Geld dieser Bestellung und tragen Sie nach, was fehlt.";
+        conflict_checked: en "I have checked this", de "Ich habe das geprüft";
+        conflicts_checked: en "Double entries checked", de "Doppelte Einträge geprüft";
     }
 }

@@ -60,8 +60,8 @@ texts! {
             en "The order was not marked as packed. Record its payment first.",
             de "Die Bestellung wurde nicht als gepackt markiert. Tragen Sie zuerst ihre Zahlung ein.";
         lapses(moment):
-            en "Without a payment, it is cancelled on {moment}.",
-            de "Ohne Zahlung wird sie am {moment} storniert.";
+            en "Without a payment by {moment}, it is cancelled.",
+            de "Ohne Zahlung bis {moment} wird sie storniert.";
         partly_paid(day):
             en "The last day to pay: {day}. As a part is paid, it is not cancelled by itself: wait for the rest, or cancel it.",
             de "Letzter Zahlungstag: {day}. Da ein Teil bezahlt ist, wird sie nicht von selbst storniert: Warten Sie auf den Rest, oder stornieren Sie sie.";

@@ -9,8 +9,8 @@ texts! {
             en "Name, e-mail address, phone number, or number of an order or invoice",
             de "Name, E-Mail-Adresse, Telefonnummer oder Nummer einer Bestellung oder Rechnung";
         limits:
-            en "An order whose data are erased is found only by a number. Customers download or delete an account themselves, on its page.",
-            de "Eine Bestellung mit gelöschten Daten finden Sie nur über eine Nummer. Ihr Konto lädt oder löscht die Kundschaft selbst auf dessen Seite.";
+            en "An order whose data are erased is found only by a number. An account is found by its e-mail address.",
+            de "Eine Bestellung mit gelöschten Daten finden Sie nur über eine Nummer. Ein Konto finden Sie über seine E-Mail-Adresse.";
         find: en "Find their orders", de "Bestellungen finden";
         none_found: en "No order has these data.", de "Keine Bestellung hat diese Daten.";
         tick:
@@ -50,5 +50,25 @@ texts! {
         file_headings:
             en ["the data that we store about your orders", "The complete record, for programs:"],
             de ["die Daten, die wir zu Ihren Bestellungen speichern", "Der vollständige Datensatz, für Programme:"];
+
+        has_account(email):
+            en "{email} has an account in your shop, with its cart, lists and orders.",
+            de "{email} hat ein Konto in Ihrem Shop, mit Warenkorb, Listen und Bestellungen.";
+        account_unknown:
+            en "Whether this address has an account can’t be checked now. Search again later.",
+            de "Ob diese Adresse ein Konto hat, lässt sich gerade nicht prüfen. Suchen Sie später noch einmal.";
+        download_account: en "Download the account’s data", de "Daten des Kontos herunterladen";
+        delete_account: en "Delete the account…", de "Konto löschen …";
+        account_question: en "Delete this account?", de "Dieses Konto löschen?";
+        account_effect:
+            en "The account and its cart are deleted, its lists are emptied, and the customer’s data are erased in its orders. Invoices keep their address. This can’t be undone.",
+            de "Das Konto und sein Warenkorb werden gelöscht, seine Listen geleert und die Kundendaten in seinen Bestellungen gelöscht. Rechnungen behalten ihre Anschrift. Das lässt sich nicht rückgängig machen.";
+        delete_account_yes: en "Delete the account", de "Konto löschen";
+        keep_account: en "Keep the account", de "Konto behalten";
+        account_deleted: en "The account is deleted.", de "Das Konto ist gelöscht.";
+        no_account: en "This address has no account.", de "Diese Adresse hat kein Konto.";
+        account_needed(order):
+            en "Nothing was deleted, because order {order} is not completed yet. Complete or cancel it first.",
+            de "Nichts wurde gelöscht, weil Bestellung {order} noch nicht abgeschlossen ist. Schließen Sie sie erst ab oder stornieren Sie sie.";
     }
 }

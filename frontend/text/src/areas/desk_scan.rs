@@ -269,8 +269,12 @@ texts! {
             en { One: "{titles}, with 1 difference.", Other: "{titles}, with {differences} differences." },
             de { One: "{titles}, mit 1 Abweichung.", Other: "{titles}, mit {differences} Abweichungen." };
         orders_lack_copies(titles):
-            en "Ordered copies are missing of: {titles}.",
-            de "Bestellte Exemplare fehlen von: {titles}.";
+            en "Ordered copies are missing of: {titles}. Their orders are under Waiting now. If you overlooked copies that are put aside, count those titles again.",
+            de "Bestellte Exemplare fehlen von: {titles}. Ihre Bestellungen stehen nun unter „Wartet“. Haben Sie zurückgelegte Exemplare übersehen, zählen Sie diese Titel noch einmal.";
+        undone_before:
+            en "This delivery was undone, so nothing was booked. To book it after all, press Receive again.",
+            de "Diese Lieferung wurde zurückgenommen, daher wurde nichts gebucht. Um sie doch zu buchen, schließen Sie den Wareneingang noch einmal ab.";
+        not_received: en "Not received.", de "Nicht gebucht.";
         show_changes: en "Show the changes", de "Änderungen zeigen";
 
         // Orders by phone

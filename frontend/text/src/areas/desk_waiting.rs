@@ -13,6 +13,7 @@ texts! {
             en "This order waits for books. Record its payment when all of them are here.",
             de "Diese Bestellung wartet auf Bücher. Tragen Sie die Zahlung ein, wenn alle da sind.";
         filled(copies, title): en "Put aside: {copies} × {title}", de "Zurückgelegt: {copies} × {title}";
+        reserved(copies, title): en "Reserved from the shelf: {copies} × {title}", de "Aus dem Regal reserviert: {copies} × {title}";
         fill_corrected(copies, title):
             en "Corrected after a technical fault: the order has {copies} × {title}",
             de "Nach einer Störung korrigiert: Die Bestellung hat {copies} × {title}";
@@ -109,5 +110,50 @@ texts! {
         next_in_queue(order, title):
             en "Order {order} waits for {title}: put a free copy aside for it.",
             de "Bestellung {order} wartet auf {title}: Legen Sie ein freies Exemplar dafür zurück.";
+
+        replaced_before:
+            en "Nothing was changed: this order has a second order already. For a further copy, use “Cancel one line”, and order the book again.",
+            de "Nichts wurde geändert: Diese Bestellung hat schon eine zweite Bestellung. Stornieren Sie für ein weiteres Exemplar die Position, und bestellen Sie das Buch neu.";
+        lost(copies, title):
+            en "A count did not find all copies: the order has {copies} × {title}",
+            de "Bei einer Zählung fehlten Exemplare: Die Bestellung hat {copies} × {title}";
+        lost_hint:
+            en "A count did not find a copy of this order, so it gets the next one that comes. If you find the copy, count that title again. If you can’t get another, cancel its line.",
+            de "Bei einer Zählung fehlte ein Exemplar dieser Bestellung, daher bekommt sie das nächste, das kommt. Finden Sie es wieder, zählen Sie den Titel neu. Lässt sich keines besorgen, stornieren Sie die Position.";
+        deadline_lifted:
+            en "One of its books was missing in a count, so it is not cancelled by itself. Agree on the payment with the customer, or cancel it.",
+            de "Eines ihrer Bücher fehlte bei einer Zählung, daher wird sie nicht von selbst storniert. Klären Sie die Zahlung mit der Kundschaft oder stornieren Sie sie.";
+        not_told:
+            en "It is not cancelled by itself until a mail has told the customer that their books are here.",
+            de "Sie wird nicht von selbst storniert, solange keine E-Mail der Kundschaft gesagt hat, dass ihre Bücher da sind.";
+        despite_loss:
+            en "Pack it only if you have all its books in your hands.",
+            de "Packen Sie sie nur, wenn Sie alle ihre Bücher in der Hand haben.";
+        delivery_inherited(price):
+            en "The first order was cancelled, so this one costs the delivery: {price}",
+            de "Die erste Bestellung wurde storniert, daher kostet diese den Versand: {price}";
+        long_waits: en "Books held for a long wait", de "Bücher, die lange zurückliegen";
+        long_wait_hint:
+            en "This order holds books that could be sold, while another is over two weeks away or has no date.",
+            de "Diese Bestellung hält verkäufliche Bücher fest, während ein anderes erst in über zwei Wochen kommt oder keinen Termin hat.";
+        corrected_orders: en "With corrected customer data", de "Mit berichtigten Kundendaten";
+
+        aside_title: en "To put aside", de "Zurückzulegen";
+        aside_hint:
+            en "These books belong to orders that can’t be packed yet. Take them off the shelf, so that no visitor picks them up.",
+            de "Diese Bücher gehören zu Bestellungen, die noch nicht gepackt werden können. Nehmen Sie sie aus dem Regal, damit sie niemand mitnimmt.";
+        nothing_aside: en "There is nothing to put aside.", de "Es ist nichts zurückzulegen.";
+        take_off_shelf(books): en "Take off the shelf for this order: {books}.", de "Für diese Bestellung aus dem Regal nehmen: {books}.";
+        mark_aside: en "Mark as put aside", de "Als zurückgelegt markieren";
+        marked_aside(order): en "The books of order {order} are put aside.", de "Die Bücher der Bestellung {order} sind zurückgelegt.";
+        aside_event: en "Books taken off the shelf and put aside", de "Bücher aus dem Regal genommen und zurückgelegt";
+        unmark_aside: en "The books are still on the shelf", de "Die Bücher stehen noch im Regal";
+        unmark_aside_hint:
+            en "Use this if the order was marked as put aside by mistake.",
+            de "Wählen Sie das, wenn die Bestellung versehentlich als zurückgelegt markiert wurde.";
+        aside_place: en "Put aside", de "Zurückgelegt";
+        got_copy(order, title):
+            en "Order {order} was waiting for {title}, and has got this copy: put it aside.",
+            de "Bestellung {order} hat auf {title} gewartet und bekommt dieses Exemplar: Legen Sie es zurück.";
     }
 }

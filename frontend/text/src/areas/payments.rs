@@ -49,6 +49,7 @@ texts! {
             en "Please transfer the amount in time, with the reference. Without a payment, the order is cancelled.",
             de "Bitte überweisen Sie den Betrag rechtzeitig und mit dem Verwendungszweck. Ohne Zahlung wird die Bestellung storniert.";
         pay_rest: en "Please transfer the rest.", de "Bitte überweisen Sie den Rest.";
+        pay_amount: en "Please transfer this amount.", de "Bitte überweisen Sie diesen Betrag.";
         settle_rest:
             en "Your online payment does not cover this amount. Please contact us to settle it.",
             de "Ihre Online-Zahlung deckt diesen Betrag nicht. Bitte wenden Sie sich an uns, um ihn zu begleichen.";
@@ -105,8 +106,14 @@ texts! {
             en "We have no payment from you. If you did pay, please contact us.",
             de "Wir haben keine Zahlung von Ihnen. Falls Sie doch bezahlt haben, wenden Sie sich bitte an uns.";
         difference_returns(amount):
-            en "The payment still includes the books that you cancelled. We refund the difference of {amount} right after it.",
-            de "Die Zahlung enthält noch die stornierten Bücher. Die Differenz von {amount} erstatten wir gleich danach.";
+            en "The payment still includes books that are no longer in this order. We refund the difference of {amount} right after it.",
+            de "Die Zahlung enthält noch Bücher, die nicht mehr zu dieser Bestellung gehören. Die Differenz von {amount} erstatten wir gleich danach.";
+        kept_unpaid:
+            en "The time to pay online has ended. Because one of your books was missing, we keep your order. Please contact us to pay.",
+            de "Die Frist für die Online-Zahlung ist vorbei. Weil eines Ihrer Bücher fehlte, bleibt Ihre Bestellung bestehen. Bitte wenden Sie sich zum Bezahlen an uns.";
+        pay_in_shop:
+            en "You pay for this order in our shop. Its payment page is closed.",
+            de "Sie bezahlen diese Bestellung bei uns im Laden. Ihre Zahlungsseite ist geschlossen.";
         cancelled_but_paid:
             en "You get your whole payment back.",
             de "Sie erhalten Ihre ganze Zahlung zurück.";

@@ -7,6 +7,12 @@ texts! {
         we_order: en "We order it for you", de "Wir bestellen es für Sie";
         preorder: en "Preorder", de "Vorbestellung";
         expected_by(day): en "Expected by {day}", de "Erwartet bis {day}";
+        usually_within(days, number):
+            en { One: "Usually within one working day", Other: "Usually within {number} working days" },
+            de { One: "Meist innerhalb eines Werktags", Other: "Meist innerhalb von {number} Werktagen" };
+        small_numbers:
+            en ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"],
+            de ["einem", "zwei", "drei", "vier", "fünf", "sechs", "sieben", "acht", "neun", "zehn"];
         expected_in(month): en "Expected in {month}", de "Erwartet im {month}";
         on_sale_from(day): en "On sale from {day}", de "Im Verkauf ab {day}";
         no_date: en "No date yet", de "Noch kein Termin";
@@ -65,6 +71,9 @@ texts! {
             de "Sie zahlen erst, wenn das Buch bei uns im Laden ist.";
         order_now: en "Order now", de "Jetzt bestellen";
         order_and_pay_later(total): en "Order now, pay {total} later", de "Zahlungspflichtig bestellen, {total} später zahlen";
+        place_two_orders(first, later):
+            en "Order, and pay {first} first and {later} later",
+            de "Zahlungspflichtig bestellen: zuerst {first}, später {later}";
         when_books_are_here: en "When your books are here", de "Sobald Ihre Bücher da sind";
         waits_now:
             en "A book is no longer in the shop. Please confirm that you will wait for it.",
@@ -84,5 +93,48 @@ texts! {
         written_off:
             en "A book was damaged or missing, and follows in a second order. You pay for it there; what you have paid for it here, we pay back.",
             de "ein Buch war beschädigt oder fehlte und folgt in einer zweiten Bestellung. Sie bezahlen es dort; was Sie hier dafür gezahlt haben, erstatten wir.";
+
+        not_on_shelf: en "We can’t find this book in the shop", de "Wir finden dieses Buch gerade nicht im Laden";
+        gets_next_copy:
+            en "We are sorry: a book of this order is missing from our shelf. You get the next copy that comes, or you can cancel it.",
+            de "Es tut uns leid: Ein Buch dieser Bestellung fehlt in unserem Regal. Sie bekommen das nächste Exemplar, das kommt, oder können es stornieren.";
+        end_of(day): en "the end of {day}", de "einschließlich {day}";
+        date_changed:
+            en "The date for a book has changed. Please check it before you order.",
+            de "Der Termin für ein Buch hat sich geändert. Bitte prüfen Sie ihn, bevor Sie bestellen.";
+
+        two_orders: en "You get two orders.", de "Sie erhalten zwei Bestellungen.";
+        two_orders_reason:
+            en "The books that we have don’t wait for those that are over two weeks away or have no date.",
+            de "Die Bücher, die wir dahaben, warten nicht auf solche, die erst in über zwei Wochen kommen oder keinen Termin haben.";
+        first_order(books, total):
+            en "First order: {books}, for {total}.",
+            de "Erste Bestellung: {books}, für {total}.";
+        later_order(books, total):
+            en "Later order: {books}, for {total}. You pay for it only when its books are here.",
+            de "Spätere Bestellung: {books}, für {total}. Sie zahlen dafür erst, wenn ihre Bücher da sind.";
+        with_delivery(total, delivery): en "{total}, of which {delivery} is delivery", de "{total}, davon {delivery} Versand";
+        with_free_delivery(total): en "{total} with free delivery", de "{total} mit kostenlosem Versand";
+        of_first_order(handover): en "{handover}, first order", de "{handover}, erste Bestellung";
+        of_later_order(handover): en "{handover}, later order", de "{handover}, spätere Bestellung";
+        orders_changed:
+            en "The books are divided differently between your orders now. Please check them.",
+            de "Die Bücher verteilen sich nun anders auf Ihre Bestellungen. Bitte prüfen Sie sie.";
+        later_follows:
+            en "The books that come later have an order of their own.",
+            de "Die Bücher, die später kommen, haben eine eigene Bestellung.";
+        later_stays:
+            en "This does not cancel your order of the books that come later. You can do that on its own page.",
+            de "Ihre Bestellung der Bücher, die später kommen, wird dadurch nicht storniert. Das können Sie auf deren eigener Seite tun.";
+        later_text:
+            en "This order has your books that come later, so that the others need not wait for them.",
+            de "diese Bestellung enthält Ihre Bücher, die später kommen, damit die anderen nicht darauf warten müssen.";
+        later_link: en "The later order", de "Die spätere Bestellung";
+        delivery_moves:
+            en "The delivery is now charged with the second order, unless we have already asked you to pay that one.",
+            de "Der Versand wird nun mit der zweiten Bestellung berechnet, sofern wir Sie für diese noch nicht um Zahlung gebeten haben.";
+        delivery_would_move(price):
+            en "This order pays for the delivery of both parts. If all of it is cancelled, the second order costs {price} for its delivery.",
+            de "Diese Bestellung trägt den Versand beider Teile. Wird sie ganz storniert, kostet der Versand der zweiten Bestellung {price}.";
     }
 }

@@ -119,7 +119,7 @@ wording! {
             de "Buch {id}: Ein Teil des Shops hat nicht geantwortet";
         Counted(id, counted, ordered, n): de "Buch {id}: {counted} gezählt, {ordered} bestellt, {n} zu verkaufen.";
         CountedTooFew(id, counted, ordered, n, missing):
-            de "Buch {id}: {counted} gezählt, {ordered} bestellt, {n} zu verkaufen. Für Bestellungen fehlen: {missing}. Wenn Sie eine Bestellung stornieren, zählen Sie das Buch noch einmal.";
+            de "Buch {id}: {counted} gezählt, {ordered} bestellt, {n} zu verkaufen. Für Bestellungen fehlen: {missing}. Diese Bestellungen warten auf das nächste Exemplar.";
         MoreWithOrders(n): de "Weitere Bücher mit bestellten Exemplaren: {n}.";
         CountedBefore(n):
             de "Bücher, die mit derselben Datei schon gezählt wurden: {n}. Sie behalten ihren Bestand, damit kein verkauftes Exemplar zurückkommt. Zählen Sie auf der Seite des Buchs neu oder importieren Sie eine Datei mit anderem Inhalt.";

@@ -17,6 +17,8 @@ wording! {
         SellerTokenCreated(name): de "API-Token {name} erstellt, das verkauft.";
         AccountantTokenCreated(name): de "API-Token {name} erstellt, das verkauft und Rechnungen korrigiert.";
     TokenRevoked(name): de "API-Token {name} widerrufen.";
+        MemberExported: de "Personenbezogene Daten eines Kundenkontos heruntergeladen.";
+        MemberDeleted: de "Ein Kundenkonto gelöscht.";
         CustomerExported(order): de "Personenbezogene Daten der Bestellung {order} heruntergeladen.";
     CustomerErased(order): de "Kundendaten der Bestellung {order} gelöscht.";
         ErasedByCustomer(order): de "Die Kundschaft hat ihre Daten zur Bestellung {order} gelöscht.";

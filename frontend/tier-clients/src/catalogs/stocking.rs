@@ -37,7 +37,28 @@ pub struct NewBook {
     pub units: u64,
 }
 
+fn key_reference(key: &IdempotencyKey) -> String {
+    format!("key-{key}")
+}
+
 impl Catalogs {
+    /// Whether [`Self::add_units`] has changed a book under one of these keys.
+    ///
+    /// # Errors
+    /// 503 if no catalog answers.
+    pub async fn is_any_key_used(&self, keys: &[IdempotencyKey]) -> Result<bool, Problem> {
+        let references: Vec<String> = keys.iter().map(key_reference).collect();
+        let mut failure = super::CatalogsError(self.fleet().summary()).into();
+        for member in self.ready_in_turn() {
+            let request = self.replicas.caller().post(&member, paths::READ_REFERENCES, &references, REQUEST_TIMEOUT);
+            match request.await.map(|used: Vec<String>| !used.is_empty()) {
+                Ok(is_used) => return Ok(is_used),
+                Err(error) => failure = to_problem(&member, error),
+            }
+        }
+        Err(failure)
+    }
+
     /// Adds units of a book, or removes them, and returns the changed book. Repeating a call with the same key changes nothing.
     /// Without a key, another catalog may make the change if the home can't be reached.
     ///
@@ -50,7 +71,7 @@ impl Catalogs {
         key: Option<&IdempotencyKey>,
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
-        let reference = key.map_or_else(|| format!("delta-{}", uuid::Uuid::new_v4()), |key| format!("key-{key}"));
+        let reference = key.map_or_else(|| format!("delta-{}", uuid::Uuid::new_v4()), key_reference);
         let adjust = StockAdjustment { item, delta: units, reference, by: by.clone() };
         let caller = self.replicas.caller();
         self.change_at_home(item, key.is_none(), async |member| {

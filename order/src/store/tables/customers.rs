@@ -40,12 +40,14 @@ pub(super) fn save(to: &dyn Data, batch: &Batch, entries: &Entries, now_ms: i64)
     let of_invoices = orders().flat_map(|order| order.invoice_addresses().map(|id| (id, (order.id, true))));
     let of_corrections =
         orders().flat_map(|order| order.corrections().map(|correction| (correction.customer, (order.id, false))));
+    let of_notes = orders().flat_map(|order| order.notes().into_iter().map(|(id, _)| (id, (order.id, false))));
     // PostgreSQL changes a row only once in a statement, and credit notes repeat the address of their invoice.
     let named: BTreeMap<_, _> = ledger
         .named
         .iter()
         .map(|(id, order)| (*id, (*order, false)))
         .chain(of_corrections)
+        .chain(of_notes)
         .chain(of_invoices)
         .collect();
     let rows = named.into_iter().map(|(id, (order, for_invoice))| {
@@ -92,7 +94,8 @@ pub(super) fn detached(from: &dyn Data, order: &Order) -> sql::Result<Vec<Custom
     }
     let parameters = (order.id.to_string(), order.has_event(&EventKind::Erased));
     let attached: Vec<CustomerId> = all(from, OF_ORDER, parameters, |row| parsed(row, "id"))?;
-    Ok(order.customer_ids().filter(|id| !attached.contains(id)).collect())
+    let notes = order.notes().into_iter().map(|(id, _)| id);
+    Ok(order.customer_ids().chain(notes).filter(|id| !attached.contains(id)).collect())
 }
 
 /// Whether there are customers, and this secret decrypts none in a sample of them.

@@ -115,3 +115,18 @@ async fn the_shops_address_is_sent_in_ascii_and_too_small_an_order_is_not_placed
     let session = shop.session(&shop.order(&[(1, 5)]).await).await;
     assert!(session.success_url.starts_with("https://xn--bcherstube-9db.example/orders/"), "{}", session.success_url);
 }
+
+#[tokio::test]
+async fn a_prevented_dispute_is_a_refund_if_it_has_taken_the_money() {
+    let shop = PayingShop::start_with(small_shop()).await;
+    let api = ApiClient::new(&shop.service, "Till", "seller").await;
+    let ((blocked, first_payment), (refunded, second_payment)) = (paid_order(&shop).await, paid_order(&shop).await);
+    assert!(shop.stripe.dispute(&first_payment, "prevented") && shop.stripe.prevent_dispute_by_refund(&second_payment));
+
+    blocked.advance(&shop.service, "packed").await;
+    shop.service.desk.wait_for_text(&blocked.desk, &["Dispute ended without a chargeback"]).await;
+    let page = shop.service.posts(&refunded.desk, &[("to", "packed")]).await;
+    page.has_status(409).has_text(&["Refunded to prevent a dispute: €21.40"]);
+    refunded.advance(&shop.service, "cancelled").await;
+    assert_eq!([balance(&shop, &api, &blocked).await, balance(&shop, &api, &refunded).await], [[0, 0], [2140, 0]]);
+}

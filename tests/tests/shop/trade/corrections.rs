@@ -5,7 +5,7 @@ use serde_json::json;
 use tests::desk::sends_from;
 use tests::service::{Service, TASK_TIMEOUT, files_with, until_status};
 use tests::trade::{EMAIL, PlacedOrder, address, api_order, read_label};
-use tests::{Answer, Cluster, assert_has, plain_text, wait_until};
+use tests::{Answer, ApiClient, Cluster, assert_has, assert_lacks_wording, hidden, plain_text, wait_until};
 
 const BERLIN: [(&str, &str); 4] =
     [("street", "Musterweg 1"), ("postal_code", "10115"), ("city", "Musterstadt"), ("country", "DE")];
@@ -128,4 +128,37 @@ async fn staff_correct_a_refused_email_address_after_shipping() {
         if page.status != 200 || page.text.contains("value=\"resend\"") { Err(page.to_string()) } else { Ok(()) }
     })
     .await;
+}
+
+#[tokio::test]
+async fn no_form_disappears_when_the_order_replicas_are_down_in_turn() {
+    let service = Service::start_with(Cluster::replicated()).await;
+    let (shop, till) = (&service.shop, ApiClient::new(&service, "Till", "seller").await);
+    let order = PlacedOrder::place(&service, &[(1, 3)], None).await;
+    let path = format!("/orders/{}", order.short_number());
+    service.mail(EMAIL, "Order received").await;
+    shop.wait_for_agreement(TASK_TIMEOUT).await;
+
+    let takes_cash_and_finds_damage = async || {
+        let page = until_status(200, async || service.desk.opens(&order.desk).await).await;
+        let form = hidden(&page.text, "form").expect("a form");
+        let cash = [("what", "paid"), ("before", "0"), ("form", &form), ("amount", "5"), ("method", "cash")];
+        for _ in 0..2 {
+            service.submits(&format!("{}/bookings", order.desk), &cash).await;
+        }
+        till.repeats(&format!("{path}/cancel-line"), &json!({"item": 1, "remaining": 2, "reason": "damaged"})).await;
+    };
+    shop.kill("orderB").await;
+    takes_cash_and_finds_damage().await;
+    shop.kill("orderA").await;
+    shop.restart("orderB").await;
+    takes_cash_and_finds_damage().await;
+    shop.restart("orderA").await;
+    shop.wait_for_agreement(TASK_TIMEOUT).await;
+
+    assert_eq!(till.get(&path).await.integer("/paid_cents"), 1000);
+    service.desk.wait_for_text("/desk/today", &["Entered twice, counted once (1)"]).await;
+    service.desk.wait_for_text(&order.desk, &["only one of them counts"]).await;
+    let checked = order.submit(&service, "/record", &[("what", "checked"), ("before", "1")]).await;
+    assert_lacks_wording(&checked, &["only one of them counts"]);
 }

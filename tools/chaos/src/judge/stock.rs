@@ -85,6 +85,7 @@ impl<'a> Folded<'a> {
                 }
             }
             Op::Release { .. }
+            | Op::Shortage { .. }
             | Op::Advance { .. }
             | Op::Set { .. }
             | Op::Retire { .. }

@@ -93,4 +93,8 @@ pub enum Deed {
     RefundUnasked,
     /// Staff pay in cash what the order shows as due, and record that.
     RefundUnchecked,
+    /// Staff give the online payment up, because the customer wants to pay in the shop.
+    Waive,
+    /// Staff take cash for the whole order, as soon as its page allows that.
+    TakeCash,
 }

@@ -5,7 +5,7 @@ use super::frontend::Frontend;
 use super::properties;
 use super::provider::{Error, MIN_LIFE_MS, PageState, Payout, Provider, unavailable};
 use super::scenario::{END_MS, MINUTE_MS, Rule, Sale, Scenario, Start};
-use super::view::{Knowledge, Progress, Views, cash_refund, credited_return};
+use super::view::{Knowledge, Progress, Views, cash_payment, cash_refund, credited_return};
 use super::world::{Peers, World};
 use domain::Fulfilment;
 use domain::online_payment::PaymentEvent;
@@ -112,6 +112,7 @@ impl Model {
             has_lapsed: false,
             credited_copies: 0,
             cash_cents: 0,
+            till_cents: 0,
             is_refunded_unasked: false,
         };
         if start != Start::Placed {
@@ -322,6 +323,17 @@ impl Model {
                 world.is_refunded_unasked = true;
             }
             Deed::RefundUnchecked => self.refund_in_cash(world, replica)?,
+            Deed::Waive => {
+                require(view.accepts(PaymentEvent::Waived.into()))?;
+                self.record(world, replica, PaymentEvent::Waived);
+            }
+            Deed::TakeCash => {
+                let cents = view.order.payment_due_cents();
+                let skips_closing = self.scenario.omits(Rule::CloseBeforeCash) && view.order.is_paid_in_shop();
+                require(world.till_cents == 0 && (view.accepts(cash_payment(cents)) || skips_closing))?;
+                world.replicas[replica] = self.views.change(&view, |knowledge| knowledge.cash_payment = Some(cents));
+                world.till_cents = cents;
+            }
         }
         Some(())
     }

@@ -18,8 +18,10 @@ pub const ONE_CHARGE: &str = "an order is charged at most once";
 /// An order that was cancelled as overdue, or says so, has no session that is paid or open.
 pub const ONE_PAYABLE: &str = "at most one session is open or paid";
 pub const LAPSED_UNPAID: &str = "a lapsed order is neither paid nor payable";
-/// The catalog packs and ships only an order that the provider has charged, and the owner has not refunded before.
+/// The catalog packs and ships only an order that is paid, and the owner has not refunded before.
 pub const PACKED_PAID: &str = "no order is packed unpaid";
+/// A customer who has paid in the shop has not paid online, and can't any more.
+pub const PAID_ONCE: &str = "no order is paid both online and in the shop";
 /// Refunds, in cash too, leave the shop what the order is worth at its lowest price.
 pub const NO_EXCESS_REFUND: &str = "no more is refunded than is owed";
 /// No order shows money as paid back that the provider still holds.
@@ -37,7 +39,8 @@ pub const EVENT_ORDER: &str = "the order and repetition of events decide nothing
 type Condition = fn(&Model, &World) -> bool;
 
 pub(super) fn for_scenario(scenario: &Scenario) -> Vec<Property<Model>> {
-    let invariants: [(&str, Condition); 10] = [
+    let invariants: [(&str, Condition); 11] = [
+        (PAID_ONCE, |_, world| world.till_cents == 0 || world.provider.charged_cents() == 0 && !is_offered(world)),
         (ONE_PAYABLE, |_, world| {
             world.provider.pages.iter().filter(|page| page.state != PageState::Expired).count() <= 1
         }),
@@ -48,7 +51,9 @@ pub(super) fn for_scenario(scenario: &Scenario) -> Vec<Property<Model>> {
         }),
         (ONE_CHARGE, |_, world| world.provider.count_pages(PageState::Paid) <= 1),
         (LAPSED_UNPAID, |_, world| is_lapse_final(world)),
-        (PACKED_PAID, |_, world| !is_packed(world) || world.provider.charged_cents() > 0 && !world.is_given_back()),
+        (PACKED_PAID, |_, world| {
+            !is_packed(world) || world.provider.charged_cents() + world.till_cents > 0 && !world.is_given_back()
+        }),
         (NO_EXCESS_REFUND, are_refunds_owed),
         (CANCELLED_CLOSED, |model, world| {
             !world.is_quiet() || !is_cancelled(world) || !is_offered(&model.recover(world))
@@ -64,7 +69,7 @@ pub(super) fn for_scenario(scenario: &Scenario) -> Vec<Property<Model>> {
 }
 
 /// Situations until the payment, each with whether the scenario must reach it.
-fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 10] {
+fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 12] {
     let is_unpaid = scenario.start == Start::Placed;
     let can = |deed| scenario.deeds.contains(&deed);
     let has_errors = scenario.faults.errors > 0;
@@ -79,6 +84,12 @@ fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 10] {
         }),
         (scenario.first_sale.has_rounds, "the second round is paid", |_, world| {
             world.provider.pages.get(1).is_some_and(|page| page.state == PageState::Paid)
+        }),
+        (can(Deed::TakeCash), "an order is paid in the shop, and packed", |_, world| {
+            world.till_cents > 0 && is_packed(world)
+        }),
+        (can(Deed::Waive), "the customer pays online while the page is being closed", |_, world| {
+            world.provider.charged_cents() > 0 && world.replicas.iter().any(|view| view.order.is_paid_in_shop())
         }),
         (is_unpaid, "an order lapses without a page", |_, world| world.has_lapsed && world.provider.pages.is_empty()),
         (is_unpaid, "the customer can pay in the last moment", |_, world| {
@@ -162,10 +173,13 @@ fn are_refunds_owed(model: &Model, world: &World) -> bool {
 fn is_even(world: &World) -> bool {
     let view = &world.replicas[0];
     let sale = view.knowledge.sale;
-    let charged_cents = world.provider.charged_cents();
+    let charged_cents = world.provider.charged_cents() + world.till_cents;
     let refunded_cents = world.refunded_cents();
     let is_recorded = view.order.paid_cents() == charged_cents && view.order.refunded_cents() == refunded_cents;
     let is_listed = sale.copy_cents > Sale::FIRST.copy_cents && ToDo::UnevenPayment.applies_to(&view.order);
+    // Staff settle an order that is paid in the shop: they take its money, or pay it back if a replica has let the order lapse.
+    let is_for_staff = [ToDo::AdvancePayment, ToDo::Refund].iter().any(|to_do| to_do.applies_to(&view.order));
+    let is_listed = is_listed || view.order.is_paid_in_shop() && is_for_staff;
     is_recorded && (charged_cents == refunded_cents + world.payable_cents(sale) || is_listed)
 }
 

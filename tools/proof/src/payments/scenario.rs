@@ -107,6 +107,8 @@ pub enum Rule {
     Close,
     /// 5: a cancelled order still waits for the provider's answer.
     CollectCancelled,
+    /// 5: staff record a payment in the shop only after the session has ended.
+    CloseBeforeCash,
     /// 6: the provider's refunds are listed before one is requested.
     ListRefunds,
     /// 6: requests after the same list have the same key.
@@ -148,6 +150,10 @@ pub enum Story {
     Rounds,
     /// The customer cancels such an order at a replica that loses its disk.
     CancelledRounds,
+    /// The customer comes to pay in the shop, and may pay online at the same moment. The replicas are disconnected.
+    PaidInShop,
+    /// The same for a released order with two rounds, at one replica.
+    RoundsPaidInShop,
     /// All events of one sale together, for a search within a time limit.
     Everything,
     /// A limit: the order is sold again more than 30 minutes later.
@@ -160,7 +166,9 @@ pub enum Story {
 
 impl Story {
     /// The stories in which the tests expect all properties to hold.
-    pub const TESTED: [Self; 14] = [
+    pub const TESTED: [Self; 16] = [
+        Self::PaidInShop,
+        Self::RoundsPaidInShop,
         Self::Rounds,
         Self::CancelledRounds,
         Self::Payment,
@@ -178,7 +186,7 @@ impl Story {
     ];
 
     pub fn scenario(self) -> Scenario {
-        use Deed::{CancelCopy, CancelOrder, ClearObstacle, CreditReturn, Pack, Ship};
+        use Deed::{CancelCopy, CancelOrder, ClearObstacle, CreditReturn, Pack, Ship, TakeCash, Waive};
         use Deed::{RefundAtProvider, RefundByHand, RefundUnasked, RefundUnchecked};
 
         let none = Faults { lost_disks: 0, errors: 0, late_requests: 0 };
@@ -201,6 +209,8 @@ impl Story {
             ..placed
         };
         match self {
+            Self::PaidInShop => Scenario { frontends: 1, deeds: &[Waive, TakeCash, Pack], ..placed },
+            Self::RoundsPaidInShop => Scenario { deeds: &[Waive, TakeCash, Pack], faults: none, ..released },
             Self::Rounds => Scenario { deeds: &[Pack], ..released },
             Self::CancelledRounds => Scenario { deeds: &[CancelOrder], ..released },
             Self::Payment => Scenario { deeds: &[Pack], faults: Faults { lost_disks: 1, ..none }, ..placed },

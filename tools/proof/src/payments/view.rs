@@ -41,6 +41,8 @@ pub(super) struct Knowledge {
     pub(super) credited_copies: u32,
     /// The number of earlier bookings, and the cents.
     pub(super) cash_refund: Option<(usize, u64)>,
+    /// The cents that the customer has paid in the shop.
+    pub(super) cash_payment: Option<u64>,
 }
 
 impl Knowledge {
@@ -51,6 +53,7 @@ impl Knowledge {
             payment_events: BTreeSet::new(),
             credited_copies: 0,
             cash_refund: None,
+            cash_payment: None,
         }
     }
 
@@ -64,6 +67,7 @@ impl Knowledge {
             payment_events: &self.payment_events | &other.payment_events,
             credited_copies: self.credited_copies.max(other.credited_copies),
             cash_refund: self.cash_refund.or(other.cash_refund),
+            cash_payment: self.cash_payment.or(other.cash_payment),
         }
     }
 
@@ -87,8 +91,10 @@ impl Knowledge {
             ..step(Fulfilment::Placed, None, 0)
         });
         let kinds = self.payment_events.iter().cloned().map(EventKind::from);
-        let kinds =
-            kinds.chain((0..self.credited_copies).map(credited_return)).chain(self.cash_refund.map(cash_refund));
+        let kinds = kinds
+            .chain((0..self.credited_copies).map(credited_return))
+            .chain(self.cash_refund.map(cash_refund))
+            .chain(self.cash_payment.map(cash_payment));
         let quantity = Quantity::try_from(u64::from(COPIES)).expect("a small quantity");
         Order {
             id: OrderId(Uuid::from_u128(1)),
@@ -130,6 +136,7 @@ fn terms(sale: Sale) -> Terms {
             sale.has_rounds.then_some(AwaitedLine { item: BOOK, expectation: Expectation::NoDate }),
         ),
         origin: None,
+        later: None,
     }
 }
 
@@ -149,7 +156,17 @@ pub(super) const fn credited_return(before: u32) -> EventKind {
 }
 
 pub(super) const fn cash_refund((before, cents): (usize, u64)) -> EventKind {
-    EventKind::Booked(Booking { before, direction: Direction::Refund, cents, method: Some(Method::Cash) })
+    EventKind::Booked(Booking { before, direction: Direction::Refund, cents, method: Some(Method::Cash), form: None })
+}
+
+pub(super) const fn cash_payment(cents: u64) -> EventKind {
+    EventKind::Booked(Booking {
+        before: 0,
+        direction: Direction::Payment,
+        cents,
+        method: Some(Method::Cash),
+        form: None,
+    })
 }
 
 /// What the product's rules say about an order.

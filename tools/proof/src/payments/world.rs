@@ -25,6 +25,8 @@ pub struct World {
     pub(super) credited_copies: u32,
     /// The cents that staff have paid back in cash.
     pub(super) cash_cents: u64,
+    /// The cents that the customer has paid in the shop.
+    pub(super) till_cents: u64,
     /// Whether the first refund is one that the owner made unasked.
     pub(super) is_refunded_unasked: bool,
 }

@@ -106,6 +106,7 @@ impl Auditor {
             | Op::Give { .. }
             | Op::Fill { .. }
             | Op::Release { .. }
+            | Op::Shortage { .. }
             | Op::Inherit { .. }
             | Op::Set { .. }
             | Op::Skip { .. }

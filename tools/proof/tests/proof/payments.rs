@@ -2,7 +2,9 @@
 //! break only what the manual says.
 
 use proof::checker::{Explored, Limits, explore_payment};
-use proof::payments::properties::{CANCELLED_CLOSED, EVEN, LAPSED_UNPAID, NO_EXCESS_REFUND, ONE_CHARGE, PACKED_PAID};
+use proof::payments::properties::{
+    CANCELLED_CLOSED, EVEN, LAPSED_UNPAID, NO_EXCESS_REFUND, ONE_CHARGE, PACKED_PAID, PAID_ONCE,
+};
 use proof::payments::{Action, MAX_STATES, Model, Rule, Scenario, Story};
 use std::time::Duration;
 
@@ -52,6 +54,17 @@ fn one_of_two_rounds_is_paid() {
 #[test]
 fn a_cancelled_order_finds_the_payment_of_any_round() {
     assert_holds(Story::CancelledRounds);
+}
+
+#[test]
+fn an_order_is_paid_online_or_in_the_shop() {
+    assert_holds(Story::PaidInShop);
+    assert_holds(Story::RoundsPaidInShop);
+}
+
+#[test]
+fn without_closing_first_a_customer_pays_twice() {
+    assert_needed(Rule::CloseBeforeCash, Story::PaidInShop, PAID_ONCE);
 }
 
 #[test]

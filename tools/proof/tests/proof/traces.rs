@@ -91,6 +91,7 @@ impl Stage {
             Op::Sell(sale) => format!("sell {}", number(&sale.order)),
             Op::Void { order } => format!("void {}", number(order)),
             Op::Fill { order, fill, .. } => format!("{} holds {} of {}", number(order), fill.total, fill.item),
+            Op::Shortage { order, shortage, .. } => format!("{} has {:?}", number(order), shortage.present),
             Op::Release { order, .. } => format!("release {}", number(order)),
             Op::CancelLine { order, item, remaining, .. } => format!("{} keeps {remaining} of {item}", number(order)),
             Op::Advance { order, to, .. } => format!("{} is {to}", number(order)),

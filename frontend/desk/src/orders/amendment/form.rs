@@ -59,7 +59,10 @@ impl AmendmentForm<'_> {
     pub(super) async fn fill(&mut self) -> Result<(), PlanError> {
         let Self { shop, order, texts, .. } = *self;
         match self.kind {
-            AmendmentKind::Removal => amendments::check_unpacked(order)?,
+            AmendmentKind::Removal => {
+                amendments::check_unpacked(order)?;
+                self.values.insert("basis".into(), uuid::Uuid::new_v4().as_fields().0.to_string());
+            }
             AmendmentKind::Credit => {
                 amendments::open_invoice(order)?;
                 self.values.insert("basis".into(), order.credits().len().to_string());
@@ -215,7 +218,11 @@ impl AmendmentForm<'_> {
             },
             AmendmentKind::Removal => {
                 let rest = parse_remainders(&[("keep".into(), self.value("keep").into())], self.order).pop();
-                Amendment::Removal(rest.ok_or_else(|| self.no_choice("keep"))?, self.chosen("reason")?)
+                Amendment::Removal {
+                    rest: rest.ok_or_else(|| self.no_choice("keep"))?,
+                    reason: self.chosen("reason")?,
+                    form: self.value("basis").parse().ok(),
+                }
             }
         })
     }

@@ -100,6 +100,7 @@ impl OmissionCause {
                 Warning::AddressErased => Self::Undeliverable,
                 Warning::PaymentInDoubt => Self::PaidBack,
                 Warning::TestPayment => Self::TestPayment,
+                Warning::LostCopies => Self::Waiting,
             }),
             None => (order.fulfilment() == to).then_some(match to {
                 Fulfilment::Placed => Self::Changed,

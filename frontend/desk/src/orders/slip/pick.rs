@@ -13,6 +13,7 @@ use domain::order::Order;
 use domain::shelf::ShelfKey;
 use domain::{Fulfilment, ItemId, OrderNumber};
 use futures::future::join_all;
+use order_rules::put_aside::units_on_shelf;
 use order_rules::tasks::ToDo;
 use serve::clock;
 use shop::Shop;
@@ -52,7 +53,9 @@ struct PickPage {
 
 /// A book to take from the shelves.
 struct Pick {
+    /// Its shelf, or that it is put aside.
     shelf: String,
+    is_aside: bool,
     title: String,
     authors: String,
     isbn: String,
@@ -114,30 +117,37 @@ fn note(ListedOrder { order, customer }: &ListedOrder) -> Option<(OrderNumber, S
 }
 
 async fn picks(shop: &Shop, texts: Texts, orders: &[&ListedOrder]) -> Vec<Pick> {
-    let mut by_book = BTreeMap::<ItemId, Vec<&Order>>::new();
+    // The copies of each order, by book and by whether they are put aside.
+    let mut by_place = BTreeMap::<(ItemId, bool), Vec<(&Order, u32)>>::new();
     for ListedOrder { order, .. } in orders.iter().copied() {
-        for line in order.lines.iter().filter(|line| order.wanted_units(line.item) > 0) {
-            by_book.entry(line.item).or_default().push(order);
+        for line in &order.lines {
+            let on_shelf = units_on_shelf(order, line.item);
+            let places = [(false, on_shelf), (true, order.wanted_units(line.item) - on_shelf)];
+            for (is_aside, copies) in places.into_iter().filter(|(_, copies)| *copies > 0) {
+                by_place.entry((line.item, is_aside)).or_default().push((order, copies));
+            }
         }
     }
-    let mut picks = join_all(by_book.iter().map(|(item, orders)| pick(shop, texts, *item, orders))).await;
-    picks.sort_by_cached_key(|pick| (ShelfKey::new(&pick.shelf), pick.title.to_lowercase()));
+    let mut picks = join_all(by_place.iter().map(|(place, orders)| pick(shop, texts, *place, orders))).await;
+    picks.sort_by_cached_key(|pick| (pick.is_aside, ShelfKey::new(&pick.shelf), pick.title.to_lowercase()));
     picks
 }
 
-async fn pick(shop: &Shop, texts: Texts, item: ItemId, orders: &[&Order]) -> Pick {
+async fn pick(shop: &Shop, texts: Texts, (item, is_aside): (ItemId, bool), orders: &[(&Order, u32)]) -> Pick {
     let book = shop.browse.book(item, &Seen::default()).await.ok();
     let state = book.as_ref().map(|found| found.value.state());
-    let share = |order: &&Order| match order.wanted_units(item) {
+    let share = |(order, copies): &(&Order, u32)| match copies {
         1 => order.number.short(),
         copies => format!("{}\u{a0}({copies}×)", order.number.short()),
     };
+    let shelf = if is_aside { texts.desk_waiting().aside_place() } else { state.map_or("", domain::ItemState::shelf) };
     Pick {
-        shelf: state.map(|state| state.shelf().to_owned()).unwrap_or_default(),
-        title: state.map_or_else(|| texts.sold_title(orders[0], item), |state| texts.offer_title(state)),
+        shelf: shelf.into(),
+        is_aside,
+        title: state.map_or_else(|| texts.sold_title(orders[0].0, item), |state| texts.offer_title(state)),
         authors: state.map(|state| texts.authors(&state.authors.value)).unwrap_or_default(),
         isbn: state.map(domain::ItemState::number).unwrap_or_default(),
-        copies: orders.iter().map(|order| order.wanted_units(item)).sum(),
+        copies: orders.iter().map(|(_, copies)| copies).sum(),
         orders: orders.iter().map(share).collect::<Vec<_>>().join(", "),
     }
 }

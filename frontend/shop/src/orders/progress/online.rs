@@ -5,18 +5,29 @@ use domain::Fulfilment;
 use domain::booking::Direction;
 use domain::online_payment::{Ending, PaymentEvent};
 use domain::order::Order;
+use order_rules::advance_payment;
 use order_rules::online_payment::{is_awaited, is_payable, is_undecided, refund_under_way};
 use order_rules::step_obstacle::awaits_cancellation;
 use text::Texts;
 
-/// Whether the shop asks the customer to pay now. It does not ask a customer who has withdrawn from the order.
+/// Whether the shop asks the customer to pay now. It does not ask one who has withdrawn, or whose book is missing.
 pub fn invites_payment(order: &Order) -> bool {
-    is_payable(order, serve::clock::trusted_ms()) && !awaits_cancellation(order)
+    is_payable(order, serve::clock::trusted_ms()) && !awaits_cancellation(order) && !order.has_lost_copies()
+}
+
+/// Whether the time to pay online has ended, and the order is kept because one of its books was missing.
+pub fn is_kept_unpaid(order: &Order) -> bool {
+    is_awaited(order) && advance_payment::is_deadline_lifted(order) && !is_payable(order, serve::clock::trusted_ms())
+}
+
+/// Whether the order was to be paid online, and is paid neither there nor in the shop.
+pub fn is_uncharged(order: &Order) -> bool {
+    order.is_paid_online() && order.charges().is_empty() && !order.is_paid_in_shop()
 }
 
 /// Whether the order has ended without a payment, so that its customer may still want the books.
 pub fn is_abandoned(order: &Order) -> bool {
-    order.is_paid_online() && order.fulfilment() == Fulfilment::Cancelled && order.charges().is_empty()
+    is_uncharged(order) && order.fulfilment() == Fulfilment::Cancelled
 }
 
 /// Whether no real money moves. Until the order has a payment page, the shop's key tells.
@@ -50,6 +61,12 @@ pub fn money_notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
         return std::iter::once(note).chain(gift_note).map(String::from).collect();
     }
     let mut notes = Vec::new();
+    if order.is_paid_in_shop() && advance_payment::is_awaited(order) {
+        notes.push(words.pay_in_shop().into());
+    }
+    if is_kept_unpaid(order) && !order.has_lost_copies() {
+        notes.push(words.kept_unpaid().into());
+    }
     let excess_cents = order.sold_cents().saturating_sub(order.total_cents());
     if excess_cents > 0 && invites_payment(order) {
         notes.push(words.difference_returns(money(excess_cents)));

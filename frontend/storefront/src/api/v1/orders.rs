@@ -71,7 +71,6 @@ async fn create_order(
         check?;
     }
     let bought = shop.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
-    shop.orders.serve_books_of(&bought.receipt.order).await;
     Ok(created_response(shop, request, bought, session.as_ref()).await)
 }
 

@@ -16,12 +16,13 @@ pub(super) struct DeliveryChoice {
 }
 
 impl DeliveryChoice {
+    /// `parcels_cents` has the price of the goods of each order; none if it is unknown.
     pub(super) fn new(
         settings: &ShopSettings,
         texts: Texts,
         currency: &str,
         cost: &DeliveryCost,
-        goods_cents: Option<u64>,
+        parcels_cents: &[u64],
     ) -> Self {
         let country = countries::name(cost.country, texts.language);
         let hint = match cost.tariff.free_from() {
@@ -32,9 +33,8 @@ impl DeliveryChoice {
             Some(time) => format!("{hint} {}", texts.duties().delivery_promise(time)),
             None => hint,
         };
-        let price =
-            goods_cents.map(|cents| price_or_free(texts, cost.tariff.price_for(cents).cents().into(), currency));
-        Self { hint, price: price.unwrap_or_default() }
+        let price = |cents: &u64| price_or_free(texts, cost.tariff.price_for(*cents).cents().into(), currency);
+        Self { hint, price: parcels_cents.iter().map(price).collect::<Vec<_>>().join(" + ") }
     }
 }
 

@@ -37,6 +37,9 @@ pub(super) struct CheckoutForm {
     pub(super) prices: String,
     /// The ids of the books that the page has shown as still to come.
     pub(super) awaited: String,
+    /// Their dates, and the copies that get a later order; see [`super::waits`].
+    pub(super) dates: String,
+    pub(super) later: String,
     #[serde(skip)]
     pub(super) customer: CustomerForm,
     pub(super) handover: String,
@@ -112,6 +115,8 @@ impl CheckoutForm {
             ("amount", self.amount),
             ("prices", self.prices),
             ("awaited", self.awaited),
+            ("dates", self.dates),
+            ("later", self.later),
             ("handover", self.handover),
             ("payment", self.payment),
             ("note", self.note),

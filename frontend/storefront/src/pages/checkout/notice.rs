@@ -3,6 +3,7 @@
 use super::Source;
 use super::form::{CheckoutForm, ShownTotal};
 use super::summary::Summary;
+use super::waits::Waits;
 use crate::pages::line::CartWords;
 use actix_web::http::StatusCode;
 use domain::Shortfall;
@@ -82,6 +83,7 @@ pub(super) struct Comparison<'a> {
     pub(super) cart: &'a CartWords,
     pub(super) snapshot: &'a CartSnapshot,
     pub(super) summary: &'a Summary,
+    pub(super) waits: &'a Waits,
 }
 
 impl Comparison<'_> {
@@ -100,6 +102,7 @@ impl Comparison<'_> {
         let problems = [
             (texts.not_enough_copies_refused().format(count), short),
             (self.texts.waiting().waits_now().into(), self.new_waits().collect()),
+            (self.texts.waiting().date_changed().into(), self.new_dates().collect()),
             (texts.cart_changed().into(), lines.into_iter().collect()),
             (texts.price_changed().into(), self.new_price().into_iter().collect()),
             (self.texts.layout().check_form().into(), errors.collect()),
@@ -107,6 +110,11 @@ impl Comparison<'_> {
         let heading = problems.iter().find(|(_, points)| !points.is_empty()).map(|(heading, _)| heading.clone());
         let mut points: Vec<Point> = problems.into_iter().flat_map(|(_, points)| points).collect();
         points.extend(self.new_payment());
+        points.extend(
+            self.waits
+                .has_other_division(self.form)
+                .then(|| Point::new("summary", self.texts.waiting().orders_changed())),
+        );
         // The cart may look the same again by now, although it differed during the purchase. Then the total is the only point.
         if points.is_empty() || (self.has_other_total() && self.new_price().is_none()) {
             points.push(self.total());
@@ -127,6 +135,16 @@ impl Comparison<'_> {
         unseen.filter_map(|line| {
             Some(Point {
                 rest: format!(": {}", self.texts.wait_words(line.expectation?)),
+                ..Point::new("in-cart", &line.title)
+            })
+        })
+    }
+
+    fn new_dates(&self) -> impl Iterator<Item = Point> {
+        self.waits.new_dates(self.form).filter_map(|awaited| {
+            let line = self.cart.lines.iter().find(|line| line.item == awaited.item.to_string())?;
+            Some(Point {
+                rest: format!(": {}", self.texts.wait_date(awaited.expectation)),
                 ..Point::new("in-cart", &line.title)
             })
         })

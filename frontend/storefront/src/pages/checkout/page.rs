@@ -4,6 +4,7 @@ use super::choices::{DeliveryChoice, PaymentChoice, ProviderState, collection_hi
 use super::form::{CheckoutForm, OPEN};
 use super::notice::{Comparison, Notice, Occasion};
 use super::summary::Summary;
+use super::waits::Waits;
 use super::{CheckoutVisit, Source};
 use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
 use actix_web::HttpResponse;
@@ -46,7 +47,10 @@ struct CheckoutPage<'a> {
     is_delivery: bool,
     payments: Vec<PaymentChoice>,
     cart: CartWords,
-    /// What follows from an order that has to wait for books.
+    waits: Waits,
+    /// What each order has and costs, if the checkout makes two.
+    two_orders: Option<[String; 2]>,
+    /// What follows from a first or only order that has to wait for books.
     waiting_terms: Option<String>,
     summary: Summary,
     /// What the form sends back of the summary: the lines, the total, and a hash of the prices of deliveries.
@@ -137,9 +141,11 @@ impl CheckoutVisit<'_> {
         let settings = &self.shop.settings.current();
         let currency: &str = &self.shop.currency;
         let lines = quote_lines(self.shop, &cart, &self.session.seen).await;
-        let summary =
-            Summary::new(settings, texts, currency, lines.as_deref(), self.form.destination(settings).as_ref());
-        let obstacle = online_obstacle(self.shop, texts, summary.total_cents);
+        let words = self.words(&cart, &occasion).await;
+        let waits = Waits::new(self.shop, &cart, words.awaited_lines()).await?;
+        let destination = self.form.destination(settings);
+        let summary = Summary::new(settings, texts, currency, lines.as_deref(), &waits.later, destination.as_ref());
+        let obstacle = online_obstacle(self.shop, texts, summary.smallest_payment());
         let provider = ProviderState {
             obstacle: obstacle.as_deref(),
             is_failing: matches!(self.shop.payments.status(), Status::Failing(_)),
@@ -150,8 +156,8 @@ impl CheckoutVisit<'_> {
         }
         let Self { shop, source, form, .. } = &self;
 
-        let words = self.words(&cart, &occasion).await;
         let snapshot = CartSnapshot::from(&cart);
+        let parcels_cents = summary.parcels_cents().unwrap_or_else(|| Vec::from_iter(snapshot.total));
 
         let comparison = Comparison {
             settings,
@@ -162,6 +168,7 @@ impl CheckoutVisit<'_> {
             cart: &words,
             snapshot: &snapshot,
             summary: &summary,
+            waits: &waits,
         };
         let notice = comparison.notice(&occasion);
         let handover = form.handover(settings);
@@ -180,13 +187,22 @@ impl CheckoutVisit<'_> {
             collection_hint: collection_hint(settings, texts),
             delivery: form
                 .delivery_cost(settings)
-                .map(|cost| DeliveryChoice::new(settings, texts, currency, cost, snapshot.total)),
+                .map(|cost| DeliveryChoice::new(settings, texts, currency, cost, &parcels_cents)),
             is_delivery: matches!(handover, Handover::Delivery),
-            payments: payment_choices(settings, texts, handover, form.payment(settings), provider, words.waits()),
-            waiting_terms: words
-                .waits()
+            payments: payment_choices(
+                settings,
+                texts,
+                handover,
+                form.payment(settings),
+                provider,
+                waits.is_first_order_waiting(),
+            ),
+            two_orders: summary.describe_orders(texts, currency, &words),
+            waiting_terms: waits
+                .is_first_order_waiting()
                 .then(|| waiting_terms(settings, texts, form.payment(settings), settings.sender().is_some())),
             cart: words,
+            waits,
             amount: summary.total_cents.map_or_else(|| OPEN.into(), |cents| cents.to_string()),
             summary,
             snapshot,

@@ -4,10 +4,12 @@ use super::customer::{Details, DetailsError};
 use super::form::ShownTotal;
 use super::notice::Occasion;
 use super::page::online_obstacle;
+use super::waits::Waits;
 use super::{CheckoutVisit, FOUND, GiftSource, Source};
 use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
 use crate::pages::give::{self, GiftRefusal};
+use crate::pages::line::quote_lines;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use domain::order::Receipt;
@@ -16,7 +18,7 @@ use domain::{IdempotencyKey, OrderId, Problem, Quantity, Shortfall};
 use futures::future::join_all;
 use shop::ObjectsError;
 use shop::cart::{CartError, CartPurchase, CheckoutError};
-use shop::checkout::{KeyedPurchase, PurchaseError};
+use shop::checkout::{KeyedPurchase, PurchaseError, order_totals};
 use shop::gifts::GiftError;
 use shop::settings::Recipient;
 use web::failure::{PageRefusal, RetrySafety, of_purchase};
@@ -96,22 +98,16 @@ impl CheckoutVisit<'_> {
                 .show(Occasion::Errors(vec![Error::in_field("billing_street", texts.duties().needs_address())]))
                 .await;
         }
-        if recipient.as_ref().is_some_and(Recipient::pays_online)
-            && let Some(text) = online_obstacle(self.shop, texts, total.or(self.form.snapshot().total))
-        {
-            return self.show(Occasion::Errors(vec![Error { field: "payment", text }])).await;
-        }
         if let Some(recipient) = &mut recipient {
+            if !self.agree_on_waits(recipient, &key).await? {
+                return self.show(Occasion::Review).await;
+            }
+            if recipient.pays_online()
+                && let Some(text) = online_obstacle(self.shop, texts, self.smallest_payment(recipient, total).await?)
+            {
+                return self.show(Occasion::Errors(vec![Error { field: "payment", text }])).await;
+            }
             visitor::limit_orders(self.request, self.shop).map_err(|error| self.retry_page(error.into()))?;
-            // The form decides, not the stock, so that a repetition asks for the same sale.
-            let books = self
-                .shop
-                .browse
-                .known_books(self.form.awaited_items())
-                .await
-                .map_err(|problem| self.retry_page(problem))?;
-            recipient.awaited =
-                books.values().filter_map(|book| self.shop.sourcing.awaited_line(book.state())).collect();
         } else {
             check_anonymous_form(self.shop, self.request, &self.source.href()).await?;
         }
@@ -124,12 +120,44 @@ impl CheckoutVisit<'_> {
             Ok(receipt) => receipt.order,
             Err(failure) => return self.explain(failure).await,
         };
-        self.shop.orders.serve_books_of(&order).await;
+        let order = self.shop.orders.follow_second_orders(&order).await;
         let is_findable = match &email {
             Some(email) => self.shop.orders.make_findable(&order, email).await,
             None => false,
         };
         Ok(self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" })))
+    }
+
+    /// Gives the recipient the lines that wait, and those that come later. Returns whether the customer has seen them like that.
+    async fn agree_on_waits(&self, recipient: &mut Recipient, key: &IdempotencyKey) -> Result<bool, PageRefusal> {
+        // The form says which lines wait, not the stock, so that a repetition asks for the same sale.
+        let items = self.form.awaited_items();
+        if items.is_empty() || matches!(self.source, Source::Gift(_)) {
+            return Ok(true);
+        }
+        let shop = self.shop;
+        let books = shop.browse.known_books(items).await.map_err(|problem| self.retry_page(problem))?;
+        recipient.awaited = books.values().filter_map(|book| shop.sourcing.awaited_line(book.state())).collect();
+        let cart = self.source.load(shop, &self.session).await?;
+        let waits =
+            Waits::new(shop, &cart, recipient.awaited.clone()).await.map_err(|problem| self.retry_page(problem))?;
+        recipient.later.clone_from(&waits.later);
+        if waits.is_as_shown(&self.form) {
+            return Ok(true);
+        }
+        // A repeated purchase of one book returns its order, whatever has changed since. A cart is empty by then.
+        let order = shop.checkout.order_of_key(&self.session.buyer(), key).await;
+        Ok(order.map_err(|error| self.retry_page(of_purchase(&error)))?.is_some())
+    }
+
+    /// Returns the cents of the order, or of the cheaper one of two.
+    async fn smallest_payment(&self, recipient: &Recipient, total: Option<u64>) -> Result<Option<u64>, PageRefusal> {
+        if recipient.later.is_empty() {
+            return Ok(total.or(self.form.snapshot().total));
+        }
+        let cart = self.source.load(self.shop, &self.session).await?;
+        let lines = quote_lines(self.shop, &cart, &self.session.seen).await;
+        Ok(lines.and_then(|lines| order_totals(recipient, &lines).min()))
     }
 
     async fn buy_cart(

@@ -1,6 +1,10 @@
 //! The sums above the checkout's button, and the button's text. This module does no I/O.
 
+use crate::pages::line::CartWords;
 use domain::address::has_regions;
+use domain::billing::Amounts;
+use domain::sale::Line;
+use order_rules::long_waits::divide;
 use pricing::{Destination, QuoteLine};
 use shop::settings::ShopSettings;
 use shop::settings::duties::Duty;
@@ -21,37 +25,79 @@ pub(super) struct Summary {
     pub(super) caveat: &'static str,
     /// Whether the button has only the words that the law names, and the total stands right above it.
     pub(super) has_plain_button: bool,
+    /// The first and the later order, if the checkout makes two.
+    pub(super) two_orders: Option<[OrderSummary; 2]>,
+}
+
+/// One of the two orders of a checkout.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct OrderSummary {
+    pub(super) lines: Vec<QuoteLine>,
+    pub(super) total_cents: u64,
+    /// The same in words.
+    total: String,
+    /// The price of its delivery; `None` for a collection.
+    pub(super) delivery_cents: Option<u64>,
 }
 
 impl Summary {
-    /// Computes the sums. `lines` is `None` if a price is unknown, and `destination` for a collection.
+    /// Computes the sums. `lines` is `None` if a price is unknown, and `destination` for a collection. The `later` copies get an
+    /// order of their own.
     pub(super) fn new(
         settings: &ShopSettings,
         texts: Texts,
         currency: &str,
         lines: Option<&[QuoteLine]>,
+        later: &[Line],
         destination: Option<&Destination>,
     ) -> Self {
-        let amounts =
-            lines.and_then(|lines| settings.pricing.quote(destination, lines, settings.today(), currency).ok());
-        let Some((lines, amounts)) = lines.zip(amounts) else { return Self::unknown(texts) };
+        let Some(lines) = lines else { return Self::unknown(texts) };
+        let quote = |lines: &[QuoteLine]| settings.pricing.quote(destination, lines, settings.today(), currency).ok();
+        let (first_lines, later_lines) = divide(lines, later);
+        let Some(first) = quote(&first_lines) else { return Self::unknown(texts) };
+        let (amounts, two_orders) = if later_lines.is_empty() {
+            (first, None)
+        } else {
+            let Some(later) = quote(&later_lines) else { return Self::unknown(texts) };
+            let order = |lines, amounts: &Amounts| OrderSummary {
+                lines,
+                total_cents: amounts.total_cents(),
+                total: texts.money(amounts.total_cents(), currency),
+                delivery_cents: destination.map(|_| amounts.delivery().unsigned_abs()),
+            };
+            let orders = [order(first_lines, &first), order(later_lines, &later)];
+            (first.plus(&later), Some(orders))
+        };
         let handover = match destination {
             Some(destination) => texts.checkout().delivery_to(countries::name(destination.country, texts.language)),
             None => texts.checkout().collection_at_shop().into(),
         };
         let units = lines.iter().map(|one| u64::from(one.line.quantity.units())).sum();
-        let mut parts = vec![
-            TotalsRow {
-                label: texts.checkout().items().format(units),
-                amount: texts.signed_money(amounts.goods(), currency),
-            },
-            TotalsRow { label: handover, amount: price_or_free(texts, amounts.delivery().unsigned_abs(), currency) },
-        ];
+        let mut parts = vec![TotalsRow {
+            label: texts.checkout().items().format(units),
+            amount: texts.signed_money(amounts.goods(), currency),
+        }];
+        let handover_row = |label, cents| TotalsRow { label, amount: price_or_free(texts, cents, currency) };
+        match two_orders.as_ref().and_then(|[first, later]| first.delivery_cents.zip(later.delivery_cents)) {
+            Some((first_cents, later_cents)) => parts.extend([
+                handover_row(texts.waiting().of_first_order(&handover), first_cents),
+                handover_row(texts.waiting().of_later_order(&handover), later_cents),
+            ]),
+            None => parts.push(handover_row(handover, amounts.delivery().unsigned_abs())),
+        }
         if destination.is_some_and(|destination| lacks_region(settings, destination)) {
             let label = texts.checkout().total_before_tax().into();
             let total = TotalsRow { label, amount: texts.signed_money(amounts.net(), currency) };
             let caveat = texts.checkout().tax_needs_region();
-            return Self { parts, total, tax_notes: Vec::new(), total_cents: None, caveat, has_plain_button: false };
+            return Self {
+                parts,
+                total,
+                tax_notes: Vec::new(),
+                total_cents: None,
+                caveat,
+                has_plain_button: false,
+                two_orders,
+            };
         }
         let totals = Totals::new(texts, currency, &amounts, None);
         // The first part is the price of the goods.
@@ -63,6 +109,7 @@ impl Summary {
             total_cents: Some(amounts.total_cents()),
             caveat: "",
             has_plain_button: settings.has_duty(Duty::OrderButton),
+            two_orders,
         }
     }
 
@@ -74,11 +121,54 @@ impl Summary {
             total_cents: None,
             caveat: texts.checkout().total_unknown(),
             has_plain_button: false,
+            two_orders: None,
         }
+    }
+
+    /// Returns the cents of the order, or of the cheaper one of two.
+    pub(super) fn smallest_payment(&self) -> Option<u64> {
+        let smaller = self.two_orders.as_ref().map(|[first, later]| first.total_cents.min(later.total_cents));
+        self.total_cents.map(|cents| smaller.unwrap_or(cents))
+    }
+
+    /// Returns the price of the goods of each of two orders.
+    pub(super) fn parcels_cents(&self) -> Option<Vec<u64>> {
+        let goods =
+            |order: &OrderSummary| order.lines.iter().map(|one| one.line.cost.times(one.line.quantity.units())).sum();
+        Some(self.two_orders.as_ref()?.iter().map(goods).collect())
+    }
+
+    /// Returns a sentence for each of two orders, with its books and what it costs.
+    pub(super) fn describe_orders(&self, texts: Texts, currency: &str, cart: &CartWords) -> Option<[String; 2]> {
+        let words = texts.waiting();
+        let books = |order: &OrderSummary| {
+            let counted = order.lines.iter().filter_map(|QuoteLine { line, .. }| {
+                let title = &cart.lines.iter().find(|shown| shown.item == line.item.to_string())?.title;
+                Some(format!("{} × {title}", line.quantity.units()))
+            });
+            counted.collect::<Vec<_>>().join(", ")
+        };
+        let price = |order: &OrderSummary| {
+            let total = order.total.clone();
+            match order.delivery_cents {
+                None => total,
+                Some(0) => words.with_free_delivery(total),
+                Some(cents) => words.with_delivery(total, texts.money(cents, currency)),
+            }
+        };
+        let [first, later] = self.two_orders.as_ref()?;
+        Some([words.first_order(books(first), price(first)), words.later_order(books(later), price(later))])
     }
 
     /// Returns the text of the button. Without a total, the button orders nothing and does not claim to.
     pub(super) fn button(&self, texts: Texts, is_short: bool, waits: bool) -> String {
+        if let Some([first, later]) = &self.two_orders
+            && self.total_cents.is_some()
+            && !self.has_plain_button
+            && !is_short
+        {
+            return texts.waiting().place_two_orders(&first.total, &later.total);
+        }
         match self.total_cents {
             None => texts.checkout().show_total().into(),
             Some(_) if self.has_plain_button => texts.duties().order_button().into(),

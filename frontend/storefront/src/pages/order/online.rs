@@ -53,6 +53,9 @@ impl PaymentStage {
         if !online_payment::is_awaited(order) || awaits_cancellation(order) {
             return None;
         }
+        if order.has_lost_copies() || shop::orders::progress::online::is_kept_unpaid(order) {
+            return None;
+        }
         Some(match page_url {
             Some(url) => Self::Payable(url.into()),
             None if online_payment::is_payable(order, now_ms) => Self::NotOpen,

@@ -12,6 +12,8 @@ use wire::paths;
 const BOOKS_PER_READ: usize = 1_000;
 /// Timeout of a count of [`MAX_BOOKS`] books. The home may have to fetch units of each before it removes them.
 const COUNT_TIMEOUT: Duration = Duration::from_secs(30);
+/// Timeout of a read of one book's copies. It is short, because a request waits for the slowest catalog.
+const FREE_COPIES_TIMEOUT: Duration = Duration::from_secs(1);
 
 impl Catalogs {
     /// Returns the copies that should stand on the shelf. Unknown books are omitted.
@@ -37,6 +39,23 @@ impl Catalogs {
             }
         }
         Ok(shelves)
+    }
+
+    /// Returns the copies of a book that are for sale; 0 if no catalog answers.
+    ///
+    /// It is the highest number that a ready catalog knows, because one of them may just have got a copy back.
+    pub async fn free_copies(&self, item: ItemId) -> u64 {
+        let ask = async |member: Member| {
+            let shelves: BTreeMap<ItemId, ShelfStock> =
+                self.replicas.caller().post(&member, paths::READ_SHELVES, &[item], FREE_COPIES_TIMEOUT).await.ok()?;
+            Some(shelves.get(&item)?.for_sale)
+        };
+        futures::future::join_all(self.fleet().ready().into_iter().map(ask))
+            .await
+            .into_iter()
+            .flatten()
+            .max()
+            .unwrap_or(0)
     }
 
     /// Books a count, and returns the outcome of each book. Only its home books it, because the home detects repetitions.

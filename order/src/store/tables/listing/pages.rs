@@ -40,12 +40,14 @@ const TOTAL: &str = "select cast(coalesce(sum(amount), 0) as bigint) as orders f
 const SIZES: &str = "select name, amount from tally where name = ?1 and slot = -1 and amount > 0";
 const OLDEST: &str = "select since_ms from list_row where list = ?1 order by since_ms limit 1";
 const BY_SLOT: &str = "select slot, amount from tally where name = ?1 and slot >= ?2 and slot < ?3 and amount > 0";
+const MISSING_OF: &str =
+    "select part, amount from tally where name = 'waiting:missing' and slot = -1 and amount > 0 and part = ?1";
 const TOP_PARTS: &str = "select part, cast(sum(amount) as bigint) as total from tally
     where name = ?1 and slot >= ?2 and slot < ?3 and amount > 0 group by part order by total desc, part limit ?4";
 
 #[cfg(test)]
 pub(super) const STATEMENTS: &[&str] =
-    &[OLDEST_FIRST, LATEST_FIRST, COUNT_ROWS, TOTAL, SIZES, OLDEST, BY_SLOT, TOP_PARTS];
+    &[OLDEST_FIRST, LATEST_FIRST, COUNT_ROWS, TOTAL, SIZES, OLDEST, BY_SLOT, MISSING_OF, TOP_PARTS];
 
 /// Orders that were read, with the encrypted data of their customers.
 #[derive(Debug, Default)]
@@ -216,6 +218,14 @@ pub(crate) fn delivered_sales(from: &dyn Data, period: &Period) -> sql::Result<V
         let country = part_country(row.get("part")?).ok_or_else(|| sql::damaged("part", "it is no country"))?;
         Ok((country, row.get("total")?))
     })
+}
+
+/// The copies of these books that orders wait for. Other books are omitted.
+pub(crate) fn missing(from: &dyn Data, items: &[ItemId]) -> sql::Result<BTreeMap<ItemId, u64>> {
+    let parts: Vec<u32> = items.iter().map(|item| item.0).collect();
+    Ok(of_each(from, MISSING_OF, &parts, |row| Ok((ItemId(row.get("part")?), row.get("amount")?)))?
+        .into_iter()
+        .collect())
 }
 
 pub(crate) fn demand(from: &dyn Data) -> sql::Result<Demand> {

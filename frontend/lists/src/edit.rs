@@ -279,7 +279,7 @@ mod tests {
     #[test]
     fn forms_change_a_list_as_they_change_a_browsers_copy_of_it() {
         let vectors: serde_json::Value =
-            serde_json::from_str(include_str!("../../../tests/twin/edits.json")).expect("JSON");
+            serde_json::from_str(include_str!("../../tests/twin/edits.json")).expect("JSON");
         let mut map = CounterMap::new();
         for step in vectors["steps"].as_array().expect("steps") {
             done(&mut map, &edit_from_form(&serde_json::from_value(step["do"].clone()).expect("a form")));

@@ -12,10 +12,11 @@ use order_rules::online_payment;
 use public_api::customer::Customer;
 use public_api::tax::OrderTax;
 use public_api::v1::OrderTracking;
+use public_api::waiting::AwaitedBook;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 use shop::Shop;
-use shop::orders::listing::{HandoverFilter, ListedOrder, PaymentFilter};
+use shop::orders::listing::{HandoverFilter, ListedOrder, PaymentFilter, Tab};
 use shop::orders::packing::copies_to_pack;
 use utoipa::ToSchema;
 
@@ -73,6 +74,14 @@ pub(crate) struct DeskOrder {
     pub(crate) credits: Vec<DeskCredit>,
     /// How the parcel can be followed; `null` if that is not recorded.
     pub(crate) tracking: Option<OrderTracking>,
+    /// Whether it waits for books, or for their first day of sale. Don't pack it yet.
+    pub(crate) is_waiting: bool,
+    /// The books that it waits for. One that has come stays here, with `missing` at 0, until all have come.
+    pub(crate) awaited: Vec<AwaitedBook>,
+    /// The order from which this one was split off; `null` if there is none.
+    pub(crate) split_from: Option<OrderNumber>,
+    /// The orders that were split off from this one.
+    pub(crate) split_into: Vec<OrderNumber>,
 }
 
 /// A line of an order as staff see it.
@@ -232,7 +241,8 @@ pub(crate) struct Shipment {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewPayment {
-    /// The length of `payments` in the order as it was read. Because of it, a repetition counts once.
+    /// The length of `payments` in the order as it was read. Because of it, a repetition counts once. An `Idempotency-Key`
+    /// also tells two equal payments apart while a part of the shop is down.
     #[serde(deserialize_with = "whole")]
     #[schema(maximum = 4_294_967_295_u32)]
     pub(crate) before: u32,
@@ -347,6 +357,10 @@ impl DeskOrder {
             documents: order.documents().map(|(at_ms, document)| DeskDocument::new(&order, document, at_ms)).collect(),
             credits: order.credits().into_iter().map(|credit| DeskCredit::new(&order, credit)).collect(),
             tracking: order.tracking().map(OrderTracking::from),
+            is_waiting: Tab::Waiting.contains(&order),
+            awaited: AwaitedBook::all(&order),
+            split_from: order.split_origin().map(|origin| origin.number),
+            split_into: shop.order_reader.second_orders(&order).await.iter().map(|second| second.number).collect(),
         }
     }
 }

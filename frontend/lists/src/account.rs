@@ -2,8 +2,8 @@
 
 use super::edit::ListEditError;
 use super::{ListError, Lists};
-use crate::session::MAX_LISTS;
 use crdt::{CounterMap, Object};
+use session::MAX_LISTS;
 use tier_clients::objects::{Author, counters, empty_map};
 use uuid::Uuid;
 use wire::cart::Key;
@@ -53,7 +53,7 @@ impl Lists {
     }
 
     /// Removes all lists from an account. Other people may use them too, so they are emptied only on request.
-    pub(crate) async fn forget_account(&self, account: Uuid, empties_lists: bool) -> Result<(), ListError> {
+    pub async fn forget_account(&self, account: Uuid, empties_lists: bool) -> Result<(), ListError> {
         if empties_lists {
             for list in self.of_account(account).await? {
                 self.objects.clear(&super::key(list)).await?;

@@ -168,13 +168,8 @@ pub(super) async fn cancel_line(
     number: Path<String>,
     Json(body): Json<LineCancellation>,
 ) -> Result<HttpResponse, Refusal> {
-    amend(
-        &shop,
-        &number,
-        Amendment::Removal(Remainder { item: ItemId(body.item), copies: body.remaining }, body.reason),
-        &by,
-    )
-    .await
+    let rest = Remainder { item: ItemId(body.item), copies: body.remaining };
+    amend(&shop, &number, Amendment::Removal { rest, reason: body.reason, form: None }, &by).await
 }
 
 fn describe<T: ToSchema>(id: &str, summary: &str, description: &str, example: &str) -> Described {

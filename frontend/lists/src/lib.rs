@@ -10,14 +10,14 @@ mod presence;
 mod sheet;
 mod sync;
 
-use crate::session::contexts::{Contexts, ForeignContext};
-use crate::session::rate_limiter::RateLimited;
 use crdt::{Content, Context, CounterMap, Gap, Object};
 use domain::{Problem, ProblemKind, Quantity};
 use edit::{Edit, ListEditError};
 use presence::Presence;
 use public_api::v1::{LIST_LIMITS, List, ListPut, ListSync, ListSynced, ListWritten};
 use serve::clock;
+use session::contexts::{Contexts, ForeignContext};
+use session::rate_limiter::RateLimited;
 use sync::SyncError;
 use tier_clients::objects::{Author, Changed, Objects, ObjectsError, counters, empty_map};
 use uuid::Uuid;
@@ -93,7 +93,7 @@ fn key(id: Uuid) -> Key {
 
 impl Lists {
     /// Creates the lists, stored in `objects`.
-    pub(crate) fn new(objects: Objects, contexts: Contexts, links: Links) -> Self {
+    pub fn new(objects: Objects, contexts: Contexts, links: Links) -> Self {
         Self { objects, contexts, presence: Presence::new(), links }
     }
 

@@ -2,11 +2,10 @@
 
 use super::bodies::{DeskOrder, NewPayment, Packing, Shipment};
 use super::respond;
-use actix_web::HttpResponse;
 use actix_web::http::header::ContentDisposition;
 use actix_web::web::{Bytes, Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
 use domain::booking::{Booking, Direction, Method};
-use domain::event::EventKind;
 use domain::money::has_decimals;
 use domain::order::Order;
 use domain::tracking::Tracking;
@@ -18,6 +17,7 @@ use serve::input::{Json, parse_json};
 use shop::Shop;
 use shop::orders::OrderLookupError;
 use shop::orders::packing::StaffStep;
+use uuid::Uuid;
 use web::bearer::{ReaderToken, SellerToken};
 use web::headers::NOT_KEPT;
 
@@ -67,6 +67,9 @@ async fn advance(
         }
         Some(StepObstacle::Warning(Warning::PaymentInDoubt)) => {
             Err(not_allowed("The online payment of this order is disputed or partly refunded. Decide at the desk."))
+        }
+        Some(StepObstacle::Warning(Warning::LostCopies)) => {
+            Err(not_allowed("A count did not find a copy of this order. Count that book again, or decide at the desk."))
         }
         Some(StepObstacle::Warning(Warning::AddressErased | Warning::TestPayment)) | None => {
             // A repetition succeeds, whatever the customer has done since.
@@ -152,6 +155,7 @@ pub(super) async fn pay(
     SellerToken(by): SellerToken,
     shop: Data<Shop>,
     number: Path<String>,
+    request: HttpRequest,
     Json(payment): Json<NewPayment>,
 ) -> Result<HttpResponse, Refusal> {
     let NewPayment { before, amount_cents: cents, method, allow_excess } = payment;
@@ -166,12 +170,26 @@ pub(super) async fn pay(
         return Err(Problem::invalid("method", detail).into());
     }
     let order = load(&shop, &number).await?;
-    let booking =
-        Booking { before: before as usize, direction: Direction::Payment, cents: cents.into(), method: Some(method) };
-    if !order.has_event(&EventKind::Booked(booking)) {
+    let form = request.headers().get("Idempotency-Key").map(|key| form_number(key.as_bytes()));
+    let booking = Booking {
+        before: before as usize,
+        direction: Direction::Payment,
+        cents: cents.into(),
+        method: Some(method),
+        form,
+    };
+    // `before` marks a repetition, whatever its key. The key counts only at a replica that lacks the first payment.
+    let earlier = order.bookings().into_iter().map(|one| one.booking).find(|one| Booking { form, ..*one } == booking);
+    if earlier.is_none() {
         check_new_payment(&order, booking, allow_excess)?;
     }
+    let booking = earlier.unwrap_or(booking);
     changed(&shop, shop.orders.record_booking(&order, booking, &by).await).await
+}
+
+/// Returns the number that stands for a key in a booking.
+fn form_number(key: &[u8]) -> u32 {
+    Uuid::new_v5(&Uuid::NAMESPACE_OID, key).as_fields().0
 }
 
 fn check_new_payment(order: &Order, booking: Booking, allow_excess: bool) -> Result<(), Problem> {

@@ -94,6 +94,10 @@ fn example_order() -> DeskOrder {
         documents: vec![invoice],
         credits: Vec::new(),
         tracking: Some(OrderTracking { carrier: Some("Bike courier".into()), number: Some("17".into()), link: None }),
+        is_waiting: false,
+        awaited: Vec::new(),
+        split_from: None,
+        split_into: Vec::new(),
     }
 }
 
@@ -251,6 +255,8 @@ pub(super) fn cancel() -> Described {
 
 pub(super) fn pay() -> Described {
     let example = json!({"before": 0, "amount_cents": 2140, "method": "transfer"});
+    let mut key = required_key("Tells two equal payments apart while a part of the shop is down.", "till-815");
+    key.required = Required::False;
     changing(
         "deskPay",
         "Record a payment",
@@ -258,6 +264,7 @@ pub(super) fn pay() -> Described {
          recorded (409, `order-changed`). More than is due needs `allow_excess` (409, `no-such-step`). An order that \
          waits for its online payment takes no other (409, `no-such-step`).",
     )
+    .takes([key])
     .takes_body(json_body_of::<NewPayment>(&example, "The payment."))
     .refuses(&[
         (409, ProblemKind::OrderChanged, "before has to be 1 now: read the order again. Nothing was recorded."),

@@ -1,0 +1,146 @@
+//! The copies of unpacked orders on the shelf, and those of them that a count did not find; see [`domain::shortage`].
+
+use crate::{KnownSale, Op, Shelf};
+use domain::sale::SoldLine;
+use domain::shortage::{Shortage, newest_shortage, present_units};
+use domain::{Fulfilment, FulfilmentStep, ItemId, OrderId};
+use std::cmp::Reverse;
+use uuid::Uuid;
+
+/// Copies that are sold, and should still be in the shop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct UnpackedLine {
+    pub order: OrderId,
+    pub item: ItemId,
+    /// 0 if the order still waits for all of them.
+    pub copies: u32,
+    /// Whether the customer has been promised all books of the order.
+    pub is_promised: bool,
+    /// The order's place in the queue, in Unix milliseconds.
+    pub queued_ms: u64,
+}
+
+/// Decides which lines of one book lose the `missing` copies of a count. Returns each of them with the copies that it keeps.
+///
+/// Orders that wait anyway lose theirs first, because a promise should be kept. Among equals, the latest order loses first.
+pub fn losses(mut lines: Vec<UnpackedLine>, mut missing: u64) -> Vec<UnpackedLine> {
+    lines.sort_by_key(|line| (line.is_promised, Reverse(line.queued_ms), line.order));
+    let lose = |line: UnpackedLine| {
+        let lost = line.copies.min(missing.try_into().unwrap_or(u32::MAX));
+        missing -= u64::from(lost);
+        (lost > 0).then_some(UnpackedLine { copies: line.copies - lost, ..line })
+    };
+    lines.into_iter().filter_map(lose).collect()
+}
+
+impl Shelf {
+    /// The lines of `order` whose copies should be in the shop. An order that two actors sold has them twice, until one takes its
+    /// sale back.
+    pub fn unpacked_lines(&self, order: OrderId) -> Vec<UnpackedLine> {
+        let lines = |sale| {
+            self.open_lines(sale).map(move |line| UnpackedLine {
+                order,
+                item: line.item,
+                copies: self.present_units(sale, line, &[]),
+                is_promised: self.is_complete(sale),
+                queued_ms: queued_ms(sale),
+            })
+        };
+        match self.fulfilment(order) {
+            Fulfilment::Placed => self.live_sales(order).into_iter().flat_map(lines).collect(),
+            Fulfilment::Packed | Fulfilment::Cancelled | Fulfilment::Shipped => Vec::new(),
+        }
+    }
+
+    /// The copies of a line that a sale holds, and that are really there. `shown` are the steps that an order replica knows.
+    pub(crate) fn present_units(&self, sale: &KnownSale, line: SoldLine, shown: &[FulfilmentStep]) -> u32 {
+        present_units(self.steps(sale.sale.order).chain(shown), line.item, self.held_units(sale, line))
+    }
+
+    /// The books of which an unpacked order has lost copies, with their number.
+    pub(crate) fn lost_lines(&self, order: OrderId) -> Vec<(ItemId, u32)> {
+        let Some(sale) = self.sale_for_replay(order).filter(|_| self.fulfilment(order) == Fulfilment::Placed) else {
+            return Vec::new();
+        };
+        let lost = |line: SoldLine| (line.item, self.held_units(sale, line) - self.present_units(sale, line, &[]));
+        self.open_lines(sale).map(lost).filter(|(_, copies)| *copies > 0).collect()
+    }
+
+    /// Removes the lost copies that a cancellation has just returned to the stock. `before` are the order's earlier lost lines.
+    pub(crate) fn remove_cancelled_losses(&self, order: OrderId, before: &[(ItemId, u32)]) -> Vec<Op> {
+        match self.fulfilment(order) {
+            Fulfilment::Placed | Fulfilment::Cancelled => (),
+            Fulfilment::Packed | Fulfilment::Shipped => return Vec::new(),
+        }
+        let after = self.lost_lines(order);
+        let remove = |&(item, lost): &(ItemId, u32)| {
+            let still_lost = after.iter().find(|(other, _)| *other == item).map_or(0, |(_, copies)| *copies);
+            let own = self.book(item).map_or(0, |book| book.units_of(self.me));
+            self.remove_lost_units(order, item, own.min(lost.saturating_sub(still_lost).into()))
+        };
+        before.iter().filter_map(remove).collect()
+    }
+
+    /// Repeats the losses that only the order shows. Otherwise its cancellation would put those copies on sale.
+    pub(crate) fn missed_losses(&self, sale: &KnownSale, shown: &[FulfilmentStep], at_ms: u64) -> Vec<Op> {
+        let order = sale.sale.order;
+        if self.steps(order).chain(shown).any(|step| step.to != Fulfilment::Placed) {
+            return Vec::new();
+        }
+        let repeat = |line: SoldLine| {
+            let present = self.present_units(sale, line, shown);
+            let shortage = self.next_shortage(sale, line, present, None, shown);
+            (present < self.present_units(sale, line, &[])).then_some(Op::Shortage { order, shortage, at_ms })
+        };
+        self.open_lines(sale).filter_map(repeat).collect()
+    }
+
+    /// Takes own units out of the stock, in place of the lost ones that the order holds.
+    pub(crate) fn remove_lost_units(&self, order: OrderId, item: ItemId, n: u64) -> Option<Op> {
+        // Each removal comes with a step of the order, so no two have the same reference.
+        let reference = format!("lost-{}-{item}-{}", order.without_secret(), self.steps(order).count());
+        (n > 0).then_some(Op::Burn { item, n, reference, provenance: None })
+    }
+
+    /// Returns the step after which a line has so many of its copies.
+    pub(crate) fn next_shortage(
+        &self,
+        sale: &KnownSale,
+        line: SoldLine,
+        present: u32,
+        delivery: Option<Uuid>,
+        shown: &[FulfilmentStep],
+    ) -> Shortage {
+        let newest = newest_shortage(self.steps(sale.sale.order).chain(shown), line.item);
+        Shortage {
+            item: line.item,
+            present: (present < self.held_units(sale, line)).then_some(present),
+            replaced: present.saturating_sub(self.present_units(sale, line, shown)),
+            revision: newest.map_or(0, |shortage| shortage.revision.saturating_add(1)),
+            delivery,
+        }
+    }
+}
+
+fn queued_ms(KnownSale { sale, .. }: &KnownSale) -> u64 {
+    sale.terms.as_ref().and_then(|terms| terms.origin).map_or(sale.at_ms, |origin| origin.queued_ms)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn waiting_orders_lose_copies_first_and_the_latest_before_the_others() {
+        let line = |queued_ms: u64, is_promised| UnpackedLine {
+            order: OrderId(Uuid::from_u128(queued_ms.into())),
+            item: ItemId(1),
+            copies: 2,
+            is_promised,
+            queued_ms,
+        };
+        let lines = vec![line(1, false), line(2, true), line(3, false), line(4, true)];
+        let kept: Vec<_> = losses(lines, 5).iter().map(|line| (line.queued_ms, line.copies)).collect();
+        assert_eq!(kept, [(3, 0), (1, 0), (4, 1)]);
+    }
+}

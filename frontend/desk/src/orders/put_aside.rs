@@ -1,0 +1,131 @@
+//! `/desk/orders/put-aside`: the books to take off the shelf for orders that can't be packed yet.
+//! `/desk/orders/{number}/put-aside` records that this is done, or takes that back.
+
+use super::detail::show_result;
+use super::load;
+use super::outcome::Done;
+use crate::access::{Seller, SellerForm};
+use crate::page::{DeskFrame, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::order::Order;
+use domain::shelf::ShelfKey;
+use domain::{OrderNumber, Problem, ProblemKind};
+use futures::future::join_all;
+use order_rules::put_aside::{completion, is_due, units_on_shelf};
+use order_rules::tasks::ToDo;
+use serde::Deserialize;
+use shop::Shop;
+use shop::orders::listing::{ListedOrder, Tab};
+use text::Texts;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+pub(crate) const PATH: &str = "/desk/orders/put-aside";
+
+#[derive(Template)]
+#[template(path = "pages/desk/put_aside.html")]
+struct PutAsidePage {
+    frame: Frame,
+    desk: DeskFrame,
+    /// The order that has just been marked.
+    marked: Option<OrderNumber>,
+    /// Each order with its customer's name, by the shelf of its first book.
+    orders: Vec<(ShelfBooks, String)>,
+}
+
+/// The books of an order that are still on the shelf.
+pub(super) struct ShelfBooks {
+    pub(super) number: OrderNumber,
+    pub(super) books: Vec<ShelfBook>,
+    /// The copies that its form sends back, so that one which has come since is not marked unseen.
+    pub(super) copies: u32,
+}
+
+pub(super) struct ShelfBook {
+    pub(super) shelf: String,
+    pub(super) copies: u32,
+    pub(super) title: String,
+}
+
+impl ShelfBooks {
+    /// Returns `None` if there is nothing to put aside.
+    pub(super) async fn load(shop: &Shop, texts: Texts, order: &Order) -> Option<Self> {
+        if !is_due(order) {
+            return None;
+        }
+        let books = order.lines.iter().zip(shop.order_reader.books(order).await).map(|(line, book)| ShelfBook {
+            shelf: book.map(|book| book.state().shelf().to_owned()).unwrap_or_default(),
+            copies: units_on_shelf(order, line.item),
+            title: texts.sold_title(order, line.item),
+        });
+        let books = books.filter(|book| book.copies > 0).collect();
+        Some(Self { number: order.number, books, copies: all_copies(order) })
+    }
+
+    /// Returns `1 × Emma (Fiction), 2 × Ulysses`.
+    pub(super) fn summary(&self) -> String {
+        let describe = |ShelfBook { shelf, copies, title }: &ShelfBook| {
+            if shelf.is_empty() { format!("{copies} × {title}") } else { format!("{copies} × {title} ({shelf})") }
+        };
+        self.books.iter().map(describe).collect::<Vec<_>>().join(", ")
+    }
+}
+
+fn all_copies(order: &Order) -> u32 {
+    completion(order).iter().map(|(_, copies)| copies).sum()
+}
+
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let listed = shop.order_reader.whole_list(Tab::ToDo(ToDo::PutAside), None).await?;
+    let row = async |listed: &ListedOrder| {
+        Some((ShelfBooks::load(&shop, texts, &listed.order).await?, listed.name().to_owned()))
+    };
+    let mut orders: Vec<_> = join_all(listed.iter().map(row)).await.into_iter().flatten().collect();
+    orders.sort_by_cached_key(|(order, _)| order.books.first().map(|book| ShelfKey::new(&book.shelf)));
+    let marked = request.query_string().strip_prefix("marked=").and_then(|number| number.parse().ok());
+    let page = PutAsidePage {
+        frame: frame(&request, texts.desk_waiting().aside_title()),
+        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        marked: marked.filter(|number| orders.iter().all(|(order, _)| order.number != *number)),
+        orders,
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PutAsideForm {
+    /// The [`ShelfBooks::copies`] of the page; 0 takes the mark back.
+    copies: u32,
+    /// Present if the form is on the list, to which it leads back.
+    list: Option<String>,
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    SellerForm(session, form): SellerForm<PutAsideForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let order = load(&shop, &number).await?;
+    let result = match form.copies {
+        0 => shop.orders.mark_put_aside(&order, Vec::new(), session.who()).await,
+        copies if copies == all_copies(&order) => {
+            shop.orders.mark_put_aside(&order, completion(&order), session.who()).await
+        }
+        _ => Err(Problem::definite(409, ProblemKind::OrderChanged, "")),
+    };
+    if result.is_ok() && form.list.is_some() {
+        return Ok(see_other(&format!("{PATH}?marked={}", order.number)));
+    }
+    show_result(&shop, &request, &session, &number, result, Done::PutAside).await
+}

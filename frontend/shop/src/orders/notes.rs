@@ -1,0 +1,51 @@
+//! What staff note on an order. A text may name a person, so it is stored and erased like the customer's data.
+
+use super::{OrderReader, OrderService};
+use domain::customer::{CustomerId, PersonalText};
+use domain::event::{Event, EventKind};
+use domain::order::Order;
+use domain::{OperatorName, Problem};
+use futures::future::join_all;
+use uuid::Uuid;
+
+/// Maximum characters of a note.
+pub const MAX_NOTE_CHARS: usize = 1000;
+
+pub type NoteText = PersonalText<MAX_NOTE_CHARS>;
+
+pub struct StaffNote<'a> {
+    pub id: CustomerId,
+    /// When it was written, and by whom.
+    pub event: &'a Event,
+    /// `None` if no replica that answers has it.
+    pub text: Option<NoteText>,
+}
+
+impl OrderService {
+    /// Adds a note, once for each random `form` and text.
+    pub async fn add_note(
+        &self,
+        order: &Order,
+        form: Uuid,
+        text: &NoteText,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
+        // The id selects the key that encrypts the text, so another text must get another one.
+        let id = CustomerId(Uuid::new_v5(&order.id.0, format!("note {form} {}", text.as_str()).as_bytes()));
+        self.customers.store_as(id, text).await?;
+        self.orders.add_event(order, EventKind::Noted(id), by.clone()).await
+    }
+
+    pub async fn remove_note(&self, order: &Order, id: CustomerId, by: &OperatorName) -> Result<Order, Problem> {
+        self.orders.add_event(order, EventKind::NoteRemoved(id), by.clone()).await
+    }
+}
+
+impl OrderReader {
+    /// Returns the notes that are neither removed nor erased, by time.
+    pub async fn notes<'a>(&self, order: &'a Order) -> Vec<StaffNote<'a>> {
+        let is_shown = |id| !order.has_event(&EventKind::Erased) && !order.has_event(&EventKind::NoteRemoved(id));
+        let load = async |(id, event)| StaffNote { id, event, text: self.customers.load(id).await.ok().flatten() };
+        join_all(order.notes().into_iter().filter(|(id, _)| is_shown(*id)).map(load)).await
+    }
+}

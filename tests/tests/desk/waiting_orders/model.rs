@@ -1,0 +1,327 @@
+//! A simple model of the physical shop, beside the real one. Each step is done in both, and then the two are compared.
+//!
+//! The model only counts: the copies that are in the building, those that each customer wants, and those on order.
+
+use crate::small_shop;
+use reqwest::Method;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use tests::counter::{Clerk, stock_at};
+use tests::service::{Service, TASK_TIMEOUT};
+use tests::special_orders::{BADGER, COMMA, LEDGER, SUPPLIERS, cancels, in_days, receives};
+use tests::trade::PlacedOrder;
+use tests::{ApiClient, hidden, plain_text, wait_until};
+use uuid::Uuid;
+
+/// The id of a book, from 1 to 3.
+pub(super) type Book = u32;
+
+/// The book whose first day of sale is far ahead.
+pub(super) const PREORDER: Book = 3;
+const ISBNS: [&str; 3] = [LEDGER, COMMA, BADGER];
+
+/// The shop has two copies of book 1, and none of the others.
+pub(super) async fn start() -> Service {
+    let stock = format!(
+        "id,isbn,title,topic,price,units,supply,on_sale\n\
+         1,{LEDGER},The Lighthouse Ledger,novels,24.00,2,Example Wholesale,\n\
+         2,{COMMA},The Quiet Comma,novels,11.00,0,Example Wholesale,\n\
+         3,{BADGER},Badger Learns to Read,novels,14.00,0,Example Wholesale,{}\n",
+        in_days(90)
+    );
+    Service::start_with_settings(small_shop(), &stock, &[SUPPLIERS]).await
+}
+
+/// A step about an order names its position among the open ones. A step that can't happen now is left out.
+#[derive(Clone, Debug)]
+pub(super) enum Step {
+    Order(Vec<(Book, u32)>),
+    OrderFromSupplier(Book),
+    ScannedBox(Book, u32),
+    ApiDelivery(Book, u32),
+    /// Staff add copies on the book's page.
+    Correction(Book, u32),
+    /// So many copies appear or vanish, and staff count the book.
+    Count(Book, i32),
+    CounterSale(Book),
+    UndoCounterSale,
+    StaffCancel(usize),
+    CustomerCancelsCopy(usize, Book),
+    StaffCancelCopy(usize, Book),
+    DamagedCopy(usize, Book),
+    /// "Send what is here".
+    Split(usize),
+    HandOver(usize),
+    /// A copy of the order that was handed over last comes back.
+    Return,
+}
+
+struct Order {
+    placed: PlacedOrder,
+    /// Its place in the queue, which both parts of a split share.
+    place: usize,
+    wanted: BTreeMap<Book, u32>,
+    /// The copies that the shop has last told the customer of.
+    told: BTreeMap<Book, u32>,
+}
+
+impl Order {
+    fn wants(&self, book: Book) -> u32 {
+        self.wanted.get(&book).copied().unwrap_or(0)
+    }
+
+    fn has(&self, book: Book) -> u32 {
+        self.told.get(&book).copied().unwrap_or(0)
+    }
+
+    fn is_complete(&self) -> bool {
+        self.wanted.iter().all(|(book, copies)| *book != PREORDER && self.has(*book) == *copies)
+    }
+}
+
+pub(super) struct Model<'a> {
+    service: &'a Service,
+    till: ApiClient<'a>,
+    in_building: BTreeMap<Book, u32>,
+    on_order: BTreeMap<Book, u32>,
+    open: Vec<Order>,
+    /// The number and the book of the last sale at the counter.
+    last_sale: Option<(u64, Book)>,
+    last_handover: Option<Order>,
+    steps: Vec<Step>,
+}
+
+impl<'a> Model<'a> {
+    pub(super) async fn new(service: &'a Service) -> Self {
+        Self {
+            service,
+            till: ApiClient::new(service, "Till", "seller").await,
+            in_building: [(1, 2), (2, 0), (3, 0)].into(),
+            on_order: BTreeMap::new(),
+            open: Vec::new(),
+            last_sale: None,
+            last_handover: None,
+            steps: Vec::new(),
+        }
+    }
+
+    pub(super) const fn open_orders(&self) -> usize {
+        self.open.len()
+    }
+
+    /// Does a step, and checks the shop. Returns whether the step could happen.
+    pub(super) async fn plays(&mut self, step: Step) -> bool {
+        self.steps.push(step.clone());
+        if Box::pin(self.act(step)).await.is_none() {
+            self.steps.pop();
+            return false;
+        }
+        // A newcomer comes at once, before the shop could tidy up in the background.
+        for book in (1..PREORDER).filter(|book| self.spare_copies(*book) == 0) {
+            let purchase = self.service.shop.customer().buys(book, 1).await;
+            assert!(purchase.is_err(), "a newcomer got book {book} after {:?}", self.steps);
+        }
+        let what = format!("the shop agrees with the model after {:?}", self.steps);
+        let told = wait_until(TASK_TIMEOUT, &what, async || self.compare().await).await;
+        self.open.iter_mut().zip(told).for_each(|(order, told)| order.told = told);
+        true
+    }
+
+    fn spare_copies(&self, book: Book) -> u32 {
+        self.in_building[&book].saturating_sub(self.open.iter().map(|order| order.wants(book)).sum())
+    }
+
+    /// Returns the copies that each open order is told of, or how the shop contradicts the model.
+    async fn compare(&self) -> Result<Vec<BTreeMap<Book, u32>>, String> {
+        let mut told = Vec::new();
+        for order in &self.open {
+            let json = PlacedOrder::from_link(self.service, &order.placed.link).await.json;
+            told.push(order.wanted.iter().map(|(book, copies)| (*book, copies - missing(&json, *book))).collect());
+        }
+        let for_sale = stock_at(&self.service.shop, "catalogA").await?;
+        for (&book, for_sale) in self.in_building.keys().zip(for_sale) {
+            self.compare_book(book, for_sale, &told)?;
+        }
+        let waiting = self.till.get("/orders?list=waiting").await.json();
+        let waiting: Vec<_> = waiting["orders"].as_array().expect("orders").iter().map(|one| &one["number"]).collect();
+        for (order, told) in self.open.iter().zip(&told) {
+            let is_complete = order.wanted == *told && order.wants(PREORDER) == 0;
+            if is_complete == waiting.contains(&&order.placed.json["number"]) {
+                return Err(format!("{} has {told:?}, but these wait: {waiting:?}", order.placed.short_number()));
+            }
+        }
+        // Each line on order has one copy.
+        let lines: u32 = self.on_order.values().sum();
+        let page = plain_text(&self.service.desk.opens("/desk/to-order").await.text);
+        if page.contains(&format!("On order {lines} ")) {
+            Ok(told)
+        } else {
+            Err(format!("{lines} are on order: {page}"))
+        }
+    }
+
+    fn compare_book(&self, book: Book, for_sale: u64, told: &[BTreeMap<Book, u32>]) -> Result<(), String> {
+        let orders = || self.open.iter().zip(told.iter().map(|told| told.get(&book).copied().unwrap_or(0)));
+        let (promised, there) = (orders().map(|(_, copies)| copies).sum::<u32>(), self.in_building[&book]);
+        if for_sale != u64::from(self.spare_copies(book)) || u64::from(promised) + for_sale != u64::from(there) {
+            return Err(format!("book {book}: {promised} promised and {for_sale} for sale, of {there}"));
+        }
+        let first_in_queue =
+            orders().filter(|(order, copies)| *copies < order.wants(book)).map(|(order, _)| order.place).min();
+        let last_served =
+            orders().filter(|(order, copies)| *copies > order.has(book)).map(|(order, _)| order.place).max();
+        match first_in_queue.zip(last_served) {
+            Some((first, served)) if first < served => Err(format!("book {book} went to {served} before {first}")),
+            _ => Ok(()),
+        }
+    }
+
+    async fn act(&mut self, step: Step) -> Option<()> {
+        let (service, key) = (self.service, format!("step-{}", self.steps.len()));
+        let change = async |book: Book, what, value: u32| {
+            let fields = [("key", key.as_str()), ("what", what), ("value", &value.to_string())];
+            service.submits(&format!("/desk/books/{book}"), &fields).await;
+        };
+        match step {
+            Step::Order(lines) => self.order(lines.into_iter().collect(), &key).await,
+            Step::OrderFromSupplier(book) => self.order_from_supplier(book).await,
+            Step::ScannedBox(book, copies) => {
+                receives(service, &vec![ISBNS[book as usize - 1]; copies as usize]).await;
+                self.arrive(book, copies);
+            }
+            Step::ApiDelivery(book, copies) => {
+                let lines = json!([{"item": book, "quantity": copies}]);
+                self.till.post_with_key("/deliveries", &key, &lines).await.has_status(200);
+                self.arrive(book, copies);
+            }
+            Step::Correction(book, copies) => {
+                change(book, "difference", copies).await;
+                self.arrive(book, copies);
+            }
+            Step::Count(book, difference) => {
+                let counted = self.in_building[&book].checked_add_signed(difference)?;
+                change(book, "count", counted).await;
+                self.arrive(book, difference.try_into().unwrap_or(0));
+                self.in_building.insert(book, counted);
+            }
+            Step::CounterSale(book) => {
+                (book != PREORDER && self.spare_copies(book) > 0).then_some(())?;
+                let sale = self.till.post_with_key("/counter-sales", &key, &json!([{"item": book}])).await;
+                self.last_sale = Some((sale.has_status(200).integer("/number"), book));
+                *self.in_building.get_mut(&book)? -= 1;
+            }
+            Step::UndoCounterSale => {
+                let (number, book) = self.last_sale.take()?;
+                let clerk = Clerk::new(service.desk.clone(), "hand-over").await;
+                clerk.sends("", &[("do", &format!("undo-sale {number}"))]).await.has_status(200);
+                *self.in_building.get_mut(&book)? += 1;
+            }
+            Step::StaffCancel(order) => {
+                cancels(service, &self.open.get(order)?.placed.desk).await;
+                self.open.remove(order);
+            }
+            Step::CustomerCancelsCopy(order, book) => self.cancel_copy(order, book, None).await?,
+            Step::StaffCancelCopy(order, book) => self.cancel_copy(order, book, Some("customer-wish")).await?,
+            Step::DamagedCopy(order, book) => {
+                self.open.get(order).filter(|order| order.has(book) == order.wants(book))?;
+                self.cancel_copy(order, book, Some("damaged")).await?;
+                *self.in_building.get_mut(&book)? -= 1;
+            }
+            Step::Split(order) => self.split(order).await?,
+            Step::HandOver(order) => self.hand_over(order).await?,
+            Step::Return => {
+                let order = self.last_handover.take()?;
+                let book = *order.wanted.keys().next()?;
+                let copy =
+                    [("what", "returned"), ("item", &book.to_string()), ("quantity", "1"), ("disposal", "shelf")];
+                order.placed.submit(service, "/record", &copy).await;
+                *self.in_building.get_mut(&book)? += 1;
+            }
+        }
+        Some(())
+    }
+
+    fn arrive(&mut self, book: Book, copies: u32) {
+        *self.in_building.entry(book).or_default() += copies;
+        self.on_order.entry(book).and_modify(|on_order| *on_order = on_order.saturating_sub(copies));
+    }
+
+    async fn order(&mut self, wanted: BTreeMap<Book, u32>, key: &str) {
+        let lines = wanted.iter().map(|(book, copies)| json!({"item": book, "quantity": copies, "wait": true}));
+        let customer = json!({"name": "Ann Lee", "email": format!("{key}@example.org")});
+        let body = json!({"lines": lines.collect::<Vec<_>>(), "customer": customer});
+        let buyer = self.service.shop.customer();
+        let answer = buyer.send(buyer.request(Method::POST, "/api/v1/orders").json(&body)).await;
+        let link = format!("/orders/{}", answer.has_status(201).string("/uuid"));
+        let placed = PlacedOrder::from_link(self.service, &link).await;
+        self.open.push(Order { placed, place: self.steps.len(), wanted, told: BTreeMap::new() });
+    }
+
+    async fn order_from_supplier(&mut self, book: Book) {
+        let key = hidden(&self.service.desk.opens("/desk/to-order").await.text, "key").expect("a key");
+        let (item, copies) = (book.to_string(), format!("copies-{book}"));
+        let form = [("key", &*key), ("supplier", "Example Wholesale"), ("pick", &item), (&copies, "1"), ("do", "mark")];
+        self.service.submits("/desk/to-order", &form).await;
+        *self.on_order.entry(book).or_default() += 1;
+    }
+
+    /// Staff need a `reason`; without one, the customer cancels. The order keeps at least one copy.
+    async fn cancel_copy(&mut self, order: usize, book: Book, reason: Option<&str>) -> Option<()> {
+        let order = self.open.get_mut(order).filter(|order| order.wanted.values().sum::<u32>() > 1)?;
+        let remaining = order.wants(book).checked_sub(1)?;
+        if let Some(reason) = reason {
+            let path = format!("/orders/{}/cancel-line", order.placed.short_number());
+            self.till
+                .post(&path, &json!({"item": book, "remaining": remaining, "reason": reason}))
+                .await
+                .has_status(200);
+        } else {
+            let keep = format!("{book}:{remaining}");
+            self.service.posts_as_guest(303, &format!("{}/cancel", order.placed.link), &[("keep", &keep)]).await;
+        }
+        order.wanted.insert(book, remaining);
+        order.wanted.retain(|_, copies| *copies > 0);
+        Some(())
+    }
+
+    async fn split(&mut self, position: usize) -> Option<()> {
+        let first = self.open.get_mut(position)?;
+        let copies = hidden(&self.service.desk.opens(&format!("{}/split", first.placed.desk)).await.text, "copies")?;
+        first.placed.submit(self.service, "/split", &[("copies", &copies)]).await;
+
+        let ready = |book: Book| if book == PREORDER { 0 } else { first.has(book) };
+        let part = |copies_of: &dyn Fn(Book) -> u32| -> BTreeMap<Book, u32> {
+            (1..=PREORDER).map(|book| (book, copies_of(book))).filter(|(_, copies)| *copies > 0).collect()
+        };
+        let (kept, wanted) = (part(&ready), part(&|book| first.wants(book) - ready(book)));
+        let told = part(&|book| first.has(book) - ready(book));
+        let id: Uuid = first.placed.json["uuid"].as_str()?.parse().expect("an id");
+        let placed = PlacedOrder::from_link(self.service, &format!("/orders/{}", Uuid::new_v5(&id, b"split"))).await;
+        first.wanted = kept;
+        let second = Order { placed, place: first.place, wanted, told };
+        self.open.insert(position + 1, second);
+        Some(())
+    }
+
+    async fn hand_over(&mut self, position: usize) -> Option<()> {
+        self.open.get(position).filter(|order| order.is_complete())?;
+        let order = self.open.remove(position);
+        for action in ["pack", "ship"] {
+            self.till
+                .post(&format!("/orders/{}/{action}", order.placed.short_number()), &json!({}))
+                .await
+                .has_status(200);
+        }
+        for (book, copies) in &order.wanted {
+            *self.in_building.get_mut(book)? -= copies;
+        }
+        self.last_handover = Some(order);
+        Some(())
+    }
+}
+
+/// The copies of a book that the customer is told to wait for.
+fn missing(order: &Value, book: Book) -> u32 {
+    let line = order["awaited"].as_array().into_iter().flatten().find(|line| line["item"] == book);
+    line.and_then(|line| line["missing"].as_u64()?.try_into().ok()).unwrap_or(0)
+}

@@ -1,0 +1,167 @@
+//! Who gets which copy. After each step, [`Model`] checks that no complete order waits, that no copy is on sale while an order lacks
+//! it, that no customer is told of a copy that is not there, and that the oldest order comes first.
+
+use super::model::{Model, PREORDER, Step, start};
+use crate::{replicated_shop, small_shop};
+use rand::rngs::SmallRng;
+use rand::{RngExt, SeedableRng};
+use std::collections::HashSet;
+use tests::online::PayingShop;
+use tests::service::Service;
+use tests::special_orders::{BADGER, COMMA, ORDERABLE_STOCK, SUPPLIERS, cancels, orders_for, receives, waits_for};
+use tests::trade::PlacedOrder;
+use tests::{assert_has, assert_lacks_wording};
+
+const SEED: u64 = 77;
+const STEPS: usize = 150;
+/// The kinds of [`Step`].
+const KINDS: usize = 15;
+const MAX_OPEN_ORDERS: usize = 6;
+
+async fn play(steps: impl IntoIterator<Item = Step>) {
+    let service = start().await;
+    let mut model = Model::new(&service).await;
+    for step in steps {
+        assert!(model.plays(step.clone()).await, "{step:?} can't happen");
+    }
+}
+
+fn random_step(rng: &mut SmallRng, open_orders: usize) -> Step {
+    let (book, copies) = (rng.random_range(1..=PREORDER), rng.random_range(1..=2));
+    let order = rng.random_range(0..open_orders.max(1));
+    match rng.random_range(0..26) {
+        0..7 if open_orders < MAX_OPEN_ORDERS => {
+            Step::Order(vec![(book, copies), (rng.random_range(1..=PREORDER), rng.random_range(1..=2))])
+        }
+        0..9 => Step::HandOver(order),
+        9 => Step::OrderFromSupplier(book),
+        10 => Step::ScannedBox(book, copies),
+        11 => Step::ApiDelivery(book, copies),
+        12 => Step::Correction(book, 1),
+        13 => Step::Count(book, 1),
+        14 | 15 => Step::Count(book, -copies.cast_signed()),
+        16 | 17 => Step::CounterSale(book),
+        18 => Step::UndoCounterSale,
+        19 => Step::StaffCancel(order),
+        20 => Step::CustomerCancelsCopy(order, book),
+        21 => Step::StaffCancelCopy(order, book),
+        22 => Step::DamagedCopy(order, book),
+        23 | 24 => Step::Split(order),
+        _ => Step::Return,
+    }
+}
+
+#[tokio::test]
+async fn random_work_agrees_with_the_physical_shop() {
+    let service = start().await;
+    let mut model = Model::new(&service).await;
+    let mut rng = SmallRng::seed_from_u64(std::env::var("TRY_SEED").map_or(SEED, |seed| seed.parse().expect("a seed")));
+    let (mut played, mut kinds) = (0, HashSet::new());
+    while played < STEPS || kinds.len() < KINDS {
+        let step = random_step(&mut rng, model.open_orders());
+        if model.plays(step.clone()).await {
+            kinds.insert(std::mem::discriminant(&step));
+            played += 1;
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_order_that_loses_its_preorder_can_be_packed() {
+    let endings = [Step::Split(0), Step::CustomerCancelsCopy(1, PREORDER), Step::StaffCancelCopy(1, PREORDER)];
+    let story = |(ending, order): (Step, usize)| {
+        [Step::ApiDelivery(1, 1), Step::Order(vec![(1, 1), (PREORDER, 1)]), ending, Step::HandOver(order)]
+    };
+    play(endings.into_iter().zip([0, 1, 1]).flat_map(story)).await;
+}
+
+#[tokio::test]
+async fn no_newcomer_gets_the_copy_that_an_order_waits_for() {
+    play([
+        Step::CounterSale(1),
+        Step::Order(vec![(1, 1), (2, 2)]),
+        Step::Order(vec![(1, 3), (2, 3)]),
+        Step::ApiDelivery(2, 1),
+        Step::Correction(2, 1),
+        Step::Count(2, 1),
+        Step::UndoCounterSale,
+        Step::CustomerCancelsCopy(0, 1),
+        Step::StaffCancelCopy(0, 2),
+    ])
+    .await;
+}
+
+#[tokio::test]
+async fn an_order_whose_copy_is_missing_waits_again_in_its_place() {
+    play([
+        Step::Order(vec![(2, 1)]),
+        Step::Order(vec![(2, 1)]),
+        Step::ScannedBox(2, 1),
+        Step::Count(2, -1),
+        Step::ScannedBox(2, 1),
+        Step::Count(2, -1),
+        Step::StaffCancel(0),
+        Step::ScannedBox(2, 1),
+        Step::HandOver(0),
+    ])
+    .await;
+}
+
+#[tokio::test]
+async fn a_copy_is_no_longer_on_order_however_it_is_booked() {
+    let story = |arrival| [Step::Order(vec![(2, 1)]), Step::OrderFromSupplier(2), arrival];
+    play([Step::Correction(2, 1), Step::Count(2, 1)].into_iter().flat_map(story)).await;
+}
+
+#[tokio::test]
+async fn no_customer_is_asked_to_pay_for_a_copy_that_a_count_did_not_find() {
+    let settings = [SUPPLIERS, ("collection_payments", "in-advance")];
+    let service = Service::start_with_settings(replicated_shop(), ORDERABLE_STOCK, &settings).await;
+    let first = orders_for(&service, "elif", &[COMMA, BADGER], &[("payment", "in-advance")]).await;
+    let second = orders_for(&service, "tom", &[BADGER], &[("payment", "in-advance")]).await;
+    receives(&service, &[BADGER]).await;
+    service.submits("/desk/books/4", &[("key", "count"), ("what", "count"), ("value", "0")]).await;
+    service.desk.wait_for_text(&first, &["A count did not find a copy of this order"]).await;
+
+    receives(&service, &[COMMA]).await;
+    cancels(&service, &first).await;
+    service.mail("elif@example.org", "cancelled").await;
+    service.desk.wait_for_text("/desk/to-order", &["tom", "1 title, 1 copy"]).await;
+    service.posts(&second, &[("to", "packed")]).await.has_status(409);
+    tests::counter::wait_for_stock(&service.shop, &[5, 1, 0, 0]).await;
+    for customer in ["elif@example.org", "tom@example.org"] {
+        assert!(service.subjects(customer).iter().all(|subject| !subject.contains("please pay")), "{customer}");
+    }
+}
+
+#[tokio::test]
+async fn a_copy_that_comes_in_at_a_catalog_is_kept_for_the_waiting_order() {
+    let service = Service::start_with_settings(small_shop(), ORDERABLE_STOCK, &[SUPPLIERS]).await;
+    orders_for(&service, "elif", &[BADGER], &[]).await;
+    service.shop.operator().puts("catalogA", 4, &serde_json::json!({"count": 2})).await.has_status(201);
+    let newcomer = service.shop.customer();
+    assert!(newcomer.buys(4, 2).await.is_err());
+    newcomer.buys(4, 1).await.expect("one copy is spare");
+    service.mail("elif@example.org", "All books of your order have reached us").await;
+}
+
+#[tokio::test]
+async fn an_order_whose_copy_goes_missing_after_the_request_to_pay_does_not_lapse() {
+    let settings = [SUPPLIERS, ("advance_days", "1"), ("stripe_key", stripe_double::KEY)];
+    let shop = PayingShop::start_with_settings(small_shop(), ORDERABLE_STOCK, &settings).await;
+    let service = &shop.service;
+    let placed = waits_for(service, "elif", 4, "online", 201).await;
+    receives(service, &[BADGER]).await;
+    let order = PlacedOrder::from_link(service, &format!("/orders/{}", placed.string("/uuid"))).await;
+    shop.session(&order).await;
+    assert_has(&shop.page(&order).await, &["the end of "]);
+
+    service.submits("/desk/books/4", &[("key", "count"), ("what", "count"), ("value", "0")]).await;
+    let page = shop.page(&order).await;
+    assert_has(&page, &["a book of this order is missing from our shelf"]);
+    assert_lacks_wording(&page, &["the end of "]);
+    shop.stripe.advance_clock(std::time::Duration::from_hours(50));
+    receives(service, &[BADGER]).await.has_text(&["Put aside for A1."]);
+    service.shop.customer().wait_for_text(&order.link, &["Please contact us to pay."]).await;
+    service.desk.opens(&order.desk).await.has_text(&["it is not cancelled by itself", "Paid in the shop instead"]);
+}
