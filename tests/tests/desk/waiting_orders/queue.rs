@@ -55,7 +55,7 @@ fn random_step(rng: &mut SmallRng, open_orders: usize) -> Step {
 async fn random_work_agrees_with_the_physical_shop() {
     let service = start().await;
     let mut model = Model::new(&service).await;
-    let mut rng = SmallRng::seed_from_u64(std::env::var("TRY_SEED").map_or(SEED, |seed| seed.parse().expect("a seed")));
+    let mut rng = SmallRng::seed_from_u64(SEED);
     let (mut played, mut kinds) = (0, HashSet::new());
     while played < STEPS || kinds.len() < KINDS {
         let step = random_step(&mut rng, model.open_orders());
