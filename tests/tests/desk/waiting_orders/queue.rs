@@ -109,7 +109,11 @@ async fn an_order_whose_copy_is_missing_waits_again_in_its_place() {
 
 #[tokio::test]
 async fn a_copy_is_no_longer_on_order_however_it_is_booked() {
-    let story = |arrival| [Step::Order(vec![(2, 1)]), Step::OrderFromSupplier(2), arrival];
+    // The first copy is for the shelf, and the order's second one has to come.
+    let story = |arrival: Step| {
+        let supply = Step::OrderFromSupplier(2);
+        [supply.clone(), arrival.clone(), Step::Order(vec![(2, 2)]), supply, arrival]
+    };
     play([Step::Correction(2, 1), Step::Count(2, 1)].into_iter().flat_map(story)).await;
 }
 
