@@ -2,9 +2,9 @@
 
 use crate::online_payment;
 use crate::tasks::DAY_MS;
+use domain::Fulfilment;
 use domain::event::{Mail, MailOutcome};
 use domain::order::Order;
-use domain::{Fulfilment, FulfilmentStep};
 
 /// Delay of a lapse. The catalog stamps the cancellation by its own clock, and [`has_lapsed`] needs that after the deadline.
 pub(crate) const CLOCK_MARGIN_MS: u64 = 60_000;
@@ -24,11 +24,9 @@ pub fn is_awaited(order: &Order) -> bool {
     deadline_ms(order).is_some() && order.fulfilment() == Fulfilment::Placed && order.payment_due_cents() > 0
 }
 
-/// Whether the deadline no longer applies, because a count missed a copy after the customer was asked to pay. It still does for
-/// the hour after an online checkout: a customer who does not pay then has left.
+/// Whether the deadline no longer applies, because a count missed a copy after the customer was asked to pay.
 pub fn is_deadline_lifted(order: &Order) -> bool {
-    let is_later_count = |step: &FulfilmentStep| step.shortage().is_some() && order.complete_ms() <= step.at_ms;
-    (order.release().is_some() || !order.is_paid_online()) && order.advances.iter().any(is_later_count)
+    order.advances.iter().any(|step| step.shortage().is_some() && order.complete_ms() <= step.at_ms)
 }
 
 /// The time from which the order is to be cancelled, in Unix milliseconds.

@@ -42,9 +42,25 @@ fn scanned_units(order: &Order, item: ItemId) -> u32 {
     additions.filter(|(_, delivery)| delivery.is_some()).map(|(units, _)| units).fold(0, u32::saturating_add)
 }
 
+/// The copies of a book that an unpacked order has, and that are not on the shelf.
+pub fn units_aside(order: &Order, item: ItemId) -> u32 {
+    if order.fulfilment() != Fulfilment::Placed {
+        return 0;
+    }
+    order.held_units(item).min(order.wanted_units(item)) - units_on_shelf(order, item)
+}
+
+/// Whether the order was cancelled while copies were put aside for it, and not written off.
+pub fn has_left_copies_aside(order: &Order) -> bool {
+    order.fulfilment() == Fulfilment::Cancelled
+        && order.advances.iter().all(|step| step.to != Fulfilment::Packed)
+        && !order.reductions().any(|line| line.is_written_off)
+        && (!recorded(order).is_empty() || order.open_lines().any(|line| scanned_units(order, line.item) > 0))
+}
+
 /// Whether staff should take copies off the shelf. Those of an order that can be packed are on the picking list instead.
 pub fn is_due(order: &Order) -> bool {
-    !order.awaited_lines().is_empty()
+    (!order.awaited_lines().is_empty() || order.has_lost_copies())
         && order.fulfilment() == Fulfilment::Placed
         && !order.is_undeliverable()
         && !Tab::ToPack.contains(order)

@@ -112,7 +112,7 @@ pub enum ToDo {
     DocumentAwaitsCustomer,
     /// A document had no PDF file. Only a frontend knows whether its machine has the font by now.
     MissingFont,
-    /// The customer did not collect the order. Its copies are for sale again, but still packed.
+    /// The order was cancelled or not collected. Its copies are for sale again, but still put aside or packed.
     Reshelve,
     /// Copies of a waiting order are still on the shelf.
     PutAside,
@@ -181,7 +181,10 @@ impl ToDo {
             Self::DocumentAwaitsSettings => matches!(order.document_hold(), Some((_, Hold::ShopDetails))),
             Self::DocumentAwaitsCustomer => matches!(order.document_hold(), Some((_, Hold::Customer))),
             Self::MissingFont => order.has_event(&EventKind::FontMissing) && !order.has_event(&EventKind::Erased),
-            Self::Reshelve => uncollected::has_lapsed(order) && !order.has_event(&EventKind::Reshelved),
+            Self::Reshelve => {
+                (uncollected::has_lapsed(order) || put_aside::has_left_copies_aside(order))
+                    && !order.has_event(&EventKind::Reshelved)
+            }
         }
     }
 }

@@ -68,7 +68,13 @@ impl Texts {
     /// Returns where the copies of a line are; `None` unless it is an open line of a waiting order, or lacks a lost copy.
     pub fn whereabouts(self, order: &Order, item: ItemId) -> Option<Whereabouts> {
         if !order.is_waiting() && order.missing_units(item) > 0 {
-            let text = format!("{}. {}", self.waiting().not_on_shelf(), self.wait_date(order.expectation(item)?));
+            let (held, open) = (order.held_units(item), order.open_units(item));
+            let state = if held > 0 {
+                self.waiting().partly_on_shelf(open - held, open)
+            } else {
+                self.waiting().not_on_shelf().into()
+            };
+            let text = format!("{state}. {}", self.wait_date(order.expectation(item)?));
             return Some(Whereabouts { text, style: "awaited" });
         }
         let open = Some(order.open_units(item)).filter(|open| *open > 0 && order.is_waiting())?;

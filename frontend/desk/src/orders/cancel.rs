@@ -53,6 +53,7 @@ pub(crate) async fn confirm(
             .chain(lines.iter().map(OrderLine::counted))
             .chain(queues)
             .chain(delivery)
+            .chain(order.later_order().map(|_| texts.desk_waiting().later_stays().into()))
             .chain(money)
             .collect(),
         action: href(&order),

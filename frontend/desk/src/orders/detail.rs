@@ -214,8 +214,13 @@ async fn render(
     .await;
     let customer = customer.as_ref();
     let is_reviewed = matches!(occasion, Occasion::Visit { is_reviewed: true, .. });
-    let typed_note =
-        if let Occasion::Rejection(Rejection::Note(text, _)) = &occasion { text.clone() } else { String::new() };
+    let typed_note = match &occasion {
+        Occasion::Rejection(Rejection::Note(text, _)) => text.clone(),
+        Occasion::Visit { done: Some(Done::NoteRemoved), .. } => {
+            shop.order_reader.last_removed_note(order).await.map(String::from).unwrap_or_default()
+        }
+        Occasion::Rejection(_) | Occasion::Visit { .. } => String::new(),
+    };
     let (status, notice, failure) = match occasion {
         Occasion::Visit { done, failure, .. } => (
             StatusCode::OK,

@@ -5,6 +5,7 @@ use domain::ItemId;
 use domain::event::{Disposal, EventKind, Return};
 use domain::order::Order;
 use order_rules::events::returnable;
+use order_rules::put_aside::{units_aside, units_on_shelf};
 use shop::browse::Book;
 use std::collections::BTreeSet;
 use text::Texts;
@@ -26,11 +27,14 @@ impl ItemRow {
         let words = texts.desk_order_page();
         let state = book.map(Book::state);
         let sold_isbn = order.sold_book(line.item).and_then(|sold| sold.isbn);
+        let aside = units_aside(order, line.item);
+        let is_all_aside = aside > 0 && units_on_shelf(order, line.item) == 0;
         let facts = [
             state.map(|state| texts.authors(&state.authors.value)),
             sold_isbn.or_else(|| state?.isbn.value).map(|isbn| format!("ISBN {isbn}")),
             state.filter(|state| !state.is_new()).map(|state| texts.desk_scan().item_number(&state.sku.value)),
-            state.filter(|state| !state.shelf().is_empty()).map(|state| words.shelf(state.shelf())),
+            state.filter(|state| !state.shelf().is_empty() && !is_all_aside).map(|state| words.shelf(state.shelf())),
+            (aside > 0).then(|| texts.desk_waiting().copies_aside(aside)),
         ];
         let facts: Vec<String> = facts.into_iter().flatten().filter(|fact| !fact.is_empty()).collect();
         let tax = order.taxes().tax(line.item).map(|tax| words.percent(texts.percent(tax.rate)));

@@ -6,9 +6,9 @@ use domain::booking::Direction;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
 use order_rules::listing::Tab;
-use order_rules::online_payment;
 use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, awaits_cancellation, prohibition, step_obstacle};
 use order_rules::tasks::ToDo;
+use order_rules::{online_payment, put_aside};
 use shop::orders::packing::copies_to_pack;
 use text::Texts;
 
@@ -82,6 +82,18 @@ pub(super) struct StepButton {
     pub(super) is_next: bool,
 }
 
+/// Says where the books of an order are.
+fn pack_hint(texts: Texts, order: &Order) -> String {
+    let count = |units: fn(&Order, ItemId) -> u32| order.lines.iter().map(|line| units(order, line.item)).sum::<u32>();
+    let on_shelf = count(put_aside::units_on_shelf);
+    let from_shelf = texts.desk_order_page().pack_hint(on_shelf.into());
+    match (on_shelf, count(put_aside::units_aside)) {
+        (_, 0) => from_shelf,
+        (0, _) => texts.desk_waiting().all_aside().into(),
+        _ => format!("{from_shelf} {}", texts.desk_waiting().rest_aside()),
+    }
+}
+
 impl StepButton {
     /// Returns the step towards the customer; `None` if the order can't take one.
     pub(super) fn new(texts: Texts, order: &Order, next: NextAction) -> Option<Self> {
@@ -97,7 +109,7 @@ impl StepButton {
             NextAction::Cancel => words.despite_withdrawal().into(),
             NextAction::CancelUndeliverable => words.despite_erasure().into(),
             NextAction::AwaitBooks => texts.desk_waiting().despite_loss().into(),
-            NextAction::Pack => texts.desk_order_page().pack_hint(copies.into()),
+            NextAction::Pack => pack_hint(texts, order),
             NextAction::HandOverAgainstPayment => texts.desk_order_page().unpaid_handover_hint().into(),
             NextAction::HandOver => texts.desk_order_page().nothing_to_take().into(),
             _ => words.ship_hint().into(),

@@ -24,7 +24,7 @@ pub(super) struct Notes {
     pub(super) rows: Vec<NoteRow>,
     /// The random id of the form, with which a repetition counts once.
     pub(super) draft: Uuid,
-    /// A text that could not be saved.
+    /// A text that could not be saved, or was just removed.
     pub(super) typed: String,
 }
 

@@ -153,8 +153,12 @@ impl Visit<'_> {
         }
         self.report = self.summary(texts.count_booked(), sentences, waiting);
         self.report.is_problem |= !short.is_empty();
-        self.report.link =
-            Some(Link { href: "/desk/changes".into(), label: texts.show_changes().into(), new_tab: false });
+        let (href, label) = if short.is_empty() {
+            ("/desk/changes", texts.show_changes())
+        } else {
+            ("/desk/orders?tab=waiting", texts.show_waiting())
+        };
+        self.report.link = Some(Link { href: href.into(), label: label.into(), new_tab: false });
     }
 
     /// Removes the finished titles. A title that is `waiting` may have been booked, so the list then keeps its key and its

@@ -42,6 +42,15 @@ impl OrderService {
 }
 
 impl OrderReader {
+    /// Returns the text of the note that was removed last, so that staff can take a slip back.
+    pub async fn last_removed_note(&self, order: &Order) -> Option<NoteText> {
+        let id = order.events.iter().rev().find_map(|event| match event.kind {
+            EventKind::NoteRemoved(id) => Some(id),
+            _ => None,
+        });
+        self.customers.load(id?).await.ok()?
+    }
+
     /// Returns the notes that are neither removed nor erased, by time.
     pub async fn notes<'a>(&self, order: &'a Order) -> Vec<StaffNote<'a>> {
         let is_shown = |id| !order.has_event(&EventKind::Erased) && !order.has_event(&EventKind::NoteRemoved(id));

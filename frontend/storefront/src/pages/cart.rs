@@ -4,6 +4,7 @@
 mod numbers;
 mod toast;
 
+use super::checkout::waits::makes_two_orders;
 use super::form::{self, LocalPath};
 use super::line::{CartWords, MergeWords};
 use super::price_note::PriceNote;
@@ -36,7 +37,7 @@ struct CartPage {
     frame: Frame,
     cart: CartWords,
     price_note: PriceNote,
-    /// What a delivery costs; `None` if the shop does not deliver.
+    /// What a delivery costs, or that the cart becomes two orders.
     delivery: Option<String>,
     notice: Option<Notice>,
     /// Books that were in both carts, if a guest's cart has just been merged into a member's.
@@ -356,7 +357,12 @@ async fn render_page(
     let words = CartWords::from_cart(shop, texts, cart, &[], true).await;
     let joined = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
     let merged = words.describe_merge(texts, cart, joined);
-    let delivery = delivery(shop, texts, CartSnapshot::from(cart).total.unwrap_or_default());
+    let mut delivery = delivery(shop, texts, CartSnapshot::from(cart).total.unwrap_or_default());
+    if makes_two_orders(shop, cart, words.awaited_lines()).await {
+        let words = texts.waiting();
+        let prices = if delivery.is_some() { words.two_deliveries() } else { "" };
+        delivery = Some(format!("{} {} {prices}", words.two_orders(), words.two_orders_reason()));
+    }
     let classes: Vec<_> = words.lines.iter().filter_map(|line| line.tax_class.clone()).collect();
     let price_note = PriceNote::new(shop, texts, &classes);
     let page = CartPage { frame, cart: words, price_note, delivery, notice, merged };

@@ -11,7 +11,7 @@ mod page;
 mod purchase;
 mod source;
 mod summary;
-mod waits;
+pub(super) mod waits;
 
 use super::cart::in_words;
 use super::form::{owner, signed_out, verify_form_session};

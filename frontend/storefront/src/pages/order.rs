@@ -87,6 +87,7 @@ struct OrderPage {
     /// Whether the page offers to put the books back into the cart.
     offers_refill: bool,
     is_gift: bool,
+    has_later_order: bool,
     /// Where the books and the mails go.
     details: Vec<Fact>,
     /// The addresses and labels of the documents, and of what the customer can do.
@@ -128,7 +129,7 @@ pub(super) async fn order(
         },
         is_open: !order.fulfilment().next().is_empty(),
         milestones: progress::milestones(texts, order),
-        outlook: outlook(&settings, texts, order),
+        outlook: outlook(&shop, texts, order).await,
         tracking: order.tracking().filter(|_| order.fulfilment() == Fulfilment::Shipped).cloned(),
         mail_notice: customer
             .as_ref()
@@ -154,6 +155,7 @@ pub(super) async fn order(
             && settings.payment_methods(handover).iter().any(|method| !method.is_online()),
         offers_refill: is_abandoned(order) && !order.is_gift(),
         is_gift: order.is_gift(),
+        has_later_order: order.later_order().is_some(),
         stage,
         details: details(&settings, texts, order, customer.as_ref()),
         links: links(&shop, &request, order),
@@ -168,8 +170,24 @@ pub(super) async fn order(
     Ok(answer)
 }
 
-fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
-    let mut sentences = progress::outlook(settings, texts, order);
+async fn outlook(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
+    let settings = shop.settings.current();
+    let mut sentences = progress::outlook(&settings, texts, order);
+    let inherited = order.inherited_delivery().map(|price| texts.money(price.cents().into(), &shop.currency));
+    sentences.extend(inherited.map(|price| texts.waiting().delivery_inherited(price)));
+    let is_shown =
+        |second: &Order| second.fulfilment() != Fulfilment::Cancelled && !order.has_event(&EventKind::Erased);
+    for second in shop.order_reader.second_orders(order).await.into_iter().filter(is_shown) {
+        let books = second
+            .open_lines()
+            .map(|line| format!("{} × {}", line.quantity.units(), texts.sold_title(&second, line.item)));
+        let total = texts.money(second.total_cents(), &shop.currency);
+        sentences.push(texts.waiting().other_order_has(
+            second.number.short(),
+            books.collect::<Vec<_>>().join(", "),
+            total,
+        ));
+    }
     let receipt = |(at_ms, withdrawal)| texts.withdrawal_receipt(order.clock_ms(at_ms), withdrawal, settings.zone());
     sentences.extend(order.withdrawals().map(receipt));
     sentences

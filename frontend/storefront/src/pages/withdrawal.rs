@@ -172,12 +172,13 @@ impl Undo {
         let delivery = delivery_for_rest(order)
             .filter(|_| order.fulfilment() != Fulfilment::Shipped)
             .map(|price| texts.waiting().delivery_would_move(texts.money(price.cents().into(), &shop.currency)));
+        let other_parts = delivery.into_iter().chain(order.later_order().map(|_| texts.waiting().later_stays().into()));
         if self == Self::Cancel && online_payment::is_awaited(order) {
             // The provider's page would still ask for the books that were cancelled.
             let words = texts.payments();
             let sentences = [words.cancel_unpaid_hint(), words.late_payment_returns()].map(String::from);
             return Dialog {
-                paragraphs: std::iter::once(texts.order_name(order)).chain(sentences).chain(delivery).collect(),
+                paragraphs: std::iter::once(texts.order_name(order)).chain(sentences).chain(other_parts).collect(),
                 hidden: books.iter().map(|item| ("item", item.to_string())).collect(),
                 button: words.cancel_unpaid_button().into(),
                 ..dialog
@@ -191,7 +192,7 @@ impl Undo {
         Dialog {
             paragraphs: [texts.order_name(order), hint.into()]
                 .into_iter()
-                .chain(delivery)
+                .chain(other_parts)
                 .chain(refund)
                 .chain(receipt)
                 .collect(),

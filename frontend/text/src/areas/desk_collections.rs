@@ -4,7 +4,7 @@ use crate::macros::texts;
 
 texts! {
     desk_collections: DeskCollectionTexts {
-        to_reshelve: en "Not collected: back on the shelf", de "Nicht abgeholt: zurück ins Regal";
+        to_reshelve: en "To put back on the shelf", de "Zurück ins Regal";
         lapsed: en "Cancelled: not collected in time", de "Storniert: nicht rechtzeitig abgeholt";
         lapses:
             en "After that day, the order is cancelled by itself.",

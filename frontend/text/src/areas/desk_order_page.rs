@@ -93,7 +93,9 @@ texts! {
             de "Für das Team, etwa „Angerufen, Nachricht hinterlassen“. Sie wird mit den Kundendaten gelöscht und gehört dazu, wenn die Kundschaft Auskunft verlangt.";
         save_note: en "Save the note", de "Notiz speichern";
         note_saved: en "The note is saved.", de "Die Notiz ist gespeichert.";
-        note_removed: en "The note is removed.", de "Die Notiz ist entfernt.";
+        note_removed:
+            en "The note is removed. If that was a slip, save it again under “Notes”.",
+            de "Die Notiz ist entfernt. War das ein Versehen, speichern Sie sie unter „Notizen“ noch einmal.";
         note_unreadable: en "This note can’t be read at the moment.", de "Diese Notiz lässt sich gerade nicht lesen.";
         invalid_note(limit): en "A note has 1 to {limit} characters.", de "Eine Notiz hat 1 bis {limit} Zeichen.";
 

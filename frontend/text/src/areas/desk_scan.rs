@@ -275,6 +275,7 @@ texts! {
             en "This delivery was undone, so nothing was booked. To book it after all, press Receive again.",
             de "Diese Lieferung wurde zurückgenommen, daher wurde nichts gebucht. Um sie doch zu buchen, schließen Sie den Wareneingang noch einmal ab.";
         not_received: en "Not received.", de "Nicht gebucht.";
+        show_waiting: en "Show the waiting orders", de "Wartende Bestellungen zeigen";
         show_changes: en "Show the changes", de "Änderungen zeigen";
 
         // Orders by phone

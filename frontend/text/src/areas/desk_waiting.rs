@@ -115,11 +115,11 @@ texts! {
             en "Nothing was changed: this order has a second order already. For a further copy, use “Cancel one line”, and order the book again.",
             de "Nichts wurde geändert: Diese Bestellung hat schon eine zweite Bestellung. Stornieren Sie für ein weiteres Exemplar die Position, und bestellen Sie das Buch neu.";
         lost(copies, title):
-            en "A count did not find all copies: the order has {copies} × {title}",
-            de "Bei einer Zählung fehlten Exemplare: Die Bestellung hat {copies} × {title}";
+            en "A count did not find all copies of {title}. Left for this order: {copies}",
+            de "Bei einer Zählung fehlten Exemplare von {title}. Für diese Bestellung bleiben: {copies}";
         lost_hint:
-            en "A count did not find a copy of this order, so it gets the next one that comes. If you find the copy, count that title again. If you can’t get another, cancel its line.",
-            de "Bei einer Zählung fehlte ein Exemplar dieser Bestellung, daher bekommt sie das nächste, das kommt. Finden Sie es wieder, zählen Sie den Titel neu. Lässt sich keines besorgen, stornieren Sie die Position.";
+            en "A count did not find a copy of this order, so it gets the next one that comes. If you find the copy, count that title again. Otherwise use “New date, can’t be had, or cancel” at the book below: the customer gets no mail before that.",
+            de "Bei einer Zählung fehlte ein Exemplar dieser Bestellung, daher bekommt sie das nächste, das kommt. Finden Sie es wieder, zählen Sie den Titel neu. Andernfalls nutzen Sie den Link unten beim Buch, um einen Termin zu nennen oder es zu stornieren: Vorher bekommt die Kundschaft keine E-Mail.";
         deadline_lifted:
             en "One of its books was missing in a count, so it is not cancelled by itself. Agree on the payment with the customer, or cancel it.",
             de "Eines ihrer Bücher fehlte bei einer Zählung, daher wird sie nicht von selbst storniert. Klären Sie die Zahlung mit der Kundschaft oder stornieren Sie sie.";
@@ -132,6 +132,9 @@ texts! {
         delivery_inherited(price):
             en "The first order was cancelled, so this one costs the delivery: {price}",
             de "Die erste Bestellung wurde storniert, daher kostet diese den Versand: {price}";
+        later_stays:
+            en "The customer’s later order is not cancelled with this one.",
+            de "Die spätere Bestellung der Kundschaft wird dadurch nicht storniert.";
         long_waits: en "Books held for a long wait", de "Bücher, die lange zurückliegen";
         long_wait_hint:
             en "This order holds books that could be sold, while another is over two weeks away or has no date.",
@@ -151,6 +154,12 @@ texts! {
         unmark_aside_hint:
             en "Use this if the order was marked as put aside by mistake.",
             de "Wählen Sie das, wenn die Bestellung versehentlich als zurückgelegt markiert wurde.";
+        reshelve_hint:
+            en "Books were put aside for this order. Put them back on the shelf, unless another order has got them under “To put aside”.",
+            de "Für diese Bestellung waren Bücher zurückgelegt. Stellen Sie sie zurück ins Regal, sofern sie nicht unter „Zurückzulegen“ für eine andere Bestellung stehen.";
+        copies_aside(copies): en "Put aside: {copies}", de "Zurückgelegt: {copies}";
+        all_aside: en "All its books are put aside.", de "Alle ihre Bücher sind zurückgelegt.";
+        rest_aside: en "The others are put aside.", de "Die übrigen sind zurückgelegt.";
         aside_place: en "Put aside", de "Zurückgelegt";
         got_copy(order, title):
             en "Order {order} was waiting for {title}, and has got this copy: put it aside.",

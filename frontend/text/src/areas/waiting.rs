@@ -95,6 +95,9 @@ texts! {
             de "ein Buch war beschädigt oder fehlte und folgt in einer zweiten Bestellung. Sie bezahlen es dort; was Sie hier dafür gezahlt haben, erstatten wir.";
 
         not_on_shelf: en "We can’t find this book in the shop", de "Wir finden dieses Buch gerade nicht im Laden";
+        partly_on_shelf(missing, copies):
+            en "We can’t find {missing} of these {copies} copies in the shop",
+            de "Wir finden {missing} dieser {copies} Exemplare gerade nicht im Laden";
         gets_next_copy:
             en "We are sorry: a book of this order is missing from our shelf. You get the next copy that comes, or you can cancel it.",
             de "Es tut uns leid: Ein Buch dieser Bestellung fehlt in unserem Regal. Sie bekommen das nächste Exemplar, das kommt, oder können es stornieren.";
@@ -105,8 +108,12 @@ texts! {
 
         two_orders: en "You get two orders.", de "Sie erhalten zwei Bestellungen.";
         two_orders_reason:
-            en "The books that we have don’t wait for those that are over two weeks away or have no date.",
-            de "Die Bücher, die wir dahaben, warten nicht auf solche, die erst in über zwei Wochen kommen oder keinen Termin haben.";
+            en "One of your books is more than two weeks away or has no date yet, so the books from our shelf go ahead.",
+            de "Eines Ihrer Bücher kommt erst in über zwei Wochen oder hat noch keinen Termin, daher gehen die Bücher aus unserem Regal voraus.";
+        two_deliveries:
+            en "Each order has its own delivery price, which the checkout shows. Collection in the shop is free.",
+            de "Jede Bestellung hat ihre eigenen Versandkosten, die Sie an der Kasse sehen. Abholung im Laden ist frei.";
+        priced_for_each: en "Each of your two orders counts on its own.", de "Jede Ihrer zwei Bestellungen zählt für sich.";
         first_order(books, total):
             en "First order: {books}, for {total}.",
             de "Erste Bestellung: {books}, für {total}.";
@@ -129,6 +136,12 @@ texts! {
         later_text:
             en "This order has your books that come later, so that the others need not wait for them.",
             de "diese Bestellung enthält Ihre Bücher, die später kommen, damit die anderen nicht darauf warten müssen.";
+        other_order_has(order, books, total):
+            en "Order {order} has {books}, for {total}.",
+            de "Bestellung {order} enthält {books}, für {total}.";
+        delivery_inherited(price):
+            en "Because the first order was cancelled, this order now includes the delivery of {price}.",
+            de "Weil die erste Bestellung storniert wurde, enthält diese Bestellung nun den Versand von {price}.";
         later_link: en "The later order", de "Die spätere Bestellung";
         delivery_moves:
             en "The delivery is now charged with the second order, unless we have already asked you to pay that one.",

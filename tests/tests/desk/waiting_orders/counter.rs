@@ -5,7 +5,7 @@ use stripe_double::{Fault, Operation, Times};
 use tests::counter::{Clerk, STOCK, lines_of, wait_for_stock};
 use tests::online::{Money, PayingShop};
 use tests::service::Service;
-use tests::special_orders::{BADGER, COMMA, LEDGER, orders_for, receives};
+use tests::special_orders::{BADGER, COMMA, LEDGER, cancels, orders_for, receives};
 use tests::trade::{EMAIL, PlacedOrder};
 use tests::{Answer, assert_has, assert_lacks, assert_lacks_wording, hidden, plain_text};
 
@@ -68,6 +68,9 @@ async fn the_picking_list_says_which_copies_were_put_aside() {
     service.desk.opens(PUT_ASIDE).await.has_text(&["There is nothing to put aside."]);
     let picks = service.desk.opens("/desk/orders/pick").await;
     picks.has_text(&["A1 1 The Quiet Comma", "Put aside 2 Badger Learns to Read", "Put aside 2 The Lighthouse Ledger"]);
+    service.desk.opens(&marked).await.has_text(&["All its books are put aside."]);
+    cancels(&service, &marked).await;
+    service.desk.wait_for_text("/desk/today", &["To put back on the shelf (1)"]).await;
 }
 
 #[tokio::test]
@@ -81,7 +84,9 @@ async fn a_note_is_for_staff_and_is_erased_with_the_customer() {
     service.posts(&path, &[("draft", &draft), ("text", &long)]).await.has_status(422).has_text(&["1 to 1,000", &long]);
 
     let mistake = order.submit(&service, "/notes", &[("draft", &draft), ("text", "Wrong order")]).await;
-    order.submit(&service, "/notes/remove", &[("note", &hidden(&mistake, "note").expect("a note"))]).await;
+    let removed =
+        order.submit(&service, "/notes/remove", &[("note", &hidden(&mistake, "note").expect("a note"))]).await;
+    assert_has(&removed, &["Wrong order</textarea>"]);
     for _ in 0..2 {
         let page = order.submit(&service, "/notes", &[("draft", &draft), ("text", NOTE)]).await;
         assert_eq!(page.matches("Rang &#60;Zoltan&#62;, left a message</p>").count(), 1, "{page}");
@@ -90,6 +95,9 @@ async fn a_note_is_for_staff_and_is_erased_with_the_customer() {
     assert_lacks(&service.shop.customer().opens(&order.link).await.text, &["Zoltan"]);
     let export = [("q", EMAIL), ("order", order.short_number()), ("download", "yes")];
     assert_eq!(service.posts("/desk/customers", &export).await.string("/orders/0/notes_of_staff/1"), NOTE);
+
+    let readable = [("order", order.short_number()), ("download", "text")];
+    assert_has(&service.posts("/desk/customers", &readable).await.text, &[&format!("Notes: {NOTE}")]);
 
     assert_lacks(&order.submit(&service, "/erase", &[]).await, &["Zoltan"]);
     assert_lacks(&service.posts("/desk/customers", &export).await.text, &["Zoltan"]);

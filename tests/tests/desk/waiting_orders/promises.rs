@@ -51,6 +51,7 @@ async fn books_from_the_shelf_do_not_wait_for_a_preorder() {
     let service = start().await;
     service.submits("/desk/settings", &[("delivery", "DE 3.90; 0.00 from 30.00")]).await;
     let guest = Guest::with_cart(&service, &[(1, 2), (PREORDER, 1)]).await;
+    guest.0.opens("/cart").await.has_text(&["You get two orders.", "Each order has its own delivery price"]);
     let page = guest.reviews().await;
     page.has_text(&[
         "You get two orders.",
@@ -63,7 +64,11 @@ async fn books_from_the_shelf_do_not_wait_for_a_preorder() {
 
     let first = PlacedOrder::from_link(&service, bought.header("location")).await;
     assert_eq!((first.json["total_cents"].as_u64(), first.json["pay_by_ms"].is_u64()), (Some(4800), true));
-    guest.0.opens(&first.link).await.has_text(&["To reach us by", "The later order"]);
+    guest
+        .0
+        .opens(&first.link)
+        .await
+        .has_text(&["To reach us by", "Order A2 has 1 × Badger Learns to Read, for €17.90."]);
     let mail = service.mail(EMAIL, "This order has your books that come later").await;
     let later = PlacedOrder::from_link(&service, &service.link(&mail)).await.json;
     assert_eq!((later["total_cents"].as_u64(), later["pay_by_ms"].is_u64()), (Some(1790), false));
@@ -127,6 +132,8 @@ async fn the_rest_of_a_split_pays_the_delivery_if_the_first_part_is_cancelled() 
     service.submits(&format!("{first}/withdrawal"), &[("item", "1"), ("date", &in_days(0))]).await;
     cancels(&service, &first).await;
     service.mail("elif@example.org", "The delivery is now charged with the second order").await;
+    let link = service.link(&service.mail("elif@example.org", "This is the rest of order A1").await);
+    service.desk.opens(&link).await.has_text(&["this order now includes the delivery of €3.90"]);
     receives(&service, &[BADGER]).await;
     assert_eq!(till.repeats("/orders/A2/pack", &json!({})).await["documents"][0]["gross_cents"], 1790);
 }

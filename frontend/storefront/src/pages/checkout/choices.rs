@@ -33,8 +33,15 @@ impl DeliveryChoice {
             Some(time) => format!("{hint} {}", texts.duties().delivery_promise(time)),
             None => hint,
         };
-        let price = |cents: &u64| price_or_free(texts, cost.tariff.price_for(*cents).cents().into(), currency);
-        Self { hint, price: parcels_cents.iter().map(price).collect::<Vec<_>>().join(" + ") }
+        let price = |goods_cents: &u64| u64::from(cost.tariff.price_for(*goods_cents).cents());
+        match parcels_cents {
+            [] => Self { hint, price: String::new() },
+            [only] => Self { hint, price: price_or_free(texts, price(only), currency) },
+            parcels => Self {
+                hint: format!("{hint} {}", texts.waiting().priced_for_each()),
+                price: parcels.iter().map(|one| texts.money(price(one), currency)).collect::<Vec<_>>().join(" + "),
+            },
+        }
     }
 }
 

@@ -64,6 +64,11 @@ impl Waits {
     }
 }
 
+/// Whether the checkout will make two orders of this cart. If its books can't be read now, the checkout says so later.
+pub(in crate::pages) async fn makes_two_orders(shop: &Shop, cart: &Cart, awaited: Vec<AwaitedLine>) -> bool {
+    Waits::new(shop, cart, awaited).await.is_ok_and(|waits| !waits.later.is_empty())
+}
+
 fn shown_date(form: &CheckoutForm, item: ItemId) -> Option<&str> {
     let mut dates = form.dates.split(' ').take(Basket::MAX_LINES).filter_map(|entry| entry.split_once(':'));
     dates.find(|(id, _)| id.parse().ok() == Some(item)).map(|(_, date)| date)
