@@ -171,7 +171,10 @@ impl ToDo {
             Self::Payment => {
                 order.terms.is_some() && order.fulfilment() == Fulfilment::Shipped && order.payment_due_cents() > 0
             }
-            Self::AdvancePayment => advance_payment::is_awaited(order) && !online_payment::is_awaited(order),
+            Self::AdvancePayment => {
+                let needs_no_staff = online_payment::is_awaited(order) && !advance_payment::is_deadline_lifted(order);
+                advance_payment::is_awaited(order) && !needs_no_staff
+            }
             Self::PutAside => put_aside::is_due(order),
             Self::LongWait => long_waits::holds_copies_for_long(order),
             Self::Conflict => conflicts::has_unchecked_conflicts(order),

@@ -274,7 +274,10 @@ async fn apply(
             let count = BookCount { counted, expected: form.expected };
             match inventory.count_shelf(id, count, key?, form.force.is_some(), by).await? {
                 CountOutcome::Booked(booked) => {
-                    Ok(format!("count&counted={counted}&ordered={}", booked.before.ordered))
+                    // Copies that the count has found may have gone to waiting orders.
+                    let now = if booked.difference() > 0 { inventory.shelf_stock(id).await } else { None };
+                    let ordered = now.map_or(booked.before.ordered, |stock| stock.ordered.min(counted));
+                    Ok(format!("count&counted={counted}&ordered={ordered}"))
                 }
                 CountOutcome::Repeated => Ok("counted-before".into()),
                 CountOutcome::Outdated => {

@@ -12,6 +12,7 @@ use crate::orders::badges::{Badge, handover};
 use crate::orders::order_numbers;
 use domain::ItemId;
 use domain::order::Order;
+use order_rules::advance_payment::is_deadline_lifted;
 use order_rules::waiting::{assign, missing_lines};
 use shop::counter::{Claim, ClaimOutcome};
 use shop::orders::listing::ListedOrder;
@@ -114,7 +115,10 @@ impl Visit<'_> {
         let words = self.texts.desk_waiting();
         let sends_mails = self.shop.settings.current().sender().is_some();
         let served = || outcomes.iter().filter(|(_, outcome)| outcome.put_aside > 0).map(|(_, outcome)| &outcome.order);
-        let untold = served().filter(|order| order.release().is_some() && !(sends_mails && order.has_email_address()));
+        // No mail says that a missing copy has been replaced.
+        let is_replaced = |order: &Order| is_deadline_lifted(order) && !order.has_lost_copies();
+        let gets_no_mail = |order: &Order| order.release().is_some() && !(sends_mails && order.has_email_address());
+        let untold = served().filter(|order| is_replaced(order) || gets_no_mail(order));
         let mut sentences = Vec::from_iter(order_numbers(served()).map(|numbers| words.were_put_aside(numbers)));
         sentences.extend(order_numbers(untold).map(|numbers| words.tell_yourself(numbers)));
         for (item, ClaimOutcome { order, surplus, next_orders, .. }) in

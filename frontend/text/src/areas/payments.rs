@@ -109,11 +109,11 @@ texts! {
             en "The payment still includes books that are no longer in this order. We refund the difference of {amount} right after it.",
             de "Die Zahlung enthält noch Bücher, die nicht mehr zu dieser Bestellung gehören. Die Differenz von {amount} erstatten wir gleich danach.";
         kept_unpaid:
-            en "The time to pay online has ended. Because one of your books was missing, we keep your order. Please contact us to pay.",
-            de "Die Frist für die Online-Zahlung ist vorbei. Weil eines Ihrer Bücher fehlte, bleibt Ihre Bestellung bestehen. Bitte wenden Sie sich zum Bezahlen an uns.";
+            en "All your books are here now. The time to pay online has ended meanwhile, but we keep your order. Please contact us to pay.",
+            de "Alle Ihre Bücher sind nun da. Die Frist für die Online-Zahlung ist inzwischen vorbei, aber Ihre Bestellung bleibt bestehen. Bitte wenden Sie sich zum Bezahlen an uns.";
         pay_in_shop:
-            en "You pay for this order in our shop. Its payment page is closed.",
-            de "Sie bezahlen diese Bestellung bei uns im Laden. Ihre Zahlungsseite ist geschlossen.";
+            en "You pay for this order in our shop, or as you have agreed with us. Its payment page is closed.",
+            de "Sie bezahlen diese Bestellung bei uns im Laden oder wie mit uns vereinbart. Ihre Zahlungsseite ist geschlossen.";
         cancelled_but_paid:
             en "You get your whole payment back.",
             de "Sie erhalten Ihre ganze Zahlung zurück.";

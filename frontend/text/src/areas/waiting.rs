@@ -111,8 +111,8 @@ texts! {
             en "One of your books is more than two weeks away or has no date yet, so the books from our shelf go ahead.",
             de "Eines Ihrer Bücher kommt erst in über zwei Wochen oder hat noch keinen Termin, daher gehen die Bücher aus unserem Regal voraus.";
         two_deliveries:
-            en "Each order has its own delivery price, which the checkout shows. Collection in the shop is free.",
-            de "Jede Bestellung hat ihre eigenen Versandkosten, die Sie an der Kasse sehen. Abholung im Laden ist frei.";
+            en "Each order has its own delivery price, and counts on its own towards any free delivery. Collection in the shop is free.",
+            de "Jede Bestellung hat ihre eigenen Versandkosten und zählt für eine kostenlose Lieferung für sich. Abholung im Laden ist frei.";
         priced_for_each: en "Each of your two orders counts on its own.", de "Jede Ihrer zwei Bestellungen zählt für sich.";
         first_order(books, total):
             en "First order: {books}, for {total}.",

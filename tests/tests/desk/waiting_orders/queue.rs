@@ -127,7 +127,8 @@ async fn no_customer_is_asked_to_pay_for_a_copy_that_a_count_did_not_find() {
     service.submits("/desk/books/4", &[("key", "count"), ("what", "count"), ("value", "0")]).await;
     service.desk.wait_for_text(&first, &["A count did not find a copy of this order"]).await;
 
-    receives(&service, &[COMMA]).await;
+    let other_book = service.follows("/desk/books/2", &[("key", "found"), ("what", "count"), ("value", "1")]).await;
+    other_book.has_text(&["1 counted, 1 ordered, 0 for sale."]);
     cancels(&service, &first).await;
     service.mail("elif@example.org", "cancelled").await;
     service.desk.wait_for_text("/desk/to-order", &["tom", "1 title, 1 copy"]).await;
@@ -165,7 +166,8 @@ async fn an_order_whose_copy_goes_missing_after_the_request_to_pay_does_not_laps
     assert_has(&page, &["a book of this order is missing from our shelf"]);
     assert_lacks_wording(&page, &["the end of "]);
     shop.stripe.advance_clock(std::time::Duration::from_hours(50));
-    receives(service, &[BADGER]).await.has_text(&["Put aside for A1."]);
+    receives(service, &[BADGER]).await.has_text(&["Put aside for A1.", "please ring: A1"]);
+    assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["Being paid online"]);
     service.shop.customer().wait_for_text(&order.link, &["Please contact us to pay."]).await;
     service.desk.opens(&order.desk).await.has_text(&["it is not cancelled by itself", "Paid in the shop instead"]);
 }
