@@ -151,7 +151,7 @@ async fn start_second_process(shop: &Shop, replica: Replica) -> Result<Outcome, 
     }
     let mut start = shop.start_of(replica);
     start.config = config_with_spare_port(shop, replica)?;
-    let log = shop.directory().join("twice.log");
+    let log = shop.directory().join(format!("{replica}-twice.log"));
     start.log = log.clone();
     drop(std::fs::remove_file(&log));
     let mut second = start.command(replica, &[])?.spawn().during("starting a second process")?;
