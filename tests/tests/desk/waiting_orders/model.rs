@@ -34,14 +34,14 @@ pub(super) async fn start() -> Service {
 
 /// A step about an order names its position among the open ones. A step that can't happen now is left out.
 #[derive(Clone, Debug)]
-pub(super) enum Step {
+pub(super) enum ShopStep {
     Order(Vec<(Book, u32)>),
     OrderFromSupplier(Book),
     ScannedBox(Book, u32),
     ApiDelivery(Book, u32),
     /// Staff add copies on the book's page.
     Correction(Book, u32),
-    /// So many copies appear or vanish, and staff count the book.
+    /// Staff count the book after this number of copies has turned up, or has vanished if it is negative.
     Count(Book, i32),
     CounterSale(Book),
     UndoCounterSale,
@@ -62,7 +62,7 @@ struct Order {
     place: usize,
     wanted: BTreeMap<Book, u32>,
     /// The copies that the shop has last told the customer of.
-    told: BTreeMap<Book, u32>,
+    promised: BTreeMap<Book, u32>,
 }
 
 impl Order {
@@ -71,7 +71,7 @@ impl Order {
     }
 
     fn has(&self, book: Book) -> u32 {
-        self.told.get(&book).copied().unwrap_or(0)
+        self.promised.get(&book).copied().unwrap_or(0)
     }
 
     fn is_complete(&self) -> bool {
@@ -88,7 +88,7 @@ pub(super) struct Model<'a> {
     /// The number and the book of the last sale at the counter.
     last_sale: Option<(u64, Book)>,
     last_handover: Option<Order>,
-    steps: Vec<Step>,
+    steps: Vec<ShopStep>,
 }
 
 impl<'a> Model<'a> {
@@ -110,7 +110,7 @@ impl<'a> Model<'a> {
     }
 
     /// Does a step, and checks the shop. Returns whether the step could happen.
-    pub(super) async fn plays(&mut self, step: Step) -> bool {
+    pub(super) async fn plays(&mut self, step: ShopStep) -> bool {
         self.steps.push(step.clone());
         if Box::pin(self.act(step)).await.is_none() {
             self.steps.pop();
@@ -122,8 +122,8 @@ impl<'a> Model<'a> {
             assert!(purchase.is_err(), "a newcomer got book {book} after {:?}", self.steps);
         }
         let what = format!("the shop agrees with the model after {:?}", self.steps);
-        let told = wait_until(TASK_TIMEOUT, &what, async || self.compare().await).await;
-        self.open.iter_mut().zip(told).for_each(|(order, told)| order.told = told);
+        let promised = wait_until(TASK_TIMEOUT, &what, async || self.compare().await).await;
+        self.open.iter_mut().zip(promised).for_each(|(order, promised)| order.promised = promised);
         true
     }
 
@@ -133,38 +133,38 @@ impl<'a> Model<'a> {
 
     /// Returns the copies that each open order is told of, or how the shop contradicts the model.
     async fn compare(&self) -> Result<Vec<BTreeMap<Book, u32>>, String> {
-        let mut told = Vec::new();
+        let mut promised = Vec::new();
         for order in &self.open {
             let json = PlacedOrder::from_link(self.service, &order.placed.link).await.json;
-            told.push(order.wanted.iter().map(|(book, copies)| (*book, copies - missing(&json, *book))).collect());
+            promised.push(order.wanted.iter().map(|(book, copies)| (*book, copies - missing(&json, *book))).collect());
         }
         let for_sale = stock_at(&self.service.shop, "catalogA").await?;
         for (&book, for_sale) in self.in_building.keys().zip(for_sale) {
-            self.compare_book(book, for_sale, &told)?;
+            self.compare_book(book, for_sale, &promised)?;
         }
         let waiting = self.till.get("/orders?list=waiting").await.json();
         let waiting: Vec<_> = waiting["orders"].as_array().expect("orders").iter().map(|one| &one["number"]).collect();
-        for (order, told) in self.open.iter().zip(&told) {
-            let is_complete = order.wanted == *told && order.wants(PREORDER) == 0;
+        for (order, promised) in self.open.iter().zip(&promised) {
+            let is_complete = order.wanted == *promised && order.wants(PREORDER) == 0;
             if is_complete == waiting.contains(&&order.placed.json["number"]) {
-                return Err(format!("{} has {told:?}, but these wait: {waiting:?}", order.placed.short_number()));
+                return Err(format!("{} has {promised:?}, but these wait: {waiting:?}", order.placed.short_number()));
             }
         }
         // Each line on order has one copy.
         let lines: u32 = self.on_order.values().sum();
         let page = plain_text(&self.service.desk.opens("/desk/to-order").await.text);
         if page.contains(&format!("On order {lines} ")) {
-            Ok(told)
+            Ok(promised)
         } else {
             Err(format!("{lines} are on order: {page}"))
         }
     }
 
-    fn compare_book(&self, book: Book, for_sale: u64, told: &[BTreeMap<Book, u32>]) -> Result<(), String> {
-        let orders = || self.open.iter().zip(told.iter().map(|told| told.get(&book).copied().unwrap_or(0)));
-        let (promised, there) = (orders().map(|(_, copies)| copies).sum::<u32>(), self.in_building[&book]);
-        if for_sale != u64::from(self.spare_copies(book)) || u64::from(promised) + for_sale != u64::from(there) {
-            return Err(format!("book {book}: {promised} promised and {for_sale} for sale, of {there}"));
+    fn compare_book(&self, book: Book, for_sale: u64, promised: &[BTreeMap<Book, u32>]) -> Result<(), String> {
+        let orders = || self.open.iter().zip(promised.iter().map(|promised| promised.get(&book).copied().unwrap_or(0)));
+        let (promised_copies, there) = (orders().map(|(_, copies)| copies).sum::<u32>(), self.in_building[&book]);
+        if for_sale != u64::from(self.spare_copies(book)) || u64::from(promised_copies) + for_sale != u64::from(there) {
+            return Err(format!("book {book}: {promised_copies} promised and {for_sale} for sale, of {there}"));
         }
         let first_in_queue =
             orders().filter(|(order, copies)| *copies < order.wants(book)).map(|(order, _)| order.place).min();
@@ -176,60 +176,60 @@ impl<'a> Model<'a> {
         }
     }
 
-    async fn act(&mut self, step: Step) -> Option<()> {
+    async fn act(&mut self, step: ShopStep) -> Option<()> {
         let (service, key) = (self.service, format!("step-{}", self.steps.len()));
         let change = async |book: Book, what, value: u32| {
             let fields = [("key", key.as_str()), ("what", what), ("value", &value.to_string())];
             service.submits(&format!("/desk/books/{book}"), &fields).await;
         };
         match step {
-            Step::Order(lines) => self.order(lines.into_iter().collect(), &key).await,
-            Step::OrderFromSupplier(book) => self.order_from_supplier(book).await,
-            Step::ScannedBox(book, copies) => {
+            ShopStep::Order(lines) => self.order(lines.into_iter().collect(), &key).await,
+            ShopStep::OrderFromSupplier(book) => self.order_from_supplier(book).await,
+            ShopStep::ScannedBox(book, copies) => {
                 receives(service, &vec![ISBNS[book as usize - 1]; copies as usize]).await;
                 self.arrive(book, copies);
             }
-            Step::ApiDelivery(book, copies) => {
+            ShopStep::ApiDelivery(book, copies) => {
                 let lines = json!([{"item": book, "quantity": copies}]);
                 self.till.post_with_key("/deliveries", &key, &lines).await.has_status(200);
                 self.arrive(book, copies);
             }
-            Step::Correction(book, copies) => {
+            ShopStep::Correction(book, copies) => {
                 change(book, "difference", copies).await;
                 self.arrive(book, copies);
             }
-            Step::Count(book, difference) => {
+            ShopStep::Count(book, difference) => {
                 let counted = self.in_building[&book].checked_add_signed(difference)?;
                 change(book, "count", counted).await;
                 self.arrive(book, difference.try_into().unwrap_or(0));
                 self.in_building.insert(book, counted);
             }
-            Step::CounterSale(book) => {
+            ShopStep::CounterSale(book) => {
                 (book != PREORDER && self.spare_copies(book) > 0).then_some(())?;
                 let sale = self.till.post_with_key("/counter-sales", &key, &json!([{"item": book}])).await;
                 self.last_sale = Some((sale.has_status(200).integer("/number"), book));
                 *self.in_building.get_mut(&book)? -= 1;
             }
-            Step::UndoCounterSale => {
+            ShopStep::UndoCounterSale => {
                 let (number, book) = self.last_sale.take()?;
                 let clerk = Clerk::new(service.desk.clone(), "hand-over").await;
                 clerk.sends("", &[("do", &format!("undo-sale {number}"))]).await.has_status(200);
                 *self.in_building.get_mut(&book)? += 1;
             }
-            Step::StaffCancel(order) => {
+            ShopStep::StaffCancel(order) => {
                 cancels(service, &self.open.get(order)?.placed.desk).await;
                 self.open.remove(order);
             }
-            Step::CustomerCancelsCopy(order, book) => self.cancel_copy(order, book, None).await?,
-            Step::StaffCancelCopy(order, book) => self.cancel_copy(order, book, Some("customer-wish")).await?,
-            Step::DamagedCopy(order, book) => {
+            ShopStep::CustomerCancelsCopy(order, book) => self.cancel_copy(order, book, None).await?,
+            ShopStep::StaffCancelCopy(order, book) => self.cancel_copy(order, book, Some("customer-wish")).await?,
+            ShopStep::DamagedCopy(order, book) => {
                 self.open.get(order).filter(|order| order.has(book) == order.wants(book))?;
                 self.cancel_copy(order, book, Some("damaged")).await?;
                 *self.in_building.get_mut(&book)? -= 1;
             }
-            Step::Split(order) => self.split(order).await?,
-            Step::HandOver(order) => self.hand_over(order).await?,
-            Step::Return => {
+            ShopStep::Split(order) => self.split(order).await?,
+            ShopStep::HandOver(order) => self.hand_over(order).await?,
+            ShopStep::Return => {
                 let order = self.last_handover.take()?;
                 let book = *order.wanted.keys().next()?;
                 let copy =
@@ -254,7 +254,7 @@ impl<'a> Model<'a> {
         let answer = buyer.send(buyer.request(Method::POST, "/api/v1/orders").json(&body)).await;
         let link = format!("/orders/{}", answer.has_status(201).string("/uuid"));
         let placed = PlacedOrder::from_link(self.service, &link).await;
-        self.open.push(Order { placed, place: self.steps.len(), wanted, told: BTreeMap::new() });
+        self.open.push(Order { placed, place: self.steps.len(), wanted, promised: BTreeMap::new() });
     }
 
     async fn order_from_supplier(&mut self, book: Book) {
@@ -294,11 +294,11 @@ impl<'a> Model<'a> {
             (1..=PREORDER).map(|book| (book, copies_of(book))).filter(|(_, copies)| *copies > 0).collect()
         };
         let (kept, wanted) = (part(&ready), part(&|book| first.wants(book) - ready(book)));
-        let told = part(&|book| first.has(book) - ready(book));
+        let promised = part(&|book| first.has(book) - ready(book));
         let id: Uuid = first.placed.json["uuid"].as_str()?.parse().expect("an id");
         let placed = PlacedOrder::from_link(self.service, &format!("/orders/{}", Uuid::new_v5(&id, b"split"))).await;
         first.wanted = kept;
-        let second = Order { placed, place: first.place, wanted, told };
+        let second = Order { placed, place: first.place, wanted, promised };
         self.open.insert(position + 1, second);
         Some(())
     }

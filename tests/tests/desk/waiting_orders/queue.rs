@@ -1,24 +1,26 @@
 //! Who gets which copy. After each step, [`Model`] checks that no complete order waits, that no copy is on sale while an order lacks
 //! it, that no customer is told of a copy that is not there, and that the oldest order comes first.
 
-use super::model::{Model, PREORDER, Step, start};
+use super::model::{Model, PREORDER, ShopStep, start};
 use crate::{replicated_shop, small_shop};
 use rand::rngs::SmallRng;
 use rand::{RngExt, SeedableRng};
 use std::collections::HashSet;
 use tests::online::PayingShop;
 use tests::service::Service;
-use tests::special_orders::{BADGER, COMMA, ORDERABLE_STOCK, SUPPLIERS, cancels, orders_for, receives, waits_for};
-use tests::trade::PlacedOrder;
+use tests::special_orders::{
+    BADGER, COMMA, ORDERABLE_STOCK, SUPPLIERS, cancels, in_days, orders_for, receives, waits_for,
+};
+use tests::trade::{EMAIL, PlacedOrder};
 use tests::{assert_has, assert_lacks_wording};
 
 const SEED: u64 = 77;
 const STEPS: usize = 150;
-/// The kinds of [`Step`].
+/// The kinds of [`ShopStep`].
 const KINDS: usize = 15;
 const MAX_OPEN_ORDERS: usize = 6;
 
-async fn play(steps: impl IntoIterator<Item = Step>) {
+async fn play(steps: impl IntoIterator<Item = ShopStep>) {
     let service = start().await;
     let mut model = Model::new(&service).await;
     for step in steps {
@@ -26,28 +28,28 @@ async fn play(steps: impl IntoIterator<Item = Step>) {
     }
 }
 
-fn random_step(rng: &mut SmallRng, open_orders: usize) -> Step {
+fn random_step(rng: &mut SmallRng, open_orders: usize) -> ShopStep {
     let (book, copies) = (rng.random_range(1..=PREORDER), rng.random_range(1..=2));
     let order = rng.random_range(0..open_orders.max(1));
     match rng.random_range(0..26) {
         0..7 if open_orders < MAX_OPEN_ORDERS => {
-            Step::Order(vec![(book, copies), (rng.random_range(1..=PREORDER), rng.random_range(1..=2))])
+            ShopStep::Order(vec![(book, copies), (rng.random_range(1..=PREORDER), rng.random_range(1..=2))])
         }
-        0..9 => Step::HandOver(order),
-        9 => Step::OrderFromSupplier(book),
-        10 => Step::ScannedBox(book, copies),
-        11 => Step::ApiDelivery(book, copies),
-        12 => Step::Correction(book, 1),
-        13 => Step::Count(book, 1),
-        14 | 15 => Step::Count(book, -copies.cast_signed()),
-        16 | 17 => Step::CounterSale(book),
-        18 => Step::UndoCounterSale,
-        19 => Step::StaffCancel(order),
-        20 => Step::CustomerCancelsCopy(order, book),
-        21 => Step::StaffCancelCopy(order, book),
-        22 => Step::DamagedCopy(order, book),
-        23 | 24 => Step::Split(order),
-        _ => Step::Return,
+        0..9 => ShopStep::HandOver(order),
+        9 => ShopStep::OrderFromSupplier(book),
+        10 => ShopStep::ScannedBox(book, copies),
+        11 => ShopStep::ApiDelivery(book, copies),
+        12 => ShopStep::Correction(book, 1),
+        13 => ShopStep::Count(book, 1),
+        14 | 15 => ShopStep::Count(book, -copies.cast_signed()),
+        16 | 17 => ShopStep::CounterSale(book),
+        18 => ShopStep::UndoCounterSale,
+        19 => ShopStep::StaffCancel(order),
+        20 => ShopStep::CustomerCancelsCopy(order, book),
+        21 => ShopStep::StaffCancelCopy(order, book),
+        22 => ShopStep::DamagedCopy(order, book),
+        23 | 24 => ShopStep::Split(order),
+        _ => ShopStep::Return,
     }
 }
 
@@ -68,9 +70,10 @@ async fn random_work_agrees_with_the_physical_shop() {
 
 #[tokio::test]
 async fn an_order_that_loses_its_preorder_can_be_packed() {
-    let endings = [Step::Split(0), Step::CustomerCancelsCopy(1, PREORDER), Step::StaffCancelCopy(1, PREORDER)];
-    let story = |(ending, order): (Step, usize)| {
-        [Step::ApiDelivery(1, 1), Step::Order(vec![(1, 1), (PREORDER, 1)]), ending, Step::HandOver(order)]
+    let endings =
+        [ShopStep::Split(0), ShopStep::CustomerCancelsCopy(1, PREORDER), ShopStep::StaffCancelCopy(1, PREORDER)];
+    let story = |(ending, order): (ShopStep, usize)| {
+        [ShopStep::ApiDelivery(1, 1), ShopStep::Order(vec![(1, 1), (PREORDER, 1)]), ending, ShopStep::HandOver(order)]
     };
     play(endings.into_iter().zip([0, 1, 1]).flat_map(story)).await;
 }
@@ -78,15 +81,15 @@ async fn an_order_that_loses_its_preorder_can_be_packed() {
 #[tokio::test]
 async fn no_newcomer_gets_the_copy_that_an_order_waits_for() {
     play([
-        Step::CounterSale(1),
-        Step::Order(vec![(1, 1), (2, 2)]),
-        Step::Order(vec![(1, 3), (2, 3)]),
-        Step::ApiDelivery(2, 1),
-        Step::Correction(2, 1),
-        Step::Count(2, 1),
-        Step::UndoCounterSale,
-        Step::CustomerCancelsCopy(0, 1),
-        Step::StaffCancelCopy(0, 2),
+        ShopStep::CounterSale(1),
+        ShopStep::Order(vec![(1, 1), (2, 2)]),
+        ShopStep::Order(vec![(1, 3), (2, 3)]),
+        ShopStep::ApiDelivery(2, 1),
+        ShopStep::Correction(2, 1),
+        ShopStep::Count(2, 1),
+        ShopStep::UndoCounterSale,
+        ShopStep::CustomerCancelsCopy(0, 1),
+        ShopStep::StaffCancelCopy(0, 2),
     ])
     .await;
 }
@@ -94,15 +97,15 @@ async fn no_newcomer_gets_the_copy_that_an_order_waits_for() {
 #[tokio::test]
 async fn an_order_whose_copy_is_missing_waits_again_in_its_place() {
     play([
-        Step::Order(vec![(2, 1)]),
-        Step::Order(vec![(2, 1)]),
-        Step::ScannedBox(2, 1),
-        Step::Count(2, -1),
-        Step::ScannedBox(2, 1),
-        Step::Count(2, -1),
-        Step::StaffCancel(0),
-        Step::ScannedBox(2, 1),
-        Step::HandOver(0),
+        ShopStep::Order(vec![(2, 1)]),
+        ShopStep::Order(vec![(2, 1)]),
+        ShopStep::ScannedBox(2, 1),
+        ShopStep::Count(2, -1),
+        ShopStep::ScannedBox(2, 1),
+        ShopStep::Count(2, -1),
+        ShopStep::StaffCancel(0),
+        ShopStep::ScannedBox(2, 1),
+        ShopStep::HandOver(0),
     ])
     .await;
 }
@@ -110,11 +113,11 @@ async fn an_order_whose_copy_is_missing_waits_again_in_its_place() {
 #[tokio::test]
 async fn a_copy_is_no_longer_on_order_however_it_is_booked() {
     // The first copy is for the shelf, and the order's second one has to come.
-    let story = |arrival: Step| {
-        let supply = Step::OrderFromSupplier(2);
-        [supply.clone(), arrival.clone(), Step::Order(vec![(2, 2)]), supply, arrival]
+    let story = |arrival: ShopStep| {
+        let supply = ShopStep::OrderFromSupplier(2);
+        [supply.clone(), arrival.clone(), ShopStep::Order(vec![(2, 2)]), supply, arrival]
     };
-    play([Step::Correction(2, 1), Step::Count(2, 1)].into_iter().flat_map(story)).await;
+    play([ShopStep::Correction(2, 1), ShopStep::Count(2, 1)].into_iter().flat_map(story)).await;
 }
 
 #[tokio::test]
@@ -170,4 +173,18 @@ async fn an_order_whose_copy_goes_missing_after_the_request_to_pay_does_not_laps
     assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["Being paid online"]);
     service.shop.customer().wait_for_text(&order.link, &["Please contact us to pay."]).await;
     service.desk.opens(&order.desk).await.has_text(&["it is not cancelled by itself", "Paid in the shop instead"]);
+}
+
+#[tokio::test]
+async fn staff_postpone_or_give_up_a_copy_that_a_count_did_not_find() {
+    let service = Service::start_with_settings(small_shop(), ORDERABLE_STOCK, &[SUPPLIERS]).await;
+    let order = PlacedOrder::place(&service, &[(1, 2)], None).await;
+    service.submits("/desk/books/1", &[("key", "count"), ("what", "count"), ("value", "1")]).await;
+    let chosen = ("order", order.short_number());
+
+    service.posts("/desk/to-order/titles/1", &[chosen, ("day", &in_days(10))]).await.has_text(&["Saved for A1."]);
+    service.mail(EMAIL, "The date for your books has changed").await;
+    service.posts("/desk/to-order/titles/1?what=unobtainable", &[chosen]).await.has_text(&["Saved for A1."]);
+    assert_has(&order.pack_and_read_invoice(&service).await, &["Total to pay €24.00"]);
+    tests::counter::wait_for_stock(&service.shop, &[0, 0, 0, 0]).await;
 }
