@@ -21,11 +21,14 @@ const by = /** @type {HTMLInputElement} */ ($('#by'));
 const kinds = new Map([...$('#kind-field').children].map((one) => [/** @type {HTMLOptionElement} */ (one).value, one.textContent ?? '']));
 
 let among = 0;
+/** The number of typed lines that are not stored yet. Leaving the page would lose them, so it must not say "saved". */
+let unstoredLines = 0;
 /** The request that asks the shop to remember this list, if there was one. @type {Promise<void> | undefined} */
 let remembered;
 
 /** @param {import('./sync.js').Standing} standing @param {string} [reason] the name of a text @param {number} [others] */
 async function tell(standing, reason = '', others = among) {
+  if (standing === 'saved' && unstoredLines > 0) standing = 'saving';
   const missing = standing === 'offline' && !isHere(await keptOf(id));
   if (standing === 'saved' && !fromShop) {
     history.replaceState(null, '', `/lists/${id}`);
@@ -163,12 +166,15 @@ async function submitted(form) {
     by.defaultValue = localStorage.by = by.value;
     field.defaultValue = '';
     form.reset();
+    unstoredLines += 1;
+    if ($('#status').dataset.standing === 'saved') tell('saving');
     await byTitle(data);
   }
   const row = form.closest('li');
   const next = row?.nextElementSibling ?? row?.previousElementSibling;
   try {
-    const kept = await change(id, ({ state, actor }) => edits[what](state, actor, data, now()));
+    const stored = change(id, ({ state, actor }) => edits[what](state, actor, data, now()));
+    const kept = await stored.finally(() => what === 'add' && (unstoredLines -= 1));
     tell(isPending(kept) ? 'saving' : 'saved');
     // The value was saved, so a newer one of the list may replace it.
     for (const input of form.querySelectorAll('input')) if (what !== 'add') input.defaultValue = input.value;

@@ -112,7 +112,9 @@ impl Browser<'_> {
 
     /// Waits until the page's script is ready.
     pub async fn wait_for_script(&self) {
-        self.shows_where("html[data-ready]", |found| !found.is_empty(), "the page is ready").await;
+        // The page of a list has two scripts. That of the search box is ready first, while the list is still being read.
+        let ready = "html[data-ready]:not([data-ready=search]:has(#lines):has(#what))";
+        self.shows_where(ready, |found| !found.is_empty(), "the page is ready").await;
     }
 
     /// Returns the text of each matching element, including hidden ones, with single spaces.

@@ -225,6 +225,7 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
     puts(&browser, "4").await;
     puts(&browser, "Momo").await;
     browser.says("#status", SAVED).await;
+    assert_eq!(browser.texts("#lines .title").await.len(), 2, "the page says that it has saved a line that it lacks");
     goes_to_the_desk(&browser, &shop).await;
     browser.opens(&format!("{}/books/2", shop.url("frontend"))).await;
     browser.walks_to(".buy .quiet").await;
