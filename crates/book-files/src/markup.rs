@@ -3,6 +3,7 @@
 //! Files do not say which of their texts are HTML. Brackets alone are no evidence: `vector<int>` and `a < b` stay.
 
 use super::entities::{Semicolon, unescape};
+use crate::values::is_printable_ascii;
 use std::collections::HashSet;
 
 /// Elements that start a new line.
@@ -33,6 +34,13 @@ pub(super) fn close(text: &mut String, name: &str) {
 
 /// Returns the text as one line: white space becomes single blanks, and control characters are removed.
 pub(super) fn line(text: &str) -> String {
+    // Most cells are such a line already.
+    if is_printable_ascii(text)
+        && text.trim_ascii().len() == text.len()
+        && !text.as_bytes().array_windows().any(|pair| pair == b"  ")
+    {
+        return text.to_owned();
+    }
     let mut line = String::with_capacity(text.len());
     for word in text.split_whitespace().filter(|word| !word.chars().all(char::is_control)) {
         if !line.is_empty() {

@@ -28,6 +28,11 @@ pub(super) fn bare(cell: &str) -> &str {
     cell
 }
 
+/// Whether a text has only visible ASCII characters and blanks. Without an early end, this tests many bytes at a time.
+pub(crate) fn is_printable_ascii(text: &str) -> bool {
+    text.bytes().fold(true, |is_printable, byte| is_printable & matches!(byte, b' '..=b'~'))
+}
+
 /// Whether a cell says that it is empty.
 pub(super) fn is_nothing(cell: &str) -> bool {
     cell.is_empty() || NOTHING.iter().any(|nothing| nothing.eq_ignore_ascii_case(cell))

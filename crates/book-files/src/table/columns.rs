@@ -124,7 +124,8 @@ impl Columns {
     }
 
     pub(super) fn places(&self, ours: &str) -> &[usize] {
-        self.cells.get(ours).map_or(&[], Vec::as_slice)
+        // Each row asks for thirty names. Most differ in length, which is quicker to compare than their order.
+        self.cells.iter().find(|(name, _)| **name == ours).map_or(&[], |(_, places)| places)
     }
 
     fn add(&mut self, ours: &'static str, place: usize) {

@@ -59,7 +59,8 @@ impl Open {
 
     fn end_cell(&mut self) {
         // The input is UTF-8, and is divided at ASCII characters only.
-        let text = String::from_utf8_lossy(&self.cell).into_owned();
+        let text =
+            str::from_utf8(&self.cell).map_or_else(|_| String::from_utf8_lossy(&self.cell).into(), str::to_owned);
         self.row.cells.push(text);
         self.cell.clear();
         self.state = State::Start;

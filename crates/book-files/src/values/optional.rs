@@ -137,7 +137,7 @@ fn filled(text: String) -> Option<String> {
 
 /// Removes control characters. Those that are white space become blanks.
 fn shown(text: &str) -> String {
-    if !text.contains(char::is_control) {
+    if super::is_printable_ascii(text) || !text.contains(char::is_control) {
         return text.to_owned();
     }
     let letter = |letter: char| match letter {
@@ -165,7 +165,9 @@ pub(crate) fn names(text: &str) -> Taken<String> {
 
 /// Removes control characters other than line ends.
 pub(crate) fn lines(text: &str) -> String {
-    text.replace("\r\n", "\n").split('\n').map(shown).collect::<Vec<_>>().join("\n")
+    let mut lines = text.lines().map(shown).collect::<Vec<_>>().join("\n");
+    lines.extend(text.ends_with('\n').then_some('\n'));
+    lines
 }
 
 /// Parses a description. One that is too long is cut at a word boundary and gets an ellipsis.
