@@ -6,29 +6,20 @@
 mod cron;
 mod systemd;
 
-use crate::database::wait_for_postgres;
 use crate::environment::is_setting;
-use crate::local_start::{Start, start_here};
 use crate::out::{say, warn};
 use crate::shell::{quoted, quoted_path, write_script};
 use crate::shop::{Shop, failed, failed_at};
-use crate::start::Opener;
-use crate::update::{self, UpdateArgs};
 use clap::ValueEnum;
 use cluster::Roster;
-use launch::RestartDelay;
-use serve::clock;
 use serve::command_line::Fatal;
 use std::fs::{self, File};
 use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::time::{Duration, UNIX_EPOCH};
 
 /// The command that the script runs.
 pub(crate) const BOOT: &str = "__boot";
-/// Interval for checking whether the shop was closed while it waits for PostgreSQL.
-const POLL: Duration = Duration::from_secs(1);
 
 /// Whether an open shop starts again when the machine boots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -68,8 +59,13 @@ impl Entry {
     fn new(shop: &Shop) -> Self {
         let data = shop.paths.root();
         let hash = blake3::hash(data.as_os_str().as_encoded_bytes()).to_hex();
-        Self { name: format!("bookend-{}", &hash[..8]), script: data.join("autostart.sh") }
+        Self { name: format!("bookend-{}", &hash[..8]), script: script_path(shop) }
     }
+}
+
+/// The script that exists while the shop is to start at boot.
+pub(crate) fn script_path(shop: &Shop) -> PathBuf {
+    shop.paths.root().join("autostart.sh")
 }
 
 /// `bookend host autostart`.
@@ -191,54 +187,4 @@ fn run(command: &mut Command, input: &[u8]) -> Result<Vec<u8>, String> {
         return Ok(output.stdout);
     }
     Err(format!("{program} failed: {}", String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or_default()))
-}
-
-/// Starts the replicas after the machine has booted. It tries until they run or the shop is closed: the machine may get its
-/// address late, and PostgreSQL may start later still.
-pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
-    let now = UNIX_EPOCH + Duration::from_millis(clock::now_ms());
-    say(format_args!("The machine has booted at {}.", humantime::format_rfc3339_seconds(now)));
-    let script = Entry::new(shop).script;
-    let mut delay = RestartDelay::default();
-    let mut reported = String::new();
-    while script.exists() {
-        let Err(error) = start_unless_closed(shop, how).await else { return };
-        if error.to_string() != reported {
-            reported = error.to_string();
-            say(format_args!("Trying again until this changes: {reported}"));
-        }
-        tokio::time::sleep(delay.after(Duration::ZERO)).await;
-    }
-}
-
-async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
-    shop.reject_lost_data()?;
-    let roster = shop.roster()?;
-    shop.create_directories()?;
-    let here = shop.members_here(&roster)?;
-    let script = Entry::new(shop).script;
-    let until_closed = async {
-        while script.exists() {
-            tokio::time::sleep(POLL).await;
-        }
-    };
-    tokio::select! {
-        () = until_closed => {}
-        ready = wait_for_postgres(&roster, &here, None) => ready?,
-    }
-    if !script.exists() {
-        return Ok(());
-    }
-    update::before_start(shop, UpdateArgs::default(), Opener::Run).await?;
-    shop.check_data(&roster).await?;
-    shop.reject_lost_database(&roster).await?;
-    shop.reject_second_shop(&roster).await?;
-    start_here(shop, &roster, how, false).await?;
-
-    if !script.exists() {
-        // `down` came just before the start, and has found nothing to stop.
-        let _lock = shop.lock()?;
-        shop.stop_all().await;
-    }
-    Ok(())
 }

@@ -252,7 +252,7 @@ pub(crate) fn run() -> ExitCode {
 
 async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
     if matches!(command, Command::Reload { .. } | Command::Backup(_) | Command::Secrets(_) | Command::Store(_)) {
-        crate::update::pass_on(&shop, std::env::args_os().skip(1))?;
+        crate::other_version::pass_on(&shop, std::env::args_os().skip(1))?;
     }
     match command {
         Command::Up(how) => start::up(&mut shop, &how).await?,
@@ -269,15 +269,18 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Secrets(Secrets::Replace { which }) => secrets::replace(&shop, &which).await?,
         Command::Secrets(Secrets::Accept { .. }) => secrets::accept(&shop).await?,
         Command::Start { start, begins } => start::start_over_ssh(&mut shop, &start, begins).await?,
-        Command::Boot(start) => autostart::boot(&mut shop, &start).await,
+        Command::Boot(start) => crate::boot::boot(&mut shop, &start).await,
         Command::ReloadStep { step, replicas } => reload::run_step(&mut shop, step, &replicas).await?,
         Command::Receive => join::store(&mut shop, &MachineFiles::from_reader(std::io::stdin())?)?,
         Command::Store(Store::Copy { to, from }) => store::copy(&shop, from, to).await?,
         Command::Store(Store::Reopen { .. }) => store::reopen(&shop).await?,
         Command::Store(Store::Restored) => restored::restored(&shop).await?,
         Command::Backup(arguments) => crate::back_up::back_up(shop, arguments).await?,
-        Command::Restore(arguments) => crate::restore::restore(shop, arguments).await?,
-        Command::Rollback(arguments) => crate::rollback::rollback(shop, &arguments).await?,
+        Command::Restore(arguments) => {
+            shop.adopt_template()?;
+            crate::restore::restore(shop, arguments).await?;
+        }
+        Command::Rollback(arguments) => match crate::rollback::rollback(shop, &arguments).await? {},
         Command::Await { since_ms } => crate::package::await_service(&shop, since_ms).await?,
         Command::Routes => routes::print(),
         Command::Sandbox(options) => return sandbox::sandbox(&options).await,

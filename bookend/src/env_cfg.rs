@@ -1,14 +1,17 @@
-//! Creates and writes `env.cfg`.
+//! Creates and writes `env.cfg`, and keeps a copy of it with the data.
 
-use crate::out::say;
-use crate::shop::Shop;
-use serve::command_line::Fatal;
+use crate::out::{say, warn};
+use crate::shell::quoted_path;
+use crate::shop::{Shop, failed_at};
+use serve::command_line::{Fatal, TEMPLATE_MARK};
 use std::fs;
 use std::io::Write;
 use std::net::{Ipv4Addr, TcpListener};
 
 /// The default `env.cfg`, with ports from [`FIRST_PORT`] upwards.
 pub(crate) const DEFAULT: &str = include_str!("../../env.cfg");
+/// The file in the data directory with the `env.cfg` of the last start. The Debian package's scripts name it too.
+const COPY: &str = "env.cfg.copy";
 const FIRST_PORT: u16 = 8010;
 /// Number of ports in the default `env.cfg`.
 const PORTS: u16 = 8;
@@ -21,6 +24,42 @@ impl Shop {
     pub(crate) fn new_env_cfg(&self) -> Option<String> {
         let has_data = fs::read_dir(self.paths.root()).is_ok_and(|mut entries| entries.next().is_some());
         (!self.env_cfg.exists() && !has_data).then(|| with_free_ports(FIRST_PORT))
+    }
+
+    /// Copies a template into the data directory, and uses it there. So a container's settings are in its volume.
+    pub(crate) fn adopt_template(&mut self) -> Result<(), Fatal> {
+        let text = fs::read_to_string(&self.env_cfg).unwrap_or_default();
+        let Some((_, settings)) = text.strip_prefix(TEMPLATE_MARK).and_then(|rest| rest.split_once('\n')) else {
+            return Ok(());
+        };
+        fs::create_dir_all(self.paths.root()).map_err(failed_at(self.paths.root()))?;
+        cluster::write_secret(self.paths.root(), "env.cfg", settings).map_err(crate::shop::failed)?;
+        self.env_cfg = self.paths.env_cfg();
+        Ok(())
+    }
+
+    /// Keeps the settings with the data, so that a shop whose `env.cfg` is lost can open with HTTPS, backups and alarms as before.
+    pub(crate) fn keep_copy_of_env_cfg(&self) {
+        let Ok(text) = fs::read_to_string(&self.env_cfg) else { return };
+        let copy = fs::read_to_string(self.paths.root().join(COPY)).unwrap_or_default();
+        if copy.trim_end() != text.trim_end()
+            && self.env_cfg != self.paths.env_cfg()
+            && let Err(error) = cluster::write_secret(self.paths.root(), COPY, &text)
+        {
+            warn(format_args!("Warning: the data directory has no current copy of env.cfg: {error}."));
+        }
+    }
+
+    /// Refuses a start without `env.cfg`, if the data has its copy.
+    pub(crate) fn reject_lost_env_cfg(&self) -> Result<(), Fatal> {
+        let copy = self.paths.root().join(COPY);
+        if self.env_cfg.exists() || !copy.exists() {
+            return Ok(());
+        }
+        let (copy, env_cfg) = (quoted_path(&copy), quoted_path(&self.env_cfg));
+        Err(Fatal::Usage(format!(
+            "this shop's env.cfg is missing. To bring back that of its last start, run: cp {copy} {env_cfg}"
+        )))
     }
 
     /// Writes `env.cfg` in place, because its folder may be another user's. It is cut last, so a full disk does not empty it.

@@ -71,7 +71,7 @@ pub(crate) fn prepare_here(
     how: &Start,
     may_need_opening_stock: bool,
 ) -> Result<(Vec<Member>, Vec<Before>), Fatal> {
-    crate::rollback::reject_unfinished(shop)?;
+    shop.reject_unfinished_rollback()?;
     let here = shop.members_here(roster)?;
     let before = shop.processes(&here, how.supervise);
     shop.check_addresses(&here, &before)?;
@@ -79,6 +79,7 @@ pub(crate) fn prepare_here(
     if may_need_opening_stock && roster.in_tier(Tier::Catalog).next().is_some_and(|first| here.contains(first)) {
         shop.take_opening_stock(roster, how.opening_stock.as_deref())?;
     }
+    shop.keep_copy_of_env_cfg();
     Ok((here, before))
 }
 

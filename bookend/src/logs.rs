@@ -1,16 +1,20 @@
-//! `bookend logs`: the logs of the replicas, through `tail`. Those of other machines are copied first.
+//! `bookend logs`: the logs of the replicas. Those of other machines are copied first.
+
+mod tail;
 
 use crate::out::warn;
 use crate::shop::{Shop, failed};
-use serve::command_line::Fatal;
+use serve::command_line::{Fatal, Listing};
 use std::fs;
-use std::os::unix::process::CommandExt as _;
+use std::io;
 use std::path::PathBuf;
-use std::process::Command;
 use std::time::Duration;
+use tail::Tail;
 
 /// Time between two copies of the logs of other machines.
 const FETCH_INTERVAL: Duration = Duration::from_secs(1);
+/// Time between two looks for new lines.
+const POLL: Duration = Duration::from_millis(250);
 
 /// Shows the end of one log, or of all.
 ///
@@ -36,7 +40,7 @@ pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Re
     files.sort();
     let is_selected =
         |file: &&PathBuf| replica.is_none_or(|replica| file.file_stem().is_some_and(|name| name == replica));
-    let selected: Vec<&PathBuf> = files.iter().filter(is_selected).collect();
+    let selected: Vec<PathBuf> = files.iter().filter(is_selected).cloned().collect();
     if selected.is_empty() {
         let names: Vec<_> =
             files.iter().filter_map(|file| file.file_stem()).map(|name| name.to_string_lossy()).collect();
@@ -44,20 +48,15 @@ pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Re
         let others = if names.is_empty() { String::new() } else { format!(", only of {}", names.join(" ")) };
         return Err(Fatal::Failed(format!("there is no log{of} in {}{others}", directory.display())));
     }
-    let mut tail = Command::new("tail");
-    if follow {
-        tail.args(["-n", "20", "-F"])
-    } else {
-        tail.args(["-n", "200"])
-    };
-    tail.args(selected);
-    if errors.is_empty() && (machines.is_empty() || !follow) {
-        return Err(failed(tail.exec()));
-    }
-    let mut tail = tokio::process::Command::from(tail).kill_on_drop(true).spawn().map_err(failed)?;
+    let mut tail = Tail::new(selected, if follow { 20 } else { 200 }).map_err(failed)?;
     if !follow {
-        tail.wait().await.map_err(failed)?;
-        return Err(Fatal::Failed(format!("the newest lines are missing: {}", errors.join("\n"))));
+        tail.print(&mut Listing::default()).map_err(failed)?;
+        let is_complete = errors.is_empty();
+        return if is_complete {
+            Ok(())
+        } else {
+            Err(failed(format!("the newest lines are missing: {}", errors.join("\n"))))
+        };
     }
     let keep_fetching = async {
         loop {
@@ -68,8 +67,14 @@ pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Re
         }
     };
     tokio::select! {
-        () = keep_fetching => {}
-        ended = tail.wait() => drop(ended.map_err(failed)?),
+        result = keep_printing(tail) => result.map_err(failed),
+        () = keep_fetching => Ok(()),
     }
-    Ok(())
+}
+
+async fn keep_printing(mut tail: Tail) -> io::Result<()> {
+    loop {
+        tail.print(&mut Listing::default())?;
+        tokio::time::sleep(POLL).await;
+    }
 }

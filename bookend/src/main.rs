@@ -7,6 +7,7 @@ mod addresses;
 mod alarm;
 mod autostart;
 mod back_up;
+mod boot;
 mod cli;
 mod data_checks;
 mod database;
@@ -19,7 +20,9 @@ mod local_start;
 mod logs;
 mod machine_files;
 mod machines;
+mod opener;
 mod opening_stock;
+mod other_version;
 mod out;
 mod package;
 mod path_command;
@@ -56,7 +59,9 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let arguments: Vec<OsString> = std::env::args_os().collect();
-    package::pass_on_if_root();
+    if let Err(code) = package::choose_shop(&arguments) {
+        return code;
+    }
     let program = arguments.first().and_then(|path| Path::new(path).file_name()).unwrap_or_default();
     if let Some(tier) = tier_program(program) {
         return remote_replica::run_or(tier, arguments);

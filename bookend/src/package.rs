@@ -1,34 +1,65 @@
 //! The shop of the Debian package. Root's commands for it go through `packaging/debian/as-root`, which runs them as the user
 //! `bookend`, and lets systemd start the replicas.
 
+mod target;
+
 use crate::out::warn;
 use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed};
 use serve::command_line::Fatal;
-use std::env;
+use std::ffi::OsString;
 use std::os::unix::process::CommandExt;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, ExitCode};
 use std::time::{Duration, Instant};
+use std::{env, fs};
+use target::{Folder, Situation, Target, decide};
 
 const PROGRAM: &str = "/usr/bin/bookend";
 const AS_ROOT: &str = "/usr/lib/bookend/as-root";
 const ENV_CFG: &str = "/etc/bookend/env.cfg";
+const CLUSTER_ID: &str = "/var/lib/bookend/data/cluster.id";
 
-/// Replaces this process with the package's script if root has typed the command, and names no other shop.
-pub(crate) fn pass_on_if_root() {
-    let names_shop =
-        |argument: &str| matches!(argument.split('=').next(), Some("--env" | "--data" | "--rehearsal" | "sandbox"));
-    let is_for_package = rustix::process::geteuid().is_root()
-        && env::current_exe().is_ok_and(|path| path == Path::new(PROGRAM))
-        && env::args_os().next().is_some_and(|name| Path::new(&name).ends_with("bookend"))
-        && Path::new(AS_ROOT).exists()
-        && !Path::new("env.cfg").canonicalize().is_ok_and(|path| path != Path::new(ENV_CFG))
-        && ["ENV_CFG", "DATA_DIR"].iter().all(|name| env::var_os(name).is_none())
-        && !env::args_os().any(|argument| names_shop(&argument.to_string_lossy()));
-    if is_for_package {
-        warn(format_args!("bookend: {AS_ROOT}: {}", Command::new(AS_ROOT).args(env::args_os().skip(1)).exec()));
-        std::process::exit(1);
+/// Makes sure that a command does not miss the package's shop unnoticed. Root's commands go to the package's script, which replaces
+/// this process, unless they are meant for another shop.
+///
+/// # Errors
+/// The exit status, if the command must not run.
+pub(crate) fn choose_shop(arguments: &[OsString]) -> Result<(), ExitCode> {
+    let words: Vec<_> = arguments.iter().skip(1).map(|argument| argument.to_string_lossy()).collect();
+    let words: Vec<&str> = words.iter().map(AsRef::as_ref).collect();
+    let is_launcher = arguments.first().is_some_and(|name| Path::new(name).ends_with("bookend"));
+    let has_variable = ["ENV_CFG", "DATA_DIR"].iter().any(|name| env::var_os(name).is_some());
+    if !is_launcher || has_variable || !Path::new(AS_ROOT).exists() {
+        return Ok(());
+    }
+    let situation = Situation {
+        folder: current_folder(),
+        can_pass_on: rustix::process::geteuid().is_root()
+            && env::current_exe().is_ok_and(|path| path == Path::new(PROGRAM)),
+        // Other users can't look into its folder.
+        package_has_shop: Path::new(CLUSTER_ID).try_exists().unwrap_or_else(|_| Path::new(ENV_CFG).exists()),
+    };
+    let (target, remark) = decide(situation, &words);
+    remark.into_iter().for_each(warn);
+    match target {
+        Target::AsTyped => Ok(()),
+        Target::Nothing => Err(ExitCode::from(2)),
+        Target::Package => {
+            warn(format_args!("bookend: {AS_ROOT}: {}", Command::new(AS_ROOT).args(&arguments[1..]).exec()));
+            Err(ExitCode::FAILURE)
+        }
+    }
+}
+
+fn current_folder() -> Folder {
+    let env_cfg = Path::new("env.cfg");
+    let names_replicas = || fs::read(env_cfg).map_or(true, |text| String::from_utf8_lossy(&text).contains("_port"));
+    match env_cfg.canonicalize() {
+        Ok(path) if path == Path::new(ENV_CFG) => Folder::Package,
+        Ok(_) if names_replicas() || Path::new("data/cluster.id").exists() => Folder::Shop,
+        Ok(_) => Folder::StrayFile,
+        Err(_) => Folder::Empty,
     }
 }
 

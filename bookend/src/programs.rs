@@ -5,8 +5,11 @@
 
 use crate::shop::{Shop, failed, failed_at};
 use serve::command_line::Fatal;
+use std::convert::Infallible;
+use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::io;
+use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
@@ -170,6 +173,15 @@ impl KeptProgram {
         let mut command = Command::new(self.file());
         shop.configure(&mut command).envs(shop.location());
         command
+    }
+
+    /// Replaces this process with the program. It returns only if that fails.
+    pub(crate) fn replace_process(
+        &self,
+        shop: &Shop,
+        arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
+    ) -> Result<Infallible, Fatal> {
+        Err(failed_at(&self.file())(self.command(shop).args(arguments).exec()))
     }
 
     pub(crate) fn version(&self) -> String {

@@ -41,7 +41,7 @@ enum Command {
 /// Runs a command of a tier on the machine of its replica, or else passes it to `tier`. The first argument ends with the name
 /// of the tier.
 pub(crate) fn run_or(tier: fn(Vec<OsString>) -> ExitCode, mut arguments: Vec<OsString>) -> ExitCode {
-    if let Err(error) = crate::update::pass_on_tier_command(&arguments) {
+    if let Err(error) = crate::other_version::pass_on_tier_command(&arguments) {
         crate::out::warn(format_args!("bookend: {error}"));
         return ExitCode::FAILURE;
     }

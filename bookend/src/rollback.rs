@@ -10,7 +10,7 @@ use crate::data_checks::blocking;
 use crate::out::{say, warn};
 use crate::programs::{KeptProgram, Programs, ROLLBACK_DAYS};
 use crate::shop::{Shop, failed, failed_at};
-use crate::{restore, update};
+use crate::{other_version, restore};
 use backup::Header;
 use clap::Args;
 use cluster::Secrets;
@@ -18,8 +18,8 @@ use loss::Loss;
 use replica::DataPlace;
 use serve::command_line::Fatal;
 use std::collections::BTreeMap;
+use std::convert::Infallible;
 use std::fs::{self, File};
-use std::os::unix::process::CommandExt;
 use std::process::Stdio;
 
 #[derive(Args)]
@@ -32,29 +32,36 @@ pub(crate) struct RollbackArgs {
     no_backup: bool,
 }
 
-/// Runs the command. It ends as `bookend up` of the earlier program.
-pub(crate) async fn rollback(mut shop: Shop, arguments: &RollbackArgs) -> Result<(), Fatal> {
-    update::pass_on(&shop, std::env::args_os().skip(1))?;
+/// Runs the command. If it succeeds, `bookend up` of the earlier program replaces this process.
+pub(crate) async fn rollback(mut shop: Shop, arguments: &RollbackArgs) -> Result<Infallible, Fatal> {
+    other_version::pass_on(&shop, std::env::args_os().skip(1))?;
     let programs = Programs::new(&shop);
-    let nothing = || {
-        Fatal::Usage(format!(
-            "there is no update to undo. That works once, within {ROLLBACK_DAYS} days, and not after an update from 0.3.0 or with \
-             --no-backup. For an older state, see docs/backups.md"
-        ))
-    };
-    let current = programs.current().ok_or_else(nothing)?;
+    let current = programs.current().ok_or_else(nothing_to_undo)?;
     let _lock = programs.lock()?;
-    if current.rollback_plan().exists() {
-        return Err(open_with(&shop, &current));
+    // With a plan, an interrupted rollback has made the earlier program the current one already.
+    if !current.rollback_plan().exists() {
+        plan(&mut shop, &programs, arguments).await?;
     }
-    let previous = programs.previous().ok_or_else(nothing)?;
-    let header = check(&shop, &previous)?;
+    programs.current().ok_or_else(nothing_to_undo)?.replace_process(&shop, ["up"])
+}
+
+fn nothing_to_undo() -> Fatal {
+    Fatal::Usage(format!(
+        "there is no update to undo. That works once, within {ROLLBACK_DAYS} days, and not after an update from 0.3.0 or with \
+         --no-backup. For an older state, see docs/backups.md"
+    ))
+}
+
+/// Asks, closes the shop, backs it up, and makes the earlier program the current one, with the plan for its restore.
+async fn plan(shop: &mut Shop, programs: &Programs, arguments: &RollbackArgs) -> Result<(), Fatal> {
+    let previous = programs.previous().ok_or_else(nothing_to_undo)?;
+    let header = check(shop, &previous)?;
     say(format_args!(
         "A rollback returns to version {}, and to the shop as it was on {}.",
         previous.version(),
         restore::moment(header.at_ms)
     ));
-    let shown = find_loss(&shop, &header, arguments).await?.to_string();
+    let shown = find_loss(shop, &header, arguments).await?.to_string();
     say(&shown);
     if !arguments.yes && !is_confirmed() {
         return Err(failed("nothing was changed"));
@@ -64,7 +71,7 @@ pub(crate) async fn rollback(mut shop: Shop, arguments: &RollbackArgs) -> Result
     let roster = shop.roster()?;
     let _closed = shop.lock_closed(&roster).await?;
     let _files = shop.places(&roster).iter().map(DataPlace::lock).collect::<Result<Vec<_>, _>>()?;
-    let loss = find_loss(&shop, &header, arguments).await?;
+    let loss = find_loss(shop, &header, arguments).await?;
     if loss.to_string() != shown {
         say(format_args!("The shop has gone on meanwhile. {loss}"));
     }
@@ -81,8 +88,7 @@ pub(crate) async fn rollback(mut shop: Shop, arguments: &RollbackArgs) -> Result
     let plan = previous.rollback_plan();
     let json = serde_json::to_vec(&loss.sales()).map_err(failed)?;
     fs::write(&plan, json).and_then(|()| File::open(&plan)?.sync_all()).map_err(failed_at(&plan))?;
-    programs.reject_current()?;
-    Err(open_with(&shop, &previous))
+    programs.reject_current()
 }
 
 /// Checks that the earlier program can take over, and returns the header of its backup.
@@ -130,41 +136,4 @@ async fn find_loss(shop: &Shop, header: &Header, arguments: &RollbackArgs) -> Re
 fn is_confirmed() -> bool {
     say("Type yes to go back:");
     std::io::stdin().lines().next().and_then(Result::ok).is_some_and(|line| line.trim().eq_ignore_ascii_case("yes"))
-}
-
-fn open_with(shop: &Shop, program: &KeptProgram) -> Fatal {
-    failed_at(&program.file())(program.command(shop).arg("up").exec())
-}
-
-/// Refuses a start during a rollback, whose restore would discard the new sales.
-pub(crate) fn reject_unfinished(shop: &Shop) -> Result<(), Fatal> {
-    if Programs::new(shop).current().is_some_and(|current| current.rollback_plan().exists()) {
-        return Err(Fatal::Usage("a rollback is unfinished: run `bookend up`".into()));
-    }
-    Ok(())
-}
-
-/// Restores the backup of the running program, if a later one has asked for that. It can be repeated after an interruption.
-pub(crate) async fn finish(shop: &Shop, programs: &Programs) -> Result<(), Fatal> {
-    let Some(current) = programs.current() else { return Ok(()) };
-    let plan = current.rollback_plan();
-    if plan.exists() {
-        let later = serde_json::from_slice(&fs::read(&plan).map_err(failed_at(&plan))?).map_err(failed)?;
-        let _lock = shop.lock_closed(&shop.roster()?).await?;
-        say("Restoring the backup from before the update.");
-        let restored = restore::replace_data(shop.clone(), current.backup().unwrap_or_default(), later).await;
-        restored.map_err(|error| failed(format!("{error}. The rollback is unfinished: run `bookend up`")))?;
-        // If the file came back after a power cut, the next start would discard later sales.
-        fs::remove_file(&plan)
-            .and_then(|()| File::open(plan.with_file_name(""))?.sync_all())
-            .map_err(failed_at(&plan))?;
-        say(format_args!(
-            "The shop is back at version {}, and keeps it until you install another one.",
-            current.version()
-        ));
-        say("Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.");
-    }
-    // An interrupted update leaves a backup too. If it stays, the next update reports why.
-    drop(current.remove_backup());
-    Ok(())
 }

@@ -1,5 +1,6 @@
 //! `bookend run`: the shop in the foreground, for a terminal or a service manager.
 
+use crate::opener::Opener;
 use crate::out::{say, warn};
 use crate::shop::Shop;
 use crate::signals::Signals;
@@ -15,7 +16,7 @@ const POLL: Duration = Duration::from_secs(1);
 
 /// Opens the shop, waits for a signal, and closes the shop.
 pub(crate) async fn run(mut shop: Shop, how: &OpenArgs, sample_purchases: bool) -> Result<ExitCode, Fatal> {
-    how.apply(&mut shop, start::Opener::Run).await?;
+    how.apply(&mut shop, Opener::Run).await?;
     let mut signals = Signals::listen()?;
     let was_running = shop.is_running();
     let opened = tokio::select! {
@@ -42,7 +43,7 @@ pub(crate) async fn run(mut shop: Shop, how: &OpenArgs, sample_purchases: bool) 
 }
 
 async fn open(shop: &mut Shop, how: &OpenArgs, sample_purchases: bool) -> Result<(), Fatal> {
-    let opening = start::open(shop, &how.start, start::Opener::Run).await;
+    let opening = start::open(shop, &how.start, Opener::Run).await;
     update::after_start(shop, opening.is_ok());
     opening?;
     let roster = shop.roster()?;

@@ -3,6 +3,7 @@
 mod payments;
 
 use crate::local_start::Start;
+use crate::opener::Opener;
 use crate::out::{say, warn};
 use crate::shop::{Shop, failed};
 use crate::signals::Signals;
@@ -51,7 +52,7 @@ pub(crate) async fn sandbox(options: &Sandbox) -> Result<ExitCode, Fatal> {
 }
 
 async fn open_and_execute(shop: &mut Shop, options: &Sandbox) -> Result<ExitCode, Fatal> {
-    start::open(shop, &options.start, start::Opener::Up).await?;
+    start::open(shop, &options.start, Opener::Up).await?;
     let roster = shop.roster()?;
     shop.show_addresses(&roster).await;
     let frontend = roster.in_tier(Tier::Frontend).next().ok_or_else(|| failed("there is no frontend"))?;

@@ -48,7 +48,7 @@ impl Shop {
         let paths = Paths::new(fs::canonicalize(&data).unwrap_or(data));
         let http = web_client::plain().connect_timeout(CONNECT_TIMEOUT).timeout(TIMEOUT).build();
         Ok(Self {
-            env_cfg: absolute(&arguments.env)?,
+            env_cfg: absolute(&arguments.env_cfg())?,
             run_dir: RunDir::new(&paths),
             paths,
             program: Program::current().map_err(failed)?,

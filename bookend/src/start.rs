@@ -5,10 +5,10 @@
 use crate::database::wait_for_postgres;
 use crate::local_start::{Start, prepare_here, start_here};
 use crate::machines::{reached, warn_of_needed_machines};
+use crate::opener::Opener;
 use crate::out::{say, warn};
 use crate::programs::Programs;
 use crate::public_address::{self, AddressArgs};
-use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed_at};
 use crate::ssh::Machine;
 use crate::update::{self, UpdateArgs};
@@ -20,7 +20,7 @@ use serve::clock;
 use serve::command_line::Fatal;
 use std::fs;
 use std::net::IpAddr;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 /// The options of `up` and `run`.
 #[derive(Args)]
@@ -36,25 +36,10 @@ pub(crate) struct OpenArgs {
 impl OpenArgs {
     /// Makes the changes that come before the start.
     pub(crate) async fn apply(&self, shop: &mut Shop, opener: Opener) -> Result<(), Fatal> {
+        shop.adopt_template()?;
+        shop.reject_lost_env_cfg()?;
         update::before_start(shop, self.update, opener).await?;
         public_address::store(shop, &self.address).await
-    }
-}
-
-/// The command that opens the shop.
-#[derive(Clone, Copy)]
-pub(crate) enum Opener {
-    Up,
-    /// It may be a service, which has the same arguments at each boot, and can wait for PostgreSQL.
-    Run,
-}
-
-impl Opener {
-    pub(crate) fn postgres_timeout(self) -> Option<Duration> {
-        match self {
-            Self::Up => Some(READY_WITHIN),
-            Self::Run => None,
-        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Refuses a start that would open the wrong shop: a new one in the place of a lost one, a half restored one, or an outdated one.
 
 use crate::data_checks::blocking;
+use crate::programs::Programs;
 use crate::shell::quoted;
 use crate::shop::{Shop, failed, failed_at};
 use cluster::{MembershipSetting, Roster, Secrets, ShopMark};
@@ -33,6 +34,14 @@ impl Shop {
         Err(Fatal::Usage(format!(
             "a restore in {data} was interrupted: run `bookend restore` again. To give it up, {way_out}"
         )))
+    }
+
+    /// Refuses a start during a rollback, whose restore would discard the new sales.
+    pub(crate) fn reject_unfinished_rollback(&self) -> Result<(), Fatal> {
+        if Programs::new(self).current().is_some_and(|current| current.rollback_plan().exists()) {
+            return Err(Fatal::Usage("a rollback is unfinished: run `bookend up`".into()));
+        }
+        Ok(())
     }
 
     /// Rejects a data directory that has lost its shop. Call it before anything is written there: it may be a mount point.

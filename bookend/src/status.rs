@@ -22,7 +22,7 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
         ready.extend(is_ready.then(|| member.clone()));
     }
     warn_of_needed_machines(&roster);
-    crate::update::mention_other_program(shop);
+    crate::other_version::mention_other_program(shop);
     if !all_ready && let Err(error) = shop.reject_lost_data().and_then(|()| serve::fence::check(&shop.paths)) {
         warn(format_args!("bookend: {error}"));
     }

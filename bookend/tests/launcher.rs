@@ -50,13 +50,36 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
         web_client::plain().build().expect("a client").get(format!("{url}buy?id=1")).send().await.expect("an answer");
     assert_eq!(bought.status(), 200);
     assert_eq!(output_of(bookend(folder.0.path()).arg("status")).matches(" ready").count(), 8);
+    // A container has no other programs.
+    assert!(output_of(bookend(folder.0.path()).args(["logs", "orderA"]).env("PATH", "")).contains("listening"));
     output_of(bookend(folder.0.path()).args(["down"]));
+    fs::write(folder.0.path().join("list.csv"), "sku,title,price\nE1,Emma,5\n").expect("written");
+    for command in
+        ["logs", "catalog export", "catalog import --check list.csv", "catalog dump --name catalogA", "routes"]
+    {
+        let (reader, writer) = std::io::pipe().expect("a pipe");
+        drop(reader);
+        output_of(bookend(folder.0.path()).args(command.split(' ')).stdout(writer));
+    }
 
     // If data exists but env.cfg is missing, `up` must not guess the configuration.
+    let settings = fs::read(folder.0.path().join("env.cfg")).expect("it was written");
     fs::remove_file(folder.0.path().join("env.cfg")).expect("it was written");
     let up = bookend(folder.0.path()).arg("up").output().expect("the program can be run");
     assert_eq!(up.status.code(), Some(2));
     assert!(!folder.0.path().join("env.cfg").exists());
+    assert!(String::from_utf8_lossy(&up.stderr).contains("data/env.cfg.copy"), "{up:?}");
+    assert_eq!(fs::read(folder.0.path().join("data/env.cfg.copy")).expect("a copy"), settings);
+}
+
+#[test]
+fn status_in_an_empty_folder_suggests_up() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let status = bookend(folder.path()).arg("status").output().expect("the program can be run");
+    assert!(
+        status.status.code() == Some(2) && String::from_utf8_lossy(&status.stderr).contains("`bookend up`"),
+        "{status:?}"
+    );
 }
 
 #[test]

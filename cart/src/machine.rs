@@ -2,9 +2,10 @@
 
 use crate::layout_status::{Identity, LayoutError, LayoutEvent, LayoutStatus};
 use crdt::{Actor, Content, Context, CounterMap, ElementSet, Limits, Object};
+use domain::ItemId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use wire::cart::{CATEGORY, DeleteRequest, Digest, Epoch, Key, Merged, Places};
+use wire::cart::{CATEGORY, DeleteRequest, Digest, Epoch, GUEST_DAYS, Key, Merged, Places};
 
 /// Maximum writers of a stored object. Each frontend process that changes an object is one, and so is each guest's cart that is
 /// merged into a member's. They add up over the years, and a refusal would be final.
@@ -198,9 +199,17 @@ pub(crate) fn categories(key: &Key, object: &Object) -> BTreeSet<String> {
     }
 }
 
-/// Whether this is an empty cart. Lists and accounts are never deleted, because customers keep links to them.
-pub(crate) fn is_empty_cart(key: &Key, object: &Object) -> bool {
-    key.kind() == "cart" && object.has_no_visible_content()
+/// Returns the time from which a cart that is saved at `now_ms` is of no more use: at once if it is empty, and after the end of its
+/// cookie if it is a guest's. Lists and accounts are never deleted, because customers keep links to them.
+pub(crate) fn unused_since(key: &Key, object: &Object, now_ms: u64) -> Option<u64> {
+    // Its other items count the orders of a cart. Without them, a session that has lasted would find its old orders again.
+    let has_only_books =
+        || matches!(object, Object::Counters(map) if map.lines().keys().all(|name| name.parse::<ItemId>().is_ok()));
+    if key.kind() == "cart" && object.has_no_visible_content() {
+        Some(now_ms)
+    } else {
+        (key.is_cart_of_guest() && has_only_books()).then(|| now_ms + u64::from(GUEST_DAYS) * 24 * 60 * 60 * 1000)
+    }
 }
 
 #[cfg(test)]

@@ -14,6 +14,7 @@ mod retire;
 
 use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED};
+use anstream::println;
 use book_files::{Encoding, ExportOptions, Mapping, ReadOptions};
 use clap::{Parser, Subcommand};
 use cluster::Tier;

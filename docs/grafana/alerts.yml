@@ -86,3 +86,24 @@ groups:
         annotations:
           summary: "Online payment does not work."
           description: "Test the key of the payment provider in the settings of the desk."
+
+      - alert: BookendManyUnpaidOrders
+        expr: max without (instance, replica) (frontend_alarms{kind="unpaid_orders"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Unpaid orders hold an unusual share of the stock."
+          description: "Look through them at the desk, and cancel the fakes."
+
+      - alert: BookendVisitorsShareAnAddress
+        expr: max without (instance, replica) (frontend_alarms{kind="shared_address"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Customers come from the address of a proxy or a gateway, which has no limits."
+          description: "Check trusted_proxies in env.cfg."
+
+      - alert: BookendOutOfConnections
+        expr: max without (instance, replica) (frontend_alarms{kind="connections"}) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "A frontend can't accept connections."
+          description: "Add a frontend, allow more open files, or have a flood filtered."

@@ -98,5 +98,5 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
         stripe_api,
         library_api_url,
     };
-    start::run(replica, settings, shop.env, print_link).await
+    start::run(replica, settings, shop.env_cfg(), print_link).await
 }

@@ -6,6 +6,7 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::middleware::from_fn;
 use actix_web::web::{Data, ServiceConfig, scope, to};
+use anstream::println;
 use cluster::{Member, MembershipSetting, Paths, Roster, Secrets, Tier, TrustedProxies};
 use desk_system::System;
 use membership::{Membership, View};
@@ -16,7 +17,9 @@ use serve::disk::DiskProbe;
 use serve::endpoint::{self, Endpoint, Listed};
 use serve::health::PrivateDetails;
 use serve::server::Bound;
-use serve::{Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, ShopUrl, clock, task};
+use serve::{
+    Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, SharedAddresses, ShopUrl, clock, task,
+};
 use shop::accounts::invitation;
 use shop::{Shop, ShopConfig};
 use std::fs;
@@ -211,15 +214,19 @@ pub fn bind(
         detail
     }));
     let limits = Limits { body_bytes: BODY_BYTES, ..Limits::default() };
+    let needs_proxy = url.as_ref().is_some_and(ShopUrl::is_https) && certificate.is_none();
+    let shared_addresses =
+        is_public.then(|| Arc::new(SharedAddresses::new(tiers.trusted_proxies.clone(), needs_proxy)));
     let server = Server { member, secrets, certificate, readiness: readiness.clone(), limits };
     let (shop_data, system_data) = (Data::from(Arc::clone(&shop)), Data::from(Arc::clone(&system)));
     let operations_data = Data::from(Arc::clone(&operations));
     let trusted_proxies = tiers.trusted_proxies;
     let public_ports: Vec<u16> = renewer.iter().flat_map(|renewer| renewer.settings().ports()).collect();
     let renewal = renewer.clone().map(Renewer::keep_renewing);
+    let addresses_data = shared_addresses.clone();
     let configure = move |config: &mut ServiceConfig| {
-        if is_public {
-            config.app_data(PrivateDetails);
+        if let Some(addresses) = &addresses_data {
+            config.app_data(PrivateDetails).app_data(Arc::clone(addresses));
         }
         if let Some(renewer) = &renewer {
             renewer.configure(config);
@@ -231,7 +238,7 @@ pub fn bind(
         config.app_data(operations_data.clone());
         routes(config, &shop_data, &system_data);
     };
-    let bound = server.bind_also_at(&public_ports, Arc::new(configure))?;
+    let bound = server.bind_also_at(&public_ports, shared_addresses, Arc::new(configure))?;
     if let Some(renewal) = renewal {
         task::spawn(renewal);
     }

@@ -76,7 +76,9 @@ impl Cluster {
         let replicas = [self.names(Tier::Catalog), self.names(Tier::Order)].concat();
         for frontend in self.names(Tier::Frontend) {
             wait_until(deadline, &format!("{frontend} knows that all replicas are ready"), async || {
-                let report = self.get(frontend, "/readyz").await.text;
+                // A public shop shows the details only to its operator.
+                let report =
+                    crate::Answer::to(self.operator().request(reqwest::Method::GET, frontend, "/readyz")).await.text;
                 let is_ready = |name: &&str| report.contains(&format!(r#""{name}":"ready""#));
                 if replicas.iter().all(is_ready) { Ok(()) } else { Err(report) }
             })

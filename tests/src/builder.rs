@@ -29,6 +29,7 @@ pub struct Builder {
     zookeeper: Option<String>,
     store: Option<String>,
     certificate: Option<CertificateFiles>,
+    env_cfg: String,
     only_files: bool,
     has_own_postgres: bool,
     stock: Option<String>,
@@ -47,6 +48,7 @@ impl Builder {
             zookeeper: None,
             store: None,
             certificate: None,
+            env_cfg: String::new(),
             only_files: false,
             has_own_postgres: false,
             stock: None,
@@ -140,6 +142,12 @@ impl Builder {
         Self { tiers: Some(tiers), ..self }
     }
 
+    /// Adds lines to `env.cfg`.
+    #[must_use]
+    pub fn env_cfg(self, lines: &str) -> Self {
+        Self { env_cfg: self.env_cfg + lines, ..self }
+    }
+
     /// Gives the frontends a certificate for HTTPS. They still answer plain HTTP from this machine.
     #[must_use]
     pub fn certificate(self, certificate: &ShopCertificate) -> Self {
@@ -225,7 +233,7 @@ impl Builder {
         let certificate = self.certificate.iter().map(|CertificateFiles { certificate, key }| {
             format!("frontend_cert={}\nfrontend_key={}\n", certificate.display(), key.display())
         });
-        zookeeper.chain(store).chain(certificate).collect()
+        zookeeper.chain(store).chain(certificate).chain([self.env_cfg.clone()]).collect()
     }
 
     fn seed(&self, files: &TemporaryShop) -> PathBuf {

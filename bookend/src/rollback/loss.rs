@@ -3,6 +3,7 @@
 use backup::Part;
 use catalog::LaterSales;
 use domain::event::EventKind;
+use domain::online_payment::PaymentEvent;
 use domain::order::Order;
 use domain::sale::{RecordedSale, SaleRef};
 use domain::{Fulfilment, OrderId, OrderNumber};
@@ -52,14 +53,15 @@ impl Loss {
             {
                 self.documents.insert((document.series.clone(), document.serial, document.number()));
             }
-            self.changed_orders.extend(op.order());
+            self.changed_orders.extend(op.order().filter(|_| !is_routine(&op)));
             self.ledger.apply(run.actor, seq, op);
         }
         Ok(())
     }
 
     pub(super) fn has_earlier_orders(&self) -> bool {
-        self.changed_orders.len() > self.orders().len()
+        let later: BTreeSet<OrderId> = self.orders().iter().map(|order| order.id).collect();
+        !self.changed_orders.is_subset(&later)
     }
 
     /// Looks for the numbers of these orders in a second pass over all entries. A later entry may have only their ids.
@@ -132,6 +134,26 @@ impl fmt::Display for Loss {
             list(self.earlier_orders.values().collect::<BTreeSet<_>>().into_iter().map(|number| number.short()))
         )?;
         write!(f, "- Any deliveries, erasures, and changes of books, settings, accounts and staff.")
+    }
+}
+
+/// Whether an entry only records work that the shop does again by itself, such as a mail.
+fn is_routine(op: &Op) -> bool {
+    let (Op::Event { event, .. } | Op::Note { event, .. }) = op else { return false };
+    match &event.kind {
+        EventKind::Online(payment) => matches!(**payment, PaymentEvent::Reviewed(_)),
+        kind => matches!(
+            kind,
+            EventKind::Mailed(..)
+                | EventKind::Resent(..)
+                | EventKind::Enclosed(..)
+                | EventKind::ShopMailed(..)
+                | EventKind::ShopMailRequested(_)
+                | EventKind::Reminded
+                | EventKind::DelayAnnounced(_)
+                | EventKind::DocumentHeld(..)
+                | EventKind::FontMissing
+        ),
     }
 }
 

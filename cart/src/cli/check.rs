@@ -1,6 +1,7 @@
 //! `cart check`: compares every object of a replica with its stored digest, its bucket and the category index.
 
 use crate::store::check_offline;
+use anstream::println;
 use serve::command_line::{Fatal, ReplicaConfig};
 
 pub(super) fn check(config: &ReplicaConfig) -> Result<(), Fatal> {

@@ -3,6 +3,7 @@
 use super::change::Change;
 use super::map::{invalid_layout, map, moves, print_moves};
 use super::replicas::{CartReplicas, TIMEOUT};
+use anstream::{eprintln, println};
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::time::{Duration, Instant};
 use wire::cart::{BucketCounts, LayoutReport, Places};

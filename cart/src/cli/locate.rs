@@ -2,6 +2,7 @@
 
 use super::map::invalid_layout;
 use super::replicas::{CartReplicas, TIMEOUT};
+use anstream::println;
 use cluster::Member;
 use futures::future::join_all;
 use placement::{Map, Scratch};
@@ -36,7 +37,7 @@ pub(super) fn print_placements(file: &Path, rule: &str, replicas: u16, input: In
     let invalid_map = |error: placement::BadMap| Fatal::Usage(format!("{}: {error}", file.display()));
     let map = Map::parse(&text).map_err(invalid_map)?;
     let rule = map.rule(rule).map_err(invalid_map)?;
-    let mut out = BufWriter::new(std::io::stdout().lock());
+    let mut out = BufWriter::new(serve::command_line::Listing::default());
     let mut scratch = Scratch::default();
     for number in input.first..=input.last {
         let ids: Vec<String> =

@@ -2,6 +2,7 @@
 
 use super::change::Change;
 use super::replicas::CartReplicas;
+use anstream::println;
 use placement::{Balance, Load, Moves, balance, movement};
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::BTreeMap;

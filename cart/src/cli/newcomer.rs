@@ -46,7 +46,8 @@ impl Newcomer {
     pub(super) fn auto(shop: &ShopArgs, address: Option<SocketAddr>) -> Result<Self, Fatal> {
         let roster = shop.roster()?;
         if !matches!(roster.membership(), MembershipSetting::ZooKeeper(_)) {
-            let env = shop.env.display();
+            let env = shop.env_cfg();
+            let env = env.display();
             return Err(Fatal::Usage(format!(
                 "`--name {AUTO}` needs `membership=zookeeper` in {env}: the other replicas find this one in ZooKeeper"
             )));

@@ -1,6 +1,6 @@
-//! Deletes carts that have been empty for long. They contain only the record of removed items.
+//! Deletes carts that have been empty for long, and those of guests whose cookie has ended. `machine::unused_since` decides which.
 //!
-//! That record prevents an old state from bringing back a removed item, so it may go only when no replica has an old state:
+//! A cart's record of removed items keeps an old state from bringing them back. So it may go only when no replica has an old state:
 //! every holder must confirm the same state, and every other replica the same state or none. If a replica does not answer,
 //! nothing is deleted. The first holder of each bucket does this.
 //!
@@ -31,8 +31,8 @@ pub(crate) async fn forget_empty(peers: Peers, after: Duration) {
         };
         match forget_once(&peers, &layout_status, after).await {
             Ok(0) => (),
-            Ok(carts) => tracing::info!(carts, "deleted expired empty carts"),
-            Err(error) => tracing::debug!(%error, "no empty cart is deleted until all replicas agree"),
+            Ok(carts) => tracing::info!(carts, "deleted empty and expired carts"),
+            Err(error) => tracing::debug!(%error, "no cart is deleted until all replicas agree"),
         }
     }
 }

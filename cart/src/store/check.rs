@@ -3,7 +3,7 @@
 //! Repairs nothing. To repair a replica, restart it with an empty disk: the others refill it.
 
 use super::tables::{self, Stored};
-use crate::machine::{categories, is_empty_cart, stored_limits};
+use crate::machine::{categories, stored_limits, unused_since};
 use sql::Data;
 use std::collections::BTreeSet;
 use wire::cart::{Digest, Places};
@@ -36,7 +36,7 @@ fn differences_of(Stored { key, bucket, object, digest, empty_since }: &Stored) 
     let found = [
         (there != *bucket).then(|| format!("is stored in bucket {bucket} but belongs in {there}")),
         (Digest(object.digest()) != *digest).then(|| "its state does not match its stored digest".to_owned()),
-        (is_empty_cart(key, object) != empty_since.is_some()).then(|| "has a wrong empty flag".to_owned()),
+        (unused_since(key, object, 0).is_some() != empty_since.is_some()).then(|| "has a wrong empty flag".to_owned()),
         object.fits(&stored_limits()).err().map(|error| error.to_string()),
     ];
     found.into_iter().flatten()

@@ -1,7 +1,7 @@
 //! The tables of a cart replica, and their SQL as named constants. The crate `crdt` decides what states mean.
 
 use crate::layout_status::LayoutStatus;
-use crate::machine::{Change, is_empty_cart};
+use crate::machine::{Change, unused_since};
 use cluster::Tier;
 use crdt::Object;
 use replica::{Export, Holders, Kind};
@@ -106,8 +106,7 @@ pub(crate) fn save(objects: &dyn Data, changes: &[Change], now_ms: u64) -> sql::
         changes.iter().map(|change| change.after.as_ref().map(|object| Digest(object.digest()))).collect();
     let stored = || changes.iter().filter_map(|change| Some((&change.key, change.after.as_ref()?)));
     let rows = stored().zip(digests.iter().flatten()).map(|((key, object), digest)| {
-        let empty_since = is_empty_cart(key, object).then_some(now_ms);
-        (key.as_str(), Places::bucket_of(key), json(object), digest.0, empty_since)
+        (key.as_str(), Places::bucket_of(key), json(object), digest.0, unused_since(key, object, now_ms))
     });
     sql::each(objects, SET, rows)?;
     let categories =
@@ -197,7 +196,7 @@ pub(crate) fn bucket(objects: &dyn Data, bucket: u16) -> sql::Result<ObjectDiges
     Ok(all(objects, BUCKET, [bucket], row)?.into_iter().collect())
 }
 
-/// Carts that have been empty since `before_ms` or longer, the longest first.
+/// Carts that have been empty or expired since `before_ms` or longer, the longest first.
 pub(crate) fn empty_since(objects: &dyn Data, before_ms: u64) -> sql::Result<Vec<DeleteRequest>> {
     all(objects, EMPTY, [before_ms], |row| {
         Ok(DeleteRequest { key: parsed(row, "key")?, digest: Digest(row.get("digest")?) })

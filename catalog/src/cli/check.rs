@@ -1,6 +1,7 @@
 //! `catalog check`: compares the tables of a replica with its journals.
 
 use crate::store::OfflineData;
+use anstream::println;
 use serve::command_line::{Fatal, ReplicaConfig};
 
 pub(crate) fn check(config: &ReplicaConfig) -> Result<(), Fatal> {

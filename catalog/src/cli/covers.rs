@@ -4,6 +4,7 @@ use super::cover_source::Source;
 use super::progress::Progress;
 use crate::covers::examined;
 use crate::imports::Importer;
+use anstream::{eprintln, println};
 use domain::ItemId;
 use futures::{StreamExt as _, stream};
 use std::path::{Path, PathBuf};

@@ -1,9 +1,10 @@
 //! `catalog export`: writes the books as CSV, from the data of a replica that may be running or stopped.
 
 use crate::store::{OfflineData, UnpackedOrders};
+use anstream::eprintln;
 use book_files::{ExportOptions, ExportWriter};
 use domain::{ItemId, ItemState};
-use serve::command_line::{Fatal, ReplicaConfig};
+use serve::command_line::{Fatal, Listing, ReplicaConfig};
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -27,7 +28,7 @@ pub(crate) fn export(
         Some(path) => {
             Box::new(File::create(path).map_err(|error| Fatal::Failed(format!("{}: {error}", path.display())))?)
         }
-        None => Box::new(io::stdout().lock()),
+        None => Box::new(Listing::default()),
     };
     let mut csv = ExportWriter::begin(BufWriter::new(to), form).map_err(failed)?;
     let (mut after, mut titles) = (None, 0_u64);

@@ -1,7 +1,7 @@
 //! `catalog generate`: writes a file of invented books, to try out or measure a shop.
 
 use book_files::{BookGenerator, MAX_GENERATED, Target, Writer};
-use serve::command_line::Fatal;
+use serve::command_line::{Fatal, Listing};
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
 use std::path::PathBuf;
@@ -31,14 +31,11 @@ pub(crate) fn generate(options: &Generate) -> Result<(), Fatal> {
             let name = path.display().to_string();
             (Box::new(File::create(path).map_err(|error| Fatal::Failed(format!("{name}: {error}")))?), name)
         }
-        None => (Box::new(io::stdout().lock()), "standard output".into()),
+        None => (Box::new(Listing::default()), "standard output".into()),
     };
     let target = if options.onix { Target::Onix { currency: options.currency.clone() } } else { Target::Csv };
-    match write(options, target, BufWriter::with_capacity(1 << 16, to)) {
-        // The reader has closed the pipe: `catalog generate 1000000 | head`.
-        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
-        written => written.map_err(|error| Fatal::Failed(format!("{name}: {error}"))),
-    }
+    write(options, target, BufWriter::with_capacity(1 << 16, to))
+        .map_err(|error| Fatal::Failed(format!("{name}: {error}")))
 }
 
 fn write(options: &Generate, target: Target, to: impl Write) -> io::Result<()> {

@@ -9,6 +9,7 @@ mod supplier;
 use super::covers::Covers;
 use super::progress::Progress;
 use crate::imports::{AGAIN, CheckedFile, Importer, Plan, Stopped, TaxRateSource, count_key};
+use anstream::{eprintln, println};
 use book_files::{Books, ReadOptions};
 use domain::OperatorName;
 use serve::Caller;

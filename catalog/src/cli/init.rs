@@ -7,6 +7,7 @@ use crate::currency::{Currency, check_currency, named_currency};
 use crate::followers::ChangedBooks;
 use crate::samples;
 use crate::store::{CatalogTables, JOURNALLED, KIND, Store};
+use anstream::println;
 use book_files::{Books, FiledBook, ReadOptions};
 use domain::ItemId;
 use domain::money::round_price;

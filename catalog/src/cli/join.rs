@@ -3,6 +3,7 @@
 use crate::covers::{FetchResult, fetch_missing_covers};
 use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED};
+use anstream::println;
 use cluster::Member;
 use replica::{Replica, Setup};
 use serve::command_line::{Fatal, ReplicaConfig};

@@ -1,5 +1,6 @@
 //! Shows the progress of a command: a bar on a terminal, otherwise a line from time to time.
 
+use anstream::eprintln;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::{IsTerminal as _, stderr};
 use std::time::{Duration, Instant};

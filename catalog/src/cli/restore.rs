@@ -4,6 +4,7 @@
 
 use crate::retirement::ReplacedData;
 use crate::store::{KIND, OfflineData};
+use anstream::println;
 use journal::ActorId;
 use replica::{BackupCommand, DataPlace};
 use serve::command_line::{Fatal, ShopArgs};

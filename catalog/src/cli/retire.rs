@@ -1,6 +1,7 @@
 //! `catalog retire`: calls the replica that takes over, until it is finished.
 
 use crate::retirement::named;
+use anstream::{eprintln, println};
 use cluster::Member;
 use domain::OperatorName;
 use serve::Caller;

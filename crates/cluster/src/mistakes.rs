@@ -145,6 +145,12 @@ impl fmt::Display for EnvCfgErrors {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let path = self.path.display();
         let list = match &self.found {
+            Found::Unreadable(reason) if reason.kind() == io::ErrorKind::NotFound => {
+                return write!(
+                    f,
+                    "cannot read {path}: there is no such file. Go to the folder of your shop, or run `bookend up` to open one here"
+                );
+            }
             Found::Unreadable(reason) => return write!(f, "cannot read {path}: {reason}"),
             Found::Wrong(list) => list,
         };

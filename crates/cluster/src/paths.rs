@@ -36,6 +36,11 @@ impl Paths {
         self.root.join("witness").join(name.as_str())
     }
 
+    /// Returns the `env.cfg` of a shop that has begun with a template.
+    pub fn env_cfg(&self) -> PathBuf {
+        self.root.join("env.cfg")
+    }
+
     /// Returns the directory of the logs, which are named `<replica>.log`.
     pub fn logs(&self) -> PathBuf {
         self.root.join("logs")

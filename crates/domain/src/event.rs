@@ -124,6 +124,8 @@ pub enum EventKind {
     NoteRemoved(CustomerId),
     /// Staff have looked at so many events that could not apply beside another one.
     ConflictsChecked(usize),
+    /// Staff are about to cancel the order as a fake, without any mail.
+    MarkedFake,
 }
 
 /// A return of copies of one line.

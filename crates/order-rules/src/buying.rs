@@ -33,12 +33,21 @@ pub enum PurchaseError {
     /// An order replica did not answer, so the purchase may have happened. Ask again with the same key.
     #[error("an order replica did not answer: {0}")]
     Uncertain(String),
+    /// The visitor may not order more today, or is blocked. Nothing was bought.
+    #[error("the visitor has reached a limit")]
+    OverLimit,
 }
 
 impl From<&PurchaseError> for Problem {
     fn from(error: &PurchaseError) -> Self {
         let problem = match error {
             PurchaseError::Refused(refused) => refused.problem(),
+            PurchaseError::OverLimit => Self::definite(
+                403,
+                ProblemKind::OrderLimit,
+                "The shop takes no further unpaid order from you today: nothing was bought. Please contact the shop. Callers \
+                 with an API token have no limit.",
+            ),
             PurchaseError::Unreachable(_) => Self::definite(
                 503,
                 ProblemKind::CheckoutUnavailable,
@@ -52,7 +61,7 @@ impl From<&PurchaseError> for Problem {
             ),
         };
         match error {
-            PurchaseError::Refused(_) => problem,
+            PurchaseError::Refused(_) | PurchaseError::OverLimit => problem,
             PurchaseError::Unreachable(error) | PurchaseError::Uncertain(error) => problem.because(error.as_str()),
         }
     }
@@ -68,6 +77,7 @@ impl PurchaseError {
                 refused => Self::Refused(refused),
             },
             Self::Unreachable(reason) if requests.has_unanswered() => Self::Uncertain(reason),
+            Self::OverLimit if requests.has_unanswered() => Self::Uncertain(self.to_string()),
             failure => failure,
         }
     }

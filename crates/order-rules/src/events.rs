@@ -3,7 +3,7 @@
 use crate::tasks::ToDo;
 use crate::tasks::enclosures::unenclosed;
 use crate::withdrawals::{WithdrawalRequest, undoable};
-use crate::{amendments, conflicts, corrections, delays, online_payment, put_aside, uncollected};
+use crate::{amendments, conflicts, corrections, delays, online_payment, put_aside, uncollected, unpaid};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction, Method};
 use domain::delay::Reduction;
@@ -144,6 +144,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::PutAside(lines) => {
             order.fulfilment() == Fulfilment::Placed && (lines.is_empty() || *lines == put_aside::completion(order))
         }
+        EventKind::MarkedFake => unpaid::may_be_fake(order),
         EventKind::Noted(_) => takes_notes(order),
         EventKind::NoteRemoved(note) => order.has_event(&EventKind::Noted(*note)),
         EventKind::ConflictsChecked(count) => *count == conflicts::conflicts(order).len(),

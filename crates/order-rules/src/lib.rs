@@ -31,6 +31,7 @@ pub mod tasks;
 mod tests;
 mod unanswered;
 pub mod uncollected;
+pub mod unpaid;
 pub mod waiting;
 pub mod withdrawals;
 

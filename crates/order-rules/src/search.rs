@@ -12,6 +12,8 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use words::{fold, query_words, text_words};
 
+/// The start of a search for the orders from one network. Its code follows.
+pub const SENDER_PREFIX: &str = "sender:";
 /// Maximum terms of a customer.
 const MAX_TERMS: usize = 1_000;
 /// Maximum characters of a query that count.
@@ -88,6 +90,9 @@ impl SearchKey {
         if let Some(number) = text.strip_prefix('#').and_then(|number| number.parse().ok()) {
             return Search { number: Some(number), ..Search::default() };
         }
+        if let Some(code) = text.strip_prefix(SENDER_PREFIX) {
+            return Search { customers: vec![BTreeSet::from([self.sender_term(code)])], ..Search::default() };
+        }
         if let Some(email) = email_in(&text) {
             return self.search_by_email(email);
         }
@@ -112,6 +117,11 @@ impl SearchKey {
     /// Returns the search for the customers with exactly this address.
     pub fn search_by_email(&self, email: &str) -> Search {
         Search { customers: vec![BTreeSet::from([self.email_term(email)])], ..Search::default() }
+    }
+
+    /// Returns the term of the customers who have ordered from the network with this code.
+    pub fn sender_term(&self, code: &str) -> Term {
+        self.term("sender", code)
     }
 
     fn email_term(&self, email: &str) -> Term {

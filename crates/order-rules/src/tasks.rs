@@ -6,6 +6,7 @@ pub mod enclosures;
 pub mod leases;
 pub mod shop_mails;
 
+use crate::unpaid::is_fake;
 use crate::{advance_payment, conflicts, delays, long_waits, online_payment, put_aside, uncollected};
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::{Direction, RecordedBooking};
@@ -161,7 +162,8 @@ impl ToDo {
 
     /// Whether this reason applies to the order.
     pub fn applies_to(self, order: &Order) -> bool {
-        let has_mail = |outcome| mails(order).into_iter().any(|mail| order.mail_outcome(mail) == outcome);
+        let has_mail =
+            |outcome| !is_fake(order) && mails(order).into_iter().any(|mail| order.mail_outcome(mail) == outcome);
         match self {
             Self::Withdrawal => {
                 order.fulfilment() != Fulfilment::Cancelled
@@ -294,12 +296,12 @@ fn refund_mails(order: &Order) -> Vec<Mail> {
     mails
 }
 
-/// The mails that left the outbox without reaching a mail server, or for an address that was corrected. Staff can send them
-/// again.
+/// The mails that left the outbox without reaching a mail server, or for an address that was corrected, and those that a fake
+/// order has not sent. Staff can send them again.
 pub fn missed_mails(order: &Order) -> Vec<Mail> {
     let is_missed = |mail: &Mail| {
         order.is_mail_misaddressed(*mail)
-            || order.mail_outcome(*mail).is_some_and(|outcome| outcome != MailOutcome::Accepted)
+            || order.mail_outcome(*mail).map_or_else(|| is_fake(order), |outcome| outcome != MailOutcome::Accepted)
     };
     mails(order).into_iter().filter(is_missed).collect()
 }
@@ -330,8 +332,8 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     // Documents that are held come after new ones in their queue.
     let issue_ms = order.document_hold().map_or(0, |(since_ms, _)| since_ms);
     let at_once = issue.map(|task| (task, issue_ms)).into_iter().chain(restock.map(|one| (Task::Restock(one), 0)));
-    let mail = mail.map(|mail| (Task::Mail(mail), mail_ms));
-    let shop_mail = shop_mails::next(order).map(|mail| (Task::ShopMail(mail), 0));
+    let mail = mail.filter(|_| !is_fake(order)).map(|mail| (Task::Mail(mail), mail_ms));
+    let shop_mail = shop_mails::next(order).filter(|_| !is_fake(order)).map(|mail| (Task::ShopMail(mail), 0));
     let reminder = uncollected::reminder_ms(order)
         .filter(|_| !online_payment::is_paid_back(order))
         .map(|due_ms| (Task::Remind, due_ms));

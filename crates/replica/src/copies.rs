@@ -2,6 +2,7 @@
 
 use crate::file_backup::{back_up, restore};
 use crate::{DataPlace, Kind, make_new_files_private, restrict_files};
+use anstream::{eprintln, println};
 use clap::Subcommand;
 use serve::command_line::{Fatal, ShopArgs};
 use std::path::{Path, PathBuf};

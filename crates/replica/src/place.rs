@@ -52,7 +52,7 @@ impl DataPlace {
     pub fn file(shop: &ShopArgs, kind: Kind, name: &str) -> Result<Self, Fatal> {
         let roster = shop.roster()?;
         let member = roster.member(name).filter(|member| member.tier == kind.tier);
-        let missing = || Fatal::Usage(format!("{} has no {} replica {name}", shop.env.display(), kind.tier));
+        let missing = || Fatal::Usage(format!("{} has no {} replica {name}", shop.env_cfg().display(), kind.tier));
         let place = Self::new(kind, &Paths::new(&shop.data), &member.ok_or_else(missing)?.name, roster.store());
         if place.store.is_some() { Err(OpenError::InPostgres(place.name).into()) } else { Ok(place) }
     }

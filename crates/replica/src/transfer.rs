@@ -7,6 +7,7 @@
 use crate::database::OpenError;
 use crate::witness::WitnessFile;
 use crate::{Journalled, ReadError, Replica, Setup, Source, Stored, WriterThread, store};
+use anstream::eprintln;
 use cluster::Tier;
 use journal::{ActorId, Held, Run};
 use serve::command_line::{Fatal, ReplicaConfig};

@@ -3,6 +3,7 @@
 use crate::inspect::dump;
 use crate::join::{JoinError, join};
 use crate::{BackupCommand, Journalled, Setup, Stored};
+use anstream::{eprintln, println};
 use clap::Subcommand;
 use cluster::ReplicaName;
 use serve::Caller;
@@ -54,7 +55,7 @@ impl DataCommand {
             }
             Self::Dump { name } => {
                 let data = kind.read_only(&config(&name)?)?;
-                let dumped = data.read(|data| dump(data, &mut std::io::stdout().lock()));
+                let dumped = data.read(|data| dump(data, &mut serve::command_line::Listing::default()));
                 dumped.map_err(|error| Fatal::Failed(error.to_string()))
             }
         }

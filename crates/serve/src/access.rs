@@ -4,8 +4,9 @@
 //! It also runs for cached responses, so it makes no system calls: fast successful reads are counted, but not logged.
 
 use crate::certificate::CHALLENGE_PREFIX;
-use crate::connection_slots::ConnectionSlots;
+use crate::connection_slots::Connection;
 use crate::framing::leave_out_chunks;
+use crate::head_timeout::Exchange;
 use crate::origin::https_address;
 use crate::reply::{Explanation, restyle};
 use crate::request_id::{self, RequestId};
@@ -21,6 +22,7 @@ use futures::FutureExt as _;
 use futures::future::{LocalBoxFuture, Ready, ready};
 use metrics::{Counter, Histogram};
 use std::cell::RefCell;
+use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 /// Each peer requests these several times a second, so they are logged at `debug`.
@@ -49,15 +51,12 @@ pub struct LogOnlyFailures;
 pub(crate) struct Access {
     /// Timeout for the body of a request.
     pub(crate) body: Duration,
-    /// Decides whether connections are kept open.
-    pub(crate) slots: ConnectionSlots,
 }
 
 /// The middleware of one app.
 pub(crate) struct Around<S> {
     inner: S,
     body: Duration,
-    slots: ConnectionSlots,
 }
 
 impl<S, B> Transform<S, ServiceRequest> for Access
@@ -73,7 +72,7 @@ where
     type Future = Ready<Result<Around<S>, ()>>;
 
     fn new_transform(&self, inner: S) -> Self::Future {
-        ready(Ok(Around { inner, body: self.body, slots: self.slots.clone() }))
+        ready(Ok(Around { inner, body: self.body }))
     }
 }
 
@@ -93,7 +92,9 @@ where
         let started = Instant::now();
         wake_for(&request, started);
         let body = arriving::bound(&mut request, self.body);
-        let is_crowded = self.slots.is_nearly_full();
+        let connection = request.conn_data::<Rc<Connection>>().cloned();
+        let is_crowded = connection.as_ref().is_some_and(|connection| connection.is_crowded());
+        let exchange = connection.map(Exchange::begin);
         let id = RequestId::choose(request.headers().get(request_id::HEADER));
         let address = https_address(request.request())
             .filter(|_| !PROBES.contains(&request.path()) && !request.path().starts_with(CHALLENGE_PREFIX));
@@ -116,6 +117,9 @@ where
             }
             if is_crowded {
                 arriving::end_with(&mut response);
+            }
+            if let Some(exchange) = exchange {
+                response = exchange.end_with(response);
             }
             leave_out_chunks(&mut response);
             let status = response.status();
@@ -243,7 +247,7 @@ fn class(status: StatusCode) -> (usize, &'static str) {
 
 #[cfg(test)]
 mod tests {
-    use super::{Access, ConnectionSlots, LogOnlyFailures};
+    use super::{Access, LogOnlyFailures};
     use crate::reply::Refusal;
     use crate::telemetry::tests::Captured;
     use actix_web::http::{Method, StatusCode};
@@ -273,7 +277,7 @@ mod tests {
             .service(web::resource("/buy").app_data(LogOnlyFailures).route(web::post().to(answer(StatusCode::OK))))
             .route("/refused", web::get().to(refused))
             .route("/internal/fail", web::post().to(answer(StatusCode::INTERNAL_SERVER_ERROR)))
-            .wrap(Access { body: Duration::from_secs(1), slots: ConnectionSlots::new(100) });
+            .wrap(Access { body: Duration::from_secs(1) });
         let app = init_service(app).await;
         let captured = Captured::start();
         let request = TestRequest::default()

@@ -79,18 +79,26 @@ impl Body {
         if matches!(*self.payload.borrow(), Payload::None) {
             return response;
         }
-        response.map_body(|_, body| BoxBody::new(KeepUnread { body, _unread: self.payload }))
+        // actix-web would read a dropped request body to its end. If it still exists when the response is sent, actix-web closes
+        // the connection.
+        keep_while_sending(response, self.payload)
     }
 }
 
-/// A response body that keeps the unread request body alive. actix-web would read a dropped one to its end; if it still exists
-/// when the response is sent, actix-web closes the connection.
-struct KeepUnread {
-    body: BoxBody,
-    _unread: Rc<RefCell<Payload>>,
+/// Keeps a value alive until the body of a response is sent.
+pub(crate) fn keep_while_sending(
+    response: ServiceResponse<BoxBody>,
+    value: impl Unpin + 'static,
+) -> ServiceResponse<BoxBody> {
+    response.map_body(|_, body| BoxBody::new(BodyWith { body, _value: value }))
 }
 
-impl MessageBody for KeepUnread {
+struct BodyWith<T> {
+    body: BoxBody,
+    _value: T,
+}
+
+impl<T: Unpin> MessageBody for BodyWith<T> {
     type Error = <BoxBody as MessageBody>::Error;
 
     fn size(&self) -> BodySize {

@@ -2,14 +2,18 @@
 
 use crate::health::Ready;
 use crate::{Caller, clock, fence, telemetry};
+use anstream::println;
 use clap::Args;
 use cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use futures::future::LocalBoxFuture;
-use std::io::Write as _;
+use std::fs;
+use std::io::{self, StdoutLock, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
+/// The start of an `env.cfg` that is only the template of a new shop, as in the container images.
+pub const TEMPLATE_MARK: &str = "# Template:";
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The shop.
@@ -96,12 +100,19 @@ impl From<crate::ServeError> for Fatal {
 }
 
 impl ShopArgs {
+    /// Returns the file with the replicas: the named one, unless that is a template which the shop has copied to its data.
+    pub fn env_cfg(&self) -> PathBuf {
+        let own = Paths::new(&self.data).env_cfg();
+        let is_template = || fs::read_to_string(&self.env).is_ok_and(|text| text.starts_with(TEMPLATE_MARK));
+        if own.exists() && is_template() { own } else { self.env.clone() }
+    }
+
     /// Returns the replicas of the shop.
     ///
     /// # Errors
     /// [`Fatal::Usage`] with all errors in the file.
     pub fn roster(&self) -> Result<Roster, Fatal> {
-        Roster::load(&self.env).map_err(|mistakes| Fatal::Usage(mistakes.to_string()))
+        Roster::load(self.env_cfg()).map_err(|mistakes| Fatal::Usage(mistakes.to_string()))
     }
 
     /// Returns the replica `name` of `tier`.
@@ -113,7 +124,7 @@ impl ShopArgs {
         let name: ReplicaName =
             name.parse().map_err(|error: cluster::InvalidReplicaName| Fatal::Usage(error.to_string()))?;
         let member = roster.member(name.as_str()).filter(|member| member.tier == tier).cloned();
-        let missing = || Fatal::Usage(format!("{} has no {tier} replica {name}", self.env.display()));
+        let missing = || Fatal::Usage(format!("{} has no {tier} replica {name}", self.env_cfg().display()));
         let member = member.ok_or_else(missing)?;
         let mut secrets = Secrets::open(&self.data).map_err(|error| Fatal::Usage(error.to_string()))?;
         secrets.encrypt = roster.spans_machines();
@@ -126,6 +137,31 @@ impl ShopArgs {
             Some(name) => Ok(vec![self.config(tier, name)?]),
             None => self.roster()?.in_tier(tier).map(|member| self.config(tier, member.name.as_str())).collect(),
         }
+    }
+}
+
+/// Standard output for a long listing. Once its reader has left, as `head` does, the process ends without an error.
+pub struct Listing(StdoutLock<'static>);
+
+impl Default for Listing {
+    fn default() -> Self {
+        Self(io::stdout().lock())
+    }
+}
+
+impl Write for Listing {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.write(bytes).inspect_err(exit_if_unread)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush().inspect_err(exit_if_unread)
+    }
+}
+
+fn exit_if_unread(error: &io::Error) {
+    if error.kind() == io::ErrorKind::BrokenPipe {
+        std::process::exit(0);
     }
 }
 
@@ -148,7 +184,7 @@ pub fn run(program: &str, command: impl Future<Output = Result<(), Fatal>>) -> E
     };
     let Err(error) = done else { return ExitCode::SUCCESS };
     // On a full disk, `eprintln!` would panic and change the exit status.
-    drop(writeln!(std::io::stderr(), "{program}: {error}"));
+    drop(writeln!(io::stderr(), "{program}: {error}"));
     match error {
         Fatal::Usage(_) => ExitCode::from(2),
         Fatal::Failed(_) => ExitCode::from(1),

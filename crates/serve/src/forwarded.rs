@@ -5,24 +5,51 @@
 use actix_web::HttpRequest;
 use actix_web::http::header::{HeaderName, X_FORWARDED_FOR, X_FORWARDED_HOST};
 use cluster::TrustedProxies;
-use std::net::{IpAddr, SocketAddr};
+use std::net::{IpAddr, Ipv6Addr, SocketAddr};
+
+/// The headers by which a proxy shows itself.
+const PROXY_HEADERS: [&str; 3] = ["x-forwarded-for", "forwarded", "x-real-ip"];
+
+/// The farthest sender of a request that can be believed.
+pub(crate) struct Source {
+    pub(crate) ip: IpAddr,
+    /// Whether it is the other end of the connection.
+    pub(crate) is_peer: bool,
+    /// Whether it claims to speak for a visitor.
+    pub(crate) names_other_visitor: bool,
+}
 
 /// Returns the address of the visitor; `None` for a request without a connection.
 ///
 /// Each proxy appends the address of its client to `X-Forwarded-For`. So the visitor is the last one that is no trusted proxy,
 /// and all before it may be forged.
 pub fn visitor_ip(request: &HttpRequest) -> Option<IpAddr> {
-    let mut visitor = request.peer_addr()?.ip();
+    source(request).map(|source| source.ip)
+}
+
+pub(crate) fn source(request: &HttpRequest) -> Option<Source> {
+    let peer = request.peer_addr()?.ip();
     if !is_from_proxy(request) {
-        return Some(visitor);
+        let names_other_visitor = PROXY_HEADERS.iter().any(|name| request.headers().contains_key(*name));
+        return Some(Source { ip: peer, is_peer: true, names_other_visitor });
     }
-    for ip in values_from_last(request, X_FORWARDED_FOR).map_while(|value| parse_ip(value?)) {
-        visitor = ip;
+    let mut named = None;
+    let mut senders = values_from_last(request, X_FORWARDED_FOR).map_while(|value| parse_ip(value?)).fuse();
+    for ip in &mut senders {
+        named = Some(ip.to_canonical());
         if !is_trusted(request, ip) {
             break;
         }
     }
-    Some(visitor)
+    Some(Source { ip: named.unwrap_or(peer), is_peer: named.is_none(), names_other_visitor: senders.next().is_some() })
+}
+
+/// Returns what limits count as one visitor: an IPv4 address, or the /64 network that one household has in IPv6.
+pub fn network(ip: IpAddr) -> IpAddr {
+    match ip.to_canonical() {
+        IpAddr::V6(ip) => Ipv6Addr::from_bits(ip.to_bits() >> 64 << 64).into(),
+        ip @ IpAddr::V4(_) => ip,
+    }
 }
 
 /// Returns the host for which the visitor has asked, if a proxy names it.
@@ -92,6 +119,15 @@ mod tests {
         assert_eq!(visitor("192.0.2.10", &[b"203.0.113.1, 127.0.0.1"]), "127.0.0.1");
         assert_eq!(visitor("192.0.2.10", &[b"\xff, 198.51.100.7:50123"]), "198.51.100.7");
         assert_eq!(visitor("192.0.2.10", &[b"[2001:db8::7]:50123"]), "2001:db8::7");
+    }
+
+    #[test]
+    fn a_household_is_one_network_and_both_notations_of_an_ipv4_address_are_equal() {
+        let network = |text: &str| network(text.parse().expect("an address"));
+        assert_eq!(network("2001:db8:1:2::7"), network("2001:db8:1:2:ffff::8"));
+        assert_ne!(network("2001:db8:1:2::7"), network("2001:db8:1:3::7"));
+        assert_eq!(network("::ffff:192.0.2.7"), network("192.0.2.7"));
+        assert_ne!(network("192.0.2.7"), network("192.0.2.8"));
     }
 
     #[test]

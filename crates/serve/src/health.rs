@@ -7,6 +7,7 @@
 
 use crate::certificate::{Certificate, CertificateStatus};
 use crate::clock::{self, ClockJump};
+use crate::connection_slots::ConnectionSlots;
 use crate::disk::{DiskProbe, DiskStatus};
 use crate::endpoint::{Endpoint, at};
 use crate::fence::RestoreProof;
@@ -15,9 +16,11 @@ use crate::reply::Refusal;
 use crate::{Caller, telemetry};
 use actix_web::{HttpRequest, HttpResponse, web};
 use cluster::{Member, ReplicaName, Roster, Secrets};
+use rustix::io::Errno;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::fs::File;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
@@ -42,6 +45,7 @@ struct Inner {
     roster: Mutex<String>,
     disk: Mutex<Option<DiskStatus>>,
     certificate: Mutex<Option<CertificateStatus>>,
+    connections: Mutex<Option<Arc<ConnectionSlots>>>,
 }
 
 /// A reason why a replica is not ready for traffic.
@@ -120,6 +124,7 @@ impl Readiness {
             roster: Mutex::default(),
             disk: Mutex::default(),
             certificate: Mutex::default(),
+            connections: Mutex::default(),
         };
         Self(Arc::new(inner))
     }
@@ -191,6 +196,17 @@ impl Readiness {
     /// Returns the state of the certificate for customers, if the server has one.
     pub fn certificate(&self) -> Option<CertificateStatus> {
         *lock(&self.0.certificate)
+    }
+
+    pub(crate) fn watch_connections(&self, slots: Arc<ConnectionSlots>) {
+        *lock(&self.0.connections) = Some(slots);
+    }
+
+    /// Whether the server can't accept connections: it has too many, or the process can't open another file.
+    pub fn is_out_of_connections(&self) -> bool {
+        let lacks_files = |error| matches!(Errno::from_io_error(&error), Some(Errno::MFILE | Errno::NFILE));
+        lock(&self.0.connections).as_ref().is_some_and(|slots| slots.is_exhausted())
+            || File::open("/").is_err_and(lacks_files)
     }
 
     /// Runs `check` now, and then regularly until the last clone is dropped. It gets a thread of its own, so that a disk that

@@ -25,6 +25,7 @@ pub mod forwarded;
 mod framing;
 pub mod guard;
 mod handler;
+mod head_timeout;
 pub mod health;
 pub mod idle;
 pub mod input;
@@ -36,6 +37,7 @@ pub mod params;
 pub mod reply;
 pub mod request_id;
 pub mod server;
+mod shared_addresses;
 pub mod telemetry;
 mod tls;
 mod unread;
@@ -55,6 +57,7 @@ pub use keyed_lock::KeyedLock;
 pub use paged::{Page, paged};
 pub use reply::{ClassicRefusal, ErrorStyle, Refusal, extractor_config};
 pub use server::{Bound, Limits, PublicPortError, ServeError, Server, Stopper};
+pub use shared_addresses::SharedAddresses;
 pub use task;
 
 /// The allocator of every server. The C library's allocator does not return the memory of a burst: a catalog that has imported

@@ -14,12 +14,12 @@ pub use public_port::{PublicPortError, check_public_port};
 
 use crate::access::Access;
 use crate::certificate::Certificate;
-use crate::connection_slots::ConnectionSlots;
+use crate::connection_slots::{ConnectionSlots, raise_file_limit};
 use crate::health::{self, Readiness};
 use crate::reply::{ErrorStyle, extractor_config_sized};
-use crate::{endpoint, input, telemetry, tls, unread};
+use crate::{SharedAddresses, endpoint, input, telemetry, tls};
 use actix_web::App;
-use actix_web::dev::{Extensions, ServerHandle};
+use actix_web::dev::ServerHandle;
 use actix_web::web::{Data, ServiceConfig};
 use cluster::{Member, ReplicaName, Secrets};
 use connection::Encryption;
@@ -27,7 +27,6 @@ use socket2::{Domain, Socket, Type};
 use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::net::TcpStream;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::Notify;
 
@@ -52,7 +51,7 @@ pub struct Server {
 pub struct Limits {
     /// Maximum size of a request body, in bytes. A scope can have its own, see [`extractor_config_sized`].
     pub body_bytes: usize,
-    /// Maximum open connections; further ones wait to be accepted.
+    /// Maximum open connections, if the process may open enough files. Further ones wait to be accepted.
     pub connections: usize,
     /// Timeout for the head of a request.
     pub head: Duration,
@@ -108,15 +107,17 @@ impl Server {
     where
         F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
     {
-        self.bind_also_at(&[], Arc::new(configure))
+        self.bind_also_at(&[], None, Arc::new(configure))
     }
 
-    /// Like [`Self::bind`], with ports that the frontends of a machine share.
+    /// Like [`Self::bind`], with ports that the frontends of a machine share. With `shared_addresses`, every other address has a
+    /// limit of connections.
     ///
     /// Not generic, so that the HTTP server is compiled once, with the optimisations of this crate, and not again in each tier.
     pub fn bind_also_at(
         self,
         public_ports: &[u16],
+        shared_addresses: Option<Arc<SharedAddresses>>,
         configure: Arc<dyn Fn(&mut ServiceConfig) + Send + Sync>,
     ) -> Result<Bound, ServeError> {
         let Self { member, secrets, certificate, readiness, limits } = self;
@@ -132,8 +133,9 @@ impl Server {
             is_public_port: false,
         };
         let (secrets, shown) = (Data::new(secrets), Data::new(readiness.clone()));
-        let slots = ConnectionSlots::new(limits.connections);
-        let app_slots = slots.clone();
+        let limits = Limits { connections: limits.connections.min(raise_file_limit()), ..limits };
+        let slots = ConnectionSlots::new(limits.connections, shared_addresses);
+        readiness.watch_connections(Arc::clone(&slots));
         let app = move || {
             App::new()
                 .app_data(secrets.clone())
@@ -141,17 +143,13 @@ impl Server {
                 .configure(extractor_config_sized(ErrorStyle::Problem, limits.body_bytes))
                 .configure(|config| endpoint::register(config, health::endpoints(), |resource| resource))
                 .configure(&*configure)
-                .wrap(Access { body: limits.body, slots: app_slots.clone() })
-        };
-        let connected = move |connection: &TcpStream, kept: &mut Extensions| {
-            unread::bound(connection, limits.unread);
-            slots.occupy(kept);
+                .wrap(Access { body: limits.body })
         };
         let listening = |error| ServeError::listening(&member, error);
         let listener = listen(listens_at).map_err(listening)?;
         let address = listener.local_addr().unwrap_or_else(|_| member.address());
         let public = public_ports.iter().map(|port| public_port::listen(*port)).collect::<Result<_, _>>()?;
-        let http = connection::serve(app, listener, public, encryption, limits, connected).map_err(listening)?;
+        let http = connection::serve(app, listener, public, encryption, limits, slots).map_err(listening)?;
         Ok(Bound { replica: member.name, address, readiness, http, stopper: Stopper::default() })
     }
 }

@@ -25,10 +25,16 @@ pub enum AlarmKind {
     Payment,
     /// The clock of a machine has jumped ahead.
     Clock,
+    /// Unpaid orders hold an unusual share of the stock.
+    UnpaidOrders,
+    /// Customers share one network address, so that it has no limits.
+    SharedAddress,
+    /// A frontend can't accept connections.
+    Connections,
 }
 
 impl AlarmKind {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 12] = [
         Self::ReplicaDown,
         Self::StrandedUnits,
         Self::Disk,
@@ -38,6 +44,9 @@ impl AlarmKind {
         Self::Certificate,
         Self::Payment,
         Self::Clock,
+        Self::UnpaidOrders,
+        Self::SharedAddress,
+        Self::Connections,
     ];
 
     /// Returns its name in JSON, and in the label `kind` of the metric `frontend_alarms`.
@@ -52,6 +61,9 @@ impl AlarmKind {
             Self::Certificate => "certificate",
             Self::Payment => "payment",
             Self::Clock => "clock",
+            Self::UnpaidOrders => "unpaid_orders",
+            Self::SharedAddress => "shared_address",
+            Self::Connections => "connections",
         }
     }
 }

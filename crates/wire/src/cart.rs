@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
+use uuid::{Builder, Uuid, Version};
 
 pub use difference::{LayoutDiff, LayoutDiffError};
 pub use digest::Digest;
@@ -30,6 +31,15 @@ pub const CATEGORY: &str = "category";
 
 /// The field of an item with the price, in whole cents, at which its book was last added to the cart.
 pub const PRICE_CENTS: &str = "price_cents";
+
+/// Days for which a browser keeps its session, and a guest's cart is kept after its last change.
+pub const GUEST_DAYS: u16 = 90;
+
+/// Makes the id of a browser's session from a random UUID. It has version 8, while the id of an account has version 4. So a cart
+/// replica can tell a guest's cart from a member's.
+pub const fn new_session_id(random: Uuid) -> Uuid {
+    Builder::from_custom_bytes(random.into_bytes()).into_uuid()
+}
 
 /// The key of an object: its kind, a slash, and its name, such as `cart/7d0c…`.
 ///
@@ -58,6 +68,11 @@ impl Key {
     /// The kind of the object: `cart`, `list`, `gift`, `account`, `lookup`.
     pub fn kind(&self) -> &str {
         self.0.split('/').next().unwrap_or_default()
+    }
+
+    /// Whether it is the cart of a session with an id from [`new_session_id`]. Only its cookie leads to such a cart.
+    pub fn is_cart_of_guest(&self) -> bool {
+        self.kind() == "cart" && Uuid::try_parse(self.name()).is_ok_and(|id| id.get_version() == Some(Version::Custom))
     }
 
     /// The name of the object, unique in its kind.

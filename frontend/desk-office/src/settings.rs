@@ -15,6 +15,7 @@ mod stripe;
 mod stripe_key;
 mod submission;
 mod table;
+pub(crate) mod test_mail;
 
 pub(crate) use field::field;
 pub(crate) use section::tabs;
@@ -98,7 +99,7 @@ pub(super) async fn change(
     if submission.action != Action::TestMail {
         return Ok(see_other(&address_after(&submission, &draft)));
     }
-    let notice = send_test_mail(&shop, &draft, texts).await;
+    let notice = mail_the_shop(&shop, &draft, texts).await;
     let page = SettingsPage::new(&shop, &request, &session, &Entries::from_store(&shop)).await;
     Ok(page.with_notice(Some(SettingsSection::Mail), Some(notice)).show(StatusCode::OK))
 }
@@ -201,18 +202,11 @@ fn address_after(submission: &Submission, draft: &Draft) -> String {
     format!("/desk/settings?saved{query}{anchor}")
 }
 
-async fn send_test_mail(shop: &Shop, draft: &Draft, texts: Texts) -> Notice {
-    let mut notice = match shop.mailer.send_test_mail(texts).await {
+async fn mail_the_shop(shop: &Shop, draft: &Draft, texts: Texts) -> Notice {
+    let settings = shop.settings.current();
+    let mut notice = match test_mail::send_test_mail(shop, texts, settings.text(Setting::Email)).await {
         Ok(()) => Notice::done(texts.desk_settings().test_sent()),
-        Err(_) if shop.settings.current().is_rehearsal() => Notice::refusal(texts.layout().rehearsal()),
-        Err(_) if shop.settings.current().sender().is_none() => {
-            Notice::refusal(format!("{} {}", texts.desk().saved(), texts.mail_errors().no_server()))
-        }
-        Err(error) => Notice::refusal(format!(
-            "{} {}",
-            texts.desk().saved(),
-            texts.mail_errors().last_failure(texts.mail_errors().send_error(&error))
-        )),
+        Err(reason) => Notice::refusal(format!("{} {reason}", texts.desk().saved())),
     };
     if draft.forgets_password {
         notice.text = format!("{} {}", notice.text, texts.desk_settings().password_forgotten());

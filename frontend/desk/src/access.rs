@@ -118,6 +118,7 @@ fn shop(request: &HttpRequest) -> &Shop {
 /// Returns the session, if there is one. Fails if it lacks the role.
 fn session(request: &HttpRequest, required: Role) -> Result<Option<OperatorSession>, PageRefusal> {
     let Some((session, role)) = signed_in(shop(request), request) else { return Ok(None) };
+    web::visitor::learn_from_staff(request);
     match (role, required) {
         (Role::Administrator, _) | (Role::Seller, Role::Seller) => Ok(Some(session)),
         (Role::Seller, Role::Administrator) => Err(needs_administrator().into()),

@@ -6,6 +6,7 @@
 pub(super) mod account;
 pub(super) mod amendment;
 pub(crate) mod badges;
+pub(crate) mod blocked_senders;
 pub(super) mod bookings;
 pub(super) mod bulk;
 pub(super) mod cancel;
@@ -13,6 +14,7 @@ pub(super) mod correction;
 pub(super) mod detail;
 pub(crate) mod document_warnings;
 pub(super) mod exemption;
+pub(crate) mod fakes;
 mod history;
 mod items;
 pub(super) mod list;

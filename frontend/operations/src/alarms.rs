@@ -11,6 +11,7 @@ mod fault;
 mod observation;
 mod record;
 mod timers;
+mod unpaid_stock;
 mod webhook;
 mod wording;
 
@@ -34,6 +35,7 @@ use text::Texts;
 use tier_clients::Clients;
 use timers::Timers;
 use tokio::time::Instant;
+use unpaid_stock::UnpaidStock;
 use webhook::Webhooks;
 use wire::alarms::{AlarmKind, AlarmReport};
 use wire::readiness::JournalDetail;
@@ -43,6 +45,8 @@ use wording::Writer;
 const TICK: Duration = Duration::from_millis(500);
 /// Maximum time between two checks of a payment provider or a mail server that has failed.
 const RECHECK_INTERVAL: Duration = Duration::from_mins(1);
+/// Maximum time between two measurements of the stock that unpaid orders hold.
+const STOCK_INTERVAL: Duration = Duration::from_secs(15);
 
 /// A fault with its times.
 #[derive(Clone, Debug)]
@@ -70,6 +74,8 @@ struct State {
     own: LocalStatus,
     /// The frontends that have answered the last exchange.
     others: Vec<LocalStatus>,
+    /// `None` while it can't be measured.
+    unpaid_stock: Option<UnpaidStock>,
     /// The raised alarms at the last look.
     reports: Vec<AlarmReport>,
 }
@@ -117,6 +123,7 @@ impl Alarms {
             record: file.content().clone(),
             own: LocalStatus::default(),
             others: Vec::new(),
+            unpaid_stock: None,
             reports: Vec::new(),
         };
         Self {
@@ -138,6 +145,7 @@ impl Alarms {
         set_gauges(&[]);
         task::spawn(Arc::clone(self).keep_watching());
         task::spawn(Arc::clone(self).keep_rechecking());
+        task::spawn(Arc::clone(self).keep_measuring_stock());
         task::spawn(Arc::clone(self).keep_announcing(Channel::Mail));
         task::spawn(Arc::clone(self).keep_announcing(Channel::Url));
         task::spawn(Arc::clone(self).keep_beating());
@@ -199,13 +207,26 @@ impl Alarms {
     /// Tries the payment provider and the mail server again. Without customers, nothing else would show that they fail or are back.
     async fn keep_rechecking(self: Arc<Self>) {
         loop {
-            let start = Instant::now();
-            // `alarm_after` may change meanwhile.
-            while start.elapsed() < (self.after() / 2).min(RECHECK_INTERVAL) {
-                serve::idle::pause(TICK).await;
-            }
+            self.pause(RECHECK_INTERVAL).await;
             self.shop.payments.status();
             self.shop.mailer.recheck().await;
+        }
+    }
+
+    async fn keep_measuring_stock(self: Arc<Self>) {
+        while self.shop.settings.current().deployment().is_public {
+            let stock = UnpaidStock::measure(&self.shop, self.clients.catalogs.fleet()).await;
+            self.state().unpaid_stock = stock;
+            self.pause(STOCK_INTERVAL).await;
+        }
+        self.state().unpaid_stock = Some(UnpaidStock::default());
+    }
+
+    /// Waits for half of `alarm_after`, which may change meanwhile, but not longer than `max`.
+    async fn pause(&self, max: Duration) {
+        let start = Instant::now();
+        while start.elapsed() < (self.after() / 2).min(max) {
+            serve::idle::pause(TICK).await;
         }
     }
 
@@ -255,6 +276,9 @@ impl Alarms {
             mail: state.mail_failure().cloned(),
             backup,
             payment: state.statuses().filter_map(|status| status.payment).min(),
+            unpaid_stock: state.unpaid_stock,
+            shared_address: state.statuses().filter_map(|status| status.shared_address).min(),
+            exhausted_frontends: state.statuses().filter_map(|status| status.exhausted_frontend.clone()).collect(),
             now_ms: clock::now_ms(),
         }
     }

@@ -5,6 +5,7 @@
 //! new session is random. The crate `web` adds the cookie to answers; `shop::accounts` checks whether the member has signed out
 //! or changed the password since.
 
+pub mod allowances;
 mod bytes;
 pub mod contexts;
 mod lists;
@@ -18,6 +19,7 @@ use actix_web::cookie::{Cookie, SameSite};
 use domain::Buyer;
 use domain::order::Order;
 use uuid::Uuid;
+use wire::cart::{GUEST_DAYS, new_session_id};
 
 use bytes::{take, uuid};
 pub use lists::{LISTS_COOKIE, ListCookie, MAX_LISTS};
@@ -26,7 +28,7 @@ pub use seen::Seen;
 /// Name of the session cookie.
 pub const COOKIE: &str = "bookend";
 /// Lifetime of the cookie after the last answer that set it. Until then a guest finds their cart again.
-const COOKIE_LIFETIME: Duration = Duration::days(90);
+const COOKIE_LIFETIME: Duration = Duration::days(GUEST_DAYS as i64);
 /// Maximum time that a member stays signed in, in seconds. An account remembers a sign-out for so long.
 pub const MAX_SIGNED_IN_S: u64 = 30 * 24 * 60 * 60;
 /// Time after signing in during which a guest's cart is merged again, in seconds. Replicas that were down are back by then.
@@ -68,6 +70,11 @@ impl Member {
     pub fn buyer(&self) -> Buyer {
         buyer(self.account)
     }
+}
+
+/// Returns a random id for a new session.
+pub fn new_id() -> Uuid {
+    new_session_id(Uuid::new_v4())
 }
 
 fn buyer(id: Uuid) -> Buyer {

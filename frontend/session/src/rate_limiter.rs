@@ -7,7 +7,7 @@ use domain::Problem;
 use moka::policy::EvictionPolicy;
 use moka::sync::Cache;
 use std::hash::{BuildHasher, Hash, RandomState};
-use std::net::{IpAddr, Ipv6Addr};
+use std::net::IpAddr;
 use std::num::NonZeroU16;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -31,17 +31,14 @@ impl From<RateLimited> for Problem {
     }
 }
 
-/// A client's network address for rate limiting: an IPv4 address, or the /64 prefix that one household has in IPv6.
+/// A client's network address for rate limiting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Address(IpAddr);
-
-impl From<IpAddr> for Address {
-    fn from(ip: IpAddr) -> Self {
-        match ip.to_canonical() {
-            IpAddr::V6(ip) => Self(Ipv6Addr::from_bits(ip.to_bits() >> 64 << 64).into()),
-            ip @ IpAddr::V4(_) => Self(ip),
-        }
-    }
+pub enum Address {
+    /// The address or the IPv6 network of one visitor.
+    Own(IpAddr),
+    /// An address from which many visitors of a public shop come, such as that of a proxy. A limit on it would let one stranger
+    /// lock all customers out.
+    Shared(IpAddr),
 }
 
 /// Limits the rate of an action for each key.
@@ -83,6 +80,14 @@ impl RateLimiter {
         }
     }
 
+    /// Like [`Self::take`], for a key that belongs to this address. A shared address has no limit.
+    pub fn take_from(&self, from: Address, key: &impl Hash, steady_ms: u64) -> Result<(), RateLimited> {
+        match from {
+            Address::Own(_) => self.take(key, steady_ms),
+            Address::Shared(_) => Ok(()),
+        }
+    }
+
     /// Takes back the count of one action, because it was legitimate.
     pub fn give_back(&self, key: &impl Hash) {
         if let Some(full_at) = self.full_at.get(&self.hasher.hash_one(key)) {
@@ -111,8 +116,8 @@ impl GuessLimiter {
 
     /// Counts a guess at the secret `at` from this address.
     pub fn take(&self, at: &impl Hash, from: Address, steady_ms: u64) -> Result<(), RateLimited> {
-        self.from.take(&from, steady_ms)?;
-        self.at.take(&(at, from), steady_ms)?;
+        self.from.take_from(from, &from, steady_ms)?;
+        self.at.take_from(from, &(at, from), steady_ms)?;
         self.in_all.take(at, steady_ms)
     }
 
@@ -156,15 +161,6 @@ mod tests {
     }
 
     #[test]
-    fn a_household_is_one_address_and_both_notations_of_an_ipv4_address_are_equal() {
-        let of = |text: &str| Address::from(text.parse::<IpAddr>().expect("an address"));
-        assert_eq!(of("2001:db8:1:2::7"), of("2001:db8:1:2:ffff::8"));
-        assert_ne!(of("2001:db8:1:2::7"), of("2001:db8:1:3::7"));
-        assert_eq!(of("::ffff:192.0.2.7"), of("192.0.2.7"));
-        assert_ne!(of("192.0.2.7"), of("192.0.2.8"));
-    }
-
-    #[test]
     fn what_is_given_back_can_be_taken_again() {
         let limiter = limiter();
         for _ in 0..100 {
@@ -177,7 +173,7 @@ mod tests {
     fn guessing_is_slowed_but_owners_of_the_secret_are_not_until_very_many_guess() {
         let every = Duration::from_secs(10);
         let guesses = GuessLimiter::new((5, every), (3, every), (9, every));
-        let address = |last: u8| Address::from(IpAddr::from([192, 0, 2, last]));
+        let address = |last: u8| Address::Own(IpAddr::from([192, 0, 2, last]));
         let guess = |at, from| guesses.take(&at, address(from), NOW).is_ok();
         assert_eq!([(); 4].map(|()| guess("ada", 1)), [true, true, true, false]);
         assert!(guess("bob", 1) && !guess("bob", 1), "five of one address in all, the refused one among them");

@@ -25,6 +25,8 @@ pub enum SetupStep {
     /// The owner has said which customers can pay by invoice.
     Invoice,
     Mail,
+    /// A test mail has reached a mailbox at another provider.
+    OutsideMail,
     /// The legal texts.
     Legal,
     DeliveryTime,
@@ -58,7 +60,7 @@ pub struct TitleCounts {
 
 impl SetupStep {
     /// All steps, in the order of the list.
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 17] = [
         Self::Name,
         Self::Country,
         Self::Samples,
@@ -67,6 +69,7 @@ impl SetupStep {
         Self::Payment,
         Self::Invoice,
         Self::Mail,
+        Self::OutsideMail,
         Self::Legal,
         Self::DeliveryTime,
         Self::Register,
@@ -81,6 +84,7 @@ impl SetupStep {
     pub fn applies_to(self, settings: &ShopSettings) -> bool {
         match self {
             Self::DeliveryTime => settings.has_duty(Duty::DeliveryTime) && !settings.delivery().all().is_empty(),
+            Self::OutsideMail => settings.sender().is_some(),
             Self::Register => settings.has_duty(Duty::Register),
             Self::Guarantee => settings.has_duty(Duty::Guarantee),
             Self::Manufacturer => settings.has_duty(Duty::Manufacturer),
@@ -110,6 +114,7 @@ impl SetupStep {
             Self::Payment => "payment",
             Self::Invoice => "invoice",
             Self::Mail => "mail",
+            Self::OutsideMail => "outside-mail",
             Self::Legal => "legal",
             Self::DeliveryTime => "delivery-time",
             Self::Register => "register",
@@ -132,6 +137,7 @@ impl SetupStep {
             Self::Payment => "/desk/settings#payment",
             Self::Invoice => "/desk/settings#invoice_for",
             Self::Mail => "/desk/settings#mail",
+            Self::OutsideMail => "/desk/settings/test-mail",
             Self::Legal => "/desk/settings#legal",
             Self::DeliveryTime => "/desk/settings#delivery_days",
             Self::Register => "/desk/settings#register",
@@ -155,6 +161,7 @@ impl SetupStep {
             Self::Payment => texts.payment(),
             Self::Invoice => texts.invoice(),
             Self::Mail => texts.mail(),
+            Self::OutsideMail => texts.outside_mail(),
             Self::Legal => texts.legal(),
             Self::DeliveryTime => texts.delivery_time(),
             Self::Register => texts.register(),
@@ -180,6 +187,7 @@ impl SetupStep {
             Self::Payment => !settings.lacks_bank_details() && !settings.is_payment_test(),
             Self::Invoice => !settings.gives_credit_by_default(),
             Self::Mail => settings.sender().is_some(),
+            Self::OutsideMail => marks.has(Mark::MailArrived),
             Self::Legal => has(&[Setting::Imprint, Setting::Terms, Setting::Privacy, Setting::Withdrawal]),
             Self::DeliveryTime => settings.has_delivery_times(),
             Self::Register => has(&[Setting::Register]),
@@ -204,6 +212,8 @@ pub enum Mark {
     Hidden,
     /// Backups are made.
     BackedUp,
+    /// A test mail has arrived at another provider.
+    MailArrived,
     /// All books of the shop named their manufacturer.
     ManufacturersNamed,
     /// A step is not needed.
@@ -215,6 +225,7 @@ impl Mark {
         let mut all = SetupStep::ALL.map(Self::Skipped).into_iter().chain([
             Self::Hidden,
             Self::BackedUp,
+            Self::MailArrived,
             Self::ManufacturersNamed,
         ]);
         all.find(|mark| mark.name() == name)
@@ -224,6 +235,7 @@ impl Mark {
         match self {
             Self::Hidden => "hidden",
             Self::BackedUp => "backed-up",
+            Self::MailArrived => "mail-arrived",
             Self::ManufacturersNamed => "manufacturers-named",
             Self::Skipped(step) => step.name(),
         }

@@ -5,6 +5,7 @@
 
 pub mod address;
 pub mod appearance;
+pub mod blocked_senders;
 pub mod checklist;
 mod cipher;
 mod delivery;
@@ -42,7 +43,7 @@ use std::fmt;
 pub use edit::{Draft, SettingsForm};
 pub use history::change_note;
 pub use mail_texts::MailTexts;
-pub use orders::{EVERYONE, WITH_TOKEN, YES};
+pub use orders::{DEFAULT_UNPAID_COPIES, EVERYONE, WITH_TOKEN, YES};
 pub use recipient::{Recipient, RecipientError};
 pub use setting::Setting;
 pub use store::SaveError;

@@ -1,4 +1,4 @@
-//! The settings about orders: who may buy without a customer, mails to the shop, and what happens to uncollected orders.
+//! The settings about orders: who may buy without a customer and how much without paying, mails to the shop, and what happens to uncollected orders.
 //!
 //! Like those about payments, they are checked when they are saved, and reading never fails.
 
@@ -12,6 +12,8 @@ pub const EVERYONE: &str = "everyone";
 pub const WITH_TOKEN: &str = "token";
 /// The value of a setting that is switched on.
 pub const YES: &str = "yes";
+/// The default of [`Setting::UnpaidCopies`].
+pub const DEFAULT_UNPAID_COPIES: u32 = 50;
 
 impl ShopSettings {
     /// Whether `/buy`, and API orders without a customer, need no token.
@@ -20,6 +22,15 @@ impl ShopSettings {
             "" => !self.deployment.is_public,
             choice => choice == EVERYONE,
         }
+    }
+
+    /// The copies that one visitor of a public shop may order in a day without paying.
+    pub fn max_unpaid_copies(&self) -> u32 {
+        self.chosen_unpaid_copies().unwrap_or(DEFAULT_UNPAID_COPIES)
+    }
+
+    fn chosen_unpaid_copies(&self) -> Option<u32> {
+        self.text(Setting::UnpaidCopies).parse().ok().filter(|copies| *copies > 0)
     }
 
     /// Whether the shop gets a mail about each new order, cancellation and withdrawal.
@@ -69,6 +80,10 @@ impl ShopSettings {
             if !self.text(setting).is_empty() && parse_days(self.text(setting)).is_none() {
                 errors.push(SettingError { setting, message: texts.desk_payments().invalid_days(MAX_DAYS) });
             }
+        }
+        if !self.text(Setting::UnpaidCopies).is_empty() && self.chosen_unpaid_copies().is_none() {
+            let message = texts.desk_fakes().invalid_copies().into();
+            errors.push(SettingError { setting: Setting::UnpaidCopies, message });
         }
         let last_day = self.lapse_days().unwrap_or_else(|| self.collection_days());
         if self.reminder_days().is_some_and(|days| days >= last_day) {

@@ -88,6 +88,10 @@ settings! {
     LapseDays: "lapse_days", LINE;
     /// Who may buy without naming a customer: [everyone](crate::EVERYONE), or programs [with a token](crate::WITH_TOKEN).
     OpenPurchases: "open_purchases", LINE;
+    /// The copies that one visitor of a public shop may order in a day without paying.
+    UnpaidCopies: "unpaid_copies", LINE;
+    /// The senders of fake orders; see [`blocked_senders`](crate::blocked_senders).
+    BlockedSenders: "blocked_senders", TABLE;
     /// Whether the shop gets mails about its orders: [`YES`](crate::YES) or nothing.
     ShopMails: "shop_mails", LINE;
     /// Whether unknown ISBNs are sent to library catalogues.

@@ -5,6 +5,7 @@
 //! [`tier_clients::orders`] selects the replicas.
 
 mod later;
+mod limits;
 mod total;
 
 pub use tier_clients::orders::PurchaseError;
@@ -16,7 +17,9 @@ use crate::customers::Customers;
 use crate::orders::OrderReader;
 use crate::queues::Queues;
 use crate::session::Seen;
+use crate::session::rate_limiter::Address;
 use crate::settings::{Recipient, SettingsStore};
+use crate::visitor_limits::VisitorLimits;
 use cluster::Secrets;
 use domain::event::EventKind;
 use domain::follow_up::ShopMail;
@@ -35,6 +38,9 @@ use std::time::Instant;
 use tier_clients::orders::{OrderLookupError, Orders};
 use uuid::Uuid;
 
+/// The outcome in the metrics of a purchase that a limit has stopped.
+const OVER_LIMIT: &str = "order-limit";
+
 /// A purchase of a customer, with the key that makes its repetitions harmless.
 #[derive(Clone, Debug)]
 pub struct KeyedPurchase {
@@ -47,6 +53,8 @@ pub struct KeyedPurchase {
     pub recipient: Option<Recipient>,
     /// What the customer has confirmed; empty for the current prices.
     pub quote: Vec<QuoteLine>,
+    /// The address by which the purchase is limited; `None` if it has no limit.
+    pub from: Option<Address>,
 }
 
 /// The result of a purchase.
@@ -71,6 +79,7 @@ pub struct Checkout {
     settings: Arc<SettingsStore>,
     queues: Arc<Queues>,
     currency: Arc<Currency>,
+    limits: Arc<VisitorLimits>,
     /// The namespace of the shop's order ids.
     shop: Uuid,
     /// The times of the shop's restores.
@@ -81,14 +90,21 @@ pub struct Checkout {
 
 impl Checkout {
     /// Creates a checkout with these order replicas, for the shop with these secrets; see [`domain::ids::shop_namespace`].
-    pub(crate) fn new(reader: &OrderReader, queues: Arc<Queues>, currency: Arc<Currency>, secrets: &Secrets) -> Self {
+    pub(crate) fn new(
+        reader: &OrderReader,
+        queues: &Arc<Queues>,
+        currency: &Arc<Currency>,
+        limits: &Arc<VisitorLimits>,
+        secrets: &Secrets,
+    ) -> Self {
         Self {
             browse: reader.browse.clone(),
             orders: Arc::clone(&reader.orders),
             customers: Arc::clone(&reader.customers),
             settings: Arc::clone(&reader.settings),
-            queues,
-            currency,
+            queues: Arc::clone(queues),
+            currency: Arc::clone(currency),
+            limits: Arc::clone(limits),
             shop: domain::ids::shop_namespace(secrets.names.expose()),
             restores: secrets.restores.iter().map(|restore| restore.at_ms).collect(),
             purchases: AtomicU64::new(0),
@@ -112,7 +128,8 @@ impl Checkout {
     pub async fn buy(&self, purchase: &KeyedPurchase, seen: &mut Seen) -> Result<Bought, PurchaseError> {
         let order = OrderId::from_key(self.shop, &purchase.buyer, &purchase.key);
         let request = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
-        self.buy_with_id(Purchase { quote: purchase.quote.clone(), ..request }, purchase.recipient.as_ref(), seen).await
+        let request = Purchase { quote: purchase.quote.clone(), ..request };
+        self.buy_with_id(request, purchase.recipient.as_ref(), purchase.from, seen).await
     }
 
     /// Returns the price of these books in cents, as far as this frontend knows it; `None` if no catalog answers.
@@ -138,6 +155,7 @@ impl Checkout {
         &self,
         purchase: Purchase,
         recipient: Option<&Recipient>,
+        from: Option<Address>,
         seen: &mut Seen,
     ) -> Result<Bought, PurchaseError> {
         let Some(recipient) = recipient else {
@@ -145,7 +163,7 @@ impl Checkout {
             let settings = self.settings.current();
             let taxes = Some(settings.pricing.taxes(None, settings.today(), &self.currency));
             let taxes = taxes.filter(|taxes| !taxes.rates.is_empty()).map(Box::new);
-            let receipt = self.execute(Purchase { taxes, ..purchase }, seen).await?;
+            let receipt = self.execute_within_limits(Purchase { taxes, ..purchase }, from, None, seen).await?;
             // A repeated purchase has no `items`. Its order may be older than the owner's wish for mails.
             if settings.mails_the_shop() && !receipt.items.is_empty() && !receipt.order.is_counter_sale() {
                 self.request_shop_mail(receipt.order.number).await;
@@ -161,7 +179,7 @@ impl Checkout {
                 self.execute(purchase, seen).await.map(Bought::from)
             }
             Err(OrderLookupError::Unknown | OrderLookupError::Unreachable) => {
-                self.buy_for(purchase, recipient, seen).await
+                self.buy_for(purchase, recipient, from, seen).await
             }
         }
     }
@@ -171,6 +189,7 @@ impl Checkout {
         &self,
         purchase: Purchase,
         recipient: &Recipient,
+        from: Option<Address>,
         seen: &mut Seen,
     ) -> Result<Bought, PurchaseError> {
         let (purchase, later) = self.set_later_order_apart(purchase, recipient, seen).await?;
@@ -179,10 +198,9 @@ impl Checkout {
             Some(_) => self.price(&purchase, seen).await,
             None => Some(0),
         };
-        let Some(books_cents) = books_cents else {
-            return Err(self.orders.unsent_purchase_error(purchase.order, "a price is not known".into()));
-        };
-        let sealed = self.customers.seal(&recipient.customer);
+        let books_cents = books_cents.ok_or_else(|| self.unknown_price(purchase.order))?;
+        let sender = from.and_then(|from| self.limits.network_code(from)).map(|code| code.to_string());
+        let sealed = self.customers.seal_with_sender(&recipient.customer, sender.as_deref());
         let id = sealed.id;
         let purchase = Purchase {
             customer: Some(Box::new(sealed)),
@@ -190,9 +208,13 @@ impl Checkout {
             taxes: Some(Box::new(recipient.taxes.clone())),
             ..purchase
         };
-        let receipt = self.execute(purchase, seen).await?;
+        let receipt = self.execute_within_limits(purchase, from, recipient.customer.email.as_ref(), seen).await?;
         let customer = (receipt.order.customer_id() == Some(id)).then(|| recipient.customer.clone());
         Ok(Bought { receipt, customer })
+    }
+
+    fn unknown_price(&self, order: OrderId) -> PurchaseError {
+        self.orders.unsent_purchase_error(order, PurchaseError::Unreachable("a price is not known".into()))
     }
 
     /// An anonymous order has no terms that ask for the mail to the shop. A failure here does not undo its sale.
@@ -266,6 +288,7 @@ fn outcome_name(outcome: &Result<Receipt, PurchaseError>) -> &'static str {
         Ok(_) => "sold",
         Err(PurchaseError::Unreachable(_)) => "unreachable",
         Err(PurchaseError::Uncertain(_)) => "uncertain",
+        Err(PurchaseError::OverLimit) => OVER_LIMIT,
         Err(PurchaseError::Refused(refused)) => match refused {
             Refused::Short { lines } => shortfall::kind(lines),
             Refused::OtherBasket { .. } => "other-basket",

@@ -228,6 +228,7 @@ impl Counter {
             key: key.clone(),
             recipient: Some(recipient),
             quote: quote.unwrap_or_default(),
+            from: None,
         };
         // A repeated purchase returns its order, whatever that would cost now.
         if !is_as_shown && !self.checkout.has_order(&purchase).await? {
@@ -238,7 +239,7 @@ impl Counter {
 }
 
 fn counter_purchase(key: &IdempotencyKey, basket: Basket) -> KeyedPurchase {
-    KeyedPurchase { basket, buyer: Buyer::counter(), key: key.clone(), recipient: None, quote: Vec::new() }
+    KeyedPurchase { basket, buyer: Buyer::counter(), key: key.clone(), recipient: None, quote: Vec::new(), from: None }
 }
 
 /// Returns the key of one part of what `key` stands for. It is a hash, so that it is short enough for any `key`.

@@ -58,8 +58,13 @@ impl Customers {
 
     /// Encrypts personal data under a new id.
     pub(crate) fn seal(&self, data: &impl Serialize) -> SealedCustomer {
+        self.seal_with_sender(data, None)
+    }
+
+    /// Like [`Self::seal`], with the code of the network from which the customer has ordered. So that is erased with them.
+    pub(crate) fn seal_with_sender(&self, data: &impl Serialize, sender: Option<&str>) -> SealedCustomer {
         let id = CustomerId(Uuid::new_v4());
-        SealedCustomer { id, sealed: self.cipher.seal(id, data) }
+        SealedCustomer { id, sealed: self.cipher.seal(id, data, sender) }
     }
 
     /// Encrypts personal data, stores them, and returns their id.
@@ -70,12 +75,17 @@ impl Customers {
 
     /// Like [`Self::store`], under an id that is used for no other data.
     pub(crate) async fn store_as(&self, id: CustomerId, data: &impl Serialize) -> Result<(), OrderLookupError> {
-        self.orders.keep_customer(&SealedCustomer { id, sealed: self.cipher.seal(id, data) }).await
+        self.orders.keep_customer(&SealedCustomer { id, sealed: self.cipher.seal(id, data, None) }).await
     }
 
     /// Returns personal data; `None` if they are erased or lost.
     pub(crate) async fn load<T: DeserializeOwned>(&self, id: CustomerId) -> Result<Option<T>, OrderLookupError> {
         Ok(self.orders.customer(id).await?.and_then(|sealed| self.open(id, &sealed)))
+    }
+
+    /// Returns the code of [`Self::seal_with_sender`], if the data have one.
+    pub(crate) async fn load_sender(&self, id: CustomerId) -> Result<Option<String>, OrderLookupError> {
+        Ok(self.orders.customer(id).await?.and_then(|sealed| self.cipher.open_sender(id, &sealed)))
     }
 
     /// Decrypts personal data; `None` if they are damaged.
@@ -93,15 +103,22 @@ impl CustomerCipher {
         Self(CustomerKey::new(secret))
     }
 
-    /// Encrypts the data with this id. Each id is used once.
-    fn seal(&self, id: CustomerId, customer: &impl Serialize) -> Vec<u8> {
-        let text = serde_json::to_vec(customer).expect("its fields have a JSON form");
+    /// Encrypts the data with this id. Each id is used once. The text is one line of JSON, and the sender is a second line.
+    fn seal(&self, id: CustomerId, customer: &impl Serialize, sender: Option<&str>) -> Vec<u8> {
+        let mut text = serde_json::to_vec(customer).expect("its fields have a JSON form");
+        if let Some(sender) = sender {
+            text.extend(format!("\n{sender}").bytes());
+        }
         self.0.seal(id, &text)
     }
 
     /// Decrypts data with this id; `None` if they were changed, or encrypted by another shop.
     fn open<T: DeserializeOwned>(&self, id: CustomerId, sealed: &[u8]) -> Option<T> {
-        serde_json::from_slice(&self.0.open(id, sealed)?).ok()
+        serde_json::from_slice(self.0.open(id, sealed)?.split(|byte| *byte == b'\n').next()?).ok()
+    }
+
+    fn open_sender(&self, id: CustomerId, sealed: &[u8]) -> Option<String> {
+        String::from_utf8(self.0.open(id, sealed)?.split(|byte| *byte == b'\n').nth(1)?.to_vec()).ok()
     }
 }
 
@@ -114,7 +131,7 @@ mod tests {
         let customer: Customer =
             serde_json::from_str(r#"{"name":"Ada Lovelace","email":"ada@example.org"}"#).expect("a customer");
         let (cipher, id) = (CustomerCipher::new("secret"), CustomerId(Uuid::from_u128(1)));
-        let sealed = cipher.seal(id, &customer);
+        let sealed = cipher.seal(id, &customer, Some("0123456789ab"));
         assert!(!sealed.windows(3).any(|bytes| bytes == b"Ada"));
         assert_eq!(cipher.open(id, &sealed), Some(customer));
         assert_eq!(cipher.open::<Customer>(CustomerId(Uuid::from_u128(2)), &sealed), None);

@@ -10,6 +10,7 @@ use crate::checkout::{Checkout, after_restore};
 use crate::lists::ListError;
 use crate::lists::edit::Item;
 use crate::session::Seen;
+use crate::session::rate_limiter::Address;
 use crate::settings::Recipient;
 use domain::order::{Purchase, Receipt};
 use domain::sale::Basket;
@@ -45,6 +46,16 @@ pub struct Gift {
     pub item: Item,
     /// The number of wanted copies.
     pub requested: u64,
+}
+
+/// The visitor who buys a gift.
+#[derive(Clone, Copy)]
+pub struct Giver<'a> {
+    pub buyer: &'a Buyer,
+    /// `None` for an anonymous order.
+    pub recipient: Option<&'a Recipient>,
+    /// The address by which the purchase is limited; `None` if it has no limit.
+    pub from: Option<Address>,
 }
 
 /// Maximum cancelled orders of one book on one list. Each is read before the next copy can be given.
@@ -108,13 +119,12 @@ impl Gift {
     }
 
     /// Buys the next free copy. If this customer has already bought one, returns that order, so that a repeated request buys
-    /// nothing more. Without a `recipient`, the order is anonymous.
+    /// nothing more.
     pub async fn give(
         &self,
         checkout: &Checkout,
         marked: &Marked,
-        giver: &Buyer,
-        recipient: Option<&Recipient>,
+        Giver { buyer: giver, recipient, from }: Giver<'_>,
         quote: &[QuoteLine],
         seen: &mut Seen,
     ) -> Result<Receipt, GiftError> {
@@ -135,7 +145,7 @@ impl Gift {
             }
             let basket = Basket::single(item, Quantity::ONE);
             let purchase = Purchase { quote: quote.to_vec(), ..Purchase::new(order, giver.clone(), basket) };
-            let receipt = checkout.buy_with_id(purchase, recipient.as_ref(), seen).await?.receipt;
+            let receipt = checkout.buy_with_id(purchase, recipient.as_ref(), from, seen).await?.receipt;
             if !gives(&receipt) {
                 continue;
             }

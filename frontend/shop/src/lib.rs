@@ -36,6 +36,7 @@ pub mod sourcing;
 mod start;
 pub mod topics;
 pub mod totals;
+pub mod visitor_limits;
 pub mod watchers;
 
 pub use covers as cover;
@@ -68,6 +69,7 @@ use crate::session::Signer;
 use crate::session::contexts::Contexts;
 use crate::session::rate_limiter::RateLimiter;
 use crate::settings::SettingsStore;
+use crate::visitor_limits::VisitorLimits;
 use crate::watchers::Watchers;
 use std::sync::Arc;
 use uuid::Uuid;
@@ -111,6 +113,7 @@ pub struct Shop {
     pub mailer: Arc<Mailer>,
     /// The rate limit for new lists, carts and accounts of guests.
     pub newcomers: RateLimiter,
+    pub visitor_limits: Arc<VisitorLimits>,
     /// The state of the replicas.
     pub about: About,
     /// Open pages with live updates.

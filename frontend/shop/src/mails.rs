@@ -6,8 +6,10 @@ mod limits;
 mod mailer;
 mod order_mail;
 mod shop_mail;
+mod typed_text;
 
 pub(crate) use backoff::{Failure, Verdict};
+pub(crate) use limits::mailbox;
 pub(crate) use mailer::ConnectionPermit;
 pub use mailer::{MailStatus, Mailer};
 pub(crate) use order_mail::order_mail;
@@ -16,9 +18,9 @@ pub(crate) use shop_mail::shop_mail;
 pub use shop_mail::shop_wording;
 
 use crate::orders::lookups::FoundOrder;
+use crate::settings::ShopSettings;
 use crate::settings::appearance::{Accent, Logo};
 use crate::settings::legal_text::Paragraph;
-use crate::settings::{Setting, ShopSettings};
 use mail::Letter;
 use text::{Language, Texts};
 use uuid::Uuid;
@@ -76,10 +78,9 @@ impl Draft {
     }
 }
 
-/// Returns a mail to the shop itself.
-fn test_mail(settings: &ShopSettings, texts: Texts) -> Letter {
-    Draft::new(settings, texts, texts.mails().test_subject(), (texts.layout().shop(), "/"))
-        .letter(settings.text(Setting::Email))
+/// Returns a mail that tests the settings.
+fn test_mail(settings: &ShopSettings, texts: Texts, to: &str) -> Letter {
+    Draft::new(settings, texts, texts.mails().test_subject(), (texts.layout().shop(), "/")).letter(to)
 }
 
 /// Returns the mail with the link for a new password.

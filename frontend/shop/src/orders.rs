@@ -9,6 +9,7 @@ pub mod balance;
 pub mod corrections;
 mod delays;
 mod documents;
+pub mod fakes;
 pub mod listing;
 pub(crate) mod lookups;
 pub mod notes;

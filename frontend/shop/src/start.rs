@@ -29,6 +29,7 @@ use crate::session::rate_limiter::RateLimiter;
 use crate::set_aside::SetAside;
 use crate::settings::SettingsStore;
 use crate::sourcing::Sourcing;
+use crate::visitor_limits::VisitorLimits;
 use crate::watchers::{Most, Watchers};
 use crate::{ServedBy, Shop};
 use cluster::{Member, Paths, ReplicaName, Secrets};
@@ -105,7 +106,8 @@ impl Shop {
         let queues = Arc::new(Queues::new(&reader, Arc::clone(catalogs)));
         let on_order = OnOrder::new(objects, Arc::clone(&settings));
         let inventory = Inventory::new(clients, browse.clone(), Arc::clone(&queues), on_order.clone());
-        let checkout = Arc::new(Checkout::new(&reader, Arc::clone(&queues), Arc::clone(&currency), secrets));
+        let visitor_limits = Arc::new(VisitorLimits::new(Arc::clone(&reader), secret));
+        let checkout = Arc::new(Checkout::new(&reader, &queues, &currency, &visitor_limits, secrets));
         let changes = ChangeRecord::new(Arc::clone(catalogs));
         let folder = objects.is_none().then(|| config.paths.root());
         let restore = secrets
@@ -168,6 +170,7 @@ impl Shop {
             contexts,
             mailer,
             newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
+            visitor_limits,
             served_by: ServedBy::new(config.name.as_str()),
             about: About::new(config.name, members, clients.clone()),
             watchers: Watchers::new(MAX_WATCHERS, readiness.clone()),

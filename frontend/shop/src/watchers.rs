@@ -47,7 +47,8 @@ impl Watchers {
     pub fn place(&self, by: Address) -> Option<WatcherPermit> {
         let mut taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
         let at_address = taken.at.get(&by).copied().unwrap_or(0);
-        if taken.in_all >= self.most.in_all || at_address >= self.most.at_one_address {
+        let has_own_share = matches!(by, Address::Own(_)) && at_address >= self.most.at_one_address;
+        if taken.in_all >= self.most.in_all || has_own_share {
             return None;
         }
         taken.in_all += 1;
@@ -79,7 +80,7 @@ mod tests {
     use super::*;
 
     fn address(last: u8) -> Address {
-        std::net::IpAddr::from([192, 0, 2, last]).into()
+        Address::Own(std::net::IpAddr::from([192, 0, 2, last]))
     }
 
     #[test]

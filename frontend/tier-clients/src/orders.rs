@@ -147,10 +147,9 @@ impl Orders {
         }
     }
 
-    /// The result of a purchase that no replica could be asked for: uncertain if an earlier request for the order has no answer.
-    pub fn unsent_purchase_error(&self, order: OrderId, reason: String) -> PurchaseError {
-        PurchaseError::Unreachable(reason)
-            .uncertain_if_unanswered(&self.unanswered.begin(order, self.started.elapsed()))
+    /// The result of a purchase that was not sent: uncertain if an earlier request for the order has no answer.
+    pub fn unsent_purchase_error(&self, order: OrderId, error: PurchaseError) -> PurchaseError {
+        error.uncertain_if_unanswered(&self.unanswered.begin(order, self.started.elapsed()))
     }
 
     /// Waits until one of the replicas with unanswered requests is ready, or all of them after the second try; returns false if that takes too long.

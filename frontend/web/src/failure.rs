@@ -140,6 +140,7 @@ impl PageRefusal {
                 title,
                 help,
                 detail: self.detail(texts),
+                contact: self.contact(request),
                 retry: self.retry.as_deref(),
                 hint: self.retry.as_ref().map(|retry| match retry.hint {
                     RetrySafety::BuysOnce => texts.failures().retry_is_safe(),
@@ -174,6 +175,12 @@ impl PageRefusal {
             && matches!(self.problem.kind, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow)
     }
 
+    /// Returns the lines that say how to reach the shop, if only the shop can help.
+    fn contact(&self, request: &HttpRequest) -> Vec<String> {
+        let shop = request.app_data::<Data<Shop>>().filter(|_| self.problem.kind == ProblemKind::OrderLimit);
+        shop.map(|shop| shop.settings.current().contact().map(str::to_owned).collect()).unwrap_or_default()
+    }
+
     /// Returns what is wrong, if the title does not say it.
     fn detail(&self, texts: Texts) -> Option<&'static str> {
         wrong(texts, &self.problem).filter(|_| says_more(self.status_code()))
@@ -188,6 +195,7 @@ struct FailurePage<'a> {
     title: &'static str,
     help: &'static str,
     detail: Option<&'a str>,
+    contact: Vec<String>,
     retry: Option<&'a Retry>,
     hint: Option<&'static str>,
     /// Whether to suggest lists, which work while nothing can be bought.
@@ -215,6 +223,7 @@ fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> Failure
         (400, _) => failures.bad_request(),
         (403, ProblemKind::WrongListToken | ProblemKind::ReadOnlyLink) => failures.list_forbidden(),
         (403, ProblemKind::MissingToken) => failures.needs_customer(),
+        (403, ProblemKind::OrderLimit) => failures.order_limit(),
         (403, _) => failures.forbidden(),
         (404, ProblemKind::NoCarts | ProblemKind::NoAccounts) => failures.no_carts(),
         (404, ProblemKind::NoSuchOrder) => failures.order_not_found(),

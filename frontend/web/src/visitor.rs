@@ -2,21 +2,22 @@
 //!
 //! This module connects actix with [`shop::session`], which does no I/O.
 
+use crate::bearer::seller;
 use crate::language;
 use crate::paths::is_english_only;
 use actix_web::cookie::Cookie;
 use actix_web::http::header::{self, AcceptLanguage, Header as _};
 use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder};
-use serve::clock;
-use serve::forwarded::visitor_ip;
+use serve::forwarded::{network, visitor_ip};
 pub use serve::origin::{VARIES_BY as ORIGIN_VARIES, is_https, public_origin as origin};
+use serve::{SharedAddresses, clock};
 use shop::cart::CartMerge;
 use shop::session::rate_limiter::{Address, RateLimited};
 use shop::session::{COOKIE, Member, Seen, Session, Signer};
 use shop::{ObjectsError, Shop};
 use std::net::{IpAddr, Ipv4Addr};
+use std::sync::Arc;
 use text::{Language, Texts};
-use uuid::Uuid;
 
 /// Returns the session in the request's cookie, if the signature is valid.
 pub fn session(request: &HttpRequest, signer: &Signer) -> Option<Session> {
@@ -48,19 +49,23 @@ pub async fn certain_owner(request: &HttpRequest, shop: &Shop) -> Result<Option<
 }
 
 async fn owned(shop: &Shop, session: Session, holds: bool) -> Session {
-    if holds { shop.carts.joined(session, clock::now_ms() / 1000).await.0 } else { session.signed_out(Uuid::new_v4()) }
+    if holds {
+        shop.carts.joined(session, clock::now_ms() / 1000).await.0
+    } else {
+        session.signed_out(shop::session::new_id())
+    }
 }
 
 /// Like [`owner`], but returns a new session if the request has none.
 pub async fn owner_or_new(request: &HttpRequest, shop: &Shop) -> Session {
-    owner(request, shop).await.unwrap_or_else(|| Session::new(Uuid::new_v4()))
+    owner(request, shop).await.unwrap_or_else(|| Session::new(shop::session::new_id()))
 }
 
 /// Returns the session of a customer who has just signed in, and the result of merging the guest's cart into the member's cart.
 pub async fn sign_in_session(request: &HttpRequest, shop: &Shop, member: Member) -> (Session, CartMerge) {
     let session = match session(request, &shop.signer) {
-        Some(session) => session.signed_in(Uuid::new_v4(), member),
-        None => Session::of_member(Uuid::new_v4(), member),
+        Some(session) => session.signed_in(shop::session::new_id(), member),
+        None => Session::of_member(shop::session::new_id(), member),
     };
     shop.carts.joined(session, member.since_s).await
 }
@@ -87,7 +92,8 @@ pub fn texts(request: &HttpRequest) -> Texts {
 
 /// Applies the rate limit for permanent objects that unknown visitors create. Without it, they could fill the disk.
 pub fn limit_new_objects(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
-    shop.newcomers.take(&address(request), clock::steady_ms())
+    let from = address(request);
+    shop.newcomers.take_from(from, &from, clock::steady_ms())
 }
 
 /// Like [`limit_new_objects`], for a visitor who puts a book into a cart. A member and a guest with books in the cart create no new
@@ -99,13 +105,37 @@ pub fn newcomer_with_cart(request: &HttpRequest, shop: &Shop, session: &Session)
 
 /// Applies the rate limit for orders with a customer, each of which causes a mail. They are counted apart from new objects.
 pub fn limit_orders(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
-    shop.newcomers.take(&("orders", address(request)), clock::steady_ms())
+    let from = address(request);
+    shop.newcomers.take_from(from, &("orders", from), clock::steady_ms())
 }
 
 /// Returns the visitor's address: the other end of the connection. If that is a local or trusted proxy, the address that
 /// the proxy names.
 pub fn address(request: &HttpRequest) -> Address {
-    visitor_ip(request).unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED)).into()
+    let ip = visitor_ip(request).unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED));
+    if shared_addresses(request).is_some_and(|addresses| addresses.is_shared(request)) {
+        Address::Shared(ip)
+    } else {
+        Address::Own(network(ip))
+    }
+}
+
+/// Returns the address by which a purchase is limited; `None` in a shop that is not public, and for a program with a token.
+pub async fn limited_buyer(request: &HttpRequest) -> Option<Address> {
+    shared_addresses(request)?;
+    seller(request).await.is_err().then(|| address(request))
+}
+
+/// Notices a proxy that is not trusted, by a request of staff that has come through it.
+pub fn learn_from_staff(request: &HttpRequest) {
+    if let Some(addresses) = shared_addresses(request) {
+        addresses.learn_from_staff(request);
+    }
+}
+
+/// Only a public shop has them.
+fn shared_addresses(request: &HttpRequest) -> Option<&Arc<SharedAddresses>> {
+    request.app_data()
 }
 
 /// Returns the versions that the visitor has seen; none for a visitor without a session.
@@ -115,7 +145,7 @@ pub fn seen(request: &HttpRequest, signer: &Signer) -> Seen {
 
 /// Returns the visitor's session, or a new one.
 pub fn session_or_new(request: &HttpRequest, signer: &Signer) -> Session {
-    session(request, signer).unwrap_or_else(|| Session::new(Uuid::new_v4()))
+    session(request, signer).unwrap_or_else(|| Session::new(shop::session::new_id()))
 }
 
 /// Adds the visitor's session cookie to a finished answer. An unchanged cookie of a member is not sent again: if the member

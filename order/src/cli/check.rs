@@ -1,6 +1,7 @@
 //! `order check`: compares the tables of a replica with its journals.
 
 use crate::store::check_offline;
+use anstream::println;
 use serve::command_line::{Fatal, ReplicaConfig};
 
 pub(crate) fn check(config: &ReplicaConfig) -> Result<(), Fatal> {

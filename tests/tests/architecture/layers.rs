@@ -113,6 +113,15 @@ fn only_one_module_decides_by_payment() {
 }
 
 #[test]
+fn commands_print_with_macros_that_survive_a_closed_pipe() {
+    let programs = ["bookend", "catalog", "order", "cart", "frontend", "replica", "serve", "load-client"];
+    let safe = files_with(&programs, "use anstream::");
+    let mut files = [files_with(&programs, "println!("), files_with(&programs, "print!(")].concat();
+    files.retain(|path| !safe.contains(path));
+    assert_eq!(files, [""; 0]);
+}
+
+#[test]
 fn no_crate_has_more_than_15_000_lines() {
     for (name, member) in crates() {
         let lines: usize = product_sources(&member.directory).iter().map(|(_, text)| text.lines().count()).sum();

@@ -27,6 +27,7 @@ mod reports;
 mod settings;
 mod special_orders;
 mod steps;
+mod strangers;
 mod to_order;
 mod today;
 mod trade;

@@ -1,13 +1,14 @@
 //! The clock of a running shop is set back or ahead.
 
 use crate::shop_backups::{add_to_env_cfg, names_in};
-use serde_json::json;
+use reqwest::Method;
+use serde_json::{Value, json};
 use tests::commands::succeeds;
 use tests::desk::at_desk;
 use tests::online::PayingShop;
 use tests::service::{STOCK, Service, TASK_TIMEOUT};
 use tests::trade::{EMAIL, PlacedOrder};
-use tests::{Cluster, ShiftedClock, assert_lacks_wording, hidden, wait_until};
+use tests::{Cluster, Customer, ShiftedClock, assert_lacks_wording, hidden, wait_until};
 
 const YEAR_S: i64 = 365 * 24 * 3600;
 
@@ -103,4 +104,35 @@ async fn the_desk_warns_of_an_incomplete_backup_and_of_an_old_download() {
     assert_lacks_wording(&service.shows("/desk/today", reminder).await.text, &["has jumped from"]);
     download(&service).await;
     assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &[reminder]);
+}
+
+#[tokio::test]
+async fn a_guest_s_cart_expires_with_its_cookie_and_a_member_s_stays() {
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let shop = Cluster::builder().in_files().clock(&clock).start().await;
+    let [guest, buyer, member] = [(); 3].map(|()| shop.customer());
+    let post = async |browser: &Customer, path: &str, body: &Value| {
+        let answer = browser.send(browser.request(Method::POST, path).json(body)).await;
+        assert!(answer.status < 300, "{answer}");
+    };
+    let (book, account) = (json!({"item": 1}), json!({"email": EMAIL, "password": "correct horse battery"}));
+    post(&member, "/api/v1/accounts", &account).await;
+    post(&member, "/api/v1/session", &account).await;
+    post(&buyer, "/api/v1/cart/items", &book).await;
+    post(&buyer, "/api/v1/cart/checkout", &json!({})).await;
+    for browser in [&guest, &buyer, &member] {
+        post(browser, "/api/v1/cart/items", &book).await;
+    }
+    let lines = async |browser: &Customer| browser.get("/api/v1/cart").await.json()["lines"].as_array().map(Vec::len);
+    // Only the cart replica has to live through the days; the member's session would end with them.
+    shop.stop("cartA").await;
+    clock.set(91 * 24 * 3600);
+    shop.launch_with("cartA", &["--forget-after", "1"]);
+    shop.wait_until_ready("cartA").await;
+    wait_until(TASK_TIMEOUT, "the guest's cart is deleted", async || {
+        let lines = lines(&guest).await;
+        (lines == Some(0)).then_some(()).ok_or_else(|| format!("{lines:?}"))
+    })
+    .await;
+    assert_eq!([lines(&member).await, lines(&buyer).await], [Some(1), Some(1)], "the latter's cart numbers its orders");
 }

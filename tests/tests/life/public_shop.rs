@@ -8,11 +8,13 @@ use authority::Authority;
 use reqwest::Method;
 use std::collections::BTreeSet;
 use std::fs;
+use std::process::Stdio;
 use std::time::Instant;
 use tests::commands::beside;
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::special_orders::{ORDERABLE_STOCK, waits_for};
 use tests::{Answer, Cluster, assert_has};
+use tokio::net::TcpStream;
 
 #[tokio::test]
 async fn a_stored_address_is_in_links_and_keeps_strangers_out() {
@@ -161,4 +163,62 @@ async fn failures_name_their_cause_and_stay_within_the_limits_with_pebble() {
     fs::remove_file(shop.paths().root().join("acme/127.0.0.1/localhost.json")).expect("removed");
     bookend.run("up", 0).await;
     Answer::to(authority.browser().await.get(url)).await.has_status(200);
+}
+
+#[tokio::test]
+async fn a_container_s_settings_outlast_its_template() {
+    let shop = Cluster::builder().carts(0).in_files().prepare().await;
+    let env_cfg = beside(&shop, "env.cfg");
+    let template = format!("# Template: of a test\n{}", fs::read_to_string(&env_cfg).expect("read"));
+    fs::write(&env_cfg, &template).expect("written");
+    let bookend = Installation::new(&shop);
+    bookend.run("up --url https://shop.example --behind-proxy", 0).await;
+    assert_eq!(fs::read_to_string(&env_cfg).expect("read"), template);
+    bookend.run("down", 0).await;
+    assert_has(&bookend.run("up", 0).await, &["https://shop.example"]);
+    shop.get("frontend", "/metrics").await.has_status(401);
+}
+
+/// Starts the frontend with these limits of open files, and opens connections that send nothing.
+async fn hold_connections(shop: &Cluster, limits: &str, count: usize) -> (tokio::process::Child, Vec<TcpStream>) {
+    let mut command = shop.files().direct(std::process::Command::new("sh"));
+    command
+        .args(["-c", &format!("{limits} && exec \"$0\" frontend serve --name frontend")])
+        .arg(tests::bookend().path());
+    let frontend =
+        tokio::process::Command::from(command).stdout(Stdio::null()).kill_on_drop(true).spawn().expect("it runs");
+    let address = shop.roster().member("frontend").expect("a frontend").address();
+    let connect = async || TcpStream::connect(address).await.map_err(|error| error.to_string());
+    let mut streams = vec![tests::wait_until(TASK_TIMEOUT, "the frontend listens", connect).await];
+    for _ in 1..count {
+        streams.push(connect().await.expect("room in the backlog"));
+    }
+    (frontend, streams)
+}
+
+#[tokio::test]
+async fn a_frontend_raises_its_limit_of_files_and_reports_when_it_has_no_connection_left() {
+    let shop = Cluster::builder().in_files().env_cfg("alarm_after=1s\n").start().await;
+    shop.stop("frontend").await;
+    let (mut frontend, streams) = hold_connections(&shop, "ulimit -Sn 128", 200).await;
+    let limits = fs::read_to_string(format!("/proc/{}/limits", frontend.id().expect("it runs"))).expect("read");
+    let soft: u32 = tests::between(&limits, "Max open files", "files")
+        .split_whitespace()
+        .next()
+        .and_then(|soft| soft.parse().ok())
+        .expect(&limits);
+    assert!(soft > 128, "{limits}");
+    frontend.kill().await.expect("it ends");
+    drop(streams);
+
+    // With 512 files, it takes 128 connections.
+    let (_frontend, mut streams) = hold_connections(&shop, "ulimit -n 512", 600).await;
+    let record = shop.paths().root().join("frontend/alarms.json");
+    tests::wait_until(TASK_TIMEOUT, "the alarm is recorded", async || {
+        let text = fs::read_to_string(&record).unwrap_or_default();
+        if text.contains("connections") { Ok(()) } else { Err(text) }
+    })
+    .await;
+    streams.clear();
+    until_status(200, async || shop.get("frontend", "/lookup?id=1").await).await;
 }

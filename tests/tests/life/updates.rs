@@ -33,6 +33,8 @@ async fn update_sell_and_roll_back(builder: Builder) {
     let mut service = Service::start_with_stock(builder, ORDERABLE_STOCK).await;
     let shop = &service.shop;
     let before = sell(&service, "elif").await;
+    let mailed = orders_for(&service, "mia", &["9780804429573"], &[]).await;
+    service.mail("mia@example.org", "The Quiet Comma").await;
     shop.closes().await;
     let mut bookend = Installation::new(shop);
     bookend.run("up", 0).await;
@@ -46,6 +48,9 @@ async fn update_sell_and_roll_back(builder: Builder) {
     shop.customer().wait_for_text("/find?q=renamed", &["€24.00"]).await;
     let cents = read_order(&service, &before.0.to_string()).await.payable_amounts().total_cents().to_string();
     service.submits(&format!("/desk/orders/{}/record", before.0), &[("what", "paid"), ("cents", &cents)]).await;
+    // An order that has only sent a mail loses no step.
+    let sent_ms = tests::hidden(&service.shows(&mailed, "Send again").await.text, "mail").expect("a mail");
+    service.submits(&format!("{mailed}/record"), &[("what", "repeat"), ("mail", &sent_ms), ("before", "0")]).await;
     let refusal = bookend.run("rollback", 1).await;
     assert_has(&refusal, &[&format!("or the handover: 1 ({})", domain::OrderNumber(before.0).short())]);
     let order = format!("New orders and counter sales: 1 ({})", domain::OrderNumber(lost.0).short());

@@ -7,6 +7,7 @@ use crate::plan::{Faults, Plan, Scenario};
 use crate::progress::Progress;
 use crate::shop::Shop;
 use crate::{report, run};
+use anstream::{eprintln, print, println};
 use clap::{ArgGroup, Args, CommandFactory as _, Parser, Subcommand, error::ErrorKind};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;

@@ -2,6 +2,7 @@
 
 use crate::drive::RunContext;
 use crate::outcome::Second;
+use anstream::eprintln;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::IsTerminal;
 use std::sync::Arc;

@@ -1,6 +1,7 @@
 //! Prints the check and the result of an import.
 
 use crate::imports::{CheckedFile, Tally};
+use anstream::{eprintln, println};
 use domain::BookField;
 use domain::change::FieldChange;
 use std::fmt::Display;

@@ -1,5 +1,6 @@
 //! `catalog import --supplier`: replaces a supplier's list in every catalog that answers.
 
+use anstream::{eprintln, println};
 use cluster::{Roster, Tier};
 use domain::Isbn;
 use domain::supply::Availability;

@@ -58,6 +58,8 @@ problem_kinds! {
     BodyTimeout = "too-slow",
     /// The caller has sent too many requests.
     RateLimited = "too-often",
+    /// The visitor has too many unpaid copies or recipients, or is blocked.
+    OrderLimit = "order-limit",
     /// No more event streams can be opened.
     TooManyWatchers = "too-many-watchers",
     /// The request has no `Host` header, and the response needs it.

@@ -4,20 +4,22 @@
 //! machines, other remote clients can only use public endpoints: [`crate::guard`] refuses them even with the right token.
 
 use super::Limits;
-use crate::tls;
+use crate::connection_slots::ConnectionSlots;
+use crate::head_timeout::HeadTimeout;
+use crate::{tls, unread};
 use actix_http::error::DispatchError;
 use actix_http::{HttpService, Protocol, Request, Response};
 use actix_service::{IntoServiceFactory, Service, ServiceFactory, ServiceFactoryExt as _, fn_service, map_config};
 use actix_web::body::MessageBody;
-use actix_web::dev::{AppConfig, Extensions, Server};
+use actix_web::dev::{AppConfig, Server};
 use rustls::ServerConfig;
 use std::fmt::Debug;
 use std::io;
 use std::net::{SocketAddr, TcpListener};
 use std::pin::Pin;
+use std::rc::Rc;
 use std::sync::Arc;
 use std::task::{Context, Poll};
-use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
@@ -52,15 +54,16 @@ pub(crate) struct Link {
 }
 
 /// A connection, encrypted or not.
-enum Connection {
+enum Transport {
     Plain(TcpStream),
     Encrypted(Box<TlsStream<TcpStream>>),
 }
 
 /// An accepted connection and its properties.
 struct Accepted {
-    connection: Connection,
+    transport: Transport,
     link: Link,
+    timeout: HeadTimeout,
 }
 
 /// Serves `app` at a listener.
@@ -70,7 +73,7 @@ pub(super) fn serve<F, I, S, B>(
     public: Vec<TcpListener>,
     encryption: Encryption,
     limits: Limits,
-    connected: impl Fn(&TcpStream, &mut Extensions) + Clone + Send + 'static,
+    slots: Arc<ConnectionSlots>,
 ) -> io::Result<Server>
 where
     F: Fn() -> I + Send + Clone + 'static,
@@ -94,10 +97,11 @@ where
     let stopping = server.graceful_shutdown_signal();
     let http = move |is_public_port| {
         let encryption = Encryption { is_public_port, ..encryption.clone() };
-        let (connected, stopping) = (connected.clone(), stopping.clone());
+        let slots = Arc::clone(&slots);
+        let stopping = stopping.clone();
         let stopping_accepts = stopping.clone();
         let accept = fn_service(move |stream: TcpStream| {
-            let accepted = encryption.clone().accept(stream, limits.head);
+            let accepted = encryption.clone().accept(stream, Arc::clone(&slots), limits);
             let stopping = stopping_accepts.clone();
             async move {
                 tokio::select! {
@@ -117,9 +121,9 @@ where
             .client_request_timeout(limits.head)
             .client_disconnect_timeout(limits.disconnect)
             .keep_alive(limits.keep_alive)
-            .on_connect_ext(move |accepted: &Accepted, kept| {
+            .on_connect_ext(|accepted: &Accepted, kept| {
                 kept.insert(accepted.link);
-                connected(accepted.connection.tcp(), kept);
+                kept.insert(Rc::clone(accepted.timeout.connection()));
             })
             .finish(map_config(app, |()| AppConfig::default()));
         accept.and_then(serve)
@@ -132,27 +136,35 @@ where
 }
 
 impl Encryption {
-    /// Waits for the first byte, and for the handshake if it begins one, each for at most `limit`.
-    async fn accept(self, stream: TcpStream, limit: Duration) -> io::Result<(Accepted, Protocol, Option<SocketAddr>)> {
+    /// Waits for the first byte, and for the handshake if it begins one, each for at most [`Limits::head`].
+    async fn accept(
+        self,
+        stream: TcpStream,
+        slots: Arc<ConnectionSlots>,
+        limits: Limits,
+    ) -> io::Result<(Accepted, Protocol, Option<SocketAddr>)> {
+        // A listener for both protocols shows IPv4 addresses as IPv6 ones.
+        let peer = stream.peer_addr().map(|peer| SocketAddr::new(peer.ip().to_canonical(), peer.port()))?;
+        let connection = slots.occupy(peer.ip(), stream.local_addr()?.ip().to_canonical());
+        let connection = connection.ok_or(io::ErrorKind::ConnectionRefused)?;
         // Without this, the last packet of a response waits 40 ms for the client's delayed acknowledgement.
         stream.set_nodelay(true)?;
-        // A listener for both protocols shows IPv4 addresses as IPv6 ones.
-        let peer = stream.peer_addr().ok().map(|peer| SocketAddr::new(peer.ip().to_canonical(), peer.port()));
+        unread::bound(&stream, limits.unread);
         let mut first = [0];
-        let length = timeout(limit, stream.peek(&mut first)).await??;
-        let accepted = if length == 1 && first[0] == HANDSHAKE {
+        let length = timeout(limits.head, stream.peek(&mut first)).await??;
+        let (transport, link) = if length == 1 && first[0] == HANDSHAKE {
             // Without the box, every plain connection would reserve the memory of a handshake as long as it is open.
-            timeout(limit, Box::pin(self.tls_handshake(stream))).await?.inspect_err(|error| {
+            timeout(limits.head, Box::pin(self.tls_handshake(stream))).await?.inspect_err(|error| {
                 tracing::info!(?peer, %error, "an encrypted connection was refused");
             })?
         } else {
-            let link = self.plain_link(&stream);
-            Accepted { connection: Connection::Plain(stream), link }
+            (Transport::Plain(stream), self.plain_link(connection.is_local()))
         };
-        Ok((accepted, Protocol::Http1, peer))
+        let timeout = HeadTimeout::new(Rc::new(connection), limits);
+        Ok((Accepted { transport, link, timeout }, Protocol::Http1, Some(peer)))
     }
 
-    async fn tls_handshake(self, stream: TcpStream) -> io::Result<Accepted> {
+    async fn tls_handshake(self, stream: TcpStream) -> io::Result<(Transport, Link)> {
         let begun = LazyConfigAcceptor::new(rustls::server::Acceptor::default(), stream).await?;
         let is_replica = begun.client_hello().alpn().is_some_and(|mut names| names.any(|name| name == tls::PROTOCOL));
         let takes_tokens = is_replica || !self.is_required;
@@ -160,16 +172,11 @@ impl Encryption {
         let config = if is_replica { Some(self.cluster) } else { self.public };
         let config = config.ok_or_else(|| io::Error::other("this server has no certificate for it"))?;
         let stream = begun.into_stream(config).await?;
-        Ok(Accepted { connection: Connection::Encrypted(Box::new(stream)), link })
+        Ok((Transport::Encrypted(Box::new(stream)), link))
     }
 
     /// Returns the properties of a plain connection.
-    fn plain_link(&self, stream: &TcpStream) -> Link {
-        if !self.is_required && self.public.is_none() {
-            return Link { takes_tokens: true, is_https: false, should_be_https: false };
-        }
-        let is_local = matches!((stream.peer_addr(), stream.local_addr()),
-            (Ok(peer), Ok(own)) if peer.ip().to_canonical() == own.ip().to_canonical());
+    fn plain_link(&self, is_local: bool) -> Link {
         Link {
             takes_tokens: is_local || !self.is_required,
             is_https: false,
@@ -178,44 +185,46 @@ impl Encryption {
     }
 }
 
-impl Connection {
-    /// The connection below the encryption.
-    fn tcp(&self) -> &TcpStream {
-        match self {
-            Self::Plain(stream) => stream,
-            Self::Encrypted(stream) => stream.get_ref().0,
-        }
-    }
-}
-
 impl AsyncRead for Accepted {
     fn poll_read(self: Pin<&mut Self>, context: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
-        match &mut self.get_mut().connection {
-            Connection::Plain(stream) => Pin::new(stream).poll_read(context, buffer),
-            Connection::Encrypted(stream) => Pin::new(stream).poll_read(context, buffer),
+        let Self { transport, timeout, .. } = self.get_mut();
+        let read = match transport {
+            Transport::Plain(stream) => Pin::new(stream).poll_read(context, buffer),
+            Transport::Encrypted(stream) => Pin::new(stream).poll_read(context, buffer),
+        };
+        if read.is_ready() {
+            timeout.record_read();
+        } else if timeout.has_expired(context) {
+            return Poll::Ready(Err(io::ErrorKind::TimedOut.into()));
         }
+        read
     }
 }
 
 impl AsyncWrite for Accepted {
     fn poll_write(self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
-        match &mut self.get_mut().connection {
-            Connection::Plain(stream) => Pin::new(stream).poll_write(context, bytes),
-            Connection::Encrypted(stream) => Pin::new(stream).poll_write(context, bytes),
+        let Self { transport, timeout, .. } = self.get_mut();
+        let written = match transport {
+            Transport::Plain(stream) => Pin::new(stream).poll_write(context, bytes),
+            Transport::Encrypted(stream) => Pin::new(stream).poll_write(context, bytes),
+        };
+        if written.is_ready() {
+            timeout.record_write();
         }
+        written
     }
 
     fn poll_flush(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        match &mut self.get_mut().connection {
-            Connection::Plain(stream) => Pin::new(stream).poll_flush(context),
-            Connection::Encrypted(stream) => Pin::new(stream).poll_flush(context),
+        match &mut self.get_mut().transport {
+            Transport::Plain(stream) => Pin::new(stream).poll_flush(context),
+            Transport::Encrypted(stream) => Pin::new(stream).poll_flush(context),
         }
     }
 
     fn poll_shutdown(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        match &mut self.get_mut().connection {
-            Connection::Plain(stream) => Pin::new(stream).poll_shutdown(context),
-            Connection::Encrypted(stream) => Pin::new(stream).poll_shutdown(context),
+        match &mut self.get_mut().transport {
+            Transport::Plain(stream) => Pin::new(stream).poll_shutdown(context),
+            Transport::Encrypted(stream) => Pin::new(stream).poll_shutdown(context),
         }
     }
 }

@@ -1,8 +1,9 @@
 //! Tests clients that send slowly: their connections are closed after the timeouts.
 
 use crate::stage::{Running, client, member, secrets, start_within};
-use actix_web::Responder;
 use actix_web::web::{self, Bytes, ServiceConfig};
+use actix_web::{HttpResponse, Responder};
+use futures::stream;
 use serve::Limits;
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -131,5 +132,43 @@ async fn clients_that_send_slowly_after_a_first_request_cannot_use_up_all_connec
     let answer = client().get(shop.url("/healthz")).send().await.unwrap();
     assert_eq!(answer.status(), 200);
     drop(holders);
+    shop.stop().await;
+}
+
+/// Reads until the server closes the connection.
+async fn read_to_end(stream: &mut TcpStream) -> String {
+    let mut response = Vec::new();
+    // A reset ends it too.
+    drop(tokio::time::timeout(WAIT_TIMEOUT, stream.read_to_end(&mut response)).await.expect("closed in time"));
+    String::from_utf8(response).unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn every_head_has_a_deadline_but_an_idle_connection_and_a_slow_stream_stay() {
+    const REQUEST: &str = "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n";
+    let limits = Limits { workers: 1, head: LIMIT / 2, keep_alive: LIMIT * 2, ..Limits::default() };
+    let shop = start_within(limits, member("catalogA", 0), &secrets(), |config: &mut ServiceConfig| {
+        let late = || async {
+            tokio::time::sleep(LIMIT * 3).await;
+            Ok::<_, std::io::Error>(Bytes::from("at last"))
+        };
+        config.route("/late", web::get().to(move || async move { HttpResponse::Ok().streaming(stream::once(late())) }));
+    });
+    let exchange = async |first: &str, pause: Duration, second: &str| {
+        let mut stream = TcpStream::connect(shop.member.address()).await.unwrap();
+        stream.write_all(first.as_bytes()).await.unwrap();
+        tokio::time::sleep(pause).await;
+        stream.write_all(second.as_bytes()).await.unwrap();
+        read_to_end(&mut stream).await
+    };
+    let pipelined = format!("{REQUEST}GET /healthz HTTP/1.1\r\nX-Slow: ");
+    let (stalled, pipelined, idle, late) = tokio::join!(
+        exchange(REQUEST, LIMIT / 4, "GET /healthz HTTP/1.1\r\nX-Slow: "),
+        exchange(&pipelined, Duration::ZERO, ""),
+        exchange(REQUEST, LIMIT, REQUEST),
+        exchange("GET /late HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", Duration::ZERO, ""),
+    );
+    assert_eq!([stalled, pipelined, idle].map(|response| response.matches("HTTP/1.1 200").count()), [1, 1, 2]);
+    assert!(late.contains("at last"), "{late}");
     shop.stop().await;
 }

@@ -1,6 +1,6 @@
 //! The routes of the settings, staff and API tokens.
 
-use crate::settings::{self, backups, checklist, guarantee, legal};
+use crate::settings::{self, backups, checklist, guarantee, legal, test_mail};
 use crate::staff::{self, tokens};
 use serve::endpoint::{Endpoint, page_at};
 
@@ -40,6 +40,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .example("token=x&name=Ann&role=seller&password=correct+horse"),
         page_at("/desk/tokens").read(tokens::show).post(tokens::change).example("token=x&name=Till&role=seller"),
         page_at("/desk/settings/checklist").read(checklist::show).post(checklist::mark).example("token=x&set=logo"),
+        page_at("/desk/settings/test-mail").read(test_mail::show).post(test_mail::send).example("token=x&to=ann"),
         page_at("/desk/settings/backups").read(backups::show).post(backups::start).example("token=x&key=k"),
         page_at("/desk/settings/backups/events").get(backups::events),
         // No HEAD: a download is recorded.

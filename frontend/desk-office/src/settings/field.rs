@@ -1,7 +1,7 @@
 //! The field of each setting, with its label and its hint.
 
 use shop::settings::payments::{DEFAULT_ADVANCE_DAYS, DEFAULT_COLLECTION_DAYS};
-use shop::settings::{Draft, Setting, SettingError};
+use shop::settings::{DEFAULT_UNPAID_COPIES, Draft, Setting, SettingError};
 use text::Texts;
 use web::field::{Control, Field};
 
@@ -30,6 +30,7 @@ pub(crate) fn field(texts: Texts, setting: Setting) -> Field {
         | Setting::CollectionDays
         | Setting::ReminderDays
         | Setting::PaymentDays
+        | Setting::UnpaidCopies
         | Setting::RetentionYears => Control::Keyboard("numeric"),
         Setting::LapseDays | Setting::ShopMails | Setting::IsbnLookup => Control::Tick,
         _ if setting.is_secret() => Control::Password,
@@ -68,6 +69,8 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::ReminderDays => words.reminder_days(),
         Setting::LapseDays => words.lapse(),
         Setting::OpenPurchases => words.open_purchases(),
+        Setting::UnpaidCopies => texts.desk_fakes().unpaid_copies(),
+        Setting::BlockedSenders => texts.desk_fakes().blocked_senders(),
         Setting::ShopMails => words.shop_mails(),
         Setting::IsbnLookup => texts.used_books().lookup(),
         Setting::Language => words.shop_language(),
@@ -104,6 +107,7 @@ fn hint(texts: Texts, setting: Setting) -> String {
         Setting::ReminderDays => words.reminder_days_hint().into(),
         Setting::LapseDays => words.lapse_hint().into(),
         Setting::OpenPurchases => words.open_purchases_hint().into(),
+        Setting::UnpaidCopies => texts.desk_fakes().unpaid_copies_hint(DEFAULT_UNPAID_COPIES),
         Setting::ShopMails => words.shop_mails_hint().into(),
         Setting::IsbnLookup => texts.used_books().lookup_hint().into(),
         Setting::DeliveryDays | Setting::DeliveryDaysAbroad => texts.duties().days_hint().into(),

@@ -299,7 +299,7 @@ fn order_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
     let value =
         |choice| if choice == default && entries.draft.texts[&Setting::OpenPurchases] != choice { "" } else { choice };
     let purchases = choices::pairs([(value(EVERYONE), words.for_everyone()), (value(WITH_TOKEN), words.with_token())]);
-    vec![
+    let mut fields = vec![
         days,
         half(Setting::ReminderDays),
         lapse,
@@ -307,7 +307,9 @@ fn order_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
         entries.choice(texts, Setting::Language, languages).with_class("half"),
         entries.choice(texts, Setting::OpenPurchases, purchases).with_class("half"),
         half(Setting::RetentionYears),
-    ]
+    ];
+    fields.extend(entries.deployment.is_public.then(|| half(Setting::UnpaidCopies)));
+    fields
 }
 
 fn mail_fields(entries: &Entries, texts: Texts) -> Vec<Field> {

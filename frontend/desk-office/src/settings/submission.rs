@@ -99,9 +99,9 @@ impl Submission {
         let key = submission.read_key(&mut fields, shop, settings);
         payments::read_ticks(&mut fields, key);
         for (name, text) in fields {
-            // These two refer to what their own pages have stored.
-            let setting =
-                Setting::named(&name).filter(|setting| !matches!(setting, Setting::Logo | Setting::Checklist));
+            // These refer to what their own pages have stored.
+            let setting = Setting::named(&name)
+                .filter(|setting| !matches!(setting, Setting::Logo | Setting::Checklist | Setting::BlockedSenders));
             let setting = setting.ok_or_else(|| Problem::invalid(&name, texts.desk_settings().no_setting(&name)))?;
             submission.form.texts.insert(setting, text);
         }

@@ -106,6 +106,10 @@ impl OrderPage<'_> {
         amendments::check_unpacked(self.order).is_ok()
     }
 
+    fn may_be_fake(&self) -> bool {
+        order_rules::unpaid::may_be_fake(self.order)
+    }
+
     fn is_marked_aside(&self) -> bool {
         self.order.fulfilment() == Fulfilment::Placed && !put_aside::recorded(self.order).is_empty()
     }

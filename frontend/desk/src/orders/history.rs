@@ -220,6 +220,7 @@ impl History<'_> {
                 texts.desk_payments().reversal(describe_credit(texts, currency, order, *credit))
             }
             EventKind::Reissued(reissue) => texts.amendments().reissued(texts.reissue_reason(reissue.reason)),
+            EventKind::MarkedFake => texts.desk_fakes().marked().into(),
             EventKind::Kept => texts.desk_collections().kept().into(),
             EventKind::Reshelved => texts.desk_collections().reshelved().into(),
             EventKind::Enclosed(..)

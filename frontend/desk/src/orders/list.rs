@@ -55,6 +55,8 @@ struct OrdersPage {
     export: Vec<(&'static str, String)>,
     /// Whether the page links to the picking list of all orders.
     offers_picking: bool,
+    /// Whether it links to the blocked senders.
+    has_blocked_senders: bool,
 }
 
 struct TabLink {
@@ -120,6 +122,7 @@ pub(crate) async fn show(
         outcome,
         export: query.at_page(1).parameters(),
         offers_picking: query.tab == Tab::ToPack && !table.rows.is_empty(),
+        has_blocked_senders: !shop.settings.current().blocked_senders(clock::now_ms()).is_empty(),
         table,
         query,
     };

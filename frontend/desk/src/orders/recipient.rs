@@ -15,6 +15,7 @@ use domain::mail_detail::MailDetail;
 use domain::order::Order;
 use order_rules::corrections::CorrectionScope;
 use order_rules::tasks::{mails, missed_mails};
+use order_rules::unpaid::is_fake;
 use public_api::customer::Customer;
 use shop::Shop;
 use shop::mails::wording;
@@ -158,8 +159,9 @@ impl Upkeep {
         let can_resend = shop.settings.current().sender().is_some() && !missed.is_empty();
         let is_erased = order.has_event(&EventKind::Erased);
         let refusals = missed.iter().filter_map(refusal);
+        let silence = (can_resend && is_fake(order)).then(|| texts.desk_fakes().silence().to_owned());
         Self {
-            warnings: refusals.chain(waiting_mail(shop, texts, order)).collect(),
+            warnings: refusals.chain(silence.or_else(|| waiting_mail(shop, texts, order))).collect(),
             has_address: order.is_delivery() && !is_erased,
             correction: match CorrectionScope::from_order(order) {
                 CorrectionScope::Everything => Some(texts.desk_customers().correct()),

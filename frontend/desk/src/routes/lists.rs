@@ -1,6 +1,6 @@
 //! The routes of the lists of orders, and their printed sheets.
 
-use crate::orders::{bulk, list, put_aside, slip};
+use crate::orders::{blocked_senders, bulk, fakes, list, put_aside, slip};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -8,6 +8,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         page_at("/desk/orders").read(list::show),
         page_at("/desk/orders.csv").get(list::export::download),
         page_at("/desk/orders/bulk").read(bulk::confirm).post(bulk::submit).example("token=x&do=pack&order=A1"),
+        page_at(fakes::PATH).body_up_to(fakes::FORM_BYTES).read(fakes::confirm).post(fakes::submit).example("token=x"),
+        page_at(blocked_senders::PATH)
+            .read(blocked_senders::show)
+            .post(blocked_senders::unblock)
+            .example("token=x&order=A1"),
         page_at("/desk/orders/pick").read(slip::pick::show),
         page_at(put_aside::PATH).read(put_aside::show),
         page_at("/desk/orders/slips").read(slip::slips),

@@ -19,6 +19,7 @@ use shop::payments::Status;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Write as _};
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use text::Language;
@@ -42,6 +43,10 @@ pub(super) struct LocalStatus {
     /// Why the mail with the due notice was not sent.
     pub(super) notice_failure: Option<Translations>,
     pub(super) payment: Option<PaymentFault>,
+    /// An address that several of its customers have shared.
+    pub(super) shared_address: Option<IpAddr>,
+    /// Its name, if it can't accept connections.
+    pub(super) exhausted_frontend: Option<String>,
     pub(super) url_failure: Option<CallFailure>,
     pub(super) heartbeat_failure: Option<CallFailure>,
 }
@@ -82,7 +87,7 @@ impl Alarms {
         statuses
     }
 
-    /// Reads how mail and payment fare at this frontend.
+    /// Reads how mail, payment and visitors fare at this frontend.
     pub(super) fn update_own_status(&self) {
         let settings = self.shop.settings.current();
         let payments = &self.shop.payments;
@@ -98,7 +103,10 @@ impl Alarms {
         };
         let mail = self.shop.mailer.status();
         let mail_failure = mail.failure.map(|(at_ms, error)| (at_ms, reasons(&error.into())));
+        let exhausted_frontend = self.readiness.is_out_of_connections().then(|| self.config.name().to_string());
         let own = &mut self.state().own;
+        own.shared_address = self.shop.visitor_limits.shared_address();
+        own.exhausted_frontend = exhausted_frontend;
         own.payment = payment;
         own.mail_failure = mail_failure;
         // A time from a clock that was ahead would hide all failures until then.

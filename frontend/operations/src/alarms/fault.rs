@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serve::clock::ClockJump;
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use wire::alarms::AlarmKind;
 
 /// Something that somebody has to put right. It is an alarm once it has lasted for `alarm_after`.
@@ -41,6 +42,12 @@ pub(super) enum Fault {
     Payment(PaymentFault),
     /// The clock of this machine has jumped ahead.
     Clock { machine: Machine, jump: ClockJump },
+    /// Unpaid orders hold so many of all copies.
+    UnpaidOrders { held: u64, all: u64 },
+    /// Several customers have come from this address, which is that of a proxy or a gateway.
+    SharedAddress(IpAddr),
+    /// These frontends can't accept connections.
+    Connections { frontends: Vec<String> },
 }
 
 /// The address of a machine; `None` if the shop has only one.
@@ -71,6 +78,9 @@ impl Fault {
             Self::Certificate { .. } => AlarmKind::Certificate,
             Self::Payment(_) => AlarmKind::Payment,
             Self::Clock { .. } => AlarmKind::Clock,
+            Self::UnpaidOrders { .. } => AlarmKind::UnpaidOrders,
+            Self::SharedAddress(_) => AlarmKind::SharedAddress,
+            Self::Connections { .. } => AlarmKind::Connections,
         }
     }
 
@@ -90,7 +100,9 @@ impl Fault {
     pub(super) fn subject(&self) -> String {
         match self {
             Self::Replica { name, .. } => name.clone(),
-            Self::Disk { replicas: names, .. } | Self::Certificate { frontends: names, .. } => names.join(", "),
+            Self::Disk { replicas: names, .. }
+            | Self::Certificate { frontends: names, .. }
+            | Self::Connections { frontends: names } => names.join(", "),
             _ => String::new(),
         }
     }

@@ -1,6 +1,7 @@
 //! Finds the faults in what a frontend sees at one moment, and what they mean for customers. Pure.
 
 use super::fault::{Fault, Machine, PaymentFault, Translations};
+use super::unpaid_stock::UnpaidStock;
 use crate::backups::BackupFault;
 use backup::status::BackupStage;
 use cluster::{ReplicaName, Tier};
@@ -9,6 +10,7 @@ use serve::certificate::CertificateStatus;
 use serve::clock::ClockJump;
 use serve::disk::{DiskStatus, Space};
 use std::collections::BTreeSet;
+use std::net::IpAddr;
 use wire::retirement::StrandedAlarm;
 
 /// Replicas that store each cart, if the shop has that many.
@@ -24,6 +26,11 @@ pub(super) struct Observation {
     pub(super) mail: Option<Translations>,
     pub(super) backup: Option<BackupFault>,
     pub(super) payment: Option<PaymentFault>,
+    /// `None` while it can't be measured.
+    pub(super) unpaid_stock: Option<UnpaidStock>,
+    pub(super) shared_address: Option<IpAddr>,
+    /// The frontends that can't accept connections.
+    pub(super) exhausted_frontends: Vec<String>,
     pub(super) now_ms: u64,
 }
 
@@ -42,6 +49,7 @@ pub(super) struct Replica {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Effect {
     NoSales,
+    SlowPages,
     BrowserWarning,
     FewerCopies,
     NoCarts,
@@ -86,6 +94,10 @@ impl Observation {
         }));
         faults.extend(self.certificate_fault());
         faults.extend(self.payment.map(Fault::Payment));
+        faults.extend(self.unpaid_stock.and_then(UnpaidStock::fault));
+        faults.extend(self.shared_address.map(Fault::SharedAddress));
+        let frontends = self.exhausted_frontends.clone();
+        faults.extend((!frontends.is_empty()).then_some(Fault::Connections { frontends }));
         faults
     }
 
@@ -103,7 +115,12 @@ impl Observation {
             Fault::Stranded { .. } => !self.in_tier(Tier::Catalog).any(Replica::answers),
             // Their settings are in the cart tier.
             Fault::Mail(_) | Fault::Payment(_) => self.stops_carts(),
-            Fault::Replica { .. } | Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => false,
+            Fault::UnpaidOrders { .. } => self.unpaid_stock.is_none(),
+            Fault::Connections { frontends } => is_silent(frontends),
+            Fault::Replica { .. }
+            | Fault::BackupFailed { .. }
+            | Fault::BackupOverdue { .. }
+            | Fault::SharedAddress(_) => false,
         }
     }
 
@@ -116,6 +133,7 @@ impl Observation {
         }
         let has_ended = self.certificates().any(|(_, certificate)| certificate.ends_ms < self.now_ms);
         let effects = [
+            (Effect::SlowPages, !self.exhausted_frontends.is_empty()),
             (Effect::BrowserWarning, has_ended),
             (Effect::FewerCopies, !self.shares_database && is_any_away(Tier::Catalog)),
             (Effect::NoCarts, self.stops_carts()),

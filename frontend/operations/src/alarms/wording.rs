@@ -12,6 +12,7 @@ use text::{ENGLISH, Texts};
 /// The desk's page of alarms.
 pub const PAGE: &str = "/desk/alarms";
 const BACKUP_PAGE: &str = "/desk/settings/backups";
+const UNPAID_ORDERS_PAGE: &str = "/desk/orders?state=placed&payment=open";
 const MEGABYTE: u64 = 1_000_000;
 
 /// A fault in words. All replicas that are away share one.
@@ -63,7 +64,9 @@ pub(super) struct Writer<'a> {
 pub(super) fn public_text(fault: &Fault) -> String {
     let title = title(ENGLISH, fault);
     match fault {
-        Fault::Disk { .. } | Fault::Certificate { .. } => format!("{title}: {}", fault.subject()),
+        Fault::Disk { .. } | Fault::Certificate { .. } | Fault::Connections { .. } => {
+            format!("{title}: {}", fault.subject())
+        }
         _ => title,
     }
 }
@@ -85,6 +88,9 @@ fn title(texts: Texts, fault: &Fault) -> String {
         Fault::Certificate { ends_soon: true, .. } => words.certificate().into(),
         Fault::Certificate { ends_soon: false, .. } => words.certificate_rejected().into(),
         Fault::Payment(_) => words.payment().into(),
+        Fault::UnpaidOrders { .. } => words.unpaid_orders().into(),
+        Fault::SharedAddress(_) => words.shared_address().into(),
+        Fault::Connections { .. } => words.connections().into(),
     }
 }
 
@@ -93,6 +99,7 @@ pub(super) fn sales(texts: Texts, effects: &[Effect]) -> String {
     let words = texts.alarms();
     let sentences = effects.iter().map(|effect| match effect {
         Effect::NoSales => words.no_sales(),
+        Effect::SlowPages => words.slow_pages(),
         Effect::BrowserWarning => words.browser_warning(),
         Effect::FewerCopies => words.fewer_copies(),
         Effect::NoCarts => words.no_carts(),
@@ -217,6 +224,11 @@ impl Writer<'_> {
             Fault::Payment(PaymentFault::BadKey) => self.texts.desk_online().bad_key().into(),
             Fault::Payment(PaymentFault::AccountRefuses) => self.texts.desk_online().account_refuses().into(),
             Fault::Payment(PaymentFault::ProviderDown) => self.texts.desk_online().provider_down().into(),
+            Fault::UnpaidOrders { held, all } => {
+                words.unpaid_orders_text(self.texts.number(*held), self.texts.number(*all))
+            }
+            Fault::SharedAddress(ip) => words.shared_address_text(ip),
+            Fault::Connections { .. } => words.connections_text(fault.subject()),
         }
     }
 
@@ -236,6 +248,9 @@ impl Writer<'_> {
             Fault::Payment(PaymentFault::BadKey) => words.key_action(),
             Fault::Payment(PaymentFault::AccountRefuses) => words.account_action(),
             Fault::Payment(PaymentFault::ProviderDown) => words.provider_action(),
+            Fault::UnpaidOrders { .. } => words.unpaid_orders_action(),
+            Fault::SharedAddress(_) => words.shared_address_action(),
+            Fault::Connections { .. } => words.connections_action(),
         }
     }
 
@@ -250,7 +265,10 @@ impl Writer<'_> {
             Fault::Payment(PaymentFault::BadKey | PaymentFault::AccountRefuses) => {
                 Some((setting(Setting::StripeKey), self.texts.desk_online().check_key()))
             }
+            Fault::UnpaidOrders { .. } => Some((UNPAID_ORDERS_PAGE.into(), self.texts.alarms().show_unpaid_orders())),
             Fault::Replica { .. }
+            | Fault::SharedAddress(_)
+            | Fault::Connections { .. }
             | Fault::Disk { .. }
             | Fault::Certificate { .. }
             | Fault::Clock { .. }

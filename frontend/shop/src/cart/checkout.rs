@@ -4,6 +4,7 @@ use super::cart_orders::{CartOrders, Slot};
 use super::purchase::{CartCheckout, CheckoutStep, Stopped};
 use super::{CartError, CartSnapshot, Carts};
 use crate::checkout::Bought;
+use crate::session::rate_limiter::Address;
 use crate::session::{Seen, Session};
 use crate::settings::Recipient;
 use crdt::{CounterMap, EditError, Object};
@@ -26,6 +27,8 @@ pub struct CartPurchase {
     pub total_cents: Option<u64>,
     /// The customer with the shop's terms; `None` for an anonymous order.
     pub recipient: Option<Recipient>,
+    /// The address by which the purchase is limited; `None` if it has no limit.
+    pub from: Option<Address>,
 }
 
 /// Why a cart was not bought, or its result is unknown.
@@ -142,7 +145,7 @@ impl Carts {
         request: &CartPurchase,
         seen: &mut Seen,
     ) -> Result<Bought, CheckoutError> {
-        let CartPurchase { key, snapshot, total_cents, recipient } = request;
+        let CartPurchase { key, snapshot, total_cents, recipient, from } = request;
         let cart = super::key(buyer);
         let cart_orders = self.cart_orders(&cart);
         let compares = *snapshot != CartSnapshot::default() || total_cents.is_some();
@@ -170,8 +173,8 @@ impl Carts {
                     let order_request =
                         Purchase { quote: quote.clone(), ..Purchase::new(order, buyer.clone(), basket) };
                     let bought = match recipient.as_ref().filter(|_| purchase.is_first_attempt()) {
-                        Some(recipient) => self.checkout.buy_for(order_request, recipient, seen).await,
-                        None => self.checkout.buy_with_id(order_request, recipient.as_ref(), seen).await,
+                        Some(recipient) => self.checkout.buy_for(order_request, recipient, *from, seen).await,
+                        None => self.checkout.buy_with_id(order_request, recipient.as_ref(), *from, seen).await,
                     };
                     customer = bought.as_ref().ok().and_then(|bought| bought.customer.clone());
                     purchase.handle_purchase_result(bought.map(|bought| bought.receipt))

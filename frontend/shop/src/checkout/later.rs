@@ -28,8 +28,7 @@ impl Checkout {
                 Some(quoted) => Some(quoted.clone()),
                 None => self.quote_lines(&[*line], seen).await.and_then(|mut lines| lines.pop()),
             };
-            let unknown = || self.orders.unsent_purchase_error(purchase.order, "a price is not known".into());
-            let QuoteLine { line: sold, class } = quoted.ok_or_else(unknown)?;
+            let QuoteLine { line: sold, class } = quoted.ok_or_else(|| self.unknown_price(purchase.order))?;
             quote.push(QuoteLine { line: SoldLine { quantity: line.quantity, ..sold }, class });
         }
         let (first, later) = divide(&quote, &recipient.later);

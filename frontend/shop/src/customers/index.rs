@@ -63,6 +63,8 @@ impl Customers {
             let phone = customer.phone.as_ref().map_or("", PersonalText::as_str);
             self.search_key.customer_terms(&names, customer.email_text(), phone)
         });
-        CustomerTerms { id: *id, terms: terms.unwrap_or_default() }
+        let mut terms = terms.unwrap_or_default();
+        terms.extend(self.cipher.open_sender(*id, sealed).map(|code| self.search_key.sender_term(&code)));
+        CustomerTerms { id: *id, terms }
     }
 }

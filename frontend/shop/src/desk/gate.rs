@@ -187,7 +187,7 @@ mod tests {
     const NOW_MS: u64 = 1_800_000_000_000;
 
     fn from() -> Address {
-        IpAddr::V4(Ipv4Addr::LOCALHOST).into()
+        Address::Own(IpAddr::V4(Ipv4Addr::LOCALHOST))
     }
 
     fn ann() -> OperatorName {

@@ -87,7 +87,7 @@ const fn is_counted(mail: Mail) -> bool {
 }
 
 /// Returns an address without what many providers ignore: dots in the name, and everything after a `+`.
-fn mailbox(email: &Email) -> String {
+pub(crate) fn mailbox(email: &Email) -> String {
     let address = comparison_form(email);
     let (name, domain) = address.split_once('@').unwrap_or_default();
     let name = name.split('+').next().unwrap_or_default().replace('.', "");
@@ -119,7 +119,7 @@ mod tests {
         let limits = RecipientLimits::default();
         let ada = email("ada@example.org");
         let links = |from: u8| {
-            (0..20).filter(|_| limits.take_link(&ada, IpAddr::from([192, 0, 2, from]).into(), 0).is_ok()).count()
+            (0..20).filter(|_| limits.take_link(&ada, Address::Own(IpAddr::from([192, 0, 2, from])), 0).is_ok()).count()
         };
         assert_eq!([1, 2, 3].map(links), [5, 5, 0]);
     }

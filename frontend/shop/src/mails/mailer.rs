@@ -69,12 +69,12 @@ impl Mailer {
         }
     }
 
-    /// Sends a mail to the shop itself, to test the settings.
+    /// Sends a mail that tests the settings.
     ///
     /// # Errors
     /// Why the server did not accept it.
-    pub async fn send_test_mail(&self, texts: Texts) -> Result<(), SendError> {
-        self.send(test_mail(&self.settings.current(), texts)).await
+    pub async fn send_test_mail(&self, texts: Texts, to: &str) -> Result<(), SendError> {
+        self.send(test_mail(&self.settings.current(), texts, to)).await
     }
 
     /// Sends a mail to the shop itself, in its language and without a rate limit. `link` is a label and a path.

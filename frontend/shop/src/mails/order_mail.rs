@@ -1,6 +1,7 @@
 //! The texts of the mails about an order. This module does no I/O.
 
 use super::Draft;
+use super::typed_text::{has_link, without_links};
 use crate::customers::one_line;
 use crate::orders::balance::{Balance, Fact, PaymentRequest};
 use crate::orders::packing::{lapses_uncollected, last_day_to_collect};
@@ -119,7 +120,7 @@ pub(crate) fn order_mail(
     let texts = Texts::for_order(order);
     let Opening { subject, text, button } = Opening::new(settings, texts, order, mail);
     let mut paragraphs = vec![
-        texts.mails().greeting(one_line(customer.name.as_str())),
+        greeting(texts, customer.name.as_str()),
         text.into(),
         if online::is_test(settings, order) { texts.payments().test_payment().into() } else { String::new() },
         next_step(settings, texts, order, mail),
@@ -160,6 +161,15 @@ pub(crate) fn order_mail(
     Letter { id, ..Draft { paragraphs, second_link, appendices, ..draft }.letter(customer.email_text()) }
 }
 
+/// A name with a link is an advertisement, so it is left out whole.
+fn greeting(texts: Texts, name: &str) -> String {
+    if has_link(name) {
+        texts.mails().greeting_without_name().into()
+    } else {
+        texts.mails().greeting(without_links(name))
+    }
+}
+
 /// Returns the Message-ID of the mail with this key. It is a hash, because mail servers log it, and an order's id is a secret.
 pub(super) fn message_id(key: &serde_json::Value) -> String {
     blake3::hash(key.to_string().as_bytes()).to_hex()[..32].to_owned()
@@ -184,9 +194,9 @@ fn tracking(order: &Order, mail: Mail) -> Option<&Tracking> {
     order.tracking().filter(|_| matches!(mail, Mail::Sent | Mail::Tracking(_)))
 }
 
-/// Returns an address without empty lines, which would let a visitor write paragraphs in the shop's name.
+/// Returns an address without links, and without empty lines, which would let a visitor write paragraphs in the shop's name.
 fn address(heading: &str, lines: &[String]) -> String {
-    let lines = lines.iter().map(|line| one_line(line)).filter(|line| !line.is_empty());
+    let lines = lines.iter().map(|line| without_links(line)).filter(|line| !line.is_empty());
     // Only the shop's own lines are headings.
     let lines = lines.map(|line| if line.starts_with('#') { format!(" {line}") } else { line });
     std::iter::once(format!("# {heading}")).chain(lines).collect::<Vec<_>>().join("\n")

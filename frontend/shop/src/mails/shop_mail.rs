@@ -2,8 +2,8 @@
 
 use super::Draft;
 use super::order_mail::{book_row, message_id};
+use super::typed_text::without_links;
 use crate::browse::Book;
-use crate::customers::one_line;
 use crate::mails::order_mail::title_with_whereabouts;
 use crate::payment;
 use crate::settings::{Setting, ShopSettings};
@@ -58,7 +58,7 @@ pub(crate) fn shop_mail(
 
     let handover = if order.is_delivery() { texts.orders().delivery() } else { texts.desk_orders().collection() };
     let facts = [
-        (texts.desk_orders().customer(), customer.map(|customer| one_line(customer.name.as_str()))),
+        (texts.desk_orders().customer(), customer.map(|customer| without_links(customer.name.as_str()))),
         (texts.desk_orders().handover(), Some(handover.into())),
         (
             texts.checkout().payment(),

@@ -23,7 +23,9 @@ impl OrderService {
         purchase: fn(&Order, SealedCustomer) -> Option<Purchase>,
     ) -> Result<(), Problem> {
         // A copy of the data, because each order erases its own.
-        let customer = self.reader.customer(first).await.map(|customer| self.customers.seal(&customer));
+        let sender = self.sender_of(first).await?;
+        let customer = self.reader.customer(first).await;
+        let customer = customer.map(|customer| self.customers.seal_with_sender(&customer, sender.as_deref()));
         let purchase = customer.and_then(|customer| purchase(first, customer)).ok_or(OrderLookupError::Unreachable)?;
         let second = self.orders.buy(&purchase).await.map_err(|error| Problem::from(&error))?.order;
         self.queues.after_sale(&second).await;

@@ -48,6 +48,7 @@ async fn buy_one(
         key,
         recipient: None,
         quote: Vec::new(),
+        from: visitor::limited_buyer(request).await,
     };
     let mut session = visitor::session_or_new(request, &shop.signer);
     let receipt = shop.checkout.buy(&purchase, &mut session.seen).await.map_err(|error| Problem::from(&error))?.receipt;

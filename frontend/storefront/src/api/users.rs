@@ -17,7 +17,6 @@ use serve::{ClassicRefusal, Operator, intent};
 use shop::Shop;
 use shop::session::Session;
 use std::collections::BTreeMap;
-use uuid::Uuid;
 use web::visitor;
 
 fn email(params: &Params) -> Result<Email, ClassicRefusal> {
@@ -39,8 +38,8 @@ pub(super) async fn create(
     }
     let member = shop.accounts.sign_up(email.clone(), None).await.map_err(ClassicRefusal::from)?;
     let session = match visitor::session(&request, &shop.signer).filter(|_| !operator) {
-        Some(session) => session.signed_in(Uuid::new_v4(), member),
-        None => Session::of_member(Uuid::new_v4(), member),
+        Some(session) => session.signed_in(shop::session::new_id(), member),
+        None => Session::of_member(shop::session::new_id(), member),
     };
     let (session, _) = shop.carts.joined(session, member.since_s).await;
     let answer = private(StatusCode::CREATED, &User::found(201, state(&shop, email, &session.buyer()).await?));

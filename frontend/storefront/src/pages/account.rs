@@ -14,7 +14,6 @@ use serve::input::{Form, parse_pairs};
 use shop::Shop;
 use shop::accounts::AccountError;
 use shop::session::{Member, Session};
-use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::page::{Frame, private_page, see_other};
@@ -111,7 +110,7 @@ pub(super) async fn sign_out(
     let to = see_other("/sign-in?out=1");
     let Some(member) = session.member() else { return Ok(to) };
     shop.accounts.sign_out(member).await;
-    Ok(visitor::with_session(&shop, &request, &session.signed_out(Uuid::new_v4()), to))
+    Ok(visitor::with_session(&shop, &request, &session.signed_out(shop::session::new_id()), to))
 }
 
 pub(super) async fn set_password(
@@ -125,7 +124,7 @@ pub(super) async fn set_password(
     };
     let (status, error, after_s) = match changed(&shop, &request, &member, form).await {
         Ok(member) => {
-            let session = session.renewed(Uuid::new_v4(), member);
+            let session = session.renewed(shop::session::new_id(), member);
             return Ok(visitor::with_session(&shop, &request, &session, see_other("/account?changed=1")));
         }
         Err(refused) => refused,

@@ -12,7 +12,6 @@ use shop::Shop;
 use shop::accounts::AccountError;
 use shop::privacy::{Deletion, delete_account, export_account};
 use shop::session::Session;
-use uuid::Uuid;
 use web::dialog::{Choices, Dialog, Input};
 use web::failure::PageRefusal;
 use web::form_error::Error;
@@ -91,7 +90,7 @@ pub(super) async fn delete(
         Ok(Deletion::Done) => visitor::with_session(
             &shop,
             &request,
-            &session.signed_out(Uuid::new_v4()),
+            &session.signed_out(shop::session::new_id()),
             see_other("/sign-in?out=deleted"),
         ),
         Ok(Deletion::OpenOrder(number)) => {

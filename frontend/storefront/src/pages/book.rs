@@ -158,7 +158,8 @@ pub(super) async fn buy(
     let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}"));
     let line = line(item, &order).map_err(back)?;
     let quote = shop.checkout.quote_at(line, order.price, &session.seen).await;
-    let purchase = KeyedPurchase { quote, ..purchase(line, &order, &session).map_err(back)? };
+    let from = visitor::limited_buyer(&request).await;
+    let purchase = KeyedPurchase { quote, from, ..purchase(line, &order, &session).map_err(back)? };
     let outcome = match NewPrice::if_changed(&shop, &request, item, order.price, FORM).await {
         None => shop.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
         Some(new_price) => match shop.checkout.has_order(&purchase).await {
@@ -194,6 +195,7 @@ fn purchase(line: Line, order: &PurchaseForm, session: &Session) -> Result<Keyed
         })?,
         recipient: None,
         quote: Vec::new(),
+        from: None,
     })
 }
 
@@ -210,7 +212,7 @@ async fn refused(
     let problem = of_purchase(&error);
     let refused = match &error {
         PurchaseError::Refused(refused) => Some(refused),
-        PurchaseError::Unreachable(_) | PurchaseError::Uncertain(_) => None,
+        PurchaseError::Unreachable(_) | PurchaseError::Uncertain(_) | PurchaseError::OverLimit => None,
     };
     let (status, notice) = match refused {
         Some(Refused::Short { lines }) => match lines.first().and_then(|line| line.left) {

@@ -12,7 +12,6 @@ use shop::Shop;
 use shop::session::Session;
 use std::fmt;
 use std::str::FromStr;
-use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::page::see_other;
 use web::visitor;
@@ -29,7 +28,7 @@ impl Visit {
     pub(super) fn begin(shop: &Shop, request: &HttpRequest) -> Self {
         let existing = visitor::session(request, &shop.signer);
         let is_new = existing.is_none();
-        Self { session: existing.unwrap_or_else(|| Session::new(Uuid::new_v4())), is_new }
+        Self { session: existing.unwrap_or_else(|| Session::new(shop::session::new_id())), is_new }
     }
 
     /// Returns the response, with the cookie if the session is new.
@@ -42,7 +41,7 @@ impl Visit {
 /// not buy as a guest instead: on a retry with the same key, another guest would get another order.
 pub(super) fn signed_out(shop: &Shop, request: &HttpRequest, session: Session, next: &str) -> HttpResponse {
     let to = format!("/sign-in?next={}", utf8_percent_encode(next, NON_ALPHANUMERIC));
-    visitor::with_session(shop, request, &session.signed_out(Uuid::new_v4()), see_other(&to))
+    visitor::with_session(shop, request, &session.signed_out(shop::session::new_id()), see_other(&to))
 }
 
 /// Returns the session to which the form belongs. `page` has the form, in case the browser does not say from where it was sent.

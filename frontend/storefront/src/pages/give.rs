@@ -13,10 +13,10 @@ use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::sale::Line;
 use domain::supply::Supply;
-use domain::{ItemId, Problem, Quantity};
+use domain::{ItemId, Problem, ProblemKind, Quantity};
 use futures::future::join_all;
 use shop::Shop;
-use shop::gifts::{Gift, GiftError, Marked};
+use shop::gifts::{Gift, GiftError, Giver, Marked};
 use shop::lists::edit::{Item, Kind};
 use shop::lists::{Link, ListError, Sheet, SheetLine};
 use shop::session::Session;
@@ -139,7 +139,7 @@ impl GiftRefusal {
             GiftError::Order(error) => error.into(),
             GiftError::Mark(error) => in_words(error),
         };
-        if problem.status >= 500 {
+        if problem.status >= 500 || problem.kind == ProblemKind::OrderLimit {
             return Self::Failed(problem);
         }
         Self::WithMessage(status_of(&problem), wrong(texts, &problem).unwrap_or(texts.gifts().sold_out()).into())
@@ -279,6 +279,7 @@ async fn buy_gift(
         }
     }
     let marked = shop.marks.load(gift.list).await.map_err(|error| no(ListError::from(error).into()))?;
-    let receipt = gift.give(&shop.checkout, &marked, &buyer, None, &quote, &mut session.seen).await.map_err(no)?;
+    let giver = Giver { buyer: &buyer, recipient: None, from: visitor::limited_buyer(request).await };
+    let receipt = gift.give(&shop.checkout, &marked, giver, &quote, &mut session.seen).await.map_err(no)?;
     Ok(format!("/orders/{}", receipt.order.id))
 }

@@ -71,7 +71,12 @@ pub(super) async fn send_link(
             form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::in_field("email", texts.accounts().invalid_email()))
         );
     };
-    let code = match shop.mailer.limit_link_mail(&email, visitor::address(&request)) {
+    let from = visitor::address(&request);
+    let within_limits = async {
+        shop.mailer.limit_link_mail(&email, from)?;
+        shop.visitor_limits.take_recipient(from, &email).await
+    };
+    let code = match within_limits.await {
         Ok(()) => shop.accounts.reset_code(&email).await,
         Err(limited) => Err(AccountError::RateLimited(limited)),
     };

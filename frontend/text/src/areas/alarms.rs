@@ -111,6 +111,31 @@ texts! {
             en "Remove STRIPE_API_URL, and restart the shop.",
             de "Entfernen Sie STRIPE_API_URL, und starten Sie den Shop neu.";
 
+        unpaid_orders: en "Many unpaid orders", de "Viele unbezahlte Bestellungen";
+        unpaid_orders_text(held, all):
+            en "Unpaid orders are holding {held} of your {all} copies, so other customers can’t buy them.",
+            de "Unbezahlte Bestellungen halten {held} Ihrer {all} Exemplare fest, sodass andere sie nicht kaufen können.";
+        unpaid_orders_action:
+            en "Look through the unpaid orders. If they are not from real customers, choose “Cancel as fake orders” below the list. If they are real, the alarm ends as you pack them.",
+            de "Sehen Sie die unbezahlten Bestellungen durch. Sind sie nicht echt, wählen Sie unter der Liste „Als Scheinbestellungen stornieren“. Sind sie echt, endet der Alarm, während Sie sie packen.";
+        show_unpaid_orders: en "Show the unpaid orders", de "Unbezahlte Bestellungen anzeigen";
+        shared_address: en "Customers share one network address", de "Die Kundschaft teilt sich eine Netzwerkadresse";
+        shared_address_text(address):
+            en "Several orders have come from {address}, which is a proxy or a gateway. The shop can’t tell the visitors behind it apart, so it does not limit them by address. Customers can order as usual, but so can a bot.",
+            de "Mehrere Bestellungen kamen von {address}, einem Proxy oder Gateway. Der Shop kann die Besucher dahinter nicht unterscheiden und begrenzt sie deshalb nicht nach Adresse. Die Kundschaft kann wie gewohnt bestellen, ein Bot aber auch.";
+        shared_address_action:
+            en "For a proxy, have it send X-Forwarded-For, and add its address to trusted_proxies in env.cfg. For a container, turn on IPv6 in its network. Then restart the shop. The manual’s page on proxies has the steps.",
+            de "Bei einem Proxy: Lassen Sie ihn X-Forwarded-For senden, und tragen Sie seine Adresse in env.cfg bei trusted_proxies ein. Bei einem Container: Schalten Sie IPv6 in seinem Netzwerk ein. Starten Sie den Shop danach neu. Die Schritte stehen im Handbuch auf der Seite über Proxys.";
+        connections: en "Too many connections", de "Zu viele Verbindungen";
+        connections_text(names):
+            en "New visitors have to wait, because {names} can’t accept any more connections.",
+            de "Neue Besucher müssen warten, weil {names} keine weiteren Verbindungen annehmen kann.";
+        connections_action:
+            en "If the shop is just very busy, add a frontend, or allow it more open files. If it is a flood from many addresses, ask your hosting provider to filter it.",
+            de "Ist nur sehr viel los, fügen Sie ein Frontend hinzu oder erlauben Sie dem Shop mehr offene Dateien. Ist es eine Flut von vielen Adressen, bitten Sie Ihren Hosting-Anbieter, sie zu filtern.";
+        slow_pages:
+            en "Pages load slowly for some customers, or not at all.",
+            de "Für einen Teil der Kundschaft laden die Seiten langsam oder gar nicht.";
         clock: en "Clock jumped ahead", de "Uhr vorgesprungen";
         shop_clock: en "The shop’s clock", de "Die Uhr des Shops";
         machine_clock(machine): en "The clock of the machine {machine}", de "Die Uhr des Rechners {machine}";
@@ -166,8 +191,8 @@ texts! {
             de "Eine Störung wird nach {time} zum Alarm, damit ein Neustart niemanden weckt.";
         all_well: en "All is well", de "Alles in Ordnung";
         watched:
-            en "The shop watches its replicas, disks, clocks, backups, certificate, mail and online payment.",
-            de "Der Shop überwacht seine Serverprogramme, Festplatten, Uhren und Sicherungen, sein Zertifikat, E-Mail und Online-Zahlung.";
+            en "The shop watches its replicas, disks, clocks, backups, certificate, connections, mail, online payment and unpaid orders.",
+            de "Der Shop überwacht seine Serverprogramme, Festplatten, Uhren und Sicherungen, sein Zertifikat, Verbindungen, E-Mail, Online-Zahlung und unbezahlte Bestellungen.";
         raised_since(time): en "Alarm since {time}", de "Alarm seit {time}";
         not_raised: en "No alarm yet", de "Noch kein Alarm";
         receivers: en "Where alarms go", de "Wohin Alarme gehen";

@@ -37,6 +37,24 @@ texts! {
         mail:
             en ["E-mail", "Without a mail server, customers get no confirmation."],
             de ["E-Mail", "Ohne Mailserver gibt es keine Bestätigungen."];
+        outside_mail:
+            en ["Send a test mail to an outside address", "Gmail and others may refuse your emails, or file them as spam."],
+            de ["Test-E-Mail an eine fremde Adresse senden", "Gmail und andere können Ihre E-Mails ablehnen oder als Spam einordnen."];
+        outside_reason:
+            en "Large providers accept emails only from senders that they can verify. Send one to a mailbox of yours at such a provider, for example Gmail or Outlook, to see what your customers will get.",
+            de "Große Anbieter nehmen nur E-Mails an, deren Absender sie prüfen können. Senden Sie eine an ein eigenes Postfach bei einem solchen Anbieter, etwa Gmail oder GMX, um zu sehen, was bei Ihrer Kundschaft ankommt.";
+        outside_address: en "Your address at another provider", de "Ihre Adresse bei einem anderen Anbieter";
+        own_address:
+            en "This is the shop’s own address. Enter one at another provider.",
+            de "Das ist die Adresse des Ladens. Geben Sie eine bei einem anderen Anbieter ein.";
+        send: en "Send the test mail", de "Test-E-Mail senden";
+        sent(address):
+            en "Your mail server has accepted a test mail to {address}. Look for it in that mailbox now.",
+            de "Ihr Mailserver hat eine Test-E-Mail an {address} angenommen. Sehen Sie jetzt in diesem Postfach nach.";
+        if_it_fails:
+            en "If it is in the spam folder, or has not come after ten minutes, your domain probably lacks its SPF and DKIM records. Ask your email provider for both, add them where you manage your domain, and try again. The manual’s page “Mail” has the steps.",
+            de "Liegt sie im Spam-Ordner oder ist sie nach zehn Minuten nicht da, fehlen Ihrer Domain wahrscheinlich die Einträge für SPF und DKIM. Fragen Sie Ihren E-Mail-Anbieter nach beiden, tragen Sie sie dort ein, wo Sie Ihre Domain verwalten, und versuchen Sie es erneut. Die Schritte stehen im Handbuch unter „Mail“.";
+        has_arrived: en "It arrived in the inbox", de "Sie ist im Posteingang angekommen";
         legal:
             en ["Legal texts", "Legal notice, terms, privacy and withdrawal."],
             de ["Rechtstexte", "Impressum, AGB, Datenschutz und Widerruf."];

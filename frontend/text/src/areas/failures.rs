@@ -31,6 +31,15 @@ texts! {
                 "Bitte beginnen Sie auf einer Seite des Ladens",
                 "Zu Ihrer Sicherheit funktioniert ein Formular nur auf einer Seite dieses Ladens, die Sie geöffnet haben.",
             );
+        order_limit:
+            en (
+                "Please contact us about this order",
+                "We can only take so many unpaid orders and copies from one person or network in a day, so this order was not placed. Call or email us, and we’ll gladly take it for you.",
+            ),
+            de (
+                "Bitte wenden Sie sich für diese Bestellung an uns",
+                "Von einer Person oder aus einem Netzwerk nehmen wir pro Tag nur eine begrenzte Zahl unbezahlter Bestellungen und Exemplare an. Diese Bestellung wurde deshalb nicht aufgegeben. Rufen Sie uns an oder schreiben Sie uns, dann nehmen wir sie gern auf.",
+            );
         needs_customer:
             en (
                 "Please order at the checkout",

@@ -16,6 +16,7 @@ texts! {
 
         // In German, the text after the greeting continues its sentence.
         greeting(name): en "Hello {name},", de "Guten Tag {name},";
+        greeting_without_name: en "Hello,", de "Guten Tag,";
         received_subject: en "Order received", de "Bestellung eingegangen";
         received_text:
             en "Thank you for your order. We will write again when it is ready.",

@@ -94,7 +94,7 @@ impl ListQuery {
     }
 
     /// Returns the orders that this query selects at a time in Unix milliseconds.
-    pub(super) fn filter(&self, zone: &Zone, now_ms: u64) -> OrderFilter {
+    pub(crate) fn filter(&self, zone: &Zone, now_ms: u64) -> OrderFilter {
         let today = zone.day(now_ms);
         let period = |days| Period { first: add_days(today, 1 - i32::from(days)), last: today, zone: zone.clone() };
         OrderFilter {

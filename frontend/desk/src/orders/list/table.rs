@@ -3,9 +3,11 @@
 use super::pager::Pager;
 use super::query::{ListQuery, PAGE_SIZE};
 use crate::orders::bulk::selection::OmissionCause;
+use crate::orders::fakes;
 use crate::orders::row::OrderRow;
 use domain::Fulfilment;
 use domain::Problem;
+use order_rules::unpaid::may_be_fake;
 use shop::Shop;
 use shop::orders::listing::{OrderPage, Page};
 use text::Texts;
@@ -17,12 +19,17 @@ pub(crate) struct OrderTable {
     pub(crate) can_pack: bool,
     /// Whether any of the orders can be cancelled.
     pub(crate) can_cancel: bool,
+    /// The address at which all orders of a search or a filter are cancelled as fakes.
+    pub(crate) fakes_href: Option<String>,
     /// Whether the latest orders may be missing.
     pub(crate) stale: bool,
 }
 
 impl OrderTable {
     pub(crate) async fn new(shop: &Shop, texts: Texts, query: &ListQuery, part: &OrderPage) -> Self {
+        let may_have_fakes = part.orders.iter().any(|listed| may_be_fake(&listed.order));
+        let has_other_pages = part.total > part.orders.len() as u64;
+        let is_narrowed = !query.search.is_empty() || query.has_filters();
         Self {
             rows: OrderRow::all(shop, texts, &part.orders).await,
             pager: Pager::new(texts, query, part, part.orders.len()),
@@ -34,6 +41,7 @@ impl OrderTable {
                 .orders
                 .iter()
                 .any(|listed| OmissionCause::for_step(&listed.order, Fulfilment::Cancelled).is_none()),
+            fakes_href: (is_narrowed && (may_have_fakes || has_other_pages)).then(|| fakes::href(query)),
             stale: part.stale,
         }
     }

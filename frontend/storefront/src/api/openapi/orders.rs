@@ -92,7 +92,7 @@ pub(in crate::api) fn create() -> Described {
          refused (409, `payment-not-offered`). With `online`, the books are sold first, and the customer pays at `payment_url` \
          before `pay_by_ms`; otherwise the order is cancelled. If the provider does not answer, the order is placed without \
          `payment_url`: read it again. A shop can restrict orders without a customer to callers with an API token \
-         (401, `no-token`).",
+         (401, `no-token`). A public shop limits the unpaid copies of each visitor who has no token (403, `order-limit`).",
     )
     .takes([key()])
     .takes_body(json_body(&example_new_order(), "The books and the numbers of copies."))

@@ -14,7 +14,6 @@ use shop::Shop;
 use shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
 use shop::session::Session;
 use shop::settings::Recipient;
-use uuid::Uuid;
 use web::headers::NOT_KEPT;
 use web::visitor;
 
@@ -36,7 +35,7 @@ pub(super) async fn add(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> 
     let item: ItemId = params.parsed("item")?.ok_or_else(missing)?;
     let owner = visitor::owner(&request, &shop).await;
     let is_new = owner.is_none();
-    let session = owner.unwrap_or_else(|| Session::new(Uuid::new_v4()));
+    let session = owner.unwrap_or_else(|| Session::new(shop::session::new_id()));
     visitor::newcomer_with_cart(&request, &shop, &session).map_err(Problem::from)?;
     let quantity = params.quantity()?;
     let cart = if is_new {
@@ -90,7 +89,8 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
             let lines = shop.carts.show(&session.buyer(), &session.seen).await?.offered_lines().unwrap_or_default();
             shop.checkout.check_online_payment(&shop.payments, &lines, recipient.as_ref(), &session.seen).await?;
         }
-        let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient };
+        let from = visitor::limited_buyer(&request).await;
+        let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient, from };
         let bought = shop.carts.checkout(&mut session, &purchase).await?;
         Ok(created_response(&shop, &request, bought, Some(&session)).await)
     };

@@ -61,7 +61,8 @@ async fn create_order(
         recipient.awaited = awaited_lines(shop, &order.lines).await?;
     }
 
-    let purchase = KeyedPurchase { basket: order.lines.basket, buyer, key, recipient, quote: Vec::new() };
+    let from = visitor::limited_buyer(request).await;
+    let purchase = KeyedPurchase { basket: order.lines.basket, buyer, key, recipient, quote: Vec::new(), from };
     let check = shop
         .checkout
         .check_online_payment(&shop.payments, purchase.basket.lines(), purchase.recipient.as_ref(), seen)

@@ -13,7 +13,6 @@ use serve::{Refusal, input};
 use shop::Shop;
 use shop::accounts::AccountError;
 use shop::session::{Member, Session};
-use uuid::Uuid;
 use web::headers::NOT_KEPT;
 use web::visitor;
 
@@ -52,7 +51,7 @@ pub(super) async fn end(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> 
     let Some(session) = visitor::session(&request, &shop.signer) else { return Ok(answer) };
     let Some(member) = session.member() else { return Ok(answer) };
     shop.accounts.sign_out(member).await;
-    Ok(visitor::with_session(&shop, &request, &session.signed_out(Uuid::new_v4()), answer))
+    Ok(visitor::with_session(&shop, &request, &session.signed_out(shop::session::new_id()), answer))
 }
 
 /// Sets a new password for the signed-in member.
@@ -69,7 +68,7 @@ pub(super) async fn set_password(
     let (given, from) = (given.into_inner(), visitor::address(&request));
     let member = shop.accounts.set_password(member, given, from).await.map_err(Problem::from)?;
     let visitor = shop.accounts.who(&member).await.map_err(Problem::from)?;
-    let session = session.renewed(Uuid::new_v4(), member);
+    let session = session.renewed(shop::session::new_id(), member);
     Ok(visitor::with_session(&shop, &request, &session, answer(StatusCode::OK, &visitor)))
 }
 

@@ -19,7 +19,7 @@ use futures::future::join_all;
 use shop::ObjectsError;
 use shop::cart::{CartError, CartPurchase, CheckoutError};
 use shop::checkout::{KeyedPurchase, PurchaseError, order_totals};
-use shop::gifts::GiftError;
+use shop::gifts::{GiftError, Giver};
 use shop::settings::Recipient;
 use web::failure::{PageRefusal, RetrySafety, of_purchase};
 use web::form_error::Error;
@@ -166,7 +166,8 @@ impl CheckoutVisit<'_> {
         recipient: Option<Recipient>,
         total_cents: Option<u64>,
     ) -> Result<Receipt, Failure> {
-        let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient };
+        let from = visitor::limited_buyer(self.request).await;
+        let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient, from };
         Ok(self.shop.carts.checkout(&mut self.session, &purchase).await?.receipt)
     }
 
@@ -181,8 +182,9 @@ impl CheckoutVisit<'_> {
         let basket = Basket::single(line.item, line.quantity);
         let quote = checkout.confirm(&basket, recipient.as_ref(), total, &self.session.seen).await;
         let is_as_seen = quote.is_some();
-        let purchase =
-            KeyedPurchase { basket, buyer: self.session.buyer(), key, recipient, quote: quote.unwrap_or_default() };
+        let quote = quote.unwrap_or_default();
+        let from = visitor::limited_buyer(self.request).await;
+        let purchase = KeyedPurchase { basket, buyer: self.session.buyer(), key, recipient, quote, from };
         // A repeated purchase returns its order, whatever that would cost now.
         if !is_as_seen && !checkout.has_order(&purchase).await? {
             return Err(Failure::NotAsSeen);
@@ -209,7 +211,8 @@ impl CheckoutVisit<'_> {
             return Err(Failure::NotAsSeen);
         }
         let quote = quote.unwrap_or_default();
-        let result = gift.give(&shop.checkout, &marked, &giver, recipient, &quote, &mut self.session.seen).await;
+        let giver = Giver { buyer: &giver, recipient, from: visitor::limited_buyer(self.request).await };
+        let result = gift.give(&shop.checkout, &marked, giver, &quote, &mut self.session.seen).await;
         result.map_err(|error| match error {
             GiftError::Purchase(error) => error.into(),
             GiftError::AllGiven | GiftError::Order(_) | GiftError::Mark(_) => {

@@ -1,0 +1,108 @@
+//! `/desk/orders/blocked`: what the cancellation of fake orders has done, and the blocked senders, each with its way back.
+
+use super::list::query::{ListQuery, address, encode_pairs};
+use crate::access::{Seller, SellerForm};
+use crate::page::{DeskFrame, Notice, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{OrderNumber, Problem};
+use serde::Deserialize;
+use serve::clock;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::orders::fakes::unblock_sender;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+pub(crate) const PATH: &str = "/desk/orders/blocked";
+
+#[derive(Template)]
+#[template(path = "pages/desk/blocked_senders.html")]
+struct BlockedSendersPage {
+    frame: Frame,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    /// The fake order that names each sender, and the day on which the block ends; `None` in a shop that is not public.
+    senders: Option<Vec<(OrderNumber, String)>>,
+    back: ListQuery,
+}
+
+/// What a form of fake orders has done.
+pub(super) struct Tally {
+    pub(super) cancelled: usize,
+    /// The ticked orders that were not cancelled.
+    pub(super) kept: usize,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Parameters {
+    cancelled: Option<usize>,
+    kept: usize,
+    unblocked: bool,
+    back: String,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct UnblockForm {
+    order: String,
+}
+
+impl Tally {
+    pub(super) fn href(&self, back: &ListQuery) -> String {
+        let pairs =
+            [("cancelled", self.cancelled.to_string()), ("kept", self.kept.to_string()), ("back", back.encode())];
+        address(PATH, &encode_pairs(&pairs))
+    }
+
+    fn notice(&self, texts: Texts) -> Notice {
+        let words = texts.desk_fakes();
+        let cancelled = words.cancelled(self.cancelled as u64);
+        match (self.cancelled, self.kept) {
+            (0, 0) => Notice::refusal(texts.desk_bulk().none_selected()),
+            (_, 0) => Notice::done(cancelled),
+            (0, kept) => Notice::refusal(words.kept(kept as u64)),
+            (_, kept) => Notice::refusal(format!("{cancelled} {}", words.kept(kept as u64))),
+        }
+    }
+}
+
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let Parameters { cancelled, kept, unblocked, back } = parse_pairs(request.query_string().as_bytes())?;
+    // Another frontend may have taken the form.
+    shop.settings.refresh().await;
+    let settings = shop.settings.current();
+    let mut blocks = settings.blocked_senders(clock::now_ms());
+    blocks.dedup_by_key(|block| block.order);
+    let senders = blocks.iter().rev().map(|block| (block.order, texts.day(settings.zone().day(block.until_ms))));
+    let tally = cancelled.map(|cancelled| Tally { cancelled, kept }.notice(texts));
+    let page = BlockedSendersPage {
+        frame: frame(&request, texts.desk_fakes().fake_orders()),
+        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        notice: tally.or_else(|| unblocked.then(|| Notice::done(texts.desk_fakes().unblocked()))),
+        senders: settings.deployment().is_public.then(|| senders.collect()),
+        back: ListQuery::parse(texts, &back)?,
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+pub(crate) async fn unblock(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    SellerForm(session, form): SellerForm<UnblockForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let unknown = |_| Problem::invalid("order", visitor::texts(&request).desk_bulk().is_unknown());
+    let number: OrderNumber = form.order.parse().map_err(unknown)?;
+    unblock_sender(&shop, number).await?;
+    tracing::info!(operator = session.name(), who = %session.who(), %number, "a sender was unblocked at the desk");
+    Ok(see_other(&format!("{PATH}?unblocked=true")))
+}

@@ -1,0 +1,204 @@
+//! Counts what each visitor of a public shop has ordered without paying in the last day, and whom they have made the shop mail.
+//!
+//! Like the rate limiters, each frontend counts for itself, in memory. It does not hear of payments and cancellations: the caller
+//! looks the orders up when a visitor seems to be at a limit.
+
+use domain::OrderId;
+use std::collections::{BTreeSet, VecDeque};
+
+const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+/// Maximum entries. The oldest one goes first, so a visitor needs hundreds of addresses to push their own out.
+const MAX_ENTRIES: usize = 20_000;
+/// Mailboxes that one network may name in a day, however few copies it may order.
+const MIN_RECIPIENTS: u32 = 20;
+
+/// A keyed hash that stands for a network or a mailbox.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct SenderCode(pub u64);
+
+/// An order or a mail that a visitor asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Demand {
+    /// `None` if many visitors share the address.
+    pub network: Option<SenderCode>,
+    pub mailbox: Option<SenderCode>,
+    /// `None` for a mail with a link.
+    pub order: Option<OrderId>,
+    pub copies: u32,
+}
+
+/// Names a counted [`Demand`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EntryId(u64);
+
+/// What has become of an order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Holding {
+    /// It holds or awaits so many unpaid copies.
+    Unpaid(u32),
+    /// It holds nothing any more, but its mails were sent.
+    Cancelled,
+    /// It is paid or has left the shop, so it was a real one.
+    Honoured,
+}
+
+struct Entry {
+    id: EntryId,
+    at_ms: u64,
+    demand: Demand,
+}
+
+/// The demands of the last day, the oldest first.
+#[derive(Default)]
+pub struct Allowances {
+    entries: VecDeque<Entry>,
+    last_id: u64,
+}
+
+impl Demand {
+    fn has_same_network(&self, other: &Self) -> bool {
+        self.network.is_some() && self.network == other.network
+    }
+
+    fn has_same_mailbox(&self, other: &Self) -> bool {
+        self.mailbox.is_some() && self.mailbox == other.mailbox
+    }
+}
+
+impl Allowances {
+    /// Counts a demand at this time of `clock::steady_ms`; `None` if it exceeds a limit.
+    pub fn take(&mut self, demand: Demand, max_copies: u32, steady_ms: u64) -> Option<EntryId> {
+        while self.entries.front().is_some_and(|entry| entry.at_ms + DAY_MS <= steady_ms) {
+            self.entries.pop_front();
+        }
+        if self.has_too_many_copies(&demand, max_copies) || self.has_too_many_recipients(&demand, max_copies) {
+            return None;
+        }
+        if self.entries.len() == MAX_ENTRIES {
+            self.entries.pop_front();
+        }
+        self.last_id += 1;
+        let id = EntryId(self.last_id);
+        self.entries.push_back(Entry { id, at_ms: steady_ms, demand });
+        Some(id)
+    }
+
+    /// Takes back a demand that was not met.
+    pub fn give_back(&mut self, id: EntryId) {
+        self.entries.retain(|entry| entry.id != id);
+    }
+
+    /// Takes back a demand if it only repeats an earlier one.
+    pub fn give_back_repetition(&mut self, id: EntryId) {
+        let Some(own) = self.entries.iter().rfind(|entry| entry.id == id) else { return };
+        if self.entries.iter().any(|entry| entry.id.0 < id.0 && entry.demand == own.demand) {
+            self.give_back(id);
+        }
+    }
+
+    /// Returns the open orders that count against a demand.
+    pub fn orders_against(&self, demand: &Demand) -> BTreeSet<OrderId> {
+        let own = self.demands().filter(|other| other.has_same_network(demand) || other.has_same_mailbox(demand));
+        own.filter_map(|other| other.order).collect()
+    }
+
+    /// Records what has become of an order.
+    pub fn update(&mut self, order: OrderId, holding: Holding) {
+        self.entries.retain_mut(|Entry { demand, .. }| {
+            match holding {
+                _ if demand.order != Some(order) => (),
+                Holding::Unpaid(copies) => demand.copies = copies,
+                Holding::Cancelled => *demand = Demand { order: None, copies: 0, ..*demand },
+                Holding::Honoured => return false,
+            }
+            true
+        });
+    }
+
+    /// Forgets an order that does not exist, unless its purchase began after `before_ms` and may still succeed.
+    pub fn forget_unknown(&mut self, order: OrderId, before_ms: u64) {
+        self.entries.retain(|entry| entry.demand.order != Some(order) || entry.at_ms > before_ms);
+    }
+
+    /// An id makes one order at most, so earlier requests for the same order do not count.
+    fn has_too_many_copies(&self, demand: &Demand, max_copies: u32) -> bool {
+        let exceeds = |is_same: fn(&Demand, &Demand) -> bool| {
+            let others = self.demands().filter(|other| other.order != demand.order && is_same(other, demand));
+            others.fold(demand.copies, |sum, other| sum.saturating_add(other.copies)) > max_copies
+        };
+        demand.copies > 0 && (exceeds(Demand::has_same_network) || exceeds(Demand::has_same_mailbox))
+    }
+
+    fn has_too_many_recipients(&self, demand: &Demand, max_copies: u32) -> bool {
+        let Some(mailbox) = demand.mailbox else { return false };
+        let own = self.demands().filter(|other| other.has_same_network(demand));
+        let recipients: BTreeSet<SenderCode> = own.filter_map(|other| other.mailbox).collect();
+        !recipients.contains(&mailbox) && recipients.len() as u64 >= u64::from(MIN_RECIPIENTS.max(max_copies / 2))
+    }
+
+    fn demands(&self) -> impl Iterator<Item = &Demand> {
+        self.entries.iter().map(|entry| &entry.demand)
+    }
+}
+
+/// The codes have 48 bits, so that staff can search for one.
+impl std::fmt::Display for SenderCode {
+    fn fmt(&self, to: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(to, "{:012x}", self.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use uuid::Uuid;
+
+    fn order(id: u128) -> OrderId {
+        OrderId(Uuid::from_u128(id))
+    }
+
+    /// Network 0 is a shared address.
+    fn demand(network: u64, mailbox: u64, id: u128, copies: u32) -> Demand {
+        let network = (network > 0).then_some(SenderCode(network));
+        Demand { network, mailbox: Some(SenderCode(mailbox)), order: Some(order(id)), copies }
+    }
+
+    #[test]
+    fn a_network_and_a_mailbox_each_hold_fifty_copies_a_day() {
+        let mut allowances = Allowances::default();
+        let mut allows = |demand, steady_ms| allowances.take(demand, 50, steady_ms).is_some();
+        assert!(!allows(demand(0, 1, 1, 51), 0));
+        assert!(allows(demand(1, 1, 1, 50), 0));
+        assert!(!allows(demand(1, 2, 2, 1), 0), "the same network");
+        assert!(!allows(demand(2, 1, 2, 1), 0), "the same mailbox");
+        assert!(allows(demand(1, 1, 1, 50), 0), "a repetition");
+        assert!(allows(demand(0, 3, 3, 50), 0) && allows(demand(0, 4, 4, 50), 0), "a shared address");
+        assert!(allows(demand(1, 1, 5, 50), DAY_MS));
+    }
+
+    #[test]
+    fn a_refused_repetition_does_not_free_the_copies_of_its_order() {
+        let mut allowances = Allowances::default();
+        let first = allowances.take(demand(1, 1, 1, 50), 50, 0).expect("allowed");
+        let smaller = allowances.take(demand(1, 1, 1, 1), 50, 0).expect("allowed");
+        allowances.give_back(smaller);
+        allowances.give_back_repetition(first);
+        allowances.forget_unknown(order(2), 1);
+        assert_eq!(allowances.take(demand(1, 1, 2, 1), 50, 0), None);
+    }
+
+    #[test]
+    fn cancelling_frees_the_copies_but_only_paying_frees_the_recipient() {
+        let mut allowances = Allowances::default();
+        for id in 1..=25 {
+            assert!(allowances.take(demand(1, id, id.into(), 50), 50, 0).is_some());
+            allowances.update(order(id.into()), Holding::Cancelled);
+        }
+        assert_eq!(allowances.take(demand(1, 26, 26, 1), 50, 0), None);
+        assert!(allowances.take(demand(1, 25, 26, 1), 50, 0).is_some());
+        for id in 100..200 {
+            assert!(allowances.take(demand(2, id, id.into(), 50), 50, 0).is_some());
+            allowances.update(order(id.into()), Holding::Honoured);
+        }
+    }
+}
