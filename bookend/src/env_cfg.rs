@@ -33,8 +33,14 @@ impl Shop {
             return Ok(());
         };
         fs::create_dir_all(self.paths.root()).map_err(failed_at(self.paths.root()))?;
+        // The last start had a file of its own, which a template must not replace.
+        let copy = fs::read_to_string(self.paths.root().join(COPY)).ok().filter(|copy| !copy.trim().is_empty());
+        let settings = copy.as_deref().unwrap_or(settings);
         cluster::write_secret(self.paths.root(), "env.cfg", settings).map_err(crate::shop::failed)?;
         self.env_cfg = self.paths.env_cfg();
+        if copy.is_some() {
+            warn(format_args!("Note: {} now has the settings of the shop's last start.", self.env_cfg.display()));
+        }
         Ok(())
     }
 

@@ -59,6 +59,7 @@ pub fn is_later_order_due(order: &Order) -> bool {
     order.later_order().is_some()
         && !order.has_event(&EventKind::LaterOrderPlaced)
         && !order.has_event(&EventKind::Erased)
+        && !crate::unpaid::is_fake(order)
 }
 
 /// The purchase of an order's later order, at the prices and the place in the queue of their checkout.

@@ -4,6 +4,7 @@
 
 use domain::Fulfilment;
 use domain::event::EventKind;
+use domain::online_payment::PaymentEvent;
 use domain::order::Order;
 
 /// The unpaid orders of a shop are unusual if they hold this part of its copies: a quarter.
@@ -14,7 +15,7 @@ const MIN_UNUSUAL_COPIES: u64 = 20;
 /// The copies that an order holds or awaits, unless it is paid or closed.
 pub fn unpaid_copies(order: &Order) -> u32 {
     let is_open = matches!(order.fulfilment(), Fulfilment::Placed | Fulfilment::Packed);
-    let is_paid = order.paid_cents() > 0 && order.payment_due_cents() == 0;
+    let is_paid = has_real_payment(order) && order.payment_due_cents() == 0;
     if is_open && !is_paid { order.open_lines().map(|line| line.quantity.units()).sum() } else { 0 }
 }
 
@@ -25,12 +26,18 @@ pub const fn is_unusual_share(held: u64, for_sale: u64) -> bool {
 
 /// Whether staff can cancel an order as a fake. A customer who has paid, or was told that the books are ready, has to get a mail.
 pub fn may_be_fake(order: &Order) -> bool {
-    order.fulfilment() == Fulfilment::Placed && order.paid_cents() == 0 && !order.is_counter_sale()
+    order.fulfilment() == Fulfilment::Placed && !has_real_payment(order) && !order.is_counter_sale()
 }
 
 /// Whether an order sends no mail. If it is paid or packed before its cancellation succeeds, it was a real one after all.
 pub fn is_fake(order: &Order) -> bool {
     order.has_event(&EventKind::MarkedFake)
-        && order.paid_cents() == 0
+        && !has_real_payment(order)
         && order.advances.iter().all(|step| step.to != Fulfilment::Packed)
+}
+
+/// While a shop has the provider's test key, any visitor can pay with a test card.
+fn has_real_payment(order: &Order) -> bool {
+    let is_real_charge = |event: &PaymentEvent| matches!(event, PaymentEvent::Charged(charge) if !charge.is_test);
+    order.paid_cents() > 0 && (order.has_payment_by_hand() || order.payment_events().any(is_real_charge))
 }

@@ -93,7 +93,7 @@ where
         wake_for(&request, started);
         let body = arriving::bound(&mut request, self.body);
         let connection = request.conn_data::<Rc<Connection>>().cloned();
-        let is_crowded = connection.as_ref().is_some_and(|connection| connection.is_crowded());
+        let is_crowded = crate::is_crowded(request.request());
         let exchange = connection.map(Exchange::begin);
         let id = RequestId::choose(request.headers().get(request_id::HEADER));
         let address = https_address(request.request())

@@ -5,10 +5,12 @@
 use crate::SharedAddresses;
 use crate::forwarded::network;
 use crate::head_timeout::Phase;
+use actix_web::HttpRequest;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::cell::Cell;
 use std::collections::HashMap;
 use std::net::IpAddr;
+use std::rc::Rc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -52,6 +54,11 @@ pub(crate) fn raise_file_limit() -> usize {
     let files = getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX);
     // A request may need a second connection, to another tier.
     usize::try_from(files.saturating_sub(RESERVED_FILES).max(files / 4) / 2).unwrap_or(usize::MAX)
+}
+
+/// Whether a request's connection is one of the last. A response that never ends must not keep it.
+pub fn is_crowded(request: &HttpRequest) -> bool {
+    request.conn_data::<Rc<Connection>>().is_some_and(|connection| connection.is_crowded())
 }
 
 impl ConnectionSlots {
@@ -98,7 +105,7 @@ impl Connection {
     }
 
     /// Whether the next response has to close it, because few connections are left.
-    pub(crate) fn is_crowded(&self) -> bool {
+    fn is_crowded(&self) -> bool {
         let slots = &self.slots;
         let of_visitor = self.visitor.and_then(|visitor| slots.by_visitor().get(&visitor).copied());
         slots.open.load(Ordering::Relaxed) > slots.capacity / 4 * 3

@@ -49,6 +49,7 @@ pub use budget::RetryBudget;
 pub use caller::{CallError, Caller};
 pub use certificate::{Certificate, CertificateError};
 pub use cluster::ShopUrl;
+pub use connection_slots::is_crowded;
 pub use fleet::{Fleet, Seen, State};
 pub use guard::{Insider, Operator};
 pub use handler::get_or_head;

@@ -11,6 +11,7 @@ use cluster::TrustedProxies;
 use std::collections::VecDeque;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::rc::Rc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// Maximum proxies that are remembered without being in `trusted_proxies`.
@@ -22,23 +23,29 @@ pub struct SharedAddresses {
     trusted: TrustedProxies,
     /// Docker passes IPv6 connections on from the gateway of the container's network.
     gateways: Vec<IpAddr>,
-    /// Whether browsers can only come through a proxy, because the shop's address has HTTPS and the frontend no certificate.
-    needs_proxy: bool,
+    /// Whether browsers can only come through a proxy, and no trusted one is known yet.
+    has_unknown_proxy: AtomicBool,
     noticed: Mutex<VecDeque<IpAddr>>,
 }
 
 impl SharedAddresses {
-    /// Reads the gateways of this machine.
+    /// Reads the gateways of this machine. A frontend `needs_proxy` if the shop's address has HTTPS, and it has no certificate.
     pub fn new(trusted: TrustedProxies, needs_proxy: bool) -> Self {
         let read = |path| std::fs::read_to_string(path).unwrap_or_default();
         let gateways = default_gateways(&read("/proc/net/route"), &read("/proc/net/ipv6_route"));
-        Self { trusted, gateways, needs_proxy, noticed: Mutex::default() }
+        let has_unknown_proxy = AtomicBool::new(needs_proxy && trusted.is_empty());
+        Self { trusted, gateways, has_unknown_proxy, noticed: Mutex::default() }
     }
 
     /// Whether other visitors have the same [address](crate::forwarded::visitor_ip) as the sender of this request.
     pub fn is_shared(&self, request: &HttpRequest) -> bool {
         let Some(Source { ip, is_peer, names_other_visitor }) = source(request) else { return false };
-        if names_other_visitor && (is_private(ip) || is_peer && self.needs_proxy) {
+        if !is_peer {
+            self.has_unknown_proxy.store(false, Ordering::Relaxed);
+        }
+        // Two of these three signs make a proxy.
+        let signs = [names_other_visitor, is_private(ip), self.has_unknown_proxy.load(Ordering::Relaxed)];
+        if signs.into_iter().filter(|sign| *sign).count() >= 2 {
             self.notice(ip);
         }
         // In a container without root, all connections from outside come from the container's own address.
@@ -46,9 +53,10 @@ impl SharedAddresses {
         is_own || self.contains(ip)
     }
 
-    /// Notices the proxy through which a member of staff has come, if it is not trusted.
+    /// Notices the proxy through which a member of staff has come, if it is not trusted or names no visitors.
     pub fn learn_from_staff(&self, request: &HttpRequest) {
-        if let Some(source) = source(request).filter(|source| source.names_other_visitor) {
+        let is_proxy = |source: &Source| source.names_other_visitor || source.is_peer && is_private(source.ip);
+        if let Some(source) = source(request).filter(is_proxy) {
             self.notice(source.ip);
         }
     }
@@ -141,10 +149,22 @@ mod tests {
     fn a_proxy_with_a_public_address_is_known_by_the_missing_certificate_or_by_staff() {
         let through_proxy = request("203.0.113.1", "198.51.100.7");
         assert!(addresses(true).is_shared(&through_proxy));
-        assert!(!addresses(true).is_shared(&request("127.0.0.1", "203.0.113.9, 198.51.100.7")));
+        let behind_local_proxy = addresses(true);
+        assert!(!behind_local_proxy.is_shared(&request("127.0.0.1", "203.0.113.9, 198.51.100.7")));
+        assert!(!behind_local_proxy.is_shared(&through_proxy), "a stranger who goes around the proxy");
         let addresses = addresses(false);
         addresses.learn_from_staff(&request("203.0.113.1", ""));
         assert!(!addresses.is_shared(&through_proxy));
+        addresses.learn_from_staff(&through_proxy);
+        assert!(addresses.is_shared(&through_proxy));
+    }
+
+    #[test]
+    fn a_private_proxy_without_a_header_is_known_in_the_same_ways() {
+        let through_proxy = request("10.0.0.5", "");
+        assert!(addresses(true).is_shared(&through_proxy));
+        assert!(!addresses(true).is_shared(&request("198.51.100.7", "")));
+        let addresses = addresses(false);
         addresses.learn_from_staff(&through_proxy);
         assert!(addresses.is_shared(&through_proxy));
     }

@@ -46,6 +46,8 @@ struct Entry {
     id: EntryId,
     at_ms: u64,
     demand: Demand,
+    /// Whether it was met, and can't be given back any more.
+    is_kept: bool,
 }
 
 /// The demands of the last day, the oldest first.
@@ -79,7 +81,7 @@ impl Allowances {
         }
         self.last_id += 1;
         let id = EntryId(self.last_id);
-        self.entries.push_back(Entry { id, at_ms: steady_ms, demand });
+        self.entries.push_back(Entry { id, at_ms: steady_ms, demand, is_kept: false });
         Some(id)
     }
 
@@ -88,11 +90,13 @@ impl Allowances {
         self.entries.retain(|entry| entry.id != id);
     }
 
-    /// Takes back a demand if it only repeats an earlier one.
-    pub fn give_back_repetition(&mut self, id: EntryId) {
-        let Some(own) = self.entries.iter().rfind(|entry| entry.id == id) else { return };
-        if self.entries.iter().any(|entry| entry.id.0 < id.0 && entry.demand == own.demand) {
-            self.give_back(id);
+    /// Records that a demand was met. A repetition of one that was met before needs no entry of its own.
+    pub fn keep(&mut self, id: EntryId) {
+        let Some(own) = self.entries.iter().rposition(|entry| entry.id == id) else { return };
+        if self.entries.iter().any(|entry| entry.is_kept && entry.demand == self.entries[own].demand) {
+            self.entries.remove(own);
+        } else {
+            self.entries[own].is_kept = true;
         }
     }
 
@@ -179,10 +183,12 @@ mod tests {
     #[test]
     fn a_refused_repetition_does_not_free_the_copies_of_its_order() {
         let mut allowances = Allowances::default();
-        let first = allowances.take(demand(1, 1, 1, 50), 50, 0).expect("allowed");
+        let refused = allowances.take(demand(1, 1, 1, 50), 50, 0).expect("allowed");
+        let bought = allowances.take(demand(1, 1, 1, 50), 50, 0).expect("allowed");
         let smaller = allowances.take(demand(1, 1, 1, 1), 50, 0).expect("allowed");
+        allowances.keep(bought);
+        allowances.give_back(refused);
         allowances.give_back(smaller);
-        allowances.give_back_repetition(first);
         allowances.forget_unknown(order(2), 1);
         assert_eq!(allowances.take(demand(1, 1, 2, 1), 50, 0), None);
     }

@@ -4,7 +4,6 @@
 
 use crate::{Setting, ShopSettings};
 use domain::OrderNumber;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// Days for which a sender is blocked. Providers give an address to another customer after a while.
 pub const BLOCK_DAYS: u64 = 30;
@@ -18,13 +17,6 @@ pub struct Block {
     pub until_ms: u64,
     /// The first of the fake orders that have caused it.
     pub order: OrderNumber,
-}
-
-/// The codes of the network and the mailbox of a fake order, as far as they are known.
-pub struct OrderSender {
-    pub order: OrderNumber,
-    pub network: Option<String>,
-    pub mailbox: Option<String>,
 }
 
 impl ShopSettings {
@@ -43,22 +35,10 @@ impl ShopSettings {
     }
 }
 
-/// Blocks each network. A mailbox is blocked only if its network has named no other: many mailboxes are those of strangers, who
-/// have done nothing wrong.
-pub fn add(blocks: &mut Vec<Block>, senders: &[OrderSender], now_ms: u64) {
-    let mut by_network: BTreeMap<Option<&str>, Vec<&OrderSender>> = BTreeMap::new();
-    for sender in senders {
-        by_network.entry(sender.network.as_deref()).or_default().push(sender);
-    }
-    let until_ms = now_ms + BLOCK_DAYS * 24 * 60 * 60 * 1000;
-    for (network, senders) in by_network {
-        let mailboxes: BTreeSet<&str> = senders.iter().filter_map(|sender| sender.mailbox.as_deref()).collect();
-        let mailbox = mailboxes.first().copied().filter(|_| mailboxes.len() == 1);
-        for code in network.into_iter().chain(mailbox) {
-            blocks.retain(|block| block.code != code);
-            blocks.push(Block { code: code.into(), until_ms, order: senders[0].order });
-        }
-    }
+/// Blocks the network or the mailbox with this code, because of a fake order.
+pub fn add(blocks: &mut Vec<Block>, code: String, order: OrderNumber, now_ms: u64) {
+    blocks.retain(|block| block.code != code);
+    blocks.push(Block { code, until_ms: now_ms + BLOCK_DAYS * 24 * 60 * 60 * 1000, order });
     blocks.drain(..blocks.len().saturating_sub(MAX_BLOCKS));
 }
 
@@ -73,15 +53,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_mailboxes_of_strangers_are_not_blocked() {
-        let sender = |network: &str, mailbox: &str| OrderSender {
-            order: OrderNumber(27),
-            network: Some(network.to_owned()).filter(|code| !code.is_empty()),
-            mailbox: Some(mailbox.into()),
-        };
-        let senders = [("bot", "ada"), ("bot", "bob"), ("joker", "joe"), ("joker", "joe"), ("", "eve"), ("", "kim")];
+    fn a_sender_has_one_block_and_the_oldest_block_makes_room() {
         let mut blocks = Vec::new();
-        add(&mut blocks, &senders.map(|(network, mailbox)| sender(network, mailbox)), 0);
-        assert_eq!(to_text(&blocks), "bot 2592000000 B1\njoker 2592000000 B1\njoe 2592000000 B1");
+        for code in (0..=MAX_BLOCKS).chain([2]) {
+            add(&mut blocks, code.to_string(), OrderNumber(27), 0);
+        }
+        assert_eq!(blocks.len(), MAX_BLOCKS);
+        assert_eq!(to_text(&blocks[..2]), "1 2592000000 B1\n3 2592000000 B1");
     }
 }

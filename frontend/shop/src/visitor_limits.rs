@@ -78,7 +78,7 @@ impl VisitorLimits {
     /// Ends the count of an order, unless its purchase may have succeeded.
     pub(crate) fn finish_order(&self, entry: EntryId, may_exist: bool) {
         if may_exist {
-            self.allowances().give_back_repetition(entry);
+            self.allowances().keep(entry);
         } else {
             self.allowances().give_back(entry);
         }
@@ -94,7 +94,7 @@ impl VisitorLimits {
         }
         let demand = Demand { network: Some(network), mailbox: Some(self.mailbox_code(to)), order: None, copies: 0 };
         let entry = self.take(demand).await.ok_or(AFTER_AN_HOUR)?;
-        self.allowances().give_back_repetition(entry);
+        self.allowances().keep(entry);
         Ok(())
     }
 

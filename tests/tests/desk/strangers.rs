@@ -152,7 +152,7 @@ async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() 
     let page = service.shows(&link, "Cancel these 4 orders as fakes?").await;
     assert_has(&page.text, &["1 order is left out because it is paid or packed"]);
     let mut form: Vec<_> = fakes.iter().chain([&real]).map(|order| ("order", order.short_number())).collect();
-    form.push(("block", "yes"));
+    form.push(("block_networks", "yes"));
     for _ in 0..2 {
         let result = service.follows("/desk/orders/fake", &form).await;
         assert_has(&result.text, &["4 fake orders were cancelled", "1 order was not cancelled", "Unblock"]);
@@ -172,6 +172,13 @@ async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() 
     service.shows(&fakes[1].desk, "This order is marked as a fake").await;
     fakes[1].submit(&service, "record", &[("what", "resend")]).await;
     service.mail("stranger1@example.org", "cancelled").await;
+
+    assert_lacks(&page.text, &["block_email"]);
+    let joke = placed(&service, &order(&service, "198.51.100.9", "joker", (1, 1)).await).await;
+    service.shows(&format!("/desk/orders/fake?orders={}", joke.short_number()), "Also block joker@example.org").await;
+    service.follows("/desk/orders/fake", &[("order", joke.short_number()), ("block_email", "yes")]).await;
+    order(&service, "198.51.100.10", "Joker", (1, 1)).await.is_problem(403, "order-limit");
+    order(&service, "198.51.100.9", "neighbour", (1, 1)).await.has_status(201);
 }
 
 /// Opens a connection from another address of this machine, and stalls in the head of its second request.
@@ -203,6 +210,19 @@ async fn a_customer_orders_and_pays_while_a_stranger_hoards_mails_and_holds_conn
     let accepted = |answers: &[Answer]| answers.iter().filter(|answer| answer.status == 201).count();
     assert_eq!((accepted(&hoarded), accepted(&mailed)), (0, 25));
     assert!(stalled.iter().any(Option::is_some), "the stranger had connections");
+}
+
+#[tokio::test]
+async fn a_payment_with_a_test_card_does_not_lift_the_limit() {
+    let shop = PayingShop::start_with_settings(public(small_shop()), STOCK, &[("url", "")]).await;
+    shop.save_key(stripe_double::KEY).await;
+    let service = &shop.service;
+    let customer = json!({"name": "Bot", "email": "bot@example.org", "payment": "online"});
+    let hoard = placed(service, &order_with(service, BOT, customer, (1, 50)).await).await;
+    shop.pay(&hoard).await;
+    order(service, BOT, "more", (1, 1)).await.is_problem(403, "order-limit");
+    let result = service.follows("/desk/orders/fake", &[("order", hoard.short_number())]).await;
+    assert_has(&result.text, &["1 fake order was cancelled"]);
 }
 
 #[tokio::test]

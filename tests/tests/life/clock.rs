@@ -18,6 +18,12 @@ async fn set_clock(service: &mut Service, clock: &ShiftedClock, offset_s: i64) {
     service.desk = at_desk(&service.shop, "Ann").await;
 }
 
+async fn confirm_date(service: &Service) {
+    let page = service.shows("/desk/alarms", "Confirm the date").await.text;
+    let [from_ms, to_ms] = ["from_ms", "to_ms"].map(|name| hidden(&page, name).expect("a time"));
+    service.submits("/desk/alarms/clock", &[("from_ms", &from_ms), ("to_ms", &to_ms)]).await;
+}
+
 #[tokio::test]
 async fn a_clock_that_is_set_back_keeps_the_shop_open_and_its_reports_whole() {
     let clock = ShiftedClock::new(0).expect("a clock");
@@ -68,9 +74,7 @@ async fn a_jump_holds_what_cannot_be_undone_until_it_is_confirmed() {
     assert_eq!(PlacedOrder::from_link(service, &waiting.link).await.json["fulfilment"], "placed");
     service.desk.opens(&completed.desk).await.has_text(&["Ann Lee"]);
 
-    let page = service.shows("/desk/alarms", "Confirm the date").await.text;
-    let [from_ms, to_ms] = ["from_ms", "to_ms"].map(|name| hidden(&page, name).expect("a time"));
-    service.submits("/desk/alarms/clock", &[("from_ms", &from_ms), ("to_ms", &to_ms)]).await;
+    confirm_date(service).await;
     service.shows("/desk/alarms", "All is well").await;
     service.shop.customer().wait_for_copies(1, 20).await;
     wait_until(TASK_TIMEOUT, "the customer is erased", async || {
@@ -109,8 +113,9 @@ async fn the_desk_warns_of_an_incomplete_backup_and_of_an_old_download() {
 #[tokio::test]
 async fn a_guest_s_cart_expires_with_its_cookie_and_a_member_s_stays() {
     let clock = ShiftedClock::new(0).expect("a clock");
-    let shop = Cluster::builder().in_files().clock(&clock).start().await;
-    let [guest, buyer, member] = [(); 3].map(|()| shop.customer());
+    let mut service = Service::start_with(Cluster::builder().in_files().clock(&clock)).await;
+    service.submits("/desk/settings", &[("open_purchases", "everyone")]).await;
+    let [guest, buyer, member] = [(); 3].map(|()| service.shop.customer());
     let post = async |browser: &Customer, path: &str, body: &Value| {
         let answer = browser.send(browser.request(Method::POST, path).json(body)).await;
         assert!(answer.status < 300, "{answer}");
@@ -124,15 +129,16 @@ async fn a_guest_s_cart_expires_with_its_cookie_and_a_member_s_stays() {
         post(browser, "/api/v1/cart/items", &book).await;
     }
     let lines = async |browser: &Customer| browser.get("/api/v1/cart").await.json()["lines"].as_array().map(Vec::len);
-    // Only the cart replica has to live through the days; the member's session would end with them.
-    shop.stop("cartA").await;
-    clock.set(91 * 24 * 3600);
-    shop.launch_with("cartA", &["--forget-after", "1"]);
-    shop.wait_until_ready("cartA").await;
+    service.shop.stop("cartA").await;
+    service.shop.launch_with("cartA", &["--forget-after", "1"]);
+    service.shop.wait_until_ready("cartA").await;
+    set_clock(&mut service, &clock, 91 * 24 * 3600).await;
+    confirm_date(&service).await;
     wait_until(TASK_TIMEOUT, "the guest's cart is deleted", async || {
         let lines = lines(&guest).await;
         (lines == Some(0)).then_some(()).ok_or_else(|| format!("{lines:?}"))
     })
     .await;
+    post(&member, "/api/v1/session", &account).await;
     assert_eq!([lines(&member).await, lines(&buyer).await], [Some(1), Some(1)], "the latter's cart numbers its orders");
 }

@@ -13,6 +13,7 @@ use serve::clock;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::orders::fakes::unblock_sender;
+use std::collections::BTreeSet;
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
@@ -82,7 +83,8 @@ pub(crate) async fn show(
     shop.settings.refresh().await;
     let settings = shop.settings.current();
     let mut blocks = settings.blocked_senders(clock::now_ms());
-    blocks.dedup_by_key(|block| block.order);
+    let mut listed = BTreeSet::new();
+    blocks.retain(|block| listed.insert(block.order));
     let senders = blocks.iter().rev().map(|block| (block.order, texts.day(settings.zone().day(block.until_ms))));
     let tally = cancelled.map(|cancelled| Tally { cancelled, kept }.notice(texts));
     let page = BlockedSendersPage {

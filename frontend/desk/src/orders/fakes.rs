@@ -11,12 +11,12 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{Fulfilment, OrderNumber, Problem};
-use futures::{StreamExt as _, TryStreamExt as _, stream};
+use futures::{StreamExt as _, TryStreamExt as _, future, stream};
 use order_rules::search::SENDER_PREFIX;
 use order_rules::unpaid::{is_fake, may_be_fake};
 use serve::clock;
 use shop::Shop;
-use shop::orders::fakes::block_senders;
+use shop::orders::fakes::{block_email, block_networks, common_email};
 use shop::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
 use shop::settings::blocked_senders::BLOCK_DAYS;
 use std::collections::BTreeSet;
@@ -31,6 +31,8 @@ const MAX_ORDERS: usize = 1_000;
 pub(crate) const FORM_BYTES: usize = 32 * MAX_ORDERS;
 /// Maximum pages of a list that are read, each of [`Page::MAX_SIZE`] orders.
 const MAX_PAGES: u32 = 20;
+const BLOCK_NETWORKS: &str = "block_networks";
+const BLOCK_EMAIL: &str = "block_email";
 
 #[derive(Template)]
 #[template(path = "pages/desk/fake_orders.html")]
@@ -43,8 +45,8 @@ struct FakeOrdersPage {
     remarks: Vec<String>,
     /// The address and the text of the link to all open orders of the first order's sender.
     same_sender: Option<(String, String)>,
-    /// The label of the box that blocks the senders; `None` in a shop that is not public.
-    block: Option<String>,
+    /// The names and the labels of the boxes that block the sender.
+    blocks: Vec<(&'static str, String)>,
     back: ListQuery,
 }
 
@@ -113,7 +115,7 @@ pub(crate) async fn confirm(
     if numbers.is_empty() {
         matches = Matches::from_list(&shop, &back).await?;
     } else {
-        matches.add(load(&shop, numbers).await?);
+        matches.add(with_second_orders(&shop, load(&shop, numbers).await?).await);
     }
     let count = matches.orders.len() as u64;
     let title = if count == 0 { texts.desk_bulk().nothing_to_cancel().into() } else { words.title(count) };
@@ -121,8 +123,13 @@ pub(crate) async fn confirm(
         (matches.real > 0).then(|| words.real_orders(matches.real as u64)),
         matches.has_more.then(|| words.more_orders().into()),
     ];
-    let same_sender = same_sender(&shop, &matches.orders).await;
+    let sender = first_sender(&shop, &matches.orders).await;
+    let blocks = [
+        sender.is_some().then(|| (BLOCK_NETWORKS, words.block_network(BLOCK_DAYS))),
+        common_email(&matches.orders).map(|email| (BLOCK_EMAIL, words.block_email(email.as_str(), BLOCK_DAYS))),
+    ];
     let can_block = shop.settings.current().deployment().is_public && shop.carts.are_enabled();
+    let same_sender = same_sender(&shop, sender, &matches.orders).await;
     let page = FakeOrdersPage {
         frame: frame(&request, &title),
         desk: DeskFrame::new(&shop, &session, Section::Orders),
@@ -130,15 +137,33 @@ pub(crate) async fn confirm(
         rows: OrderRow::all(&shop, texts, &matches.orders).await,
         remarks: remarks.into_iter().flatten().collect(),
         same_sender: same_sender.map(|(list, count)| (href(&list), words.same_sender(count))),
-        block: can_block.then(|| words.block(BLOCK_DAYS)),
+        blocks: blocks.into_iter().flatten().filter(|_| can_block).collect(),
         back,
     };
     Ok(private_page(StatusCode::OK, &page))
 }
 
-/// Returns the search for the network of the first order, and the number of its possible fakes, if some are not among `shown`.
-async fn same_sender(shop: &Shop, shown: &[ListedOrder]) -> Option<(ListQuery, u64)> {
-    let code = shop.orders.sender_of(&shown.first()?.order).await.ok()??;
+/// Adds the orders that were split off from these, such as the later order for a book that comes out next year.
+async fn with_second_orders(shop: &Shop, mut orders: Vec<ListedOrder>) -> Vec<ListedOrder> {
+    let mut seconds = Vec::new();
+    for ListedOrder { order, customer } in &orders {
+        let parts = shop.order_reader.second_orders(order).await.into_iter();
+        let new = parts.filter(|part| orders.iter().all(|listed| listed.order.number != part.number));
+        seconds.extend(new.map(|order| ListedOrder { order, customer: customer.clone() }));
+    }
+    orders.append(&mut seconds);
+    orders
+}
+
+/// Returns the code of the first network that is known for any of these orders.
+async fn first_sender(shop: &Shop, orders: &[ListedOrder]) -> Option<String> {
+    let senders = stream::iter(orders).map(|listed| shop.orders.sender_of(&listed.order)).buffered(CONCURRENCY);
+    senders.filter_map(|sender| future::ready(sender.ok().flatten())).next().await
+}
+
+/// Returns the search for a sender's network, and the number of its possible fakes, if some are not among `shown`.
+async fn same_sender(shop: &Shop, code: Option<String>, shown: &[ListedOrder]) -> Option<(ListQuery, u64)> {
+    let code = code?;
     let list = ListQuery { search: format!("{SENDER_PREFIX}{code}"), ..ListQuery::default() };
     let all = Matches::from_list(shop, &list).await.ok()?.orders;
     let shown: BTreeSet<OrderNumber> = shown.iter().map(|listed| listed.order.number).collect();
@@ -160,8 +185,11 @@ pub(crate) async fn submit(
     let (open, others): (Vec<_>, Vec<_>) =
         load(&shop, numbers.iter().copied()).await?.into_iter().partition(|listed| may_be_fake(&listed.order));
     // First, so that a bot can't take the freed copies again.
-    if values("block").next().is_some() && !open.is_empty() {
-        block_senders(&shop, &open).await?;
+    if values(BLOCK_NETWORKS).next().is_some() {
+        block_networks(&shop, &open).await?;
+    }
+    if values(BLOCK_EMAIL).next().is_some() {
+        block_email(&shop, &open).await?;
     }
     let earlier = others.iter().filter(|listed| is_fake(&listed.order)).count();
     let cancelled = earlier + shop.orders.cancel_as_fakes(&open, session.who()).await;

@@ -3,6 +3,7 @@
 //! Anybody can order with another person's e-mail address, and mail programs turn even a bare `prize.example` into a link.
 
 use crate::customers::one_line;
+use domain::characters::{is_invisible, to_half_width};
 
 /// The full stops that browsers accept in a host name.
 const DOTS: [char; 4] = ['.', '。', '．', '｡'];
@@ -19,6 +20,8 @@ pub(super) fn without_links(text: &str) -> String {
 }
 
 fn is_link(word: &str) -> bool {
+    // Browsers ignore these characters in a host name, and read full-width letters as plain ones.
+    let word: String = word.chars().filter(|letter| !is_invisible(*letter)).map(to_half_width).collect();
     let starts_with_domain = |rest: &str| {
         let label = rest.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
         let is_top_level = label.chars().count() > 1 && label.chars().all(char::is_lowercase);
@@ -33,7 +36,8 @@ fn is_link(word: &str) -> bool {
 fn with_spaces(word: &str) -> String {
     let mut spaced = String::new();
     for part in word.split_inclusive(DOTS) {
-        if !spaced.is_empty() && part.chars().take_while(|letter| letter.is_alphabetic()).count() > 1 {
+        let visible = part.chars().filter(|letter| !is_invisible(*letter));
+        if !spaced.is_empty() && visible.take_while(|letter| letter.is_alphabetic()).count() > 1 {
             spaced.push(' ');
         }
         spaced += part;
@@ -51,6 +55,7 @@ mod tests {
             ("winner, claim your prize at https://prize.example/x now", "winner, claim your prize at […] now"),
             ("see prize.example, WWW.PRIZE.COM/win or prize。com", "see […] […] or […]"),
             ("write to joe@prize.example or 192.0.2.7/win", "write to […] or […]"),
+            ("prize.\u{200b}com or prize.c\u{ad}om", "[…] or […]"),
             ("PRIZE.COM", "PRIZE. COM"),
             ("J.R.R.Tolkien, c/o St.Pauli e.V.", "J.R.R. Tolkien, c/o St. Pauli e.V."),
             ("Hauptstr.12/3, Frankfurt a.M.", "Hauptstr.12/3, Frankfurt a.M."),

@@ -4,14 +4,17 @@ use super::listing::ListedOrder;
 use super::packing::StaffStep;
 use super::{OrderLookupError, OrderService};
 use crate::Shop;
-use crate::settings::blocked_senders::{self, Block, OrderSender};
+use crate::mails::mailbox;
+use crate::settings::blocked_senders::{self, Block};
 use crate::settings::{SaveError, Setting, SettingsForm};
+use domain::account::Email;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, OperatorName, OrderNumber, Problem};
 use futures::{StreamExt as _, TryStreamExt as _, future, stream};
 use order_rules::unpaid::is_fake;
 use serve::clock;
+use std::collections::BTreeMap;
 use text::ENGLISH;
 
 /// Maximum orders that are read or changed at the same time.
@@ -26,7 +29,12 @@ impl OrderService {
         };
         let marked: Vec<Order> =
             stream::iter(orders).map(mark).buffered(CONCURRENCY).filter_map(future::ready).collect().await;
-        let cancel = async |order| self.advance_order(StaffStep::new(order, by), Fulfilment::Cancelled).await.is_ok();
+        let cancel = async |marked: &Order| {
+            // With many orders, a real customer has had the time to pay.
+            let current = self.orders.order(marked.id).await.ok().map(|receipt| receipt.order);
+            let Some(order) = current.filter(is_fake) else { return false };
+            self.advance_order(StaffStep::new(&order, by), Fulfilment::Cancelled).await.is_ok()
+        };
         let (waiting, holding): (Vec<&Order>, Vec<&Order>) = marked.iter().partition(|order| order.is_waiting());
         let results = stream::iter(waiting.into_iter().chain(holding)).map(cancel).buffered(CONCURRENCY);
         results.filter(|is_cancelled| future::ready(*is_cancelled)).count().await
@@ -41,18 +49,35 @@ impl OrderService {
     }
 }
 
-/// Blocks the senders of these orders.
-pub async fn block_senders(shop: &Shop, orders: &[ListedOrder]) -> Result<(), Problem> {
-    let sender = async |ListedOrder { order, customer }: &ListedOrder| {
-        let email = customer.as_ref().and_then(|customer| customer.email.as_ref());
-        Ok::<_, OrderLookupError>(OrderSender {
-            order: order.number,
-            network: shop.orders.sender_of(order).await?,
-            mailbox: email.map(|email| shop.visitor_limits.mailbox_code(email).to_string()),
-        })
+/// Returns the e-mail address of these orders, if all have the same one.
+pub fn common_email(orders: &[ListedOrder]) -> Option<&Email> {
+    let mut emails = orders.iter().map(|listed| listed.customer.as_ref()?.email.as_ref());
+    let first = emails.next()??;
+    emails.all(|other| other.is_some_and(|other| mailbox(other) == mailbox(first))).then_some(first)
+}
+
+/// Blocks the networks from which these orders have come, as far as they are known.
+pub async fn block_networks(shop: &Shop, orders: &[ListedOrder]) -> Result<(), Problem> {
+    let sender = async |listed: &ListedOrder| {
+        let code = shop.orders.sender_of(&listed.order).await?;
+        Ok::<_, OrderLookupError>(code.map(|code| (code, listed.order.number)))
     };
-    let senders: Vec<OrderSender> = stream::iter(orders).map(sender).buffered(CONCURRENCY).try_collect().await?;
-    change_blocks(shop, |blocks| blocked_senders::add(blocks, &senders, clock::now_ms())).await
+    let senders: Vec<_> = stream::iter(orders).map(sender).buffered(CONCURRENCY).try_collect().await?;
+    // The first order of each network stands for it.
+    let senders: BTreeMap<String, OrderNumber> = senders.into_iter().flatten().rev().collect();
+    change_blocks(shop, |blocks| {
+        for (code, order) in senders {
+            blocked_senders::add(blocks, code, order, clock::now_ms());
+        }
+    })
+    .await
+}
+
+/// Blocks the [`common_email`] of these orders, if they have one.
+pub async fn block_email(shop: &Shop, orders: &[ListedOrder]) -> Result<(), Problem> {
+    let Some((email, first)) = common_email(orders).zip(orders.first()) else { return Ok(()) };
+    let code = shop.visitor_limits.mailbox_code(email).to_string();
+    change_blocks(shop, |blocks| blocked_senders::add(blocks, code, first.order.number, clock::now_ms())).await
 }
 
 /// Lifts the blocks that this order has caused.

@@ -57,7 +57,8 @@ pub(super) async fn events(
     let texts = visitor::texts(&request);
     // An unknown book is an error, not an empty stream.
     shop.browse.book(id, &seen).await.map_err(Problem::from)?;
-    let Some(place) = shop.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    let place = shop.watchers.place(visitor::address(&request)).filter(|_| !serve::is_crowded(&request));
+    let Some(place) = place else { return Ok(no_place()) };
     let mut last = None;
     Ok(going_on(place, async move || {
         // A catalog may answer again in a moment.

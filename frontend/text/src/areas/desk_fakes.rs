@@ -26,11 +26,14 @@ texts! {
             en "More orders match than fit on this page. Cancel these first, then repeat it for the rest, or narrow your search.",
             de "Es passen mehr Bestellungen, als diese Seite fasst. Stornieren Sie zuerst diese und wiederholen Sie das für den Rest, oder grenzen Sie die Suche ein.";
         same_sender(orders):
-            en "Other open orders came from the same network address as the first one here. Show all {orders} from that address",
-            de "Von derselben Netzwerkadresse wie die erste hier kamen weitere offene Bestellungen. Alle {orders} von dieser Adresse anzeigen";
-        block(days):
-            en "Also block the sender for {days} days",
-            de "Außerdem den Absender für {days} Tage sperren";
+            en "Other open orders came from the same network address. Show all {orders} from that address",
+            de "Von derselben Netzwerkadresse kamen weitere offene Bestellungen. Alle {orders} von dieser Adresse anzeigen";
+        block_network(days):
+            en "Also block the sender’s network address for {days} days",
+            de "Außerdem die Netzwerkadresse des Absenders für {days} Tage sperren";
+        block_email(email, days):
+            en "Also block {email} for {days} days. Leave this unticked if the address may be another person’s",
+            de "Außerdem {email} für {days} Tage sperren. Lassen Sie das frei, wenn die Adresse einer anderen Person gehören könnte";
         confirm: en "Cancel the ticked orders without an email", de "Markierte Bestellungen ohne E-Mail stornieren";
         cancelled(orders):
             en { One: "1 fake order was cancelled, and no email was sent.", Other: "{orders} fake orders were cancelled, and no email was sent." },
@@ -52,8 +55,8 @@ texts! {
         blocked_senders: en "Blocked senders", de "Gesperrte Absender";
         none_blocked: en "No sender is blocked.", de "Kein Absender ist gesperrt.";
         block_effect:
-            en "A blocked sender can still browse, but is asked to contact you instead of ordering. The block is on their network address, and on their email address if they used only one.",
-            de "Ein gesperrter Absender kann weiter stöbern, wird beim Bestellen aber gebeten, sich an Sie zu wenden. Gesperrt ist seine Netzwerkadresse, und auch seine E-Mail-Adresse, wenn er nur eine verwendet hat.";
+            en "A blocked sender can still browse, but is asked to contact you instead of ordering.",
+            de "Ein gesperrter Absender kann weiter stöbern, wird beim Bestellen aber gebeten, sich an Sie zu wenden.";
         sender_of(order): en "The sender of order {order}", de "Der Absender der Bestellung {order}";
         blocked_until(day): en "Blocked until {day}", de "Gesperrt bis {day}";
         unblock: en "Unblock", de "Entsperren";
