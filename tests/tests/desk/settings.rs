@@ -67,19 +67,28 @@ async fn the_checklist_follows_the_shop_and_can_be_skipped_and_hidden() {
         steps.collect::<Vec<_>>().join(" ")
     };
     let is_on_today = async || service.desk.opens("/desk/today").await.text.contains("Set up your shop");
-    service.shows("/desk/today", "4 of 16 done").await;
+    service.shows("/desk/today", "4 of 17 done").await;
     assert_eq!(
         open_steps().await,
-        "country samples books invoice legal delivery-time register guarantee manufacturer logo purchases backups"
+        "country samples books invoice outside-mail legal delivery-time register guarantee manufacturer logo purchases backups"
     );
 
     service
         .submits(SETTINGS, &[("time_zone", "Europe/Berlin"), ("open_purchases", "token"), ("invoice_for", "everyone")])
         .await;
     service.shows("/desk/settings/backups", "name=\"set\" value=\"backed-up\"").await;
-    for mark in
-        ["backed-up", "logo", "legal", "delivery-time", "register", "guarantee", "manufacturer", "samples", "hidden"]
-    {
+    for mark in [
+        "backed-up",
+        "mail-arrived",
+        "logo",
+        "legal",
+        "delivery-time",
+        "register",
+        "guarantee",
+        "manufacturer",
+        "samples",
+        "hidden",
+    ] {
         service.submits(CHECKLIST, &[("set", mark)]).await;
     }
     assert_eq!((open_steps().await.as_str(), is_on_today().await), ("books", false));

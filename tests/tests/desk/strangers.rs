@@ -32,6 +32,7 @@ async fn public_shop(builder: Builder) -> Service {
 async fn order_with(service: &Service, address: &str, customer: Value, (item, copies): (u32, u32)) -> Answer {
     let body = json!({"lines": [{"item": item, "quantity": copies, "wait": item == 2}], "customer": customer});
     let key = format!("{address}/{}/{item}/{copies}", customer["email"].as_str().expect("an address"));
+    let key = key.replace(' ', "");
     let send = async || {
         let request = service.shop.request(Method::POST, "frontend", "/api/v1/orders").header("Idempotency-Key", &key);
         let request = if address.is_empty() { request } else { request.header("X-Forwarded-For", address) };
@@ -54,7 +55,7 @@ async fn check_out(browser: &Customer, address: &str, email: &str) -> Answer {
     let page = browser.opens("/checkout").await;
     let names = ["token", "key", "lines", "total", "amount", "prices"];
     let mut form = names.map(|name| (name, hidden(&page.text, name).expect(name))).to_vec();
-    form.extend([("name", "Ann Lee".to_owned()), ("email", email.to_owned())]);
+    form.extend([("name", "Ann Lee".to_owned()), ("email", email.to_owned()), ("handover", "collection".to_owned())]);
     browser.send(browser.request(Method::POST, "/checkout").header("X-Forwarded-For", address).form(&form)).await
 }
 
@@ -74,7 +75,7 @@ async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_
     order(&service, "198.51.100.7", "A.nn+again", (1, 1)).await.is_problem(403, "order-limit");
 
     let browser = service.shop.customer();
-    let put_in = || browser.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": 20}));
+    let put_in = || browser.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": 10}));
     until_status(200, async || browser.send(put_in()).await).await;
     let refusal = check_out(&browser, BOT, "cart@example.org").await;
     refusal.has_status(403).has_text(&["Please contact us about this order", "shop@example.org"]);
@@ -86,7 +87,7 @@ async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_
     order(&service, BOT, "more", (1, 20)).await.has_status(201);
     service.posts("/desk/settings", &[("unpaid_copies", "many")]).await.has_status(422);
     service.submits("/desk/settings", &[("unpaid_copies", "60")]).await;
-    order(&service, BOT, "more", (1, 10)).await.has_status(201);
+    order(&service, BOT, "last", (1, 20)).await.has_status(201);
 }
 
 #[tokio::test]
@@ -95,7 +96,8 @@ async fn staff_and_tokens_have_no_limit_and_nor_has_a_shop_without_an_address() 
     service.submits("/desk/settings", &[("unpaid_copies", "1"), ("open_purchases", "everyone")]).await;
     orders_for(&service, "phone", &[LEDGER, LEDGER], &[]).await;
     let till = ApiClient::new(&service, "Till", "seller").await;
-    till.post("/api/v1/orders", &json!({"lines": [{"item": 1, "quantity": 100}]})).await.has_status(201);
+    let request = service.shop.request(Method::POST, "frontend", "/api/v1/orders").bearer_auth(&till.secret);
+    Answer::to(request.json(&json!({"lines": [{"item": 1, "quantity": 100}]}))).await.has_status(201);
     service.shop.get("frontend", "/buy?id=1&quantity=2").await.has_status(403);
 
     let service = Service::start_with_stock(small_shop(), STOCK).await;
@@ -170,7 +172,7 @@ async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() 
     service.submits("/desk/orders/blocked", &[("order", fakes[0].short_number())]).await;
     order(&service, BOT, "again", (1, 1)).await.has_status(201);
     service.shows(&fakes[1].desk, "This order is marked as a fake").await;
-    fakes[1].submit(&service, "record", &[("what", "resend")]).await;
+    fakes[1].submit(&service, "/record", &[("what", "resend")]).await;
     service.mail("stranger1@example.org", "cancelled").await;
 
     assert_lacks(&page.text, &["block_email"]);

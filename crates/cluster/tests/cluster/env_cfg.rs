@@ -297,7 +297,10 @@ fn the_message_for_an_unreadable_file_has_its_path_and_the_cause() {
     let dir = tempfile::tempdir().expect("a directory");
     let path = dir.path().join("env.cfg");
     let mistakes = Roster::load(&path).expect_err("there is no such file");
-    assert!(mistakes.to_string().starts_with(&format!("cannot read {}: No such file", path.display())), "{mistakes}");
+    assert!(
+        mistakes.to_string().starts_with(&format!("cannot read {}: there is no such file", path.display())),
+        "{mistakes}"
+    );
     assert!(mistakes.source().is_none(), "the reason is in the message and would be printed twice");
 }
 

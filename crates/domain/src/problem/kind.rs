@@ -316,7 +316,7 @@ mod tests {
 
     /// The published names, in the order of the variants.
     const NAMES: &str = "
-        missing invalid broken-body broken-form broken-json wrong-media-type too-large too-slow too-often
+        missing invalid broken-body broken-form broken-json wrong-media-type too-large too-slow too-often order-limit
         too-many-watchers no-host no-such-address method-not-allowed other-use refused internal not-encrypted no-token
         wrong-token no-cluster another-cluster not-meant no-session not-yours not-signed-in wrong-role starting stopping
         ended
