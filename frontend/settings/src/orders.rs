@@ -30,7 +30,7 @@ impl ShopSettings {
     }
 
     fn chosen_unpaid_copies(&self) -> Option<u32> {
-        self.text(Setting::UnpaidCopies).parse().ok().filter(|copies| *copies > 0)
+        self.text(Setting::UnpaidCopies).parse().ok().filter(|copies| (1..=1_000_000).contains(copies))
     }
 
     /// Whether the shop gets a mail about each new order, cancellation and withdrawal.

@@ -15,6 +15,7 @@ use domain::{Problem, ProblemKind};
 use serve::{reply, request_id};
 use shop::Shop;
 use shop::checkout::PurchaseError;
+use shop::settings::Setting;
 use std::num::NonZeroU16;
 use text::{FailureText, Texts};
 
@@ -140,7 +141,7 @@ impl PageRefusal {
                 title,
                 help,
                 detail: self.detail(texts),
-                contact: self.contact(request),
+                limit: self.limit(request, texts),
                 retry: self.retry.as_deref(),
                 hint: self.retry.as_ref().map(|retry| match retry.hint {
                     RetrySafety::BuysOnce => texts.failures().retry_is_safe(),
@@ -175,16 +176,29 @@ impl PageRefusal {
             && matches!(self.problem.kind, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow)
     }
 
-    /// Returns the lines that say how to reach the shop, if only the shop can help.
-    fn contact(&self, request: &HttpRequest) -> Vec<String> {
-        let shop = request.app_data::<Data<Shop>>().filter(|_| self.problem.kind == ProblemKind::OrderLimit);
-        shop.map(|shop| shop.settings.current().contact().map(str::to_owned).collect()).unwrap_or_default()
+    /// Returns the limit and how to reach the shop, if only the shop can help.
+    fn limit(&self, request: &HttpRequest, texts: Texts) -> Option<Limit> {
+        let shop = request.app_data::<Data<Shop>>().filter(|_| self.problem.kind == ProblemKind::OrderLimit)?;
+        let settings = shop.settings.current();
+        let phone = settings.text(Setting::Phone);
+        let digits: String =
+            phone.replace("(0)", "").chars().filter(|sign| *sign == '+' || sign.is_ascii_digit()).collect();
+        let email = settings.text(Setting::Email);
+        let links = [(format!("tel:{digits}"), phone.to_owned()), (format!("mailto:{email}"), email.to_owned())];
+        let links = links.into_iter().filter(|(_, text)| !text.is_empty()).collect();
+        Some(Limit { rule: texts.failures().order_limit_rule(settings.max_unpaid_copies()), links })
     }
 
     /// Returns what is wrong, if the title does not say it.
     fn detail(&self, texts: Texts) -> Option<&'static str> {
         wrong(texts, &self.problem).filter(|_| says_more(self.status_code()))
     }
+}
+
+struct Limit {
+    rule: String,
+    /// The address and the text of the shop's phone number and e-mail address.
+    links: Vec<(String, String)>,
 }
 
 #[derive(Template)]
@@ -195,7 +209,7 @@ struct FailurePage<'a> {
     title: &'static str,
     help: &'static str,
     detail: Option<&'a str>,
-    contact: Vec<String>,
+    limit: Option<Limit>,
     retry: Option<&'a Retry>,
     hint: Option<&'static str>,
     /// Whether to suggest lists, which work while nothing can be bought.

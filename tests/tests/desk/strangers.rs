@@ -78,7 +78,11 @@ async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_
     let put_in = || browser.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": 10}));
     until_status(200, async || browser.send(put_in()).await).await;
     let refusal = check_out(&browser, BOT, "cart@example.org").await;
-    refusal.has_status(403).has_text(&["Please contact us about this order", "shop@example.org"]);
+    refusal.has_status(403).has_text(&[
+        "Please contact us about this order",
+        "shop@example.org",
+        "up to 50 unpaid copies",
+    ]);
     placed(&service, accepted[0]).await.mark_paid(&service).await;
     check_out(&browser, BOT, "cart@example.org").await.has_status(303);
 
@@ -154,7 +158,12 @@ async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() 
     let page = service.shows(&link, "Cancel these 4 orders as fakes?").await;
     assert_has(&page.text, &["1 order is left out because it is paid or packed"]);
     let mut form: Vec<_> = fakes.iter().chain([&real]).map(|order| ("order", order.short_number())).collect();
-    form.push(("block_networks", "yes"));
+    let network = between(&page.text, "name=\"block_network\" value=\"", "\"");
+    let unticked = service.shows("/desk/orders/fake?back=payment%3Dopen", "Which of these orders are fakes?").await;
+    assert_lacks(&unticked.text, &[" checked"]);
+    service.follows("/desk/orders/fake", &form).await;
+    service.shows(&fakes[0].desk, "Block its network address").await;
+    form.push(("block_network", network));
     for _ in 0..2 {
         let result = service.follows("/desk/orders/fake", &form).await;
         assert_has(&result.text, &["4 fake orders were cancelled", "1 order was not cancelled", "Unblock"]);

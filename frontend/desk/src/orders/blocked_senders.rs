@@ -1,5 +1,6 @@
 //! `/desk/orders/blocked`: what the cancellation of fake orders has done, and the blocked senders, each with its way back.
 
+use super::bulk::selection::CONCURRENCY;
 use super::list::query::{ListQuery, address, encode_pairs};
 use crate::access::{Seller, SellerForm};
 use crate::page::{DeskFrame, Notice, Section, frame};
@@ -8,11 +9,13 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{OrderNumber, Problem};
+use futures::{StreamExt as _, stream};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::orders::fakes::unblock_sender;
+use shop::settings::blocked_senders::Block;
 use std::collections::BTreeSet;
 use text::Texts;
 use web::failure::PageRefusal;
@@ -27,8 +30,9 @@ struct BlockedSendersPage {
     frame: Frame,
     desk: DeskFrame,
     notice: Option<Notice>,
-    /// The fake order that names each sender, and the day on which the block ends; `None` in a shop that is not public.
-    senders: Option<Vec<(OrderNumber, String)>>,
+    /// The fake order that stands for each sender, the name in it, and the day on which the block ends; `None` in a shop that is
+    /// not public.
+    senders: Option<Vec<(OrderNumber, String, String)>>,
     back: ListQuery,
 }
 
@@ -64,7 +68,6 @@ impl Tally {
         let words = texts.desk_fakes();
         let cancelled = words.cancelled(self.cancelled as u64);
         match (self.cancelled, self.kept) {
-            (0, 0) => Notice::refusal(texts.desk_bulk().none_selected()),
             (_, 0) => Notice::done(cancelled),
             (0, kept) => Notice::refusal(words.kept(kept as u64)),
             (_, kept) => Notice::refusal(format!("{cancelled} {}", words.kept(kept as u64))),
@@ -85,16 +88,28 @@ pub(crate) async fn show(
     let mut blocks = settings.blocked_senders(clock::now_ms());
     let mut listed = BTreeSet::new();
     blocks.retain(|block| listed.insert(block.order));
-    let senders = blocks.iter().rev().map(|block| (block.order, texts.day(settings.zone().day(block.until_ms))));
+    let sender = async |block: &Block| {
+        (
+            block.order,
+            name_in(&shop, block.order).await.unwrap_or_default(),
+            texts.day(settings.zone().day(block.until_ms)),
+        )
+    };
+    let senders: Vec<_> = stream::iter(blocks.iter().rev()).map(sender).buffered(CONCURRENCY).collect().await;
     let tally = cancelled.map(|cancelled| Tally { cancelled, kept }.notice(texts));
     let page = BlockedSendersPage {
         frame: frame(&request, texts.desk_fakes().fake_orders()),
         desk: DeskFrame::new(&shop, &session, Section::Orders),
         notice: tally.or_else(|| unblocked.then(|| Notice::done(texts.desk_fakes().unblocked()))),
-        senders: settings.deployment().is_public.then(|| senders.collect()),
+        senders: settings.deployment().is_public.then_some(senders),
         back: ListQuery::parse(texts, &back)?,
     };
     Ok(private_page(StatusCode::OK, &page))
+}
+
+async fn name_in(shop: &Shop, number: OrderNumber) -> Option<String> {
+    let order = shop.order_reader.by_number(number).await.ok()?;
+    Some(format!("{:.40}", shop.order_reader.customer(&order).await?.name.as_str()))
 }
 
 pub(crate) async fn unblock(

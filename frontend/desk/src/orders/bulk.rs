@@ -88,9 +88,7 @@ pub(crate) async fn submit(
         "pack" => Change::Pack,
         "cancel" if !form.value("sure").is_empty() => Change::Cancel,
         "cancel" => return Ok(see_other(&query.href("/desk/orders/bulk"))),
-        page @ ("pick" | "slips" | "labels" | "fake") => {
-            return Ok(see_other(&query.href(&format!("/desk/orders/{page}"))));
-        }
+        sheet @ ("pick" | "slips" | "labels") => return Ok(see_other(&query.href(&format!("/desk/orders/{sheet}")))),
         _ => return Err(selection::invalid(texts).into()),
     };
     let changes =

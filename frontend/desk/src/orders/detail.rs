@@ -42,6 +42,7 @@ use web::{document, visitor};
 
 #[derive(Template)]
 #[template(path = "pages/desk/order.html")]
+#[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
 struct OrderPage<'a> {
     frame: Frame,
     desk: DeskFrame,
@@ -51,6 +52,7 @@ struct OrderPage<'a> {
     number: String,
     badges: [Badge; 2],
     can_cancel: bool,
+    can_block_sender: bool,
     /// A sentence about other numbers of the same order.
     also: Option<String>,
     notice: Option<Notice>,
@@ -125,6 +127,7 @@ impl OrderPage<'_> {
             || self.can_amend()
             || self.can_remove()
             || self.can_cancel
+            || self.can_block_sender
             || !self.returns.is_empty()
             || !self.tax.choices.is_empty()
             || self.withdrawals.can_record
@@ -262,6 +265,7 @@ async fn render(
         href: href(order),
         number: order.number.short(),
         badges: [state_badge(texts, order), payment_badge(texts, order, &settings)],
+        can_block_sender: Box::pin(super::fakes::can_block_sender(shop, order)).await,
         can_cancel: order.fulfilment().next().contains(&Fulfilment::Cancelled) && !next.is_cancellation(),
         also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),
         notice,

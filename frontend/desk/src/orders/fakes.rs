@@ -1,7 +1,7 @@
-//! `/desk/orders/fake`: cancels the orders of a search, a filter or a selection as fakes. `blocked_senders.rs` shows the result.
+//! `/desk/orders/fake`: cancels the orders of a search or a filter, or a single one, as fakes. `blocked_senders.rs` shows the result.
 
 use super::blocked_senders::Tally;
-use super::bulk::selection::{CONCURRENCY, SelectionQuery};
+use super::bulk::selection::{CONCURRENCY, SelectionQuery, format_numbers};
 use super::list::query::ListQuery;
 use super::row::OrderRow;
 use crate::access::{Seller, SellerForm};
@@ -10,16 +10,21 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::order::Order;
 use domain::{Fulfilment, OrderNumber, Problem};
-use futures::{StreamExt as _, TryStreamExt as _, future, stream};
+use futures::{StreamExt as _, TryStreamExt as _, stream};
 use order_rules::search::SENDER_PREFIX;
 use order_rules::unpaid::{is_fake, may_be_fake};
+use serde::Deserialize;
 use serve::clock;
+use serve::input::parse_pairs;
 use shop::Shop;
 use shop::orders::fakes::{block_email, block_networks, common_email};
 use shop::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
 use shop::settings::blocked_senders::BLOCK_DAYS;
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
@@ -28,11 +33,11 @@ pub(crate) const PATH: &str = "/desk/orders/fake";
 /// Maximum orders of one form.
 const MAX_ORDERS: usize = 1_000;
 /// Maximum size of the form, in bytes.
-pub(crate) const FORM_BYTES: usize = 32 * MAX_ORDERS;
+pub(crate) const FORM_BYTES: usize = 64 * MAX_ORDERS;
 /// Maximum pages of a list that are read, each of [`Page::MAX_SIZE`] orders.
 const MAX_PAGES: u32 = 20;
-const BLOCK_NETWORKS: &str = "block_networks";
-const BLOCK_EMAIL: &str = "block_email";
+/// Maximum real orders that are named.
+const MAX_NAMED: usize = 20;
 
 #[derive(Template)]
 #[template(path = "pages/desk/fake_orders.html")]
@@ -40,14 +45,32 @@ struct FakeOrdersPage {
     frame: Frame,
     desk: DeskFrame,
     title: String,
-    rows: Vec<OrderRow>,
-    /// What the table leaves out.
+    senders: Vec<Sender>,
+    /// The address of the same page with all orders ticked; `None` if they are.
+    tick_all: Option<String>,
+    /// What the tables leave out.
     remarks: Vec<String>,
     /// The address and the text of the link to all open orders of the first order's sender.
     same_sender: Option<(String, String)>,
-    /// The names and the labels of the boxes that block the sender.
-    blocks: Vec<(&'static str, String)>,
+    /// Whether the shop has limits for visitors, and can block them.
+    can_block: bool,
+    /// The label of the box that blocks the e-mail address of all orders.
+    block_email: Option<String>,
     back: ListQuery,
+}
+
+/// The orders from one network address.
+struct Sender {
+    /// `None` for the orders whose address is not known.
+    code: Option<String>,
+    heading: String,
+    rows: Vec<OrderRow>,
+}
+
+#[derive(Deserialize)]
+struct Ticks {
+    #[serde(default)]
+    all: bool,
 }
 
 /// The orders that staff have asked for.
@@ -55,8 +78,8 @@ struct FakeOrdersPage {
 struct Matches {
     /// Those that may be fakes.
     orders: Vec<ListedOrder>,
-    /// The number of those that are paid or packed.
-    real: usize,
+    /// Those that are paid or packed.
+    real: Vec<OrderNumber>,
     /// Whether there are more than one form takes.
     has_more: bool,
 }
@@ -65,7 +88,7 @@ impl Matches {
     fn add(&mut self, orders: Vec<ListedOrder>) {
         for listed in orders {
             if !may_be_fake(&listed.order) {
-                self.real += usize::from(listed.order.fulfilment() != Fulfilment::Cancelled);
+                self.real.extend((listed.order.fulfilment() != Fulfilment::Cancelled).then_some(listed.order.number));
             } else if self.orders.len() < MAX_ORDERS {
                 self.orders.push(listed);
             } else {
@@ -111,6 +134,9 @@ pub(crate) async fn confirm(
     let texts = visitor::texts(&request);
     let words = texts.desk_fakes();
     let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
+    // A filter alone, such as that of the alarm, finds the orders of real customers too.
+    let Ticks { all } = parse_pairs(request.query_string().as_bytes())?;
+    let are_ticked = all || !numbers.is_empty() || !back.search.is_empty();
     let mut matches = Matches::default();
     if numbers.is_empty() {
         matches = Matches::from_list(&shop, &back).await?;
@@ -118,26 +144,29 @@ pub(crate) async fn confirm(
         matches.add(with_second_orders(&shop, load(&shop, numbers).await?).await);
     }
     let count = matches.orders.len() as u64;
-    let title = if count == 0 { texts.desk_bulk().nothing_to_cancel().into() } else { words.title(count) };
+    let title = match count {
+        0 => texts.desk_bulk().nothing_to_cancel().into(),
+        _ if are_ticked => words.title(count),
+        _ => words.which_are_fakes().into(),
+    };
+    let real = format_numbers(&matches.real[..matches.real.len().min(MAX_NAMED)]).replace(',', ", ");
+    let real = if matches.real.len() > MAX_NAMED { real + " …" } else { real };
     let remarks = [
-        (matches.real > 0).then(|| words.real_orders(matches.real as u64)),
+        (!matches.real.is_empty()).then(|| words.real_orders(matches.real.len() as u64, real)),
         matches.has_more.then(|| words.more_orders().into()),
     ];
-    let sender = first_sender(&shop, &matches.orders).await;
-    let blocks = [
-        sender.is_some().then(|| (BLOCK_NETWORKS, words.block_network(BLOCK_DAYS))),
-        common_email(&matches.orders).map(|email| (BLOCK_EMAIL, words.block_email(email.as_str(), BLOCK_DAYS))),
-    ];
-    let can_block = shop.settings.current().deployment().is_public && shop.carts.are_enabled();
-    let same_sender = same_sender(&shop, sender, &matches.orders).await;
+    let senders = by_sender(&shop, texts, &matches.orders).await;
+    let same_sender = same_sender(&shop, senders.first().and_then(|sender| sender.code.clone()), &matches.orders).await;
     let page = FakeOrdersPage {
         frame: frame(&request, &title),
         desk: DeskFrame::new(&shop, &session, Section::Orders),
         title,
-        rows: OrderRow::all(&shop, texts, &matches.orders).await,
+        senders,
+        tick_all: (!are_ticked).then(|| format!("{}&all=true", href(&back))),
         remarks: remarks.into_iter().flatten().collect(),
         same_sender: same_sender.map(|(list, count)| (href(&list), words.same_sender(count))),
-        blocks: blocks.into_iter().flatten().filter(|_| can_block).collect(),
+        can_block: can_block(&shop),
+        block_email: common_email(&matches.orders).map(|email| words.block_email(email.as_str(), BLOCK_DAYS)),
         back,
     };
     Ok(private_page(StatusCode::OK, &page))
@@ -155,10 +184,32 @@ async fn with_second_orders(shop: &Shop, mut orders: Vec<ListedOrder>) -> Vec<Li
     orders
 }
 
-/// Returns the code of the first network that is known for any of these orders.
-async fn first_sender(shop: &Shop, orders: &[ListedOrder]) -> Option<String> {
-    let senders = stream::iter(orders).map(|listed| shop.orders.sender_of(&listed.order)).buffered(CONCURRENCY);
-    senders.filter_map(|sender| future::ready(sender.ok().flatten())).next().await
+/// Whether an order was cancelled as a fake, and has come from a known network.
+pub(super) async fn can_block_sender(shop: &Shop, order: &Order) -> bool {
+    let is_cancelled_fake = is_fake(order) && order.fulfilment() == Fulfilment::Cancelled;
+    is_cancelled_fake && can_block(shop) && shop.orders.sender_of(order).await.is_ok_and(|code| code.is_some())
+}
+
+fn can_block(shop: &Shop) -> bool {
+    shop.settings.current().deployment().is_public && shop.carts.are_enabled()
+}
+
+/// Groups orders by their network address, so that a real customer among the fakes stands out. The largest group comes first.
+async fn by_sender(shop: &Shop, texts: Texts, orders: &[ListedOrder]) -> Vec<Sender> {
+    let codes = stream::iter(orders).map(|listed| shop.orders.sender_of(&listed.order)).buffered(CONCURRENCY);
+    let codes: Vec<_> = codes.collect().await;
+    let mut groups: BTreeMap<Option<String>, Vec<OrderRow>> = BTreeMap::new();
+    for (code, row) in codes.into_iter().zip(OrderRow::all(shop, texts, orders).await) {
+        groups.entry(code.ok().flatten()).or_default().push(row);
+    }
+    let sender = |(code, rows): (Option<String>, Vec<OrderRow>)| {
+        let (words, count) = (texts.desk_fakes(), rows.len() as u64);
+        let heading = if code.is_some() { words.from_one_address(count) } else { words.from_unknown_address(count) };
+        Sender { code, heading, rows }
+    };
+    let mut senders: Vec<Sender> = groups.into_iter().map(sender).collect();
+    senders.sort_by_key(|sender| (sender.code.is_none(), Reverse(sender.rows.len())));
+    senders
 }
 
 /// Returns the search for a sender's network, and the number of its possible fakes, if some are not among `shown`.
@@ -182,17 +233,23 @@ pub(crate) async fn submit(
     let numbers: Option<BTreeSet<OrderNumber>> = values("order").map(|number| number.parse().ok()).collect();
     let numbers = numbers.filter(|numbers| numbers.len() <= MAX_ORDERS);
     let numbers = numbers.ok_or_else(|| Problem::invalid("order", texts.desk_bulk().invalid_selection(MAX_ORDERS)))?;
-    let (open, others): (Vec<_>, Vec<_>) =
-        load(&shop, numbers.iter().copied()).await?.into_iter().partition(|listed| may_be_fake(&listed.order));
+    if numbers.is_empty() {
+        let problem = Problem::invalid("order", texts.desk_bulk().none_selected());
+        return Err(PageRefusal::from(problem).with_way_back(href(&back)));
+    }
+    let mut fakes = load(&shop, numbers.iter().copied()).await?;
+    fakes.retain(|listed| may_be_fake(&listed.order) || is_fake(&listed.order));
     // First, so that a bot can't take the freed copies again.
-    if values(BLOCK_NETWORKS).next().is_some() {
-        block_networks(&shop, &open).await?;
+    let networks: Vec<&String> = values("block_network").collect();
+    if !networks.is_empty() {
+        block_networks(&shop, &fakes, |code| networks.iter().any(|chosen| [code, "any"].contains(&chosen.as_str())))
+            .await?;
     }
-    if values(BLOCK_EMAIL).next().is_some() {
-        block_email(&shop, &open).await?;
+    if values("block_email").next().is_some() {
+        block_email(&shop, &fakes).await?;
     }
-    let earlier = others.iter().filter(|listed| is_fake(&listed.order)).count();
-    let cancelled = earlier + shop.orders.cancel_as_fakes(&open, session.who()).await;
+    let (open, earlier): (Vec<_>, Vec<_>) = fakes.into_iter().partition(|listed| may_be_fake(&listed.order));
+    let cancelled = earlier.len() + shop.orders.cancel_as_fakes(&open, session.who()).await;
     tracing::info!(operator = session.name(), who = %session.who(), cancelled, "fake orders were cancelled at the desk");
     Ok(see_other(&Tally { cancelled, kept: numbers.len() - cancelled }.href(&back)))
 }

@@ -124,8 +124,8 @@ texts! {
             en "Several orders have come from {address}, which is a proxy or a gateway. The shop can’t tell the visitors behind it apart, so it does not limit them by address. Customers can order as usual, but so can a bot.",
             de "Mehrere Bestellungen kamen von {address}, einem Proxy oder Gateway. Der Shop kann die Besucher dahinter nicht unterscheiden und begrenzt sie deshalb nicht nach Adresse. Die Kundschaft kann wie gewohnt bestellen, ein Bot aber auch.";
         shared_address_action:
-            en "For a proxy, have it send X-Forwarded-For, and add its address to trusted_proxies in env.cfg. For a container, turn on IPv6 in its network. Then restart the shop. The manual’s page on proxies has the steps.",
-            de "Bei einem Proxy: Lassen Sie ihn X-Forwarded-For senden, und tragen Sie seine Adresse in env.cfg bei trusted_proxies ein. Bei einem Container: Schalten Sie IPv6 in seinem Netzwerk ein. Starten Sie den Shop danach neu. Die Schritte stehen im Handbuch auf der Seite über Proxys.";
+            en "For a proxy, have it send X-Forwarded-For. If it runs on another machine, also add its address to trusted_proxies in env.cfg. For a container, turn on IPv6 in its network. Then restart the shop. The manual’s page on proxies has the steps.",
+            de "Bei einem Proxy: Lassen Sie ihn X-Forwarded-For senden. Läuft er auf einem anderen Rechner, tragen Sie außerdem seine Adresse in env.cfg bei trusted_proxies ein. Bei einem Container: Schalten Sie IPv6 in seinem Netzwerk ein. Starten Sie den Shop danach neu. Die Schritte stehen im Handbuch auf der Seite über Proxys.";
         connections: en "Too many connections", de "Zu viele Verbindungen";
         connections_text(names):
             en "New visitors have to wait, because {names} can’t accept any more connections.",

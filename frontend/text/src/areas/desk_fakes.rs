@@ -10,17 +10,25 @@ texts! {
         title(orders):
             en { One: "Cancel this order as a fake?", Other: "Cancel these {orders} orders as fakes?" },
             de { One: "Diese Bestellung als Scheinbestellung stornieren?", Other: "Diese {orders} Bestellungen als Scheinbestellungen stornieren?" };
+        which_are_fakes: en "Which of these orders are fakes?", de "Welche dieser Bestellungen sind nicht echt?";
+        tick_all: en "Tick all of them", de "Alle markieren";
         effect:
-            en "The copies go back on sale at once, and no email is sent. A cancellation can’t be undone, so untick any order that may be from a real customer.",
-            de "Die Exemplare sind sofort wieder verkäuflich, und es geht keine E-Mail hinaus. Eine Stornierung lässt sich nicht rückgängig machen. Entfernen Sie deshalb das Häkchen bei jeder Bestellung, die echt sein könnte.";
-        real_orders(orders):
+            en "The copies go back on sale at once, and no email is sent. A cancellation can’t be undone, so leave any order unticked that may be from a real customer.",
+            de "Die Exemplare sind sofort wieder verkäuflich, und es geht keine E-Mail hinaus. Eine Stornierung lässt sich nicht rückgängig machen. Markieren Sie deshalb keine Bestellung, die echt sein könnte.";
+        from_one_address(orders):
+            en { One: "1 order from an address of its own", Other: "{orders} orders from one network address" },
+            de { One: "1 Bestellung von einer eigenen Adresse", Other: "{orders} Bestellungen von einer Netzwerkadresse" };
+        from_unknown_address(orders):
+            en { One: "1 order whose network address is not known", Other: "{orders} orders whose network addresses are not known" },
+            de { One: "1 Bestellung mit unbekannter Netzwerkadresse", Other: "{orders} Bestellungen mit unbekannter Netzwerkadresse" };
+        real_orders(orders, numbers):
             en {
-                One: "1 order is left out because it is paid or packed. If it is a fake too, cancel it on its own page.",
-                Other: "{orders} orders are left out because they are paid or packed. If any is a fake too, cancel it on its own page."
+                One: "1 order is left out because it is paid or packed: {numbers}. You can cancel it on its own page, which sends the usual email.",
+                Other: "{orders} orders are left out because they are paid or packed: {numbers}. You can cancel each on its own page, which sends the usual email."
             },
             de {
-                One: "1 Bestellung ist ausgelassen, weil sie bezahlt oder gepackt ist. Falls auch sie nicht echt ist, stornieren Sie sie auf ihrer eigenen Seite.",
-                Other: "{orders} Bestellungen sind ausgelassen, weil sie bezahlt oder gepackt sind. Falls eine davon nicht echt ist, stornieren Sie sie auf ihrer eigenen Seite."
+                One: "1 Bestellung ist ausgelassen, weil sie bezahlt oder gepackt ist: {numbers}. Sie können sie auf ihrer eigenen Seite stornieren; dann geht die übliche E-Mail hinaus.",
+                Other: "{orders} Bestellungen sind ausgelassen, weil sie bezahlt oder gepackt sind: {numbers}. Sie können jede auf ihrer eigenen Seite stornieren; dann geht die übliche E-Mail hinaus."
             };
         more_orders:
             en "More orders match than fit on this page. Cancel these first, then repeat it for the rest, or narrow your search.",
@@ -29,11 +37,12 @@ texts! {
             en "Other open orders came from the same network address. Show all {orders} from that address",
             de "Von derselben Netzwerkadresse kamen weitere offene Bestellungen. Alle {orders} von dieser Adresse anzeigen";
         block_network(days):
-            en "Also block the sender’s network address for {days} days",
-            de "Außerdem die Netzwerkadresse des Absenders für {days} Tage sperren";
+            en "Also block this network address for {days} days",
+            de "Außerdem diese Netzwerkadresse für {days} Tage sperren";
         block_email(email, days):
             en "Also block {email} for {days} days. Leave this unticked if the address may be another person’s",
             de "Außerdem {email} für {days} Tage sperren. Lassen Sie das frei, wenn die Adresse einer anderen Person gehören könnte";
+        block_later: en "Block its network address", de "Ihre Netzwerkadresse sperren";
         confirm: en "Cancel the ticked orders without an email", de "Markierte Bestellungen ohne E-Mail stornieren";
         cancelled(orders):
             en { One: "1 fake order was cancelled, and no email was sent.", Other: "{orders} fake orders were cancelled, and no email was sent." },
@@ -49,8 +58,8 @@ texts! {
             };
         marked: en "Marked as a fake order", de "Als Scheinbestellung markiert";
         silence:
-            en "This order is marked as a fake, so it sends no email. If that was a mistake, you can still tell the customer.",
-            de "Diese Bestellung ist als Scheinbestellung markiert und verschickt deshalb keine E-Mail. War das ein Irrtum, können Sie die Kundschaft noch benachrichtigen.";
+            en "This order is marked as a fake, so it sends no email. If that was a mistake, you can still tell the customer, and lift any block under “Blocked senders”.",
+            de "Diese Bestellung ist als Scheinbestellung markiert und verschickt deshalb keine E-Mail. War das ein Irrtum, können Sie die Kundschaft noch benachrichtigen und eine Sperre unter „Gesperrte Absender“ aufheben.";
 
         blocked_senders: en "Blocked senders", de "Gesperrte Absender";
         none_blocked: en "No sender is blocked.", de "Kein Absender ist gesperrt.";
@@ -67,7 +76,7 @@ texts! {
             en "Beyond this, a visitor is asked to contact you. Orders that staff enter have no limit. Empty means {copies}.",
             de "Darüber hinaus bittet der Shop darum, sich an Sie zu wenden. Für Bestellungen, die das Personal erfasst, gilt keine Grenze. Leer bedeutet {copies}.";
         invalid_copies:
-            en "Enter a whole number of copies, such as 100.",
-            de "Geben Sie eine ganze Zahl von Exemplaren ein, zum Beispiel 100.";
+            en "Enter a whole number of copies from 1 to a million, such as 100.",
+            de "Geben Sie eine ganze Zahl von 1 bis zu einer Million ein, zum Beispiel 100.";
     }
 }

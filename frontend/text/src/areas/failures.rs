@@ -34,12 +34,15 @@ texts! {
         order_limit:
             en (
                 "Please contact us about this order",
-                "We can only take so many unpaid orders and copies from one person or network in a day, so this order was not placed. Call or email us, and we’ll gladly take it for you.",
+                "We couldn’t take this order online, so it was not placed. Call or email us, and we’ll gladly take it for you.",
             ),
             de (
                 "Bitte wenden Sie sich für diese Bestellung an uns",
-                "Von einer Person oder aus einem Netzwerk nehmen wir pro Tag nur eine begrenzte Zahl unbezahlter Bestellungen und Exemplare an. Diese Bestellung wurde deshalb nicht aufgegeben. Rufen Sie uns an oder schreiben Sie uns, dann nehmen wir sie gern auf.",
+                "Diese Bestellung konnten wir online nicht annehmen; sie wurde nicht aufgegeben. Rufen Sie uns an oder schreiben Sie uns, dann nehmen wir sie gern auf.",
             );
+        order_limit_rule(copies):
+            en "This can happen with large orders: we take up to {copies} unpaid copies a day from one person or network. Your browser’s Back button returns to your order.",
+            de "Das kann bei großen Bestellungen vorkommen: Von einer Person oder aus einem Netzwerk nehmen wir pro Tag bis zu {copies} unbezahlte Exemplare an. Mit der Zurück-Taste Ihres Browsers kommen Sie wieder zu Ihrer Bestellung.";
         needs_customer:
             en (
                 "Please order at the checkout",
