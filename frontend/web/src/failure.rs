@@ -143,9 +143,11 @@ impl PageRefusal {
                 detail: self.detail(texts),
                 limit: self.limit(request, texts),
                 retry: self.retry.as_deref(),
-                hint: self.retry.as_ref().map(|retry| match retry.hint {
-                    RetrySafety::BuysOnce => texts.failures().retry_is_safe(),
-                    RetrySafety::NothingChanged => texts.failures().nothing_changed(),
+                hint: self.retry.as_ref().filter(|_| self.problem.kind != ProblemKind::OrderLimit).map(|retry| {
+                    match retry.hint {
+                        RetrySafety::BuysOnce => texts.failures().retry_is_safe(),
+                        RetrySafety::NothingChanged => texts.failures().nothing_changed(),
+                    }
                 }),
                 lists: self.is_of_orders() && has_lists(request),
                 reload: self.reload,

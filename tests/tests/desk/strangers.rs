@@ -83,6 +83,11 @@ async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_
         "shop@example.org",
         "up to 50 unpaid copies",
     ]);
+    let back = ["token", "key", "name", "email"].map(|name| (name, hidden(&refusal.text, name).expect(name)));
+    let back: Vec<_> = back.into_iter().chain([("handover", "collection".into()), ("update", "1".into())]).collect();
+    let form = browser.send(browser.request(Method::POST, "/checkout").form(&back)).await;
+    assert_has(&refusal.text, &["name=\"update\" value=\"1\">Back to my order"]);
+    assert_has(&form.has_status(200).text, &["value=\"cart@example.org\""]);
     placed(&service, accepted[0]).await.mark_paid(&service).await;
     check_out(&browser, BOT, "cart@example.org").await.has_status(303);
 
@@ -178,7 +183,7 @@ async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() 
     assert_eq!(counts, [2, 1, 1, 1], "only the confirmations");
 
     // Both can be taken back, as far as a cancellation can.
-    service.submits("/desk/orders/blocked", &[("order", fakes[0].short_number())]).await;
+    service.submits("/desk/orders/blocked", &[("order", network)]).await;
     order(&service, BOT, "again", (1, 1)).await.has_status(201);
     service.shows(&fakes[1].desk, "This order is marked as a fake").await;
     fakes[1].submit(&service, "/record", &[("what", "resend")]).await;

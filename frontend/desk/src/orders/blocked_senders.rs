@@ -41,6 +41,7 @@ pub(super) struct Tally {
     pub(super) cancelled: usize,
     /// The ticked orders that were not cancelled.
     pub(super) kept: usize,
+    pub(super) has_blocked: bool,
 }
 
 #[derive(Default, Deserialize)]
@@ -48,6 +49,7 @@ pub(super) struct Tally {
 struct Parameters {
     cancelled: Option<usize>,
     kept: usize,
+    blocked: bool,
     unblocked: bool,
     back: String,
 }
@@ -59,8 +61,12 @@ pub(crate) struct UnblockForm {
 
 impl Tally {
     pub(super) fn href(&self, back: &ListQuery) -> String {
-        let pairs =
-            [("cancelled", self.cancelled.to_string()), ("kept", self.kept.to_string()), ("back", back.encode())];
+        let pairs = [
+            ("cancelled", self.cancelled.to_string()),
+            ("kept", self.kept.to_string()),
+            ("blocked", self.has_blocked.to_string()),
+            ("back", back.encode()),
+        ];
         address(PATH, &encode_pairs(&pairs))
     }
 
@@ -68,6 +74,8 @@ impl Tally {
         let words = texts.desk_fakes();
         let cancelled = words.cancelled(self.cancelled as u64);
         match (self.cancelled, self.kept) {
+            (0, 0) if self.has_blocked => Notice::done(words.blocked()),
+            (0, 0) => Notice::refusal(words.none_ticked()),
             (_, 0) => Notice::done(cancelled),
             (0, kept) => Notice::refusal(words.kept(kept as u64)),
             (_, kept) => Notice::refusal(format!("{cancelled} {}", words.kept(kept as u64))),
@@ -81,7 +89,7 @@ pub(crate) async fn show(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
-    let Parameters { cancelled, kept, unblocked, back } = parse_pairs(request.query_string().as_bytes())?;
+    let Parameters { cancelled, kept, blocked, unblocked, back } = parse_pairs(request.query_string().as_bytes())?;
     // Another frontend may have taken the form.
     shop.settings.refresh().await;
     let settings = shop.settings.current();
@@ -96,7 +104,7 @@ pub(crate) async fn show(
         )
     };
     let senders: Vec<_> = stream::iter(blocks.iter().rev()).map(sender).buffered(CONCURRENCY).collect().await;
-    let tally = cancelled.map(|cancelled| Tally { cancelled, kept }.notice(texts));
+    let tally = cancelled.map(|cancelled| Tally { cancelled, kept, has_blocked: blocked }.notice(texts));
     let page = BlockedSendersPage {
         frame: frame(&request, texts.desk_fakes().fake_orders()),
         desk: DeskFrame::new(&shop, &session, Section::Orders),

@@ -22,7 +22,6 @@ use shop::Shop;
 use shop::orders::fakes::{block_email, block_networks, common_email};
 use shop::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
 use shop::settings::blocked_senders::BLOCK_DAYS;
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use text::Texts;
 use web::failure::PageRefusal;
@@ -65,6 +64,13 @@ struct Sender {
     code: Option<String>,
     heading: String,
     rows: Vec<OrderRow>,
+}
+
+impl Sender {
+    /// The address of the page with only its orders.
+    fn href(&self) -> Option<String> {
+        Some(href(&search_for(self.code.as_ref()?)))
+    }
 }
 
 #[derive(Deserialize)]
@@ -156,7 +162,7 @@ pub(crate) async fn confirm(
         matches.has_more.then(|| words.more_orders().into()),
     ];
     let senders = by_sender(&shop, texts, &matches.orders).await;
-    let same_sender = same_sender(&shop, senders.first().and_then(|sender| sender.code.clone()), &matches.orders).await;
+    let same_sender = same_sender(&shop, senders.last().and_then(|sender| sender.code.clone()), &matches.orders).await;
     let page = FakeOrdersPage {
         frame: frame(&request, &title),
         desk: DeskFrame::new(&shop, &session, Section::Orders),
@@ -194,7 +200,7 @@ fn can_block(shop: &Shop) -> bool {
     shop.settings.current().deployment().is_public && shop.carts.are_enabled()
 }
 
-/// Groups orders by their network address, so that a real customer among the fakes stands out. The largest group comes first.
+/// Groups orders by their network address, so that a real customer among the fakes stands out. The largest group comes last.
 async fn by_sender(shop: &Shop, texts: Texts, orders: &[ListedOrder]) -> Vec<Sender> {
     let codes = stream::iter(orders).map(|listed| shop.orders.sender_of(&listed.order)).buffered(CONCURRENCY);
     let codes: Vec<_> = codes.collect().await;
@@ -208,14 +214,17 @@ async fn by_sender(shop: &Shop, texts: Texts, orders: &[ListedOrder]) -> Vec<Sen
         Sender { code, heading, rows }
     };
     let mut senders: Vec<Sender> = groups.into_iter().map(sender).collect();
-    senders.sort_by_key(|sender| (sender.code.is_none(), Reverse(sender.rows.len())));
+    senders.sort_by_key(|sender| (sender.code.is_some(), sender.rows.len()));
     senders
+}
+
+fn search_for(code: &str) -> ListQuery {
+    ListQuery { search: format!("{SENDER_PREFIX}{code}"), ..ListQuery::default() }
 }
 
 /// Returns the search for a sender's network, and the number of its possible fakes, if some are not among `shown`.
 async fn same_sender(shop: &Shop, code: Option<String>, shown: &[ListedOrder]) -> Option<(ListQuery, u64)> {
-    let code = code?;
-    let list = ListQuery { search: format!("{SENDER_PREFIX}{code}"), ..ListQuery::default() };
+    let list = search_for(&code?);
     let all = Matches::from_list(shop, &list).await.ok()?.orders;
     let shown: BTreeSet<OrderNumber> = shown.iter().map(|listed| listed.order.number).collect();
     all.iter().any(|listed| !shown.contains(&listed.order.number)).then_some((list, all.len() as u64))
@@ -230,20 +239,17 @@ pub(crate) async fn submit(
     let texts = visitor::texts(&request);
     let values = |name: &'static str| fields.iter().filter(move |(field, _)| field == name).map(|(_, value)| value);
     let back = ListQuery::parse(texts, values("back").next().map_or("", String::as_str))?;
-    let numbers: Option<BTreeSet<OrderNumber>> = values("order").map(|number| number.parse().ok()).collect();
-    let numbers = numbers.filter(|numbers| numbers.len() <= MAX_ORDERS);
-    let numbers = numbers.ok_or_else(|| Problem::invalid("order", texts.desk_bulk().invalid_selection(MAX_ORDERS)))?;
-    if numbers.is_empty() {
-        let problem = Problem::invalid("order", texts.desk_bulk().none_selected());
-        return Err(PageRefusal::from(problem).with_way_back(href(&back)));
-    }
+    let numbers_in = |name| {
+        let numbers: Option<BTreeSet<OrderNumber>> = values(name).map(|number| number.parse().ok()).collect();
+        let numbers = numbers.filter(|numbers| numbers.len() <= MAX_ORDERS);
+        numbers.ok_or_else(|| Problem::invalid(name, texts.desk_bulk().invalid_selection(MAX_ORDERS)))
+    };
+    let (numbers, senders) = (numbers_in("order")?, numbers_in("block_network")?);
     let mut fakes = load(&shop, numbers.iter().copied()).await?;
     fakes.retain(|listed| may_be_fake(&listed.order) || is_fake(&listed.order));
     // First, so that a bot can't take the freed copies again.
-    let networks: Vec<&String> = values("block_network").collect();
-    if !networks.is_empty() {
-        block_networks(&shop, &fakes, |code| networks.iter().any(|chosen| [code, "any"].contains(&chosen.as_str())))
-            .await?;
+    if !senders.is_empty() {
+        block_networks(&shop, &load(&shop, senders.iter().copied()).await?).await?;
     }
     if values("block_email").next().is_some() {
         block_email(&shop, &fakes).await?;
@@ -251,7 +257,7 @@ pub(crate) async fn submit(
     let (open, earlier): (Vec<_>, Vec<_>) = fakes.into_iter().partition(|listed| may_be_fake(&listed.order));
     let cancelled = earlier.len() + shop.orders.cancel_as_fakes(&open, session.who()).await;
     tracing::info!(operator = session.name(), who = %session.who(), cancelled, "fake orders were cancelled at the desk");
-    Ok(see_other(&Tally { cancelled, kept: numbers.len() - cancelled }.href(&back)))
+    Ok(see_other(&Tally { cancelled, kept: numbers.len() - cancelled, has_blocked: !senders.is_empty() }.href(&back)))
 }
 
 async fn load(shop: &Shop, numbers: impl IntoIterator<Item = OrderNumber>) -> Result<Vec<ListedOrder>, Problem> {

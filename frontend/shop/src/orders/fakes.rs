@@ -56,15 +56,11 @@ pub fn common_email(orders: &[ListedOrder]) -> Option<&Email> {
     emails.all(|other| other.is_some_and(|other| mailbox(other) == mailbox(first))).then_some(first)
 }
 
-/// Blocks the chosen ones among the networks from which these orders have come.
-pub async fn block_networks(
-    shop: &Shop,
-    orders: &[ListedOrder],
-    is_chosen: impl Fn(&str) -> bool,
-) -> Result<(), Problem> {
+/// Blocks the networks from which these orders have come, as far as they are known.
+pub async fn block_networks(shop: &Shop, orders: &[ListedOrder]) -> Result<(), Problem> {
     let sender = async |listed: &ListedOrder| {
         let code = shop.orders.sender_of(&listed.order).await?;
-        Ok::<_, OrderLookupError>(code.filter(|code| is_chosen(code)).map(|code| (code, listed.order.number)))
+        Ok::<_, OrderLookupError>(code.map(|code| (code, listed.order.number)))
     };
     let senders: Vec<_> = stream::iter(orders).map(sender).buffered(CONCURRENCY).try_collect().await?;
     // The first order of each network stands for it.

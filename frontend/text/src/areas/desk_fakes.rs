@@ -11,13 +11,16 @@ texts! {
             en { One: "Cancel this order as a fake?", Other: "Cancel these {orders} orders as fakes?" },
             de { One: "Diese Bestellung als Scheinbestellung stornieren?", Other: "Diese {orders} Bestellungen als Scheinbestellungen stornieren?" };
         which_are_fakes: en "Which of these orders are fakes?", de "Welche dieser Bestellungen sind nicht echt?";
+        only_these: en "Choose only this sender’s orders", de "Nur die Bestellungen dieses Absenders wählen";
+        none_ticked: en "No order was ticked, so nothing was cancelled.", de "Es war keine Bestellung markiert, deshalb wurde nichts storniert.";
+        blocked: en "The network address is blocked. No order was cancelled.", de "Die Netzwerkadresse ist gesperrt. Keine Bestellung wurde storniert.";
         tick_all: en "Tick all of them", de "Alle markieren";
         effect:
             en "The copies go back on sale at once, and no email is sent. A cancellation can’t be undone, so leave any order unticked that may be from a real customer.",
             de "Die Exemplare sind sofort wieder verkäuflich, und es geht keine E-Mail hinaus. Eine Stornierung lässt sich nicht rückgängig machen. Markieren Sie deshalb keine Bestellung, die echt sein könnte.";
         from_one_address(orders):
-            en { One: "1 order from an address of its own", Other: "{orders} orders from one network address" },
-            de { One: "1 Bestellung von einer eigenen Adresse", Other: "{orders} Bestellungen von einer Netzwerkadresse" };
+            en { One: "1 order from one network address", Other: "{orders} orders from one network address" },
+            de { One: "1 Bestellung von einer Netzwerkadresse", Other: "{orders} Bestellungen von einer Netzwerkadresse" };
         from_unknown_address(orders):
             en { One: "1 order whose network address is not known", Other: "{orders} orders whose network addresses are not known" },
             de { One: "1 Bestellung mit unbekannter Netzwerkadresse", Other: "{orders} Bestellungen mit unbekannter Netzwerkadresse" };
