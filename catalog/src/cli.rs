@@ -77,16 +77,19 @@ enum Command {
         /// The price of new books in a file without prices, such as the export of a library.
         #[arg(long)]
         price: Option<Money>,
-        /// The currency of the prices to take from an ONIX file, such as EUR. Default: the shop's.
+        /// The currency of the prices to take, such as EUR. Their numbers are not converted. Default: the shop's.
         #[arg(long)]
         currency: Option<String>,
-        /// The country whose prices to import from an ONIX file, as an ISO 3166 code such as DE. Default: `SHOP_COUNTRY`.
+        /// The country whose prices to import from an ONIX file, as an ISO 3166 code such as DE. Default: `SHOP_COUNTRY`, or
+        /// the shop's.
         #[arg(long, value_parser = book_files::country)]
         country: Option<String>,
         /// Use the suppliers' stock in an ONIX file as the shop's own units.
         #[arg(long)]
         with_stock: bool,
-        /// The file is the whole list of this supplier: add its titles without copies, and replace what it can deliver.
+        /// The file is this supplier's list: add its titles without copies, and record what it can deliver.
+        ///
+        /// More: `docs/supplier-lists.md`.
         #[arg(long, value_name = "NAME", conflicts_with_all = ["count", "with_stock"])]
         supplier: Option<String>,
         /// Also import the covers that the file names.
@@ -206,9 +209,8 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
                 country,
                 today,
                 with_stock,
-                tax_rates: None,
-                is_supplier_list: supplier.is_some(),
                 answers: answers.into(),
+                ..ReadOptions::default()
             };
             let task = match (check, covers) {
                 (true, _) => Task::Check,

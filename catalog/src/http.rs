@@ -179,6 +179,7 @@ fn operators() -> Vec<Endpoint> {
             .operator()
             .example(r#"{"cause":{"by":"x","way":"other"},"text":"A note."}"#),
         internal(paths::READ_CHANGES).post(changes::read).example(r#"{"item":null,"before":null,"limit":10}"#),
+        internal(paths::READ_WRITERS).post(changes::writers).example("[1]"),
         internal(paths::RETIRE)
             .post(retirement::retire)
             .operator()

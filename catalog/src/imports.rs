@@ -13,15 +13,16 @@ mod gaps;
 mod history;
 mod importer;
 mod job;
+mod list;
 mod matching;
 mod options;
 mod parts;
 mod plan;
 mod preview;
 mod run;
+mod settings;
 mod stock_count;
 mod tally;
-mod tax_rates;
 mod ticket;
 mod turn;
 mod undo;
@@ -30,9 +31,9 @@ pub(crate) use file::CheckedFile;
 pub(crate) use importer::{Importer, Stopped};
 pub(crate) use parts::{BATCH, part};
 pub(crate) use plan::Plan;
+pub(crate) use settings::{Preparation, SettingsSource};
 pub(crate) use stock_count::count_key;
 pub(crate) use tally::Tally;
-pub(crate) use tax_rates::TaxRateSource;
 pub(crate) use ticket::Ticket;
 
 use crate::currency::Currency;
@@ -72,7 +73,7 @@ struct Inner {
     /// The directory of the uploaded files.
     directory: PathBuf,
     peers: Peers,
-    tax_rates: TaxRateSource,
+    settings: SettingsSource,
     currency: Currency,
     runtime: Handle,
     jobs: Mutex<BTreeMap<Uuid, Arc<Job>>>,
@@ -85,7 +86,7 @@ impl Imports {
     pub(crate) fn new(
         directory: PathBuf,
         peers: Peers,
-        tax_rates: TaxRateSource,
+        settings: SettingsSource,
         currency: Currency,
         runtime: Handle,
     ) -> Self {
@@ -93,7 +94,7 @@ impl Imports {
             .into_iter()
             .map(|(path, status)| (status.id, Arc::new(Job::from_status(status, path))));
         let inner = Inner {
-            tax_rates,
+            settings,
             directory,
             peers,
             currency,
@@ -191,7 +192,7 @@ impl Imports {
     fn run(&self, job: Arc<Job>) {
         let inner = self.inner.clone();
         self.inner.runtime.spawn(essential(async move {
-            run::run(&job, &inner.peers, &inner.tax_rates).await;
+            run::run(&job, &inner.peers, &inner.settings).await;
             forget(UPLOAD_TIMEOUT, job).await;
         }));
     }
@@ -200,8 +201,10 @@ impl Imports {
     pub(crate) fn undo(&self, id: Uuid, by: OperatorName) -> Result<(), Problem> {
         let job = self.job(id)?;
         if job.begin_undo()? {
-            let peers = self.inner.peers.clone();
-            self.inner.runtime.spawn(essential(async move { run::undo(&job, &peers, by).await }));
+            let inner = self.inner.clone();
+            self.inner
+                .runtime
+                .spawn(essential(async move { run::undo(&job, &inner.peers, &inner.settings, by).await }));
         }
         Ok(())
     }

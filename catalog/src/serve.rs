@@ -7,7 +7,7 @@ use crate::finder::{Finder, Keeper};
 use crate::followers::ChangedBooks;
 use crate::frontend_updates::push_to_frontend;
 use crate::http::{self, AppState};
-use crate::imports::{Imports, TaxRateSource};
+use crate::imports::{Imports, SettingsSource};
 use crate::peers::Peers;
 use crate::retirement::{ReplacedData, Retirements, StrandedUnits, retire_replaced};
 use crate::seller::Seller;
@@ -65,8 +65,8 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let seller = Seller::new(peers.clone());
     let counting = Counting::new(seller.clone());
     let arriving = directory.join("imports");
-    let tax_rates = TaxRateSource::new(&roster, peers.caller.clone());
-    let imports = Imports::new(arriving, peers.clone(), tax_rates, currency.clone(), tokio::runtime::Handle::current());
+    let settings = SettingsSource::new(&roster, peers.caller.clone());
+    let imports = Imports::new(arriving, peers.clone(), settings, currency.clone(), tokio::runtime::Handle::current());
     let app = AppState {
         seller,
         counting,

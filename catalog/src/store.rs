@@ -299,6 +299,14 @@ impl Store {
         self.0.read(move |data| changes::named_changes(data, &query)).await
     }
 
+    /// Who gave the fields of these books their values. Unknown books are omitted.
+    pub(crate) async fn writers(
+        &self,
+        items: Vec<ItemId>,
+    ) -> Result<BTreeMap<ItemId, wire::change::Writers>, ReadError> {
+        self.0.read(move |data| tables::writers::writers(data, &items)).await
+    }
+
     /// Whether the journals here, which end at `held`, contain the entries up to `position`.
     pub(crate) async fn contains(&self, position: Heads, held: Heads) -> Result<bool, ReadError> {
         self.0.read(move |data| news::contains(data, &position, &held)).await

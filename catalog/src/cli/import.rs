@@ -4,11 +4,10 @@
 
 pub(super) mod answers;
 mod report;
-mod supplier;
 
 use super::covers::Covers;
 use super::progress::Progress;
-use crate::imports::{AGAIN, CheckedFile, Importer, Plan, Stopped, TaxRateSource, count_key};
+use crate::imports::{AGAIN, CheckedFile, Importer, Plan, Preparation, SettingsSource, Stopped, count_key};
 use anstream::{eprintln, println};
 use book_files::{Books, ReadOptions};
 use domain::OperatorName;
@@ -50,22 +49,16 @@ pub(crate) async fn import(
     book_files::check_settings().map_err(|error| Fatal::Usage(error.to_string()))?;
     let first = configs.first().ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
     let caller = Caller::new(&first.secrets, &first.member.name);
-    let tax_rates = TaxRateSource::new(&first.roster, caller.clone()).read().await;
-    let reading = ReadOptions { tax_rates, ..reading };
+    let settings = SettingsSource::new(&first.roster, caller.clone());
+    let preparation = settings.prepare(path, reading, choices.supplier.as_deref()).await;
+    let preparation = preparation.map_err(|error| Fatal::Usage(format!("--supplier: {error}")))?;
+    let reading = &preparation.reading;
     if let Some(class) = reading.answers.tax_classes.values().find(|class| reading.lacks_tax_class(class)) {
         return Err(Fatal::Usage(format!(
             "--tax-class: the shop has no class {class}. Save its rate under Settings first"
         )));
     }
-    let upload = choices.supplier.as_deref().map(|name| supplier::ListUpload {
-        name,
-        roster: &first.roster,
-        caller: caller.clone(),
-    });
-    if let Some(upload) = &upload {
-        upload.check_name().await?;
-    }
-    let mut file = check(path, reading)?;
+    let mut file = check(path, preparation)?;
     if choices.task != Task::ImportWithCovers {
         file.note_outside_covers();
     }
@@ -77,14 +70,12 @@ pub(crate) async fn import(
         importer.check_gaps(&mut file).await?;
     }
     let file = Arc::new(file);
-    if let Some(upload) = &upload {
-        upload.check_titles(&file.listed)?;
-    }
+    file.check_list().inspect_err(|_| report::print_file(&file))?;
     if choices.task == Task::Check {
         return preview(&file, importer, choices.is_count).await;
     }
     let (good, bad) = (file.good, file.bad.number);
-    if bad > 0 && !choices.skip_bad {
+    if bad > 0 && !choices.skip_bad && !file.has_unclear_columns() {
         report::print_file(&file);
         let advice = "Correct them, or import the good ones with --skip-bad";
         return Err(Fatal::Failed(format!(
@@ -92,15 +83,10 @@ pub(crate) async fn import(
             path.display()
         )));
     }
-    import_checked(&file, importer?, &choices, upload).await
+    import_checked(&file, importer?, &choices).await
 }
 
-async fn import_checked(
-    file: &Arc<CheckedFile>,
-    mut importer: Importer,
-    choices: &Choices,
-    upload: Option<supplier::ListUpload<'_>>,
-) -> Result<(), Fatal> {
+async fn import_checked(file: &Arc<CheckedFile>, mut importer: Importer, choices: &Choices) -> Result<(), Fatal> {
     let ticket = importer.ticket();
     ticket.wait_for_turn(waiting_message()).await?;
     let mut covers = (choices.task == Task::ImportWithCovers).then(|| Covers::new(&file.path, file.outside_covers));
@@ -113,9 +99,6 @@ async fn import_checked(
         let mut progress = Progress::new("importing", "books", file.good);
         importer.import_file(file, plan, |rows, _| progress.report(rows)).await?;
         progress.done();
-        if let Some(upload) = upload {
-            upload.send(&file.listed).await?;
-        }
         if let Some(covers) = &mut covers {
             let sources = importer.covers();
             covers.bring(&importer, sources).await;
@@ -137,10 +120,10 @@ async fn import_checked(
     }
 }
 
-fn check(path: &Path, reading: ReadOptions) -> Result<CheckedFile, Fatal> {
+fn check(path: &Path, preparation: Preparation) -> Result<CheckedFile, Fatal> {
     let length = std::fs::metadata(path).map_or(0, |metadata| metadata.len());
     let mut progress = Progress::new("checking", "MiB", length >> 20);
-    let file = CheckedFile::read(path, reading, |_, bytes| progress.report(bytes.min(length) >> 20));
+    let file = CheckedFile::read(path, preparation, |_, bytes| progress.report(bytes.min(length) >> 20));
     progress.done();
     let name = path.display();
     let file = file.map_err(|error| Fatal::Failed(format!("{name}: {error}")))?;

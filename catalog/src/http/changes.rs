@@ -12,7 +12,7 @@ use serve::{Insider, Operator, Refusal, input};
 use std::collections::BTreeMap;
 use stock::command::{Command, Reply};
 use stock::{Fields, Op, Text};
-use wire::change::{ChangeQuery, NoteRequest};
+use wire::change::{ChangeQuery, NoteRequest, Writers};
 
 /// Maximum changes in one answer.
 const MAX_CHANGES: u32 = 500;
@@ -27,6 +27,14 @@ pub(super) async fn read(
     let NamedChanges { entries, titles, numbers, replicas } = app.store.changes(query).await?;
     let names = Names { titles, numbers, replicas };
     Ok(Json(entries.into_iter().map(|entry| describe_entry(entry, &names)).collect()))
+}
+
+pub(super) async fn writers(
+    _: Insider,
+    app: Data<AppState>,
+    items: input::Json<Vec<ItemId>>,
+) -> Result<Json<BTreeMap<ItemId, Writers>>, Refusal> {
+    Ok(Json(app.store.writers(items.0).await?))
 }
 
 /// Readable names for the ids in changes.

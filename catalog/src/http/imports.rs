@@ -28,6 +28,8 @@ pub(super) struct BatchOrigin {
     /// Whether staff have typed the book into a form.
     #[serde(default)]
     typed: bool,
+    /// The number of the supplier from whose list the books are.
+    list: Option<u32>,
 }
 
 /// Imports a batch of books. Known books keep their units: for a stock count, the caller sends a count afterwards.
@@ -50,8 +52,8 @@ pub(super) async fn import(
             format!("item {} must be imported at its home, {home}", book.id),
         )));
     }
-    let BatchOrigin { by, typed } = origin.into_inner();
-    let way = if typed { ChangeKind::Edit } else { ChangeKind::Import };
+    let BatchOrigin { by, typed, list } = origin.into_inner();
+    let way = if typed { ChangeKind::Edit } else { list.map_or(ChangeKind::Import, ChangeKind::List) };
     let shelved = Command::Shelve(books.into_inner()).caused(Cause { by, way });
     let shelved = app.peers.replica.execute(shelved).await.map(Reply::shelved);
     let shelved = shelved.map_err(|error| Refusal(error.problem()))?;

@@ -1,14 +1,18 @@
 //! Checks a whole file by itself, and reads its good rows again for the plan and for the import.
 
+use super::list::titles::{FileTitles, TitleRow};
+use super::settings::{ListSupplier, Preparation};
 use super::{Stopped, part};
 use book_files::{BadRow, FiledBook, Gaps, Pictures, ReadOptions, Repeated};
+use domain::ItemId;
 use domain::message::{ImportError, Message, ReadingNote, RowRemark};
-use domain::supply::Availability;
-use domain::{Isbn, ItemId};
+use domain::supply::NO_SUPPLIER;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use tokio::sync::mpsc;
-use wire::import::{Excerpt, MAX_BAD, Question};
+use wire::import::{Excerpt, MAX_BAD, MAX_LISTED, Question};
+use wire::supplier_list::SupplierList;
 
 /// Rows between two reports of progress.
 const REPORT_EVERY: u64 = 200;
@@ -37,26 +41,29 @@ pub(crate) struct CheckedFile {
     pub(crate) outside_covers: u64,
     pub(super) gaps: Gaps,
     repeated: Repeated,
-    /// The titles of a supplier's list.
-    pub(crate) listed: Vec<(Isbn, Availability)>,
+    /// The supplier whose list it is, and what it says about its titles.
+    pub(super) supplier: Option<ListSupplier>,
+    pub(super) titles: FileTitles,
 }
 
 impl CheckedFile {
     /// Reads the file. `goes_on` gets the results and the bytes so far, and may end the check. Blocks.
     pub(crate) fn read(
         path: &Path,
-        reading: ReadOptions,
+        Preparation { reading, supplier_names, supplier }: Preparation,
         mut goes_on: impl FnMut(&Self, u64) -> bool,
     ) -> Result<Self, Box<Message>> {
         let mut books = book_files::open(path, &reading)?;
         let pictures = Pictures::open(path).map(Arc::new);
         let mut unused = pictures.as_ref().map(|pictures| pictures.names().clone()).unwrap_or_default();
-        let mut file = Self { path: path.to_owned(), reading, pictures, ..Self::default() };
+        let mut file = Self { path: path.to_owned(), reading, pictures, supplier, ..Self::default() };
+        let (mut titles, mut named_suppliers) = (Vec::new(), BTreeSet::new());
         while let Some(book) = books.next() {
             match book {
                 Ok(book) => {
                     file.good += 1;
-                    file.listed.extend(book.fields.isbn.zip(book.availability));
+                    titles.extend(file.supplier.as_ref().and_then(|_| TitleRow::from_book(&book)));
+                    named_suppliers.extend(book.fields.supply.clone().filter(|_| named_suppliers.len() < MAX_LISTED));
                     match file.picture_of(&book) {
                         Some(name) => drop(unused.take(name)),
                         None => file.add_outside_cover(&book),
@@ -72,10 +79,8 @@ impl CheckedFile {
                 break;
             }
         }
-        for (isbn, availability) in &mut file.listed {
-            *availability = books.repeated().availability(*isbn).unwrap_or(*availability);
-        }
         let mut notes = books.notes();
+        notes.extend(supplier_names.and_then(|known| unknown_suppliers(named_suppliers, &known)));
         notes.extend(unused.first().map(|name| ReadingNote::UnusedPictures(unused.len(), name.clone()).into()));
         Ok(Self {
             left_out: books.left_out().clone(),
@@ -86,8 +91,30 @@ impl CheckedFile {
             highest: books.highest(),
             repeated: books.repeated().clone(),
             gaps: books.take_gaps(),
+            titles: FileTitles::new(titles, &books),
             ..file
         })
+    }
+
+    /// Refuses a supplier's list that is too long, has no usable row, or may need answers that can't be read. A day without changes is no fault.
+    pub(crate) fn check_list(&self) -> Result<(), Stopped> {
+        if self.has_unknown_columns && self.supplier.as_ref().is_some_and(|supplier| supplier.lacks_settings) {
+            return Err(Stopped(ImportError::LayoutUnreadable.into()));
+        }
+        let is_empty =
+            self.good + self.left_out.number == 0 && (self.bad.number > 0 || !self.reading.answers.is_changes);
+        if self.supplier.is_some() && is_empty && !self.has_unclear_columns() {
+            return Err(Stopped(ImportError::EmptyList.into()));
+        }
+        if self.titles.len() > SupplierList::MAX_TITLES {
+            return Err(Stopped(ImportError::LongList(self.titles.len(), SupplierList::MAX_TITLES).into()));
+        }
+        Ok(())
+    }
+
+    /// Whether an answer about its columns may turn bad rows into good ones.
+    pub(crate) fn has_unclear_columns(&self) -> bool {
+        self.questions.iter().any(Question::is_about_layout)
     }
 
     pub(super) fn add_bad(&mut self, row: BadRow) {
@@ -135,6 +162,11 @@ impl CheckedFile {
         });
         Batches { receiver, rows_left: self.good }
     }
+}
+
+fn unknown_suppliers(mut named: BTreeSet<String>, known: &[String]) -> Option<Message> {
+    named.retain(|name| name != NO_SUPPLIER && known.iter().all(|known| known.to_lowercase() != name.to_lowercase()));
+    (!named.is_empty()).then(|| ReadingNote::UnknownSuppliers(Vec::from_iter(named).join(", ")).into())
 }
 
 pub(super) struct Batches {

@@ -8,6 +8,7 @@ use serve::{CallError, Caller};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
 use std::time::Duration;
+use wire::change::Writers;
 use wire::count::{BookedQuery, ShelfStock};
 use wire::paths;
 
@@ -73,6 +74,12 @@ impl Fleet {
     pub(super) async fn shelves(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, ShelfStock>, CallError> {
         let shelves: Vec<BTreeMap<ItemId, ShelfStock>> = self.read_at_homes(paths::READ_SHELVES, items).await?;
         Ok(shelves.into_iter().flatten().collect())
+    }
+
+    /// Who gave the fields of these books their values.
+    pub(super) async fn writers(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, Writers>, CallError> {
+        let writers: Vec<BTreeMap<ItemId, Writers>> = self.read_at_homes(paths::READ_WRITERS, items).await?;
+        Ok(writers.into_iter().flatten().collect())
     }
 
     /// The books for which this count is booked already.

@@ -1,4 +1,5 @@
-//! The files that let an import be undone after a restart: `ID.json` has its status, and `ID.changes` its log of changes.
+//! The files that let an import be undone after a restart: `ID.json` has its status, `ID.changes` its log of changes, and
+//! `ID.list` the supplier's list that it has replaced.
 
 use std::fs;
 use std::io::{self, ErrorKind};
@@ -8,6 +9,10 @@ use wire::import::Status;
 /// The log of the import whose upload is at this path.
 pub(super) fn log_path(upload: &Path) -> PathBuf {
     upload.with_extension("changes")
+}
+
+pub(super) fn list_path(upload: &Path) -> PathBuf {
+    upload.with_extension("list")
 }
 
 pub(super) async fn save(upload: &Path, status: &Status) -> io::Result<()> {
@@ -24,7 +29,7 @@ pub(super) fn load(directory: &Path) -> Vec<(PathBuf, Status)> {
         let status_path = path.with_extension("json");
         match fs::read(&status_path).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok()) {
             Some(status) if path == status_path => imports.push((path.with_extension(""), status)),
-            Some(_) if path == log_path(&path) => (),
+            Some(_) if path == log_path(&path) || path == list_path(&path) => (),
             _ => remove_file(&path),
         }
     }
@@ -34,6 +39,7 @@ pub(super) fn load(directory: &Path) -> Vec<(PathBuf, Status)> {
 pub(super) fn remove(upload: &Path) {
     remove_file(&upload.with_extension("json"));
     remove_file(&log_path(upload));
+    remove_file(&list_path(upload));
 }
 
 pub(super) fn remove_file(path: &Path) {

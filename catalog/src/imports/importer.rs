@@ -48,6 +48,8 @@ pub(crate) struct Importer {
     by: OperatorName,
     /// The key of the file, if it is a stock count.
     count_key: Option<IdempotencyKey>,
+    /// The number of the supplier, if the books are from its list.
+    pub(super) list: Option<u32>,
     tally: Tally,
     /// The highest id in the file.
     named: Option<ItemId>,
@@ -95,8 +97,8 @@ impl Importer {
         Ok(Self {
             fleet: Fleet { members, caller },
             by,
-
             count_key,
+            list: None,
             tally: Tally::default(),
             named,
             next: None,
@@ -227,7 +229,8 @@ impl Importer {
     }
 
     fn batch_path(&self) -> String {
-        format!("{}?by={}", paths::IMPORT_BOOKS, utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC))
+        let list = self.list.map(|number| format!("&list={number}")).unwrap_or_default();
+        format!("{}?by={}{list}", paths::IMPORT_BOOKS, utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC))
     }
 
     /// Processes the answers for a batch. Returns the books whose new ids are taken, without those ids.

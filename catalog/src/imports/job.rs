@@ -87,6 +87,7 @@ impl Job {
             columns: Vec::new(),
             preview: None,
             is_kept: false,
+            list_digest: String::new(),
             undo: None,
         };
         Self::from_status(status, path)
@@ -135,17 +136,17 @@ impl Job {
     }
 
     /// The columns of the file, if it can't be read without a mapping, or with the one chosen on its page. Blocks.
-    pub(super) fn unknown_columns(&self) -> Option<Vec<FileColumn>> {
-        let error = book_files::open(&self.path(), &self.reading().ok()?).err()?;
+    pub(super) fn unknown_columns(&self, reading: &ReadOptions) -> Option<Vec<FileColumn>> {
+        let error = book_files::open(&self.path(), reading).err()?;
         let map = self.status().options.map;
-        let columns = self.columns().filter(|_| map.is_empty() || self.state().is_repeated)?;
+        let columns = self.columns(reading).filter(|_| map.is_empty() || self.state().is_repeated)?;
         self.update(|status| status.notes.extend((!map.is_empty()).then_some(error)));
         Some(columns)
     }
 
     /// The columns of the file, if it is a table. Blocks.
-    pub(super) fn columns(&self) -> Option<Vec<FileColumn>> {
-        book_files::columns(&self.path(), &self.reading().ok()?).filter(|columns| columns.len() > 1)
+    pub(super) fn columns(&self, reading: &ReadOptions) -> Option<Vec<FileColumn>> {
+        book_files::columns(&self.path(), reading).filter(|columns| columns.len() > 1)
     }
 
     /// The key of the file, if it is a stock count. Blocks.
@@ -274,9 +275,9 @@ impl Job {
         let undo = status.undo.as_mut().filter(|_| status.phase.is_over());
         let undo =
             undo.ok_or_else(|| Problem::from_message(409, ProblemKind::ImportBegun, ImportError::NothingToUndo))?;
-        let begins = matches!(undo.phase, UndoPhase::Possible | UndoPhase::Stopped);
+        let begins = undo.is_possible();
         if begins {
-            *undo = Undo { phase: UndoPhase::Running, ..Undo::default() };
+            *undo = Undo { phase: UndoPhase::Running, restored: undo.restored, list: undo.list, ..Undo::default() };
         }
         Ok(begins)
     }

@@ -98,7 +98,7 @@ impl Matches {
         match (book.id, &book.fields.sku, book.fields.isbn) {
             (Some(id), ..) => self.match_id(id, &book.fields),
             (None, Some(sku), _) => self.match_sku(sku, book),
-            (None, None, Some(isbn)) => self.match_isbn(isbn, book),
+            (None, None, Some(isbn)) => self.match_isbn(isbn),
             (None, None, None) => Match::None,
         }
     }
@@ -128,7 +128,7 @@ impl Matches {
         }
     }
 
-    fn offers(&self, isbn: Isbn) -> impl Iterator<Item = &ItemState> {
+    pub(super) fn offers(&self, isbn: Isbn) -> impl Iterator<Item = &ItemState> {
         self.isbns.get(&isbn).into_iter().flatten().filter_map(|id| self.states.get(id))
     }
 
@@ -203,15 +203,8 @@ impl Matches {
             .then(|| RowRemark::UnclearCopy(sku.into(), stocked.title.value.clone(), stocked.cost.value))
     }
 
-    fn match_isbn(&self, isbn: Isbn, row: &FiledBook) -> Match {
-        // Nobody looks at a supplier's daily list, and it reaches every signed or used copy that counts as new.
-        let is_special = |book: &ItemState| {
-            row.availability.is_some()
-                && !book.sku.value.is_empty()
-                && row.fields.cost.is_some_and(|cost| cost != book.cost.value)
-        };
+    fn match_isbn(&self, isbn: Isbn) -> Match {
         match offers::new_book(self.offers(isbn)) {
-            Some(book) if is_special(book) => Match::Conflict(RowRemark::OwnPrice(book.title.value.clone())),
             Some(book) => Match::Known(book.id),
             None if self.offers(isbn).any(ItemState::is_new) => Match::Conflict(RowRemark::SeveralOffers(isbn)),
             None => self.keys.isbns.get(&isbn).copied().map_or(Match::None, Match::Known),

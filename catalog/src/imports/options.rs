@@ -1,7 +1,7 @@
 //! Checks and parses the options of an import from the desk.
 
 use book_files::{Mapping, ReadOptions};
-use domain::message::ValueError;
+use domain::message::{ImportError, ValueError};
 use domain::{Problem, ProblemKind};
 use serve::clock;
 use wire::import::ImportOptions;
@@ -16,6 +16,9 @@ pub(super) fn check(options: &ImportOptions) -> Result<(), Problem> {
             ProblemKind::CatalogUnavailable,
             "Update this frontend to save the form of a book.",
         ));
+    }
+    if options.is_count && !options.supplier.is_empty() {
+        return Err(Problem::invalid_value("is_count", ImportError::ListAsCount));
     }
     reading(options).map(drop)
 }
@@ -42,16 +45,12 @@ pub(super) fn reading(options: &ImportOptions) -> Result<ReadOptions, Problem> {
     Ok(ReadOptions {
         mapping,
         encoding,
-
         price,
         currency,
-        shop_currency: None,
         country: book_files::country(&options.country).ok(),
         today,
-        with_stock: false,
-        is_supplier_list: false,
-        tax_rates: None,
         answers: options.answers.clone(),
+        ..ReadOptions::default()
     })
 }
 

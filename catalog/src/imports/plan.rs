@@ -2,6 +2,7 @@
 //! can't differ. A plan holds a few bytes for each row; the rows themselves are read again.
 
 use super::fleet::Fleet;
+use super::list::pass::ListPass;
 use super::matching::{FileKeys, Match};
 use super::preview::PreviewBuilder;
 use super::undo::ChangeLog;
@@ -14,13 +15,17 @@ use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::sync::Arc;
+use stock::Fields;
 use wire::import::Preview;
+use wire::supplier_list::SupplierList;
 
 pub(crate) struct Plan {
     pub(crate) preview: Preview,
     rows: VecDeque<RowPlan>,
     /// The books that several rows are about, each merged into one. Later rows win.
     pub(super) merged: Vec<FiledBook>,
+    /// The last list of the supplier whose file it is, and the next one.
+    pub(super) lists: Option<[SupplierList; 2]>,
 }
 
 struct RowPlan {
@@ -38,10 +43,15 @@ enum Target {
 
 /// The fields of a row that depend on what the shop has.
 #[derive(PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is about another field")]
 struct Correction {
     sku: Option<String>,
     condition: Option<Condition>,
     tax_class: Option<TaxClass>,
+    has_title: bool,
+    has_authors: bool,
+    has_topic: bool,
+    has_on_sale: bool,
 }
 
 impl Correction {
@@ -50,6 +60,23 @@ impl Correction {
             sku: book.fields.sku.clone(),
             condition: book.fields.condition,
             tax_class: book.fields.tax_class.clone(),
+            has_title: book.fields.title.is_some(),
+            has_authors: book.fields.authors.is_some(),
+            has_topic: book.fields.topic.is_some(),
+            has_on_sale: book.fields.on_sale.is_some(),
+        }
+    }
+
+    fn apply(self, fields: Fields) -> Fields {
+        Fields {
+            sku: self.sku,
+            condition: self.condition,
+            tax_class: self.tax_class,
+            title: fields.title.filter(|_| self.has_title),
+            authors: fields.authors.filter(|_| self.has_authors),
+            topic: fields.topic.filter(|_| self.has_topic),
+            on_sale: fields.on_sale.filter(|_| self.has_on_sale),
+            ..fields
         }
     }
 }
@@ -74,8 +101,7 @@ impl Plan {
                 Target::None => continue,
             };
             if let Some(correction) = row.correction {
-                let Correction { sku, condition, tax_class } = *correction;
-                book.fields = stock::Fields { sku, condition, tax_class, ..book.fields };
+                book.fields = correction.apply(book.fields);
             }
             books.push(book);
         }
@@ -90,6 +116,7 @@ struct Pass<'a> {
     count_key: Option<&'a IdempotencyKey>,
     preview: PreviewBuilder,
     log: Option<ChangeLog>,
+    list: Option<ListPass<'a>>,
     rows: VecDeque<RowPlan>,
     seen: HashSet<ItemId>,
     merged: BTreeMap<ItemId, FiledBook>,
@@ -106,6 +133,10 @@ impl Fleet {
     ) -> Result<Option<Plan>, Stopped> {
         let mut keys = FileKeys::default();
         let mut repeated = BTreeSet::new();
+        let last_list = match &file.supplier {
+            Some(supplier) => Some(self.current_list(&supplier.names).await?),
+            None => None,
+        };
         // A row may show that an earlier one was about the same book. Then the comparison begins again.
         loop {
             let log = match log {
@@ -119,6 +150,11 @@ impl Fleet {
                 file,
                 preview,
                 log,
+                list: file
+                    .supplier
+                    .as_ref()
+                    .zip(last_list.as_ref())
+                    .map(|(supplier, last)| ListPass::new(supplier, last)),
                 rows: VecDeque::new(),
                 seen: HashSet::new(),
                 merged: BTreeMap::new(),
@@ -138,7 +174,7 @@ impl Fleet {
             let may_match_more =
                 keys.named() > keys_before && pass.rows.iter().any(|row| !matches!(row.target, Target::Id(_)));
             if repeated.len() == repeated_before && !may_match_more {
-                return pass.finish().await.map(Some);
+                return pass.finish(last_list.clone()).await.map(Some);
             }
         }
     }
@@ -157,7 +193,10 @@ impl Pass<'_> {
             matches.correct(book, self.file.reading.answers.same_isbn);
         }
         let matches = matches.with_rows(&books, keys);
-        let found: Vec<_> = books.iter().map(|book| matches.match_book(book)).collect();
+        let mut found: Vec<_> = books.iter().map(|book| matches.match_book(book)).collect();
+        if let Some(list) = &mut self.list {
+            list.restrict(self.fleet, &matches, &mut books, &mut found).await?;
+        }
         let counted =
             books.iter().zip(&found).filter_map(|(book, found)| Some((matches.state(found)?.id, book.units?)));
         let ordered = self.ordered_copies(counted.collect()).await?;
@@ -189,6 +228,7 @@ impl Pass<'_> {
                     self.add(&book, None, None).await?
                 }
             };
+            let correction = correction.filter(|_| !matches!(target, Target::None));
             self.rows.push_back(RowPlan { checksum, target, correction });
         }
         Ok(matches.keys)
@@ -222,8 +262,13 @@ impl Pass<'_> {
             return Ok(Target::None);
         }
         if let Some(stored) = stored {
-            if let (Some(change), Some(log)) = (self.preview.add_known(book, stored, ordered), &mut self.log) {
-                log.append(&change).await?;
+            match (self.preview.add_known(book, stored, ordered), &mut self.log) {
+                (Some(change), Some(log)) => log.append(&change).await?,
+                // Most rows of a daily list change nothing, and need not be sent.
+                (None, _) if self.list.is_some() && book.cover.is_none() && !stored.is_archived() => {
+                    return Ok(Target::None);
+                }
+                (Some(_) | None, _) => (),
             }
         } else if !self.preview.add_new(book) {
             return Ok(Target::None);
@@ -234,7 +279,7 @@ impl Pass<'_> {
         Ok(book.id.map_or(Target::FreeId, Target::Id))
     }
 
-    async fn finish(mut self) -> Result<Plan, Stopped> {
+    async fn finish(mut self, last_list: Option<SupplierList>) -> Result<Plan, Stopped> {
         let mut merged = Vec::new();
         for batch in Vec::from_iter(std::mem::take(&mut self.merged)).chunks(BATCH) {
             let ids = batch.iter().map(|(id, _)| *id).collect();
@@ -250,6 +295,13 @@ impl Pass<'_> {
         if let Some(log) = &mut self.log {
             log.sync().await?;
         }
-        Ok(Plan { preview: self.preview.finish(self.file), rows: self.rows, merged })
+        let update = self.list.map(|list| list.finish(self.file));
+        let preview = self.preview.finish(self.file, update.as_ref());
+        Ok(Plan {
+            preview,
+            rows: self.rows,
+            merged,
+            lists: last_list.zip(update).map(|(last, update)| [last, update.list]),
+        })
     }
 }

@@ -1,5 +1,6 @@
 //! Sums up what the rows of a file would do to the shop, and decides what has to be asked first. Pure.
 
+use super::list::titles::ListUpdate;
 use super::undo::ChangeRecord;
 use super::{CheckedFile, deletions};
 use crate::field_changes::field_changes;
@@ -48,6 +49,7 @@ impl PreviewBuilder {
     }
 
     pub(super) fn leave_out(&mut self, book: &FiledBook, reason: RowRemark) {
+        self.has_known |= matches!(reason, RowRemark::OwnPrice(_));
         if matches!(reason, RowRemark::UnclearCopy(..)) {
             return self.unclear.add(|| Message::at(&book.at, reason));
         }
@@ -151,6 +153,7 @@ impl PreviewBuilder {
     fn is_open(&self, question: &Question, file: &CheckedFile) -> bool {
         let answers = &file.reading.answers;
         let goes_on_sale = self.preview.new + self.preview.archived.brought_back > 0;
+        let is_list = file.supplier.is_some();
         match question {
             Question::DroppedColumn { subject, name, .. } => {
                 !answers.drops(name)
@@ -159,7 +162,7 @@ impl PreviewBuilder {
                         ColumnSubject::Condition => true,
                         ColumnSubject::Copies => goes_on_sale || self.is_count,
                         ColumnSubject::Tax => goes_on_sale || self.changes_tax,
-                        ColumnSubject::Visibility => goes_on_sale,
+                        ColumnSubject::Visibility => goes_on_sale || is_list,
                     }
             }
             Question::TaxValues { .. } => !answers.drop_columns && (goes_on_sale || self.changes_tax),
@@ -167,22 +170,33 @@ impl PreviewBuilder {
             Question::UnclearCopies(rows) => rows.number > 0,
             Question::NoBooks => {
                 let has_rows = file.good + file.left_out.number > 0;
-                !answers.allow_empty && has_rows && !self.has_known && self.preview.new + self.unclear.number == 0
+                let changes_list = is_list && (answers.is_changes || file.titles.has_discontinued());
+                let has_effect = self.has_known || changes_list || self.preview.new + self.unclear.number > 0;
+                !answers.allow_empty && has_rows && !has_effect
             }
+            Question::PriceColumn { .. }
+            | Question::Vocabulary { .. }
+            | Question::SilentList(_)
+            | Question::MissedChanges
+            | Question::ShrunkList { .. } => true,
         }
     }
 
-    pub(super) fn finish(self, file: &CheckedFile) -> Preview {
+    pub(super) fn finish(self, file: &CheckedFile, list: Option<&ListUpdate>) -> Preview {
         let about_shop = [
             Question::NoBooks,
             Question::UnclearCopies(self.unclear.clone()),
             Question::TenfoldPrices(self.preview.tenfold),
         ];
-        let questions = about_shop
-            .into_iter()
-            .chain(file.questions.clone())
-            .filter(|question| self.is_open(question, file))
-            .collect();
+        let about_list = list.into_iter().flat_map(|list| list.questions.clone());
+        let questions = about_shop.into_iter().chain(file.questions.clone()).chain(about_list);
+        let mut questions: Vec<_> = questions.filter(|question| self.is_open(question, file)).collect();
+        // Until the columns are clear, neither the prices nor the availability are those that will count.
+        let has_unclear_columns = questions.iter().any(Question::is_about_layout);
+        questions.retain(|question| {
+            !has_unclear_columns || !matches!(question, Question::NoBooks | Question::ShrunkList { .. })
+        });
+        let list_notes = list.into_iter().filter(|_| !has_unclear_columns).flat_map(|list| list.notes.clone());
         let has_classes =
             file.reading.tax_rates.as_ref().is_some_and(|rates| rates.values().min() != rates.values().max());
         let warnings = [
@@ -192,7 +206,7 @@ impl PreviewBuilder {
         ];
         Preview {
             questions,
-            warnings: warnings.into_iter().flatten().map(Message::from).collect(),
+            warnings: list_notes.map(Message::from).chain(warnings.into_iter().flatten().map(Message::from)).collect(),
             digest: format!("{} {}", self.digest.finalize(), self.copies_digest.finalize()),
             ..self.preview
         }

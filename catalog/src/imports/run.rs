@@ -2,7 +2,7 @@
 
 use super::job::Job;
 use super::undo::write_error;
-use super::{CheckedFile, Importer, Stopped, TaxRateSource, history};
+use super::{CheckedFile, Importer, Preparation, SettingsSource, Stopped, history};
 use crate::peers::Peers;
 use book_files::ReadOptions;
 use domain::message::{ImportError, Message};
@@ -11,17 +11,22 @@ use domain::{Cause, ChangeKind, IdempotencyKey, OperatorName};
 use std::sync::Arc;
 use stock::command::Command;
 use tokio::task::spawn_blocking;
-use wire::import::{Phase, Status, Undo, UndoPhase};
+use wire::import::{ListUndo, Phase, Status, Undo, UndoPhase};
+use wire::supplier_list::SupplierList;
 
 /// Checks the file and imports it as requested. The job has the progress and the result.
-pub(super) async fn run(job: &Arc<Job>, peers: &Peers, tax_rates: &TaxRateSource) {
-    if let Some(columns) = unknown_columns(job).await {
+pub(super) async fn run(job: &Arc<Job>, peers: &Peers, settings: &SettingsSource) {
+    let preparation = match prepare(job, settings).await {
+        Ok(preparation) => preparation,
+        Err(reason) => return job.is(Phase::Stopped(reason)),
+    };
+    if let Some(columns) = unknown_columns(job, preparation.reading.clone()).await {
         // Keep the file before setting the phase, because the import's page stops updating at that phase.
         job.keep();
         job.update(|status| (status.columns, status.phase) = (columns, Phase::Columns));
         return;
     }
-    let done = Box::pin(check_and_import(job, peers, tax_rates)).await;
+    let done = Box::pin(check_and_import(job, peers, preparation)).await;
     let phase = final_phase(job, &done);
     if phase == Phase::Done && job.status().options.check_only {
         job.keep();
@@ -39,11 +44,15 @@ fn final_phase(job: &Job, done: &Result<(), Stopped>) -> Phase {
     }
 }
 
-async fn check_and_import(job: &Arc<Job>, peers: &Peers, tax_rates: &TaxRateSource) -> Result<(), Stopped> {
-    let reading = ReadOptions { tax_rates: tax_rates.read().await, ..job.reading().map_err(Stopped)? };
+async fn prepare(job: &Job, settings: &SettingsSource) -> Result<Preparation, Message> {
+    let supplier = Some(job.status().options.supplier).filter(|name| !name.is_empty());
+    settings.prepare(&job.path(), job.reading()?, supplier.as_deref()).await
+}
+
+async fn check_and_import(job: &Arc<Job>, peers: &Peers, preparation: Preparation) -> Result<(), Stopped> {
     let checking = job.clone();
     let (mut file, count_key) =
-        spawn_blocking(move || check(&checking, reading)).await.map_err(read_error)?.map_err(Stopped)?;
+        spawn_blocking(move || check(&checking, preparation)).await.map_err(read_error)?.map_err(Stopped)?;
     if job.is_cancelled() {
         return Ok(());
     }
@@ -57,6 +66,7 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers, tax_rates: &TaxRateSour
         }
     }
     job.record_check(&file, bytes);
+    file.check_list()?;
     let file = Arc::new(file);
     if options.check_only {
         if let Ok(importer) = importer
@@ -66,7 +76,7 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers, tax_rates: &TaxRateSour
         }
         return Ok(());
     }
-    if file.bad.number > 0 && !options.skip_bad {
+    if file.bad.number > 0 && !options.skip_bad && !file.has_unclear_columns() {
         return Err(Stopped(ImportError::BadRows.into()));
     }
     let mut importer = importer?;
@@ -90,19 +100,19 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers, tax_rates: &TaxRateSour
 }
 
 /// Reads the whole file. Returns it with its key as a stock count.
-fn check(job: &Job, reading: ReadOptions) -> Result<(CheckedFile, Option<IdempotencyKey>), Message> {
+fn check(job: &Job, preparation: Preparation) -> Result<(CheckedFile, Option<IdempotencyKey>), Message> {
     let goes_on = |file: &CheckedFile, read| {
         job.record_check(file, read);
         !job.is_cancelled()
     };
-    let mut file = CheckedFile::read(&job.path(), reading, goes_on).map_err(|error| *error)?;
+    let mut file = CheckedFile::read(&job.path(), preparation, goes_on).map_err(|error| *error)?;
     if let Some(row) = &file.broken {
         return Err(Message::NothingImported(Box::new(row.message())));
     }
     // Only the command fetches addresses, or reads files beside this one.
     file.note_outside_covers();
     if file.has_unknown_columns || job.status().options.map.contains('=') {
-        let columns = job.columns().unwrap_or_default();
+        let columns = job.columns(&file.reading).unwrap_or_default();
         job.update(|status| status.columns = columns);
     }
     Ok((file, job.count_key()?))
@@ -122,7 +132,12 @@ async fn import(job: &Job, peers: &Peers, importer: &mut Importer, file: &Arc<Ch
         });
         return Ok(());
     }
-    if plan.preview.changed > 0 {
+    let replaced_list = plan.lists.as_ref().filter(|[last, next]| last.digest() != next.digest());
+    if let Some([last, next]) = replaced_list {
+        tokio::fs::write(history::list_path(&file.path), last.clone().into_bytes()).await.map_err(write_error)?;
+        job.update(|status| status.list_digest = next.digest());
+    }
+    if plan.preview.changed > 0 || replaced_list.is_some() {
         let after_crash = Status {
             phase: Phase::Stopped(ImportError::Restarted.into()),
             undo: Some(Undo::default()),
@@ -141,14 +156,13 @@ async fn import(job: &Job, peers: &Peers, importer: &mut Importer, file: &Arc<Ch
 }
 
 /// Takes back the changes of an import, in its turn among the imports.
-pub(super) async fn undo(job: &Job, peers: &Peers, by: OperatorName) {
+pub(super) async fn undo(job: &Job, peers: &Peers, settings: &SettingsSource, by: OperatorName) {
     let work = async {
         let mut importer =
             Importer::connect(peers.catalogs.clone(), peers.caller.clone(), None, by.clone(), None).await?;
         let ticket = importer.ticket();
         ticket.wait_for_turn(|| true).await?;
-        let report = |undo: &Undo| job.update(|status| status.undo = Some(undo.clone()));
-        ticket.hold_during(importer.undo(&history::log_path(&job.path()), report)).await
+        ticket.hold_during(undo_all(job, &mut importer, settings)).await
     };
     let done = Box::pin(work).await.inspect_err(|error| tracing::warn!(%error, "the undo of an import has stopped"));
     let phase = if done.is_ok() { UndoPhase::Done } else { UndoPhase::Stopped };
@@ -158,6 +172,21 @@ pub(super) async fn undo(job: &Job, peers: &Peers, by: OperatorName) {
     }
     save_result(job, Status { undo: Some(undo.clone()), ..job.status() }).await;
     job.update(|status| status.undo = Some(undo));
+}
+
+async fn undo_all(job: &Job, importer: &mut Importer, settings: &SettingsSource) -> Result<(), Stopped> {
+    let Status { options, list_digest, undo, .. } = job.status();
+    let mut undo = undo.unwrap_or_default();
+    if !options.supplier.is_empty() {
+        let names = settings.names_of(&options.supplier).await;
+        importer.list = Some(SupplierList::number(&names[0]));
+        if !list_digest.is_empty() && undo.list != ListUndo::Restored {
+            let is_restored = importer.undo_list(&names, &history::list_path(&job.path()), &list_digest).await?;
+            undo.list = if is_restored { ListUndo::Restored } else { ListUndo::Replaced };
+        }
+    }
+    let report = |undo: &Undo| job.update(|status| status.undo = Some(undo.clone()));
+    importer.undo(&history::log_path(&job.path()), undo, report).await
 }
 
 /// If this fails, a restart finds the status from before the import, which can be undone as well.
@@ -170,9 +199,9 @@ async fn save_result(job: &Job, status: Status) {
 }
 
 /// The columns of the file, if they have to be chosen before it can be read.
-async fn unknown_columns(job: &Arc<Job>) -> Option<Vec<wire::import::FileColumn>> {
-    let reading = job.clone();
-    spawn_blocking(move || reading.unknown_columns()).await.ok().flatten()
+async fn unknown_columns(job: &Arc<Job>, reading: ReadOptions) -> Option<Vec<wire::import::FileColumn>> {
+    let job = job.clone();
+    spawn_blocking(move || job.unknown_columns(&reading)).await.ok().flatten()
 }
 
 pub(super) fn read_error(error: impl std::fmt::Display) -> Stopped {

@@ -1,8 +1,9 @@
-//! Takes back the fields that an import has changed. New books, copies and covers stay.
+//! Takes back the fields that an import has changed, and a supplier's list. New books, copies and covers stay.
 //!
 //! The changes are written to a file before the first book is sent, so a stopped import can be undone too. The journal would not
 //! do: it cuts long texts. A field gets its former value only while it has the import's, so an undo can be repeated.
 
+use super::list::titles::restored;
 use super::matching::Match;
 use super::run::read_error;
 use super::{Importer, Stopped, job};
@@ -15,7 +16,8 @@ use std::path::Path;
 use stock::Fields;
 use tokio::fs::File;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader, BufWriter};
-use wire::import::{BookChange, Undo, UndoPhase};
+use wire::import::{BookChange, Undo};
+use wire::supplier_list::SupplierList;
 
 /// Books in one request. It stays below a replica's limit if each has the longest texts.
 const BATCH: usize = 250;
@@ -72,10 +74,23 @@ impl ChangeLog {
 }
 
 impl Importer {
-    /// Undoes the changes in a log, and reports the results after each batch.
-    pub(super) async fn undo(&mut self, log: &Path, report: impl Fn(&Undo)) -> Result<(), Stopped> {
+    /// Brings back the list in the file `earlier`, if the supplier's list is still the one with this digest. Returns false if a
+    /// later import has replaced that.
+    pub(super) async fn undo_list(&self, names: &[String], earlier: &Path, digest: &str) -> Result<bool, Stopped> {
+        let earlier = SupplierList::from_bytes(tokio::fs::read(earlier).await.map_err(read_error)?);
+        let earlier = earlier.ok_or_else(|| read_error("a supplier's earlier list is damaged"))?;
+        let current = self.fleet.current_list(names).await?;
+        if current.digest() != digest {
+            // An import that has stopped has stored no list.
+            return Ok(current.imported_ms() == earlier.imported_ms());
+        }
+        self.fleet.store_list(&names[0], restored(earlier, &current)).await.map(|()| true)
+    }
+
+    /// Undoes the changes in a log, and reports the results after each batch. They are added to `undo`.
+    pub(super) async fn undo(&mut self, log: &Path, mut undo: Undo, report: impl Fn(&Undo)) -> Result<(), Stopped> {
         let mut lines = BufReader::new(File::open(log).await.map_err(read_error)?).lines();
-        let mut undo = Undo { phase: UndoPhase::Running, ..Undo::default() };
+        report(&undo);
         loop {
             let mut changes = Vec::new();
             while changes.len() < BATCH

@@ -16,6 +16,7 @@ pub(super) mod stranded;
 pub(super) mod topics;
 pub(super) mod unpacked;
 mod whole;
+pub(super) mod writers;
 
 use cluster::Tier;
 use domain::{FulfilmentStep, ItemId, OrderId};

@@ -23,8 +23,10 @@ pub struct FiledBook {
     pub withdrawn: bool,
     /// Whether the tax class stands for a rate, which other classes may have too.
     pub has_tax_rate: bool,
-    /// What a supplier's list says about it.
+    /// What a supplier's list says about it; `None` if it says nothing.
     pub availability: Option<Availability>,
+    /// Whether it is an update without the publisher's dates and rights, so that the earlier ones still hold.
+    pub keeps_restrictions: bool,
 }
 
 impl FiledBook {
@@ -96,13 +98,9 @@ impl FiledBook {
         }
     }
 
-    /// Keeps what a supplier can say about a book, and turns its stock into the availability.
+    /// Keeps what a supplier can say about a book.
     pub(crate) fn into_listed(self) -> Self {
-        let implied = if self.withdrawn {
-            Availability::Discontinued
-        } else {
-            crate::availability::implied(self.units, self.fields.expected.flatten())
-        };
+        let availability = if self.withdrawn { Some(Availability::Discontinued) } else { self.availability };
         let fields = Fields {
             sku: None,
             shelf: None,
@@ -112,7 +110,7 @@ impl FiledBook {
             expected: None,
             ..self.fields
         };
-        Self { id: None, units: None, availability: self.availability.or(Some(implied)), fields, ..self }
+        Self { id: None, units: None, availability, fields, ..self }
     }
 
     /// Whether the shop can add this book if it does not have it.

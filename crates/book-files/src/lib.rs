@@ -33,7 +33,7 @@ pub use form::{changed_fields, language_code};
 pub use gaps::Gaps;
 pub use generated::{BookGenerator, MAX_GENERATED};
 pub use identifiers::Repeated;
-pub use options::{ReadOptions, check_settings, country, day_of};
+pub use options::{EarlierColumns, ReadOptions, check_settings, country, day_of};
 pub use pictures::Pictures;
 pub use reader::{Books, columns, open};
 pub use source::encoding;
@@ -45,5 +45,7 @@ use options::{country_of_shop, currency_of_shop};
 use reader::{Found, Wrong};
 use values::optional;
 
+#[cfg(test)]
+mod list_tests;
 #[cfg(test)]
 mod tests;

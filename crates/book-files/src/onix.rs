@@ -124,6 +124,7 @@ impl Records {
                     Some("Header") if self.begun => {
                         let header = self.element("Header")?;
                         header.says("DefaultCurrencyCode").clone_into(&mut self.taking.usual);
+                        header.says("DefaultPriceType").clone_into(&mut self.taking.usual_price_type);
                     }
                     _ if self.begun => self.skipped()?,
                     _ => return Err(Stop::File(OnixError::OtherXml.into())),
@@ -224,10 +225,14 @@ impl Iterator for Records {
             }
             Ok(Some(record)) => {
                 let named = |(field, reason): Wrong| (Some(FieldName::new(field)), reason);
+                let refuse = |refusal| match record::unlisted(&record, &self.taking) {
+                    Some((isbn, answer)) => Found::Unlisted(isbn, answer, Box::new(refusal)),
+                    None => refusal,
+                };
                 let found = match record::book(&record, &self.taking) {
                     Ok((book, lost)) => Found::Book(Box::new(book), lost.into_iter().map(named).collect()),
-                    Err(Refused::LeftOut(reason)) => Found::LeftOut(named(reason)),
-                    Err(Refused::Bad(wrong)) => Found::Bad(named(wrong)),
+                    Err(Refused::LeftOut(reason)) => refuse(Found::LeftOut(named(reason))),
+                    Err(Refused::Bad(wrong)) => refuse(Found::Bad(named(wrong))),
                 };
                 Some((at(record.says("RecordReference")), found))
             }

@@ -19,12 +19,14 @@ pub struct ReadOptions {
 
     /// The price of new books in a table without prices.
     pub price: Option<Money>,
-    /// The currency of the prices to import, as an ISO 4217 code; by default the shop's. Only ONIX files can have several.
+    /// The currency of the prices to import, as an ISO 4217 code; by default the shop's.
     pub currency: Option<String>,
     /// The sign or code of the shop's currency, if it is not the default.
     pub shop_currency: Option<String>,
     /// The country of the shop, as an ISO 3166 code, by which an ONIX file has different prices; by default `SHOP_COUNTRY`.
     pub country: Option<String>,
+    /// The country in the shop's settings, which counts if neither of those is set.
+    pub shop_country: Option<String>,
     /// The day on which prices of an ONIX file must be valid.
     pub today: Option<Published>,
     /// Whether to use the stock on hand in an ONIX file as the shop's own units. This is not the default, because it is the
@@ -33,8 +35,17 @@ pub struct ReadOptions {
     /// The rate of each tax class of the shop; `None` if they could not be read.
     pub tax_rates: Option<BTreeMap<TaxClass, TaxRate>>,
     pub answers: Answers,
+    pub earlier_columns: EarlierColumns,
     /// Whether the file is a supplier's list, whose stock and numbers are not the shop's.
     pub is_supplier_list: bool,
+}
+
+/// The columns that answers about a supplier's earlier files have named. Under another header, they are asked about again.
+#[derive(Clone, Debug, Default)]
+pub struct EarlierColumns {
+    /// In lower case.
+    pub prices: Vec<String>,
+    pub availability: Vec<String>,
 }
 
 impl ReadOptions {

@@ -1,13 +1,15 @@
 //! Detects the format of a file, and iterates over its books.
 
+use crate::availability::without_offer;
 use crate::bad_row::io_message;
 use crate::identifiers::{Occurrence, SeenIdentifiers};
 use crate::source::{Content, Source};
 use crate::table::{Opened, Table};
 use crate::{BadRow, FiledBook, Gaps, Position, ReadOptions, Repeated, onix};
-use domain::ItemId;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::money::check_price;
+use domain::supply::Availability;
+use domain::{Isbn, ItemId};
 use std::io::BufRead;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -28,10 +30,12 @@ pub struct Books {
     lost: Vec<BadRow>,
     left_out: Excerpt<BadRow>,
     off_sale: Excerpt<Message>,
+    other_answers: Vec<(Isbn, Availability)>,
     read: Arc<AtomicU64>,
     /// The sign or code of the shop's currency.
     currency: String,
     is_supplier_list: bool,
+    is_changes: bool,
 }
 
 /// Opens a file of books: CSV, Excel or ONIX, also packed.
@@ -44,7 +48,7 @@ pub fn open(path: &Path, reading: &ReadOptions) -> Result<Books, Message> {
 
 /// The columns of a table; `None` if the file is not a table.
 pub fn columns(path: &Path, reading: &ReadOptions) -> Option<Vec<FileColumn>> {
-    Some(open_table(&Source::from_path(path).ok()?, reading)?.columns())
+    Some(open_table(&Source::from_path(path).ok()?, reading)?.columns(reading.is_supplier_list))
 }
 
 /// Opens a table for a pass of its own.
@@ -101,9 +105,11 @@ impl Books {
             lost: Vec::new(),
             left_out: Excerpt::default(),
             off_sale: Excerpt::default(),
+            other_answers: Vec::new(),
             read,
             currency: reading.shop_sign().to_owned(),
             is_supplier_list: reading.is_supplier_list,
+            is_changes: reading.answers.is_changes,
         }
     }
 
@@ -120,6 +126,16 @@ impl Books {
     /// The left-out rows that another shop had hidden.
     pub fn off_sale(&self) -> &Excerpt<Message> {
         &self.off_sale
+    }
+
+    /// What those rows of a supplier's list that brought no book say about their titles. [`Availability::NotKnown`] ends an offer.
+    pub fn other_answers(&self) -> &[(Isbn, Availability)] {
+        &self.other_answers
+    }
+
+    /// Whether it is a supplier's list without a column about availability.
+    pub fn is_silent_list(&self) -> bool {
+        matches!(&self.format, Format::Table(table) if table.is_silent_list())
     }
 
     /// Questions about the columns, from the rows so far.
@@ -164,6 +180,28 @@ impl Books {
         self.identifiers.highest()
     }
 
+    /// Returns the book or the error of a row; `None` if it is left out.
+    fn record(&mut self, at: Position, found: Found) -> Option<Result<FiledBook, BadRow>> {
+        let bad = |(field, reason): Wrong| BadRow { field, ..BadRow::at(at.clone(), reason) };
+        match found {
+            Found::Book(book, lost) => self.checked(*book, at, lost),
+            Found::Unlisted(isbn, answer, refusal) => {
+                self.other_answers.push((isbn, answer));
+                self.record(at, *refusal)
+            }
+            Found::LeftOut(wrong) => {
+                let row = bad(wrong);
+                if matches!(row.reason, Message::Row(RowRemark::OffSale(..))) {
+                    self.off_sale.add(|| row.message());
+                }
+                self.left_out.add(|| row);
+                None
+            }
+            Found::Bad(wrong) => Some(Err(bad(wrong))),
+            Found::Broken(reason) => Some(Err(BadRow { ends_file: true, ..bad((None, reason)) })),
+        }
+    }
+
     /// Checks that the price fits the currency and that the book is not in an earlier row, and adds its position.
     fn checked(&mut self, book: FiledBook, at: Position, lost: Vec<Wrong>) -> Option<Result<FiledBook, BadRow>> {
         if self.is_supplier_list && (book.fields.isbn.is_none() || book.fields.is_used()) {
@@ -173,9 +211,12 @@ impl Books {
         }
         let book = if self.is_supplier_list { book.into_listed() } else { book };
         if let Some(Err(reason)) = book.fields.cost.map(|price| check_price(price, &self.currency)) {
+            let isbn = book.fields.isbn.filter(|_| self.is_supplier_list);
+            self.other_answers.extend(isbn.map(|isbn| (isbn, without_offer(book.availability))));
             return Some(Err(self.bad_field("price", at, reason.into())));
         }
-        let is_table = matches!(self.format, Format::Table(_));
+        // In a file of changes, as in an ONIX message, a later row about a title updates an earlier one.
+        let is_table = matches!(self.format, Format::Table(_)) && !self.is_changes;
         match self.identifiers.add(&book, &at, is_table) {
             Occurrence::New => {
                 self.lost
@@ -185,6 +226,7 @@ impl Books {
                 Some(Ok(book))
             }
             Occurrence::Merged(reason) => {
+                self.other_answers.extend(book.fields.isbn.zip(book.availability).filter(|_| is_table));
                 self.left_out.add(|| BadRow::at(at, reason));
                 None
             }
@@ -211,22 +253,8 @@ impl Iterator for Books {
                 Format::Table(rows) => rows.next()?,
                 Format::Onix(records) => records.next()?,
             };
-            let bad = |(field, reason): Wrong| BadRow { field, ..BadRow::at(at.clone(), reason) };
-            match found {
-                Found::Book(book, lost) => {
-                    if let Some(book) = self.checked(*book, at, lost) {
-                        return Some(book);
-                    }
-                }
-                Found::LeftOut(wrong) => {
-                    let row = bad(wrong);
-                    if matches!(row.reason, Message::Row(RowRemark::OffSale(..))) {
-                        self.off_sale.add(|| row.message());
-                    }
-                    self.left_out.add(|| row);
-                }
-                Found::Bad(wrong) => return Some(Err(bad(wrong))),
-                Found::Broken(reason) => return Some(Err(BadRow { ends_file: true, ..bad((None, reason)) })),
+            if let Some(book) = self.record(at, found) {
+                return Some(book);
             }
         }
     }
@@ -242,6 +270,8 @@ pub(crate) enum Found {
     /// A valid record that brings no book, such as one without a price yet.
     LeftOut(Wrong),
     Bad(Wrong),
+    /// A title of a supplier's list whose row is left out or bad, with what the row says about it all the same.
+    Unlisted(Isbn, Availability, Box<Found>),
     /// The rest of the file can't be read.
     Broken(Message),
 }

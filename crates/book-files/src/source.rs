@@ -35,6 +35,8 @@ pub(super) struct Row {
     pub(super) cells: Vec<String>,
     /// The places of the cells that a workbook stores as numbers. A point in them is always a decimal point.
     pub(super) numbers: Vec<usize>,
+    /// The places of those numbers whose format shows a currency, with its sign or code.
+    pub(super) currencies: Vec<(usize, String)>,
     /// Whether the row has an end. The last line of a file that was cut off has none.
     pub(super) whole: bool,
 }

@@ -4,7 +4,10 @@ mod columns;
 mod delimited;
 mod dropped;
 mod header;
+mod list_columns;
+mod list_dates;
 mod names;
+mod prices;
 mod products;
 mod row;
 mod systems;
@@ -20,13 +23,17 @@ pub use write::{ExportOptions, ExportWriter};
 use super::bounded::Bounded;
 use super::source::{self, Row, Sheet, Workbook};
 use super::values::{self, DateOrder};
-use super::{BadRow, Found, Position, ReadOptions};
+use super::{BadRow, FiledBook, Found, Position, ReadOptions};
+use crate::availability::without_offer;
 use crate::bad_row::io_message;
 use delimited::{Broken, Delimited};
+use domain::Format;
 use domain::csv::unguarded;
 use domain::message::{FieldName, FileError, Message, ReadingNote, RowRemark, WorkbookError};
 use dropped::DroppedColumns;
 use header::Header;
+use list_columns::ListColumns;
+use prices::PriceColumns;
 use products::Products;
 use row::{Layout, LazyOrder};
 use std::collections::VecDeque;
@@ -79,6 +86,10 @@ pub(super) struct Table {
     products: Products,
     dropped: DroppedColumns,
     taxes: TaxColumns,
+    prices: PriceColumns,
+    /// `None` unless the file is a supplier's list.
+    list: Option<ListColumns>,
+    is_changes: bool,
     /// Whether the file can't be read any further.
     is_over: bool,
 }
@@ -134,12 +145,17 @@ impl Opened {
     }
 
     /// The names of the columns, with a sample of each, and ours where the name is known.
-    pub(super) fn columns(mut self) -> Vec<FileColumn> {
+    pub(super) fn columns(mut self, is_supplier_list: bool) -> Vec<FileColumn> {
+        let availability = names::availability_place(&self.header.names()).filter(|_| is_supplier_list);
         let next = self.rows.next().ok().flatten().unwrap_or_default();
         let column = |(place, name): (usize, &String)| FileColumn {
             name: name.trim().to_owned(),
             sample: next.cells.get(place).map(|cell| cell.chars().take(MAX_SAMPLE).collect()).unwrap_or_default(),
-            ours: names::usual(name).map(|(ours, _)| ours.to_owned()).filter(|ours| ours != "id").unwrap_or_default(),
+            ours: match names::usual(name) {
+                Some((ours, _)) if ours != "id" => ours.to_owned(),
+                _ if availability == Some(place) => columns::AVAILABILITY.to_owned(),
+                _ => String::new(),
+            },
         };
         let columns = self.header.row.cells.iter().enumerate().map(column);
         columns.filter(|column| !column.name.is_empty()).collect()
@@ -162,7 +178,13 @@ impl Table {
     pub(super) fn new(opened: Opened, reading: &ReadOptions, date_order: LazyOrder) -> Result<Self, BadRow> {
         let Opened { header, mut rows } = opened;
         let names = header.names();
-        let columns = reading.mapping.columns(&names, reading.is_supplier_list).map_err(|reason| {
+        let find_columns = || {
+            let mut columns = reading.mapping.columns(&names, reading.is_supplier_list)?;
+            let prices = PriceColumns::new(&mut columns, &names, reading)?;
+            let list = reading.is_supplier_list.then(|| ListColumns::new(&mut columns, &names, reading)).transpose()?;
+            Ok((columns, prices, list))
+        };
+        let (columns, prices, list) = find_columns().map_err(|reason| {
             let reason = match rows.note() {
                 Some(note) => Message::WithNote(Box::new(reason), note),
                 None => reason,
@@ -180,6 +202,9 @@ impl Table {
             products: Products::default(),
             dropped,
             taxes,
+            prices,
+            list,
+            is_changes: reading.answers.is_changes,
             is_over: false,
         })
     }
@@ -200,7 +225,41 @@ impl Table {
     }
 
     pub(super) fn questions(&self) -> Vec<Question> {
-        self.dropped.questions().chain(self.taxes.question()).collect()
+        let vocabularies = self.list.iter().flat_map(ListColumns::questions);
+        let columns = self.dropped.questions().chain(self.taxes.question());
+        self.prices.question().into_iter().chain(vocabularies).chain(columns).collect()
+    }
+
+    /// Whether it is a supplier's list without a column about availability.
+    pub(super) fn is_silent_list(&self) -> bool {
+        self.list.as_ref().is_some_and(ListColumns::is_silent)
+    }
+
+    /// Converts a row, and adds what a supplier's list says about its title.
+    fn title(&mut self, row: &Row) -> Found {
+        let found = self.book(row);
+        let (Some(list), columns) = (&mut self.list, &self.layout.columns) else { return found };
+        let format = products::cell(row, columns, "format");
+        let is_download = names::mentions(format, &["pdf", "epub", "mobi"], &["download", "kindle"])
+            || names::folded(format).starts_with("ebook");
+        let refusal = match found {
+            Found::Book(book, _) if is_download || book.fields.format == Some(Format::EBook) => {
+                Found::LeftOut((None, RowRemark::Download.into()))
+            }
+            Found::Book(book, _) if book.fields.cost.is_some_and(|price| price.is_zero()) && !book.fields.is_used() => {
+                Found::LeftOut((columns.field_name("price"), RowRemark::ZeroPrice.into()))
+            }
+            Found::Book(mut book, mut omitted) => {
+                book.availability = list.read(row, columns, &book, &mut omitted);
+                // A change that only has a new price does not lift an embargo.
+                book.fields.on_sale.take_if(|day| day.is_none() && self.is_changes && book.availability.is_none());
+                return Found::Book(book, omitted);
+            }
+            other => other,
+        };
+        let Ok(isbn) = values::isbn(products::cell(row, columns, "isbn")) else { return refusal };
+        let availability = list.read(row, columns, &FiledBook::default(), &mut Vec::new());
+        Found::Unlisted(isbn, without_offer(availability), Box::new(refusal))
     }
 
     fn book(&mut self, row: &Row) -> Found {
@@ -208,8 +267,13 @@ impl Table {
             let title = products::cell(row, &self.layout.columns, "title");
             return Found::LeftOut((None, RowRemark::OffSale(format!("{title:.100}"), cell).into()));
         }
+        let other_currency = self.prices.watch(row, &self.layout.columns);
         let mut found = row::book(row, &self.layout);
         if let Found::Book(book, lost) = &mut found {
+            if let Some(wrong) = other_currency {
+                return Found::Bad(wrong);
+            }
+            lost.extend(self.prices.take_later_price(row, &self.layout.columns, book));
             self.taxes.classify(book, row);
             lost.retain(|(field, _)| book.fields.tax_class.is_none() || *field != self.column("tax_class"));
         }
@@ -218,7 +282,7 @@ impl Table {
 
     /// The name of a column in error messages.
     pub(super) fn column(&self, ours: &str) -> Option<FieldName> {
-        self.layout.columns.places(ours).first().map(|place| FieldName::in_column(ours, place + 1))
+        self.layout.columns.field_name(ours)
     }
 
     /// Fills missing cells at the end of a row, removes empty ones after the last column, and the guards against formulas.
@@ -280,7 +344,7 @@ impl Iterator for Table {
                     return Some((at, found));
                 }
             };
-            return Some((at, self.book(&row)));
+            return Some((at, self.title(&row)));
         }
     }
 }

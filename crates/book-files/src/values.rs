@@ -2,6 +2,7 @@
 //! of its price.
 
 mod condition;
+pub(super) mod currency;
 mod dates;
 mod isbn;
 mod language;

@@ -69,6 +69,8 @@ pub enum ChangeKind {
     Edit,
     StockTake,
     Import,
+    /// The import of a supplier's list, with the number that stands for the supplier's name.
+    List(u32),
     /// All sample books were archived or brought back.
     Samples,
     /// A fulfilment step of an order.

@@ -53,6 +53,10 @@ impl Published {
         Some(self.day).filter(|day| *day > 0)
     }
 
+    pub const fn has_month(self) -> bool {
+        self.month > 0
+    }
+
     /// The first day that it can mean.
     pub fn first_day(self) -> Option<Date> {
         Date::new(self.year.cast_signed(), self.month.max(1).cast_signed(), self.day.max(1).cast_signed()).ok()

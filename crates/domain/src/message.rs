@@ -8,7 +8,7 @@ mod import;
 mod place;
 mod value;
 
-pub use file::{ColumnError, FileError, OnixError, ReadingNote, WorkbookError};
+pub use file::{ColumnError, FileError, ListNote, OnixError, ReadingNote, WorkbookError};
 pub use import::{BookKey, ImportError, RowRemark, StockRemark};
 pub use place::{FieldName, Position};
 pub use value::{CoverError, ValueError};
@@ -33,6 +33,8 @@ pub enum Message {
     Onix(#[from] OnixError),
     #[error(transparent)]
     Reading(#[from] ReadingNote),
+    #[error(transparent)]
+    List(#[from] ListNote),
     #[error(transparent)]
     Value(#[from] ValueError),
     #[error(transparent)]

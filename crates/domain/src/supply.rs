@@ -3,7 +3,7 @@
 use crate::calendar::{Date, ZonedDateTime};
 use crate::supplier::Supplier;
 use crate::waiting::Expectation;
-use crate::{ItemState, Published};
+use crate::{ItemState, Money, Published};
 
 /// The `supply` of a book that can't be had any more.
 pub const NO_SUPPLIER: &str = "none";
@@ -12,11 +12,29 @@ pub const NO_SUPPLIER: &str = "none";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Availability {
     Available,
+    /// It is printed or fetched for each order, which takes so many more working days.
+    InDays(u8),
     /// No list has the book. A list never says this itself.
     NotKnown,
     Expected(Date),
     NoDate,
+    /// The publisher allows no order before this day.
+    OrderableFrom(Date),
     Discontinued,
+}
+
+impl Availability {
+    /// A download, or a title that is not for sale in the shop's country.
+    pub const NEVER_ORDERABLE: Self = Self::OrderableFrom(Date::MAX);
+
+    /// What a list's answer means for a book today. No supplier delivers a book before it is published.
+    fn for_book(self, book: &ItemState, today: Date) -> Self {
+        match self {
+            Self::Available | Self::InDays(_) => book.awaited_publication(today).unwrap_or(self),
+            Self::OrderableFrom(day) if day <= today => book.awaited_publication(today).unwrap_or(Self::NoDate),
+            Self::NotKnown | Self::Expected(_) | Self::NoDate | Self::OrderableFrom(_) | Self::Discontinued => self,
+        }
+    }
 }
 
 /// Where a book comes from.
@@ -39,6 +57,7 @@ impl<'a> Source<'a> {
         if name.eq_ignore_ascii_case(NO_SUPPLIER) {
             return Some(Self { supplier: None, availability: Availability::Discontinued });
         }
+        let listed = |supplier: &Supplier| Some(listed(supplier)?.for_book(book, today));
         let (supplier, availability) = match suppliers.iter().find(|supplier| supplier.is_named(name)) {
             Some(supplier) => (supplier, listed(supplier).unwrap_or_else(|| book.assumed_availability(today))),
             None => suppliers
@@ -57,7 +76,28 @@ pub const LIST_DAYS: i32 = 7;
 impl ItemState {
     /// The availability of a book that is in no list.
     pub fn assumed_availability(&self, today: Date) -> Availability {
-        self.future_publication(today).map_or(Availability::NotKnown, Availability::Expected)
+        self.awaited_publication(today).unwrap_or(Availability::NotKnown)
+    }
+
+    /// When a book comes that is not published yet. A year alone promises no month.
+    fn awaited_publication(&self, today: Date) -> Option<Availability> {
+        match self.future_publication(today) {
+            Some(day) if self.published.value.is_some_and(Published::has_month) => Some(Availability::Expected(day)),
+            Some(_) => Some(Availability::NoDate),
+            None => self.year.value.filter(|year| today.year() < *year).map(|_| Availability::NoDate),
+        }
+    }
+
+    /// Whether a supplier's list has another price for a book with an own number. Lists don't change that price, because the book
+    /// may be a signed copy.
+    pub fn differs_from_list(&self, list_price: Money) -> bool {
+        !self.sku.value.is_empty() && self.cost.value != list_price
+    }
+
+    /// Whether customers can't order the book on a list's word alone: it has no price, or one that may be outdated.
+    pub fn has_doubtful_price(&self, list_price: Option<Money>) -> bool {
+        let is_doubtful = self.cost.value.is_zero() || list_price.is_some_and(|price| self.differs_from_list(price));
+        is_doubtful && self.supply.value.is_empty()
     }
 
     pub fn future_publication(&self, today: Date) -> Option<Date> {
@@ -82,12 +122,15 @@ impl Supply {
         let delivery_day = supplier.map(|supplier| supplier.delivery_day(now));
         Self::Orderable(match (source.map(|source| source.availability), book.embargo(now.date())) {
             (Some(Availability::Discontinued), _) => return Self::Unobtainable,
+            (Some(Availability::OrderableFrom(_)), _) | (None, None) => return Self::Unknown,
             (Some(Availability::Expected(later)), Some(day)) if day.last_of_month() < later => {
                 Expectation::Month(later)
             }
             (_, Some(day)) => Expectation::OnSale(day),
-            (None, None) => return Self::Unknown,
             (Some(Availability::Available), None) => delivery_day.map_or(Expectation::NoDate, Expectation::By),
+            (Some(Availability::InDays(days)), None) => {
+                supplier.map_or(Expectation::NoDate, |supplier| Expectation::By(supplier.later_delivery_day(now, days)))
+            }
             (Some(Availability::NotKnown), None) => supplier.map_or(Expectation::NoDate, |supplier| {
                 Expectation::Usually(supplier.working_days, supplier.delivery_day(now))
             }),

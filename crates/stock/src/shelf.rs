@@ -54,7 +54,8 @@ impl ChangeRow {
             Op::Note { item, .. } => *item,
             op => op.items().first().copied(),
         };
-        let is_one_of_many = matches!(provenance.cause.way, ChangeKind::Import | ChangeKind::Samples);
+        let is_one_of_many =
+            matches!(provenance.cause.way, ChangeKind::Import | ChangeKind::List(_) | ChangeKind::Samples);
         let listed = !is_one_of_many || matches!(op, Op::Note { .. });
         Some(Self { place: ChangePlace { at_ms: provenance.at_ms, actor, seq }, item, listed })
     }

@@ -34,3 +34,28 @@ pub struct NoteRequest<T> {
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "domain::message::if_known")]
     pub note: Option<Note>,
 }
+
+/// Who gave a field of a book its value.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Writer {
+    /// Staff have typed it. This is also assumed if the record of changes does not tell.
+    #[default]
+    Staff,
+    /// A file that is no supplier's list has changed it, or has added the book with copies.
+    StaffFile,
+    /// The list of the supplier with this number.
+    List(u32),
+    /// The file that added the book without copies. Earlier releases did not record whether that was a supplier's list.
+    FirstFile,
+}
+
+/// The writers of the fields that staff and lists may disagree about.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Writers {
+    pub title: Writer,
+    pub authors: Writer,
+    pub topic: Writer,
+    pub price: Writer,
+    pub on_sale: Writer,
+}

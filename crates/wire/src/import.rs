@@ -2,9 +2,11 @@
 
 mod effect;
 mod questions;
+mod settings;
 
-pub use effect::{BookChange, CopyChange, Excerpt, MAX_LISTED, NewTitle, Preview, Undo, UndoPhase};
-pub use questions::{Answers, ColumnSubject, Question, SameIsbn};
+pub use effect::{BookChange, CopyChange, Excerpt, ListUndo, MAX_LISTED, NewTitle, Preview, Undo, UndoPhase};
+pub use questions::{Answers, ColumnSubject, Promise, Question, SameIsbn, Sample, Vocabulary};
+pub use settings::{ImportSettings, LayoutRequest, ListLayout, SupplierSettings};
 
 use domain::OperatorName;
 use domain::message::Message;
@@ -54,6 +56,9 @@ pub struct ImportOptions {
     /// The [`Preview::digest`] that the operator has confirmed. If the effect is another one by now, the file is only checked.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub digest: String,
+    /// The supplier whose list the file is; empty for the shop's own file.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub supplier: String,
 }
 
 /// The books of the shop whose records a supplier has deleted. The shop keeps them and their copies.
@@ -171,7 +176,10 @@ pub struct Status {
     /// Whether the catalog still has the file, so that the import can go on with other options.
     #[serde(default)]
     pub is_kept: bool,
-    /// Set if the import has changed fields of known books.
+    /// The digest of the supplier's list that the import has stored.
+    #[serde(default)]
+    pub list_digest: String,
+    /// Set if the import has changed fields of known books, or a supplier's list.
     #[serde(default)]
     pub undo: Option<Undo>,
 }

@@ -75,6 +75,8 @@ pub const TRADE_SO_FAR: &str = "/internal/trade";
 pub const NOTE_CHANGE: &str = "/internal/changes";
 /// Answers a [`ChangeQuery`](crate::change::ChangeQuery).
 pub const READ_CHANGES: &str = "/internal/changes/read";
+/// The [`Writers`](crate::change::Writers) of some books.
+pub const READ_WRITERS: &str = "/internal/changes/writers";
 
 // Catalogs: stock and sales.
 
@@ -227,9 +229,11 @@ pub const EXCHANGE_LAYOUTS: &str = "/internal/layouts";
 pub const PUSH_ITEMS: &str = "/internal/items";
 /// Takes the ended desk sessions that another frontend knows, and returns its own.
 pub const EXCHANGE_SIGN_OUTS: &str = "/internal/sign-outs";
-/// Today's rate of each tax class at the shop's own place.
+/// Reads the [`ImportSettings`](crate::import::ImportSettings), or stores the layout of a supplier's list.
+pub const IMPORT_SETTINGS: &str = "/internal/import-settings";
+/// The tax rates among them, for catalogs of earlier releases.
 pub const TAX_RATES: &str = "/internal/tax-rates";
-/// The names of the shop's suppliers.
+/// The names of the suppliers among them, for the same.
 pub const SUPPLIERS: &str = "/internal/suppliers";
 
 /// Returns [`ITEM`] with its parameter.

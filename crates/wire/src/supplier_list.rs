@@ -1,45 +1,80 @@
 //! [`SupplierList`]: what a wholesaler says about each of its titles. It changes daily, so it is in no journal.
 //!
-//! Files, requests and memory have the same bytes: the time of the import in 8, then 12 for each title, sorted. These are the ISBN
-//! in 8, the year in 2, the month and the day; with the year 0, the last byte is a class. Numbers are big-endian.
+//! Files, requests and memory have the same bytes: the time of the import in 8, then sorted entries of 12. Numbers are big-endian.
+//!
+//! - A title has its ISBN in 8, the year in 2, the month and the day. With the year 0, the last byte is a class.
+//! - A [`ListPrice`] has a mark and the book's id in 8, and the cents in 4. The mark sorts it behind all titles.
 
-use domain::Isbn;
 use domain::calendar::Date;
 use domain::supply::Availability;
+use domain::{Isbn, ItemId, Money};
 
 const HEADER_BYTES: usize = 8;
-const TITLE_BYTES: usize = 12;
+const ENTRY_BYTES: usize = 12;
+const SAME_PRICE: u64 = 1 << 56;
+const OTHER_PRICE: u64 = 2 << 56;
+/// Added to the month of [`Availability::OrderableFrom`].
+const ORDERS_BEGIN: u8 = 0x80;
 
-#[derive(Debug)]
+/// The list's price for a book that has a number of the shop's own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ListPrice {
+    pub item: ItemId,
+    pub price: Money,
+    /// Whether the book had another price after the import.
+    pub differs: bool,
+}
+
+#[derive(Clone, Debug)]
 pub struct SupplierList(Vec<u8>);
 
 impl SupplierList {
     /// As many as fit into one answer of a replica.
     pub const MAX_TITLES: usize = 5_000_000;
-    pub const MAX_BYTES: usize = HEADER_BYTES + Self::MAX_TITLES * TITLE_BYTES;
+    pub const MAX_BYTES: usize = HEADER_BYTES + Self::MAX_TITLES * ENTRY_BYTES;
+    /// A list from further in the future was imported with a wrong clock, and would hide all later ones.
+    pub const MAX_AHEAD_MS: u64 = 3_600_000;
 
     /// The name of a supplier's list in paths and files.
     pub fn key(supplier: &str) -> String {
         blake3::hash(supplier.trim().to_lowercase().as_bytes()).to_hex()[..16].into()
     }
 
+    /// The number that stands for a supplier in the record of changes.
+    pub fn number(supplier: &str) -> u32 {
+        u32::from_str_radix(&Self::key(supplier)[..8], 16).unwrap_or_default()
+    }
+
     pub fn is_key(text: &str) -> bool {
         text.len() == 16 && text.bytes().all(|digit| digit.is_ascii_hexdigit())
     }
 
-    pub fn new(imported_ms: u64, titles: &[(Isbn, Availability)]) -> Self {
+    pub fn new(imported_ms: u64, titles: &[(Isbn, Availability)], prices: &[ListPrice]) -> Self {
+        let titles = titles.iter().map(|(isbn, availability)| (isbn.number(), encode(*availability)));
+        let prices = prices.iter().map(|ListPrice { item, price, differs }| {
+            let mark = if *differs { OTHER_PRICE } else { SAME_PRICE };
+            (mark | u64::from(item.0), price.cents().to_be_bytes())
+        });
         let mut bytes = imported_ms.to_be_bytes().to_vec();
-        bytes.extend(
-            titles
-                .iter()
-                .flat_map(|(isbn, availability)| isbn.number().to_be_bytes().into_iter().chain(encode(*availability))),
-        );
-        bytes[HEADER_BYTES..].as_chunks_mut::<TITLE_BYTES>().0.sort_unstable();
+        bytes.extend(titles.chain(prices).flat_map(|(key, value)| key.to_be_bytes().into_iter().chain(value)));
+        bytes[HEADER_BYTES..].as_chunks_mut::<ENTRY_BYTES>().0.sort_unstable();
         Self(bytes)
     }
 
+    /// The same list, imported at another time.
+    #[must_use]
+    pub fn at_time(mut self, imported_ms: u64) -> Self {
+        self.0[..HEADER_BYTES].copy_from_slice(&imported_ms.to_be_bytes());
+        self
+    }
+
+    /// Identifies its content, without its time.
+    pub fn digest(&self) -> String {
+        blake3::hash(&self.0[HEADER_BYTES..]).to_string()
+    }
+
     pub fn from_bytes(bytes: Vec<u8>) -> Option<Self> {
-        let (titles, rest) = bytes.get(HEADER_BYTES..)?.as_chunks::<TITLE_BYTES>();
+        let (titles, rest) = bytes.get(HEADER_BYTES..)?.as_chunks::<ENTRY_BYTES>();
         (rest.is_empty() && titles.is_sorted()).then_some(Self(bytes))
     }
 
@@ -52,23 +87,60 @@ impl SupplierList {
     }
 
     pub fn availability(&self, isbn: Isbn) -> Option<Availability> {
-        let titles = self.0[HEADER_BYTES..].as_chunks::<TITLE_BYTES>().0;
-        let place = titles
-            .binary_search_by_key(&Some(isbn.number()), |title| title.first_chunk().copied().map(u64::from_be_bytes))
-            .ok()?;
-        decode(*titles[place].last_chunk()?)
+        decode(self.value(isbn.number())?)
+    }
+
+    /// Its titles, by ISBN.
+    pub fn titles(&self) -> impl Iterator<Item = (Isbn, Availability)> {
+        let entries = self.entries_from(0).take_while(|(key, _)| *key < SAME_PRICE);
+        // The last digit of an ISBN follows from the others.
+        entries.filter_map(|(key, value)| Some((Isbn::of_body(key / 10).ok()?, decode(value)?)))
+    }
+
+    pub fn price(&self, item: ItemId) -> Option<Money> {
+        let value = [SAME_PRICE, OTHER_PRICE].into_iter().find_map(|mark| self.value(mark | u64::from(item.0)))?;
+        Money::from_cents(u32::from_be_bytes(value).into()).ok()
+    }
+
+    pub fn prices(&self) -> impl Iterator<Item = ListPrice> {
+        self.entries_from(SAME_PRICE).filter_map(|(key, value)| {
+            let item = ItemId(u32::try_from(key % SAME_PRICE).ok()?);
+            let price = Money::from_cents(u32::from_be_bytes(value).into()).ok()?;
+            Some(ListPrice { item, price, differs: key >= OTHER_PRICE })
+        })
+    }
+
+    fn value(&self, key: u64) -> Option<[u8; 4]> {
+        self.entries_from(key).next().filter(|(found, _)| *found == key).map(|(_, value)| value)
+    }
+
+    fn entries_from(&self, first_key: u64) -> impl Iterator<Item = (u64, [u8; 4])> {
+        let split = |&[key @ .., first, second, third, fourth]: &[u8; ENTRY_BYTES]| {
+            (u64::from_be_bytes(key), [first, second, third, fourth])
+        };
+        let entries = self.0[HEADER_BYTES..].as_chunks::<ENTRY_BYTES>().0;
+        entries[entries.partition_point(|entry| split(entry).0 < first_key)..].iter().map(split)
+    }
+}
+
+impl Default for SupplierList {
+    fn default() -> Self {
+        Self::new(0, &[], &[])
     }
 }
 
 fn encode(availability: Availability) -> [u8; 4] {
+    let with_day = |day: Date, mark: u8| {
+        let [high, low] = day.year().to_be_bytes();
+        [high, low, day.month().cast_unsigned() | mark, day.day().cast_unsigned()]
+    };
     match availability {
         Availability::Available => [0, 0, 0, 0],
         Availability::NotKnown | Availability::NoDate => [0, 0, 0, 1],
         Availability::Discontinued => [0, 0, 0, 2],
-        Availability::Expected(day) => {
-            let [high, low] = day.year().to_be_bytes();
-            [high, low, day.month().cast_unsigned(), day.day().cast_unsigned()]
-        }
+        Availability::InDays(days) => [0, 0, days, 3],
+        Availability::Expected(day) => with_day(day, 0),
+        Availability::OrderableFrom(day) => with_day(day, ORDERS_BEGIN),
     }
 }
 
@@ -77,9 +149,12 @@ fn decode(bytes: [u8; 4]) -> Option<Availability> {
         [0, 0, 0, 0] => Availability::Available,
         [0, 0, 0, 1] => Availability::NoDate,
         [0, 0, 0, 2] => Availability::Discontinued,
-        [high, low, month, day] => Availability::Expected(
-            Date::new(i16::from_be_bytes([high, low]), month.cast_signed(), day.cast_signed()).ok()?,
-        ),
+        [0, 0, days, 3] => Availability::InDays(days),
+        [high, low, month, day] => {
+            let year = i16::from_be_bytes([high, low]);
+            let day = Date::new(year, (month & !ORDERS_BEGIN).cast_signed(), day.cast_signed()).ok()?;
+            if month & ORDERS_BEGIN == 0 { Availability::Expected(day) } else { Availability::OrderableFrom(day) }
+        }
     })
 }
 
@@ -95,12 +170,18 @@ mod tests {
             (isbn(1), Availability::NoDate),
             (isbn(500), Availability::Discontinued),
             (isbn(3), Availability::Expected(Date::constant(2027, 3, 2))),
+            (isbn(4), Availability::OrderableFrom(Date::constant(2027, 3, 2))),
+            (isbn(5), Availability::InDays(20)),
         ];
-        let bytes = SupplierList::new(7, &titles).into_bytes();
-        assert_eq!(bytes.len(), 8 + 4 * 12);
+        let price = Money::from_cents(1250).expect("a price");
+        let prices = [(9, false), (2, true)].map(|(id, differs)| ListPrice { item: ItemId(id), price, differs });
+        let bytes = SupplierList::new(7, &titles, &prices).into_bytes();
+        assert_eq!(bytes.len(), 8 + 8 * 12);
         assert!(SupplierList::from_bytes(bytes[..30].to_vec()).is_none());
         let list = SupplierList::from_bytes(bytes).expect("whole");
         assert_eq!(titles.map(|(isbn, _)| (isbn, list.availability(isbn).expect("listed"))), titles);
         assert_eq!((list.imported_ms(), list.availability(isbn(2))), (7, None));
+        assert_eq!((list.titles().count(), list.prices().collect()), (6, prices.to_vec()));
+        assert_eq!([2, 3, 9].map(|id| list.price(ItemId(id))), [Some(price), None, Some(price)]);
     }
 }

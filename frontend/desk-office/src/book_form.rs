@@ -176,8 +176,13 @@ impl BookForm<'_> {
                 let settings = self.shop.settings.current();
                 let mut names: Vec<&str> = settings.suppliers().iter().map(|supplier| supplier.name.as_str()).collect();
                 names.push(domain::supply::NO_SUPPLIER);
-                names.extend(Some(value).filter(|value| !value.is_empty() && !names.contains(value)));
-                let labelled = names.into_iter().map(|name| (name.to_owned(), supply_name(self.texts, name)));
+                // A book that names a supplier by a former name keeps that, so that saving the form changes nothing.
+                let renamed = settings.supplier(value).map(|supplier| supplier.name.as_str());
+                names.extend(
+                    Some(value).filter(|value| !value.is_empty() && renamed.is_none() && !names.contains(value)),
+                );
+                let choice = |name| if Some(name) == renamed { value } else { name };
+                let labelled = names.into_iter().map(|name| (choice(name).to_owned(), supply_name(self.texts, name)));
                 let choices = std::iter::once((String::new(), "–".into())).chain(labelled).collect();
                 ("", self.texts.desk_supply().supply_hint(), Control::from_choices(choices, value))
             }

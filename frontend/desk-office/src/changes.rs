@@ -217,7 +217,7 @@ fn machine_way(way: ChangeKind) -> &'static str {
     match way {
         ChangeKind::Edit => "edit",
         ChangeKind::StockTake => "stock-take",
-        ChangeKind::Import => "import",
+        ChangeKind::Import | ChangeKind::List(_) => "import",
         ChangeKind::Samples => "samples",
         ChangeKind::Order => "order",
         ChangeKind::Retirement => "retirement",

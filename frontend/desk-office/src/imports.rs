@@ -49,6 +49,7 @@ struct ImportsPage {
     has_options: bool,
     /// The encodings that can be chosen, with their names.
     encodings: Vec<(&'static str, String)>,
+    suppliers: Vec<String>,
     most_mib: u64,
     imports: Vec<Listed>,
 }
@@ -56,6 +57,8 @@ struct ImportsPage {
 struct Listed {
     href: String,
     name: String,
+    /// Whose list it is; empty for the shop's own file.
+    list: String,
     who: String,
     when: Moment,
     state: String,
@@ -66,6 +69,11 @@ impl Listed {
         Self {
             href: href(catalog, status.id),
             name: file_name(texts, status),
+            list: match (status.options.supplier.as_str(), status.options.answers.is_changes) {
+                ("", _) => String::new(),
+                (supplier, true) => texts.supplier_lists().changes_of(supplier),
+                (supplier, false) => texts.supplier_lists().list_of(supplier),
+            },
             who: status.options.by.to_string(),
             when: texts.moment(status.began_ms, shop.settings.current().zone()),
             state: state(texts, status),
@@ -127,9 +135,16 @@ async fn page(
         desk: DeskFrame::new(shop, session, Section::Books),
         notice: refused.as_ref().map(|problem| Notice::refusal(refusal(texts, problem))),
         example: example::rows(texts, &shop.currency),
-        has_options: options != ImportOptions { name: options.name.clone(), ..new_form(shop, session) },
+        has_options: options
+            != ImportOptions {
+                name: options.name.clone(),
+                supplier: options.supplier.clone(),
+                answers: options.answers.clone(),
+                ..new_form(shop, session)
+            },
         options,
         encodings: encodings::choices(texts),
+        suppliers: shop.settings.current().suppliers().iter().map(|supplier| supplier.name.clone()).collect(),
         most_mib: MAX_BYTES >> 20,
         imports: imports.iter().map(|(catalog, status)| Listed::from_status(shop, texts, catalog, status)).collect(),
     };
@@ -233,7 +248,7 @@ pub(super) async fn import_again(
         skip_bad: !value("skip_bad").is_empty(),
         is_count: !value("is_count").is_empty(),
         price: if form.contains_key("ask_again") { String::new() } else { value("price").trim().to_owned() },
-        answers: questions::read_answers(status.options.answers, &form),
+        answers: questions::read_answers(status.options.answers, !status.options.supplier.is_empty(), &form),
         digest: value("digest").into(),
         ..status.options
     };

@@ -60,8 +60,13 @@ pub(super) async fn receive(
             "price" => text(texts, field).await?.trim().clone_into(&mut options.price),
             "is_count" => options.is_count = !text(texts, field).await?.is_empty(),
             "skip_bad" => options.skip_bad = !text(texts, field).await?.is_empty(),
+            "supplier" => text(texts, field).await?.trim().clone_into(&mut options.supplier),
+            "is_changes" => options.answers.is_changes = !text(texts, field).await?.is_empty(),
             "file" if !let_in => {
                 return Err(Problem::definite(403, ProblemKind::WrongToken, texts.desk_imports().other_session()));
+            }
+            "file" if options.answers.is_changes && options.supplier.is_empty() => {
+                return Err(Problem::invalid("supplier", texts.supplier_lists().changes_need_supplier()));
             }
             "file" => {
                 options.name = named(&field);

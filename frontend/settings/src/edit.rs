@@ -6,7 +6,10 @@
 use super::cipher::SettingsCipher;
 use super::secret::SECRETS;
 use super::{Setting, SettingTexts, normalise, payments, stripe_key};
+use crate::rows::suppliers;
+use crate::supplier_records::{names_after_change, with_former_names};
 use std::collections::{BTreeMap, BTreeSet};
+use text::ENGLISH;
 
 /// What an administrator has sent.
 #[derive(Clone, Default)]
@@ -75,6 +78,11 @@ impl Draft {
         if stored[&Setting::StripeKey].is_empty() && sent.contains_key(&Setting::StripeKey) {
             // Earlier choices were made while online payment was not to be had. Those of this form stand.
             payments::add_online(&mut texts);
+        }
+        if let Some(Ok(after)) = sent.get(&Setting::Suppliers).map(|text| suppliers::read(text, ENGLISH)) {
+            let before = suppliers::read(&stored[&Setting::Suppliers], ENGLISH).unwrap_or_default();
+            let before = with_former_names(&before, &stored[&Setting::SupplierNames]);
+            texts.insert(Setting::SupplierNames, names_after_change(&before, &after));
         }
         texts.extend(sent);
         if forgets_password {

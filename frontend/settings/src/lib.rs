@@ -28,6 +28,7 @@ mod secret;
 mod setting;
 mod store;
 pub mod stripe_key;
+pub mod supplier_records;
 mod tax_rates;
 mod typed;
 

@@ -1,6 +1,7 @@
 //! Reads the texts of the settings, and collects the errors of all that can't be read.
 
 use crate::delivery::read_costs;
+use crate::supplier_records::with_former_names;
 use crate::tax_rates::read_rates;
 use crate::{Setting, SettingError, SettingTexts, ShopSettings, TAX_ADDED, TAX_INCLUDED, normalise, typed};
 use domain::address::has_regions;
@@ -42,6 +43,7 @@ impl ShopSettings {
         });
         let mails = reader.read(Setting::Mails, |text| text.parse().map_err(|line| texts.setup().no_mail_name(line)));
         let suppliers = reader.read(Setting::Suppliers, |text| crate::rows::suppliers::read(text, texts));
+        let suppliers = with_former_names(&suppliers, values.get(&Setting::SupplierNames).map_or("", String::as_str));
         reader.check_mail_server(texts);
         reader.check_delivery_days(texts);
         reader.check_document_periods(texts);

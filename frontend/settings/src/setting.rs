@@ -98,6 +98,9 @@ settings! {
     IsbnLookup: "isbn_lookup", LINE;
     /// A supplier on each line: `name; e-mail; cut-off; working days`.
     Suppliers: "suppliers", TABLE;
+    /// What the shop remembers about suppliers; see [`supplier_records`](crate::supplier_records).
+    SupplierNames: "supplier_names", TABLE;
+    SupplierLayouts: "supplier_layouts", TABLE;
     /// The language of the mails to the shop.
     Language: "language", LINE;
     /// How customers pay an invoice, such as the bank account.

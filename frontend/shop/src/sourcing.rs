@@ -1,11 +1,11 @@
 //! [`Sourcing`]: answers for a book, from the settings, the suppliers' lists and the clock, what [`domain::supply`] decides.
 
 use crate::settings::{SettingsStore, ShopSettings};
-use domain::ItemState;
 use domain::calendar::{Date, add_days};
 use domain::supplier::Supplier;
-use domain::supply::{Source, Supply};
+use domain::supply::{Availability, Source, Supply};
 use domain::waiting::{AwaitedLine, Expectation};
+use domain::{ItemId, ItemState, Money};
 use public_api::v1;
 use public_api::waiting::BookSupply;
 use serve::clock;
@@ -19,8 +19,6 @@ use wire::supplier_list::SupplierList;
 
 /// Time between two looks at the reports of the catalogs.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// A list from further in the future was imported with a wrong clock, and would hide all later ones.
-const MAX_AHEAD_MS: u64 = 3_600_000;
 
 #[derive(Clone)]
 pub struct Sourcing {
@@ -36,14 +34,15 @@ impl Sourcing {
 
     pub(crate) async fn keep_lists_current(self, catalogs: Arc<Catalogs>) {
         loop {
-            let latest_ms = clock::now_ms() + MAX_AHEAD_MS;
+            let latest_ms = clock::now_ms() + SupplierList::MAX_AHEAD_MS;
             let mut lists = BTreeMap::new();
             for supplier in self.settings.current().suppliers() {
-                let held = self.list(supplier).filter(|list| list.imported_ms() < latest_ms);
-                let newer = catalogs
-                    .supplier_list(&supplier.name, held.as_ref().map_or(0, |list| list.imported_ms() + 1)..latest_ms)
-                    .await;
-                lists.extend(newer.map(Arc::new).or(held).map(|list| (supplier.name.clone(), list)));
+                let mut newest = self.list(supplier).filter(|list| list.imported_ms() < latest_ms);
+                for name in supplier.names() {
+                    let first_ms = newest.as_ref().map_or(0, |list| list.imported_ms() + 1);
+                    newest = catalogs.supplier_list(name, first_ms..latest_ms).await.map(Arc::new).or(newest);
+                }
+                lists.extend(newest.map(|list| (supplier.name.clone(), list)));
             }
             *self.lists.write().unwrap_or_else(PoisonError::into_inner) = lists;
             tokio::time::sleep(INTERVAL).await;
@@ -51,12 +50,15 @@ impl Sourcing {
     }
 
     fn list(&self, supplier: &Supplier) -> Option<Arc<SupplierList>> {
-        self.lists.read().unwrap_or_else(PoisonError::into_inner).get(&supplier.name).cloned()
+        let lists = self.lists.read().unwrap_or_else(PoisonError::into_inner);
+        supplier.names().find_map(|name| lists.get(name)).cloned()
     }
 
     /// The day on which a supplier's list was imported.
     pub fn list_day(&self, supplier: &Supplier) -> Option<Date> {
-        Some(self.settings.current().zone().day(self.list(supplier)?.imported_ms()))
+        // The undo of a supplier's first list leaves an empty one.
+        let list = self.list(supplier).filter(|list| list.titles().next().is_some())?;
+        Some(self.settings.current().zone().day(list.imported_ms()))
     }
 
     /// Whether a supplier's list is too old to count.
@@ -67,7 +69,8 @@ impl Sourcing {
 
     pub fn source<'a>(&self, book: &ItemState, settings: &'a ShopSettings) -> Option<Source<'a>> {
         let listed = |supplier: &Supplier| {
-            self.list(supplier)?.availability(book.isbn.value?).filter(|_| !self.is_list_outdated(supplier))
+            let answer = self.list(supplier)?.availability(book.isbn.value?)?;
+            (answer == Availability::Discontinued || !self.is_list_outdated(supplier)).then_some(answer)
         };
         Source::new(book, settings.suppliers(), listed, settings.today())
     }
@@ -78,7 +81,20 @@ impl Sourcing {
         if settings.suppliers().is_empty() {
             return Supply::Unknown;
         }
-        Supply::new(book, self.source(book, &settings), &settings.now())
+        let source = self.source(book, &settings);
+        let list_price = source.and_then(|source| self.list(source.supplier?)?.price(book.id));
+        match Supply::new(book, source, &settings.now()) {
+            Supply::Orderable(_) if source.is_some() && book.has_doubtful_price(list_price) => Supply::Unknown,
+            supply => supply,
+        }
+    }
+
+    /// The books with own numbers whose prices differed from a supplier's last list, with that list's prices.
+    pub fn other_prices(&self, supplier: &Supplier) -> BTreeMap<ItemId, Money> {
+        let Some(list) = self.list(supplier).filter(|_| !self.is_list_outdated(supplier)) else {
+            return BTreeMap::new();
+        };
+        list.prices().filter(|listed| listed.differs).map(|listed| (listed.item, listed.price)).collect()
     }
 
     /// The date for an order by staff, who ask the usual supplier for a book of which nothing is known.

@@ -72,6 +72,10 @@ fn internal_endpoints() -> Vec<Endpoint> {
             .example(r#"{"since_s":9999999999,"ended":{}}"#),
         internal(paths::within_scope(INVITATION_PATH)).read(invitation::issue),
         internal(paths::within_scope(SAMPLE_SHOP_PATH)).read(sample_shop::show),
+        internal(paths::within_scope(paths::IMPORT_SETTINGS))
+            .read(import_settings::read)
+            .put(import_settings::store_layout)
+            .example(r#"{"supplier":"Example Wholesale","layout":{"header":"0"}}"#),
         internal(paths::within_scope(paths::TAX_RATES)).read(import_settings::tax_rates),
         internal(paths::within_scope(paths::SUPPLIERS)).read(import_settings::suppliers),
     ]

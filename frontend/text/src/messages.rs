@@ -68,6 +68,7 @@ wording! {
         Column(value): en "{value}", de "{value}";
         Onix(value): en "{value}", de "{value}";
         Reading(value): en "{value}", de "{value}";
+        List(value): en "{value}", de "{value}";
         Value(value): en "{value}", de "{value}";
         Row(value): en "{value}", de "{value}";
         Import(value): en "{value}", de "{value}";

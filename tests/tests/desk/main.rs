@@ -28,6 +28,7 @@ mod settings;
 mod special_orders;
 mod steps;
 mod strangers;
+mod supplier_lists;
 mod to_order;
 mod today;
 mod trade;

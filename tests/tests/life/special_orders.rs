@@ -170,7 +170,8 @@ async fn a_wholesaler_s_list_is_in_no_journal_and_counts_for_a_week() {
     service.desk.wait_for_text("/desk/to-order", &["Overdue 1", "Can’t be had any more:"]).await;
     service.reopens_after(&clock, 8).await;
     service.desk.wait_for_text("/desk/today", &["The last list of Example Wholesale"]).await;
-    visitor.wait_for_text("/books/5", &["Sold out"]).await;
+    visitor.wait_for_text("/books/6", &["Sold out"]).await;
+    visitor.wait_for_text("/books/5", &["Can’t be had any more"]).await;
     service.desk.wait_for_text("/desk/to-order?tab=overdue", &["Overdue 1", "Lighthouse Days", "Other supplier"]).await;
 }
 
@@ -186,4 +187,28 @@ async fn a_list_reprices_no_special_copy_and_takes_no_used_one() {
         &["stays as it is", "only new books"],
     );
     service.shop.customer().wait_for_text("/topics/novels", &["€200.00", "€13.00"]).await;
+}
+
+#[tokio::test]
+async fn the_command_asks_about_a_list_once_and_takes_files_of_changes() {
+    let service = Service::start_with_settings(Cluster::builder(), ORDERABLE_STOCK, &[SUPPLIERS]).await;
+    let import = async |rows: &str, flags: &[&str], status, parts: &[&str]| {
+        let file = format!("EAN;Werk;Preis;Lieferbarkeit\n{rows}");
+        let output = import(&service, &file, &[&["--supplier", "Sample Press"], flags].concat()).await;
+        assert_has(&output_text(&output), parts);
+        assert_eq!(output.status.code(), Some(status), "{}", output_text(&output));
+    };
+    let whole = "9783161484100;Days;9,90;21\n9780140449136;Nights;8,00;\n9780804429573;;11,00;07\n";
+    let map = ["--map", "isbn=EAN,title=Werk,price=Preis"];
+    import(whole, &map, 1, &["--availability 'Lieferbarkeit=german'", "\"Days\" (\"21\"): no date yet"]).await;
+    import(whole, &[map[0], map[1], "--availability", "Lieferbarkeit=german"], 0, &["2 books added"]).await;
+    let change = "9783161484100;Days;9,90;\n";
+    import(change, &[], 1, &["--changes", "--allow-shrink"]).await;
+    import(change, &["--changes"], 0, &["1 as available"]).await;
+    let visitor = service.shop.customer();
+    visitor.wait_for_text("/books/5", &["Days", "Expected by"]).await;
+    visitor.wait_for_text("/books/6", &["Nights", "Expected by"]).await;
+    import(change, &["--allow-shrink"], 0, &["Titles that have left the list"]).await;
+    visitor.wait_for_text("/books/6", &["Sold out"]).await;
+    visitor.wait_for_text("/books/2", &["Can’t be had any more"]).await;
 }

@@ -3,7 +3,7 @@
 use domain::tax::TaxClass;
 use serve::command_line::Fatal;
 use std::collections::BTreeSet;
-use wire::import::{Answers, ColumnSubject, Question, SameIsbn};
+use wire::import::{Answers, ColumnSubject, Promise, Question, SameIsbn, Sample, Vocabulary};
 
 #[derive(clap::Args)]
 #[command(next_help_heading = "Answers to the questions of an import")]
@@ -30,6 +30,34 @@ pub(crate) struct AnswerFlags {
     /// End with status 0 if no row brings a book.
     #[arg(long)]
     allow_empty: bool,
+    /// The column with the price for customers, if the file has several prices.
+    #[arg(long, value_name = "COLUMN")]
+    price_column: Option<String>,
+    /// What a column of a supplier's list has: words, copies, onix (list 65), german (Meldenummern), or ignore.
+    #[arg(long, value_name = "COLUMN=KIND", value_parser = vocabulary_answer, requires = "supplier")]
+    availability: Vec<(String, Vocabulary)>,
+    /// The supplier has every title of a list that says nothing about availability.
+    #[arg(long, requires = "supplier")]
+    all_available: bool,
+    /// The file has only the changes to the supplier's list: its other titles stay as they are.
+    #[arg(long, requires = "supplier")]
+    changes: bool,
+    /// The file is the supplier's whole list, although it has shrunk by half.
+    #[arg(long, requires = "supplier", conflicts_with = "changes")]
+    allow_shrink: bool,
+    /// No file of changes is missing before this one, although the last import is over a week old.
+    #[arg(long, requires = "changes")]
+    allow_gap: bool,
+    /// Ask again: do without the answers that are stored with the supplier.
+    #[arg(long, requires = "supplier")]
+    forget_answers: bool,
+}
+
+fn vocabulary_answer(text: &str) -> Result<(String, Vocabulary), String> {
+    let advice =
+        || format!("write COLUMN=KIND, where KIND is one of {}", Vocabulary::ALL.map(Vocabulary::name).join(", "));
+    let (column, name) = text.rsplit_once('=').ok_or_else(advice)?;
+    Ok((column.trim().to_lowercase(), Vocabulary::from_name(name).ok_or_else(advice)?))
 }
 
 fn tax_answer(text: &str) -> Result<(String, TaxClass), String> {
@@ -50,6 +78,13 @@ impl From<AnswerFlags> for Answers {
                 .then_some(SameIsbn::UsedCopy)
                 .or(flags.same_books.then_some(SameIsbn::SameBook)),
             allow_empty: flags.allow_empty,
+            price_column: flags.price_column,
+            vocabularies: flags.availability.into_iter().collect(),
+            all_available: flags.all_available,
+            is_changes: flags.changes,
+            allow_shrink: flags.allow_shrink,
+            allow_gap: flags.allow_gap,
+            ignore_layout: flags.forget_answers,
         }
     }
 }
@@ -96,5 +131,54 @@ fn describe(question: &Question) -> String {
              If that is expected, add --allow-empty."
                 .into()
         }
+        Question::PriceColumn { title, columns } => {
+            let flag =
+                |(name, price): &(String, _)| format!("--price-column {}: {title:?} costs {price}", quoted(name));
+            let flags: Vec<_> = columns.iter().map(flag).collect();
+            format!("Which column has the price that customers pay? Add one of these:\n    {}", flags.join("\n    "))
+        }
+        Question::Vocabulary { column, samples } => describe_vocabularies(column, samples),
+        Question::SilentList(titles) => format!(
+            "The file says nothing about availability, so titles that were missing or out of print would be available \
+             again: {titles}. If that is right, add --all-available. If a column does say it, add --availability \
+             COLUMN=words. For a file of changes, add --changes."
+        ),
+        Question::MissedChanges => {
+            "The supplier's last file is over a week old. Import its whole list, or the changes since then in their \
+             order. If this is the first of those, add --allow-gap."
+                .into()
+        }
+        Question::ShrunkList { before, now } => format!(
+            "The supplier's last list had {before} titles, and this file has {now}. If it has only the changes, add \
+             --changes. If it is the whole list, add --allow-shrink: customers can then no longer order the others."
+        ),
     }
+}
+
+fn describe_vocabularies(column: &str, samples: &[Sample]) -> String {
+    let mut lines = vec![format!("What does the column {column:?} say about availability? Add one of these:")];
+    for (place, vocabulary) in Vocabulary::ALL.into_iter().enumerate() {
+        let meaning = match vocabulary {
+            Vocabulary::Words => "words such as yes or out of print",
+            Vocabulary::Copies => "the supplier's copies",
+            Vocabulary::Onix => "codes of ONIX list 65",
+            Vocabulary::German => "the German trade's report codes",
+            Vocabulary::Ignored => "nothing",
+        };
+        lines.push(format!("--availability {}: {meaning}", quoted(&format!("{column}={}", vocabulary.name()))));
+        lines.extend(samples.iter().map(|Sample { title, cell, promises }| {
+            let promise = match promises[place] {
+                Promise::Soon => "expected with the next delivery",
+                Promise::NoDate => "no date yet",
+                Promise::Never => "can't be had any more",
+            };
+            format!("    {title:?} ({cell:?}): {promise}")
+        }));
+    }
+    lines.join("\n    ")
+}
+
+/// Quotes a text from a file for a shell.
+fn quoted(text: &str) -> String {
+    format!("'{}'", text.replace('\'', "'\\''"))
 }

@@ -5,10 +5,11 @@ use crate::covers::examined;
 use crate::imports::{BATCH, CheckedFile, Plan, Tally, part};
 use book_files::Pictures;
 use domain::ItemId;
-use domain::message::Message;
+use domain::message::{ListNote, Message};
 use std::path::Path;
 use std::sync::Arc;
 use wire::import::Excerpt;
+use wire::supplier_list::SupplierList;
 
 impl Importer {
     /// Counts the rows of new books without a title or a price as bad.
@@ -41,6 +42,7 @@ impl Importer {
         self.tally.left_out = Excerpt { number: plan.preview.unusable, first: plan.preview.conflicts.clone() };
         self.tally.deletions = plan.preview.deletions.clone();
         self.tally.warnings.clone_from(&plan.preview.warnings);
+        self.list = file.supplier.as_ref().map(|supplier| SupplierList::number(supplier.name()));
         let mut batches = file.batches(BATCH * self.fleet.members.len());
         let mut rows = 0;
         while let Some(batch) = batches.next().await? {
@@ -55,6 +57,12 @@ impl Importer {
             self.import(part(&mut merged, BATCH)).await?;
         }
         self.finish().await?;
+        if let Some((supplier, [_, list])) = file.supplier.as_ref().zip(plan.lists) {
+            self.fleet.store_list(supplier.name(), list).await?;
+            if !supplier.remember_layout().await {
+                self.tally.warnings.push(ListNote::NotRemembered.into());
+            }
+        }
         let Some(pictures) = &file.pictures else { return Ok(()) };
         for (item, name) in self.covers.extract_if(.., |_, name| pictures.names().contains(name)).collect::<Vec<_>>() {
             match self.import_picture(item, pictures.clone(), name.clone()).await {

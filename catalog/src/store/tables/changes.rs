@@ -55,7 +55,7 @@ pub(super) fn write(to: &dyn Data, rows: &[ChangeRow]) -> sql::Result<()> {
 }
 
 /// The entries that a query asks for, the latest first.
-fn changes(from: &dyn Data, query: &ChangeQuery) -> sql::Result<Vec<WantedEntry>> {
+pub(super) fn changes(from: &dyn Data, query: &ChangeQuery) -> sql::Result<Vec<WantedEntry>> {
     let ChangeQuery { item: book, before, limit, .. } = *query;
     let (at_ms, actor, seq) = before.map_or((i64::MAX, AFTER_ALL.to_owned(), 0), |before| {
         (signed(before.at_ms), before.actor.to_string(), signed(before.seq))

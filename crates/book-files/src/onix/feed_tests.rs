@@ -106,7 +106,7 @@ fn a_supplier_s_list_has_availability_and_embargo() {
     ] {
         assert_eq!(read(code, true), (Some(availability), Some(march(9))));
     }
-    assert_eq!(read("21", false), (None, None));
+    assert_eq!(read("21", false), (None, Some(march(9))));
 }
 
 #[test]

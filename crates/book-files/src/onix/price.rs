@@ -29,7 +29,7 @@ const EUROZONE: [&str; 21] = [
 ];
 
 /// Whether a territory has a country. `None` if that depends on the country, and it is not known.
-fn includes(territory: &Element, country: Option<&str>) -> Option<bool> {
+pub(super) fn includes(territory: &Element, country: Option<&str>) -> Option<bool> {
     let lists = |name: &'static str, code: &str| {
         territory.all(name).any(|list| list.text.split_whitespace().any(|listed| listed == code))
     };
@@ -151,9 +151,13 @@ pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<M
     }
     let current: Vec<&Element> =
         ours.into_iter().filter(|price| is_for_consumers(price) && is_current(price, taking)).collect();
+    let has_type = |price: &Element, kind: &str| match price.says("PriceType") {
+        "" => taking.usual_price_type == kind,
+        own => own == kind,
+    };
     let of_type = |types: &[&str]| -> Vec<&Element> {
-        let first = types.iter().find(|kind| current.iter().any(|price| price.says("PriceType") == **kind));
-        let is_of_first = |price: &&Element| first.is_some_and(|kind| price.says("PriceType") == *kind);
+        let first = types.iter().find(|kind| current.iter().any(|price| has_type(price, kind)));
+        let is_of_first = |price: &&Element| first.is_some_and(|kind| has_type(price, kind));
         let mut found: Vec<&Element> = current.iter().copied().filter(is_of_first).collect();
         // A temporary price overrides the regular one, and a later start date overrides an earlier one.
         found.sort_by_cached_key(|price| {

@@ -2,9 +2,11 @@
 
 use super::price::{later_prices, price};
 use super::{Element, contact, dates, languages, subjects, supply, text};
+use crate::availability::without_offer;
 use crate::optional::{self, Taken};
 use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
 use domain::message::{FieldName, Message, OnixError, ValueError};
+use domain::supply::Availability;
 use domain::{Format, Isbn, ItemState, Published};
 use stock::Fields;
 use stock::command::{MAX_PUBLISHER, MAX_UNITS};
@@ -36,6 +38,8 @@ pub(super) struct RecordOptions {
     pub(super) today: Option<String>,
     /// The default currency of the message; empty if it names none.
     pub(super) usual: String,
+    /// Its default type of prices, from list 58; empty if it names none.
+    pub(super) usual_price_type: String,
     /// Whether to use the stock on hand at suppliers as the shop's own units.
     pub(super) stock: bool,
     pub(super) is_supplier_list: bool,
@@ -43,11 +47,13 @@ pub(super) struct RecordOptions {
 
 impl RecordOptions {
     pub(super) fn new(reading: &ReadOptions) -> Self {
+        let country = reading.country.clone().or_else(country_of_shop).or_else(|| reading.shop_country.clone());
         Self {
             currency: reading.currency.clone().or_else(|| currency_of_shop(reading)),
-            country: reading.country.clone().or_else(country_of_shop).map(|code| code.to_uppercase()),
+            country: country.map(|code| code.to_uppercase()),
             today: reading.today.map(|day| day.to_string().replace('-', "")),
             usual: String::new(),
+            usual_price_type: String::new(),
             stock: reading.with_stock,
             is_supplier_list: reading.is_supplier_list,
         }
@@ -78,7 +84,7 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
     let title = if is_update && detail.is_none() { None } else { Some(title(record)?) };
     let isbn = Some(isbn(record)?);
     let mut lost = Vec::new();
-    let listed = taking.is_supplier_list.then_some(record);
+    supply::check_offer(record, taking).map_err(Refused::LeftOut)?;
     let fields = Fields {
         isbn,
         title,
@@ -87,6 +93,10 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
         language: noted(&mut lost, "Language", language(record)),
         topic: subjects::topic(&record.at(&["DescriptiveDetail", "Subject"])),
         cost: match price(record, taking) {
+            // Wholesalers send a new availability without repeating the price.
+            Err(Refused::LeftOut((_, Message::Onix(OnixError::Missing)))) if is_update && taking.is_supplier_list => {
+                None
+            }
             Ok(None) if !is_update => return left_out("price", OnixError::Missing),
             Ok(price) => {
                 for later in later_prices(record, taking, price) {
@@ -110,14 +120,28 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
             "ProductContact",
             optional::short(&contact::manufacturer(record, taking.country.as_deref()), ItemState::MAX_MANUFACTURER),
         ),
-        on_sale: listed.and_then(|record| supply::on_sale(record, taking.country.as_deref())).map(Some),
+        on_sale: supply::on_sale(record, taking, is_update),
         description: noted(&mut lost, "TextContent", optional::description(&description(record))),
         ..Fields::default()
     };
     fields.check().map_err(|(field, error)| (field, Message::Named(FieldName::new(field), error)))?;
     let units = if taking.stock { stock(record)? } else { None };
-    let availability = listed.and_then(|record| supply::availability(record, taking.country.as_deref()));
-    Ok((FiledBook { fields, units, availability, cover: cover(record), ..FiledBook::default() }, lost))
+    let availability = if taking.is_supplier_list { supply::availability(record, taking, is_update) } else { None };
+    let keeps_restrictions = is_update && record.all("PublishingDetail").next().is_none();
+    Ok((
+        FiledBook { fields, units, availability, keeps_restrictions, cover: cover(record), ..FiledBook::default() },
+        lost,
+    ))
+}
+
+/// Returns the title of a list's record that brings no book, with what the record says about it all the same.
+pub(super) fn unlisted(record: &Element, taking: &RecordOptions) -> Option<(Isbn, Availability)> {
+    if !taking.is_supplier_list || matches!(record.says("NotificationType"), "88" | "89") {
+        return None;
+    }
+    // The list has to remember this, or a later update of the availability alone would offer the title.
+    let never = supply::check_deliverable(record, taking).is_err().then_some(Availability::NEVER_ORDERABLE);
+    Some((isbn(record).ok()?, without_offer(supply::availability(record, taking, false).max(never))))
 }
 
 /// Returns the parsed value, and adds the reason to `lost` if the field was omitted or changed.

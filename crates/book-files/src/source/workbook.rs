@@ -12,8 +12,9 @@ mod xls;
 pub(crate) use sheets::{Rating, Sheet};
 
 use super::{Input, Row, Workbook};
+use crate::values::currency::in_number_format;
 use budget::Budget;
-use calamine::{Cell, Data, DataRef, Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsb, Xlsx};
+use calamine::{Cell, Data, DataRef, Reader, SheetType, SheetVisible, Style, Xls, XlsError, XlsOptions, Xlsb, Xlsx};
 use domain::message::{Message, WorkbookError};
 use sheets::{Sheets, Stop, Value};
 use std::fmt::Display;
@@ -86,7 +87,10 @@ fn read_xlsx(file: Input, sheets: &mut Sheets<'_>) -> Result<(), Stop> {
         sheets.begin(&name)?;
         if sheets.wants_cells() {
             let mut cells = workbook.worksheet_cells_reader(&name).map_err(unreadable)?;
-            stream(sheets, || cells.next_cell().map_err(unreadable))?;
+            let currency = |style: &Style| in_number_format(&style.number_format.as_ref()?.format_code);
+            let currencies: Vec<Option<String>> = cells.styles().iter().map(currency).collect();
+            let with_currency = |(cell, style): (_, usize)| (cell, currencies.get(style).cloned().flatten());
+            stream(sheets, || Ok(cells.next_cell_with_style_id().map_err(unreadable)?.map(with_currency)))?;
         }
     }
     Ok(())
@@ -98,24 +102,25 @@ fn read_xlsb(file: Input, sheets: &mut Sheets<'_>) -> Result<(), Stop> {
         sheets.begin(&name)?;
         if sheets.wants_cells() {
             let mut cells = workbook.worksheet_cells_reader(&name).map_err(unreadable)?;
-            stream(sheets, || cells.next_cell().map_err(unreadable))?;
+            stream(sheets, || Ok(cells.next_cell().map_err(unreadable)?.map(|cell| (cell, None))))?;
         }
     }
     Ok(())
 }
 
-/// Passes on the cells of a sheet as long as they are wanted.
+/// Passes on the cells of a sheet as long as they are wanted, each with the currency of its format.
 fn stream<'a>(
     sheets: &mut Sheets<'_>,
-    mut next: impl FnMut() -> Result<Option<Cell<DataRef<'a>>>, Stop>,
+    mut next: impl FnMut() -> Result<Option<(Cell<DataRef<'a>>, Option<String>)>, Stop>,
 ) -> Result<(), Stop> {
     while sheets.wants_cells()
-        && let Some(cell) = next()?
+        && let Some((cell, currency)) = next()?
     {
-        let value = match cell.get_value() {
+        let mut value = match cell.get_value() {
             DataRef::SharedString(text) => Value::text(*text),
             other => value(other.clone().into()),
         };
+        value.currency = currency;
         sheets.add(cell.get_position(), &value)?;
     }
     Ok(())

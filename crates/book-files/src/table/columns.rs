@@ -98,6 +98,15 @@ impl FromStr for Mapping {
     }
 }
 
+/// Writes what [`FromStr`] reads.
+impl std::fmt::Display for Mapping {
+    fn fmt(&self, to: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let pairs = self.names.iter().map(|(ours, theirs)| format!("{ours}=\"{}\"", theirs.replace('"', "\"\"")));
+        let parts: Vec<String> = self.system.map(|system| system.id.to_owned()).into_iter().chain(pairs).collect();
+        to.write_str(&parts.join(","))
+    }
+}
+
 /// Divides a text at its commas, except for those between quotes.
 fn outside_quotes(text: &str) -> Vec<&str> {
     let mut is_quoted = false;
@@ -128,8 +137,20 @@ impl Columns {
         self.cells.iter().find(|(name, _)| **name == ours).map_or(&[], |(_, places)| places)
     }
 
+    /// The name of a column in error messages.
+    pub(super) fn field_name(&self, ours: &str) -> Option<FieldName> {
+        self.places(ours).first().map(|place| FieldName::in_column(ours, place + 1))
+    }
+
     fn add(&mut self, ours: &'static str, place: usize) {
         self.cells.entry(ours).or_default().push(place);
+    }
+
+    /// Reads a field from another column, and ignores its former one.
+    pub(super) fn replace(&mut self, ours: &'static str, place: usize, header: &[String]) {
+        let former = self.cells.insert(ours, vec![place]).unwrap_or_default();
+        self.ignored.extend(former.into_iter().map(|place| header[place].clone()));
+        self.ignored.retain(|name| *name != header[place]);
     }
 
     /// Checks that books can be found again, and that there is something to import.
@@ -151,6 +172,11 @@ impl Mapping {
     /// Whether it names all columns that are to be imported.
     pub(super) fn is_complete(&self) -> bool {
         KEYS.iter().any(|key| self.names.contains_key(key))
+    }
+
+    /// The file's name for one of our columns.
+    pub fn name_of(&self, ours: &str) -> Option<&String> {
+        self.names.get(ours)
     }
 
     /// The number of columns that are recognised in a row, if it is the header.
@@ -195,6 +221,14 @@ impl Mapping {
                     availability.filter(|place| columns.cells.values().flatten().all(|used| used != place))
                 {
                     columns.cells.entry(AVAILABILITY).or_insert(vec![place]);
+                }
+                // Without these, unpublished titles and e-books would be expected tomorrow.
+                for (place, name) in header.iter().enumerate().filter(|_| is_supplier_list) {
+                    if let Some((ours @ ("published" | "expected" | "on_sale" | "format"), _)) = usual(name)
+                        && columns.cells.values().flatten().all(|used| *used != place)
+                    {
+                        columns.cells.entry(ours).or_insert(vec![place]);
+                    }
                 }
                 columns.checked(header)
             }

@@ -99,6 +99,11 @@ fn subject(name: &str, columns: &Columns) -> Option<(ColumnSubject, Matters)> {
     })
 }
 
+/// Whether a column with this name seems to say which rows are for sale.
+pub(super) fn hides_rows(name: &str, columns: &Columns) -> bool {
+    matches!(subject(name, columns), Some((ColumnSubject::Visibility, _)))
+}
+
 impl DroppedColumns {
     pub(super) fn new(columns: &Columns, names: &[String], reading: &ReadOptions) -> Self {
         let column = |(place, name): (usize, &String)| {

@@ -1,6 +1,6 @@
 //! Converts the cells of a row to a book.
 
-use super::columns::{AVAILABILITY, Columns};
+use super::columns::Columns;
 use super::systems::Authors;
 use crate::optional::{self, Taken};
 use crate::values::DateOrder;
@@ -9,7 +9,7 @@ use domain::calendar::Date;
 use domain::code::Code;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::supplier::Supplier;
-use domain::supply::{Availability, NO_SUPPLIER};
+use domain::supply::NO_SUPPLIER;
 use domain::{Isbn, ItemId, ItemState, Money, topic};
 use std::sync::LazyLock;
 use stock::Fields;
@@ -81,7 +81,7 @@ impl<'a> Row<'a> {
             manufacturer: self
                 .optional("manufacturer_contact", |text| optional::short(text, ItemState::MAX_MANUFACTURER)),
             expected: self.day("expected", layout).map(Some),
-            on_sale: self.day("on_sale", layout).map(Some),
+            on_sale: self.first_day_of_sale(),
             shelf: self.optional("shelf", |text| optional::short(text, MAX_SHELF)),
             condition,
             condition_note: self.noted("condition_note", values::condition_note([other_words.flatten(), note])),
@@ -96,8 +96,7 @@ impl<'a> Row<'a> {
         let cover =
             self.optional("cover", |text| optional::short(text.split(", http").next().unwrap_or(text), MAX_PLACE));
         let units = self.units()?;
-        let availability = self.availability(units, fields.expected.flatten());
-        Ok(FiledBook { id, fields, units, cover, availability, ..FiledBook::default() })
+        Ok(FiledBook { id, fields, units, cover, ..FiledBook::default() })
     }
 
     /// In other columns, `none` is an empty cell.
@@ -108,16 +107,11 @@ impl<'a> Row<'a> {
         self.optional("supply", |text| optional::short(text, Supplier::MAX_NAME))
     }
 
-    /// An unknown word promises no day, and neither does an empty cell without stock.
-    fn availability(&mut self, units: Option<u64>, expected: Option<Date>) -> Option<Availability> {
-        let named = self.optional(AVAILABILITY, |text| match availability::parse(text, expected) {
-            None => (
-                Some(Availability::NoDate),
-                Some(Message::TakenAs(format!("{text:.60}"), "no".into(), Box::new(ValueError::Availability.into()))),
-            ),
-            known => (known, None),
-        });
-        named.or_else(|| self.columns.has(AVAILABILITY).then(|| availability::implied(units.or(Some(0)), expected)))
+    /// In a supplier's list, an empty cell says that the title has no such day.
+    #[expect(clippy::option_option, reason = "as in `Fields`")]
+    fn first_day_of_sale(&mut self) -> Option<Option<Date>> {
+        let is_empty = self.columns.has("on_sale") && values::is_nothing(self.get("on_sale"));
+        if is_empty && self.layout.is_supplier_list { Some(None) } else { self.day("on_sale", self.layout).map(Some) }
     }
 
     fn bad(&self, name: &'static str, reason: Message) -> Wrong {
@@ -132,9 +126,10 @@ impl<'a> Row<'a> {
         cells.map(|cell| values::bare(cell)).find(|cell| !cell.is_empty()).unwrap_or("")
     }
 
-    /// A month stands for its first day.
+    /// A month stands for its first day. In a supplier's list, a year alone is no day to promise.
     fn day(&mut self, name: &'static str, layout: &Layout) -> Option<Date> {
-        self.optional(name, |text| optional::date(text, || *layout.date_order))?.first_day()
+        let date = self.optional(name, |text| optional::date(text, || *layout.date_order));
+        date.filter(|date| date.has_month() || !layout.is_supplier_list)?.first_day()
     }
 
     /// Returns the parsed value, and records the message about it.
@@ -223,8 +218,7 @@ impl<'a> Row<'a> {
         let mut units = None;
         for place in self.columns.places("units") {
             let cell = self.cells.get(*place).map_or("", |cell| values::bare(cell));
-            // Wholesalers hide their exact stock: `>100`, `50+`.
-            let cell = if self.layout.is_supplier_list { cell.trim_matches(['<', '>', '=', '+', ' ']) } else { cell };
+            let cell = if self.layout.is_supplier_list { availability::without_bounds(cell) } else { cell };
             if values::is_nothing(cell) {
                 continue;
             }

@@ -4,7 +4,7 @@ use super::optional::Taken;
 use domain::message::{Message, ValueError};
 use domain::{Money, NotValid};
 
-/// Signs of currencies. Their amounts are taken as they are: a shop has one currency.
+/// Signs of currencies. `table::prices` checks that they are the shop's.
 const SIGNS: [char; 14] = ['€', '$', '£', '¥', '₹', '₽', '₩', '₺', '₴', '₫', '฿', '₪', '₦', '¢'];
 /// Other names of currencies, in lower case. Three letters are always a code.
 const NAMES: [&str; 14] = ["euro", "euros", "us", "a", "c", "r", "nz", "hk", "fr", "sfr", "kr", "kč", "zł", "rs"];

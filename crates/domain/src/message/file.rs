@@ -152,6 +152,10 @@ pub enum OnixError {
     OtherRelease(String),
     #[error("this is a test record")]
     TestRecord,
+    #[error("the publisher allows neither its announcement nor orders before {0}: import it again on that day")]
+    NotAnnounced(String),
+    #[error("the publisher does not offer it for sale in {0}")]
+    NoSalesRights(String),
     #[error("this is a pack for the trade")]
     TradePack,
     #[error("the number {0} is not that of a book")]
@@ -224,4 +228,28 @@ pub enum ReadingNote {
         "Used variants that come beside a stocked book: {0}. If an earlier import has added them to its copies, import this file as a stock count"
     )]
     UsedBesideStock(u64),
+    #[error(
+        "The column supply names suppliers that the shop does not have: {0}. Customers can't order these books until you add the supplier under Settings"
+    )]
+    UnknownSuppliers(String),
+}
+
+/// What the import of a supplier's list does, besides changing books.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum ListNote {
+    #[error("Of its titles, {0} lists {1} as available, {2} as missing for now, and {3} as discontinued.")]
+    Totals(String, u64, u64, u64),
+    #[error("Titles that have left the list, so that customers can no longer order them from it: {0}.")]
+    Dropped(u64),
+    #[error("Titles with another availability than in the last list: {0}.")]
+    Changed(u64),
+    #[error("Books that keep the title, author, topic or first day of sale that staff gave them: {0}.")]
+    Corrected(u64),
+    #[error("The file was read with the answers that were given for this supplier's last file with these columns.")]
+    Recalled,
+    #[error("The answers could not be saved with the supplier, so the next import will ask again.")]
+    NotRemembered,
+    #[error("The shop has no whole list of this supplier, so customers can order only the titles in this file.")]
+    NoWholeList,
 }

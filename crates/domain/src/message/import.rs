@@ -47,6 +47,18 @@ pub enum ImportError {
     Restarted,
     #[error("This import has no changes that can be undone now.")]
     NothingToUndo,
+    #[error("the shop has no supplier {0:?}. Add it under Settings first, or name one of these: {1}")]
+    UnknownSupplier(String, String),
+    #[error("the list has no good row; nothing was imported")]
+    EmptyList,
+    #[error("the list has {0} titles, and the limit is {1}; nothing was imported")]
+    LongList(usize, usize),
+    #[error("A supplier's list can't be a count of your own stock. Choose one of the two.")]
+    ListAsCount,
+    #[error("no frontend answers, so the stored answers about this list's columns can't be read; nothing was imported")]
+    LayoutUnreadable,
+    #[error("the titles were imported, but not their availability: {0}. Import the file again")]
+    ListNotStored(String),
 }
 
 /// The number by which a row names its book.
@@ -131,6 +143,10 @@ pub enum RowRemark {
     NoNewBook,
     #[error("{0:?} has a number and a price of your own, so it may be a special copy, and stays as it is")]
     OwnPrice(String),
+    #[error("it is a download, which the shop can't deliver")]
+    Download,
+    #[error("it is zero, which in a list means that the title has no price yet")]
+    ZeroPrice,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

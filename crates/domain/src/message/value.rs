@@ -73,8 +73,14 @@ pub enum ValueError {
     Language,
     #[error("each topic of a path has a name: fiction / crime")]
     Topic,
-    #[error("availability is yes, no, out of print, or a code of ONIX list 65")]
+    #[error("it is no availability that the shop knows, such as yes, no or out of print")]
     Availability,
+    #[error("it is no time such as 3 days or 2 weeks, so the title gets no date")]
+    OrderTime,
+    #[error(
+        "it is in {0}, and the shop sells in {1}. To take such numbers as they are, name that currency with --currency"
+    )]
+    OtherCurrency(String, String),
     #[error("a currency has three capital letters, such as EUR")]
     Currency,
     #[error("a country has two letters, such as DE or GB")]

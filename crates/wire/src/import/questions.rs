@@ -1,6 +1,7 @@
 //! What an import asks before it changes the shop, and the answers.
 
 use super::Excerpt;
+use domain::Money;
 use domain::message::Message;
 use domain::tax::TaxClass;
 use serde::{Deserialize, Serialize};
@@ -19,6 +20,75 @@ pub enum Question {
     UnclearCopies(Excerpt<Message>),
     /// No row adds a book or is about one of the shop.
     NoBooks,
+    /// Several columns may have the selling price. Each comes with its price in a row where they differ.
+    PriceColumn { title: String, columns: Vec<(String, Money)> },
+    /// The cells of a list's column can be read in more than one way.
+    Vocabulary { column: String, samples: Vec<Sample> },
+    /// A list says nothing about availability. So many titles that were missing or discontinued would become available.
+    SilentList(u64),
+    /// A whole list has at most half of the titles of the last one.
+    ShrunkList { before: u64, now: u64 },
+    /// A file of changes comes when the supplier's list is outdated, so others may be missing between them.
+    MissedChanges,
+}
+
+impl Question {
+    /// Whether its answer decides what the rows of the file say.
+    pub const fn is_about_layout(&self) -> bool {
+        matches!(self, Self::PriceColumn { .. } | Self::Vocabulary { .. })
+    }
+}
+
+/// The way in which a column of a supplier's list says whether a title can be had.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Vocabulary {
+    Words,
+    /// The number of the supplier's copies.
+    Copies,
+    /// ONIX list 65.
+    Onix,
+    /// The report codes (Meldenummern) of the German book trade.
+    German,
+    /// The column is about something else.
+    Ignored,
+}
+
+impl Vocabulary {
+    pub const ALL: [Self; 5] = [Self::Words, Self::Copies, Self::Onix, Self::German, Self::Ignored];
+
+    /// Its name in flags and forms.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Words => "words",
+            Self::Copies => "copies",
+            Self::Onix => "onix",
+            Self::German => "german",
+            Self::Ignored => "ignore",
+        }
+    }
+
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|vocabulary| vocabulary.name().eq_ignore_ascii_case(name.trim()))
+    }
+}
+
+/// A cell of a [`Question::Vocabulary`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sample {
+    pub title: String,
+    pub cell: String,
+    /// What customers would read with each of [`Vocabulary::ALL`].
+    pub promises: [Promise; 5],
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Promise {
+    /// It comes with the supplier's next delivery.
+    Soon,
+    NoDate,
+    Never,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,9 +115,52 @@ pub struct Answers {
     pub allow_tenfold: bool,
     pub same_isbn: Option<SameIsbn>,
     pub allow_empty: bool,
+    // Catalogs of earlier releases refuse the following fields, so they are sent only if they are set.
+    /// The name of the column with the selling price.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price_column: Option<String>,
+    /// By the name of the column, in lower case.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub vocabularies: BTreeMap<String, Vocabulary>,
+    /// The answer to [`Question::SilentList`].
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub all_available: bool,
+    /// The file changes the supplier's list, and does not replace it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_changes: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub allow_shrink: bool,
+    /// The answer to [`Question::MissedChanges`].
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub allow_gap: bool,
+    /// Do without the answers that are stored with the supplier.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub ignore_layout: bool,
 }
 
 impl Answers {
+    /// The answers that hold for every file with the same columns.
+    #[must_use]
+    pub fn about_columns(&self) -> Self {
+        Self::default().with_earlier(self)
+    }
+
+    /// Adds the answers about columns from an earlier file, as far as these don't replace them.
+    #[must_use]
+    pub fn with_earlier(self, earlier: &Self) -> Self {
+        let earlier = earlier.clone();
+        Self {
+            drop_columns: self.drop_columns || earlier.drop_columns,
+            dropped: &self.dropped | &earlier.dropped,
+            skip_hidden: self.skip_hidden || earlier.skip_hidden,
+            tax_classes: earlier.tax_classes.into_iter().chain(self.tax_classes).collect(),
+            price_column: self.price_column.or(earlier.price_column),
+            vocabularies: earlier.vocabularies.into_iter().chain(self.vocabularies).collect(),
+            all_available: self.all_available || earlier.all_available,
+            ..self
+        }
+    }
+
     pub fn drops(&self, column: &str) -> bool {
         self.drop_columns || self.dropped.contains(column)
     }

@@ -51,6 +51,7 @@ impl Row {
         let way = match change.cause.way {
             ChangeKind::StockTake => words.counted(),
             ChangeKind::Retirement => words.retired(),
+            ChangeKind::List(_) => texts.supplier_lists().from_list(),
             // The note about a whole import names it.
             ChangeKind::Import if change.item.is_some() => words.imported(),
             ChangeKind::Import | ChangeKind::Edit | ChangeKind::Samples | ChangeKind::Order | ChangeKind::Other => "",

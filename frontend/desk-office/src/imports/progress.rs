@@ -6,6 +6,7 @@ use super::questions::{Choice, choices};
 use super::status_text::{Findings, findings, more, percent, remarks, state};
 use crate::books::fields::FIELDS;
 use askama::Template;
+use domain::message::ListNote;
 use domain::{BookField, Problem};
 use shop::Shop;
 use shop::desk::OperatorSession;
@@ -15,6 +16,8 @@ use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Question, Status, U
 
 /// Maximum bad rows on a page. The CSV file has more.
 const MAX_SHOWN: usize = 50;
+/// The field that only a supplier's list has.
+const AVAILABILITY: &str = "availability";
 
 #[derive(Template)]
 #[template(path = "parts/desk_import.html")]
@@ -45,7 +48,10 @@ pub(super) struct Progress {
     /// Whether the shop still offers samples.
     has_samples: bool,
     pub(super) is_over: bool,
-    can_undo: bool,
+    /// The label and the hint of the button that undoes the import.
+    undo: Option<[&'static str; 2]>,
+    /// Whether the check rests on answers, which can be given anew.
+    has_answers: bool,
     choices: Vec<Choice>,
     /// The number of prices that need a tick.
     tenfold: Option<u64>,
@@ -72,9 +78,11 @@ impl Progress {
         let is_imported = status.phase == Phase::Done && !status.options.check_only;
         let preview = status.preview.as_ref().filter(|_| status.is_kept && status.phase == Phase::Done);
         let questions = preview.map_or(&[][..], |preview| &preview.questions);
-        let choices = choices(texts, questions, &shop.settings.current().tax_classes());
+        let choices = choices(shop, texts, questions, &status.options.supplier);
         let brings_nothing = questions.contains(&Question::NoBooks);
-        let undo = status.undo.as_ref().filter(|_| status.phase.is_over());
+        let is_list = !status.options.supplier.is_empty();
+        let has_layout = preview.is_some_and(|preview| preview.warnings.contains(&ListNote::Recalled.into()));
+        let availability = is_list.then(|| (AVAILABILITY, texts.supplier_lists().availability()));
         let progress = Self {
             texts,
             token: shop.desk.gate.form_token(session),
@@ -84,13 +92,17 @@ impl Progress {
             percent: percent(&status),
             figures: figures(texts, &status),
             remarks: remarks(texts, &status),
-            lacks_copies: lacks_copies(&status, &columns),
+            lacks_copies: !is_list && lacks_copies(&status, &columns),
             columns,
-            fields: FIELDS.map(|field| (field.name(), texts.book_field(field))).into(),
+            fields: FIELDS
+                .map(|field| (field.name(), texts.book_field(field)))
+                .into_iter()
+                .chain(availability)
+                .collect(),
             options: status.options.clone(),
             can_import: status.phase == Phase::Done
                 && status.is_kept
-                && status.good > 0
+                && (status.good > 0 || is_list && preview.is_some())
                 && choices.is_empty()
                 && !brings_nothing,
             choices,
@@ -98,9 +110,10 @@ impl Progress {
             tenfold: preview.map(|preview| preview.tenfold).filter(|books| *books > 0),
             digest: preview.map(|preview| preview.digest.clone()).unwrap_or_default(),
             tables: tables(texts, &shop.currency, &status),
-            can_undo: undo.is_some_and(|undo| matches!(undo.phase, UndoPhase::Possible | UndoPhase::Stopped)),
+            undo: undo_button(texts, &status),
+            has_answers: has_layout || !status.options.answers.is_empty() || !status.options.price.is_empty(),
             may_be_count: status.options.is_count
-                || status.preview.as_ref().is_none_or(|preview| preview.recounted > 0),
+                || !is_list && status.preview.as_ref().is_none_or(|preview| preview.recounted > 0),
             is_imported,
             has_samples: is_imported && shop.inventory.samples().await.is_ok_and(|samples| samples > 0),
             is_over: status.phase.is_over(),
@@ -112,13 +125,29 @@ impl Progress {
     }
 }
 
+fn undo_button(texts: Texts, status: &Status) -> Option<[&'static str; 2]> {
+    let undo = status.undo.as_ref().filter(|undo| status.phase.is_over() && undo.is_possible())?;
+    let (words, lists) = (texts.desk_imports(), texts.supplier_lists());
+    Some(match undo.phase {
+        UndoPhase::Done => [lists.undo_again(), lists.undo_again_hint()],
+        _ if status.options.supplier.is_empty() => [words.undo(), words.undo_hint()],
+        _ => [words.undo(), lists.undo_hint()],
+    })
+}
+
 /// Returns the columns with the fields that the operator has chosen in `map`, or else with those of their usual names.
 fn chosen_columns(columns: &[FileColumn], map: &str) -> Vec<FileColumn> {
     let with_choice = |column: &FileColumn| {
         let is_chosen =
             |field: &&str| format!(",{map},").contains(&format!(",{},", mapping_entry(field, &column.name)));
         FileColumn {
-            ours: FIELDS.into_iter().map(BookField::name).find(is_chosen).unwrap_or_default().to_owned(),
+            ours: FIELDS
+                .into_iter()
+                .map(BookField::name)
+                .chain([AVAILABILITY])
+                .find(is_chosen)
+                .unwrap_or_default()
+                .to_owned(),
             ..column.clone()
         }
     };

@@ -1,15 +1,24 @@
 //! The questions of a check as a form, and its answers. They change the effect, so the file is checked again with them.
 
 use crate::book_price::tax_class_name;
-use domain::tax::TaxClass;
+use domain::waiting::Expectation;
+use shop::Shop;
 use std::collections::BTreeMap;
 use text::Texts;
-use wire::import::{Answers, ColumnSubject, Question, SameIsbn};
+use wire::import::{Answers, ColumnSubject, Promise, Question, SameIsbn, Sample, Vocabulary};
 
 /// The beginning of a field's name, before the value that gets a tax class.
 const TAX: &str = "tax:";
 /// The beginning of an answer, before the name of its column.
 const DROP: &str = "drop:";
+/// The beginning of an answer, before the name of the column with the prices.
+const PRICE: &str = "price:";
+/// The beginning of a field's name, before the column that gets a vocabulary.
+const VOCABULARY: &str = "availability:";
+const ALL_AVAILABLE: &str = "all-available";
+const CHANGES: &str = "changes";
+const NEXT_CHANGES: &str = "next-changes";
+const WHOLE: &str = "whole";
 const SKIP: &str = "skip";
 const USED: &str = "used";
 const SAME: &str = "same";
@@ -19,19 +28,33 @@ pub(super) struct Choice {
     pub(super) name: String,
     pub(super) question: String,
     pub(super) details: Vec<String>,
-    /// Values and labels.
-    pub(super) options: Vec<(String, String)>,
+    pub(super) options: Vec<Answer>,
 }
 
-pub(super) fn choices(texts: Texts, questions: &[Question], classes: &[TaxClass]) -> Vec<Choice> {
-    let words = texts.desk_imports();
+pub(super) struct Answer {
+    pub(super) value: String,
+    pub(super) label: String,
+    /// What it would mean for some rows.
+    pub(super) examples: Vec<String>,
+}
+
+impl Answer {
+    fn new(value: impl Into<String>, label: impl Into<String>) -> Self {
+        Self { value: value.into(), label: label.into(), examples: Vec::new() }
+    }
+}
+
+/// `supplier` is the one whose list the file is.
+pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplier: &str) -> Vec<Choice> {
+    let (words, lists) = (texts.desk_imports(), texts.supplier_lists());
+    let classes = shop.settings.current().tax_classes();
     let mut choices = Vec::new();
     for (place, question) in questions.iter().enumerate() {
         let choice = |question, details, options: &[(&str, &str)]| Choice {
             name: format!("answer-{place}"),
             question,
             details,
-            options: options.iter().map(|&(value, label)| (value.into(), label.into())).collect(),
+            options: options.iter().map(|&(value, label)| Answer::new(value, label)).collect(),
         };
         match question {
             Question::DroppedColumn { name, value, subject: ColumnSubject::Visibility } => {
@@ -64,8 +87,33 @@ pub(super) fn choices(texts: Texts, questions: &[Question], classes: &[TaxClass]
                 name: format!("{TAX}{value}"),
                 question: if value.is_empty() { words.empty_tax(columns) } else { words.tax_value(columns, value) },
                 details: vec![words.for_example(title)],
-                options: classes.iter().map(|class| (class.to_string(), tax_class_name(texts, class))).collect(),
+                options:
+                    classes.iter().map(|class| Answer::new(class.to_string(), tax_class_name(texts, class))).collect(),
             })),
+            Question::PriceColumn { title, columns } => {
+                let answer = |(name, price): &(String, domain::Money)| {
+                    let price = texts.money(price.cents().into(), &shop.currency);
+                    Answer::new(format!("{PRICE}{name}"), lists.price_answer(name, title, price))
+                };
+                let options = columns.iter().map(answer).collect();
+                choices.push(Choice { options, ..choice(lists.price_question().into(), Vec::new(), &[]) });
+            }
+            Question::Vocabulary { column, samples } => {
+                choices.push(vocabulary_choice(shop, texts, supplier, column, samples));
+            }
+            Question::SilentList(titles) => choices.push(choice(
+                lists.silent_question(*titles),
+                vec![lists.silent_hint().into()],
+                &[(CHANGES, lists.is_changes()), (ALL_AVAILABLE, lists.all_available())],
+            )),
+            Question::MissedChanges => {
+                choices.push(choice(lists.gap_question().into(), Vec::new(), &[(NEXT_CHANGES, lists.is_next_file())]));
+            }
+            Question::ShrunkList { before, now } => choices.push(choice(
+                lists.shrunk_question(texts.number(*before), texts.number(*now)),
+                Vec::new(),
+                &[(CHANGES, lists.is_changes()), (WHOLE, lists.is_whole())],
+            )),
             // The page has a tick for the one, and advice for the other.
             Question::TenfoldPrices(_) | Question::NoBooks => (),
         }
@@ -73,18 +121,54 @@ pub(super) fn choices(texts: Texts, questions: &[Question], classes: &[TaxClass]
     choices
 }
 
+fn vocabulary_choice(shop: &Shop, texts: Texts, supplier: &str, column: &str, samples: &[Sample]) -> Choice {
+    let (words, settings) = (texts.supplier_lists(), shop.settings.current());
+    let soon = settings.supplier(supplier).map(|supplier| Expectation::By(supplier.delivery_day(&settings.now())));
+    let promise = |promise| match promise {
+        Promise::Soon => texts.wait_date(soon.unwrap_or(Expectation::NoDate)),
+        Promise::NoDate => texts.wait_date(Expectation::NoDate),
+        Promise::Never => texts.waiting().unobtainable().into(),
+    };
+    let answer = |(place, vocabulary): (usize, Vocabulary)| {
+        let example =
+            |Sample { title, cell, promises }: &Sample| format!("{title} ({cell}): {}", promise(promises[place]));
+        Answer {
+            examples: samples.iter().map(example).collect(),
+            ..Answer::new(vocabulary.name(), words.vocabularies()[place])
+        }
+    };
+    Choice {
+        name: format!("{VOCABULARY}{column}"),
+        question: words.vocabulary_question(column),
+        details: vec![words.vocabulary_hint().into()],
+        options: Vocabulary::ALL.into_iter().enumerate().map(answer).collect(),
+    }
+}
+
 /// Adds the answers in a form to the earlier ones.
-pub(super) fn read_answers(earlier: Answers, form: &BTreeMap<String, String>) -> Answers {
-    let mut answers = if form.contains_key("ask_again") { Answers::default() } else { earlier };
+pub(super) fn read_answers(earlier: Answers, is_list: bool, form: &BTreeMap<String, String>) -> Answers {
+    let mut answers = if form.contains_key("ask_again") {
+        Answers { ignore_layout: is_list, is_changes: earlier.is_changes, ..Answers::default() }
+    } else {
+        earlier
+    };
     answers.allow_tenfold = form.contains_key("allow_tenfold");
     for (name, value) in form {
         if let Some((cell, class)) = name.strip_prefix(TAX).zip(value.parse().ok()) {
             answers.tax_classes.insert(cell.into(), class);
+        } else if let Some((column, vocabulary)) = name.strip_prefix(VOCABULARY).zip(Vocabulary::from_name(value)) {
+            answers.vocabularies.insert(column.to_lowercase(), vocabulary);
+        } else if let Some(column) = value.strip_prefix(PRICE).filter(|_| name.starts_with("answer-")) {
+            answers.price_column = Some(column.into());
         } else if name.starts_with("answer-") {
             match value.as_str() {
                 SKIP => answers.skip_hidden = true,
                 USED => answers.same_isbn = Some(SameIsbn::UsedCopy),
                 SAME => answers.same_isbn = Some(SameIsbn::SameBook),
+                ALL_AVAILABLE => answers.all_available = true,
+                CHANGES => answers.is_changes = true,
+                NEXT_CHANGES => answers.allow_gap = true,
+                WHOLE => answers.allow_shrink = true,
                 other => answers.dropped.extend(other.strip_prefix(DROP).map(String::from)),
             }
         }

@@ -2,7 +2,7 @@
 
 use domain::message::Message;
 use text::Texts;
-use wire::import::{MAX_BAD, Phase, Question, Status, Undo, UndoPhase};
+use wire::import::{ListUndo, MAX_BAD, Phase, Question, Status, Undo, UndoPhase};
 
 /// A list of books or rows that need a look.
 #[derive(Debug, PartialEq, Eq)]
@@ -70,7 +70,15 @@ pub(super) fn remarks(texts: Texts, status: &Status) -> Vec<String> {
     ];
     let counted = counted.into_iter().filter(|(_, books)| *books > 0).map(|(text, books)| text.format(books));
     let warnings = status.preview.iter().flat_map(|preview| &preview.warnings);
-    counted.chain(warnings.chain(&status.notes).map(|note| texts.message(note))).collect()
+    let lists = texts.supplier_lists();
+    match status.undo.as_ref().map(|undo| undo.list) {
+        // The import's notes about the list no longer hold.
+        Some(ListUndo::Restored) => vec![lists.list_restored().into()],
+        Some(ListUndo::Replaced) => vec![lists.list_kept().into()],
+        Some(ListUndo::Nothing) | None => {
+            counted.chain(warnings.chain(&status.notes).map(|note| texts.message(note))).collect()
+        }
+    }
 }
 
 /// Returns the lists that have entries.

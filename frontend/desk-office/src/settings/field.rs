@@ -83,7 +83,7 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::SmtpUser => words.smtp_user(),
         Setting::SmtpPassword => words.smtp_password(),
         Setting::Mails => words.mails(),
-        Setting::Suppliers => texts.desk_supply().suppliers(),
+        Setting::Suppliers | Setting::SupplierNames | Setting::SupplierLayouts => texts.desk_supply().suppliers(),
         Setting::Imprint | Setting::Terms | Setting::Privacy | Setting::Shipping | Setting::Withdrawal => {
             setting.page_title(texts)
         }

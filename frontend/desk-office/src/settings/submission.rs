@@ -100,8 +100,16 @@ impl Submission {
         payments::read_ticks(&mut fields, key);
         for (name, text) in fields {
             // These refer to what their own pages have stored.
-            let setting = Setting::named(&name)
-                .filter(|setting| !matches!(setting, Setting::Logo | Setting::Checklist | Setting::BlockedSenders));
+            let setting = Setting::named(&name).filter(|setting| {
+                !matches!(
+                    setting,
+                    Setting::Logo
+                        | Setting::Checklist
+                        | Setting::BlockedSenders
+                        | Setting::SupplierNames
+                        | Setting::SupplierLayouts
+                )
+            });
             let setting = setting.ok_or_else(|| Problem::invalid(&name, texts.desk_settings().no_setting(&name)))?;
             submission.form.texts.insert(setting, text);
         }

@@ -4,9 +4,11 @@ use super::work::Work;
 use crate::backup_warnings;
 use crate::orders::{document_warnings, online};
 use crate::setup;
+use domain::ItemState;
 use domain::calendar::add_days;
 use domain::money::currency_code;
 use domain::supplier::Supplier;
+use domain::supply::Availability;
 use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver};
 use shop::Shop;
@@ -20,6 +22,8 @@ const DISTANCE_WARNING_CENTS: u64 = 800_000;
 
 /// The days after a supplier's last list from which the shop is taken to have stopped importing it.
 const LIST_WARNING_DAYS: i32 = 60;
+/// Maximum books whose present prices are compared with a supplier's list.
+const MAX_COMPARED: usize = 500;
 
 /// An alarm at the top of the page.
 pub(super) struct Alarm {
@@ -86,6 +90,9 @@ pub(super) async fn alarms(
     }
     alarms.extend(order_payment_alarm(shop, texts));
     alarms.extend(settings.suppliers().iter().filter_map(|supplier| outdated_list_alarm(shop, texts, supplier)));
+    for supplier in settings.suppliers() {
+        alarms.extend(other_price_alarm(shop, texts, supplier).await);
+    }
     alarms.extend(distance_sales_alarm(shop, texts).await);
     if !settings.is_rehearsal() {
         let warnings = backup_warnings::warnings(texts, settings.zone(), &operations.backups.known_overview());
@@ -109,6 +116,27 @@ fn outdated_list_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option
     shop.sourcing
         .is_list_outdated(supplier)
         .then(|| Alarm::new(texts.desk_supply().list_outdated(&supplier.name, texts.day(day))))
+}
+
+/// Names a book that has an own number and another price than in a supplier's list, and counts the others.
+async fn other_price_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option<Alarm> {
+    let prices = shop.sourcing.other_prices(supplier);
+    let books = shop.browse.known_books(prices.keys().copied().take(MAX_COMPARED).collect()).await.ok()?;
+    let settings = shop.settings.current();
+    let is_open = |book: &&ItemState| {
+        let source = shop.sourcing.source(book, &settings);
+        let is_offered = source.is_some_and(|source| source.availability != Availability::Discontinued);
+        is_offered && book.can_be_reordered() && book.differs_from_list(prices[&book.id])
+    };
+    let open: Vec<&ItemState> = books.values().map(|book| book.state()).filter(is_open).collect();
+    let book = open.first()?;
+    let words = texts.supplier_lists();
+    let [own, listed] =
+        [book.cost.value, prices[&book.id]].map(|price| texts.money(price.cents().into(), &shop.currency));
+    let others = open.len() - 1 + prices.len().saturating_sub(MAX_COMPARED);
+    let first = words.other_price(&book.title.value, own, &supplier.name, listed);
+    let text = if others == 0 { first } else { format!("{first} {}", words.more_prices(others as u64)) };
+    Some(Alarm::with_link(text, format!("/desk/books/{}", book.id), words.open_book()))
 }
 
 /// Returns the alarm about an order whose payment keeps failing, unless all payments do.

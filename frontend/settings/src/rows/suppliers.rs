@@ -50,7 +50,13 @@ fn parse(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellErrors) -> Vec<S
             cut_off.and_then(|text| errors.require(parse_time(text), index, Column::CutOff, words.invalid_cut_off()));
         let days = crate::typed::number(row.get(Column::WorkingDays)).filter(|days| *days <= MAX_WORKING_DAYS);
         let working_days = errors.require(days, index, Column::WorkingDays, words.invalid_days()).unwrap_or_default();
-        suppliers.push(Supplier { name: name.into(), email: email.into(), cut_off, working_days });
+        suppliers.push(Supplier {
+            name: name.into(),
+            email: email.into(),
+            cut_off,
+            working_days,
+            former_names: Vec::new(),
+        });
     }
     suppliers
 }

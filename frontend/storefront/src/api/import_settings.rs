@@ -2,18 +2,57 @@
 
 use actix_web::web::{Data, Json};
 use domain::Problem;
+use domain::supplier::Supplier;
 use domain::tax::{TaxClass, TaxRate};
-use serve::{Insider, Refusal};
+use serve::{Insider, Refusal, input};
 use shop::Shop;
+use shop::settings::{SaveError, Setting, SettingsForm};
 use std::collections::BTreeMap;
+use text::ENGLISH;
+use wire::import::{ImportSettings, LayoutRequest, SupplierSettings};
 
-pub(super) async fn tax_rates(shop: Data<Shop>, _: Insider) -> Result<Json<BTreeMap<TaxClass, TaxRate>>, Refusal> {
+pub(super) async fn read(_: Insider, shop: Data<Shop>) -> Result<Json<ImportSettings>, Refusal> {
+    // Another frontend may have stored a layout or a supplier a moment ago.
+    shop.settings.refresh().await;
     let settings = shop.settings.loaded().await.map_err(Problem::from)?;
     let taxes = settings.pricing.taxes(None, settings.today(), &shop.currency);
-    Ok(Json(taxes.rates.into_iter().map(|(class, tax)| (class, tax.rate)).collect()))
+    let supplier = |supplier: &Supplier| SupplierSettings {
+        names: supplier.names().cloned().collect(),
+        layouts: settings.list_layouts(supplier),
+    };
+    Ok(Json(ImportSettings {
+        tax_rates: taxes.rates.into_iter().map(|(class, tax)| (class, tax.rate)).collect(),
+        country: settings.country().map(|country| country.to_string()),
+        suppliers: settings.suppliers().iter().map(supplier).collect(),
+    }))
 }
 
-pub(super) async fn suppliers(_: Insider, shop: Data<Shop>) -> Result<Json<Vec<String>>, Refusal> {
+pub(super) async fn store_layout(
+    _: Insider,
+    shop: Data<Shop>,
+    request: input::Json<LayoutRequest>,
+) -> Result<Json<()>, Refusal> {
+    let LayoutRequest { supplier, layout } = request.0;
+    shop.settings.refresh().await;
     let settings = shop.settings.loaded().await.map_err(Problem::from)?;
-    Ok(Json(settings.suppliers().iter().map(|supplier| supplier.name.clone()).collect()))
+    let supplier =
+        settings.supplier(&supplier).ok_or_else(|| Problem::invalid("supplier", "there is no such supplier"))?;
+    let texts = [(Setting::SupplierLayouts, settings.with_list_layout(supplier, layout))].into();
+    match shop.settings.save(&SettingsForm { texts, ..SettingsForm::default() }, &shop.currency, ENGLISH).await {
+        Ok(_) => Ok(Json(())),
+        Err(SaveError::Store(error)) => Err(Problem::from(error).into()),
+        Err(SaveError::Refused(..)) => Err(Problem::invalid("layout", "the settings can't be saved with it").into()),
+    }
+}
+
+pub(super) async fn tax_rates(
+    shop: Data<Shop>,
+    insider: Insider,
+) -> Result<Json<BTreeMap<TaxClass, TaxRate>>, Refusal> {
+    Ok(Json(read(insider, shop).await?.0.tax_rates))
+}
+
+pub(super) async fn suppliers(insider: Insider, shop: Data<Shop>) -> Result<Json<Vec<String>>, Refusal> {
+    let suppliers = read(insider, shop).await?.0.suppliers;
+    Ok(Json(suppliers.into_iter().filter_map(|supplier| supplier.names.into_iter().next()).collect()))
 }

@@ -2,7 +2,7 @@
 
 use super::{Wording, wording};
 use crate::Language;
-use domain::message::{ColumnError, FileError, OnixError, ReadingNote, WorkbookError};
+use domain::message::{ColumnError, FileError, ListNote, OnixError, ReadingNote, WorkbookError};
 
 wording! {
     FileError {
@@ -105,6 +105,9 @@ wording! {
         Release2: de "Das ist ONIX 2.1, das 2014 endete: Bitten Sie den Absender um ONIX 3";
         OtherRelease(release): de "ONIX {release} wird nicht gelesen, nur ONIX 3";
         TestRecord: de "Das ist ein Testdatensatz";
+        NotAnnounced(day):
+            de "Der Verlag erlaubt vor dem {day} weder die Ankündigung noch Bestellungen: Importieren Sie den Titel an diesem Tag noch einmal";
+        NoSalesRights(country): de "Der Verlag bietet den Titel in {country} nicht zum Verkauf an";
         TradePack: de "Das ist ein Paket für den Handel";
         NoBook(number): de "Die Nummer {number} gehört zu keinem Buch";
         NoIsbn: de "fehlt (ProductIDType 15, 03 oder 02), sodass das Buch nicht wiedererkannt würde";
@@ -132,6 +135,19 @@ wording! {
 }
 
 wording! {
+    ListNote {
+        Totals(name, available, missing, gone):
+            de "{name} meldet {available} Titel als lieferbar, {missing} als zurzeit nicht lieferbar und {gone} als vergriffen.";
+        Dropped(n): de "Titel, die nicht mehr in der Liste stehen und über sie nicht mehr bestellbar sind: {n}.";
+        Changed(n): de "Titel mit anderer Lieferbarkeit als in der letzten Liste: {n}.";
+        Corrected(n): de "Bücher, die Titel, Autor, Thema oder Erstverkaufstag so behalten, wie Ihr Team sie erfasst hat: {n}.";
+        Recalled: de "Die Datei wurde mit den Antworten zur letzten Datei dieses Lieferanten mit denselben Spalten gelesen.";
+        NotRemembered: de "Die Antworten ließen sich nicht beim Lieferanten speichern. Der nächste Import fragt deshalb noch einmal.";
+        NoWholeList: de "Der Shop hat keine Gesamtliste dieses Lieferanten. Bestellbar sind deshalb nur die Titel dieser Datei.";
+    }
+}
+
+wording! {
     ReadingNote {
         Export(system): de "Gelesen als Export von {system}";
         Sheet(name, others): de "Gelesen wurde das Blatt {name:?}, nicht {others}";
@@ -152,6 +168,8 @@ wording! {
             de "Importierte Cover: {n}. Nicht importiert: {failed}.";
         TaxedAsBooks(n):
             de "Neue Artikel ohne ISBN und Steuerklasse, die wie Bücher besteuert werden: {n}. Geben Sie anderen Waren ihre Klasse";
+        UnknownSuppliers(names):
+            de "Die Spalte supply nennt Lieferanten, die der Shop nicht hat: {names}. Die Kundschaft kann diese Bücher erst bestellen, wenn Sie den Lieferanten in den Einstellungen anlegen";
         UsedBesideStock(n):
             de "Gebrauchte Varianten, die neben ein vorrätiges Buch kommen: {n}. Hat ein früherer Import sie zu dessen Bestand gezählt, importieren Sie diese Datei als Inventur";
     }

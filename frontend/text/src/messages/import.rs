@@ -45,6 +45,20 @@ wording! {
             de "Bücher dieser Datei wurden nach der Prüfung geändert, deshalb wurde nichts importiert. Dies ist die neue Prüfung.";
         Restarted:
             de "Der Shop wurde während dieses Imports neu gestartet. Senden Sie die Datei noch einmal, um den Rest zu importieren.";
+        UnknownSupplier(name, others): en "The shop has no supplier “{name}”. Add it under Settings first.", de "Der Shop hat keinen Lieferanten „{name}“. Legen Sie ihn zuerst in den Einstellungen an.";
+        ListAsCount: de "Die Liste eines Lieferanten kann keine Inventur Ihres Bestands sein. Wählen Sie eines von beiden.";
+        LayoutUnreadable:
+            en "The shop’s settings can’t be read right now. Nothing was imported; try again in a moment.",
+            de "Die Einstellungen des Shops sind gerade nicht lesbar. Nichts wurde importiert; versuchen Sie es gleich noch einmal.";
+        EmptyList:
+            en "No row of this list can be used, so nothing was imported.",
+            de "Keine Zeile dieser Liste ist brauchbar, deshalb wurde nichts importiert.";
+        LongList(n, max):
+            en "The list has {n} titles, and the limit is {max}. Nothing was imported.",
+            de "Die Liste hat {n} Titel; erlaubt sind {max}. Nichts wurde importiert.";
+        ListNotStored(error):
+            en "The titles were imported, but not their availability. Import the file again.",
+            de "Die Titel wurden importiert, ihre Lieferbarkeit aber nicht. Importieren Sie die Datei noch einmal.";
         NothingToUndo:
             de "Dieser Import hat keine Änderungen, die sich jetzt zurücknehmen lassen.";
     }
@@ -88,6 +102,8 @@ wording! {
         DeletesUnknown: de "löscht ein Buch, das dieser Shop nicht hat";
         NoNewBook: de "Die Liste eines Lieferanten bringt nur neue Bücher mit ISBN";
         OwnPrice(title): de "„{title}“ hat eine eigene Nummer und einen eigenen Preis, ist also vielleicht ein besonderes Exemplar, und bleibt unverändert";
+        Download: de "Das ist ein Download, den der Shop nicht ausliefern kann";
+        ZeroPrice: de "ist null: In einer Liste heißt das, dass der Titel noch keinen Preis hat";
         UsedWithoutNumber:
             de "ein gebrauchtes oder beschädigtes Exemplar braucht eine eigene Nummer";
         SeveralOffers(isbn):

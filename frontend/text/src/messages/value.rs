@@ -42,7 +42,11 @@ wording! {
         Format: de "Eine Ausgabe ist etwa gebunden, Taschenbuch, Pappbuch, E-Book, Hörbuch, Karte oder Noten";
         TaxClass: de "Eine Steuerklasse ist ein Wort aus höchstens 30 Buchstaben, etwa books, standard oder e-books";
         Language: en "write a known code or name, such as en or English", de "Diese Sprache ist nicht bekannt; möglich ist etwa de oder Deutsch";
-        Availability: de "Die Lieferbarkeit ist ja, nein, vergriffen oder ein Code der ONIX-Liste 65";
+        Availability: de "Diese Lieferbarkeit kennt der Shop nicht; bekannt sind etwa ja, nein und vergriffen";
+        OrderTime: de "Das ist keine Dauer wie 3 Tage oder 2 Wochen, deshalb bekommt der Titel keinen Termin";
+        OtherCurrency(theirs, ours):
+            en "it is in {theirs}, and the shop sells in {ours}. To take such numbers as they are, enter that currency under “More options”",
+            de "ist in {theirs}, der Shop verkauft aber in {ours}. Um solche Zahlen unverändert zu übernehmen, tragen Sie die Währung unter „Weitere Optionen“ ein";
         Topic: de "Jedes Thema eines Pfads hat einen Namen: Belletristik / Krimi";
         Currency: de "Eine Währung hat drei Großbuchstaben, etwa EUR";
         Country: de "Ein Land hat zwei Buchstaben, etwa DE oder AT";

@@ -177,7 +177,7 @@ impl<R: Read> Document<R> {
 /// Returns the value that a cell has besides the text that it shows.
 fn stored_value(cell: &BytesStart<'_>) -> Option<Value<'static>> {
     let mut attributes = cell.attributes();
-    let mut value = None;
+    let (mut value, mut currency) = (None, None);
     for attribute in attributes.with_checks(false).flatten() {
         let text = || attribute.normalized_value(XmlVersion::Implicit1_0).ok().filter(|text| !text.is_empty());
         match attribute.key.local_name().as_ref() {
@@ -185,10 +185,13 @@ fn stored_value(cell: &BytesStart<'_>) -> Option<Value<'static>> {
             "string-value" | "date-value" | "time-value" | "boolean-value" => {
                 value = text().map(|text| Value::text(text.into_owned()));
             }
+            "currency" => currency = text().map(|code| format!("{code:.20}")),
             _ => (),
         }
     }
-    value
+    let mut value = value?;
+    value.currency = currency;
+    Some(value)
 }
 
 /// Returns an attribute by its name without a prefix.

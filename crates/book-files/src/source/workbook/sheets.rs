@@ -43,17 +43,19 @@ pub(crate) enum Rating {
 pub(super) struct Value<'a> {
     text: Cow<'a, str>,
     is_number: bool,
+    /// The currency that its format shows.
+    pub(super) currency: Option<String>,
 }
 
 impl<'a> Value<'a> {
     pub(super) fn text(text: impl Into<Cow<'a, str>>) -> Self {
-        Self { text: text.into(), is_number: false }
+        Self { text: text.into(), is_number: false, currency: None }
     }
 
     /// Returns a number with the 15 digits that spreadsheets show, without the error of binary fractions.
     pub(super) fn number(number: f64) -> Self {
         let rounded = if number.fract() == 0.0 { number } else { format!("{number:.14e}").parse().unwrap_or(number) };
-        Self { text: rounded.to_string().into(), is_number: true }
+        Self { text: rounded.to_string().into(), is_number: true, currency: None }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -207,6 +209,7 @@ impl Sheets<'_> {
             self.row.cells.resize(column + 1, String::new());
         }
         value.text.as_ref().clone_into(&mut self.row.cells[column]);
+        self.row.currencies.extend(value.currency.clone().filter(|_| value.is_number).map(|name| (column, name)));
         self.row.numbers.extend(value.is_number.then_some(column));
         Ok(())
     }

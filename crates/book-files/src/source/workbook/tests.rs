@@ -149,6 +149,19 @@ fn computed_prices_are_read_as_cells_show_them() {
 }
 
 #[test]
+fn a_price_that_is_formatted_in_another_currency_is_bad() {
+    let formats =
+        r#"<numFmt numFmtId="164" formatCode="&quot;$&quot;0.00"/><numFmt numFmtId="165" formatCode="0.00 [$€-407]"/>"#;
+    let styles =
+        r#"<xf numFmtId="0"/><xf numFmtId="164" applyNumberFormat="1"/><xf numFmtId="165" applyNumberFormat="1"/>"#;
+    let styles = format!("<styleSheet><numFmts>{formats}</numFmts><cellXfs>{styles}</cellXfs></styleSheet>");
+    let row = |sku, style| xlsx_row(&[sku, "Emma", "48"]).replace("<c><v>48", &format!(r#"<c s="{style}"><v>48"#));
+    let rows = xlsx_row(&["sku", "title", "price"]) + &row("A", 1) + &row("B", 2);
+    let books = read(&xlsx(&[("S", &rows)], &[("xl/styles.xml", &styles)]));
+    assert!(books[0].contains("it is in $, and the shop sells in €") && books[1] == "line 3: Emma 48.00", "{books:?}");
+}
+
+#[test]
 fn far_cells_are_read_without_the_empty_ones_before() {
     let rows = [
         ods_row(1, &[ods_book("Emma"), ods_cell(60, ""), ods_cell(1, "note")].concat()),

@@ -1,0 +1,55 @@
+//! What the import of a supplier's list does beyond other imports.
+//!
+//! `titles` decides what the supplier's next list says, and `rows` what a row may change in a book of the shop; `pass` asks both
+//! for the plan. This module reads and stores lists at the catalogs.
+
+pub(super) mod pass;
+mod rows;
+pub(super) mod titles;
+
+use super::Stopped;
+use super::fleet::Fleet;
+use actix_web::web::Bytes;
+use cluster::Member;
+use domain::message::{ImportError, Message};
+use futures::future::join_all;
+use serve::clock;
+use std::time::Duration;
+use wire::paths;
+use wire::readiness::CatalogDetail;
+use wire::supplier_list::SupplierList;
+
+const REQUEST_TIMEOUT: Duration = Duration::from_mins(1);
+
+impl Fleet {
+    /// The newest list that any catalog has under one of a supplier's names; an empty one from the time 0 if there is none.
+    pub(super) async fn current_list(&self, names: &[String]) -> Result<SupplierList, Stopped> {
+        let mut lists: Vec<(u64, &Member, &String)> = Vec::new();
+        for member in &self.members {
+            let report: serde_json::Value = self.caller.get(member, "/readyz", REQUEST_TIMEOUT).await?;
+            let times = CatalogDetail::from_json(&report["detail"]).supplier_lists;
+            lists.extend(names.iter().filter_map(|name| Some((*times.get(&SupplierList::key(name))?, member, name))));
+        }
+        lists.retain(|(at_ms, ..)| *at_ms < clock::now_ms() + SupplierList::MAX_AHEAD_MS);
+        let Some((_, member, name)) = lists.into_iter().max_by_key(|(at_ms, ..)| *at_ms) else {
+            return Ok(SupplierList::default());
+        };
+        let bytes = self.caller.get_bytes(member, &paths::supplier_list(name), REQUEST_TIMEOUT).await?;
+        SupplierList::from_bytes(bytes)
+            .ok_or_else(|| Stopped(Message::text(format!("the last list of {name} is damaged"))))
+    }
+
+    /// One catalog is enough, because the newest list of any counts.
+    pub(super) async fn store_list(&self, supplier: &str, list: SupplierList) -> Result<(), Stopped> {
+        let (path, bytes) = (paths::supplier_list(supplier), Bytes::from(list.into_bytes()));
+        let store = |member| self.caller.put_bytes::<()>(member, &path, bytes.clone(), REQUEST_TIMEOUT);
+        let errors: Vec<_> =
+            join_all(self.members.iter().map(store)).await.into_iter().filter_map(Result::err).collect();
+        match errors.first() {
+            Some(error) if errors.len() == self.members.len() => {
+                Err(Stopped(ImportError::ListNotStored(error.to_string()).into()))
+            }
+            _ => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Compares the rows of a supplier's list with the shop, as a part of the plan.
+
+use super::rows::{ListRow, needs_writers};
+use super::titles::ListUpdate;
+use crate::imports::fleet::Fleet;
+use crate::imports::matching::{Match, Matches};
+use crate::imports::settings::ListSupplier;
+use crate::imports::{CheckedFile, Stopped};
+use book_files::FiledBook;
+use domain::ItemState;
+use domain::message::{ListNote, RowRemark};
+use serve::clock;
+use wire::supplier_list::{ListPrice, SupplierList};
+
+pub(in crate::imports) struct ListPass<'a> {
+    supplier: &'a ListSupplier,
+    last: &'a SupplierList,
+    numbers: Vec<u32>,
+    prices: Vec<ListPrice>,
+    /// The number of books that keep what staff have entered.
+    corrected: u64,
+}
+
+impl<'a> ListPass<'a> {
+    pub(in crate::imports) fn new(supplier: &'a ListSupplier, last: &'a SupplierList) -> Self {
+        let numbers = supplier.names.iter().map(|name| SupplierList::number(name)).collect();
+        Self { supplier, last, numbers, prices: Vec::new(), corrected: 0 }
+    }
+
+    /// Takes out of rows what they must not change. A row that must change nothing becomes a conflict.
+    pub(in crate::imports) async fn restrict(
+        &mut self,
+        fleet: &Fleet,
+        matches: &Matches,
+        rows: &mut [FiledBook],
+        found: &mut [Match],
+    ) -> Result<(), Stopped> {
+        let disputed = rows.iter().zip(&*found).filter_map(|(row, found)| {
+            matches.state(found).filter(|book| needs_writers(&row.fields, book)).map(|book| book.id)
+        });
+        let writers = fleet.writers(&disputed.collect()).await?;
+        for (row, found) in rows.iter_mut().zip(found) {
+            if let Some(book) = matches.state(found) {
+                let writers = writers.get(&book.id).copied().unwrap_or_default();
+                let list_row = ListRow { book, writers, supplier: &self.numbers };
+                if list_row.keeps_own_price(row.fields.cost, self.last) {
+                    *found = Match::Conflict(RowRemark::OwnPrice(book.title.value.clone()));
+                } else {
+                    self.corrected += u64::from(list_row.restrict(&mut row.fields));
+                }
+            }
+            self.add_prices(matches, row, found);
+        }
+        Ok(())
+    }
+
+    fn add_prices(&mut self, matches: &Matches, row: &FiledBook, found: &Match) {
+        let Some((isbn, price)) = row.fields.isbn.zip(row.fields.cost) else { return };
+        let has_own_number = |book: &&ItemState| book.can_be_reordered() && !book.sku.value.is_empty();
+        self.prices.extend(matches.offers(isbn).filter(has_own_number).map(|book| {
+            let differs = *found != Match::Known(book.id) && book.differs_from_list(price);
+            ListPrice { item: book.id, price, differs }
+        }));
+    }
+
+    pub(in crate::imports) fn finish(self, file: &CheckedFile) -> ListUpdate {
+        let (name, answers) = (self.supplier.name(), &file.reading.answers);
+        let mut update = ListUpdate::new(name, self.last, &file.titles, &self.prices, answers, clock::now_ms());
+        update.notes.extend((self.corrected > 0).then_some(ListNote::Corrected(self.corrected)));
+        update.notes.extend(self.supplier.has_layout.then_some(ListNote::Recalled));
+        update
+    }
+}

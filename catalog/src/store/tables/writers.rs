@@ -1,0 +1,55 @@
+//! Finds out from the history of changes who gave the fields of a book their values.
+
+use super::changes::{WantedEntry, changes};
+use domain::item::Stamp;
+use domain::{ChangeKind, ItemId, ItemState};
+use sql::Data;
+use std::collections::BTreeMap;
+use stock::Op;
+use wire::change::{ChangeQuery, Writer, Writers};
+
+/// Maximum changes of a book that are read. A field that was written before them counts as staff's.
+const MAX_CHANGES: u32 = 1000;
+
+pub(crate) fn writers(from: &dyn Data, items: &[ItemId]) -> sql::Result<BTreeMap<ItemId, Writers>> {
+    let states = super::books::states(from, items)?;
+    let books = states.values().filter_map(|state| serde_json::from_str::<ItemState>(state).ok());
+    let of_book = |book: ItemState| {
+        let query = ChangeQuery { item: Some(book.id), before: None, limit: MAX_CHANGES, containing: None };
+        let entries = changes(from, &query)?;
+        let writers = Writers {
+            title: writer(&entries, book.title.stamp),
+            authors: writer(&entries, book.authors.stamp),
+            topic: writer(&entries, book.topic.stamp),
+            price: writer(&entries, book.cost.stamp),
+            on_sale: writer(&entries, book.on_sale.stamp),
+        };
+        Ok((book.id, writers))
+    };
+    books.map(of_book).collect()
+}
+
+fn writer(entries: &[WantedEntry], stamp: Stamp) -> Writer {
+    let has_stamp =
+        |entry: &&WantedEntry| matches!(entry.op, Op::Set { hlc, .. } if Stamp(hlc, entry.place.actor) == stamp);
+    let Some(provenance) = entries.iter().find(has_stamp).and_then(|entry| entry.op.provenance()) else {
+        return Writer::Staff;
+    };
+    // Only the shop's own files have copies.
+    let is_imported_stock = |entry: &WantedEntry| {
+        matches!(entry.op, Op::Mint { .. }) && entry.op.provenance().is_some_and(|mint| mint.at_ms == provenance.at_ms)
+    };
+    match provenance.cause.way {
+        ChangeKind::List(supplier) => Writer::List(supplier),
+        ChangeKind::Import if provenance.fields.is_none() && !entries.iter().any(is_imported_stock) => {
+            Writer::FirstFile
+        }
+        ChangeKind::Import => Writer::StaffFile,
+        ChangeKind::Edit
+        | ChangeKind::StockTake
+        | ChangeKind::Samples
+        | ChangeKind::Order
+        | ChangeKind::Retirement
+        | ChangeKind::Other => Writer::Staff,
+    }
+}
