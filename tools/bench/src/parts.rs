@@ -13,6 +13,7 @@ mod growth;
 mod idle;
 mod imports;
 mod latency;
+mod lists;
 #[cfg(target_os = "linux")]
 mod machines;
 mod million;
@@ -73,6 +74,8 @@ pub(crate) enum Name {
     Million,
     /// Import and searches of a million titles, compared with the baseline, and the check of a long price list
     Imports,
+    /// A wholesaler's list of a million titles, compared with the baseline, and a file of 1,000 changes to it
+    Lists,
     /// A wholesaler's million titles beside 5,000 on the shelf, and "To order" with ten times the waiting lines
     SpecialOrders,
     /// Time and memory of the tax adviser's download, compared with a tenth of the documents
@@ -145,6 +148,7 @@ pub(crate) async fn measure(
         #[cfg(target_os = "linux")]
         Name::Machines => machines::measure(setting).await,
         Name::Imports => imports::measure(setting).await,
+        Name::Lists => lists::measure(setting).await,
         Name::SpecialOrders => special_orders::measure(setting).await,
         Name::Month => month::measure(setting).await,
         Name::Million => million::measure(setting).await,

@@ -1,6 +1,7 @@
 //! A small shop beside the same with a wholesaler's list, and "To order" with few and many waiting lines.
 
 use super::Setting;
+use super::lists::{self, SUPPLIER, SUPPLIER_FLAG};
 use super::million::{self, questions::Questions};
 use crate::error::{BenchError, While};
 use crate::figures::{Figure, Unit};
@@ -13,7 +14,6 @@ use std::time::Instant;
 use user_agent::DeskSession;
 
 const SHELF_TITLES: u64 = 5_000;
-const SUPPLIER_FLAG: &str = "--supplier=Wholesale";
 /// Requests for each shop in a round.
 const BOOK_PAGES: u64 = 300;
 const DESK_PAGES: u64 = 7;
@@ -28,14 +28,12 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let directory = tempfile::tempdir_in(&setting.place.scratch).during("making a directory")?;
     let (list, next_list) = (directory.path().join("list.csv"), directory.path().join("next.csv"));
     let titles = setting.sizes.titles + SHELF_TITLES;
-    Shop::create(&setting.place, &[], "")?
-        .catalog(&["generate".as_ref(), titles.to_string().as_ref(), "--output".as_ref(), list.as_os_str()])
-        .await?;
+    lists::generate(setting, &list, titles).await?;
 
     let (large, small) =
         (OrderingShop::open(&setting.place, &list).await?, OrderingShop::open(&setting.place, &list).await?);
     for ordering in [&large, &small] {
-        ordering.desk.submit("/desk/settings", &[("suppliers", "Wholesale; ; ; 2")]).await?;
+        ordering.desk.submit("/desk/settings", &[SUPPLIER]).await?;
     }
     large.import(&list, SUPPLIER_FLAG, titles).await?;
     // Each page is asked for once, so no cache has it.
@@ -52,11 +50,10 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     }
 
     copy_rows(&list, &next_list, titles, ["availability", "no"])?;
-    let (before, began) = (large.journal_entries().await?, Instant::now());
+    let before = large.journal_entries().await?;
     large.import(&next_list, SUPPLIER_FLAG, titles).await?;
-    figures.push(Figure::alone("the next day's list", Unit::Seconds, vec![began.elapsed().as_secs_f64()]));
     figures.push(Figure::alone(
-        "journal entries for it",
+        "journal entries for the next day's list",
         Unit::Mean,
         vec![float(large.journal_entries().await? - before)],
     ));
