@@ -13,6 +13,8 @@ use wire::import::{Question, Sample, Vocabulary};
 
 /// Maximum samples of a question.
 const MAX_SAMPLES: usize = 5;
+/// Parts of the names of columns about availability.
+const AVAILABLE: [&str; 5] = ["availab", "lieferbar", "verfügbar", "verfuegbar", "disponib"];
 
 /// What the name of a column says about it.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -49,9 +51,6 @@ pub(super) struct ListColumns {
     is_changes: bool,
 }
 
-const STOCK_WORDS: [&str; 8] =
-    ["availab", "lieferbar", "verfügbar", "verfuegbar", "disponib", "stock", "lager", "inprint"];
-
 fn role(name: &str, has_units: bool) -> Role {
     if let Some(report @ (Report::Missing | Report::Gone)) = Report::from_phrase(name.trim()) {
         return Role::Flag(report);
@@ -64,7 +63,7 @@ fn role(name: &str, has_units: bool) -> Role {
     let is_count = mentions(name, &["stock", "lager"], &counts) && !mentions(name, &["code"], &other_counts);
     let is_status =
         mentions(name, &["avail", "mn", "mnr", "verf", "lb", "lfb", "report"], &["status", "meld", "instock"])
-            || mentions(name, &[], &STOCK_WORDS[..5]);
+            || mentions(name, &[], &AVAILABLE);
     match () {
         () if is_other => Role::Remark,
         () if is_count && !has_units => Role::Copies,
@@ -146,7 +145,7 @@ impl ListColumns {
             };
             let is_required = matches!(role, Role::Main | Role::Copies)
                 || matches!(answer, Some(Vocabulary::Copies | Vocabulary::Onix))
-                || answer.is_some() && mentions(name, &[], &STOCK_WORDS);
+                || answer.is_some() && (mentions(name, &[], &AVAILABLE) || mentions(name, &[], &["stock", "lager"]));
             let vocabulary = answer.or_else(|| named_vocabulary(name));
             let column = Column { place, name: markup::line(name), role, vocabulary, is_required, samples: Vec::new() };
             (is_main || is_free || answer.is_some()).then_some(column)

@@ -154,7 +154,7 @@ impl PriceColumns {
     fn other_currency<'a>(&self, row: &'a Row, column: &'a Column) -> Option<&'a str> {
         let [before, behind] = currency::beside(values::bare(&row.cells[column.place]));
         let in_format = row.currencies.iter().find(|(place, _)| *place == column.place).map(|(_, name)| name.as_str());
-        let in_row = self.currency_place.map(|place| values::bare(&row.cells[place]));
+        let in_row = self.currency_place.map(|place| values::bare(&row.cells[place]).trim_matches(['-', '–']));
         let named = [Some(before), Some(behind), in_format, column.currency.as_deref(), in_row];
         let mut named = named.into_iter().flatten().filter(|name| !values::is_nothing(name));
         named.find(|name| !self.currencies.iter().any(|ours| currency::may_be(name, ours)))
