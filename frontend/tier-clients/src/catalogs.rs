@@ -265,16 +265,28 @@ impl Catalogs {
         self.first_answer(ask).await
     }
 
-    /// Asks the ready catalogs one after the other until one gives a final answer. If all answers are preliminary, returns the
+    /// Like [`Self::first_answer_among`], beginning with the catalog whose turn it is.
+    fn first_answer<T, F>(&self, ask: impl Fn(Member) -> F) -> impl Future<Output = Result<T, CatalogsError>>
+    where
+        F: Future<Output = Result<CatalogAnswer<T>, CallError>>,
+    {
+        self.first_answer_among(Self::ready_in_turn, ask)
+    }
+
+    /// Asks the `ready` catalogs one after the other until one gives a final answer. If all answers are preliminary, returns the
     /// last one. If none answers, waits for a ready catalog and tries once more.
-    async fn first_answer<T, F>(&self, ask: impl Fn(Member) -> F) -> Result<T, CatalogsError>
+    async fn first_answer_among<T, F>(
+        &self,
+        ready: fn(&Self) -> Vec<Member>,
+        ask: impl Fn(Member) -> F,
+    ) -> Result<T, CatalogsError>
     where
         F: Future<Output = Result<CatalogAnswer<T>, CallError>>,
     {
         self.replicas.first_try();
         let (mut perhaps, mut last_error) = (None, None);
         for round in 0..2 {
-            for member in self.ready_in_turn() {
+            for member in ready(self) {
                 if last_error.is_some() && !self.replicas.may_retry() {
                     break;
                 }

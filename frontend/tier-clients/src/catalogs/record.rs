@@ -20,7 +20,11 @@ impl Catalogs {
             let result = self.replicas.caller().post(&member, paths::READ_CHANGES, query, REQUEST_TIMEOUT).await;
             result.map(CatalogAnswer::Answer)
         };
-        self.first_answer(ask).await
+        if query.containing.is_none() {
+            return self.first_answer(ask).await;
+        }
+        // The frontend searches the record on a timer. That takes no turn, so that the reads of a single client keep alternating.
+        self.first_answer_among(|catalogs| catalogs.fleet().ready(), ask).await
     }
 
     /// Writes a note into the record, at any catalog. If one does not answer in time, the note may be written twice, which is
