@@ -18,26 +18,27 @@ const fromShop = Boolean(sheet.dataset.list);
 const tabs = new BroadcastChannel(`bookend-list-${id}`);
 /** The name of the person who adds lines; this device remembers it. */
 const by = /** @type {HTMLInputElement} */ ($('#by'));
-const kinds = new Map([...$('#kind-field').children].map((one) => [/** @type {HTMLOptionElement} */ (one).value, one.textContent ?? '']));
+/** @type {HTMLSelectElement} */
+const kindField = $('#kind-field');
+const kinds = new Map([...kindField.options].map((option) => [option.value, option.text]));
 
 let among = 0;
 /** The number of typed lines that are not stored yet. Leaving the page would lose them, so it must not say "saved". */
-let unstoredLines = 0;
+let unstored = 0;
 /** The request that asks the shop to remember this list, if there was one. @type {Promise<void> | undefined} */
 let remembered;
 
 /** @param {import('./sync.js').Standing} standing @param {string} [reason] the name of a text @param {number} [others] */
 async function tell(standing, reason = '', others = among) {
-  if (standing === 'saved' && unstoredLines > 0) standing = 'saving';
+  if (standing === 'saved' && unstored) standing = 'saving';
   const missing = standing === 'offline' && !isHere(await keptOf(id));
   if (standing === 'saved' && !fromShop) {
     history.replaceState(null, '', `/lists/${id}`);
     // The list was created offline. A failed request is repeated after the next exchange.
     remembered ??= remember([id]).catch(() => (remembered = undefined));
   }
-  const text = [missing ? say.missing : say[standing], say[reason]].filter(Boolean).join(': ');
   $('#status').dataset.standing = standing;
-  put($('#status'), text);
+  put($('#status'), [say[missing ? 'missing' : standing], say[reason]].filter(Boolean).join(': '));
   among = standing === 'offline' ? 0 : others;
   put($('#others'), among ? ` · ${counted(say.others, among)}` : '');
 }
@@ -80,12 +81,10 @@ function fill(row, line) {
     const value = { item: line.item, count: String(line.count), note: line.note }[input.name];
     if (value !== undefined) fillIn(input, value);
   }
-  const note = $('.note', row);
-  put(note, line.note);
-  note.hidden = !line.note;
-  const who = $('.by', row);
-  put($('bdi', who), line.by);
-  who.hidden = !line.by;
+  put($('.note', row), line.note);
+  $('.note', row).hidden = !line.note;
+  put($('.by bdi', row), line.by);
+  $('.by', row).hidden = !line.by;
 }
 
 /** Shows the current state of the copy. */
@@ -110,8 +109,7 @@ async function show() {
   put($('#kind'), kinds.get(kind) ?? '');
   put($('#name'), name || (kinds.get(kind) ?? ''));
   document.title = `${$('#name').textContent} · ${$('link[rel=search]').title}`;
-  const [nameField, kindField] = [/** @type {HTMLInputElement} */ ($('#name-field')), /** @type {HTMLSelectElement} */ ($('#kind-field'))];
-  fillIn(nameField, name);
+  fillIn($('#name-field'), name);
   if (kindField !== document.activeElement) kindField.value = kind;
   nameBooks(kept, rows);
 }
@@ -166,15 +164,15 @@ async function submitted(form) {
     by.defaultValue = localStorage.by = by.value;
     field.defaultValue = '';
     form.reset();
-    unstoredLines += 1;
+    unstored++;
     if ($('#status').dataset.standing === 'saved') tell('saving');
     await byTitle(data);
   }
   const row = form.closest('li');
   const next = row?.nextElementSibling ?? row?.previousElementSibling;
   try {
-    const stored = change(id, ({ state, actor }) => edits[what](state, actor, data, now()));
-    const kept = await stored.finally(() => what === 'add' && (unstoredLines -= 1));
+    const kept = await change(id, ({ state, actor }) => edits[what](state, actor, data, now()))
+      .finally(() => what === 'add' && unstored--);
     tell(isPending(kept) ? 'saving' : 'saved');
     // The value was saved, so a newer one of the list may replace it.
     for (const input of form.querySelectorAll('input')) if (what !== 'add') input.defaultValue = input.value;
@@ -219,7 +217,8 @@ async function begin() {
       // The shop remembers each list whose page it shows.
       kept.owner = owner();
       for (const row of rows) {
-        const [item, title] = [row.dataset.item ?? '', $('.title', row).textContent ?? ''];
+        const item = row.dataset.item ?? '';
+        const title = $('.title', row).textContent ?? '';
         if (title !== unnamed(item)) kept.titles.set(item, title);
       }
     });
