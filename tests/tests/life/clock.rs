@@ -18,9 +18,9 @@ async fn set_clock(service: &mut Service, clock: &ShiftedClock, offset_s: i64) {
     service.desk = at_desk(&service.shop, "Ann").await;
 }
 
-async fn confirm_date(service: &Service) {
-    let page = service.shows("/desk/alarms", "Confirm the date").await.text;
-    let [from_ms, to_ms] = ["from_ms", "to_ms"].map(|name| hidden(&page, name).expect("a time"));
+/// Confirms the date that this page of alarms shows.
+async fn confirm_date(service: &Service, page: &str) {
+    let [from_ms, to_ms] = ["from_ms", "to_ms"].map(|name| hidden(page, name).expect("a time"));
     service.submits("/desk/alarms/clock", &[("from_ms", &from_ms), ("to_ms", &to_ms)]).await;
 }
 
@@ -74,7 +74,7 @@ async fn a_jump_holds_what_cannot_be_undone_until_it_is_confirmed() {
     assert_eq!(PlacedOrder::from_link(service, &waiting.link).await.json["fulfilment"], "placed");
     service.desk.opens(&completed.desk).await.has_text(&["Ann Lee"]);
 
-    confirm_date(service).await;
+    confirm_date(service, &service.shows("/desk/alarms", "Confirm the date").await.text).await;
     service.shows("/desk/alarms", "All is well").await;
     service.shop.customer().wait_for_copies(1, 20).await;
     wait_until(TASK_TIMEOUT, "the customer is erased", async || {
@@ -133,8 +133,12 @@ async fn a_guest_s_cart_expires_with_its_cookie_and_a_member_s_stays() {
     service.shop.launch_with("cartA", &["--forget-after", "1"]);
     service.shop.wait_until_ready("cartA").await;
     set_clock(&mut service, &clock, 91 * 24 * 3600).await;
-    confirm_date(&service).await;
     wait_until(TASK_TIMEOUT, "the guest's cart is deleted", async || {
+        // The frontend learns of each replica's jump by a probe, so the alarm can return after a very quick confirmation.
+        let alarms = service.desk.opens("/desk/alarms").await.text;
+        if alarms.contains("Confirm the date") {
+            confirm_date(&service, &alarms).await;
+        }
         let lines = lines(&guest).await;
         (lines == Some(0)).then_some(()).ok_or_else(|| format!("{lines:?}"))
     })
