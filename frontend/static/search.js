@@ -175,4 +175,5 @@ addEventListener('popstate', () => {
   box.value = new URLSearchParams(location.search).get('q') ?? '';
   show(location.href, false, true);
 });
-document.documentElement.dataset.ready = 'search';
+// The page's own script may have been faster.
+document.documentElement.dataset.ready ??= 'search';
