@@ -20,8 +20,8 @@ use std::time::Duration;
 
 /// The size of the pages in which this module counts, whatever size a database has.
 const COUNTED_PAGE_BYTES: i64 = 4096;
-/// Pages in the log at which a checkpoint runs: 16 MiB. A page that many commits change is copied once.
-const CHECKPOINT_PAGES: u32 = 4000;
+/// Pages in the log at which a checkpoint runs: 32 MiB. A page that many commits change is copied once.
+const CHECKPOINT_PAGES: u32 = 8000;
 /// Further pages before the next attempt, while readers prevent the log from restarting at its beginning.
 const RETRY_PAGES: u32 = 1000;
 /// Maximum time that such an attempt, and thus every write, waits for readers.
@@ -198,7 +198,7 @@ mod tests {
     #[test]
     fn checkpoints_are_retried_while_readers_hold_the_log() {
         let mut checkpoints = Checkpoints::default();
-        let dues = [3999, 4000, 4001, 4999, 5000, 5999, 6001, 7, 3999, 4100].map(|pages| checkpoints.due(pages));
+        let dues = [7999, 8000, 8001, 8999, 9000, 9999, 10_001, 7, 7999, 8100].map(|pages| checkpoints.due(pages));
         let (first, next) = (Some(WITHOUT_WAITING), Some(AFTER_READERS));
         assert_eq!(dues, [None, first, None, None, next, None, next, None, None, first]);
     }
@@ -218,11 +218,11 @@ mod tests {
         };
         let reader = reader(&directory.path().join("test.db")).expect("opens");
         reader.execute_batch("begin; select count(*) from t").expect("reads");
-        let (pages, mib) = write(24);
-        assert!(pages > 6000 && mib > 23, "the read keeps it: {pages} pages, {mib} MiB");
+        let (pages, mib) = write(40);
+        assert!(pages > 10_000 && mib > 39, "the read keeps it: {pages} pages, {mib} MiB");
         reader.execute_batch("commit").expect("ends");
         let (pages, mib) = write(8);
-        assert!(pages < 4000 && mib <= 16, "{pages} pages, {mib} MiB");
+        assert!(pages < 8000 && mib <= 32, "{pages} pages, {mib} MiB");
     }
 
     #[test]

@@ -26,7 +26,7 @@ pub const SHARED_JOURNAL_TABLES: &str = include_str!("../tables/postgres/1_journ
 /// are run by [`crate::Checkpoints`]. A log that grew during a long read is truncated to its usual size.
 /// Deleted content is overwritten, because it may be personal data.
 const DURABLE: &str = "pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0;
-    pragma journal_size_limit = 16777216; pragma secure_delete = on";
+    pragma journal_size_limit = 33554432; pragma secure_delete = on";
 /// The page size of a new database. A sale changes a few bytes in each of several pages, and a commit writes whole pages.
 const PAGE_BYTES: u32 = 2048;
 /// Maximum time that a connection waits for a lock. Only a checkpoint or an operator's tool ever holds one.

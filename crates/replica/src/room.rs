@@ -2,7 +2,7 @@
 //! programs.
 //!
 //! The limit is SQLite's own, on the pages of the database: writes beyond it fail, and existing data stays readable. The log
-//! beside the database, which is copied into it every 16 MiB, is not counted.
+//! beside the database, which is copied into it every 32 MiB, is not counted.
 
 use crate::database::reader;
 use crate::kind::Kind;

@@ -11,7 +11,7 @@ use tokio::process::Command;
 
 const MIB: u64 = 1 << 20;
 /// Space for the beginning of a run, and for its log files.
-const MIN_MIB: u64 = 96;
+const MIN_MIB: u64 = 112;
 /// Space for the orders of one second: about three times what the fastest shop writes.
 const MIB_PER_SECOND: u64 = 1;
 /// Maximum size, of which a run fills about a third with memory. Longer runs have no such disk.
@@ -100,8 +100,8 @@ mod tests {
 
     #[test]
     fn a_disk_grows_with_the_length_of_the_run_until_it_is_too_large_for_memory() {
-        assert_eq!(size_mib(Duration::from_mins(1)), Some(156));
-        assert_eq!(size_mib(Duration::from_hours(1)), Some(3_696));
+        assert_eq!(size_mib(Duration::from_mins(1)), Some(172));
+        assert_eq!(size_mib(Duration::from_hours(1)), Some(3_712));
         assert_eq!(size_mib(Duration::from_hours(24)), None);
     }
 }
