@@ -24,6 +24,9 @@ fn words(fields: &Fields) -> BTreeMap<&'static str, (BookField, String)> {
     let short = |text: &String| text.chars().take(200).collect();
     let all = [
         (BookField::Title, fields.title.clone()),
+        (BookField::Subtitle, fields.subtitle.clone()),
+        (BookField::Series, fields.series.clone()),
+        (BookField::Volume, fields.volume.clone()),
         (BookField::Authors, fields.authors.clone()),
         (BookField::Year, text(fields.year.as_ref()).or(fields.clears_year.then(String::new))),
         (BookField::Language, fields.language.clone()),

@@ -10,8 +10,9 @@ mod keeper;
 
 pub(crate) use keeper::Keeper;
 
-use domain::{ItemId, Problem, ProblemKind};
-use search::{Index, IndexHits, IndexRequest, MAX_HITS, MAX_WORDS, Query, text};
+use domain::{ItemId, ItemState, Problem, ProblemKind};
+use search::{Document, Index, IndexHits, IndexRequest, MAX_HITS, MAX_WORDS, Query, RelativeIds, text};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
@@ -125,6 +126,37 @@ impl Finder {
         };
         let found = tokio::task::spawn_blocking(search).await;
         found.ok().and_then(Result::ok).ok_or_else(|| not_yet("it can't be read"))
+    }
+
+    /// Returns the books that belong with one; none while the index is not ready.
+    pub(crate) async fn relatives(&self, book: &ItemState, limit: usize) -> RelativeIds {
+        let book = Document::from_state(book);
+        self.read(move |index| index.relatives(&book, limit).ok()).await.flatten().unwrap_or_default()
+    }
+
+    /// Keeps the books that stand for their title. While the index is not ready, it keeps all.
+    pub(crate) async fn leads(&self, mut ids: Vec<ItemId>) -> Vec<ItemId> {
+        let further_offers = self.read(Index::further_offers).await.unwrap_or_default();
+        ids.retain(|id| !further_offers.contains(id));
+        ids
+    }
+
+    /// Keeps the numbers of those ranges of `size` ids in which [`Self::leads`] would keep a book.
+    pub(crate) async fn ranges_with_leads(&self, ranges: Vec<u32>, size: u32) -> Vec<u32> {
+        let without_leads = move |index: &Index| {
+            let mut ranges: BTreeSet<u32> = index.further_offers().iter().map(|id| id.0 / size).collect();
+            let first_id = |range: u32| u64::from(range) * u64::from(size);
+            ranges.retain(|range| !index.has_title_in(&(first_id(*range)..first_id(range + 1))));
+            ranges
+        };
+        let without_leads = self.read(without_leads).await.unwrap_or_default();
+        ranges.into_iter().filter(|range| !without_leads.contains(range)).collect()
+    }
+
+    /// Reads the index without waiting for a turn; `None` if it is not ready.
+    async fn read<T: Send + 'static>(&self, read: impl FnOnce(&Index) -> T + Send + 'static) -> Option<T> {
+        let State::Ready(index) = self.state() else { return None };
+        tokio::task::spawn_blocking(move || read(&index)).await.ok()
     }
 
     /// Returns the totals of a search, and the ids of at most `limit` books after the first `offset`.

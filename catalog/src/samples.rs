@@ -59,12 +59,12 @@ mod tests {
             change(&mut book);
             is_sample(&book)
         };
-        assert_eq!(SAMPLES.len(), 404);
+        assert_eq!(SAMPLES.len(), 405);
         assert!(changed(|book| book.cost.value = "3".parse().expect("a price")));
         assert!(!changed(|book| book.isbn.value = "9780141439518".parse().ok()));
         assert!(!changed(|book| book.sku.value = "A-17".into()));
         assert!(!changed(|book| book.title.value = "Emma".into()));
         assert!(!changed(|book| book.authors.value.clear()));
-        assert!(!changed(|book| book.id = ItemId(405)));
+        assert!(!changed(|book| book.id = ItemId(406)));
     }
 }

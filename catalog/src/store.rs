@@ -180,10 +180,10 @@ impl Store {
     pub(crate) async fn related(
         &self,
         book: ItemState,
-        candidates: Vec<ItemId>,
+        relatives: search::RelativeIds,
         limit: u32,
     ) -> Result<Vec<String>, ReadError> {
-        self.0.read(move |data| found_by::related(data, &book, &candidates, limit)).await
+        self.0.read(move |data| found_by::related(data, &book, &relatives, limit)).await
     }
 
     /// The books with these ISBNs. Unknown ISBNs are omitted.

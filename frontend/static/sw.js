@@ -31,7 +31,7 @@ const AT_HAND = [
 ];
 
 const LIST = /^\/lists\/([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|shell)$/;
-const PAGE = /^\/(books\/[^/]+|topics\/[^/]+|find|lists|about|offline)?$/;
+const PAGE = /^\/((books|topics|authors|series)\/[^/]+|find|lists|about|offline)?$/;
 const FILE = /^\/(static|covers)\/|^\/favicon\.|^\/manifest\.webmanifest$/;
 
 worker.addEventListener('install', (/** @type {any} */ event) => {

@@ -1,12 +1,11 @@
 //! Answers a search: combines the results of the index with the current states of the books.
 
 use super::Finder;
-use super::document::document;
 use crate::store::Store;
 use domain::{ItemState, Problem};
 use replica::ReadError;
-use search::{IndexRequest, meant};
-use wire::search::{Choice, Facets, PriceBand, SearchRequest, SearchResult};
+use search::{Document, IndexRequest, meant};
+use wire::search::{Facets, SearchRequest, SearchResult};
 
 /// Maximum topics, and maximum languages, with their numbers of books.
 const MAX_TOPICS: usize = 100;
@@ -62,7 +61,7 @@ impl Finder {
             unfiltered: found.unfiltered,
             facets: facets(found.facets, request.topic.as_deref()),
             next: found.next.map(|next| next.to_string()),
-            meant: best.as_ref().and_then(document).and_then(|book| meant(&query, &book)),
+            meant: best.and_then(|book| meant(&query, &Document::from_state(&book))),
             partial: found.partial,
             unknown: found.unknown,
         };
@@ -77,17 +76,9 @@ fn facets(mut counted: search::Facets, chosen: Option<&str>) -> Facets {
     if let Some(place) = place.filter(|place| *place >= MAX_TOPICS) {
         counted.topics.swap(place, MAX_TOPICS - 1);
     }
-    let choices = |counted: Vec<(String, u64)>, most: usize| {
-        counted.into_iter().take(most).map(|(value, books)| Choice { value, books }).collect()
-    };
-    let band = |band: search::Band| PriceBand { min_cents: band.from, max_cents: band.to, books: band.books };
-    Facets {
-        topics: choices(counted.topics, MAX_TOPICS),
-        languages: choices(counted.languages, MAX_TOPICS),
-        prices: counted.prices.into_iter().map(band).collect(),
-        available: counted.available,
-        sold_out: counted.sold_out,
-    }
+    counted.topics.truncate(MAX_TOPICS);
+    counted.languages.truncate(MAX_TOPICS);
+    counted.into()
 }
 
 #[cfg(test)]

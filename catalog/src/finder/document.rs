@@ -4,37 +4,26 @@ use crate::store::SharedIsbns;
 use domain::{ItemState, offers};
 use search::{Document, Scope};
 
-/// The document of a book; `None` if it is archived, or while only its units are known.
-pub(super) fn document(state: &ItemState) -> Option<Document> {
-    if state.title.value.is_empty() || state.is_archived() {
-        return None;
-    }
-    Some(Document {
-        scope: Scope::All,
-        id: state.id,
-        title: state.title.value.clone(),
-        authors: state.authors.value.clone(),
-        isbn: state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default(),
-        publisher: state.publisher.value.clone(),
-        topic: state.topic.value.clone(),
-        language: state.language.value.clone(),
-        price: state.cost.value,
-        available: state.count() > 0,
-        year: state.year.value.or_else(|| i16::try_from(state.published.value?.year()).ok()),
-    })
-}
-
-/// The documents of a book. Unless it is a new book without other offers, a lead has a second one for all of them.
+/// The documents of a book: none if it is archived, or while only its units are known. Unless it is a new book without other
+/// offers, a lead has a second one for all of them.
 pub(super) fn documents(book: &ItemState, shared: &SharedIsbns) -> Vec<Document> {
-    let Some(own) = document(book) else { return Vec::new() };
+    if book.title.value.is_empty() || book.is_archived() {
+        return Vec::new();
+    }
     let all = book.isbn.value.and_then(|isbn| shared.get(&isbn)).map_or(std::slice::from_ref(book), Vec::as_slice);
     if all.len() == 1 && book.is_new() {
-        return vec![own];
+        return vec![Document::from_state(book)];
     }
+    let own = Document::from_state(offers::with_details(book, all).as_ref().unwrap_or(book));
     let cheapest = offers::cheapest(all);
+    let on_sale = || all.iter().filter(|offer| !offer.is_archived() && offer.count() > 0);
+    // Shops have long marked a copy in its title, as in "Emma (signed)".
+    let notes = on_sale().flat_map(|offer| [offer.title.value.as_str(), &offer.condition_note.value]);
     let title = offers::lead(all).filter(|lead| lead.id == book.id).map(|lead| Document {
         scope: Scope::Title,
         available: cheapest.is_some(),
+        used: on_sale().any(|offer| !offer.is_new()),
+        notes: notes.collect::<Vec<_>>().join("\n"),
         price: cheapest.unwrap_or(lead).cost.value,
         ..own.clone()
     });

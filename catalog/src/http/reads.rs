@@ -7,7 +7,6 @@ use actix_web::web::{Data, Json, Path};
 use domain::item::TopicCount;
 use domain::{Isbn, ItemId, Problem};
 use replica::ReadError;
-use search::MAX_HITS;
 use serde::Deserialize;
 use serve::{Insider, Refusal, input};
 use std::collections::{BTreeMap, BTreeSet};
@@ -82,9 +81,9 @@ pub(super) async fn related(
 ) -> Result<HttpResponse, Refusal> {
     let Related { item, limit } = query.into_inner();
     let Some(book) = app.store.book(item).await? else { return states(Ok(Vec::new())) };
-    let named =
-        app.finder.named(book.state.author_names().next().unwrap_or_default(), MAX_HITS).await.unwrap_or_default();
-    states(app.store.related(book.state, named, limit.min(MAX_BOOKS)).await)
+    let limit = limit.min(MAX_BOOKS);
+    let relatives = app.finder.relatives(&book.state, limit as usize).await;
+    states(app.store.related(book.state, relatives, limit).await)
 }
 
 #[derive(Deserialize)]
@@ -174,7 +173,7 @@ pub(super) struct Ids {
     below: u64,
 }
 
-/// Lists the ids of the books in a range.
+/// Lists the ids in a range whose books stand for their title.
 pub(super) async fn ids(
     _: Insider,
     app: Data<AppState>,
@@ -184,7 +183,7 @@ pub(super) async fn ids(
     if below.saturating_sub(from) > WIDEST {
         return Err(Refusal(Problem::invalid("below", format!("a range has at most {WIDEST} ids"))));
     }
-    Ok(Json(app.store.ids(from, below).await?))
+    Ok(Json(app.finder.leads(app.store.ids(from, below).await?).await))
 }
 
 #[derive(Deserialize)]
@@ -193,7 +192,7 @@ pub(super) struct Ranges {
     size: u32,
 }
 
-/// Returns the numbers of the ranges of this size that contain a book, from 0.
+/// Returns the numbers of the ranges of this size that contain such a book, from 0.
 pub(super) async fn id_ranges(
     _: Insider,
     app: Data<AppState>,
@@ -203,7 +202,7 @@ pub(super) async fn id_ranges(
     if size < NARROWEST {
         return Err(Refusal(Problem::invalid("size", format!("a range has at least {NARROWEST} ids"))));
     }
-    Ok(Json(app.store.id_ranges(size, MAX_RANGES).await?))
+    Ok(Json(app.finder.ranges_with_leads(app.store.id_ranges(size, MAX_RANGES).await?, size).await))
 }
 
 /// Returns the highest id of any book.

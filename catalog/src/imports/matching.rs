@@ -181,6 +181,23 @@ impl Matches {
             && book.fields.isbn.and_then(|isbn| self.without_sku(isbn)).is_some_and(|stocked| stocked.count() > 0)
     }
 
+    /// Whether a row gives a used copy a price far above that of the new book, in one of the rows `nearby` or else in the shop.
+    pub(super) fn is_far_above_new(
+        &self,
+        row: &stock::Fields,
+        stored: Option<&ItemState>,
+        nearby: &[FiledBook],
+    ) -> bool {
+        let is_used = row.condition.or(stored.map(|book| book.condition.value)).is_some_and(|grade| !grade.is_new());
+        let price = row.cost.filter(|price| is_used && stored.is_none_or(|book| book.cost.value != *price));
+        let Some((price, isbn)) = price.zip(row.isbn) else { return false };
+        let is_new_book =
+            |other: &&stock::Fields| other.isbn == Some(isbn) && !other.is_used() && !std::ptr::eq(*other, row);
+        let in_file = nearby.iter().map(|book| &book.fields).find(is_new_book).and_then(|new| new.cost);
+        let new_price = in_file.or_else(|| Some(offers::new_book(self.offers(isbn))?.cost.value));
+        new_price.is_some_and(|new_price| offers::is_far_above_new(price, new_price))
+    }
+
     fn by_sku(&self, sku: &str) -> Option<(String, ItemId)> {
         with_zeros(sku).find_map(|sku| self.skus.get(&sku)?.first().map(|id| (sku, *id)))
     }

@@ -12,7 +12,15 @@ pub(crate) fn part(books: &mut impl Iterator<Item = FiledBook>, most: usize) -> 
     let (mut part, mut bytes) = (Vec::with_capacity(most), 0);
     for book in books {
         let fields = &book.fields;
-        let texts = [&fields.title, &fields.authors, &fields.topic, &fields.publisher, &fields.description];
+        let texts = [
+            &fields.title,
+            &fields.subtitle,
+            &fields.series,
+            &fields.authors,
+            &fields.topic,
+            &fields.publisher,
+            &fields.description,
+        ];
         bytes += texts.into_iter().flatten().map(String::len).sum::<usize>();
         part.push(book);
         if part.len() == most || bytes > MAX_BYTES {

@@ -7,7 +7,7 @@ use super::matching::{FileKeys, Match};
 use super::preview::PreviewBuilder;
 use super::undo::ChangeLog;
 use super::{BATCH, CheckedFile, Stopped};
-use book_files::FiledBook;
+use book_files::{FiledBook, is_grade};
 use domain::message::ImportError;
 use domain::tax::TaxClass;
 use domain::{Condition, IdempotencyKey, ItemId, ItemState};
@@ -49,8 +49,12 @@ struct Correction {
     condition: Option<Condition>,
     tax_class: Option<TaxClass>,
     has_title: bool,
+    has_subtitle: bool,
+    has_series: bool,
+    has_volume: bool,
     has_authors: bool,
     has_topic: bool,
+    has_note: bool,
     has_on_sale: bool,
 }
 
@@ -61,7 +65,11 @@ impl Correction {
             condition: book.fields.condition,
             tax_class: book.fields.tax_class.clone(),
             has_title: book.fields.title.is_some(),
+            has_subtitle: book.fields.subtitle.is_some(),
+            has_series: book.fields.series.is_some(),
+            has_volume: book.fields.volume.is_some(),
             has_authors: book.fields.authors.is_some(),
+            has_note: book.fields.condition_note.is_some(),
             has_topic: book.fields.topic.is_some(),
             has_on_sale: book.fields.on_sale.is_some(),
         }
@@ -73,12 +81,30 @@ impl Correction {
             condition: self.condition,
             tax_class: self.tax_class,
             title: fields.title.filter(|_| self.has_title),
+            subtitle: fields.subtitle.filter(|_| self.has_subtitle),
+            series: fields.series.filter(|_| self.has_series),
+            volume: fields.volume.filter(|_| self.has_volume),
             authors: fields.authors.filter(|_| self.has_authors),
+            condition_note: fields.condition_note.filter(|_| self.has_note),
             topic: fields.topic.filter(|_| self.has_topic),
             on_sale: fields.on_sale.filter(|_| self.has_on_sale),
             ..fields
         }
     }
+}
+
+/// Takes out of a row what would only damage the texts of a stored book. A row with an id is from the shop's own export, and means
+/// what it says.
+fn keep_texts(book: &mut FiledBook, stored: Option<&ItemState>) {
+    let (row, Some(stored)) = (&mut book.fields, stored.filter(|_| book.id.is_none())) else { return };
+    // Earlier versions stored the title and the subtitle of a record as one title.
+    if let (Some(title), Some(subtitle)) = (&row.title, &row.subtitle)
+        && stored.title.value == format!("{title}: {subtitle}")
+    {
+        (row.title, row.subtitle) = (None, None);
+    }
+    let stored_note = &stored.condition_note.value;
+    row.condition_note.take_if(|note| is_grade(note) && !stored_note.is_empty() && !is_grade(stored_note));
 }
 
 /// Keeps a file that is saved again during its import from giving one book the row of another.
@@ -194,6 +220,14 @@ impl Pass<'_> {
         }
         let matches = matches.with_rows(&books, keys);
         let mut found: Vec<_> = books.iter().map(|book| matches.match_book(book)).collect();
+        for (book, found) in books.iter_mut().zip(&found) {
+            keep_texts(book, matches.state(found));
+        }
+        for (book, found) in books.iter().zip(&found) {
+            if matches.is_far_above_new(&book.fields, matches.state(found), &books) {
+                self.preview.add_dear_copy(book);
+            }
+        }
         if let Some(list) = &mut self.list {
             list.restrict(self.fleet, &matches, &mut books, &mut found).await?;
         }

@@ -25,6 +25,8 @@ pub(super) struct PreviewBuilder {
     changes_tax: bool,
     taxed_as_books: u64,
     pub(super) used_beside_stock: u64,
+    /// The rows of used copies that cost far more than the new book.
+    dear_copies: Excerpt<Message>,
 }
 
 /// The factor between two prices, in millionths.
@@ -65,6 +67,11 @@ impl PreviewBuilder {
             Some(stored) => deletions::add(&mut self.preview.deletions, &book.at, stored),
             None => self.leave_out(book, RowRemark::DeletesUnknown),
         }
+    }
+
+    pub(super) fn add_dear_copy(&mut self, book: &FiledBook) {
+        let price = book.fields.cost.unwrap_or_default();
+        self.dear_copies.add(|| Message::at(&book.at, RowRemark::FarAboveNew(price)));
     }
 
     pub(super) fn add_cover(&mut self) {
@@ -203,10 +210,12 @@ impl PreviewBuilder {
             (has_classes && self.taxed_as_books > 0).then_some(ReadingNote::TaxedAsBooks(self.taxed_as_books)),
             (!self.is_count && self.used_beside_stock > 0)
                 .then_some(ReadingNote::UsedBesideStock(self.used_beside_stock)),
+            (self.dear_copies.number > 1).then_some(ReadingNote::FarAboveNew(self.dear_copies.number)),
         ];
+        let warnings = list_notes.map(Message::from).chain(warnings.into_iter().flatten().map(Message::from));
         Preview {
             questions,
-            warnings: list_notes.map(Message::from).chain(warnings.into_iter().flatten().map(Message::from)).collect(),
+            warnings: warnings.chain(self.dear_copies.first).collect(),
             digest: format!("{} {}", self.digest.finalize(), self.copies_digest.finalize()),
             ..self.preview
         }

@@ -35,6 +35,9 @@ impl FiledBook {
         let text = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         let fields = Fields {
             title: text(&state.title.value),
+            subtitle: text(&state.subtitle.value),
+            series: text(&state.series.value),
+            volume: text(&state.volume.value),
             authors: text(&state.authors.value),
             year: state.year.value,
             language: text(&state.language.value),
@@ -65,6 +68,9 @@ impl FiledBook {
         let (old, new) = (self.fields, later.fields);
         let fields = Fields {
             title: new.title.or(old.title),
+            subtitle: new.subtitle.or(old.subtitle),
+            series: new.series.or(old.series),
+            volume: new.volume.or(old.volume),
             authors: new.authors.or(old.authors),
             year: new.year.or(old.year),
             language: new.language.or(old.language),

@@ -2,7 +2,7 @@
 
 use crate::{markup, optional, values};
 use domain::message::{RowRemark, ValueError};
-use domain::{ItemState, Problem, topic};
+use domain::{ItemState, Problem, topic, work};
 use stock::Fields;
 use stock::command::UNSORTED;
 use wire::book::Detail;
@@ -20,6 +20,11 @@ pub fn changed_fields(details: Vec<Detail>, stored: &ItemState) -> Result<Fields
             Detail::Year(year) => (fields.year, fields.clears_year) = (year, year.is_none()),
             Detail::Sku(text) => fields.sku = line(text),
             Detail::Title(text) => fields.title = line(text),
+            Detail::Subtitle(text) => fields.subtitle = line(text),
+            Detail::Series(text) => fields.series = line(text),
+            Detail::Volume(text) => fields.volume = line(text).map(|volume| work::bare_volume(&volume).into()),
+            Detail::Format(format) => (fields.format, fields.clears_format) = (format, format.is_none()),
+            Detail::Published(date) => (fields.published, fields.clears_published) = (date, date.is_none()),
             Detail::Authors(text) => fields.authors = line(text),
             Detail::Condition(condition) => fields.condition = Some(condition),
             Detail::ConditionNote(text) => fields.condition_note = line(text),
@@ -51,6 +56,11 @@ pub fn changed_fields(details: Vec<Detail>, stored: &ItemState) -> Result<Fields
     }
     fields.check().map_err(|(field, error)| Problem::invalid_value(field, error))?;
     Ok(fields)
+}
+
+/// Returns the format that a library names, such as `Mass Market Paperback`.
+pub fn format_by_name(name: &str) -> Option<domain::Format> {
+    optional::format(name).0
 }
 
 /// Returns the shop's code for a language that a library names, such as `de` for `ger`.

@@ -54,6 +54,9 @@ impl Repeated {
 fn content_hash(book: &FiledBook) -> u64 {
     let Fields {
         title,
+        subtitle,
+        series,
+        volume,
         authors,
         year,
         language,
@@ -82,6 +85,7 @@ fn content_hash(book: &FiledBook) -> u64 {
     } = &book.fields;
     let mut hasher = DefaultHasher::new();
     (title, authors, year, language, topic, cost, publisher, description, manufacturer).hash(&mut hasher);
+    (subtitle, series, volume).hash(&mut hasher);
     (published.map(|date| date.to_string()), format.as_ref().map(std::mem::discriminant)).hash(&mut hasher);
     (tax_class, shelf, book.units, &book.cover, book.withdrawn, book.availability, on_sale).hash(&mut hasher);
     hasher.finish()

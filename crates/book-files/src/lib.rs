@@ -29,7 +29,7 @@ pub use bad_row::BadRow;
 pub use book::FiledBook;
 pub use domain::message::Position;
 pub use encoding_rs::Encoding;
-pub use form::{changed_fields, language_code};
+pub use form::{changed_fields, format_by_name, language_code};
 pub use gaps::Gaps;
 pub use generated::{BookGenerator, MAX_GENERATED};
 pub use identifiers::Repeated;
@@ -38,6 +38,7 @@ pub use pictures::Pictures;
 pub use reader::{Books, columns, open};
 pub use source::encoding;
 pub use table::{ExportOptions, ExportWriter, Mapping, is_system_number};
+pub use values::is_grade;
 pub use writer::{Target, Writer};
 
 use book::MAX_PLACE;

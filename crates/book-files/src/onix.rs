@@ -13,6 +13,7 @@ mod schemes;
 mod subjects;
 mod supply;
 mod tags;
+mod titles;
 pub(super) mod write;
 
 use super::bounded::Bounded;

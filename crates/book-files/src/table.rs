@@ -1,6 +1,7 @@
 //! Reads the books of a table, row by row: CSV in its many forms, or a workbook. Each error names its line and column.
 
 mod columns;
+mod converter;
 mod delimited;
 mod dropped;
 mod header;
@@ -26,6 +27,7 @@ use super::values::{self, DateOrder};
 use super::{BadRow, FiledBook, Found, Position, ReadOptions};
 use crate::availability::without_offer;
 use crate::bad_row::io_message;
+use converter::{Converted, Converter, PendingRow};
 use delimited::{Broken, Delimited};
 use domain::Format;
 use domain::csv::unguarded;
@@ -38,6 +40,7 @@ use products::Products;
 use row::{Layout, LazyOrder};
 use std::collections::VecDeque;
 use std::io::{BufRead, Chain, Cursor, Read};
+use std::sync::Arc;
 use tax::TaxColumns;
 use wire::import::{FileColumn, Question};
 
@@ -78,7 +81,8 @@ impl Rows {
 /// Reads the books of a table.
 pub(super) struct Table {
     rows: Rows,
-    layout: Layout,
+    layout: Arc<Layout>,
+    converter: Converter,
     /// The names of the columns, as in the file.
     names: Vec<String>,
     /// The first row of a workbook with a cell to the right of the named columns.
@@ -193,9 +197,10 @@ impl Table {
         })?;
         let dropped = DroppedColumns::new(&columns, &names, reading);
         let taxes = TaxColumns::new(&columns, &names, reading);
-        let layout = Layout { columns, date_order, is_supplier_list: reading.is_supplier_list };
+        let layout = Arc::new(Layout { columns, date_order, is_supplier_list: reading.is_supplier_list });
         Ok(Self {
             rows,
+            converter: Converter::start(layout.clone()),
             layout,
             names,
             stray_line: None,
@@ -235,9 +240,9 @@ impl Table {
         self.list.as_ref().is_some_and(ListColumns::is_silent)
     }
 
-    /// Converts a row, and adds what a supplier's list says about its title.
-    fn title(&mut self, row: &Row) -> Found {
-        let found = self.book(row);
+    /// Completes a converted row, and adds what a supplier's list says about its title.
+    fn title(&mut self, row: &Row, converted: Found) -> Found {
+        let found = self.book(row, converted);
         let (Some(list), columns) = (&mut self.list, &self.layout.columns) else { return found };
         let format = products::cell(row, columns, "format");
         let is_download = names::mentions(format, &["pdf", "epub", "mobi"], &["download", "kindle"])
@@ -262,13 +267,12 @@ impl Table {
         Found::Unlisted(isbn, without_offer(availability), Box::new(refusal))
     }
 
-    fn book(&mut self, row: &Row) -> Found {
+    fn book(&mut self, row: &Row, mut found: Found) -> Found {
         if let Some(cell) = self.dropped.watch(row) {
             let title = products::cell(row, &self.layout.columns, "title");
             return Found::LeftOut((None, RowRemark::OffSale(format!("{title:.100}"), cell).into()));
         }
         let other_currency = self.prices.watch(row, &self.layout.columns);
-        let mut found = row::book(row, &self.layout);
         if let Found::Book(book, lost) = &mut found {
             if let Some(wrong) = other_currency {
                 return Found::Bad(wrong);
@@ -312,40 +316,50 @@ impl Table {
         let is_picture = self.layout.columns.has("product");
         row.cells.iter().all(|cell| cell.trim().is_empty()) || (is_picture && places.into_iter().all(is_blank))
     }
+
+    /// Reads the next row that says something.
+    fn next_row(&mut self) -> Option<PendingRow> {
+        while !self.is_over {
+            let row = match self.rows.next() {
+                Ok(row) => {
+                    self.is_over = row.is_none();
+                    row?
+                }
+                Err(Broken { line, reason }) => {
+                    self.is_over = true;
+                    return Some(PendingRow::Refused(line, Found::Broken(reason)));
+                }
+            };
+            if self.is_empty(&row) {
+                continue;
+            }
+            let line = row.line;
+            return Some(match self.fitted(row) {
+                Ok(row) if self.is_empty(&row) => continue,
+                Ok(row) => match self.products.complete(row, &self.layout.columns, &self.names) {
+                    Ok(row) => PendingRow::Cells(row),
+                    Err(reason) => PendingRow::Refused(line, Found::LeftOut((None, reason.into()))),
+                },
+                Err(found) => {
+                    self.is_over = matches!(found, Found::Broken(_));
+                    PendingRow::Refused(line, found)
+                }
+            });
+        }
+        None
+    }
 }
 
 impl Iterator for Table {
     type Item = (Position, Found);
 
     fn next(&mut self) -> Option<Self::Item> {
-        if self.is_over {
-            return None;
+        while self.converter.has_room() && !self.is_over {
+            let batch = converter::batch(|| self.next_row());
+            self.converter.send(batch);
         }
-        loop {
-            let row = match self.rows.next() {
-                Ok(row) => row?,
-                Err(Broken { line, reason }) => {
-                    self.is_over = true;
-                    return Some((Position::Line(line), Found::Broken(reason)));
-                }
-            };
-            if self.is_empty(&row) {
-                continue;
-            }
-            let at = Position::Line(row.line);
-            let row = match self.fitted(row) {
-                Ok(row) if self.is_empty(&row) => continue,
-                Ok(row) => match self.products.complete(row, &self.layout.columns, &self.names) {
-                    Ok(row) => row,
-                    Err(reason) => return Some((at, Found::LeftOut((None, reason.into())))),
-                },
-                Err(found) => {
-                    self.is_over = matches!(found, Found::Broken(_));
-                    return Some((at, found));
-                }
-            };
-            return Some((at, self.title(&row)));
-        }
+        let Converted { line, row, found } = self.converter.next()?;
+        Some((Position::Line(line), if let Some(row) = row { self.title(&row, found) } else { found }))
     }
 }
 

@@ -10,6 +10,7 @@ pub(super) mod optional;
 mod price;
 mod units;
 
+pub use condition::is_grade;
 pub(super) use condition::{condition, condition_note};
 pub(super) use dates::{DateOrder, common_order};
 pub(super) use isbn::{check_not_rounded, isbn};

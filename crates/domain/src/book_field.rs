@@ -31,6 +31,9 @@ pub enum BookField {
     Supply,
     Expected,
     OnSale,
+    Subtitle,
+    Series,
+    Volume,
 }
 
 impl BookField {
@@ -60,6 +63,9 @@ impl BookField {
             Self::Supply => "supply",
             Self::Expected => "expected",
             Self::OnSale => "on_sale",
+            Self::Subtitle => "subtitle",
+            Self::Series => "series",
+            Self::Volume => "volume",
         }
     }
 

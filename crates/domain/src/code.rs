@@ -40,7 +40,12 @@ impl<'a> Code<'a> {
     pub fn isbn(self) -> Option<Isbn> {
         let of_barcode =
             || Some(self.barcode()?.0.trim_start_matches('0')).filter(|digits| digits.len() == 13)?.parse().ok();
-        self.text().parse().ok().or_else(of_barcode)
+        self.text().parse().ok().or_else(of_barcode).or_else(|| self.without_remarks().parse().ok())
+    }
+
+    /// The text without what is often pasted with an ISBN: the word "ISBN", a remark such as "(pbk)", and invisible marks.
+    pub fn without_remarks(self) -> String {
+        crate::isbn::without_remarks(self.text())
     }
 
     /// Whether it is an ISBN or another barcode, and not words or an item number with letters.
@@ -201,5 +206,13 @@ mod tests {
     fn other_keyboard_layouts_are_recognised() {
         let scans = ["çè_à\"à-'à-&(è", "íýáéšéžčéž+řý", "(&*)#)^$)^!%&", "90009000", "été à Paris", "ZYß12"];
         assert_eq!(scans.map(|scan| Code::read(scan).has_other_layout()), [true, true, true, false, false, true]);
+    }
+
+    #[test]
+    fn a_pasted_isbn_may_have_a_label_a_remark_and_invisible_marks() {
+        for pasted in ["\u{200e} 978-0-14-14\u{ad}3951-8", "ISBN-10: 0-14-143951-3 (pbk.)", "9780141439518 hardback"] {
+            assert_eq!(Code::read(pasted).to_string(), "9780141439518", "{pasted}");
+        }
+        assert_eq!(Code::read("9780141439518-U2").isbn(), None);
     }
 }

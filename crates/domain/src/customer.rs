@@ -165,6 +165,8 @@ pub struct SoldBook {
     pub title: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub isbn: Option<Isbn>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub format: Option<crate::Format>,
 }
 
 /// Personal text of at most `MAX` characters, such as a name or a note. At least one character is no blank.

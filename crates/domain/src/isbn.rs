@@ -2,6 +2,7 @@
 //!
 //! Source: ISBN Users' Manual, 7th edition; the check digits are those of its appendix 1.
 
+use crate::characters::{is_invisible, to_half_width};
 use crate::message::ValueError;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
@@ -32,6 +33,22 @@ impl Isbn {
     pub const fn number(self) -> u64 {
         self.0
     }
+}
+
+/// Returns the number in a pasted text such as `ISBN-10: 0-14-143951-3 (pbk)`, without the label, the remark, and the invisible
+/// marks that web pages put around it. The result need not be an ISBN.
+pub(crate) fn without_remarks(pasted: &str) -> String {
+    const REMARKS: [&str; 6] = ["(", "[", "pbk", "hbk", "paperback", "hardback"];
+    let is_shown = |letter: &char| letter.is_whitespace() || !is_invisible(*letter);
+    let text = pasted.chars().filter(is_shown).map(to_half_width).collect::<String>().to_ascii_lowercase();
+    let end = REMARKS.into_iter().filter_map(|remark| text.find(remark)).min().unwrap_or(text.len());
+    let text = text[..end].trim();
+    let number = text.strip_prefix("isbn").map_or(text, |rest| {
+        // `-10` is only a part of the label if no digits follow.
+        let after_kind = |kind| rest.strip_prefix(kind).filter(|rest| rest.starts_with([':', ' ']));
+        ["-10", "-13", "10", "13"].into_iter().find_map(after_kind).unwrap_or(rest)
+    });
+    number.trim_matches(|letter: char| letter.is_whitespace() || matches!(letter, ':' | '-' | '.' | ',')).to_owned()
 }
 
 /// Computes the 13th digit. It makes the weighted sum of all digits a multiple of ten; every second digit has weight 3.

@@ -29,7 +29,10 @@ macro_rules! with_registers {
             supply,
             expected,
             on_sale,
-            manufacturer
+            manufacturer,
+            subtitle,
+            series,
+            volume
         )
     };
 }
@@ -95,6 +98,12 @@ pub type Versions = BTreeMap<ActorId, u64>;
 pub struct ItemState {
     pub id: ItemId,
     pub title: Register<String>,
+    /// Empty if it has none.
+    pub subtitle: Register<String>,
+    /// The name of its series; empty if it is in none.
+    pub series: Register<String>,
+    /// Its number in the series, such as `4` or `2.5`; empty if it has none.
+    pub volume: Register<String>,
     /// Authors, separated by `; `; empty if unknown.
     pub authors: Register<String>,
     /// Year of first publication; negative for years BC.
@@ -263,6 +272,7 @@ mod tests {
                 isbn: register(Isbn::of_body(978_000_000_000 + times[6] * 3 + u64::try_from(writers[6]).unwrap_or(0)).ok(), times[6], writers[6]),
                 description: text(7),
                 shelf: text(1), condition: Register::default(), condition_note: text(1), manufacturer: text(1),
+                subtitle: text(1), series: text(1), volume: text(1),
                 archived: register(times[3] % 2 == 1, times[3], writers[3]),
                 ..ItemState::unknown(ItemId(1))
             };

@@ -22,6 +22,7 @@ pub mod customer;
 pub mod delay;
 mod edition;
 pub mod event;
+pub mod fold;
 pub mod follow_up;
 pub mod fulfilment;
 pub mod ids;
@@ -52,6 +53,7 @@ mod uncertainty;
 pub mod waiting;
 pub mod whole;
 pub mod withdrawal;
+pub mod work;
 
 pub use book_field::BookField;
 pub use change::{Cause, ChangeKind, OperatorName};

@@ -1,7 +1,7 @@
 //! The *offers* of an ISBN are the books that have it: a new one, and used copies with numbers of their own. These rules say which
 //! of them the ISBN alone means. They return `None` where a person has to choose.
 
-use crate::{ItemId, ItemState};
+use crate::{ItemId, ItemState, Money, Register};
 
 /// A book with the copies that are in the shop, also those that are reserved for orders.
 #[derive(Clone, Debug)]
@@ -58,6 +58,30 @@ pub fn cheapest<'a>(offers: impl IntoIterator<Item = &'a ItemState>) -> Option<&
         .into_iter()
         .filter(|book| !book.is_archived() && book.count() > 0)
         .min_by_key(|book| (book.cost.value.cents(), book.id))
+}
+
+/// Returns a copy with what the new book of its ISBN has and the copy lacks, such as the cover; `None` if there is no such book.
+/// Other used copies lend nothing: their pictures and descriptions may show their own flaws.
+pub fn with_details<'a>(copy: &ItemState, offers: impl IntoIterator<Item = &'a ItemState>) -> Option<ItemState> {
+    fn fill<T: Clone + Default + PartialEq>(own: &mut Register<T>, lent: &Register<T>) {
+        if own.value == T::default() {
+            own.clone_from(lent);
+        }
+    }
+    let new = new_book(offers).filter(|new| new.id != copy.id)?;
+    let mut copy = copy.clone();
+    fill(&mut copy.cover, &new.cover);
+    fill(&mut copy.description, &new.description);
+    fill(&mut copy.subtitle, &new.subtitle);
+    fill(&mut copy.series, &new.series);
+    fill(&mut copy.volume, &new.volume);
+    fill(&mut copy.format, &new.format);
+    Some(copy)
+}
+
+/// Whether a used copy is to cost over one and a half times as much as the new book. That is more often a slip than a rarity.
+pub fn is_far_above_new(used: Money, new: Money) -> bool {
+    !new.is_zero() && u64::from(used.cents()) * 2 > u64::from(new.cents()) * 3
 }
 
 fn with_copies(offers: &[StockedOffer]) -> impl Iterator<Item = ItemId> {

@@ -39,7 +39,7 @@ impl std::str::FromStr for SimulationUrl {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Lookup {
-    Found(Library, Record),
+    Found(Library, Box<Record>),
     Unknown,
     /// A library has failed, and the other does not know the ISBN.
     Unavailable,
@@ -80,7 +80,7 @@ impl Libraries {
             };
             match record {
                 Ok(Some(record)) => {
-                    outcome = Lookup::Found(library, record);
+                    outcome = Lookup::Found(library, record.into());
                     self.cache.insert(isbn, outcome.clone());
                     break;
                 }

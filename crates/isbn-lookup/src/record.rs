@@ -1,5 +1,6 @@
 //! What a library knows about an edition.
 
+use domain::{Format, work};
 use unicode_normalization::UnicodeNormalization;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,30 +19,47 @@ impl Library {
 }
 
 /// The details of an edition. Unknown ones are empty.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Record {
     pub title: String,
+    pub subtitle: String,
+    pub series: String,
+    pub volume: String,
     pub authors: String,
     pub publisher: String,
-    pub year: String,
+    /// The year of this edition. The libraries do not say reliably when the work first appeared.
+    pub published: String,
     pub language: String,
+    pub format: Option<Format>,
 }
 
 impl Record {
-    /// Tidies the texts of a library. `date` may be `[2019]` or `March 4, 2019`, and `language` is a MARC code.
-    pub(crate) fn new(title: &[&str], authors: &[String], publisher: &str, date: &str, language: &str) -> Self {
-        let year = date.split(|letter: char| !letter.is_ascii_digit()).find(|digits| digits.len() == 4);
+    /// Tidies the texts of a library, where the date may be `[2019]` or `March 4, 2019`, and the language is a MARC code.
+    pub(crate) fn tidied(self) -> Self {
+        let year = self.published.split(|letter: char| !letter.is_ascii_digit()).find(|digits| digits.len() == 4);
         Self {
-            title: line(&title.join(": ")),
-            authors: line(&authors.join("; ")),
-            publisher: line(publisher),
-            year: year.unwrap_or_default().into(),
-            language: book_files::language_code(language).unwrap_or_default(),
+            title: line(&self.title),
+            subtitle: line(&self.subtitle),
+            series: line(&self.series),
+            volume: work::bare_volume(&line(&self.volume)).into(),
+            authors: line(&self.authors),
+            publisher: line(&self.publisher),
+            published: year.unwrap_or_default().into(),
+            language: book_files::language_code(&self.language).unwrap_or_default(),
+            format: self.format,
         }
     }
 }
 
-/// The DNB writes accents apart from their letters, and control characters around words that are not sorted.
+/// Whether a library's series is one that customers read in order. Libraries also list publishers' series, such as `dtv ; 14850`.
+pub(crate) fn is_read_in_order(volume: &str) -> bool {
+    const MAX_VOLUME: u32 = 200;
+    work::volume_order(volume) <= MAX_VOLUME * 100
+}
+
+/// The DNB writes accents apart from their letters, and control characters around words that are not sorted. Older records end
+/// each part with the sign that introduces the next one.
 fn line(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ").nfc().filter(|letter| !letter.is_control()).collect()
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    text.trim_end_matches([' ', ':', ';', '/', '=', ',']).nfc().filter(|letter| !letter.is_control()).collect()
 }

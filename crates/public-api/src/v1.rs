@@ -30,6 +30,12 @@ pub struct Book {
     pub id: ItemId,
     /// Title.
     pub title: String,
+    /// `null` if it has none.
+    pub subtitle: Option<String>,
+    /// The name of its series; `null` if it is in none.
+    pub series: Option<String>,
+    /// Its number in the series, such as `4` or `2.5`; `null` if it has none.
+    pub volume: Option<String>,
     /// Authors, in the order of the title page; empty if unknown.
     pub authors: Vec<String>,
     /// Year of first publication; negative for years BC.
@@ -79,6 +85,9 @@ impl From<&ItemState> for Book {
         Self {
             id: state.id,
             title: state.title.value.clone(),
+            subtitle: non_empty(&state.subtitle.value),
+            series: non_empty(&state.series.value),
+            volume: non_empty(&state.volume.value),
             authors: state.author_names().map(str::to_owned).collect(),
             year: state.year.value,
             language: non_empty(&state.language.value),

@@ -1,8 +1,10 @@
 //! A search request: query, filters, order, limit and cursor.
 
 use crate::cursor::Cursor;
+use crate::document::short_hash;
 use crate::query::Query;
-use domain::{Money, NotValid, Problem};
+use crate::special_terms;
+use domain::{Format, Money, NotValid, Problem, work};
 use std::str::FromStr;
 use wire::search::SearchRequest;
 
@@ -20,12 +22,31 @@ pub struct Filters {
     pub max_price: Option<Money>,
     /// Only books in stock, or only those that are sold out.
     pub available: Option<bool>,
+    pub format: Option<Format>,
+    /// Only used books, or only the others.
+    pub used: Option<bool>,
+}
+
+/// The books of an author or a series, by a name in any spelling. Unlike a filter, a group has no facet.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Group {
+    Author(String),
+    Series(String),
+}
+
+impl Group {
+    pub(crate) fn term(&self) -> String {
+        match self {
+            Self::Author(name) => special_terms::author(&work::author_key(name)),
+            Self::Series(name) => special_terms::series(&work::title_key(name)),
+        }
+    }
 }
 
 /// The order of the results.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Sort {
-    /// Best match first. Without words, by id.
+    /// Best match first. Without words, books are sorted by id, and titles by stock and year.
     #[default]
     Relevance,
     /// Lowest price first.
@@ -36,10 +57,13 @@ pub enum Sort {
     Title,
     /// Latest year of publication first, then highest id. Books without a year come last.
     Newest,
+    /// By the number in a series, then by year. A search for the titles of a series has each work once.
+    Volume,
 }
 
 impl Sort {
-    pub const ALL: [Self; 5] = [Self::Relevance, Self::PriceUp, Self::PriceDown, Self::Title, Self::Newest];
+    pub const ALL: [Self; 6] =
+        [Self::Relevance, Self::PriceUp, Self::PriceDown, Self::Title, Self::Newest, Self::Volume];
 
     /// Returns its name in a URL.
     pub fn name(self) -> &'static str {
@@ -49,6 +73,7 @@ impl Sort {
             Self::PriceDown => "-price",
             Self::Title => "title",
             Self::Newest => "newest",
+            Self::Volume => "volume",
         }
     }
 }
@@ -58,7 +83,7 @@ impl FromStr for Sort {
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
         let named = Self::ALL.into_iter().find(|sort| sort.name() == text);
-        named.ok_or(NotValid("a sort is relevance, price, -price, title or newest"))
+        named.ok_or(NotValid("a sort is relevance, price, -price, title, newest or volume"))
     }
 }
 
@@ -68,6 +93,8 @@ pub struct IndexRequest {
     /// The words to search for.
     pub query: Query,
     pub filters: Filters,
+    /// Only books that are in all of these.
+    pub groups: Vec<Group>,
     /// The order of the results.
     pub sort: Sort,
     /// Maximum number of books, but never more than [`MAX_HITS`].
@@ -76,8 +103,6 @@ pub struct IndexRequest {
     pub after: Option<Cursor>,
     /// Whether the offers of an ISBN are one result, and books in stock come first among equal matches.
     pub by_title: bool,
-    /// The query as typed. A book with this title comes before those in stock.
-    pub typed: String,
 }
 
 impl TryFrom<&SearchRequest> for IndexRequest {
@@ -98,7 +123,10 @@ impl TryFrom<&SearchRequest> for IndexRequest {
             min_price: request.min_price,
             max_price: request.max_price,
             available: request.available,
+            format: request.format,
+            used: request.used,
         };
+        let groups = [request.author.clone().map(Group::Author), request.series.clone().map(Group::Series)];
         let (sort, after) = (sort.unwrap_or_default(), after.map_err(|error| wrong("cursor", error))?);
         Ok(Self {
             query,
@@ -107,7 +135,7 @@ impl TryFrom<&SearchRequest> for IndexRequest {
             limit: request.limit,
             after,
             by_title: request.by_title,
-            typed: request.q.clone(),
+            groups: groups.into_iter().flatten().collect(),
         })
     }
 }
@@ -115,10 +143,6 @@ impl TryFrom<&SearchRequest> for IndexRequest {
 impl IndexRequest {
     /// Returns a hash of this request without its limit and cursor. A cursor is only valid for requests with the same hash.
     pub(crate) fn fingerprint(&self) -> u32 {
-        let Filters { topic, language, min_price, max_price, available } = &self.filters;
-        let filters = format!("{topic:?} {language:?} {min_price:?} {max_price:?} {available:?}");
-        let text = format!("{:?} {filters} {}", self.query, self.sort.name());
-        let hash = *blake3::hash(text.as_bytes()).as_bytes();
-        u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]])
+        short_hash(&format!("{:?} {:?} {:?} {}", self.query, self.filters, self.groups, self.sort.name()))
     }
 }

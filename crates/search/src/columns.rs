@@ -1,14 +1,15 @@
 //! In-memory columns of the data that is read for each matching book, in the order of a segment's documents.
 //!
 //! A search counts many thousands of books, and is limited by memory access. So the data that all of them need has 8 bytes per
-//! book, and the data that only few need is in 16 more: 24 MB for a million titles.
+//! book, and the data that only few need is in 28 more: 36 MB for a million titles.
 
 use crate::bits::Bits;
 use crate::facets::band;
 use crate::index::{Frequent, Standings};
 use crate::rank::Numbers;
 use crate::{IndexError, Scope};
-use domain::ItemId;
+use domain::work::NO_VOLUME;
+use domain::{Format, ItemId};
 use std::collections::HashMap;
 use std::sync::Arc;
 use tantivy::columnar::StrColumn;
@@ -20,22 +21,42 @@ const NO_YEAR: i16 = i16::MIN;
 /// The data of a book for facets and relevance.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Counted {
-    /// Its number in [`Dictionary::topics`].
-    pub(crate) topic: u32,
+    /// Its number in [`Dictionary::topics`], above the last byte of its title's hash.
+    topic_and_hash: u32,
     /// Its number in [`Dictionary::languages`].
     pub(crate) language: u16,
-    pub(crate) title_words: u8,
+    /// The [`format_number`] above four bits for the number of words in the title.
+    format_and_words: u8,
     flags: u8,
 }
 
 impl Counted {
-    /// The bit of `flags` for a book in stock. Two bits of the scope follow, and then the price band.
+    /// The bits of `flags`.
     const AVAILABLE: u8 = 1 << 7;
-    const SCOPE_SHIFT: u8 = 5;
+    const USED: u8 = 1 << 6;
+    const HAS_SUBTITLE: u8 = 1 << 5;
+    const SCOPE_SHIFT: u8 = 3;
     const BAND: u8 = (1 << Self::SCOPE_SHIFT) - 1;
 
+    pub(crate) fn topic(self) -> usize {
+        (self.topic_and_hash >> 8) as usize
+    }
+
+    /// Whether the title may have this hash. Most books fail here, so their [`Sorted`] is not read.
+    pub(crate) fn may_have_title(self, hash: u32) -> bool {
+        self.topic_and_hash & 0xff == hash & 0xff
+    }
+
+    pub(crate) fn format(self) -> u8 {
+        self.format_and_words >> 4
+    }
+
+    pub(crate) fn title_words(self) -> u8 {
+        self.format_and_words & 0xf
+    }
+
     pub(crate) fn has_scope(self, scope: Scope) -> bool {
-        (self.flags & !Self::AVAILABLE) >> Self::SCOPE_SHIFT == scope as u8
+        self.flags >> Self::SCOPE_SHIFT & 0b11 == scope as u8
     }
 
     /// Returns the price band.
@@ -47,12 +68,19 @@ impl Counted {
     pub(crate) fn available(self) -> bool {
         self.flags & Self::AVAILABLE != 0
     }
+
+    pub(crate) fn used(self) -> bool {
+        self.flags & Self::USED != 0
+    }
+
+    pub(crate) fn has_subtitle(self) -> bool {
+        self.flags & Self::HAS_SUBTITLE != 0
+    }
 }
 
-fn flags(price: u32, available: bool, scope: u64) -> u8 {
-    let band =
-        u8::try_from(band(price)).unwrap_or(Counted::BAND) | u8::try_from(scope).unwrap_or(0) << Counted::SCOPE_SHIFT;
-    if available { band | Counted::AVAILABLE } else { band }
+/// Returns the place of a format in [`Format::ALL`], from 1; 0 for an unknown one.
+pub(crate) fn format_number(format: Option<Format>) -> u8 {
+    (1..).zip(Format::ALL).find_map(|(number, other)| (Some(other) == format).then_some(number)).unwrap_or(0)
 }
 
 /// The data of a book for sorting.
@@ -62,13 +90,16 @@ pub(crate) struct Sorted {
     pub(crate) price: u32,
     /// The ordinal of its title in the segment.
     pub(crate) title: u32,
+    pub(crate) title_hash: u32,
+    pub(crate) work: u32,
+    volume: u32,
     year: i16,
 }
 
 impl Sorted {
     pub(crate) fn numbers(self) -> Numbers {
         let year = Some(self.year).filter(|year| *year != NO_YEAR);
-        Numbers { price: self.price, year, id: ItemId(self.id) }
+        Numbers { price: self.price, year, volume: self.volume, id: ItemId(self.id) }
     }
 }
 
@@ -128,16 +159,25 @@ impl Columns {
         let languages = TextColumn::from_column(fast.str("language")?, &mut dictionary.languages)?;
         let scopes = numbers("scope")?;
         let titles = fast.str("title")?;
+        let (formats, used, subtitles) = (numbers("format")?, numbers("used")?, numbers("has_subtitle")?);
+        let (title_hashes, works, volumes) = (numbers("title_hash")?, numbers("work")?, fast.u64("volume")?);
         let counted = |doc: u32| Counted {
-            topic: topics.number_of(doc),
+            topic_and_hash: topics.number_of(doc) << 8 | to_u32(title_hashes.get_val(doc)) & 0xff,
             language: u16::try_from(languages.number_of(doc)).unwrap_or(u16::MAX),
-            title_words: u8::try_from(title_words.get_val(doc)).unwrap_or(u8::MAX),
-            flags: flags(to_u32(prices.get_val(doc)), available.get_val(doc) != 0, scopes.get_val(doc)),
+            format_and_words: to_u8(formats.get_val(doc)) << 4 | to_u8(title_words.get_val(doc)),
+            flags: (to_u8(available.get_val(doc)) * Counted::AVAILABLE)
+                | (to_u8(used.get_val(doc)) * Counted::USED)
+                | (to_u8(subtitles.get_val(doc)) * Counted::HAS_SUBTITLE)
+                | to_u8(scopes.get_val(doc)) << Counted::SCOPE_SHIFT
+                | to_u8(band(to_u32(prices.get_val(doc))) as u64),
         };
         let sorted = |doc: u32| Sorted {
             id: to_u32(ids.get_val(doc)),
             price: to_u32(prices.get_val(doc)),
             title: titles.as_ref().and_then(|titles| titles.ords().first(doc)).map_or(0, to_u32),
+            title_hash: to_u32(title_hashes.get_val(doc)),
+            work: to_u32(works.get_val(doc)),
+            volume: volumes.first(doc).map_or(NO_VOLUME, to_u32),
             year: years.first(doc).and_then(|year| i16::try_from(year).ok()).unwrap_or(NO_YEAR),
         };
         let documents = 0..segment.max_doc();
@@ -187,4 +227,9 @@ impl TextColumn {
 /// Converts a value that was written as a `u32`.
 fn to_u32(value: u64) -> u32 {
     u32::try_from(value).unwrap_or(u32::MAX)
+}
+
+/// Converts a value that was written as a `u8`.
+fn to_u8(value: u64) -> u8 {
+    u8::try_from(value).unwrap_or(0)
 }

@@ -1,8 +1,9 @@
 //! The indexed data of a book: words, filters and sort keys.
 
-use crate::sounds;
 use crate::text::{folded, indexed, isbn, umlauts_spelt_out, words};
-use domain::{ItemId, Money};
+use crate::variants::variants;
+use crate::{sounds, special_terms};
+use domain::{Format, ItemId, ItemState, Money, work};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -14,21 +15,32 @@ const SORT_KEY_LETTERS: usize = 48;
 pub struct Document {
     pub id: ItemId,
     pub title: String,
-    /// Authors, in any format; empty if unknown.
+    /// Empty if it has none, like the series and the volume.
+    pub subtitle: String,
+    pub series: String,
+    pub volume: String,
+    /// Authors, separated by `;`; empty if unknown.
     pub authors: String,
     /// ISBN, with or without hyphens; empty if there is none.
     pub isbn: String,
     /// Publisher; empty if unknown.
     pub publisher: String,
+    /// What its offers say about themselves, such as "signed".
+    pub notes: String,
     pub topic: String,
     /// ISO 639-1 code of the language; empty if unknown.
     pub language: String,
+    pub format: Option<Format>,
     /// Price of one unit.
     pub price: Money,
     /// Whether it is in stock.
     pub available: bool,
+    /// Whether it is a used copy, or a title with one in stock.
+    pub used: bool,
     /// Year of first publication, or of this edition if the first is unknown.
     pub year: Option<i16>,
+    /// A hash that the formats of one work have in common.
+    pub work: u32,
     pub scope: Scope,
 }
 
@@ -45,7 +57,7 @@ pub enum Scope {
 /// The place of a word in a book. Later variants are more relevant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum WordPosition {
-    /// In the topic, the publisher or the ISBN.
+    /// In the subtitle, the series, a note, the topic, the publisher or the ISBN.
     Beside,
     /// In the title or the authors.
     Named,
@@ -66,21 +78,73 @@ pub(crate) fn beginnings(word: &str) -> impl Iterator<Item = &str> {
     ends.filter(|(letters, _)| PREFIX_LETTERS.contains(letters)).map(|(_, place)| &word[..place])
 }
 
-pub(crate) fn title_key(title: &str) -> String {
-    folded(title).chars().take(SORT_KEY_LETTERS).collect()
+/// Returns a hash that all spellings of a title have in common.
+pub(crate) fn title_hash(title: &str) -> u32 {
+    short_hash(&work::title_key(title))
+}
+
+pub(crate) fn short_hash(text: &str) -> u32 {
+    let hash = *blake3::hash(text.as_bytes()).as_bytes();
+    u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]])
 }
 
 impl Document {
+    /// Returns the document of a book that is the only offer of its ISBN.
+    pub fn from_state(state: &ItemState) -> Self {
+        Self {
+            scope: Scope::All,
+            id: state.id,
+            title: state.title.value.clone(),
+            subtitle: state.subtitle.value.clone(),
+            series: state.series.value.clone(),
+            volume: state.volume.value.clone(),
+            authors: state.authors.value.clone(),
+            isbn: state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default(),
+            publisher: state.publisher.value.clone(),
+            notes: state.condition_note.value.clone(),
+            topic: state.topic.value.clone(),
+            language: state.language.value.clone(),
+            format: state.format.value,
+            price: state.cost.value,
+            available: state.count() > 0,
+            used: !state.is_new(),
+            year: state.year.value.or_else(|| i16::try_from(state.published.value?.year()).ok()),
+            work: state.work_key().map_or(state.id.0, |key| short_hash(&key)),
+        }
+    }
+
     /// Returns the words to index, each with its most relevant place.
     pub(crate) fn words(&self) -> BTreeMap<String, WordPosition> {
         let number = isbn(&self.isbn).map_or_else(|| indexed(&self.isbn), |isbn| vec![isbn]);
         let spellings = |text: &String| indexed(text).into_iter().chain(umlauts_spelt_out(text));
-        let beside = [&self.topic, &self.publisher].into_iter().flat_map(spellings).chain(number);
+        let beside = [&self.subtitle, &self.series, &self.volume, &self.notes, &self.topic, &self.publisher];
+        let beside = beside.into_iter().flat_map(spellings).chain(number);
         let beside = beside.map(|word| (word, WordPosition::Beside));
         let named = [&self.title, &self.authors].into_iter().flat_map(spellings);
         let named = named.map(|word| (word, WordPosition::Named));
         // The map keeps the last place of each word, which is the most relevant one.
         beside.chain(named).collect()
+    }
+
+    /// Returns the terms for its authors, series and format, and for the variants of their words and of the title's.
+    pub(crate) fn special_terms(&self) -> BTreeSet<String> {
+        let variants_of = |text: &str| variants(&words(text)).into_iter().map(|variant| variant.text);
+        let mut terms = BTreeSet::new();
+        for name in self.authors.split(';') {
+            let name_words = work::name_words(name);
+            let Some(last) = name_words.len().checked_sub(1) else { continue };
+            let key = name_words.concat();
+            // The term of the whole name serves as its variant too, which keeps the index small.
+            terms.extend(variants_of(name).filter(|text| *text != key).map(|text| special_terms::variant(&text)));
+            terms.extend([special_terms::author(&key), special_terms::surname(&name_words[last])]);
+            // Many surnames have two words: du Maurier, García Márquez.
+            terms.extend((last > 1).then(|| special_terms::surname(&name_words[last - 1..].concat())));
+        }
+        let titles = [&self.title, &self.series, &self.volume].into_iter().flat_map(|text| variants_of(text));
+        terms.extend(titles.map(|text| special_terms::variant(&text)));
+        terms.extend((!self.series.is_empty()).then(|| special_terms::series(&work::title_key(&self.series))));
+        terms.extend(self.format.map(special_terms::format));
+        terms
     }
 
     /// Returns the phonetic keys of title and authors, which match other spellings.
@@ -91,8 +155,8 @@ impl Document {
     }
 
     /// Returns the key for sorting by title.
-    pub(crate) fn title_key(&self) -> String {
-        title_key(&self.title)
+    pub(crate) fn sort_key(&self) -> String {
+        folded(&self.title).chars().take(SORT_KEY_LETTERS).collect()
     }
 
     /// Returns the number of words in the title, at most 15. Of two matching books, the one with the shorter title is ranked

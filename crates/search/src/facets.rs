@@ -1,6 +1,7 @@
-//! The numbers of matching books by topic, language, price and availability.
+//! The numbers of matching books by topic, language, price, availability, format and condition.
 
 use crate::ask::Filters;
+use domain::Format;
 
 /// The limits between the price bands, in cents.
 pub(crate) const BOUNDS: [u32; 3] = [1_000, 2_000, 5_000];
@@ -28,6 +29,31 @@ pub struct Facets {
     pub available: u64,
     /// Number of books that are sold out.
     pub sold_out: u64,
+    /// By format, in the order of [`Format::ALL`], without formats that no book has.
+    pub formats: Vec<(Format, u64)>,
+    /// Number of used books.
+    pub used: u64,
+    /// Number of the other books.
+    pub not_used: u64,
+}
+
+impl From<Facets> for wire::search::Facets {
+    fn from(counted: Facets) -> Self {
+        let choices = |counted: Vec<(String, u64)>| {
+            counted.into_iter().map(|(value, books)| wire::search::Choice { value, books }).collect()
+        };
+        let band = |band: Band| wire::search::PriceBand { min_cents: band.from, max_cents: band.to, books: band.books };
+        Self {
+            topics: choices(counted.topics),
+            languages: choices(counted.languages),
+            prices: counted.prices.into_iter().map(band).collect(),
+            available: counted.available,
+            sold_out: counted.sold_out,
+            formats: choices(counted.formats.into_iter().map(|(format, books)| (format.to_string(), books)).collect()),
+            used: counted.used,
+            not_used: counted.not_used,
+        }
+    }
 }
 
 /// Returns the band of a price.
@@ -58,6 +84,8 @@ pub(crate) struct Fails {
     pub(crate) language: bool,
     pub(crate) price: bool,
     pub(crate) available: bool,
+    pub(crate) format: bool,
+    pub(crate) used: bool,
 }
 
 impl Fails {
@@ -69,7 +97,7 @@ impl Fails {
 
     /// Returns the number of failed filters.
     pub(crate) fn count(self) -> u8 {
-        u8::from(self.topic) + u8::from(self.language) + u8::from(self.price) + u8::from(self.available)
+        [self.topic, self.language, self.price, self.available, self.format, self.used].into_iter().map(u8::from).sum()
     }
 }
 

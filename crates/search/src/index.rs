@@ -1,9 +1,10 @@
 //! Opens and searches the index on disk. `writer.rs` writes it.
 //!
 //! A search uses one snapshot, segment by segment: [`matching`] finds the documents with the words, which [`terms`] reads, and
-//! [`tally`] counts them and keeps the best.
+//! [`tally`] counts them and keeps the best. [`groups`] reads the books of an author or a series.
 
 mod frequent;
+mod groups;
 mod matching;
 mod tally;
 mod terms;
@@ -14,16 +15,18 @@ use crate::cursor::{Cursor, Key};
 use crate::facets::Facets;
 use crate::query::{Query, Strictness};
 use crate::segments::{self, Size};
-use crate::{IndexError, Writer, sounds};
+use crate::{IndexError, Scope, Writer, sounds};
 use domain::ItemId;
 pub(crate) use frequent::Frequent;
+pub use groups::RelativeIds;
 use matching::{Expansion, SegmentTerms};
 use moka::sync::Cache;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
+use std::ops::Range;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, RwLock};
 use tally::Tally;
 use tantivy::directory::MmapDirectory;
 use tantivy::index::SegmentId;
@@ -32,7 +35,7 @@ use tantivy::{IndexReader, ReloadPolicy, Searcher, SegmentReader, Term};
 pub(crate) use terms::Standings;
 
 /// Version of the index format. Increase it when the fields, the tokenizer or the sort keys change: then the index is rebuilt.
-const VERSION: u32 = 6;
+const VERSION: u32 = 7;
 
 /// The results of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -49,7 +52,7 @@ pub struct IndexHits {
     pub facets: Facets,
     /// The start of the next page; `None` on the last one.
     pub next: Option<Cursor>,
-    /// Whether these books match by similar words, because no book has the words as typed.
+    /// Whether these books match by similar words or without stop words, because no book has the words as typed.
     pub lenient: bool,
     /// Whether these books have only some of the words, because no book has all.
     pub partial: bool,
@@ -95,12 +98,6 @@ impl Payload {
     }
 }
 
-/// Returns the term for a key of `sounds` in the field of words. No word contains `~`, and two of them differ from every word
-/// by more than one typing mistake.
-pub(crate) fn sound_term(key: &str) -> String {
-    format!("~~{key}")
-}
-
 /// The fields of a document.
 #[derive(Clone, Copy)]
 pub(crate) struct Fields {
@@ -115,6 +112,12 @@ pub(crate) struct Fields {
     pub(crate) title_words: Field,
     pub(crate) available: Field,
     pub(crate) scope: Field,
+    pub(crate) used: Field,
+    pub(crate) has_subtitle: Field,
+    pub(crate) format: Field,
+    pub(crate) title_hash: Field,
+    pub(crate) work: Field,
+    pub(crate) volume: Field,
 }
 
 fn schema() -> (Schema, Fields) {
@@ -136,6 +139,12 @@ fn schema() -> (Schema, Fields) {
         title_words: schema.add_u64_field("title_words", FAST),
         available: schema.add_u64_field("available", FAST),
         scope: schema.add_u64_field("scope", FAST),
+        used: schema.add_u64_field("used", FAST),
+        has_subtitle: schema.add_u64_field("has_subtitle", FAST),
+        format: schema.add_u64_field("format", FAST),
+        title_hash: schema.add_u64_field("title_hash", FAST),
+        work: schema.add_u64_field("work", FAST),
+        volume: schema.add_u64_field("volume", FAST),
     };
     (schema.build(), fields)
 }
@@ -164,6 +173,7 @@ struct Snapshot {
     columns: Vec<Arc<Columns>>,
     dictionary: Dictionary,
     cached: Cache<IndexRequest, IndexHits>,
+    further_offers: OnceLock<Arc<BTreeSet<ItemId>>>,
 }
 
 impl Index {
@@ -278,6 +288,22 @@ impl Index {
         Ok(None)
     }
 
+    /// Returns the books that do not stand for their title: further offers of an ISBN, and sold used copies.
+    pub fn further_offers(&self) -> Arc<BTreeSet<ItemId>> {
+        let snapshot = self.snapshot();
+        let read = || {
+            let leads: BTreeSet<ItemId> = snapshot.ids(Scope::Title).collect();
+            Arc::new(snapshot.ids(Scope::Offer).filter(|id| !leads.contains(id)).collect())
+        };
+        Arc::clone(snapshot.further_offers.get_or_init(read))
+    }
+
+    /// Whether a book with one of these ids stands for its title.
+    pub fn has_title_in(&self, ids: &Range<u64>) -> bool {
+        let snapshot = self.snapshot();
+        snapshot.ids(Scope::All).chain(snapshot.ids(Scope::Title)).any(|id| ids.contains(&id.0.into()))
+    }
+
     /// Searches for books. If no book has the words as typed, similar words match too. If still no book has all words, returns
     /// those with the most.
     pub fn search(&self, ask: &IndexRequest) -> Result<IndexHits, IndexError> {
@@ -306,6 +332,11 @@ impl Index {
         if found.unfiltered == 0 && has_similar_words(&ask.query) {
             found = answer(Strictness::Misspelt)?;
         }
+        if found.unfiltered == 0
+            && let Some(how) = ask.query.without_stop_words(&found.unknown)
+        {
+            found = answer(how)?;
+        }
         match ask.query.with_fewer_words(&found.unknown).filter(|_| found.unfiltered == 0) {
             Some(how) => Ok(IndexHits { unknown: found.unknown, ..answer(how)? }),
             None => Ok(found),
@@ -321,7 +352,14 @@ impl Snapshot {
     fn new(searcher: Searcher, columns: Vec<Arc<Columns>>, dictionary: Dictionary) -> Self {
         let cached =
             Cache::builder().max_capacity(MAX_CACHE_BYTES).weigher(|_, found: &IndexHits| found.bytes()).build();
-        Self { searcher, columns, dictionary, cached }
+        Self { searcher, columns, dictionary, cached, further_offers: OnceLock::new() }
+    }
+
+    fn ids(&self, scope: Scope) -> impl Iterator<Item = ItemId> {
+        self.searcher.segment_readers().iter().zip(&self.columns).flat_map(move |(segment, columns)| {
+            let in_scope = segment.doc_ids_alive().filter(move |doc| columns.counted[*doc as usize].has_scope(scope));
+            in_scope.map(|doc| ItemId(columns.sorted[doc as usize].id))
+        })
     }
 
     fn answer(
@@ -332,18 +370,25 @@ impl Snapshot {
         fields: Fields,
     ) -> Result<IndexHits, IndexError> {
         let mut tally = Tally::new(ask, &self.dictionary);
-        for (segment, columns) in self.searcher.segment_readers().iter().zip(&self.columns) {
+        let groups = self.group_documents(ask, fields)?;
+        for (number, (segment, columns)) in self.searcher.segment_readers().iter().zip(&self.columns).enumerate() {
             let mut part = tally.part(columns)?;
+            let group = groups.as_ref().map(|by_segment| &by_segment[number]);
             if ask.query.is_everything() {
-                for doc in segment.doc_ids_alive() {
-                    part.take(doc, 0);
+                match group {
+                    Some(group) => group.iter().for_each(|doc| part.take(*doc, 0)),
+                    None => segment.doc_ids_alive().for_each(|doc| part.take(doc, 0)),
                 }
             } else {
                 let (words, beginnings) =
                     (segment.inverted_index(fields.words)?, segment.inverted_index(fields.beginnings)?);
                 let place = SegmentTerms { segment, columns, words: &words, beginnings: &beginnings };
                 let expansion = Expansion::from_query(&ask.query, &place, how)?;
-                let show = |doc, points| part.take(doc, points);
+                let show = |doc, points| {
+                    if group.is_none_or(|group| group.binary_search(&doc).is_ok()) {
+                        part.take(doc, points);
+                    }
+                };
                 match how {
                     Strictness::Some(enough) => matching::each_with_some(&expansion, enough, &place, show)?,
                     _ => matching::each(&expansion, &place, show)?,
@@ -353,8 +398,8 @@ impl Snapshot {
         }
         let cursor = |key: Key, id: ItemId| Cursor::new(question, how, key, id);
         let mut found = tally.found(ask.limit.min(MAX_HITS), cursor);
-        found.lenient = how == Strictness::Misspelt && found.unfiltered > 0;
-        found.partial = matches!(how, Strictness::Some(_)) && found.unfiltered > 0;
+        found.partial = ask.query.is_partial(how) && found.unfiltered > 0;
+        found.lenient = how != Strictness::AsTyped && !found.partial && found.unfiltered > 0;
         if found.unfiltered == 0 {
             found.unknown = self.unknown(&ask.query, how, fields)?;
         }

@@ -2,17 +2,17 @@
 
 use crate::ask::{IndexRequest, MAX_HITS, Sort};
 use crate::cursor::{Cursor, Key};
-use crate::document::{Document, WordPosition};
+use crate::document::{Document, WordPosition, title_hash};
 use crate::facets::{BOUNDS, Facets, Fails, band, bands, sorted};
 use crate::index::IndexHits;
 use crate::query::{Query, Strictness, Word};
-use crate::rank::{Fit, Numbers, number, points_of_some, score};
+use crate::rank::{Fit, Numbers, POINTS_FOR_NAME, number, points_for_title, points_of_some, score};
 use crate::sounds::is_alike;
 use crate::spelling::{begins_close, is_close};
-use domain::topic;
+use domain::{Format, topic, work};
 use std::collections::BTreeMap;
 
-/// The words of a book, each with its best position.
+/// The words of a book, each with its best position, and its special terms.
 type BookWords = BTreeMap<String, WordPosition>;
 
 /// Searches these books, which must have different ids.
@@ -20,7 +20,7 @@ pub fn search(books: &[Document], ask: &IndexRequest) -> IndexHits {
     if ask.after.as_ref().is_some_and(|after| after.question != ask.fingerprint()) {
         return IndexHits::default();
     }
-    let books: &[_] = &books.iter().map(|book| (book, book.words())).collect::<Vec<_>>();
+    let books: &[_] = &books.iter().map(|book| (book, terms(book))).collect::<Vec<_>>();
     if let Some(after) = &ask.after {
         return answer(books, ask, after.strictness());
     }
@@ -31,10 +31,17 @@ pub fn search(books: &[Document], ask: &IndexRequest) -> IndexHits {
             return found;
         }
     }
-    match ask.query.with_fewer_words(&found.unknown) {
+    if let Some(how) = ask.query.without_stop_words(&found.unknown) {
+        found = answer(books, ask, how);
+    }
+    match ask.query.with_fewer_words(&found.unknown).filter(|_| found.unfiltered == 0) {
         Some(how) => IndexHits { unknown: found.unknown, ..answer(books, ask, how) },
         None => found,
     }
+}
+
+fn terms(book: &Document) -> BookWords {
+    book.special_terms().into_iter().map(|term| (term, WordPosition::Beside)).chain(book.words()).collect()
 }
 
 fn answer(books: &[(&Document, BookWords)], ask: &IndexRequest, how: Strictness) -> IndexHits {
@@ -42,7 +49,8 @@ fn answer(books: &[(&Document, BookWords)], ask: &IndexRequest, how: Strictness)
     let mut points_by_words = BTreeMap::new();
     let matching = books.iter().filter_map(|(book, words)| {
         let book_points = *points_by_words.entry(words).or_insert_with(|| points(&ask.query, words, how));
-        Some((*book, book_points?))
+        let is_in_groups = ask.groups.iter().all(|group| words.contains_key(&group.term()));
+        Some((*book, book_points.filter(|_| is_in_groups)?))
     });
     let matching: Vec<(&Document, u32)> = matching.collect();
     let passing = matching.iter().filter(|(book, _)| fails(ask, book).count() == 0);
@@ -65,8 +73,8 @@ fn answer(books: &[(&Document, BookWords)], ask: &IndexRequest, how: Strictness)
         unfiltered,
         facets: facets(ask, &matching),
         next: hits.last().filter(|_| more).map(cursor),
-        lenient: how == Strictness::Misspelt && unfiltered > 0,
-        partial: matches!(how, Strictness::Some(_)) && unfiltered > 0,
+        lenient: how != Strictness::AsTyped && !ask.query.is_partial(how) && unfiltered > 0,
+        partial: ask.query.is_partial(how) && unfiltered > 0,
         unknown: if unfiltered == 0 { unknown.collect() } else { Vec::new() },
     }
 }
@@ -76,10 +84,12 @@ fn points(query: &Query, book_words: &BookWords, how: Strictness) -> Option<u32>
         return None;
     }
     let mut fits = query.words.iter().map(|word| fit(word, book_words, how));
-    match how {
+    let points = match how {
         Strictness::Some(enough) => points_of_some(query.weights().into_iter().zip(fits), enough),
         _ => fits.try_fold(0, |points, fit| Some(points + fit?.points())),
-    }
+    };
+    let is_named = query.names.iter().any(|term| book_words.contains_key(term));
+    Some(points? + if is_named { POINTS_FOR_NAME } else { 0 })
 }
 
 fn is_misspelt(word: &Word, other: &str) -> bool {
@@ -91,6 +101,8 @@ fn fit(word: &Word, book_words: &BookWords, how: Strictness) -> Option<Fit> {
     let fit = |(other, place): (&String, &_)| {
         if *other == word.text {
             Some(Fit::Whole(*place))
+        } else if word.variants.contains(other) {
+            Some(Fit::Variant)
         } else if word.open && other.starts_with(&word.text) {
             Some(Fit::Begun)
         } else if how != Strictness::AsTyped
@@ -105,15 +117,17 @@ fn fit(word: &Word, book_words: &BookWords, how: Strictness) -> Option<Fit> {
 }
 
 fn key(ask: &IndexRequest, book: &Document, points: u32) -> Key {
+    let is_title = title_hash(&book.title) == ask.query.title_hash;
+    let points = points + if is_title { points_for_title(!book.subtitle.is_empty()) } else { 0 };
     match ask.sort {
-        Sort::Title => Key::Title(book.title_key()),
+        Sort::Title => Key::Title(book.sort_key()),
         Sort::Relevance if ask.query.words.is_empty() => Key::Number(0),
         sort => Key::Number(number(sort, score(points, book.title_words()), || numbers(book))),
     }
 }
 
 fn numbers(book: &Document) -> Numbers {
-    Numbers { price: book.price.cents(), year: book.year, id: book.id }
+    Numbers { price: book.price.cents(), year: book.year, volume: work::volume_order(&book.volume), id: book.id }
 }
 
 fn fails(ask: &IndexRequest, book: &Document) -> Fails {
@@ -123,6 +137,8 @@ fn fails(ask: &IndexRequest, book: &Document) -> Fails {
         language: filters.language.as_ref().is_some_and(|language| *language != book.language),
         price: Fails::price_of(filters, || book.price.cents()),
         available: filters.available.is_some_and(|available| available != book.available),
+        format: filters.format.is_some_and(|format| Some(format) != book.format),
+        used: filters.used.is_some_and(|used| used != book.used),
     }
 }
 
@@ -147,7 +163,13 @@ fn facets(ask: &IndexRequest, matching: &[(&Document, u32)]) -> Facets {
     for book in among(|fails| fails.available) {
         *(if book.available { &mut facets.available } else { &mut facets.sold_out }) += 1;
     }
+    for book in among(|fails| fails.used) {
+        *(if book.used { &mut facets.used } else { &mut facets.not_used }) += 1;
+    }
+    let with_format = |format| among(|fails| fails.format).filter(|book| book.format == Some(format)).count() as u64;
+    let formats = Format::ALL.into_iter().map(|format| (format, with_format(format)));
     Facets {
+        formats: formats.filter(|(_, books)| *books > 0).collect(),
         topics: sorted(topics.into_iter().collect()),
         languages: sorted(languages.into_iter().collect()),
         prices: bands(&prices),

@@ -2,8 +2,12 @@
 //!
 //! Pure. Every text is valid unless it is too long.
 
-use crate::text::{isbn, words};
-use std::collections::BTreeSet;
+use crate::document::title_hash;
+use crate::special_terms;
+use crate::text::{folded, isbn, words};
+use crate::variants::{named_format, variants};
+use domain::code::Code;
+use domain::work;
 
 /// Maximum length of a query, in bytes.
 pub const MAX_LENGTH: usize = 2_048;
@@ -27,6 +31,12 @@ const STOP_WORDS: [&str; 56] = [
     "de", "du", "et", "la", "le", "les", "livre", "un", "une",
 ];
 
+/// Words that customers put around a name, as in "books by Orwell" and "Discworld volume 4". They count as stop words.
+const FILLERS: [&str; 16] = [
+    "book", "books", "novel", "novels", "by", "written", "author", "series", "volume", "vol", "part", "number",
+    "edition", "bucher", "reihe", "teil",
+];
+
 /// Why a query is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QueryError {
@@ -44,6 +54,8 @@ pub struct Word {
     pub open: bool,
     /// Whether it was in quotes, and so matches no similar words.
     pub exact: bool,
+    /// Other terms that match it, such as `mccarthy` for both words of `mc carthy`.
+    pub(crate) variants: Vec<String>,
 }
 
 /// How well a book must match a query.
@@ -77,6 +89,10 @@ pub struct Query {
     pub without: Vec<String>,
     /// Whether the text has no words, as `!!!`, and matches no book. An empty text matches all books.
     pub meaningless: bool,
+    /// The hash of the title that the whole text would be.
+    pub(crate) title_hash: u32,
+    /// The terms of the author or the series that the whole text would name.
+    pub(crate) names: Vec<String>,
 }
 
 impl Query {
@@ -88,8 +104,8 @@ impl Query {
         if typed.len() > MAX_LENGTH {
             return Err(QueryError::TooLong);
         }
-        if let Some(isbn) = isbn(without_isbn_label(typed.trim())) {
-            return Ok(Self { words: vec![Word { text: isbn, open: false, exact: false }], ..Self::default() });
+        if let Some(isbn) = isbn(&Code::read(typed).without_remarks()) {
+            return Ok(Self { words: vec![Word::new(isbn, false)], ..Self::default() });
         }
         let mut query = Self::default();
         let last = typed.rsplit(char::is_whitespace).next().unwrap_or_default();
@@ -101,11 +117,8 @@ impl Query {
         if let Some(last) = query.words.last_mut().filter(|_| unfinished) {
             last.open = !last.exact && last.text.chars().count() >= MIN_OPEN;
         }
-        let mut seen = BTreeSet::new();
-        // Of duplicates, the last one stays, because it may be open.
-        query.words.reverse();
-        query.words.retain(|word| seen.insert(word.text.clone()));
-        query.words.reverse();
+        query.add_variants();
+        query.merge_duplicates();
         if query.words.is_empty() {
             query.without.clear();
         }
@@ -113,21 +126,65 @@ impl Query {
         if query.words.len() + query.without.len() > MAX_WORDS {
             return Err(QueryError::TooManyWords);
         }
+        if !query.words.is_empty() {
+            query.read_as_name(typed);
+        }
         Ok(query)
+    }
+
+    fn add_variants(&mut self) {
+        let texts: Vec<String> = self.words.iter().map(|word| word.text.clone()).collect();
+        let format = |text: &str| named_format(text).map(special_terms::format);
+        for word in self.words.iter_mut().filter(|word| !word.exact) {
+            word.variants = vec![special_terms::variant(&word.text), special_terms::author(&word.text)];
+            word.variants.extend(format(&word.text));
+        }
+        for variant in variants(&texts) {
+            for word in self.words[variant.words].iter_mut().filter(|word| !word.exact) {
+                word.variants.extend([variant.text.clone()].into_iter().chain(format(&variant.text)));
+                // A book with the same neighbours has the words themselves.
+                word.variants.extend((!variant.is_joined).then(|| special_terms::variant(&variant.text)));
+            }
+        }
+    }
+
+    /// Of duplicates, the last one stays, because it may be open.
+    fn merge_duplicates(&mut self) {
+        for mut word in std::mem::take(&mut self.words) {
+            if let Some(place) = self.words.iter().position(|earlier| earlier.text == word.text) {
+                let earlier = self.words.remove(place);
+                word.variants.extend(earlier.variants.into_iter().filter(|_| !word.exact));
+            }
+            word.variants.sort_unstable();
+            word.variants.dedup();
+            self.words.push(word);
+        }
+    }
+
+    /// Notes which title, author or series the whole text would name.
+    fn read_as_name(&mut self, typed: &str) {
+        let typed = folded(typed);
+        let is_name = |part: &&str| !part.starts_with('-') && named_format(part).is_none();
+        let parts: Vec<&str> = typed.split_whitespace().filter(is_name).collect();
+        self.title_hash = title_hash(&parts.join(" "));
+        let name = parts.into_iter().filter(|part| !FILLERS.contains(part)).collect::<Vec<_>>().join(" ");
+        let (person, series) = (work::author_key(&name), work::title_key(&name));
+        self.names =
+            vec![special_terms::author(&person), special_terms::surname(&person), special_terms::series(&series)];
     }
 
     fn add_words(&mut self, piece: &str, exact: bool) {
         for part in piece.split_whitespace() {
             match part.strip_prefix('-').filter(|_| !exact).map(words) {
                 Some(without) if !without.is_empty() => self.without.extend(without),
-                _ => self.words.extend(words(part).into_iter().map(|text| Word { text, open: false, exact })),
+                _ => self.words.extend(words(part).into_iter().map(|text| Word::new(text, exact))),
             }
         }
     }
 
     /// Returns the weights of the words, in their order.
     pub(crate) fn weights(&self) -> Vec<Weight> {
-        let is_common = |word: &Word| STOP_WORDS.contains(&word.text.as_str());
+        let is_common = |word: &Word| [&STOP_WORDS[..], &FILLERS].iter().any(|list| list.contains(&&*word.text));
         let only_common = self.words.iter().all(|word| word.exact || is_common(word));
         let weight = |word: &Word| match word {
             Word { exact: true, .. } => Weight::Required,
@@ -137,7 +194,26 @@ impl Query {
         self.words.iter().map(weight).collect()
     }
 
-    /// Returns the strictness for a second search if no book has all words: half of those that are not `unknown` are enough.
+    /// Returns the strictness for a search that needs all words but the stop words, as for `emma by austen`. `None` if this can't
+    /// find more.
+    pub(crate) fn without_stop_words(&self, unknown: &[String]) -> Option<Strictness> {
+        let weights = self.weights();
+        let is_missing = |(word, weight): (&Word, &Weight)| *weight != Weight::Common && unknown.contains(&word.text);
+        let may_match = weights.contains(&Weight::Common) && !self.words.iter().zip(&weights).any(is_missing);
+        may_match.then(|| Strictness::Some(self.counted_words()))
+    }
+
+    /// Whether a book that matches with this strictness may lack a word that counts.
+    pub(crate) fn is_partial(&self, how: Strictness) -> bool {
+        matches!(how, Strictness::Some(enough) if enough < self.counted_words())
+    }
+
+    fn counted_words(&self) -> u8 {
+        let counted = self.weights().into_iter().filter(|weight| *weight == Weight::Counted).count();
+        u8::try_from(counted).unwrap_or(u8::MAX)
+    }
+
+    /// Returns the strictness for a last search if no book has all words: half of those that are not `unknown` are enough.
     /// `None` if this can't find more.
     pub(crate) fn with_fewer_words(&self, unknown: &[String]) -> Option<Strictness> {
         let weights = self.weights();
@@ -160,21 +236,11 @@ impl Query {
     }
 }
 
-/// Removes a label such as `ISBN` or `ISBN-10:`, which customers copy with the number.
-fn without_isbn_label(typed: &str) -> &str {
-    match typed.split_at_checked(4) {
-        Some((label, number)) if label.eq_ignore_ascii_case("isbn") => {
-            let kind = ["-10", "-13"].into_iter().find(|kind| {
-                // `-10` is only a label if no digits follow.
-                number.strip_prefix(kind).is_some_and(|rest| rest.starts_with([':', ' ']))
-            });
-            number[kind.map_or(0, str::len)..].trim_start_matches([':', ' ', '-'])
-        }
-        _ => typed,
-    }
-}
-
 impl Word {
+    fn new(text: String, exact: bool) -> Self {
+        Self { text, open: false, exact, variants: Vec::new() }
+    }
+
     /// Whether it matches words with one typing mistake.
     pub fn may_be_misspelt(&self) -> bool {
         let letters = self.text.chars().count();
@@ -215,6 +281,7 @@ mod tests {
             ("isbn-13: 9780141439518", vec!["9780141439518"]),
             ("ISBN-10 0-14-143951-3", vec!["9780141439518"]),
             ("ISBN:0141439513", vec!["9780141439518"]),
+            ("\u{200e} 978-0-14-14\u{ad}3951-8 (pbk.)", vec!["9780141439518"]),
             ("isbn numbers", vec!["isbn", "numbers*"]),
         ] {
             assert_eq!(read(typed).0, words, "{typed}");

@@ -15,6 +15,8 @@ pub(crate) enum Fit {
     Misspelt,
     /// The book has a longer word that starts with it.
     Begun,
+    /// The book has it written another way, such as `X-Men` for `xmen`.
+    Variant,
     /// The book has the word.
     Whole(WordPosition),
 }
@@ -26,13 +28,22 @@ impl Fit {
             Self::Misspelt => 1,
             Self::Begun => 2,
             Self::Whole(WordPosition::Beside) => 3,
+            Self::Variant => 4,
             Self::Whole(WordPosition::Named) => 6,
         }
     }
 }
 
 /// Points for each matching word, if some are enough. It is more than the sum of the other points of a query.
-const POINTS_PER_WORD: u32 = 256;
+const POINTS_PER_WORD: u32 = 512;
+/// Points of a book by the author, or in the series, that the whole query names.
+pub(crate) const POINTS_FOR_NAME: u32 = 64;
+
+/// Returns the points of a book whose title is the whole query. With a subtitle, they are fewer than those for a name: customers
+/// who type "Dickens" want his novels before "Dickens: A Life".
+pub(crate) const fn points_for_title(has_subtitle: bool) -> u32 {
+    if has_subtitle { POINTS_FOR_NAME / 2 } else { POINTS_FOR_NAME * 2 }
+}
 
 /// Returns the points of a book that need not have all words: first by the number of words, then by their matches. `None` if it
 /// lacks a word in quotes, or has fewer than `enough` counted words.
@@ -56,9 +67,9 @@ pub(crate) fn score(points: u32, title_words: u8) -> u32 {
     points * 16 + u32::from(15 - title_words.min(15))
 }
 
-/// Refines the points for pages: among equal matches the exact title comes first, and then the books in stock.
-pub(crate) fn points_on_pages(points: u32, is_exact: bool, is_in_stock: bool) -> u32 {
-    points * 4 + u32::from(is_exact) * 2 + u32::from(is_in_stock)
+/// Refines the points for pages: among equal matches, the books in stock come first.
+pub(crate) fn points_on_pages(points: u32, is_in_stock: bool) -> u32 {
+    points * 2 + u32::from(is_in_stock)
 }
 
 /// The numeric sort fields of a book.
@@ -68,7 +79,14 @@ pub(crate) struct Numbers {
     pub(crate) price: u32,
     /// The year of first publication.
     pub(crate) year: Option<i16>,
+    /// See [`domain::work::volume_order`].
+    pub(crate) volume: u32,
     pub(crate) id: ItemId,
+}
+
+/// Returns the sort key of a title on a page without a query: those in stock come first, and among them the newest.
+pub(crate) fn number_on_shelf(is_in_stock: bool, book: Numbers) -> u64 {
+    u64::from(!is_in_stock) << 63 | number(Sort::Newest, 0, || book)
 }
 
 /// Returns the sort key of a book for all orders but the title; the lowest comes first. For relevance, `book` is not called.
@@ -81,6 +99,10 @@ pub(crate) fn number(sort: Sort, score: u32, book: impl FnOnce() -> Numbers) -> 
             let Numbers { year, id, .. } = book();
             let age = year.map_or(1 << 16, |year| u64::from(year.abs_diff(i16::MAX)));
             (age << 32) | u64::from(u32::MAX - id.0)
+        }
+        Sort::Volume => {
+            let Numbers { year, volume, .. } = book();
+            (u64::from(volume) << 32) | year.map_or(1 << 16, |year| u64::from(year.abs_diff(i16::MIN)))
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Finds words with one typing mistake, and suggests the correct spelling.
 
 use crate::document::Document;
-use crate::query::Query;
+use crate::query::{Query, Weight};
 use crate::sounds::is_alike;
 
 /// Whether the words are equal, or differ by one changed, added or missing letter, or by two swapped neighbours.
@@ -33,11 +33,13 @@ pub(crate) fn begins_close(word: &str, typed: &str) -> bool {
 ///
 /// `None` if the book has them as typed.
 pub fn meant(query: &Query, found: &Document) -> Option<String> {
-    let book_words = found.words();
+    let (book_words, special_terms) = (found.words(), found.special_terms());
     let mut changed = false;
     let mut suggestion = Vec::with_capacity(query.words.len());
-    for word in &query.words {
-        let as_typed = book_words.contains_key(&word.text)
+    for (word, weight) in query.words.iter().zip(query.weights()) {
+        let as_typed = weight == Weight::Common
+            || book_words.contains_key(&word.text)
+            || word.variants.iter().any(|term| book_words.contains_key(term) || special_terms.contains(term))
             || word.open
                 && book_words.range(word.text.clone()..).next().is_some_and(|(next, _)| next.starts_with(&word.text));
         let close = || {

@@ -2,43 +2,16 @@
 //!
 //! Pure. Books and queries go through the same code, so that they match.
 
+pub use domain::fold::folded;
+
+use domain::fold::is_apostrophe;
 use std::fmt::Write as _;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
+const SOFT_HYPHEN: char = '\u{ad}';
 /// Maximum letters of a word. The rest of a longer word is ignored.
 const MAX_WORD_LENGTH: usize = 40;
-
-/// Returns the text in lower case without accents: `Brontë` is `bronte`, `Œuvre` is `oeuvre`, `STRASSE` and `Straße` are equal.
-pub fn folded(text: &str) -> String {
-    if text.is_ascii() {
-        // Fast path for most texts, which need no Unicode normalization.
-        return text.to_ascii_lowercase();
-    }
-    let mut folded = String::with_capacity(text.len());
-    let letters = text.nfkd().flat_map(char::to_lowercase).nfkd().filter(|letter| !is_accent(*letter));
-    for letter in letters {
-        match letter {
-            'ß' => folded.push_str("ss"),
-            'æ' => folded.push_str("ae"),
-            'œ' => folded.push_str("oe"),
-            'þ' => folded.push_str("th"),
-            'ø' => folded.push('o'),
-            'đ' | 'ð' => folded.push('d'),
-            'ł' => folded.push('l'),
-            'ħ' => folded.push('h'),
-            'ı' => folded.push('i'),
-            'ς' => folded.push('σ'),
-            letter => folded.push(letter),
-        }
-    }
-    folded
-}
-
-/// Whether this is an accent of a Latin, Greek or Cyrillic letter. The marks of other scripts are significant.
-fn is_accent(letter: char) -> bool {
-    matches!(letter, '\u{300}'..='\u{36f}')
-}
 
 /// Whether the script of this letter has no spaces between words.
 fn has_no_spaces(letter: char) -> bool {
@@ -54,10 +27,6 @@ fn begins_syllable(letter: char) -> bool {
 /// Whether this is a later letter of a decomposed Korean syllable.
 fn continues_syllable(letter: char) -> bool {
     matches!(letter, '\u{1160}'..='\u{11ff}' | '\u{d7b0}'..='\u{d7ff}')
-}
-
-fn is_apostrophe(letter: char) -> bool {
-    matches!(letter, '\'' | '’' | '‘' | 'ʼ' | '`')
 }
 
 /// A part of a folded text.
@@ -157,16 +126,26 @@ impl Tokens {
             }
         } else if letter.is_alphanumeric() || is_combining_mark(letter) {
             self.close_run();
+            if self.word.ends_with(['#', '+']) {
+                self.close_word();
+            }
             if self.length < MAX_WORD_LENGTH {
                 self.word.push(letter);
             }
             self.length += 1;
-        } else if !is_apostrophe(letter) {
+        } else if self.takes_sign(letter) {
+            self.word.push(letter);
+        } else if !is_apostrophe(letter) && letter != SOFT_HYPHEN {
             self.close();
             if letter == '&' {
                 self.list.push(Token::And);
             }
         }
+    }
+
+    /// Whether a sign belongs to the current word, as in `C#` and `C++`.
+    fn takes_sign(&self, sign: char) -> bool {
+        matches!((self.word.as_bytes(), sign), ([b'a'..=b'z'], '#' | '+') | ([b'a'..=b'z', b'+'], '+'))
     }
 
     fn close(&mut self) {
@@ -176,6 +155,9 @@ impl Tokens {
 
     fn close_word(&mut self) {
         self.length = 0;
+        if let [b'a'..=b'z', b'+'] = self.word.as_bytes() {
+            self.word.pop();
+        }
         if !self.word.is_empty() {
             self.list.push(Token::Word(std::mem::take(&mut self.word)));
         }
@@ -246,7 +228,9 @@ mod tests {
         for (text, expected) in [
             ("O'Brien’s dog", vec!["obriens", "dog"]),
             ("Saint-Exupéry", vec!["saint", "exupery"]),
-            ("C++: 2nd ed.", vec!["c", "2nd", "ed"]),
+            ("C++: 2nd ed.", vec!["c++", "2nd", "ed"]),
+            ("C#7, A+ and #1", vec!["c#", "7", "a", "and", "1"]),
+            ("Disc\u{ad}world", vec!["discworld"]),
             ("吾輩は猫", vec!["吾輩", "輩は", "は猫"]),
             ("猫・犬", vec!["猫", "犬"]),
             ("C언어", vec!["c", "언어"]),
@@ -263,7 +247,7 @@ mod tests {
         for (text, expected) in [
             ("Salt & Iron", vec!["salt", "and", "und", "et", "iron"]),
             ("Romeo + Juliet", vec!["romeo", "and", "und", "et", "juliet"]),
-            ("C++ 1+1", vec!["c", "1", "1"]),
+            ("C++ 1+1", vec!["c++", "1", "1"]),
             ("源氏", vec!["源氏", "源", "氏"]),
         ] {
             assert_eq!(indexed(text), expected, "{text}");

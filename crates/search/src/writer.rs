@@ -1,9 +1,10 @@
 //! Updates the index. A commit makes the changes visible, and stores a position with them.
 
-use crate::IndexError;
-use crate::document::{Document, WordPosition, beginnings};
-use crate::index::{Fields, Index, Payload, sound_term};
-use domain::ItemId;
+use crate::columns::format_number;
+use crate::document::{Document, WordPosition, beginnings, title_hash};
+use crate::index::{Fields, Index, Payload};
+use crate::{IndexError, special_terms};
+use domain::{ItemId, work};
 use std::collections::{BTreeSet, HashSet};
 use std::fmt::Write as _;
 use tantivy::indexer::NoMergePolicy;
@@ -57,21 +58,29 @@ impl Writer {
                 let _ = write!(words, "{word} ");
             }
         }
-        for key in document.sounds() {
-            words.push_str(&sound_term(&key));
+        for term in document.sounds().iter().map(|key| special_terms::sound(key)).chain(document.special_terms()) {
+            words.push_str(&term);
             words.push(' ');
         }
         let mut book = TantivyDocument::new();
         book.add_u64(fields.id, document.id.0.into());
         book.add_text(fields.words, words);
         book.add_text(fields.beginnings, prefixes.into_iter().collect::<Vec<_>>().join(" "));
-        book.add_text(fields.title, document.title_key());
+        book.add_text(fields.title, document.sort_key());
         book.add_text(fields.topic, &document.topic);
         book.add_text(fields.language, &document.language);
         book.add_u64(fields.price, document.price.cents().into());
         book.add_u64(fields.title_words, document.title_words().into());
         book.add_u64(fields.available, document.available.into());
         book.add_u64(fields.scope, document.scope as u64);
+        book.add_u64(fields.used, document.used.into());
+        book.add_u64(fields.has_subtitle, (!document.subtitle.is_empty()).into());
+        book.add_u64(fields.format, format_number(document.format).into());
+        book.add_u64(fields.title_hash, title_hash(&document.title).into());
+        book.add_u64(fields.work, document.work.into());
+        if !document.volume.is_empty() {
+            book.add_u64(fields.volume, work::volume_order(&document.volume).into());
+        }
         if let Some(year) = document.year {
             book.add_i64(fields.year, year.into());
         }

@@ -125,6 +125,9 @@ impl Book {
         self.changed_fields = true;
         let stamp = Stamp(hlc, actor);
         join(&mut self.state.title, fields.title, stamp);
+        join(&mut self.state.subtitle, fields.subtitle, stamp);
+        join(&mut self.state.series, fields.series, stamp);
+        join(&mut self.state.volume, fields.volume, stamp);
         join(&mut self.state.authors, fields.authors, stamp);
         join(&mut self.state.year, fields.year.map(Some).or(fields.clears_year.then_some(None)), stamp);
         join(&mut self.state.language, fields.language, stamp);
@@ -163,6 +166,9 @@ impl Book {
         let description = had(&state.description, fields.description.is_some());
         Fields {
             title: had(&state.title, fields.title.is_some()),
+            subtitle: had(&state.subtitle, fields.subtitle.is_some()),
+            series: had(&state.series, fields.series.is_some()),
+            volume: had(&state.volume, fields.volume.is_some()),
             authors: had(&state.authors, fields.authors.is_some()),
             year: had(&state.year, fields.year.is_some() || fields.clears_year).flatten(),
             language: had(&state.language, fields.language.is_some()),

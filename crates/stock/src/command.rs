@@ -230,6 +230,9 @@ impl Fields {
             }
         }
         long("title", self.title.as_deref(), MAX_TITLE)?;
+        long("subtitle", self.subtitle.as_deref(), MAX_TITLE)?;
+        long("series", self.series.as_deref(), domain::work::MAX_SERIES)?;
+        long("volume", self.volume.as_deref(), domain::work::MAX_VOLUME)?;
         long("authors", self.authors.as_deref(), MAX_TITLE)?;
         long("language", self.language.as_deref(), MAX_LANGUAGE)?;
         long("topic", self.topic.as_deref(), MAX_TOPIC)?;

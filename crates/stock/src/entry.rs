@@ -284,6 +284,12 @@ pub struct Fields {
     pub on_sale: Option<Option<Date>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub manufacturer: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub subtitle: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub series: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub volume: Option<String>,
     /// A flag, because an earlier release would read `null` as an omitted field, and silently keep the value.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub clears_isbn: bool,

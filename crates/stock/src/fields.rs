@@ -12,6 +12,9 @@ impl Fields {
         }
         Self {
             title: other(&state.title.value, self.title.as_ref()),
+            subtitle: other(&state.subtitle.value, self.subtitle.as_ref()),
+            series: other(&state.series.value, self.series.as_ref()),
+            volume: other(&state.volume.value, self.volume.as_ref()),
             authors: other(&state.authors.value, self.authors.as_ref()),
             year: self.year.filter(|year| state.year.value != Some(*year)),
             language: other(&state.language.value, self.language.as_ref()),
@@ -65,6 +68,9 @@ impl Fields {
     pub fn inverse(&self, book: &ItemState) -> Self {
         let all = Self {
             title: Some(book.title.value.clone()),
+            subtitle: Some(book.subtitle.value.clone()),
+            series: Some(book.series.value.clone()),
+            volume: Some(book.volume.value.clone()),
             authors: Some(book.authors.value.clone()),
             language: Some(book.language.value.clone()),
             topic: Some(book.topic.value.clone()),
@@ -103,6 +109,9 @@ impl Fields {
         let keeps_format = other.format.is_none() && !other.clears_format;
         Self {
             title: self.title.filter(|_| other.title.is_none()),
+            subtitle: self.subtitle.filter(|_| other.subtitle.is_none()),
+            series: self.series.filter(|_| other.series.is_none()),
+            volume: self.volume.filter(|_| other.volume.is_none()),
             authors: self.authors.filter(|_| other.authors.is_none()),
             language: self.language.filter(|_| other.language.is_none()),
             topic: self.topic.filter(|_| other.topic.is_none()),

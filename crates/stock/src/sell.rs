@@ -82,7 +82,11 @@ impl Shelf {
     }
 
     fn sold_books(&self, basket: &Basket) -> Vec<SoldBook> {
-        let book = |state: ItemState| SoldBook { title: state.title.value, isbn: state.isbn.value };
+        let book = |state: ItemState| SoldBook {
+            title: state.full_title(),
+            isbn: state.isbn.value,
+            format: state.format.value,
+        };
         self.states(basket).into_iter().map(book).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use domain::calendar::Date;
 use domain::tax::TaxClass;
-use domain::{Condition, Isbn, ItemId, Money, OperatorName};
+use domain::{Condition, Format, Isbn, ItemId, Money, OperatorName, Published};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -28,6 +28,11 @@ pub enum Detail {
     Supply(String),
     Expected(Option<Date>),
     OnSale(Option<Date>),
+    Subtitle(String),
+    Series(String),
+    Volume(String),
+    Format(Option<Format>),
+    Published(Option<Published>),
 }
 
 /// Changes the named fields of a book. The others stay.

@@ -58,4 +58,10 @@ pub struct Writers {
     pub topic: Writer,
     pub price: Writer,
     pub on_sale: Writer,
+    #[serde(default)]
+    pub subtitle: Writer,
+    #[serde(default)]
+    pub series: Writer,
+    #[serde(default)]
+    pub volume: Writer,
 }

@@ -1,10 +1,10 @@
 //! Searches: requests of frontends to catalogs, and the results. The crate `search` parses queries.
 
-use domain::{ItemState, Money};
+use domain::{Format, ItemState, Money};
 use serde::{Deserialize, Serialize};
 
 /// A search. All fields are optional; without any it finds all books.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct SearchRequest {
     pub q: String,
@@ -16,7 +16,17 @@ pub struct SearchRequest {
     pub max_price: Option<Money>,
     /// Only available books, or only sold-out ones.
     pub available: Option<bool>,
-    /// The order: `relevance`, `price`, `-price`, `title` or `newest`.
+    /// Only books of this author, in any spelling of the name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub author: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub series: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub format: Option<Format>,
+    /// Only used books, or only the others.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub used: Option<bool>,
+    /// The order: `relevance`, `price`, `-price`, `title`, `newest` or `volume`.
     pub sort: Option<String>,
     /// Maximum books of a page, 1 to 100.
     pub limit: usize,
@@ -51,6 +61,14 @@ pub struct SearchResult<B = ItemState> {
     pub unknown: Vec<String>,
 }
 
+impl<B> SearchResult<B> {
+    /// Returns the same result with another view of its books.
+    pub fn with_books<C>(self, books: Vec<C>) -> SearchResult<C> {
+        let Self { books: _, has_single_offers, total, unfiltered, facets, next, meant, partial, unknown } = self;
+        SearchResult { books, has_single_offers, total, unfiltered, facets, next, meant, partial, unknown }
+    }
+}
+
 /// The number of matching books for each choice of a filter, if it replaced the current choice of that filter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -65,6 +83,15 @@ pub struct Facets {
     pub available: u64,
     /// The number of sold-out books.
     pub sold_out: u64,
+    /// By format, without books of unknown format.
+    #[serde(default)]
+    pub formats: Vec<Choice>,
+    /// The number of used books.
+    #[serde(default)]
+    pub used: u64,
+    /// The number of the other books.
+    #[serde(default)]
+    pub not_used: u64,
 }
 
 /// A choice of a filter.

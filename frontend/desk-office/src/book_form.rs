@@ -19,7 +19,7 @@ use desk::access::{Administrator, AdministratorForm};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use domain::code::Code;
 use domain::tax::TaxClass;
-use domain::{BookField, Condition, Isbn, ItemId, ItemState, Problem};
+use domain::{BookField, Condition, Format, Isbn, ItemId, ItemState, Problem};
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::browse::Book;
@@ -43,7 +43,16 @@ pub(super) const FORM_BYTES: usize = 64 * 1024;
 
 /// The fields on each card of the page.
 const CARDS: [&[BookField]; 4] = [
-    &[BookField::Isbn, BookField::Sku, BookField::Title, BookField::Authors],
+    &[
+        BookField::Isbn,
+        BookField::Sku,
+        BookField::Title,
+        BookField::Subtitle,
+        BookField::Authors,
+        BookField::Format,
+        BookField::Series,
+        BookField::Volume,
+    ],
     &[
         BookField::Price,
         BookField::Units,
@@ -55,6 +64,7 @@ const CARDS: [&[BookField]; 4] = [
     &[
         BookField::Topic,
         BookField::Publisher,
+        BookField::Published,
         BookField::Year,
         BookField::Language,
         BookField::Description,
@@ -159,7 +169,15 @@ impl BookForm<'_> {
         let value = self.value(field).unwrap_or_default();
         let (class, hint, control) = match field {
             BookField::Manufacturer => ("", self.texts.duties().manufacturer_hint(), Control::Line),
-            BookField::Title => ("", "", Control::Line),
+            BookField::Title | BookField::Subtitle => ("", "", Control::Line),
+            BookField::Series => ("half", words.series_hint(), Control::Line),
+            BookField::Volume => ("half", words.volume_hint(), Control::Line),
+            BookField::Published => ("half", words.published_hint(), Control::Line),
+            BookField::Format => {
+                let formats = Format::ALL.map(|format| (format.to_string(), self.texts.format_name(format).into()));
+                let choices = std::iter::once((String::new(), "–".into())).chain(formats).collect();
+                ("", "", Control::from_choices(choices, value))
+            }
             BookField::Authors => ("", words.authors_hint(), Control::Line),
             BookField::Description => ("", "", Control::Lines(6)),
             BookField::Price => ("half", "", Control::Keyboard("decimal")),
@@ -283,6 +301,11 @@ fn values_of(book: ItemState) -> Values {
         ("tax_class", book.tax_class.value.to_string()),
         ("shelf", book.shelf.value),
         ("title", book.title.value),
+        ("subtitle", book.subtitle.value),
+        ("series", book.series.value),
+        ("volume", book.volume.value),
+        ("format", book.format.value.map(|format| format.to_string()).unwrap_or_default()),
+        ("published", book.published.value.map(String::from).unwrap_or_default()),
         ("condition", book.condition.value.to_string()),
         ("condition_note", book.condition_note.value),
         ("authors", book.authors.value),
@@ -368,9 +391,10 @@ pub(super) async fn save(
     if form.is_used() && form.value(BookField::Sku) == Some("") {
         form.values.insert("sku".into(), form.text("proposed").into());
     }
-    let stocked = StockedIsbn::load(&shop, form.original().and(form.isbn())).await?;
+    let is_used_copy = form.edited.is_none() && (form.is_used() || form.original().is_some());
+    let same_isbn = StockedIsbn::load(&shop, form.isbn().filter(|_| is_used_copy)).await?;
     let (status, reason, errors) =
-        match form.parse(session.who()).and_then(|entry| form.confirm_price(entry, stocked.as_ref())) {
+        match form.parse(session.who()).and_then(|entry| form.confirm_price(entry, same_isbn.as_ref())) {
             Err(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
             Ok(entry) => match form.store(entry).await {
                 Ok(href) => return Ok(see_other(&form.next().unwrap_or(href))),
@@ -386,7 +410,7 @@ pub(super) async fn save(
             },
         };
     let notice = Some(Notice::refusal(reason.unwrap_or_else(|| texts.desk().not_saved().into())));
-    Ok(match stocked {
+    Ok(match same_isbn.filter(|_| form.original().is_some()) {
         Some(stocked) => stocked.render(&form, &request, &session, status, notice, &errors),
         None => private_page(status, &BookFormPage { notice, ..form.page(&request, &session, &errors) }),
     })

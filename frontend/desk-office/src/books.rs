@@ -17,7 +17,7 @@ use askama::Template;
 use desk::access::{AdministratorForm, Seller};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use desk::price::parse_price;
-use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem, ProblemKind};
+use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem, ProblemKind, offers};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
@@ -95,10 +95,20 @@ pub(super) struct BookChangeForm {
 }
 
 impl BookChangeForm {
-    /// Returns the old and the new price in cents, if the operator still has to confirm this change.
-    fn unconfirmed_prices(&self) -> Option<(u32, u32)> {
+    /// Returns the question about a new price that the operator still has to confirm, and that price in cents.
+    async fn price_question(&self, shop: &Shop, id: ItemId, texts: Texts) -> Option<(String, u32)> {
         let (old, new) = (Money::from_cents(self.was?.into()).ok()?, Money::typed(&self.value).ok()?);
-        (old.differs_tenfold(new) && self.confirmed != Some(new.cents())).then_some((old.cents(), new.cents()))
+        let money = |price: Money| texts.money(price.cents().into(), &shop.currency);
+        if self.confirmed == Some(new.cents()) {
+            return None;
+        }
+        if old.differs_tenfold(new) {
+            return Some((texts.desk_books().price_jump(money(old), money(new)), new.cents()));
+        }
+        let seen = Seen::default();
+        let copy = shop.browse.book(id, &seen).await.ok().filter(|copy| new > old && !copy.value.state().is_new())?;
+        let usual = offers::new_book(shop.browse.title(&copy.value, &seen).await.offers())?.cost.value;
+        offers::is_far_above_new(new, usual).then(|| (texts.used_books().far_above_new(money(usual)), new.cents()))
     }
 }
 
@@ -198,15 +208,13 @@ pub(super) async fn change(
     AdministratorForm(session, sent): AdministratorForm<BookChangeForm>,
 ) -> Result<HttpResponse, PageRefusal> {
     let id = parse_book_id(&id)?;
-    let (texts, unconfirmed) = (visitor::texts(&request), sent.unconfirmed_prices());
-    let money = |cents: u32| texts.money(cents.into(), &shop.currency);
-    let changed = match (Change::read(texts, &shop.currency, sent.what, &sent.value), unconfirmed) {
+    let texts = visitor::texts(&request);
+    let unconfirmed = sent.price_question(&shop, id, texts).await;
+    let changed = match (Change::read(texts, &shop.currency, sent.what, &sent.value), &unconfirmed) {
         (Ok(change), None) => {
             apply(&shop, id, change, &sent, session.who(), texts).await.map(|applied| (change, applied))
         }
-        (Ok(_), Some((old, new))) => {
-            Err(Problem::definite(409, ProblemKind::PriceJump, texts.desk_books().price_jump(money(old), money(new))))
-        }
+        (Ok(_), Some((question, _))) => Err(Problem::definite(409, ProblemKind::PriceJump, question)),
         (Err(problem), _) => Err(problem),
     };
     match changed {

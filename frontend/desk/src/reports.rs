@@ -174,7 +174,7 @@ pub(super) async fn show(
 async fn load(shop: &Shop, texts: Texts, period: &Period) -> Result<Figures, Problem> {
     let report = shop.order_reader.report(period).await?;
     let sold = shop.order_reader.best_sellers(&report.sold, BEST_SELLERS).await?;
-    let best_sellers = sold.iter().map(|(book, copies)| SoldTitle::new(book, *copies)).collect();
+    let best_sellers = sold.iter().map(|(book, copies)| SoldTitle::new(texts, book, *copies)).collect();
     let years = shop.order_reader.distance_sales().await?.into_iter().filter(|(_, cents)| *cents > 0);
     Ok(Figures {
         distance_sales: years.map(|(year, cents)| (year, texts.money(cents, &shop.currency))).collect(),

@@ -75,7 +75,7 @@ pub(super) async fn show(
     let (work, sales, sold_out, checklist, set_aside, _) = futures::join!(
         Work::load(&shop, texts),
         shop.order_reader.daily_sales(period.first, period.last),
-        SoldOut::load(&shop, request.query_string() == "titles=all"),
+        SoldOut::load(&shop, texts, request.query_string() == "titles=all"),
         setup::checklist(&shop, texts),
         shop.set_aside.list(),
         // Staff may be looking because a customer could not pay.

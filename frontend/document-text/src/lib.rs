@@ -4,6 +4,7 @@
 
 mod fonts;
 mod format_2;
+pub mod labels;
 mod layout;
 mod sheet;
 pub mod wording;

@@ -8,6 +8,7 @@
 
 mod lists;
 mod offers;
+mod relatives;
 mod search;
 mod titles;
 
@@ -57,6 +58,9 @@ pub enum BrowseError {
     /// No catalog answers, and the cache has no usable copy.
     #[error(transparent)]
     Catalogs(#[from] CatalogsError),
+    /// A search is invalid, or no catalog has its index ready.
+    #[error(transparent)]
+    Search(Box<Problem>),
 }
 
 impl From<BrowseError> for Problem {
@@ -64,12 +68,14 @@ impl From<BrowseError> for Problem {
         match error {
             BrowseError::NoSuchItem(item) => domain::shortfall::no_such_item(item),
             BrowseError::Catalogs(error) => error.into(),
+            BrowseError::Search(problem) => *problem,
         }
     }
 }
 
 pub use lists::Part;
 pub use offers::Title;
+pub use relatives::Relatives;
 pub use search::Results;
 pub use tier_clients::cache::{Book, list_body};
 
@@ -122,7 +128,7 @@ impl Browse {
         Ok(self.0.catalogs.id_ranges(size).await?)
     }
 
-    /// Returns the ids of the books in a range.
+    /// Returns the ids in a range whose books stand for their title.
     ///
     /// # Errors
     /// 503 if no catalog answers.
@@ -206,7 +212,7 @@ impl Browse {
         let shown = |asked_at: Instant| Age::since(asked_at, Instant::now()) < Age::TooOld;
         match (fetch.await, cached) {
             (Ok(value), _) => Ok(Found { value, hit: false, stale: false }),
-            (Err(BrowseError::Catalogs(_)), Some((value, asked_at))) if shown(asked_at) => {
+            (Err(BrowseError::Catalogs(_) | BrowseError::Search(_)), Some((value, asked_at))) if shown(asked_at) => {
                 Ok(Found { value, hit: true, stale: true })
             }
             (Err(error), _) => Err(error),

@@ -20,7 +20,6 @@ pub mod publishers;
 pub mod gifts;
 pub mod imports;
 pub mod inventory;
-pub mod labels;
 pub mod mails;
 pub mod orders;
 pub mod payments;
@@ -40,6 +39,7 @@ pub mod visitor_limits;
 pub mod watchers;
 
 pub use covers as cover;
+pub use document_text::labels;
 pub use lists;
 pub use served_by::ServedBy;
 pub use session;

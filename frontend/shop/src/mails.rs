@@ -1,6 +1,7 @@
 //! Writes the shop's mails, which [`Mailer`] sends. `orders/outbox.rs` decides which mails about orders are due.
 
 mod backoff;
+mod book_request;
 mod layout;
 mod limits;
 mod mailer;
@@ -9,6 +10,7 @@ mod shop_mail;
 mod typed_text;
 
 pub(crate) use backoff::{Failure, Verdict};
+pub use book_request::{BookRequest, BookRequestError};
 pub(crate) use limits::mailbox;
 pub(crate) use mailer::ConnectionPermit;
 pub use mailer::{MailStatus, Mailer};

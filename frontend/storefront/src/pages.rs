@@ -7,6 +7,7 @@ mod about;
 mod account;
 mod account_data;
 mod book;
+mod book_request;
 mod card;
 mod cart;
 mod checkout;
@@ -20,11 +21,14 @@ mod edition;
 mod find;
 mod form;
 mod give;
+mod group;
 mod home;
 mod language;
 mod legal;
 mod line;
+mod linked_data;
 mod list;
+mod listing;
 mod lists;
 mod live;
 mod offline;
@@ -69,11 +73,18 @@ fn books() -> Vec<Endpoint> {
         page_at("/").read(home::home),
         page_at("/topics").read(topics::topics),
         page_at("/topics/{topic}").read(topic::topic),
+        page_at("/authors/{name}").read(group::author),
+        page_at("/series/{name}").read(group::series),
         page_at("/books/{id}").read(book::book),
         page_at("/books/{id}/buy").read(book::back).post(book::buy).example("token=x&key=k&quantity=1"),
         page_at("/books/{id}/checkout").read(book::back).post(book::buy_now).example("quantity=1"),
         page_at("/books/{id}/events").get(live::events),
         page_at("/find").read(find::find),
+        page_at("/find/ask")
+            .body_up_to(CUSTOMER_BODY_BYTES)
+            .read(book_request::show)
+            .post(book_request::send)
+            .example("token=x&book=Emma&name=Ada&email=ada%40example.org"),
         page_at("/lists").read(lists::lists).post(lists::begin).example("token=x&do=make&name=n&kind=wish"),
         page_at("/lists/shell").read(list::shell),
         page_at("/lists/{id}").read(list::list).post(list::edit).example("token=x&do=add&what=4294967000"),
@@ -144,6 +155,22 @@ fn accounts() -> Vec<Endpoint> {
 /// Returns the address of a topic's page.
 pub(crate) fn topic_href(topic: &str) -> String {
     format!("/topics/{}", utf8_percent_encode(topic, ESCAPED_IN_PATH))
+}
+
+/// Returns the address of an author's page.
+fn author_href(name: &str) -> String {
+    format!("/authors/{}", utf8_percent_encode(name, ESCAPED_IN_PATH))
+}
+
+/// Returns the address of the page of a series.
+fn series_href(name: &str) -> String {
+    format!("/series/{}", utf8_percent_encode(name, ESCAPED_IN_PATH))
+}
+
+#[derive(Clone, Debug)]
+struct Link {
+    href: String,
+    text: String,
 }
 
 #[derive(Clone, Debug)]

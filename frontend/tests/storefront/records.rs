@@ -38,6 +38,7 @@ async fn the_record_of_a_book_is_whole_for_programs_alone_and_in_lists() {
         "topic": "fiction / crime / cosy", "isbn": "9780306406157", "publisher": "Lantern & Quay",
         "published": "2024-05", "format": "e-book", "description": "One </script><b> line.\n\nAnother one.",
         "price_cents": 1250, "tax_class": "books", "available": 9, "condition": "new", "condition_note": null,
+        "subtitle": null, "series": null, "volume": null,
     });
 
     assert_eq!(stage.get("/api/v1/books?limit=1").await.json()["books"][0], expected);
@@ -115,7 +116,7 @@ async fn the_page_of_a_book_has_its_record_for_people_and_programs() {
         assert!(page.body.contains(fact), "{fact}: {}", page.body);
     }
     assert!(
-        page.body.contains("You may also like") && page.body.contains("Other Storms") && !page.body.contains("Hearts")
+        page.body.contains("More by Somebody") && page.body.contains("Other Storms") && !page.body.contains("Hearts")
     );
     for meta in
         [r#"property="og:type" content="book""#, r#"property="og:title" content="Storms""#, r#"property="book:isbn""#]

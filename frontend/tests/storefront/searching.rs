@@ -135,7 +135,7 @@ async fn the_page_has_links_to_filter_sort_and_continue_and_helps_if_nothing_is_
         assert!(page.contains(finds) && page.contains("War and Peace") == words.contains("war"), "{page}");
     }
     let filtered = browser.opens("/find?q=karenina&topic=strategy").await.body;
-    assert!(filtered.contains("<a href=\"/find?q=karenina\">Without filters: 1 title</a>"), "{filtered}");
+    assert!(filtered.contains("<a href=\"/find?q=karenina\">Remove the filters</a>"), "{filtered}");
     assert!(browser.opens("/find?topic=novels").await.body.contains("2 titles"), "filters alone");
 }
 

@@ -19,6 +19,9 @@ impl Texts {
             BookField::Isbn => words.isbn(),
             BookField::Sku => words.sku(),
             BookField::Title => words.title(),
+            BookField::Subtitle => words.subtitle(),
+            BookField::Series => words.series(),
+            BookField::Volume => words.volume(),
             BookField::Authors => words.authors(),
             BookField::Price => words.price(),
             BookField::Units => words.units(),
@@ -62,8 +65,9 @@ impl Texts {
 
     /// Returns the title under which a book was sold to a customer.
     pub fn sold_title(self, order: &Order, item: ItemId) -> String {
-        let title = order.sold_book(item).map_or_else(|| self.unnamed_book(item), |book| book.title.clone());
-        self.with_condition(&title, order.sold_condition(item))
+        let book = order.sold_book(item);
+        let title = book.map_or_else(|| self.unnamed_book(item), |book| book.title.clone());
+        self.book_name(&title, book.and_then(|book| book.format), order.sold_condition(item))
     }
 
     pub const fn condition(self, condition: Condition) -> &'static str {
@@ -79,14 +83,26 @@ impl Texts {
         }
     }
 
-    /// Returns `Emma (Used, good)`, or the title alone for a new book.
-    pub fn with_condition(self, title: &str, condition: Condition) -> String {
-        if condition.is_new() { title.into() } else { format!("{title} ({})", self.condition(condition)) }
+    /// Returns `Emma (Hardback · Used, good)`, or the title alone for a new book of unknown format.
+    pub fn book_name(self, title: &str, format: Option<Format>, condition: Condition) -> String {
+        let condition = (!condition.is_new()).then(|| self.condition(condition));
+        let details: Vec<&str> = self.named_format(format).into_iter().chain(condition).collect();
+        if details.is_empty() { title.into() } else { format!("{title} ({})", details.join(" · ")) }
     }
 
-    /// Returns the title of a book with its present condition.
+    /// Returns the name of a format that tells customers something: "Other" does not.
+    pub fn named_format(self, format: Option<Format>) -> Option<&'static str> {
+        format.filter(|format| *format != Format::Other).map(|format| self.format_name(format))
+    }
+
+    /// Returns the title of a book with its format, and with the condition that it had in an order.
+    pub fn title_in_condition(self, book: &ItemState, condition: Condition) -> String {
+        self.book_name(&book.full_title(), book.format.value, condition)
+    }
+
+    /// Returns the title of a book with its format and its present condition.
     pub fn offer_title(self, book: &ItemState) -> String {
-        self.with_condition(&book.title.value, book.condition.value)
+        self.title_in_condition(book, book.condition.value)
     }
 
     /// Returns the lines of an address label. The company belongs to the billing address if there is one, and not on a gift.

@@ -32,7 +32,7 @@ impl OrderLine {
             let quantity = if is_cancelled { line.quantity.units() } else { order.open_units(item) };
             let current = book
                 .filter(|_| order.sold_book(item).is_none())
-                .map(|book| texts.with_condition(&book.state().title.value, line.condition));
+                .map(|book| texts.title_in_condition(book.state(), line.condition));
             Self {
                 item,
                 title: current.unwrap_or_else(|| texts.sold_title(order, item)),

@@ -36,8 +36,8 @@ const PNG: &str = "image/png";
 
 /// Returns a style sheet with the rules that all pages share before it. One file compresses better than two.
 macro_rules! framed {
-    ($path:literal) => {
-        concat!(include_str!("../../static/colours.css"), include_str!("../../static/frame.css"), include_str!($path))
+    ($($path:literal),+) => {
+        concat!(include_str!("../../static/colours.css"), include_str!("../../static/frame.css"), $(include_str!($path)),+)
             .as_bytes()
     };
 }
@@ -55,7 +55,8 @@ const FILES: &[(&str, &str, &[u8])] = &[
     ("icon-192.png", PNG, include_bytes!("../../static/icon-192.png")),
     ("icon-512.png", PNG, include_bytes!("../../static/icon-512.png")),
     ("order.css", STYLE, framed!("../../static/order.css")),
-    ("shop.css", STYLE, framed!("../../static/shop.css")),
+    ("shop.css", STYLE, framed!("../../static/parts.css", "../../static/shop.css")),
+    ("about.css", STYLE, framed!("../../static/parts.css", "../../static/about.css")),
     ("checkout.css", STYLE, framed!("../../static/checkout.css")),
     (
         "desk.css",
@@ -114,6 +115,8 @@ static SERVED: LazyLock<Vec<File>> = LazyLock::new(|| {
 pub static STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("shop.css"));
 /// The address of the style sheet of an order's page, which takes the place of the shop's.
 pub static ORDER_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("order.css"));
+/// The address of the style sheet of the About page and the API's description, which takes the place of the shop's.
+pub static ABOUT_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("about.css"));
 /// The address of the icon.
 pub static ICON_HREF: LazyLock<String> = LazyLock::new(|| address("favicon.svg"));
 /// The address of the script of every page.

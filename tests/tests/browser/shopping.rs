@@ -2,12 +2,15 @@
 //! the account. Pages without such states are in `pages`.
 
 use crate::{Way, puts_in_cart, shop};
-use tests::{Browser, Engine};
+use std::time::Duration;
+use tests::service::Service;
+use tests::{Browser, Cluster, Driver, Engine};
 
 in_each_browser! {
     without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order_again,
     no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility,
     a_title_in_two_merged_carts_is_explained_without_a_script,
+    on_a_phone_a_reader_goes_to_the_next_volume_and_orders_its_hardback,
 }
 
 /// Fills in the customer's details at the checkout.
@@ -21,6 +24,38 @@ pub(crate) async fn buys_now(browser: &Browser<'_>) {
     browser.clicks(".buy button").await;
     fills_in(browser).await;
     browser.clicks("#order").await;
+}
+
+async fn on_a_phone_a_reader_goes_to_the_next_volume_and_orders_its_hardback(engine: Engine) {
+    let stock = "id,title,series,volume,authors,format,price,units\n\
+        1,Low Tide,Harbour,3,Ann Lee,paperback,9,5\n\
+        2,High Tide,Harbour,4,Ann Lee,paperback,9,5\n\
+        3,High Tide,Harbour,4,Ann Lee,hardback,19,5\n\
+        4,Moor,,,Ann Lee,paperback,7,5\n";
+    let driver = Driver::new(engine);
+    let service = Service::start_with_settings(Cluster::builder(), stock, &[("delivery", "")]).await;
+    service.shop.wait_for_search_index(Duration::from_mins(1)).await;
+    let (browser, url) = (driver.browser().await, service.shop.url("frontend"));
+    for (path, state) in [
+        ("/series/Harbour", "series"),
+        ("/authors/Ann%20Lee", "author"),
+        ("/find?q=qqqq", "ask-us"),
+        ("/books/2", "formats"),
+    ] {
+        browser.opens(&format!("{url}{path}")).await;
+        browser.assert_accessible(state).await;
+    }
+    browser.resize(390, 844).await;
+    browser.opens(&format!("{url}/books/1")).await;
+    browser.says(".series", "Harbour, book 3").await;
+    browser.clicks("[aria-labelledby=series] .card:nth-child(2) a").await;
+    browser.says(".series", "Harbour, book 4").await;
+    browser.shows(".formats span", &["Hardback", "Paperback"]).await;
+    browser.clicks(".formats a:first-child").await;
+    browser.says(".offer .price", "€19.00").await;
+    buys_now(&browser).await;
+    browser.says(".stamp", "Ordered").await;
+    browser.wait_for_text("High Tide (Hardback)").await;
 }
 
 async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order_again(engine: Engine) {

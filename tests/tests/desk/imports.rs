@@ -112,7 +112,7 @@ async fn the_example_is_imported_as_it_is_and_mistakes_are_explained_in_german()
         let page = wait_for_import(&desk, &path, state).await;
         assert!(!page.text.contains("<li dir"), "every column is known: {page}");
     }
-    let page = desk.wait_for_page("/desk/books/405", "Leuchtturmwärters").await;
+    let page = desk.wait_for_page("/desk/books/406", "Leuchtturmwärters").await;
     assert_has(&page.text, &["18,90", ">A1</dd>"]);
     desk.wait_for_page("/desk/changes", "Import von spring.csv: 0 neu, 2 geändert").await;
 

@@ -13,7 +13,7 @@ async fn a_line_waits_only_on_request_and_only_with_a_supplier() {
     let service = Service::start_with_stock(small_shop(), ORDERABLE_STOCK).await;
     let visitor = service.shop.customer();
     visitor.opens("/books/4").await.has_text(&["Sold out", "Ask us:"]);
-    visitor.opens("/find?q=zzzzqq").await.has_text(&["Ask us:", "shop@example.org"]);
+    visitor.opens("/find?q=zzzzqq").await.has_text(&["Ask us to find it"]);
     waits_for(&service, "early", 4, "on-receipt", 409).await;
     service.submits("/desk/settings", &[SUPPLIERS]).await;
     for page in ["/books/4", "/find?q=badger", "/topics/novels", "/checkout?book=4&quantity=1"] {

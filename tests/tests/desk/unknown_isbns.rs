@@ -41,7 +41,7 @@ async fn start(replies: Vec<(&'static str, String)>) -> (Service, Arc<Mutex<Stri
 async fn form(service: &Service, isbn: &str, remark: &str) -> String {
     let page = service.desk.opens(&format!("/desk/books/new?code={isbn}")).await;
     page.has_text(&[remark]);
-    ["title", "authors", "publisher", "year", "language", "price"]
+    ["title", "subtitle", "series", "volume", "authors", "publisher", "published", "year", "language", "price"]
         .map(|name| {
             page.text
                 .split(&format!(r#"name="{name}" value=""#))
@@ -64,7 +64,9 @@ fn marc_record(isbn: &str, year: &str) -> String {
         ("020", [("a", isbn), ("c", "EUR 9.00")]),
         ("041", [("a", "ger"), ("h", "eng")]),
         ("100", [("a", "Mu\u{308}ller, Ann"), ("4", "aut")]),
-        ("245", [("a", "&#152;Der&#156; Bleimond"), ("b", "Roman")]),
+        ("245", [("a", "&#152;Der&#156; Bleimond"), ("b", "Roman | Jetzt im Kino")]),
+        ("490", [("a", "Zinn-Taschenbuch"), ("v", "14850")]),
+        ("490", [("a", "Monde"), ("v", "Band 2")]),
         ("264", [("b", "Zinn"), ("c", year)]),
         ("700", [("a", "Ray, Ben"), ("4", "aut")]),
         ("700", [("a", "Lee, Cy"), ("4", "trl")]),
@@ -83,13 +85,15 @@ fn marc_record(isbn: &str, year: &str) -> String {
 #[tokio::test]
 async fn libraries_fill_the_form_while_the_owner_allows_it() {
     let records = [marc_record(GERMAN, "[2021]"), marc_record(GERMAN, "2019"), marc_record(ENGLISH, "2024")].concat();
-    let edition = r#"{"title": "Tin Sun", "publishers": ["Tin"], "publish_date": "May 4, 1999",
+    let edition = r#"{"title": "Tin Sun", "subtitle": "A Tale", "series": ["Suns (4)"], "authors": [{"key": "/authors/OL9A"}],
+        "publishers": ["Tin"], "publish_date": "May 4, 1999",
         "languages": [{"key": "/languages/eng"}], "works": [{"key": "/works/OL1W"}]}"#;
     let (service, requests) = start(vec![
         search_response(&format!("<records>{records}</records>")),
         ("302 Found\r\nlocation: /books/OL1M.json", String::new()),
         ("200 OK", edition.into()),
-        ("200 OK", r#"{"authors": [{"author": {"key": "/authors/OL1A"}}]}"#.into()),
+        ("200 OK", r#"{"authors": [{"type": "/type/author_role"}, {"author": {"key": "/authors/OL1A"}}]}"#.into()),
+        ("200 OK", r#"{"type": {"key": "/type/redirect"}, "location": "/authors/OL2A"}"#.into()),
         ("200 OK", r#"{"name": "Ann Lee"}"#.into()),
     ])
     .await;
@@ -97,21 +101,22 @@ async fn libraries_fill_the_form_while_the_owner_allows_it() {
     for _ in 0..2 {
         assert_eq!(
             form(&service, GERMAN, "Nationalbibliothek").await,
-            "Der Bleimond|Ann Müller; Ben Ray|Zinn|2021|de|"
+            "Der Bleimond|Roman|Monde|2|Ann Müller; Ben Ray|Zinn|2021||de|"
         );
     }
-    assert_eq!(form(&service, ENGLISH, "Open Library").await, "Tin Sun|Ann Lee|Tin|1999|en|");
+    assert_eq!(form(&service, ENGLISH, "Open Library").await, "Tin Sun|A Tale|Suns|4|Ann Lee|Tin|1999||en|");
     assert_has(
         &requests.lock().expect("a log"),
         &[
             "query=num%3D9783161484100 ",
             "GET /isbn/9780306406157.json",
             "GET /authors/OL1A.json",
+            "GET /authors/OL2A.json",
             "Bookend (shop@example.org)",
         ],
     );
     service.submits("/desk/settings", &[("shop.ticks", "")]).await;
-    assert_eq!(form(&service, GERMAN, "Switch that on").await, "|||||");
+    assert_eq!(form(&service, GERMAN, "Switch that on").await, "|||||||||");
 }
 
 #[tokio::test]
@@ -130,9 +135,9 @@ async fn the_form_stays_empty_if_no_library_helps() {
         none(),
     ];
     let (service, _) = start(replies).await;
-    assert_eq!(form(&service, GERMAN, "do not know this ISBN").await, "|||||");
+    assert_eq!(form(&service, GERMAN, "do not know this ISBN").await, "|||||||||");
     for _ in 0..4 {
-        assert_eq!(form(&service, GERMAN, "did not answer").await, "|||||");
+        assert_eq!(form(&service, GERMAN, "did not answer").await, "|||||||||");
     }
 }
 

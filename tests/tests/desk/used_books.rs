@@ -34,7 +34,7 @@ async fn a_copy_is_entered_once_and_its_label_sells_it_with_zbar() {
     for _ in 0..2 {
         assert_eq!(enter(&sku, "4").await.has_status(303).header("location"), "/desk/books/new?entered=5");
     }
-    enter("U9", "400").await.has_status(422).has_text(&["ten times"]);
+    enter("U9", "40").await.has_status(422).has_text(&["far more than the new book costs (€24.00)"]);
     for taken in [sku.as_str(), "u1", ""] {
         enter(taken, "5").await.has_status(422).has_text(&["Add a used copy"]);
     }
@@ -125,7 +125,7 @@ async fn customers_see_one_title_with_its_offers() {
     service
         .shows("/books/1", "UsedCondition")
         .await
-        .has_text(&["Choose a copy New €24.00 Used, very good €14.00 Used, good Creased spine €9.00"]);
+        .has_text(&["Choose a copy New €24.00 Used, very good Near Fine €14.00 Used, good Creased spine €9.00"]);
     service.submits("/desk/books/2/edit", &[("isbn", "9780804429573")]).await;
     lists("/find?q=emma", 2, "2 used from €9.00").await;
     let clerk = Clerk::at_desk(&service.shop, "hand-over").await;

@@ -8,7 +8,7 @@ use tests::desk::at_desk;
 use tests::{Cluster, seed, wait_until};
 
 /// The columns of an export in addition to [`seed::HEADER`].
-const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note,supply,expected,on_sale,manufacturer_contact";
+const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note,supply,expected,on_sale,manufacturer_contact,subtitle,series,volume";
 
 /// Time limit until the search index has an import.
 const INDEXED: Duration = Duration::from_mins(1);
@@ -18,15 +18,15 @@ fn rows(text: &str) -> Vec<Vec<String>> {
     let mut reader = csv::Reader::from_reader(text.trim_start_matches('\u{feff}').as_bytes());
     let header: Vec<String> = reader.headers().expect("a header").iter().map(str::to_owned).collect();
     let all = format!("{},{MORE}", seed::HEADER);
-    assert!(header.join(",") == seed::HEADER || header.join(",") == all, "{header:?}");
-    let width = all.split(',').count();
+    assert!(header.join(",") == all || !text.starts_with('\u{feff}'), "an export has all columns: {header:?}");
     let column = |name| all.split(',').position(|other| other == name).expect(name);
     let (price, isbn, tax_class) = (column("price"), column("isbn"), column("tax_class"));
     let mut rows: Vec<Vec<String>> = reader
         .records()
         .map(|row| {
-            let mut row: Vec<String> = row.expect("a row").iter().map(str::to_owned).collect();
-            row.resize(width, String::new());
+            let row = row.expect("a row");
+            let cell = |name| header.iter().position(|other| other == name).map_or("", |place| &row[place]).to_owned();
+            let mut row: Vec<String> = all.split(',').map(cell).collect();
             let amount: Money = row[price].parse().expect("a price");
             row[price] = amount.to_string();
             row[isbn] = row[isbn].replace('-', "");

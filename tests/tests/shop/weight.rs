@@ -98,6 +98,7 @@ async fn measure_page(customer: &Customer, path: &str) -> Weight {
 #[tokio::test]
 async fn every_page_weighs_what_it_may() {
     let shop = Cluster::start().await;
+    shop.wait_for_search_index(std::time::Duration::from_mins(1)).await;
     let customer = shop.customer();
     let order = customer.presses_buy(1).await.has_status(303).header("location").to_owned();
     let put = shop.request(Method::POST, "frontend", "/api/v1/cart/items").json(&serde_json::json!({"item": 2}));
@@ -107,6 +108,11 @@ async fn every_page_weighs_what_it_may() {
         ["/", "/topics/novels", "/find?q=the", "/books/1", "/cart", "/checkout", "/orders", "/sign-in", "/sign-up"];
     let more = [
         "/checkout?book=1&quantity=2",
+        "/books/275",
+        "/authors/Jules%20Verne",
+        "/series/Sherlock%20Holmes",
+        "/find?q=qqqq",
+        "/find/ask",
         "/about",
         "/offline",
         "/nothing/here",

@@ -16,8 +16,15 @@ pub(crate) struct ListRow<'a> {
 
 /// Whether the [`Writers`] of a book decide about a row. They are read only then.
 pub(crate) fn needs_writers(row: &Fields, book: &ItemState) -> bool {
-    let Fields { title, authors, topic, on_sale, cost, .. } = row.differing_from(book);
-    title.or(authors).or(topic).is_some() || on_sale.is_some() || cost.is_some() && !book.sku.value.is_empty()
+    let Fields { title, subtitle, series, volume, authors, topic, on_sale, cost, .. } = row.differing_from(book);
+    // Few books have these at first, and a list may fill them in for a million.
+    let overwrites = [(subtitle, &book.subtitle), (series, &book.series), (volume, &book.volume)]
+        .iter()
+        .any(|(change, stored)| change.is_some() && !stored.is_unset());
+    overwrites
+        || title.or(authors).or(topic).is_some()
+        || on_sale.is_some()
+        || cost.is_some() && !book.sku.value.is_empty()
 }
 
 impl ListRow<'_> {
@@ -29,8 +36,8 @@ impl ListRow<'_> {
         price.is_some_and(|price| self.book.differs_from_list(price)) && !follows_list
     }
 
-    /// Leaves in a row's title, authors, topic and first day of sale only what it may change. Returns whether it would have
-    /// overwritten staff's work.
+    /// Leaves in a row's titles, series, authors, topic and first day of sale only what it may change. Returns whether it would
+    /// have overwritten staff's work.
     pub(crate) fn restrict(&self, row: &mut Fields) -> bool {
         let Self { book, writers, .. } = self;
         let changes = row.differing_from(book);
@@ -42,6 +49,9 @@ impl ListRow<'_> {
             *field = change.filter(|_| is_blank || is_own(writer) || writer == Writer::FirstFile);
         };
         restrict(&mut row.title, changes.title, writers.title, false);
+        restrict(&mut row.subtitle, changes.subtitle, writers.subtitle, book.subtitle.is_unset());
+        restrict(&mut row.series, changes.series, writers.series, book.series.is_unset());
+        restrict(&mut row.volume, changes.volume, writers.volume, book.volume.is_unset());
         restrict(&mut row.authors, changes.authors, writers.authors, book.authors.is_unset());
         restrict(&mut row.topic, changes.topic, writers.topic, book.topic.value == UNSORTED);
         row.on_sale = changes.on_sale.filter(|day| match writers.on_sale {

@@ -127,7 +127,7 @@ pub(super) fn row(state: &ItemState) -> (u32, &str, String, String) {
     if state.title.value.is_empty() {
         return (state.id.0, "", String::new(), json(state));
     }
-    let words = format!("{} {}", state.title.value, state.authors.value).to_lowercase();
+    let words = format!("{} {}", state.full_title(), state.authors.value).to_lowercase();
     let topic = if state.is_archived() { "" } else { &state.topic.value };
     (state.id.0, topic, words, json(state))
 }

@@ -3,10 +3,14 @@
 use super::books::{states, texts};
 use domain::code::{Code, Lookup};
 use domain::{Isbn, ItemId, ItemState};
+use search::RelativeIds;
 use sql::{Data, all, each, of_each, parsed};
 use std::collections::{BTreeMap, BTreeSet};
 use stock::Book;
 use wire::book::CodeMatch;
+
+/// Other volumes and works of the author that are enough for a book's page.
+const MIN_RELATIVES: usize = 3;
 
 const SET: &str = "insert into found_by (item, isbn, sku) values (?1, ?2, ?3)
     on conflict (item) do update set isbn = excluded.isbn, sku = excluded.sku";
@@ -87,20 +91,27 @@ fn by_key<K: Ord>(rows: Vec<(K, ItemId)>) -> BTreeMap<K, BTreeSet<ItemId>> {
     items
 }
 
-/// The states, as JSON, of at most `limit` books related to `book`: first those by the same first author, then those of the
-/// same topic. `named` are the candidates by author: books that contain the words of the name.
-pub(crate) fn related(from: &dyn Data, book: &ItemState, named: &[ItemId], limit: u32) -> sql::Result<Vec<String>> {
-    let author = book.author_names().next();
-    let is_of_author = |state: &String| {
-        let other = serde_json::from_str::<ItemState>(state).ok().filter(|other| !other.is_archived());
-        author.is_some() && other.is_some_and(|other| other.id != book.id && other.author_names().next() == author)
-    };
-    let mut found: Vec<String> = states(from, named)?.into_values().filter(is_of_author).take(limit as usize).collect();
-    if book.topic.value.is_empty() {
+/// The states, as JSON, of the relatives of `book`. If they are few, at most `limit` books of the same topic follow.
+pub(crate) fn related(
+    from: &dyn Data,
+    book: &ItemState,
+    relatives: &RelativeIds,
+    limit: u32,
+) -> sql::Result<Vec<String>> {
+    let RelativeIds { formats, volumes, by_author } = relatives;
+    let ids = [&formats[..], volumes, by_author].concat();
+    let mut by_id = states(from, &ids)?;
+    let mut found: Vec<String> = ids.iter().filter_map(|id| by_id.remove(id)).collect();
+    let other_works = volumes.len().saturating_sub(1) + by_author.len();
+    if book.topic.value.is_empty() || other_works >= MIN_RELATIVES {
         return Ok(found);
     }
+    let most = found.len() + limit as usize;
     for statement in [AFTER, BEFORE] {
-        let room = (limit as usize).saturating_sub(found.len());
+        let room = most - found.len();
+        if room == 0 {
+            break;
+        }
         // Some of these may be in the result already, so `limit` rows are read although fewer are needed.
         let more = texts(from, statement, (&book.topic.value, book.id.0, limit))?;
         let more: Vec<String> = more.into_iter().filter(|state| !found.contains(state)).take(room).collect();
@@ -146,20 +157,19 @@ mod tests {
     }
 
     #[test]
-    fn related_books_are_by_the_same_author_or_else_of_the_same_topic() {
+    fn few_relatives_are_followed_by_books_of_the_same_topic() {
         let mut shelved = Shelved::new();
-        let books = [(1, "X", "t"), (2, "A; Y", "t"), (3, "A", "other"), (4, "", "t"), (5, "A", "t"), (6, "Y", "t")];
-        for (item, authors, topic) in books {
-            shelved.shelve(item, fields("T", authors, topic));
+        for (item, topic) in [(1, "t"), (2, "t"), (3, "other"), (4, "t"), (5, "t"), (6, "t")] {
+            shelved.shelve(item, fields("T", "A", topic));
         }
-        let of = |item, limit| {
-            let named: Vec<ItemId> = books.iter().map(|(id, ..)| ItemId(*id)).collect();
-            ids(related(shelved.tables(), shelved.state(item), &named, limit))
+        let of = |item, by_author: &[u32], limit| {
+            let relatives =
+                RelativeIds { by_author: by_author.iter().copied().map(ItemId).collect(), ..RelativeIds::default() };
+            ids(related(shelved.tables(), shelved.state(item), &relatives, limit))
         };
-        assert_eq!(of(5, 9), [2, 3, 6, 1, 4]);
-        assert_eq!(of(5, 1), [2]);
-        assert_eq!(of(4, 3), [5, 6, 1]);
-        assert_eq!(of(3, 9), [2, 5]);
+        assert_eq!(of(5, &[3, 2], 9), [3, 2, 6, 1, 4]);
+        assert_eq!(of(5, &[3, 2, 1], 9), [3, 2, 1]);
+        assert_eq!(of(4, &[], 3), [5, 6, 1]);
     }
 
     #[test]

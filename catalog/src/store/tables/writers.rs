@@ -19,6 +19,9 @@ pub(crate) fn writers(from: &dyn Data, items: &[ItemId]) -> sql::Result<BTreeMap
         let entries = changes(from, &query)?;
         let writers = Writers {
             title: writer(&entries, book.title.stamp),
+            subtitle: writer(&entries, book.subtitle.stamp),
+            series: writer(&entries, book.series.stamp),
+            volume: writer(&entries, book.volume.stamp),
             authors: writer(&entries, book.authors.stamp),
             topic: writer(&entries, book.topic.stamp),
             price: writer(&entries, book.cost.stamp),

@@ -1,15 +1,16 @@
 //! Converts an ONIX record to a book. Numbers such as `01` are codes of ONIX lists; comments name the list.
 
 use super::price::{later_prices, price};
-use super::{Element, contact, dates, languages, subjects, supply, text};
+use super::{Element, contact, dates, languages, subjects, supply, text, titles};
 use crate::availability::without_offer;
 use crate::optional::{self, Taken};
 use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
 use domain::message::{FieldName, Message, OnixError, ValueError};
 use domain::supply::Availability;
+use domain::work::MAX_SERIES;
 use domain::{Format, Isbn, ItemState, Published};
 use stock::Fields;
-use stock::command::{MAX_PUBLISHER, MAX_UNITS};
+use stock::command::{MAX_PUBLISHER, MAX_TITLE, MAX_UNITS};
 
 /// A field, and the reason why it is invalid.
 pub(super) type Wrong = (&'static str, Message);
@@ -81,13 +82,17 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
         return left_out("ProductComposition", OnixError::TradePack);
     }
     // An update has only those parts of a record that have changed.
-    let title = if is_update && detail.is_none() { None } else { Some(title(record)?) };
+    let title = if is_update && detail.is_none() { None } else { Some(titles::title(record)?) };
     let isbn = Some(isbn(record)?);
     let mut lost = Vec::new();
     supply::check_offer(record, taking).map_err(Refused::LeftOut)?;
+    let (series, volume) = titles::series(record);
     let fields = Fields {
         isbn,
         title,
+        subtitle: noted(&mut lost, "Subtitle", optional::short(&titles::subtitle(record), MAX_TITLE)),
+        series: noted(&mut lost, "Collection", optional::short(&series, MAX_SERIES)),
+        volume: noted(&mut lost, "PartNumber", optional::volume(&volume)),
         authors: noted(&mut lost, "Contributor", optional::names(&authors(record))),
         year: noted(&mut lost, "PublishingDate", first_published(record)),
         language: noted(&mut lost, "Language", language(record)),
@@ -151,7 +156,7 @@ fn noted<T>(lost: &mut Vec<Wrong>, field: &'static str, (taken, warning): Taken<
 }
 
 /// Returns the first of `elements` with a code of `codes` at `name`. Earlier codes are preferred.
-fn by_code<'a>(elements: &[&'a Element], name: &'static str, codes: &[&str]) -> Option<&'a Element> {
+pub(super) fn by_code<'a>(elements: &[&'a Element], name: &'static str, codes: &[&str]) -> Option<&'a Element> {
     codes.iter().find_map(|code| elements.iter().find(|element| element.says(name) == *code)).copied()
 }
 
@@ -176,45 +181,6 @@ fn isbn(record: &Element) -> Result<Isbn, Refused> {
         return Err(Refused::LeftOut(("ProductIdentifier", reason)));
     }
     Err(Refused::Bad(("ISBN", OnixError::NoIsbn.into())))
-}
-
-fn title(record: &Element) -> Result<String, Wrong> {
-    let titles = record.at(&["DescriptiveDetail", "TitleDetail"]);
-    // List 15: the title on the book. List 149: the title of the book itself, not of its series.
-    let title = by_code(&titles, "TitleType", &["01"]).or(titles.first().copied());
-    // How the publisher wants the whole title to be shown.
-    let statement = text::unescaped_line(title.map_or("", |title| title.says("TitleStatement")));
-    if !statement.is_empty() {
-        return Ok(statement);
-    }
-    let parts: Vec<_> = title.iter().flat_map(|title| title.all("TitleElement")).collect();
-    let Some(part) = by_code(&parts, "TitleElementLevel", &["01"]).or(parts.first().copied()) else {
-        return Err(("title", OnixError::Missing.into()));
-    };
-    let whole = match name_of(part) {
-        // A volume without a title of its own has that of its series.
-        name if name.is_empty() && !part.says("PartNumber").is_empty() => {
-            parts.iter().map(|part| name_of(part)).find(|name| !name.is_empty()).unwrap_or_default()
-        }
-        name => name,
-    };
-    let number = text::unescaped_line(part.says("PartNumber"));
-    let whole = [whole, number].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(". ");
-    if whole.is_empty() {
-        return Err(("title", ValueError::Empty.into()));
-    }
-    let more = text::unescaped_line(part.says("Subtitle"));
-    Ok(if more.is_empty() { whole } else { format!("{whole}: {more}") })
-}
-
-/// The text of a title, with its prefix.
-fn name_of(part: &Element) -> String {
-    match text::unescaped_line(part.says("TitleText")) {
-        whole if whole.is_empty() => {
-            text::unescaped_line(&format!("{} {}", part.says("TitlePrefix"), part.says("TitleWithoutPrefix")))
-        }
-        whole => whole,
-    }
 }
 
 /// The names of the authors, or else of the editors, or else of other creators such as illustrators.

@@ -77,7 +77,8 @@ fn all_fields_of_a_record_are_converted() {
     let fields = &book.fields;
     assert_eq!((book.id, book.units), (None, None), "what a supplier has is not the shop's");
     assert_eq!(fields.isbn.map(|isbn| isbn.to_string()).as_deref(), Some("9780306406157"));
-    assert_eq!(fields.title.as_deref(), Some("The Keeper’s Night & Other Storms: <Stories> from Łódź"));
+    assert_eq!(fields.title.as_deref(), Some("The Keeper’s Night & Other Storms"));
+    assert_eq!(fields.subtitle.as_deref(), Some("<Stories> from Łódź"));
     assert_eq!(fields.authors.as_deref(), Some("Ludwig van Dyck, Jr; Niamh Ó Dálaigh; The 李 Society"));
     assert_eq!(fields.description.as_deref(), Some("One night & a lamp.\nCafé, 5 < 6.\nFirst\nSecond"));
     assert_eq!((fields.year, fields.language.as_deref()), (Some(1998), Some("en")));

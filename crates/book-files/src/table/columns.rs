@@ -5,11 +5,12 @@ use super::names::{folded, likely, own, usual};
 use super::systems::{SYSTEMS, System};
 use crate::values;
 use domain::message::{ColumnError, FieldName, Message};
-use std::collections::{BTreeMap, BTreeSet};
+use rustc_hash::FxBuildHasher;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::str::FromStr;
 
 /// The columns, in output order.
-pub(crate) const COLUMNS: [&str; 22] = [
+pub(crate) const COLUMNS: [&str; 25] = [
     "id",
     "title",
     "authors",
@@ -32,6 +33,9 @@ pub(crate) const COLUMNS: [&str; 22] = [
     "expected",
     "on_sale",
     "manufacturer_contact",
+    "subtitle",
+    "series",
+    "volume",
 ];
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
@@ -40,7 +44,7 @@ pub(super) const AVAILABILITY: &str = "availability";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
 /// The columns that an export may lack: units are written on request, and earlier versions had fewer.
-const OPTIONAL_IN_EXPORTS: [&str; 9] = [
+const OPTIONAL_IN_EXPORTS: [&str; 12] = [
     "units",
     "tax_class",
     "shelf",
@@ -50,6 +54,9 @@ const OPTIONAL_IN_EXPORTS: [&str; 9] = [
     "expected",
     "on_sale",
     "manufacturer_contact",
+    "subtitle",
+    "series",
+    "volume",
 ];
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
@@ -117,11 +124,14 @@ fn outside_quotes(text: &str) -> Vec<&str> {
     .collect()
 }
 
+/// Each row looks up thirty names, so this map has a quick hash. Its keys are our own names, which no file can choose.
+type Places = HashMap<&'static str, Vec<usize>, FxBuildHasher>;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Columns {
     /// The places of the cells with each field. Only the units of a shop with several branches are in more than one; of the
     /// others, the first with a value counts.
-    cells: BTreeMap<&'static str, Vec<usize>>,
+    cells: Places,
     pub(super) system: Option<&'static System>,
     /// The names of columns that are not imported.
     pub(crate) ignored: Vec<String>,
@@ -133,8 +143,7 @@ impl Columns {
     }
 
     pub(super) fn places(&self, ours: &str) -> &[usize] {
-        // Each row asks for thirty names. Most differ in length, which is quicker to compare than their order.
-        self.cells.iter().find(|(name, _)| **name == ours).map_or(&[], |(_, places)| places)
+        self.cells.get(ours).map_or(&[], Vec::as_slice)
     }
 
     /// The name of a column in error messages.
@@ -314,6 +323,7 @@ fn by_usual_names(header: &[String], availability: Option<usize>) -> Result<Colu
 /// Returns what the operator has to say about the columns before the file can be imported, with a mapping to copy.
 fn question(columns: &Columns, header: &[String], unknown: &[&str], has_foreign_id: bool) -> Option<Message> {
     let mut pairs: Vec<_> = columns.cells.iter().map(|(ours, places)| (*ours, header[places[0]].trim())).collect();
+    pairs.sort_unstable();
     let has_key = KEYS.iter().any(|key| columns.has(key));
     let has_fields = columns.cells.keys().any(|ours| !KEYS.contains(ours));
     let mut guesses: Vec<(&str, &str)> = Vec::new();
@@ -375,14 +385,14 @@ mod tests {
     }
 
     fn places(mapping: &str, header: &[&str]) -> BTreeMap<&'static str, Vec<usize>> {
-        columns(mapping, header).expect("all there").cells
+        columns(mapping, header).expect("all there").cells.into_iter().collect()
     }
 
     #[test]
     fn a_mapping_takes_only_what_it_names() {
         let header = ["ID", "SKU", "Name", "Price, net", "Stock", "price"];
         let found = columns("title=name, isbn=SKU,price=Price, net", &header).expect("all there");
-        assert_eq!(found.cells, [("title", vec![2]), ("isbn", vec![1]), ("price", vec![3])].into());
+        assert_eq!(found.cells, Places::from_iter([("title", vec![2]), ("isbn", vec![1]), ("price", vec![3])]));
         assert_eq!(found.ignored, ["ID", "Stock", "price"]);
         assert_eq!(places("isbn=SKU,price=\"Price, net\"", &header), [("isbn", vec![1]), ("price", vec![3])].into());
         let quotes = places(r#"title="5"" label",isbn="EAN""#, &["EAN", "5\" label"]);
@@ -409,7 +419,7 @@ mod tests {
     fn extra_columns_are_ignored_and_named() {
         let header = ["Book Title", "Print ISBN", "Electronic ISBN", "Price", "Remarks"];
         let found = columns("", &header).expect("all there");
-        assert_eq!(found.cells, [("title", vec![0]), ("isbn", vec![1]), ("price", vec![3])].into());
+        assert_eq!(found.cells, Places::from_iter([("title", vec![0]), ("isbn", vec![1]), ("price", vec![3])]));
         assert_eq!(found.ignored, ["Electronic ISBN", "Remarks"]);
         assert!(columns("", &[&COLUMNS[..], &["Remarks"]].concat()).expect("an export").has("id"));
         assert!(columns("", &[&COLUMNS[..14], &["Remarks"]].concat()).expect("an older export").has("id"));

@@ -4,7 +4,7 @@ use super::columns::{COLUMNS, COVER};
 
 /// The names, by our column, in lower case and without anything but letters and digits. Of several columns, the first name
 /// here counts.
-const NAMES: [(&str, &[&str]); 21] = [
+const NAMES: [(&str, &[&str]); 24] = [
     (
         "isbn",
         &[
@@ -132,6 +132,25 @@ const NAMES: [(&str, &[&str]); 21] = [
             "sachgebiet",
             "sachgruppe",
             "thema",
+        ],
+    ),
+    ("subtitle", &["untertitel", "soustitre", "sottotitolo", "subtitulo", "subtítulo"]),
+    ("series", &["seriesname", "seriestitle", "reihe", "reihentitel", "serie", "série"]),
+    (
+        "volume",
+        &[
+            "volumenumber",
+            "volumeno",
+            "vol",
+            "seriesnumber",
+            "seriesno",
+            "seriesindex",
+            "seriesvolume",
+            "numberinseries",
+            "band",
+            "bandnummer",
+            "bandnr",
+            "tome",
         ],
     ),
     ("publisher", &["verlag", "publishername", "imprint", "éditeur", "editeur", "editore", "editorial"]),

@@ -86,11 +86,12 @@ pub(super) fn identify(fields: &mut Fields, row: &Row, columns: &Columns) {
         options.zip(cells(row, columns, "variant")).filter(|(_, value)| !is_among(value, &NO_VARIANT)).collect();
     let has_variant_in_name = !columns.places("kind").is_empty();
     for (option, value) in &variants {
-        let (condition, other_words) = values::condition(value);
+        let (condition, dealer_s_grade) = values::condition(value);
+        let is_grade = condition != domain::Condition::Used || dealer_s_grade.is_none();
         let has = |text: &str, words: [&str; 2]| words.iter().any(|word| text.to_lowercase().contains(word));
-        if has(option, ["condition", "zustand"]) || other_words.is_none() && has(value, ["used", "gebraucht"]) {
+        if has(option, ["condition", "zustand"]) || is_grade && has(value, ["used", "gebraucht"]) {
             fields.condition = Some(condition);
-            fields.condition_note = values::condition_note([other_words, None]).0;
+            fields.condition_note = values::condition_note(dealer_s_grade, None).0;
         } else if !has_variant_in_name && let Some(title) = &mut fields.title {
             *title = crate::markup::line(&format!("{title} – {value}")).chars().take(MAX_TITLE).collect();
         }

@@ -10,6 +10,7 @@ use domain::code::Code;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
 use domain::supplier::Supplier;
 use domain::supply::NO_SUPPLIER;
+use domain::work::{MAX_SERIES, NO_VOLUME, volume_order};
 use domain::{Isbn, ItemId, ItemState, Money, topic};
 use std::sync::LazyLock;
 use stock::Fields;
@@ -61,10 +62,18 @@ impl<'a> Row<'a> {
         let grade = self.optional("condition", |text| {
             (text.contains(char::is_alphanumeric).then(|| values::condition(text)), None)
         });
-        let (condition, other_words) = grade.unzip();
+        let (condition, dealer_s_grade) = grade.unzip();
         let note = self.optional("condition_note", |text| (Some(text.to_owned()), None));
+        let series = self.optional("series", |text| optional::short(text, MAX_SERIES));
+        // Without a series, "Band" may be a reading level. And calibre gives every book the number 1.
+        let volume = self.optional("volume", optional::volume).filter(|volume| {
+            series.is_some() || system.is_none() && (id.is_some() || volume_order(volume) != NO_VOLUME)
+        });
         let fields = Fields {
             title: self.title()?,
+            subtitle: self.optional("subtitle", |text| optional::short(text, MAX_TITLE)),
+            series,
+            volume,
             authors: self.optional("authors", |text| optional::names(&written(text, authors))),
             year: self.optional("year", |text| optional::filed_year(text, id.is_some())),
             language: self.optional("language", values::language),
@@ -84,7 +93,7 @@ impl<'a> Row<'a> {
             on_sale: self.first_day_of_sale(),
             shelf: self.optional("shelf", |text| optional::short(text, MAX_SHELF)),
             condition,
-            condition_note: self.noted("condition_note", values::condition_note([other_words.flatten(), note])),
+            condition_note: self.noted("condition_note", values::condition_note(dealer_s_grade.flatten(), note)),
             ..Fields::default()
         };
         let sale_price = self.get("sale_price");

@@ -217,6 +217,8 @@ pub(super) const SYSTEMS: &[System] = &[
             ("published", "pubdate"),
             ("language", "languages"),
             ("topic", "tags"),
+            ("series", "series"),
+            ("volume", "series_index"),
             ("description", "comments"),
         ],
         authors: Authors::Ampersand,

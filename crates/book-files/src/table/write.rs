@@ -71,6 +71,9 @@ pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
     match column {
         "id" => any(book.id),
         "title" => text(&fields.title),
+        "subtitle" => text(&fields.subtitle),
+        "series" => text(&fields.series),
+        "volume" => text(&fields.volume),
         "authors" => text(&fields.authors),
         "year" => any(fields.year),
         "language" => text(&fields.language),

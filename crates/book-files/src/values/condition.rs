@@ -3,26 +3,69 @@
 use super::optional::{self, Taken};
 use domain::Condition;
 
-/// Parses a grade. Other words mean a used copy, and are returned for its note.
+/// Words after "new" that leave a book new, in lower case and without separators.
+const UNOPENED: [&str; 10] = [
+    "sealed",
+    "andsealed",
+    "factorysealed",
+    "shrinkwrapped",
+    "inshrinkwrap",
+    "unopened",
+    "ovp",
+    "inovp",
+    "originalverpackt",
+    "eingeschweißt",
+];
+
+/// Parses a grade. Unknown words mean a used copy. Also returns the dealer's words for the note, if they say more than the name of
+/// our grade: a collector knows what "Near Fine" promises.
 pub(crate) fn condition(text: &str) -> (Condition, Option<String>) {
     let letters: String = text.to_lowercase().chars().filter(|letter| letter.is_alphanumeric()).collect();
-    let grade = ["used", "gebraucht"].iter().find_map(|word| letters.strip_prefix(word));
-    let condition = match grade.unwrap_or(&letters) {
-        "" if grade.is_some() => Condition::Used,
-        "new" | "brandnew" | "neu" | "neuware" | "neubuch" | "verlagsneu" if grade.is_none() => Condition::New,
-        "likenew" | "asnew" | "fine" | "wieneu" | "neuwertig" => Condition::LikeNew,
-        "verygood" | "nearfine" | "sehrgut" => Condition::VeryGood,
-        "good" | "gut" => Condition::Good,
-        "acceptable" | "fair" | "poor" | "akzeptabel" | "befriedigend" | "ausreichend" => Condition::Acceptable,
-        "damaged" | "mängelexemplar" => Condition::Damaged,
-        _ => return (Condition::Used, Some(text.to_owned())),
+    let used_grade = ["used", "gebraucht"].iter().find_map(|word| letters.strip_prefix(word));
+    let grade = used_grade.unwrap_or(&letters);
+    let own = match grade {
+        "" if used_grade.is_some() => Some(Condition::Used),
+        "new" | "brandnew" | "neu" | "neuware" | "neubuch" | "verlagsneu" if used_grade.is_none() => {
+            Some(Condition::New)
+        }
+        "likenew" | "wieneu" => Some(Condition::LikeNew),
+        "verygood" | "sehrgut" => Some(Condition::VeryGood),
+        "good" | "gut" => Some(Condition::Good),
+        "acceptable" | "akzeptabel" => Some(Condition::Acceptable),
+        "damaged" | "mängelexemplar" => Some(Condition::Damaged),
+        _ => None,
     };
-    (condition, None)
+    let is_shaded = text.trim_end().ends_with(['+', '-', '−']) && !grade.is_empty();
+    let after_new = ["brandnew", "new", "neu"].iter().find_map(|word| letters.strip_prefix(word));
+    let condition = match (own, grade) {
+        (Some(condition), _) if !is_shaded => return (condition, None),
+        (Some(condition), _) if !condition.is_new() => condition,
+        _ if after_new.is_some_and(|rest| UNOPENED.contains(&rest)) => Condition::New,
+        (_, "asnew" | "fine" | "neuwertig") => Condition::LikeNew,
+        (_, "nearfine" | "nf" | "vg" | "verygoodplus") => Condition::VeryGood,
+        (_, "g" | "goodplus") => Condition::Good,
+        (_, "fair" | "poor" | "befriedigend" | "ausreichend") => Condition::Acceptable,
+        _ => Condition::Used,
+    };
+    (condition, Some(text.to_owned()))
 }
 
-/// Joins the words that are no grade with the file's own note.
-pub(crate) fn condition_note(parts: [Option<String>; 2]) -> Taken<String> {
-    optional::short(&parts.into_iter().flatten().collect::<Vec<_>>().join(". "), Condition::MAX_NOTE)
+/// Whether a note is only a grade, such as "Near Fine".
+pub fn is_grade(note: &str) -> bool {
+    condition(note).0 != Condition::Used
+}
+
+/// Puts the dealer's grade before the file's own note, unless the note begins with it or has no room for it.
+pub(crate) fn condition_note(grade: Option<String>, note: Option<String>) -> Taken<String> {
+    let has_grade =
+        |note: &str, grade: &str| note.strip_prefix(grade).is_some_and(|rest| !rest.starts_with(char::is_alphanumeric));
+    let text = match (grade, note) {
+        (Some(grade), Some(note)) if !has_grade(&note, &grade) => {
+            Some(format!("{grade}. {note}")).filter(|both| both.chars().count() <= Condition::MAX_NOTE).unwrap_or(note)
+        }
+        (grade, note) => note.or(grade).unwrap_or_default(),
+    };
+    optional::short(&text, Condition::MAX_NOTE)
 }
 
 #[cfg(test)]
@@ -30,13 +73,32 @@ mod tests {
     use super::*;
 
     #[test]
-    fn grades_are_read_and_other_words_kept() {
+    fn grades_are_read_and_the_dealer_s_words_kept() {
         for grade in Condition::ALL {
             assert_eq!(condition(grade.name()), (grade, None));
         }
-        for text in ["Near Fine", "Used - Very Good", "Gebraucht, sehr gut"] {
+        for text in ["Used - Very Good", "Gebraucht, sehr gut"] {
             assert_eq!(condition(text), (Condition::VeryGood, None));
         }
-        assert_eq!(condition("Ex-library"), (Condition::Used, Some("Ex-library".into())));
+        for (text, grade) in [
+            ("Near Fine", Condition::VeryGood),
+            ("VG", Condition::VeryGood),
+            ("Good+", Condition::Good),
+            ("Poor", Condition::Acceptable),
+            ("New - sealed", Condition::New),
+            ("New (other)", Condition::Used),
+            ("Ex-library", Condition::Used),
+        ] {
+            assert_eq!(condition(text), (grade, Some(text.into())));
+        }
+    }
+
+    #[test]
+    fn a_grade_is_in_the_note_once_and_never_costs_the_note() {
+        let joined = |note: &str| condition_note(Some("VG".into()), Some(note.into())).0.expect("a note");
+        assert_eq!([joined("Creased"), joined("VG, creased")], ["VG. Creased", "VG, creased"]);
+        assert_eq!(joined("VGA manual"), "VG. VGA manual");
+        let longest = "x".repeat(Condition::MAX_NOTE);
+        assert_eq!(joined(&longest), longest);
     }
 }

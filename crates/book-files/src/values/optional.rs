@@ -5,7 +5,7 @@
 use super::dates::{self, DateOrder};
 use domain::message::{Message, ValueError};
 use domain::tax::TaxClass;
-use domain::{Format, Published};
+use domain::{Format, Published, work};
 use std::fmt::Display;
 use stock::command::{MAX_DESCRIPTION, MAX_TITLE};
 
@@ -154,6 +154,10 @@ pub(crate) fn short(text: &str, most: usize) -> Taken<String> {
         length if length > most => (None, Some(ValueError::LeftOutAsTooLong(length, most).into())),
         _ => (filled(shown(text)), None),
     }
+}
+
+pub(crate) fn volume(text: &str) -> Taken<String> {
+    short(work::bare_volume(text), work::MAX_VOLUME)
 }
 
 /// Parses names separated by semicolons. If they are too long, the last ones are omitted.

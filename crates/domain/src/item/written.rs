@@ -50,7 +50,7 @@ impl ItemState {
 impl Serialize for ItemState {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let common = self.common_stamp();
-        let mut state = to.serialize_struct("ItemState", 25)?;
+        let mut state = to.serialize_struct("ItemState", 28)?;
         state.serialize_field("id", &self.id)?;
         state.serialize_field("t", &common)?;
         macro_rules! fields {
@@ -163,6 +163,12 @@ struct Read {
     on_sale: Field<Option<Date>>,
     #[serde(default)]
     manufacturer: Field<String>,
+    #[serde(default)]
+    subtitle: Field<String>,
+    #[serde(default)]
+    series: Field<String>,
+    #[serde(default)]
+    volume: Field<String>,
     parts: BTreeMap<ActorId, Part>,
 }
 

@@ -228,6 +228,8 @@ pub enum ReadingNote {
         "Used variants that come beside a stocked book: {0}. If an earlier import has added them to its copies, import this file as a stock count"
     )]
     UsedBesideStock(u64),
+    #[error("Used copies that cost far more than the new book: {0}")]
+    FarAboveNew(u64),
     #[error(
         "The column supply names suppliers that the shop does not have: {0}. Customers can't order these books until you add the supplier under Settings"
     )]

@@ -93,6 +93,8 @@ pub enum RowRemark {
     UnclearCopy(String, String, Money),
     #[error("several books have the ISBN {0}: name one by its number in a column sku")]
     SeveralOffers(Isbn),
+    #[error("this used copy costs {0}, far more than the new book. Is that right?")]
+    FarAboveNew(Money),
     #[error("a used or damaged copy needs a number of the shop's own (sku)")]
     UsedWithoutNumber,
     #[error("{0} fields where the first line names {1}")]

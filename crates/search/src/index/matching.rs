@@ -4,15 +4,13 @@
 //! may stand for. The documents of the rarest word are read, and each is checked for the other words. If some of the words are
 //! enough, the documents of several words are read, so that each matching document has at least one of them.
 
-use super::sound_term;
 use super::terms::{MANY, Members, Standing, Terms};
-use crate::IndexError;
 use crate::bits::Bits;
 use crate::columns::Columns;
-use crate::document;
 use crate::query::{Query, Strictness, Weight, Word};
-use crate::rank::{Fit, points_of_some};
+use crate::rank::{Fit, POINTS_FOR_NAME, points_of_some};
 use crate::sounds::{self, SoundKey as AskedKey};
+use crate::{IndexError, document, special_terms};
 use tantivy::index::InvertedIndexReader;
 use tantivy::postings::{SegmentPostings, TermInfo};
 use tantivy::query::FuzzyTermQuery;
@@ -33,24 +31,27 @@ pub(super) struct Expansion<'a> {
     /// The weights of the words, if some of them are enough.
     weights: Vec<Weight>,
     without: Terms<'a>,
+    /// The author or series that the whole query names.
+    names: Terms<'a>,
 }
 
 /// A word of the query, and the terms of the segment that it may stand for.
 struct ExpandedWord<'a> {
     whole: Option<TermInfo>,
+    variants: Terms<'a>,
     longer: Terms<'a>,
     misspelt: Terms<'a>,
 }
 
 impl ExpandedWord<'_> {
     fn is_empty(&self) -> bool {
-        self.whole.is_none() && self.longer.list.is_empty() && self.misspelt.list.is_empty()
+        self.documents() == 0
     }
 
     /// Maximum number of documents that match it.
     fn documents(&self) -> u64 {
         let whole = self.whole.as_ref().map_or(0, |term| term.doc_freq);
-        u64::from(whole) + self.longer.documents() + self.misspelt.documents()
+        u64::from(whole) + self.variants.documents() + self.longer.documents() + self.misspelt.documents()
     }
 
     /// Returns the terms that it may stand for, each with its index.
@@ -58,7 +59,7 @@ impl ExpandedWord<'_> {
         &'b self,
         place: &'b SegmentTerms<'_>,
     ) -> impl Iterator<Item = (&'b TermInfo, &'b InvertedIndexReader)> {
-        let whole = self.whole.iter().map(|term| (term, place.words));
+        let whole = self.whole.iter().chain(&self.variants.list).map(|term| (term, place.words));
         let longer = self.longer.list.iter().map(|term| (term, self.longer.index));
         let misspelt = self.misspelt.list.iter().map(|term| (term, self.misspelt.index));
         whole.chain(longer).chain(misspelt)
@@ -86,12 +87,9 @@ impl<'a> Expansion<'a> {
         for word in &query.words {
             words.push(expand(word, place, how)?);
         }
-        let mut without = Terms::none(place.words);
-        for word in &query.without {
-            without.list.extend(place.words.terms().get(word)?);
-        }
+        let (without, names) = (Terms::find(&query.without, place)?, Terms::find(&query.names, place)?);
         let weights = if matches!(how, Strictness::Some(_)) { query.weights() } else { Vec::new() };
-        Ok(Self { words, weights, without })
+        Ok(Self { words, weights, without, names })
     }
 
     /// Returns words of which each matching document has at least one: the rarest word in quotes, or otherwise the rarest
@@ -123,7 +121,7 @@ fn expand<'a>(word: &Word, place: &SegmentTerms<'a>, how: Strictness) -> Result<
         }
         add_other_spellings(word, place, &mut misspelt.list)?;
     }
-    Ok(ExpandedWord { whole, longer, misspelt })
+    Ok(ExpandedWord { whole, variants: Terms::find(&word.variants, place)?, longer, misspelt })
 }
 
 /// Returns the longer words that start with `beginning`. Short prefixes, which many words have, are indexed as terms.
@@ -163,7 +161,7 @@ fn add_misspelt(word: &Word, place: &SegmentTerms<'_>, list: &mut Vec<TermInfo>)
 /// Adds other spellings of a Slavic name.
 fn add_other_spellings(word: &Word, place: &SegmentTerms<'_>, list: &mut Vec<TermInfo>) -> Result<(), IndexError> {
     for AskedKey { key, open } in sounds::query_keys(word) {
-        let term = sound_term(&key);
+        let term = special_terms::sound(&key);
         if !open {
             list.extend(place.words.terms().get(&term)?);
             continue;
@@ -180,6 +178,7 @@ fn add_other_spellings(word: &Word, place: &SegmentTerms<'_>, list: &mut Vec<Ter
 /// Checks documents for a word, in ascending order.
 struct WordChecker {
     whole: Standing,
+    variants: Members,
     longer: Members,
     misspelt: Members,
 }
@@ -188,6 +187,7 @@ impl WordChecker {
     fn open(word: &ExpandedWord<'_>, place: &SegmentTerms<'_>, candidate_count: u64) -> Result<Self, IndexError> {
         Ok(Self {
             whole: Standing::from_term(word.whole.as_ref(), place, candidate_count)?,
+            variants: word.variants.members(place, candidate_count)?,
             longer: word.longer.members(place, candidate_count)?,
             misspelt: word.misspelt.members(place, candidate_count)?,
         })
@@ -196,7 +196,8 @@ impl WordChecker {
     /// Returns all documents that have the word, if they are in sets.
     fn all(&self, documents: u32) -> Option<Bits> {
         let mut all = Bits::empty(documents);
-        let sets = self.whole.add_to(&mut all) && self.longer.add_to(&mut all) && self.misspelt.add_to(&mut all);
+        let sets = self.whole.add_to(&mut all)
+            && [&self.variants, &self.longer, &self.misspelt].iter().all(|members| members.add_to(&mut all));
         sets.then_some(all)
     }
 
@@ -204,6 +205,8 @@ impl WordChecker {
     fn fit(&mut self, doc: u32) -> Option<Fit> {
         if let Some(place) = self.whole.at(doc) {
             Some(Fit::Whole(place))
+        } else if self.variants.has(doc) {
+            Some(Fit::Variant)
         } else if self.longer.has(doc) {
             Some(Fit::Begun)
         } else if self.misspelt.has(doc) {
@@ -229,6 +232,7 @@ pub(super) fn each(
     let rarest = words[0];
     let candidate_count = rarest.documents();
     let mut excluded = expansion.without.members(place, candidate_count)?;
+    let mut named = expansion.names.members(place, candidate_count)?;
     let mut checkers = Vec::with_capacity(words.len());
     for word in &words {
         checkers.push(WordChecker::open(word, place, candidate_count)?);
@@ -243,7 +247,7 @@ pub(super) fn each(
             let Some(fit) = word.fit(doc) else { return };
             points += fit.points();
         }
-        show(doc, points);
+        show(doc, points + u32::from(named.has(doc)) * POINTS_FOR_NAME);
     };
     match all {
         Some(all) => all.each().for_each(check),
@@ -267,6 +271,7 @@ pub(super) fn each_with_some(
         candidates.add(term, index)?;
     }
     let mut excluded = expansion.without.members(place, candidate_count)?;
+    let mut named = expansion.names.members(place, candidate_count)?;
     let mut checkers = Vec::with_capacity(expansion.words.len());
     for (word, weight) in expansion.words.iter().zip(&expansion.weights) {
         checkers.push((*weight, WordChecker::open(word, place, candidate_count)?));
@@ -274,7 +279,7 @@ pub(super) fn each_with_some(
     for doc in candidates.each().filter(|doc| !place.segment.is_deleted(*doc)) {
         let fits = checkers.iter_mut().map(|(weight, word)| (*weight, word.fit(doc)));
         if let Some(points) = points_of_some(fits, enough).filter(|_| !excluded.has(doc)) {
-            show(doc, points);
+            show(doc, points + u32::from(named.has(doc)) * POINTS_FOR_NAME);
         }
     }
     Ok(())
@@ -282,9 +287,7 @@ pub(super) fn each_with_some(
 
 /// Whether a document that is not deleted has the word. A segment also has the terms of deleted documents.
 pub(super) fn any_document_has(word: &Word, place: &SegmentTerms<'_>, how: Strictness) -> Result<bool, IndexError> {
-    let ExpandedWord { whole, longer, misspelt } = expand(word, place, how)?;
-    let in_words = whole.iter().chain(&misspelt.list).map(|term| (term, place.words));
-    for (term, index) in in_words.chain(longer.list.iter().map(|term| (term, longer.index))) {
+    for (term, index) in expand(word, place, how)?.terms(place) {
         let mut postings = index.read_postings_from_terminfo(term, IndexRecordOption::Basic)?;
         if first_alive(&mut postings, place.segment).is_some() {
             return Ok(true);

@@ -5,14 +5,12 @@
 
 use super::IndexHits;
 use crate::ask::{Filters, IndexRequest, MAX_HITS, Sort};
-use crate::columns::{Columns, Counted, Dictionary};
+use crate::columns::{Columns, Counted, Dictionary, format_number};
 use crate::cursor::{Cursor, Key};
-use crate::document::title_key;
 use crate::facets::{BOUNDS, Facets, Fails, bands, sorted};
-use crate::rank::{number, points_on_pages, score};
-use crate::text::words;
+use crate::rank::{number, number_on_shelf, points_for_title, points_on_pages, score};
 use crate::{IndexError, Scope};
-use domain::{ItemId, topic};
+use domain::{Format, ItemId, topic};
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 use tantivy::columnar::StrColumn;
@@ -32,10 +30,14 @@ pub(super) struct Tally<'a> {
     allowed_topics: Option<Vec<bool>>,
     /// The number of the chosen language.
     language: Option<u32>,
+    /// The number of the chosen format.
+    format: Option<u8>,
     topics: Vec<u64>,
     languages: Vec<u64>,
     prices: [u64; BOUNDS.len() + 1],
     available: [u64; 2],
+    formats: [u64; Format::ALL.len() + 1],
+    used: [u64; 2],
     total: u64,
     unfiltered: u64,
     /// Whether there is no filter.
@@ -59,8 +61,6 @@ pub(super) struct Part<'a, 'b> {
     heap: BinaryHeap<(u64, u32)>,
     /// Only books after this position are included.
     after: Option<(u64, u32)>,
-    /// The number of words and the ordinal of the title that equals the query.
-    exact_title: Option<(usize, u64)>,
 }
 
 impl<'a> Tally<'a> {
@@ -78,6 +78,9 @@ impl<'a> Tally<'a> {
             languages: vec![0; dictionary.languages.all().len()],
             prices: [0; BOUNDS.len() + 1],
             available: [0; 2],
+            format: filters.format.map(|format| format_number(Some(format))),
+            formats: [0; Format::ALL.len() + 1],
+            used: [0; 2],
             total: 0,
             unfiltered: 0,
             is_unfiltered: *filters == Filters::default(),
@@ -96,40 +99,36 @@ impl<'a> Tally<'a> {
         };
         let heap = BinaryHeap::with_capacity(self.limit + 1);
         let (batch, candidates) = (Vec::with_capacity(BATCH), Vec::with_capacity(BATCH));
-        let typed = self.ask.typed.trim().trim_matches('"');
-        let titles = columns.titles.as_ref().filter(|_| self.ask.by_title);
-        let ordinal = titles.map(|titles| titles.dictionary().term_ord(title_key(typed))).transpose()?.flatten();
-        let exact_title = ordinal.map(|ordinal| (words(typed).len().min(15), ordinal));
-        Ok(Part { tally: self, exact_title, columns, batch, candidates, heap, after })
+        Ok(Part { tally: self, columns, batch, candidates, heap, after })
     }
 
     /// Counts a book. Returns whether it passes all filters.
     fn count(&mut self, book: Counted, price: impl Fn() -> u32) -> bool {
         self.unfiltered += 1;
-        if self.is_unfiltered {
-            self.topics[book.topic as usize] += 1;
-            self.languages[usize::from(book.language)] += 1;
-            self.prices[book.band()] += 1;
-            self.available[usize::from(book.available())] += 1;
-            self.total += 1;
-            return true;
-        }
+        let fails = if self.is_unfiltered { Fails::default() } else { self.fails(book, price) };
+        let failed = fails.count();
+        // Adding 0 or 1 avoids branches, which the processor would often mispredict.
+        let passes_others = |fails_own: bool| u64::from(failed == u8::from(fails_own));
+        self.topics[book.topic()] += passes_others(fails.topic);
+        self.languages[usize::from(book.language)] += passes_others(fails.language);
+        self.prices[book.band()] += passes_others(fails.price);
+        self.available[usize::from(book.available())] += passes_others(fails.available);
+        self.formats[usize::from(book.format())] += passes_others(fails.format);
+        self.used[usize::from(book.used())] += passes_others(fails.used);
+        self.total += u64::from(failed == 0);
+        failed == 0
+    }
+
+    fn fails(&self, book: Counted, price: impl Fn() -> u32) -> Fails {
         let filters = &self.ask.filters;
-        let fails = Fails {
-            topic: self.allowed_topics.as_ref().is_some_and(|allowed_topics| !allowed_topics[book.topic as usize]),
+        Fails {
+            topic: self.allowed_topics.as_ref().is_some_and(|allowed_topics| !allowed_topics[book.topic()]),
             language: self.language.is_some_and(|language| language != u32::from(book.language)),
             price: Fails::price_of(filters, price),
             available: filters.available.is_some_and(|available| available != book.available()),
-        };
-        // Adding 0 or 1 avoids branches, which the processor would often mispredict.
-        let Fails { topic, language, price, available } = fails;
-        self.topics[book.topic as usize] += u64::from(!(language | price | available));
-        self.languages[usize::from(book.language)] += u64::from(!(topic | price | available));
-        self.prices[book.band()] += u64::from(!(topic | language | available));
-        self.available[usize::from(book.available())] += u64::from(!(topic | language | price));
-        let all = !(topic | language | price | available);
-        self.total += u64::from(all);
-        all
+            format: self.format.is_some_and(|format| format != book.format()),
+            used: filters.used.is_some_and(|used| used != book.used()),
+        }
     }
 
     /// Returns the results.
@@ -151,6 +150,13 @@ impl<'a> Tally<'a> {
                 prices: bands(&self.prices),
                 available: self.available[1],
                 sold_out: self.available[0],
+                formats: Format::ALL
+                    .into_iter()
+                    .zip(self.formats.into_iter().skip(1))
+                    .filter(|(_, books)| *books > 0)
+                    .collect(),
+                used: self.used[1],
+                not_used: self.used[0],
             },
             next: self.best.last().filter(|_| more).map(|(key, id)| cursor(key.clone(), *id)),
             lenient: false,
@@ -193,22 +199,20 @@ impl Part<'_, '_> {
             if book.has_scope(hidden) || !self.tally.count(book, || sorted().price) {
                 continue;
             }
-            let key = match self.tally.ask.sort {
+            let ask = self.tally.ask;
+            let key = match ask.sort {
                 Sort::Title => u64::from(sorted().title),
-                Sort::Relevance if self.tally.ask.query.words.is_empty() => {
-                    u64::from(self.tally.ask.by_title && !book.available())
+                Sort::Relevance if ask.query.words.is_empty() && ask.by_title => {
+                    number_on_shelf(book.available(), sorted().numbers())
                 }
-                Sort::Relevance if self.tally.ask.by_title => {
-                    let is_exact = self.exact_title.is_some_and(|(words, ordinal)| {
-                        words == usize::from(book.title_words) && ordinal == u64::from(sorted().title)
-                    });
-                    number(
-                        Sort::Relevance,
-                        score(points_on_pages(points, is_exact, book.available()), book.title_words),
-                        || sorted().numbers(),
-                    )
+                Sort::Relevance if ask.query.words.is_empty() => 0,
+                sort => {
+                    let hash = ask.query.title_hash;
+                    let is_title = book.may_have_title(hash) && sorted().title_hash == hash;
+                    let points = points + if is_title { points_for_title(book.has_subtitle()) } else { 0 };
+                    let points = if ask.by_title { points_on_pages(points, book.available()) } else { points };
+                    number(sort, score(points, book.title_words()), || sorted().numbers())
                 }
-                sort => number(sort, score(points, book.title_words), || sorted().numbers()),
             };
             // Most documents are not among the best, so their ids are not read.
             if worst.is_none_or(|(worst, _)| key <= worst) {

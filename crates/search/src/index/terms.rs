@@ -22,6 +22,15 @@ impl<'a> Terms<'a> {
         Self { index, list: Vec::new() }
     }
 
+    /// Returns those of these terms that the segment has among its words.
+    pub(super) fn find(terms: &[String], place: &SegmentTerms<'a>) -> Result<Self, IndexError> {
+        let mut found = Self::none(place.words);
+        for term in terms {
+            found.list.extend(place.words.terms().get(term)?);
+        }
+        Ok(found)
+    }
+
     fn read(&self, place: &SegmentTerms<'_>) -> Result<Bits, IndexError> {
         let mut bits = Bits::empty(place.segment.max_doc());
         self.list.iter().try_for_each(|term| bits.add(term, self.index))?;

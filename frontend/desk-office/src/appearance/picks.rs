@@ -40,7 +40,7 @@ impl PickRow {
         details.retain(|detail| !detail.is_empty());
         Self {
             id: state.id,
-            title: state.title.value.clone(),
+            title: texts.offer_title(state),
             details: details.join(" · "),
             cover: Some(cover_href(book)),
             is_archived: state.is_archived(),

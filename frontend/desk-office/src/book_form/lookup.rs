@@ -1,7 +1,7 @@
 //! Fills the form of an unknown ISBN from a library. Nothing is stored until staff save it.
 
 use super::BookForm;
-use isbn_lookup::{Lookup, Record};
+use isbn_lookup::Lookup;
 use shop::settings::Setting;
 
 impl BookForm<'_> {
@@ -14,13 +14,17 @@ impl BookForm<'_> {
             return Some(words.lookup_off().into());
         }
         Some(match self.shop.libraries.look_up(isbn, settings.text(Setting::Email)).await {
-            Lookup::Found(library, Record { title, authors, publisher, year, language }) => {
+            Lookup::Found(library, record) => {
                 let values = [
-                    ("title", title),
-                    ("authors", authors),
-                    ("publisher", publisher),
-                    ("year", year),
-                    ("language", language),
+                    ("title", record.title),
+                    ("subtitle", record.subtitle),
+                    ("series", record.series),
+                    ("volume", record.volume),
+                    ("authors", record.authors),
+                    ("publisher", record.publisher),
+                    ("published", record.published),
+                    ("language", record.language),
+                    ("format", record.format.map(|format| format.to_string()).unwrap_or_default()),
                 ];
                 self.values.extend(values.map(|(name, value)| (name.into(), value)));
                 words.filled_from(library.name())

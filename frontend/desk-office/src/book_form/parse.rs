@@ -66,7 +66,15 @@ impl BookForm<'_> {
             BookField::Publisher => set(Detail::Publisher(text.into())),
             BookField::Language => set(Detail::Language(text.into())),
             BookField::Description => set(Detail::Description(text.into())),
-            BookField::Id | BookField::Published | BookField::Format | BookField::Cover | BookField::Archived => (),
+            BookField::Subtitle => set(Detail::Subtitle(text.into())),
+            BookField::Series => set(Detail::Series(text.into())),
+            BookField::Volume => set(Detail::Volume(text.into())),
+            BookField::Format => set(Detail::Format(optional(text, words.required())?)),
+            BookField::Published => {
+                let text = parse_day(text).map_or_else(|| text.to_owned(), |day| day.to_string());
+                set(Detail::Published(optional(&text, words.invalid_published())?));
+            }
+            BookField::Id | BookField::Cover | BookField::Archived => (),
         }
         Ok(())
     }

@@ -110,20 +110,24 @@ impl UsedCopyPage<'_> {
 }
 
 impl BookForm<'_> {
-    /// Asks once if a copy is to cost ten times as much as the book. A tenth is usual.
+    /// Asks once if a copy is to cost far more than the new book, or ten times as much as another used copy.
     pub(super) fn confirm_price(
         &mut self,
         entry: BookEntry,
         stocked: Option<&StockedIsbn>,
     ) -> Result<BookEntry, Vec<Error>> {
         let price = entry.price.to_string();
-        let usual = stocked.map(|stocked| stocked.original().cost.value);
-        if self.text("confirmed") == price
-            || !usual.is_some_and(|usual| usual < entry.price && usual.differs_tenfold(entry.price))
-        {
-            return Ok(entry);
-        }
+        let Some(stocked) = stocked.filter(|_| self.text("confirmed") != price) else { return Ok(entry) };
+        let usual = stocked.original().cost.value;
+        let shown = self.texts.money(usual.cents().into(), &self.shop.currency);
+        let question = match stocked.new_book() {
+            Some(_) if offers::is_far_above_new(entry.price, usual) => self.texts.used_books().far_above_new(shown),
+            None if usual < entry.price && usual.differs_tenfold(entry.price) => {
+                self.texts.used_books().far_above_copy(shown)
+            }
+            _ => return Ok(entry),
+        };
         self.values.insert("confirmed".into(), price);
-        Err(vec![Error::in_field("price", self.texts.used_books().tenfold_price())])
+        Err(vec![Error::in_field("price", question)])
     }
 }

@@ -4,11 +4,14 @@ use domain::{BookField, ItemState};
 use text::Texts;
 
 /// The fields of files, in the order in which staff choose among them.
-pub(crate) const FIELDS: [BookField; 23] = [
+pub(crate) const FIELDS: [BookField; 26] = [
     BookField::Isbn,
     BookField::Sku,
     BookField::Id,
     BookField::Title,
+    BookField::Subtitle,
+    BookField::Series,
+    BookField::Volume,
     BookField::Authors,
     BookField::Price,
     BookField::TaxClass,
@@ -33,6 +36,9 @@ pub(crate) const FIELDS: [BookField; 23] = [
 /// Returns the labels and values of what is known about the edition.
 pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, String)> {
     let details = [
+        (BookField::Subtitle, Some(book.subtitle.value.clone())),
+        (BookField::Series, Some(book.series.value.clone())),
+        (BookField::Volume, Some(book.volume.value.clone())),
         (BookField::Isbn, book.isbn.value.map(|isbn| isbn.to_string())),
         (BookField::Sku, Some(book.sku.value.clone())),
         (BookField::ConditionNote, Some(book.condition_note.value.clone())),

@@ -16,12 +16,12 @@ pub(crate) struct SoldTitle {
 }
 
 impl SoldTitle {
-    pub(crate) fn new(book: &Book, sold: u64) -> Self {
+    pub(crate) fn new(texts: text::Texts, book: &Book, sold: u64) -> Self {
         let state = book.state();
         Self {
             href: format!("/desk/books/{}", state.id),
             cover: cover_href(book),
-            title: state.title.value.clone(),
+            title: texts.offer_title(state),
             authors: state.authors.value.clone(),
             sold,
             left: state.count(),

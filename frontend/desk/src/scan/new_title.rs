@@ -10,7 +10,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::{BookField, Isbn, OperatorName, Problem};
+use domain::{BookField, Isbn, ItemId, ItemState, OperatorName, Problem};
 use isbn_lookup::Lookup;
 use serde::Deserialize;
 use serve::input::parse_pairs;
@@ -80,7 +80,11 @@ pub(crate) async fn show(
     if settings.looks_up_isbns()
         && let Lookup::Found(_, record) = shop.libraries.look_up(isbn, settings.text(Setting::Email)).await
     {
-        form.title = record.title;
+        // This short form has one field for all that tells the book from similar ones.
+        let mut book = ItemState::unknown(ItemId(0));
+        [book.title.value, book.subtitle.value] = [record.title, record.subtitle];
+        [book.series.value, book.volume.value] = [record.series, record.volume];
+        form.title = book.full_title();
         form.authors = record.authors;
     }
     render(&shop, &request, &session, form, Vec::new())

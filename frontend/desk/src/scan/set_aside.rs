@@ -135,7 +135,11 @@ pub(crate) async fn submit(
             .await
             .into_values()
         {
-            text = format!("{} {}", words.received(), words.copies_of(entry.copies.into(), book?.title.value));
+            text = format!(
+                "{} {}",
+                words.received(),
+                words.copies_of(entry.copies.into(), visitor::texts(&request).offer_title(&book?))
+            );
         }
     }
     shop.set_aside.remove(&form.entry).await?;

@@ -52,7 +52,7 @@ pub(super) async fn order_mail(
     let lines: Vec<_> = books
         .values()
         .map(|book| book.state())
-        .map(|book| format!("{} × {} {}", titles[&book.id], book.number(), book.title.value))
+        .map(|book| format!("{} × {} {}", titles[&book.id], book.number(), book.full_title()))
         .collect();
     let sender: Vec<_> = std::iter::once(settings.name()).chain(settings.address()).collect();
     let text = [words.mail_opening(), &lines.join("\r\n"), &sender.join("\r\n")].join("\r\n\r\n");

@@ -49,9 +49,7 @@ impl BookCell {
         let state = book.state();
         let details: Vec<_> =
             [texts.authors(&state.authors.value), state.number()].into_iter().filter(|part| !part.is_empty()).collect();
-        Self {
-            item: state.id, title: state.title.value.clone(), cover: cover_href(book), details: details.join(" · ")
-        }
+        Self { item: state.id, title: texts.offer_title(state), cover: cover_href(book), details: details.join(" · ") }
     }
 }
 

@@ -134,7 +134,7 @@ async fn other_price_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Op
     let [own, listed] =
         [book.cost.value, prices[&book.id]].map(|price| texts.money(price.cents().into(), &shop.currency));
     let others = open.len() - 1 + prices.len().saturating_sub(MAX_COMPARED);
-    let first = words.other_price(&book.title.value, own, &supplier.name, listed);
+    let first = words.other_price(book.full_title(), own, &supplier.name, listed);
     let text = if others == 0 { first } else { format!("{first} {}", words.more_prices(others as u64)) };
     Some(Alarm::with_link(text, format!("/desk/books/{}", book.id), words.open_book()))
 }

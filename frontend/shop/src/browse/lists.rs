@@ -2,7 +2,7 @@
 //!
 //! The rule for one book applies to each of them: a list shows the current state of its books.
 
-use super::{Answer, Browse, Found, Topics, landed};
+use super::{Answer, Browse, BrowseError, Found, Topics, landed};
 use crate::session::Seen;
 use crate::topics::has_topics;
 use bytes::Bytes;
@@ -12,7 +12,6 @@ use std::future::Future;
 use std::sync::{Arc, PoisonError};
 use std::time::Instant;
 use tier_clients::cache::{Book, BookList, ListKey};
-use wire::search::SearchRequest;
 
 /// Books per request to a catalog.
 const BOOKS_PER_REQUEST: usize = 1_000;
@@ -111,51 +110,52 @@ impl Browse {
         Ok(found.map(|books| Part::from_books(books, limit)))
     }
 
-    /// Returns at most `limit` other books of the same author or topic.
-    pub async fn related(&self, item: ItemId, limit: usize, seen: &Seen) -> Answer<Found<Vec<Arc<Book>>>> {
-        self.list(ListKey::Related { item, limit }, seen).await
-    }
-
     /// Returns the newest titles, the latest first.
     pub async fn newest(&self, limit: usize, seen: &Seen) -> Answer<Found<Vec<Arc<Book>>>> {
         self.list(ListKey::Newest { limit }, seen).await
     }
 
     pub(super) async fn list(&self, key: ListKey, seen: &Seen) -> Answer<Found<Vec<Arc<Book>>>> {
-        let cached = self.0.cache.list(&key).map(|list| (Arc::clone(&list), list.asked_at()));
-        let found = self.fresh(cached, || self.fetch_list(&key)).await?;
+        let found = self.cached_list(&key).await?;
+        Ok(self.current_books(&found, seen).await)
+    }
+
+    pub(super) async fn cached_list(&self, key: &ListKey) -> Answer<Found<Arc<BookList>>> {
+        let cached = self.0.cache.list(key).map(|list| (Arc::clone(&list), list.asked_at()));
+        self.fresh(cached, || self.fetch_list(key)).await
+    }
+
+    pub(super) async fn current_books(&self, found: &Found<Arc<BookList>>, seen: &Seen) -> Found<Vec<Arc<Book>>> {
         let books = match self.newer_books(&found.value, seen).await {
             Some(books) => books,
             None => self.0.cache.current(&found.value),
         };
         let stale = found.stale || any_is_older(&books, seen);
-        Ok(Found { value: books, hit: found.hit, stale })
+        Found { value: books, hit: found.hit, stale }
     }
 
     fn fetch_list(&self, key: &ListKey) -> impl Future<Output = Answer<Arc<BookList>>> + use<> {
         let (inner, key) = (Arc::clone(&self.0), key.clone());
         landed(self.0.list_flights.ask(key.clone(), move || async move {
             let asked_at = Instant::now();
+            let mut search = None;
             let states = match &key {
                 ListKey::Books { topic, below, after, limit } => {
                     inner.catalogs.books(topic.as_deref(), *below, *after, *limit).await?
                 }
                 ListKey::Related { item, limit } => inner.catalogs.related(*item, *limit).await?,
                 ListKey::Offers(isbns) => inner.catalogs.offers(isbns).await?,
-                ListKey::InStock { limit } => {
-                    let request = SearchRequest {
-                        available: Some(true),
-                        sort: Some("newest".into()),
-                        limit: *limit,
-                        by_title: true,
-                        ..SearchRequest::default()
-                    };
-                    inner.catalogs.search(&request).await?.map(|found| found.books).unwrap_or_default()
+                ListKey::Search(request) => {
+                    let found = inner.catalogs.search(request).await?;
+                    let mut found = found.map_err(|problem| BrowseError::Search(problem.into()))?;
+                    let states = std::mem::take(&mut found.books);
+                    search = Some(found.with_books(Vec::new()));
+                    states
                 }
                 ListKey::Newest { limit } => inner.catalogs.newest(*limit).await?,
             };
             let books = inner.cache.absorb_all(states, asked_at);
-            let list = Arc::new(BookList::new(books, asked_at));
+            let list = Arc::new(BookList::new(books, asked_at).with_search(search));
             inner.cache.keep_list(key, Arc::clone(&list));
             Ok(list)
         }))

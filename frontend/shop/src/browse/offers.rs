@@ -6,6 +6,7 @@ use crate::session::Seen;
 use domain::{ItemId, ItemState, offers};
 use std::sync::Arc;
 use tier_clients::cache::ListKey;
+use wire::search::SearchRequest;
 
 /// Books that are read at once where sold or further copies leave a page short.
 const REFILL: usize = 400;
@@ -15,6 +16,7 @@ const MAX_REFILLS: usize = 25;
 /// A book with all offers of its ISBN.
 #[derive(Clone, Debug)]
 pub struct Title {
+    /// A used copy has the details that the new book lends it; see [`offers::with_details`].
     pub book: Arc<Book>,
     others: Vec<Arc<Book>>,
 }
@@ -54,7 +56,9 @@ impl Browse {
             let isbn = book.state().isbn.value;
             let is_other =
                 |other: &&Arc<Book>| other.id() != book.id() && isbn.is_some() && other.state().isbn.value == isbn;
-            Title { book: Arc::clone(book), others: shared.iter().filter(is_other).cloned().collect() }
+            let others: Vec<_> = shared.iter().filter(is_other).cloned().collect();
+            let detailed = offers::with_details(book.state(), others.iter().chain([book]).map(|offer| offer.state()));
+            Title { book: detailed.map_or_else(|| Arc::clone(book), |state| Arc::new(Book::new(state))), others }
         };
         books.iter().map(title).collect()
     }
@@ -71,6 +75,11 @@ impl Browse {
         self.with_offers(std::slice::from_ref(book), seen).await.swap_remove(0)
     }
 
+    /// Returns a used copy with the cover and description of its ISBN, and a new book as it is.
+    pub async fn with_details(&self, book: Arc<Book>) -> Arc<Book> {
+        if book.state().is_new() { book } else { self.title(&book, &Seen::default()).await.book }
+    }
+
     /// Returns the leads among these books.
     pub async fn leads(&self, books: &[Arc<Book>], seen: &Seen) -> Vec<Title> {
         self.with_offers(books, seen).await.into_iter().filter(Title::is_lead).collect()
@@ -83,9 +92,16 @@ impl Browse {
             titles = self.leads(&self.newest(REFILL, seen).await?.value, seen).await;
             titles.truncate(limit);
         }
+        let in_stock = || SearchRequest {
+            available: Some(true),
+            sort: Some("newest".into()),
+            limit,
+            by_title: true,
+            ..SearchRequest::default()
+        };
         // After a wholesaler's list, the last titles that were added are not in the shop.
         if titles.iter().filter(|title| title.available().is_empty()).count() > limit / 2
-            && let Ok(in_stock) = self.list(ListKey::InStock { limit }, seen).await
+            && let Ok(in_stock) = self.list(ListKey::Search(in_stock().into()), seen).await
             && !in_stock.value.is_empty()
         {
             return Ok(self.with_offers(&in_stock.value, seen).await);
@@ -93,7 +109,7 @@ impl Browse {
         Ok(titles)
     }
 
-    /// Returns a page of a topic and those below it, and the book after which the next one begins.
+    /// Returns a page of a topic and those below it by id, and the book after which the next one begins. It needs no search index.
     pub async fn titles_below(
         &self,
         topic: &str,

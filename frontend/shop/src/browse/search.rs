@@ -3,11 +3,11 @@
 use super::lists::any_is_older;
 use super::{Browse, BrowseError, Found};
 use crate::session::Seen;
-use domain::Problem;
-use public_api::v1;
+use domain::{ItemState, Problem};
+use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Instant;
-use tier_clients::cache::{Book, BookList};
+use tier_clients::cache::{Book, BookList, ListKey};
 use wire::search::{SearchRequest, Suggestion};
 
 /// Maximum books in one answer of a catalog.
@@ -52,22 +52,17 @@ impl Browse {
             None => list.books().to_vec(),
         };
         let stale = any_is_older(&books, seen);
-        let wire::search::SearchResult {
-            has_single_offers,
-            total,
-            unfiltered,
-            facets,
-            next,
-            meant,
-            partial,
-            unknown,
-            ..
-        } = found;
-        let value = Results { books, has_single_offers, total, unfiltered, facets, next, meant, partial, unknown };
-        Ok(Found { value, hit: false, stale })
+        Ok(Found { value: found.with_books(books), hit: false, stale })
     }
 
-    /// Returns titles that complete what the customer types; none for empty text.
+    /// Like [`Self::search`] for one page, but from the cache: many customers open the same topic, author or series.
+    pub async fn cached_search(&self, request: SearchRequest, seen: &Seen) -> Result<Found<Results>, Problem> {
+        let found = self.cached_list(&ListKey::Search(request.into())).await?;
+        let search = found.value.search().cloned().expect("the list of a search has its totals");
+        Ok(self.current_books(&found, seen).await.map(|books| search.with_books(books)))
+    }
+
+    /// Returns titles that complete what the customer types, each work once; none for empty text.
     pub async fn suggestions(&self, typed: &str) -> Result<Vec<Suggestion>, Problem> {
         if typed.trim().is_empty() {
             return Ok(Vec::new());
@@ -75,10 +70,14 @@ impl Browse {
         let request =
             SearchRequest { q: typed.to_owned(), limit: MAX_SUGGESTIONS, by_title: true, ..SearchRequest::default() };
         let found = self.search_part(&request, &Seen::default()).await?;
-        let suggestion = |book: &Arc<Book>| {
-            let v1::Book { id, title, authors, .. } = v1::Book::from(book.state());
-            Suggestion { id, title, authors }
+        let mut works = HashSet::new();
+        let books = found.value.books.iter().map(|book| book.state());
+        let books = books.filter(|book| book.work_key().is_none_or(|work| works.insert(work)));
+        let suggestion = |book: &ItemState| Suggestion {
+            id: book.id,
+            title: book.full_title(),
+            authors: book.author_names().map(String::from).collect(),
         };
-        Ok(found.value.books.iter().map(suggestion).collect())
+        Ok(books.map(suggestion).collect())
     }
 }

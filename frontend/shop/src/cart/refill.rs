@@ -52,7 +52,9 @@ impl Carts {
         let book = match self.browse.book(line.item, seen).await {
             Ok(found) => Some(found.value).filter(|book| !book.state().is_archived()),
             Err(BrowseError::NoSuchItem(_)) => None,
-            Err(error @ BrowseError::Catalogs(_)) => return Err(CartError::Book(error.into())),
+            Err(error @ (BrowseError::Catalogs(_) | BrowseError::Search(_))) => {
+                return Err(CartError::Book(error.into()));
+            }
         };
         let stock = book.as_ref().map_or(0, |book| match self.sourcing.awaited_line(book.state()) {
             Some(_) => u32::MAX,

@@ -20,12 +20,17 @@ const LINKS_PER_ADDRESS: (u32, Duration) = (60, Duration::from_secs(30));
 const LINKS_PER_MAILBOX_AND_ADDRESS: (u32, Duration) = (5, Duration::from_mins(10));
 /// Rate limit of links to one mailbox.
 const LINKS_PER_MAILBOX: (u32, Duration) = (10, Duration::from_mins(10));
+/// Rate limits of requests for books: from one network address, and in all. They are not counted with the shop's mails about orders.
+const BOOK_REQUESTS_PER_ADDRESS: (u32, Duration) = (10, Duration::from_mins(30));
+const BOOK_REQUESTS: (u32, Duration) = (60, Duration::from_mins(10));
 
 /// The limits of one frontend.
 pub(crate) struct RecipientLimits {
     order_mails: RateLimiter,
     shop_mails: RateLimiter,
     links: GuessLimiter,
+    book_requests_per_address: RateLimiter,
+    book_requests: RateLimiter,
 }
 
 impl Default for RecipientLimits {
@@ -34,6 +39,8 @@ impl Default for RecipientLimits {
             order_mails: RateLimiter::new(ORDER_MAILS.0, ORDER_MAILS.1),
             shop_mails: RateLimiter::new(SHOP_MAILS.0, SHOP_MAILS.1),
             links: GuessLimiter::new(LINKS_PER_ADDRESS, LINKS_PER_MAILBOX_AND_ADDRESS, LINKS_PER_MAILBOX),
+            book_requests_per_address: RateLimiter::new(BOOK_REQUESTS_PER_ADDRESS.0, BOOK_REQUESTS_PER_ADDRESS.1),
+            book_requests: RateLimiter::new(BOOK_REQUESTS.0, BOOK_REQUESTS.1),
         }
     }
 }
@@ -57,6 +64,11 @@ impl RecipientLimits {
             Task::ShopMail(_) => Some(&self.shop_mails),
             _ => None,
         }
+    }
+
+    pub(crate) fn take_book_request(&self, from: Address, steady_ms: u64) -> Result<(), RateLimited> {
+        self.book_requests_per_address.take_from(from, &from, steady_ms)?;
+        self.book_requests.take(&(), steady_ms)
     }
 
     /// Counts a request for a link. Callers count it whether or not there is a link to send, so that the limit reveals nothing.

@@ -44,7 +44,7 @@ pub(crate) fn shop_mail(
         let current = current.filter(|_| order.sold_book(item).is_none());
         current.map_or_else(
             || title_with_whereabouts(texts, order, item),
-            |book| texts.with_condition(&book.state().title.value, order.sold_condition(item)),
+            |book| texts.title_in_condition(book.state(), order.sold_condition(item)),
         )
     };
     let (lines, total) = match mail {

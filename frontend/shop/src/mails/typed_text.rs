@@ -19,6 +19,13 @@ pub(super) fn without_links(text: &str) -> String {
     one_line(text).split_whitespace().map(clean).collect::<Vec<_>>().join(" ")
 }
 
+/// Returns a typed line whose links can be read but not clicked: `Node.js` becomes `Node[.]js`.
+pub(super) fn with_defused_links(text: &str) -> String {
+    let defuse =
+        |word: &str| if is_link(word) { word.replace(DOTS, "[.]").replace(':', "[:]") } else { with_spaces(word) };
+    one_line(text).split_whitespace().map(defuse).collect::<Vec<_>>().join(" ")
+}
+
 fn is_link(word: &str) -> bool {
     // Browsers ignore these characters in a host name, and read full-width letters as plain ones.
     let word: String = word.chars().filter(|letter| !is_invisible(*letter)).map(to_half_width).collect();

@@ -8,15 +8,13 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::item::TopicCount;
 use domain::money::currency_code;
-use domain::{ItemId, Problem, ProblemKind};
+use domain::{ItemId, ItemState, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::Refusal;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::browse::Book;
 use shop::session::Seen;
 use shop::topics::children;
-use std::sync::Arc;
 use web::cursor::Cursor;
 use web::static_files::CACHE_ONE_MINUTE;
 use web::visitor;
@@ -60,7 +58,7 @@ pub(super) async fn start(shop: Data<Shop>, request: HttpRequest) -> Answer {
     ways.extend(below(&topics, None));
     let title = shop.settings.current().name().to_owned();
     let feed = Feed { here: FeedLocation::Start, title, ways, books: Vec::new(), total: None, next: None };
-    Ok(answered(&shop, &request, &feed))
+    Ok(answered(&shop, &request, feed).await)
 }
 
 /// Returns the newest books.
@@ -68,7 +66,7 @@ pub(super) async fn new(shop: Data<Shop>, request: HttpRequest) -> Answer {
     let books = shop.browse.newest(PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
     let feed =
         Feed { here: FeedLocation::New, title: "New titles".into(), ways: Vec::new(), books, total: None, next: None };
-    Ok(answered(&shop, &request, &feed))
+    Ok(answered(&shop, &request, feed).await)
 }
 
 /// Returns all books, sorted by id.
@@ -83,7 +81,7 @@ pub(super) async fn all(shop: Data<Shop>, request: HttpRequest) -> Answer {
         total: None,
         next: part.next.map(|last| FeedLocation::All(Some(Cursor(last)))),
     };
-    Ok(answered(&shop, &request, &feed))
+    Ok(answered(&shop, &request, feed).await)
 }
 
 /// Returns the books of a topic, with links to its subtopics.
@@ -107,7 +105,7 @@ pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRe
         total: None,
         next,
     };
-    Ok(answered(&shop, &request, &feed))
+    Ok(answered(&shop, &request, feed).await)
 }
 
 /// Returns search results, best match first.
@@ -131,16 +129,17 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
         next: found.next.map(|next| FeedLocation::Find(words.clone(), Some(next))),
         here: FeedLocation::Find(words, query.cursor),
     };
-    Ok(answered(&shop, &request, &feed))
+    Ok(answered(&shop, &request, feed).await)
 }
 
 pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Answer {
     let none = |_| Problem::definite(404, ProblemKind::NoSuchItem, "There is no book at this address.");
     let id: ItemId = id.parse().map_err(none)?;
     let found = shop.browse.offered_book(id, &Seen::default()).await?;
-    let book: &Arc<Book> = &found.value;
+    let book = &shop.browse.with_details(found.value).await;
     let origin = visitor::origin(&request).unwrap_or_default();
-    let set = setting(&shop, &origin);
+    let can_buy = |book: &ItemState| shop.sourcing.stock_words(book).can_buy();
+    let set = setting(&shop, &origin, &can_buy);
     Ok(match version(&request) {
         Version::V1 => cacheable(opds1::ENTRY, opds1::entry(book, set)),
         Version::V2 => cacheable(opds2::PUBLICATION, opds2::publication(book, set, opds2::Extent::Whole).to_string()),
@@ -162,9 +161,12 @@ fn version(request: &HttpRequest) -> Version {
     if Version::V1.base().strip_prefix('/') == Some(first) { Version::V1 } else { Version::V2 }
 }
 
-fn answered(shop: &Shop, request: &HttpRequest, feed: &Feed) -> HttpResponse {
+async fn answered(shop: &Shop, request: &HttpRequest, feed: Feed) -> HttpResponse {
+    let books = futures::future::join_all(feed.books.into_iter().map(|book| shop.browse.with_details(book))).await;
+    let feed = &Feed { books, ..feed };
     let origin = visitor::origin(request).unwrap_or_default();
-    let set = setting(shop, &origin);
+    let can_buy = |book: &ItemState| shop.sourcing.stock_words(book).can_buy();
+    let set = setting(shop, &origin, &can_buy);
     match version(request) {
         Version::V1 => {
             let media = if feed.here == FeedLocation::Start { opds1::NAVIGATION } else { opds1::ACQUISITION };
@@ -174,8 +176,8 @@ fn answered(shop: &Shop, request: &HttpRequest, feed: &Feed) -> HttpResponse {
     }
 }
 
-fn setting<'a>(shop: &'a Shop, origin: &'a str) -> Setting<'a> {
-    Setting { origin, currency: currency_code(&shop.currency), ids: shop.feed_ids }
+fn setting<'a>(shop: &'a Shop, origin: &'a str, can_buy: &'a dyn Fn(&ItemState) -> bool) -> Setting<'a> {
+    Setting { origin, currency: currency_code(&shop.currency), ids: shop.feed_ids, can_buy }
 }
 
 /// Returns a response that caches may store for a minute.

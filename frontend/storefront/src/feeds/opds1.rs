@@ -2,7 +2,7 @@
 //! This module does no I/O.
 
 use super::opds2::BUY;
-use super::shelf::{Feed, FeedLocation, Setting, Version, Way, pictures};
+use super::shelf::{Feed, FeedLocation, Setting, Version, Way, pictures, title};
 use crate::pages::{paragraphs, preview};
 use domain::ItemState;
 use quick_xml::escape::escape;
@@ -67,7 +67,7 @@ fn write_book(to: &mut String, book: &Book, set: Setting<'_>, about: &str) {
     let state = book.state();
     let page = format!("{}/books/{}", set.origin, state.id);
     text_element(to, "id", &FeedLocation::Book(state.id).id(set.ids));
-    text_element(to, "title", &state.title.value);
+    text_element(to, "title", &title(state));
     text_element(to, "updated", &Moment::from_ms(state.latest()).machine);
     for name in state.author_names() {
         to.push_str("<author>");
@@ -87,7 +87,7 @@ fn write_book(to: &mut String, book: &Book, set: Setting<'_>, about: &str) {
     if let Some(currency) = set.currency {
         put(to, format_args!("<opds:price currencycode=\"{currency}\">{}</opds:price>", state.cost.value));
     }
-    let available = if state.count() > 0 { "available" } else { "unavailable" };
+    let available = set.availability(state);
     put(to, format_args!("<opds:availability status=\"{available}\"/></link>\n"));
 }
 
@@ -172,7 +172,12 @@ mod tests {
     use std::sync::Arc;
     use uuid::Uuid;
 
-    const SET: Setting<'_> = Setting { origin: "https://shop.example", currency: Some("EUR"), ids: Uuid::nil() };
+    const SET: Setting<'_> = Setting {
+        origin: "https://shop.example",
+        currency: Some("EUR"),
+        ids: Uuid::nil(),
+        can_buy: &|book| book.count() > 0,
+    };
 
     /// Returns the names of all elements. Panics if the document is not well-formed.
     fn elements(xml: &str) -> Vec<String> {

@@ -1,9 +1,9 @@
 //! Writes a page of the catalogue in OPDS 2.0: JSON, with publications as in the Readium Web Publication Manifest. This module
 //! does no I/O.
 
-use super::shelf::{Feed, FeedLocation, Picture, Setting, Version, Way, pictures};
+use super::shelf::{Feed, FeedLocation, Picture, Setting, Version, Way, pictures, title};
 use crate::pages::preview;
-use domain::ItemState;
+use domain::{ItemState, work};
 use serde_json::{Map, Value, json};
 use shop::browse::Book;
 use text::ENGLISH;
@@ -59,7 +59,7 @@ pub(super) fn publication(book: &Book, set: Setting<'_>, extent: Extent) -> Valu
     let state = book.state();
     let page = format!("{}/books/{}", set.origin, state.id);
     let mut buy = json!({"rel": BUY, "href": page, "type": "text/html"});
-    let available = if state.count() > 0 { "available" } else { "unavailable" };
+    let available = set.availability(state);
     buy["properties"] = json!({"availability": {"state": available}});
     if let Some(currency) = set.currency {
         buy["properties"]["price"] = json!({"value": state.cost.value, "currency": currency});
@@ -75,7 +75,11 @@ pub(super) fn publication(book: &Book, set: Setting<'_>, extent: Extent) -> Valu
 }
 
 fn metadata(state: &ItemState, set: Setting<'_>, extent: Extent) -> Map<String, Value> {
-    let text = |text: &String| (!text.is_empty()).then(|| json!(text));
+    let series = |name: Value| match work::volume_order(&state.volume.value) {
+        work::NO_VOLUME => json!({"series": [{"name": name}]}),
+        hundredths => json!({"series": [{"name": name, "position": f64::from(hundredths) / 100.0}]}),
+    };
+    let text = |text: &str| (!text.is_empty()).then(|| json!(text));
     let people: Vec<Value> = state.author_names().map(|name| json!({"name": name})).collect();
     let identifier =
         state.isbn.value.map_or_else(|| FeedLocation::Book(state.id).id(set.ids), |isbn| format!("urn:isbn:{isbn}"));
@@ -91,7 +95,8 @@ fn metadata(state: &ItemState, set: Setting<'_>, extent: Extent) -> Map<String, 
     let fields = [
         ("@type", Some(json!("http://schema.org/Book"))),
         ("identifier", Some(json!(identifier))),
-        ("title", Some(json!(state.title.value))),
+        ("title", Some(json!(title(state)))),
+        ("belongsTo", text(&state.series.value).map(series)),
         ("author", (!people.is_empty()).then(|| json!(people))),
         ("language", text(&state.language.value)),
         ("publisher", text(&state.publisher.value)),
@@ -115,7 +120,12 @@ mod tests {
     use std::sync::Arc;
     use uuid::Uuid;
 
-    const SET: Setting<'_> = Setting { origin: "https://shop.example", currency: Some("EUR"), ids: Uuid::nil() };
+    const SET: Setting<'_> = Setting {
+        origin: "https://shop.example",
+        currency: Some("EUR"),
+        ids: Uuid::nil(),
+        can_buy: &|book| book.count() > 0,
+    };
 
     fn book() -> Book {
         Book::new(ItemState {

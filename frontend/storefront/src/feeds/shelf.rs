@@ -2,8 +2,8 @@
 //!
 //! This module does no I/O. `opds2` writes the content as JSON, `opds1` as Atom.
 
-use domain::ItemId;
 use domain::cover::Media;
+use domain::{ItemId, ItemState};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use shop::browse::Book;
 use shop::cover::{PNG_SIZE, png_href};
@@ -105,6 +105,11 @@ pub(super) struct Picture {
     pub(super) height: u16,
 }
 
+/// Returns the title of an entry. Each offer has its own, so that of a used copy names its condition.
+pub(super) fn title(book: &ItemState) -> String {
+    text::ENGLISH.book_name(&book.full_title(), None, book.condition.value)
+}
+
 /// Returns the pictures of a book, best first. At least one is PNG or JPEG: OPDS requires it, and reading apps show no other
 /// format.
 pub(super) fn pictures(book: &Book) -> Vec<Picture> {
@@ -122,7 +127,7 @@ pub(super) fn pictures(book: &Book) -> Vec<Picture> {
 }
 
 /// The shop's settings for addresses, prices and ids.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub(super) struct Setting<'a> {
     /// The origin of the shop, such as `https://shop.example`. Empty if the request does not name a valid one.
     pub(super) origin: &'a str,
@@ -130,6 +135,14 @@ pub(super) struct Setting<'a> {
     pub(super) currency: Option<&'a str>,
     /// The namespace of the ids.
     pub(super) ids: Uuid,
+    /// Whether the book's page takes an order, also one that has to wait.
+    pub(super) can_buy: &'a dyn Fn(&ItemState) -> bool,
+}
+
+impl Setting<'_> {
+    pub(super) fn availability(self, book: &ItemState) -> &'static str {
+        if (self.can_buy)(book) { "available" } else { "unavailable" }
+    }
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! `/sitemap.xml` and its parts: every page that search engines may list, in the protocol of sitemaps.org (0.9).
 //!
+//! Of the offers of an ISBN, only the lead has its page listed: the others name that page as canonical.
+//!
 //! A sitemap may only list pages below its own folder, so all parts are at the root.
 //!
 //! A part is a range of ids. A book therefore stays in its part when others are added or removed, and no part exceeds the

@@ -11,6 +11,7 @@ use shop::settings::appearance::PublicStatus;
 use shop::settings::legal_text::{Paragraph, paragraphs};
 use text::Texts;
 use web::page::{Frame, page};
+use web::static_files::ABOUT_STYLE_HREF;
 use web::visitor;
 
 #[derive(Template)]
@@ -58,7 +59,7 @@ pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> HttpRespons
     let standard_text = texts.layout().app_description(settings.name());
     let mut own_texts = [Setting::About, Setting::Introduction].into_iter().map(|setting| settings.text(setting));
     let about = AboutPage {
-        frame: Frame::titled(&request, texts.layout().about()),
+        frame: Frame { style: &ABOUT_STYLE_HREF, ..Frame::titled(&request, texts.layout().about()) },
         paragraphs: paragraphs(own_texts.find(|text| !text.is_empty()).unwrap_or(&standard_text)),
         status: is_public.then(|| status(&shop, texts)),
     };

@@ -3,12 +3,14 @@
 //! `POST /books/{id}/buy` places an anonymous order at once. No button does that, but the route is published, so the page's form
 //! still has the key for it. The same key never creates a second order.
 
+mod relatives;
+
 use super::TopicLink;
-use super::card::Card;
 use super::checkout::{Source, parse_quantity};
 use super::copy_choice::CopyChoice;
 use super::edition::{self, Fact, Property};
 use super::form::{Visit, signed_out, verify_form_session};
+use super::linked_data::linked_data;
 use super::live::Offer;
 use super::price::NewPrice;
 use super::price_note::PriceNote;
@@ -19,10 +21,11 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::sale::{Basket, Line, Refused};
 use domain::{IdempotencyKey, ItemId, ItemState, Problem, Quantity};
+use relatives::{Author, FormatTab, Row, SeriesLine};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
-use shop::browse::{Book, Found, Title};
+use shop::browse::{Book, Found, Relatives, Title};
 use shop::checkout::{KeyedPurchase, PurchaseError};
 use shop::session::Session;
 use std::sync::Arc;
@@ -39,7 +42,11 @@ struct BookPage {
     frame: Frame,
     item: String,
     title: String,
-    authors: String,
+    subtitle: String,
+    series: Option<SeriesLine>,
+    authors: Vec<Author>,
+    /// Empty if the book has no other format.
+    formats: Vec<FormatTab>,
     /// `First published 1813`; empty if unknown.
     year: String,
     /// ISO 639-1 code for the attribute `lang`; empty if unknown.
@@ -53,8 +60,8 @@ struct BookPage {
     open_graph: Vec<Property>,
     /// The book as JSON-LD, for a script element.
     linked_data: String,
-    /// Other books of the same author or topic.
-    related: Vec<Card>,
+    /// Other books of the same series, author or topic.
+    rows: Vec<Row>,
     cover: String,
     offer: Offer,
     /// Empty for a new book without other offers.
@@ -82,8 +89,6 @@ struct BookPage {
     stale: bool,
 }
 
-/// Maximum related books on a page: a row of six, or two of three.
-const MAX_RELATED: usize = 6;
 /// The id of the purchase form.
 pub(super) const FORM: &str = "buy";
 
@@ -267,7 +272,7 @@ async fn show_again(
 struct PageExtras {
     manufacturer: Vec<Fact>,
     title: Title,
-    related: Vec<Card>,
+    relatives: Relatives,
     stock: StockWords,
     /// The shop's origin, if the request names it.
     origin: Option<String>,
@@ -276,22 +281,12 @@ struct PageExtras {
 /// Loads the content beside the book. Related books that can't be loaded are left out.
 async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, request: &HttpRequest) -> PageExtras {
     let (texts, state) = (visitor::texts(request), found.value.state());
-    let (manufacturer, title, related, stock) = futures::join!(
+    let (manufacturer, (title, relatives), stock) = futures::join!(
         edition::manufacturer(shop, texts, state),
-        shop.browse.title(&found.value, &session.seen),
-        shop.browse.related(state.id, MAX_RELATED, &session.seen),
+        shop.browse.title_with_relatives(&found.value, &session.seen),
         stock_of(shop, state)
     );
-    let related = related.map_or_else(|_| Vec::new(), |related| related.value);
-    let mut related = shop.browse.leads(&related, &session.seen).await;
-    related.retain(|other| title.offers().all(|offer| offer.id != other.book.id()));
-    PageExtras {
-        manufacturer,
-        title,
-        related: related.iter().map(|book| Card::from_title(texts, book, shop)).collect(),
-        stock,
-        origin: visitor::origin(request),
-    }
+    PageExtras { manufacturer, title, relatives, stock, origin: visitor::origin(request) }
 }
 
 /// Returns the stock in words. It differs if no catalog with copies of the book answers.
@@ -322,7 +317,7 @@ fn render(
     attempt: Attempt,
 ) -> HttpResponse {
     let texts = visitor::texts(request);
-    let PageExtras { manufacturer, title, related, stock, origin } = extras;
+    let PageExtras { manufacturer, title, relatives, stock, origin } = extras;
     let choices = CopyChoice::all(texts, &title, shop);
     let canonical = title
         .lead()
@@ -330,27 +325,29 @@ fn render(
         .map(|lead| format!("{}/books/{}", origin.as_deref().unwrap_or_default(), lead.id));
     let Attempt { quantity, notice, new_price, key } = attempt;
     let origin = origin.as_deref();
-    let state = found.value.state();
-    let title = &state.title.value;
+    let state = title.book.state();
     let count = if shop.sourcing.awaited_line(state).is_some() { u64::MAX } else { state.count() };
     page(
         status,
         &BookPage {
-            frame: Frame::titled(request, NewPrice::titled(new_price.as_ref(), request, title))
+            frame: Frame::titled(request, NewPrice::titled(new_price.as_ref(), request, &state.full_title()))
                 .with_session(shop, session),
             item: state.id.to_string(),
-            title: title.clone(),
-            authors: texts.authors(&state.authors.value),
+            title: state.title.value.clone(),
+            subtitle: state.own_subtitle().into(),
+            series: relatives::series_line(texts, state),
+            authors: relatives::authors(texts, state),
+            formats: relatives::format_tabs(shop, texts, &title, &relatives.formats),
             year: year(texts, state),
             language: state.language.value.clone(),
             topics: topics(text::shown_topic(&state.topic.value)),
             facts: edition::facts(texts, state).into_iter().chain(manufacturer).collect(),
             description: edition::paragraphs(state),
             preview: edition::preview(texts, state),
-            open_graph: edition::open_graph(texts, &found.value, origin),
-            linked_data: edition::linked_data(state, stock, &shop.currency, origin),
-            related,
-            cover: cover_href(&found.value),
+            open_graph: edition::open_graph(texts, &title.book, origin),
+            linked_data: linked_data(&title.book, &offers(shop, &title, stock), &shop.currency, origin),
+            rows: relatives::rows(shop, texts, &title, &relatives),
+            cover: cover_href(&title.book),
             choices,
             canonical,
             offer: Offer::from_state(shop, texts, state, stock, FORM),
@@ -370,6 +367,13 @@ fn render(
             stale: found.stale,
         },
     )
+}
+
+/// Returns the page's own offer with its stock, and the other offers that can be bought.
+fn offers<'a>(shop: &Shop, title: &'a Title, stock: StockWords) -> Vec<(&'a ItemState, StockWords)> {
+    let others = title.offers().filter(|offer| offer.id != title.book.id());
+    let others = others.map(|offer| (offer, shop.sourcing.stock_words(offer))).filter(|(_, stock)| stock.can_buy());
+    [(title.book.state(), stock)].into_iter().chain(others).collect()
 }
 
 fn topics(topic: &str) -> Vec<TopicLink> {

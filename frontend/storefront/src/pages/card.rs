@@ -1,6 +1,6 @@
 //! A book as a card in a list: cover, title, price and stock.
 
-use domain::{ItemState, offers};
+use domain::{Condition, ItemState, offers};
 use shop::Shop;
 use shop::browse::Title;
 use text::{StockWords, Texts};
@@ -15,10 +15,16 @@ pub(super) struct Card {
     /// The address of its cover.
     pub(super) cover: String,
     pub(super) title: String,
+    /// Empty if it has none.
+    pub(super) subtitle: String,
     /// Language tag; empty if unknown.
     pub(super) language: String,
     /// The authors; empty if unknown.
     pub(super) authors: String,
+    /// `Discworld 4 · Paperback`, as far as known.
+    pub(super) edition: String,
+    /// The title with its format, for the name of the button.
+    pub(super) name: String,
     /// `€12.50`.
     pub(super) price: String,
     pub(super) stock: StockWords,
@@ -28,6 +34,8 @@ pub(super) struct Card {
     pub(super) is_used: bool,
     /// Whether the cover is loaded with the page. Other covers are loaded when the visitor scrolls near them.
     pub(super) in_sight: bool,
+    /// Whether it is the book whose page shows the card.
+    pub(super) is_current: bool,
 }
 
 impl Card {
@@ -45,11 +53,15 @@ impl Card {
             1 if !offer.is_new() => texts.condition(offer.condition.value).into(),
             _ => texts.used_books().used_from(texts.number(used_copies), money(cheapest)),
         });
+        let series = format!("{} {}", state.series.value, state.volume.value);
         Self {
+            edition: edition(series.trim(), texts.named_format(state.format.value)),
+            name: texts.title_in_condition(state, Condition::New),
             item: offer.id.to_string(),
             href: format!("/books/{}", offer.id),
             cover: cover_href(book),
             title: state.title.value.clone(),
+            subtitle: state.own_subtitle().into(),
             language: state.language.value.clone(),
             authors: texts.authors(&state.authors.value),
             price: money(offer),
@@ -57,6 +69,24 @@ impl Card {
             used: used.unwrap_or_default(),
             is_used: !offer.is_new(),
             in_sight: false,
+            is_current: false,
         }
     }
+
+    /// Returns the card of a book among the other volumes of its series.
+    pub(super) fn from_volume(texts: Texts, title: &Title, shop: &Shop) -> Self {
+        let state = title.book.state();
+        let volume = match state.volume.value.as_str() {
+            number if number.starts_with(|first: char| first.is_ascii_digit()) => texts.book().volume(number),
+            other => other.into(),
+        };
+        Self {
+            edition: edition(&volume, texts.named_format(state.format.value)),
+            ..Self::from_title(texts, title, shop)
+        }
+    }
+}
+
+fn edition(series: &str, format: Option<&str>) -> String {
+    [series].into_iter().chain(format).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }

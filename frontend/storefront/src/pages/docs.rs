@@ -10,6 +10,7 @@ use askama::Template;
 use serde_json::Value;
 use std::sync::OnceLock;
 use web::page::{Frame, page};
+use web::static_files::ABOUT_STYLE_HREF;
 
 #[derive(Template)]
 #[template(path = "pages/docs.html")]
@@ -82,7 +83,7 @@ pub(super) async fn docs(request: HttpRequest, document: Data<ApiDocument>) -> H
     page(
         StatusCode::OK,
         &DocsPage {
-            frame: Frame::titled(&request, "For programs"),
+            frame: Frame { style: &ABOUT_STYLE_HREF, ..Frame::titled(&request, "For programs") },
             document: "/api/openapi.json",
             about: pieces(about),
             groups: GROUPS.get_or_init(|| groups(&json())),

@@ -1,13 +1,10 @@
-//! The edition of a book for people and machines: facts in words, Open Graph and schema.org.
+//! The edition of a book for people and machines: facts in words, and Open Graph.
 
-use domain::money::currency_code;
-use domain::waiting::Expectation;
-use domain::{Condition, ItemState};
-use serde_json::{Value, json};
+use domain::ItemState;
 use shop::browse::Book;
 use shop::settings::duties::Duty;
 use shop::{Shop, cover};
-use text::{StockWords, Texts};
+use text::Texts;
 use web::page::cover_href;
 
 /// Maximum characters of a description in a preview.
@@ -80,87 +77,29 @@ pub(crate) fn preview(texts: Texts, state: &ItemState) -> String {
     }
 }
 
+/// Returns the address of a book's picture for other sites, which do not show SVG.
+pub(super) fn picture_href(book: &Book) -> String {
+    if book.state().cover.value.is_some() { cover_href(book) } else { cover::png_href(book.state()) }
+}
+
 /// Returns the properties that other sites show for a link to the page. `origin` is the shop's origin, such as
 /// `https://shop.example`; without it, there are no addresses.
 pub(super) fn open_graph(texts: Texts, book: &Book, origin: Option<&str>) -> Vec<Property> {
     let state = book.state();
     let mut properties = vec![
         Property { name: "og:type", value: "book".into() },
-        Property { name: "og:title", value: state.title.value.clone() },
+        Property { name: "og:title", value: state.full_title() },
         Property { name: "og:description", value: preview(texts, state) },
     ];
     if let Some(origin) = origin {
         properties.push(Property { name: "og:url", value: format!("{origin}/books/{}", state.id) });
-        // Other sites do not show SVG pictures.
-        let cover = if state.cover.value.is_some() { cover_href(book) } else { cover::png_href(state) };
-        properties.push(Property { name: "og:image", value: format!("{origin}{cover}") });
+        properties.push(Property { name: "og:image", value: format!("{origin}{}", picture_href(book)) });
     }
     properties.extend(state.author_names().map(|name| Property { name: "book:author", value: name.to_owned() }));
     properties.extend(state.isbn.value.map(|isbn| Property { name: "book:isbn", value: isbn.to_string() }));
     let date = state.published.value.map(|date| date.to_string());
     properties.extend(date.map(|value| Property { name: "book:release_date", value }));
     properties
-}
-
-/// Returns the book and its price as schema.org data, for a script element. The text has no character that could end the
-/// element.
-pub(super) fn linked_data(state: &ItemState, stock: StockWords, currency: &str, origin: Option<&str>) -> String {
-    let people: Vec<Value> = state.author_names().map(|name| json!({"@type": "Person", "name": name})).collect();
-    let available = match stock {
-        StockWords::SoldOut => "SoldOut",
-        StockWords::Orderable(Expectation::OnSale(_)) => "PreOrder",
-        StockWords::Orderable(_) => "BackOrder",
-        StockWords::Embargoed(_) | StockWords::Unpublished => "OutOfStock",
-        StockWords::Unobtainable | StockWords::Archived => "Discontinued",
-        StockWords::LastCopy | StockWords::Few(_) | StockWords::HeldElsewhere => "LimitedAvailability",
-        StockWords::InStock => "InStock",
-    };
-    let condition = match state.condition.value {
-        Condition::New => "New",
-        Condition::Damaged => "Damaged",
-        Condition::LikeNew | Condition::VeryGood | Condition::Good | Condition::Acceptable | Condition::Used => "Used",
-    };
-    let mut offer = json!({
-        "@type": "Offer",
-        "price": state.cost.value.to_string(),
-        "availability": format!("https://schema.org/{available}"),
-        "itemCondition": format!("https://schema.org/{condition}Condition"),
-    });
-    if let Some(code) = currency_code(currency) {
-        offer["priceCurrency"] = code.into();
-    }
-    let mut book =
-        json!({"@context": "https://schema.org", "@type": "Book", "name": state.title.value, "offers": offer});
-    let text = |text: &String| Some(json!(text)).filter(|_| !text.is_empty());
-    let more = [
-        ("author", Some(json!(people)).filter(|_| !people.is_empty())),
-        ("isbn", state.isbn.value.map(|isbn| json!(isbn))),
-        ("publisher", text(&state.publisher.value).map(|name| json!({"@type": "Organization", "name": name}))),
-        ("datePublished", state.published.value.map(|date| json!(date))),
-        ("inLanguage", text(&state.language.value)),
-        ("genre", text(&state.topic.value)),
-        ("description", text(&state.description.value)),
-        ("bookFormat", state.format.value.and_then(book_format).map(|form| json!(form))),
-        ("url", origin.map(|origin| json!(format!("{origin}/books/{}", state.id)))),
-    ];
-    for (name, value) in more {
-        if let Some(value) = value {
-            book[name] = value;
-        }
-    }
-    // JSON allows any character in a string to be written as its number.
-    let escape = |text: String, letter: char| text.replace(letter, &format!("\\u{:04x}", u32::from(letter)));
-    ['<', '>', '&', '\u{2028}', '\u{2029}'].into_iter().fold(book.to_string(), escape)
-}
-
-fn book_format(format: domain::Format) -> Option<&'static str> {
-    match format {
-        domain::Format::Hardback | domain::Format::BoardBook => Some("https://schema.org/Hardcover"),
-        domain::Format::Paperback => Some("https://schema.org/Paperback"),
-        domain::Format::EBook => Some("https://schema.org/EBook"),
-        domain::Format::Audio => Some("https://schema.org/AudiobookFormat"),
-        domain::Format::Map | domain::Format::SheetMusic | domain::Format::Other => None,
-    }
 }
 
 #[cfg(test)]
@@ -188,23 +127,6 @@ mod tests {
         assert_eq!(names(&state(1, &[])), ["Language"]);
         assert_eq!(paragraphs(&state(1, &[])), Vec::<String>::new());
         assert_eq!(paragraphs(&complete()).len(), 2);
-    }
-
-    #[test]
-    fn linked_data_is_json_and_no_text_of_a_book_can_end_its_element() {
-        let mut book = complete();
-        book.title = register("<!--<script>\u{2028}&amp;".into(), 1);
-        let text = linked_data(&book, StockWords::LastCopy, "€", Some("https://shop.example"));
-        assert!(!text.contains(['<', '>', '&', '\u{2028}']), "{text}");
-        let data: Value = serde_json::from_str(&text).expect("JSON");
-        assert_eq!((&data["@type"], &data["name"]), (&json!("Book"), &json!(book.title.value)));
-        assert_eq!(data["offers"]["availability"], "https://schema.org/LimitedAvailability");
-        assert_eq!((&data["offers"]["price"], &data["offers"]["priceCurrency"]), (&json!("12.50"), &json!("EUR")));
-        assert_eq!((&data["isbn"], &data["author"][1]["name"]), (&json!("9780306406157"), &json!("Ben")));
-        assert_eq!(data["url"], "https://shop.example/books/7");
-        let bare = linked_data(&state(1, &[]), StockWords::SoldOut, "kr", None);
-        let bare: Value = serde_json::from_str(&bare).expect("JSON");
-        assert!(bare.get("isbn").is_none() && bare["offers"].get("priceCurrency").is_none(), "{bare}");
     }
 
     #[test]

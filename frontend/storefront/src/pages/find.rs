@@ -1,28 +1,22 @@
-//! `/find?q=…`: the results of a search, with filters and sort orders.
-//!
-//! Each of them is a link, and the whole search is in the address, so that customers can bookmark and share a page.
-//! `find/choices.rs` creates the links. `static/search.js` shows suggestions in the search box.
+//! `/find?q=…`: the results of a search. `static/search.js` shows suggestions in the search box.
 
-mod choices;
-
-use super::card::Card;
+use super::book_request::RequestForm;
 use super::form::Visit;
+use super::listing::{Chosen, Listing, ListingPage};
+use super::{Link, author_href, series_href};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use choices::{Chosen, Facet, Sorting};
-use domain::Problem;
+use domain::work::{author_key, name_words, title_key};
+use domain::{ItemState, Problem};
 use shop::Shop;
-use shop::browse::{Results, Title};
+use shop::mails::BookRequest;
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::visitor;
-use wire::search::SearchRequest;
 
-/// Books per page.
-const PAGE: usize = 48;
 /// Maximum length of a search text, in bytes.
 const MAX_LENGTH: usize = 512;
 
@@ -33,94 +27,67 @@ struct FindPage {
     query: String,
     /// Whether the address has a search.
     has_query: bool,
-    /// `12 titles`.
-    total: String,
-    books: Vec<Card>,
-    facets: Vec<Facet>,
-    sorting: Vec<Sorting>,
-    meant: Option<Correction>,
+    listing: Listing,
+    /// A correction of the search words.
+    meant: Option<Link>,
+    /// The page of the series or the author that the search names.
+    named: Option<Link>,
     /// Whether the books match only some of the words.
     partial: bool,
     unknown: Vec<String>,
-    /// If only the filters exclude all books: `Without them: 3 titles`, and the address.
-    without: Option<(String, String)>,
-    first: Option<String>,
-    next: Option<String>,
-}
-
-/// A correction of the search words.
-struct Correction {
-    words: String,
-    href: String,
+    /// Shown if nothing is found. Results have a link to it, because the meant book may be missing among them.
+    request_form: Option<RequestForm>,
 }
 
 pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let chosen = Chosen::read(request.query_string())?;
+    let chosen = Chosen::read(ListingPage::Find, request.query_string())?;
     if chosen.q.len() > MAX_LENGTH {
         return Err(Problem::invalid("q", "That is a very long search: try a few words of it.").into());
     }
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
-    let mut found = if chosen.is_empty() {
-        FindPage::empty(&request, &chosen)
-    } else {
-        let search = SearchRequest { limit: PAGE, by_title: true, ..chosen.to_request()? };
-        let results = shop.browse.search(search, &visit.session.seen).await?.value;
-        let titles = shop.browse.found_titles(&results, &visit.session.seen).await;
-        FindPage::from_results(&request, texts, &chosen, &results, &titles, &shop)
+    let query = chosen.q.trim();
+    let title = match query {
+        _ if chosen.is_empty() => texts.search().title(),
+        "" => texts.search().books(),
+        query => query,
     };
-    found.frame = found.frame.with_session(&shop, &visit.session);
+    let mut found = FindPage {
+        frame: Frame::titled(&request, title).searching(query).unlisted().with_session(&shop, &visit.session),
+        query: query.into(),
+        has_query: !chosen.is_empty(),
+        listing: Listing::default(),
+        meant: None,
+        named: None,
+        partial: false,
+        unknown: Vec::new(),
+        request_form: None,
+    };
+    if found.has_query {
+        let results = shop.browse.search(chosen.to_request()?, &visit.session.seen).await?.value;
+        let titles = shop.browse.found_titles(&results, &visit.session.seen).await;
+        found.listing = Listing::new(&shop, &found.frame, &chosen, &results, &titles);
+        let words = results.meant.as_deref().unwrap_or(query);
+        found.named = titles.first().and_then(|best| named_page(texts, words, best.book.state()));
+        found.request_form = (!query.is_empty() && BookRequest::is_offered(&found.frame.shop))
+            .then(|| RequestForm::new(&shop, &visit.session, query));
+        found.meant = results.meant.map(|words| Link { href: chosen.asking(&words).href(), text: words });
+        (found.partial, found.unknown) = (results.partial, results.unknown);
+    }
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &found)))
 }
 
-impl FindPage {
-    fn empty(request: &HttpRequest, chosen: &Chosen) -> Self {
-        Self {
-            frame: Frame::titled(request, visitor::texts(request).search().title()).searching(&chosen.q).unlisted(),
-            query: String::new(),
-            has_query: false,
-            total: String::new(),
-            books: Vec::new(),
-            facets: Vec::new(),
-            sorting: Vec::new(),
-            meant: None,
-            partial: false,
-            unknown: Vec::new(),
-            without: None,
-            first: None,
-            next: None,
-        }
+/// Returns the link to the series or the author of the best result, if the words are that name or a surname.
+fn named_page(texts: Texts, words: &str, best: &ItemState) -> Option<Link> {
+    let (series, person) = (&best.series.value, author_key(words));
+    if person.is_empty() {
+        return None;
     }
-
-    fn from_results(
-        request: &HttpRequest,
-        texts: Texts,
-        chosen: &Chosen,
-        results: &Results,
-        titles: &[Title],
-        shop: &Shop,
-    ) -> Self {
-        let query = chosen.q.trim().to_owned();
-        let title = if query.is_empty() { texts.search().books() } else { &query };
-        let meant = results.meant.as_ref().map(|words| {
-            let href = chosen.asking(words).href();
-            Correction { words: words.clone(), href }
-        });
-        let without = (results.total == 0 && results.unfiltered > 0)
-            .then(|| (texts.search().without_filters(texts.titles(results.unfiltered)), chosen.unfiltered().href()));
-        Self {
-            frame: Frame::titled(request, title).searching(&query).unlisted(),
-            has_query: true,
-            total: texts.titles(results.total),
-            books: titles.iter().map(|book| Card::from_title(texts, book, shop)).collect(),
-            facets: choices::facets(texts, chosen, &results.facets, &shop.currency),
-            sorting: choices::sorting(texts, chosen),
-            meant,
-            partial: results.partial,
-            unknown: results.unknown.clone(),
-            without,
-            first: chosen.cursor.as_ref().map(|_| chosen.first_page().href()),
-            next: results.next.as_ref().map(|next| chosen.going_on(next).href()),
-            query,
-        }
+    if title_key(series) == title_key(words) {
+        return Some(Link { href: series_href(series), text: texts.book().whole_series(series) });
     }
+    let is_named = |name: &&str| {
+        let parts = name_words(name);
+        (0..parts.len()).any(|first| parts[first..].concat() == person)
+    };
+    best.author_names().find(is_named).map(|name| Link { href: author_href(name), text: texts.book().all_by(name) })
 }

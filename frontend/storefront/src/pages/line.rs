@@ -6,7 +6,7 @@
 use domain::tax::TaxClass;
 use domain::waiting::{AwaitedLine, Expectation};
 use domain::{Quantity, Shortfall};
-use futures::future::join_all;
+use futures::future::{OptionFuture, join_all};
 use pricing::QuoteLine;
 use public_api::v1::{Cart, CartLine};
 use shop::Shop;
@@ -150,6 +150,8 @@ impl LineWords {
         let CartLine { item, quantity, put_in_at_cents, ref book, is_archived } = *line;
         // The cover need not be as recent as the session requires.
         let lookup = shop.browse.book(item, &Seen::default()).await.ok();
+        let shown =
+            OptionFuture::from(lookup.as_ref().map(|found| shop.browse.with_details(found.value.clone()))).await;
         let (price, sum) = book.as_ref().map_or_else(Default::default, |book| {
             let cents = u64::from(book.price_cents);
             let sum =
@@ -168,10 +170,12 @@ impl LineWords {
             item: item.to_string(),
             expectation,
             href: format!("/books/{item}"),
-            cover: lookup.as_ref().map(|found| cover_href(&found.value)),
-            title: book
-                .as_ref()
-                .map_or_else(|| texts.unnamed_book(item), |book| texts.with_condition(&book.title, book.condition)),
+            cover: shown.as_deref().map(cover_href),
+            title: match (&shown, book) {
+                (Some(shown), _) => texts.offer_title(shown.state()),
+                (None, Some(book)) => texts.book_name(&book.title, book.format, book.condition),
+                (None, None) => texts.unnamed_book(item),
+            },
             authors: book.as_ref().map(|book| texts.authors(&book.authors.join(";"))).unwrap_or_default(),
             price,
             sum,

@@ -271,7 +271,7 @@ fn not_there(error: BrowseError) -> Problem {
             Problem::definite(422, ProblemKind::NoSuchBookForList, format!("There is no book with the number {item}."))
                 .at("what")
         }
-        error @ BrowseError::Catalogs(_) => error.into(),
+        error @ (BrowseError::Catalogs(_) | BrowseError::Search(_)) => error.into(),
     }
 }
 
@@ -331,7 +331,7 @@ async fn row(shop: &Shop, texts: Texts, seen: &Seen, line: &SheetLine) -> Row {
         Item::Book(number) => {
             let book = shop.browse.book(*number, seen).await.ok();
             let is_archived = book.as_ref().is_some_and(|found| found.value.state().is_archived());
-            let today = book.map(|found| found.value.state().title.value.clone()).or_else(|| line.title.clone());
+            let today = book.map(|found| texts.offer_title(found.value.state())).or_else(|| line.title.clone());
             (today.unwrap_or_else(|| texts.unnamed_book(*number)), format!("/books/{number}"), is_archived)
         }
     };

@@ -109,7 +109,8 @@ pub(super) async fn order(
     let (lines, books, customer) =
         join3(OrderLine::all(&shop, texts, order), shop.order_reader.books(order), shop.order_reader.customer(order))
             .await;
-    let covers = books.into_iter().map(|book| book.as_deref().map(cover_href));
+    let cover = async |book: Option<_>| Some(cover_href(&*shop.browse.with_details(book?).await));
+    let covers = futures::future::join_all(books.into_iter().map(cover)).await;
     let session = visitor::session(&request, &shop.signer);
     let also: Vec<_> = order.also.iter().map(|number| number.short()).collect();
     let frame = Frame { style: &ORDER_STYLE_HREF, ..Frame::titled(&request, texts.order_name(order)).unlisted() };

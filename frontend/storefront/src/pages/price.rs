@@ -40,7 +40,7 @@ impl NewPrice {
         let money = |cents| texts.money(cents, &shop.currency);
         (now != shown_cents).then(|| Self {
             form: form.into(),
-            before: texts.checkout().previous_price(&state.title.value, money(shown_cents)),
+            before: texts.checkout().previous_price(texts.offer_title(state), money(shown_cents)),
             now: texts.checkout().when_last_seen_and_now(money(now)),
         })
     }

@@ -3,26 +3,10 @@
 use super::{Replica, ReplicaBehaviour, json};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
-use domain::{ItemState, Problem, ProblemKind};
+use domain::{Problem, ProblemKind};
 use search::{Document, IndexRequest, oracle};
 use serve::{Insider, Refusal};
-use wire::search::{Choice, Facets, PriceBand, SearchRequest, SearchResult};
-
-fn document(state: &ItemState) -> Document {
-    Document {
-        scope: search::Scope::All,
-        id: state.id,
-        title: state.title.value.clone(),
-        authors: state.authors.value.clone(),
-        isbn: state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default(),
-        publisher: state.publisher.value.clone(),
-        topic: state.topic.value.clone(),
-        language: state.language.value.clone(),
-        price: state.cost.value,
-        available: state.count() > 0,
-        year: state.year.value,
-    }
-}
+use wire::search::{SearchRequest, SearchResult};
 
 pub(super) async fn search(
     replica: Data<Replica>,
@@ -34,12 +18,8 @@ pub(super) async fn search(
     }
     let ask = IndexRequest::try_from(&*request).map_err(Refusal)?;
     let books = replica.world.shown(&replica.name);
-    let documents: Vec<Document> = books.values().map(document).collect();
+    let documents: Vec<Document> = books.values().map(Document::from_state).collect();
     let found = oracle::search(&documents, &ask);
-    let choices = |counted: &[(String, u64)]| {
-        counted.iter().map(|(value, books)| Choice { value: value.clone(), books: *books }).collect()
-    };
-    let band = |band: &search::Band| PriceBand { min_cents: band.from, max_cents: band.to, books: band.books };
     let first = found.ids.first().filter(|_| found.lenient).and_then(|id| books.get(id));
     Ok(replica
         .answer(json(&SearchResult {
@@ -47,15 +27,9 @@ pub(super) async fn search(
             books: found.ids.iter().filter_map(|id| books.get(id).cloned()).collect(),
             total: found.total,
             unfiltered: found.unfiltered,
-            facets: Facets {
-                topics: choices(&found.facets.topics),
-                languages: choices(&found.facets.languages),
-                prices: found.facets.prices.iter().map(band).collect(),
-                available: found.facets.available,
-                sold_out: found.facets.sold_out,
-            },
+            facets: found.facets.into(),
             next: found.next.map(|next| next.to_string()),
-            meant: first.and_then(|state| search::meant(&ask.query, &document(state))),
+            meant: first.and_then(|state| search::meant(&ask.query, &Document::from_state(state))),
             partial: found.partial,
             unknown: found.unknown,
         }))

@@ -24,6 +24,14 @@ texts! {
         more_in_topic: en ["See more books in ", "."], de ["Weitere Bücher gibt es unter ", "."];
         add_to_list: en "Add to a list", de "Auf eine Liste setzen";
         related: en "You may also like", de "Das könnte Ihnen auch gefallen";
+        volume(number): en "Book {number}", de "Band {number}";
+        volume_after_series(number): en ", book {number}", de ", Band {number}";
+        in_this_series: en "In this series", de "In dieser Reihe";
+        whole_series(series): en "All of {series}", de "Alle Bände von {series}";
+        this_book: en "This book", de "Dieses Buch";
+        more_by(author): en "More by {author}", de "Mehr von {author}";
+        all_by(author): en "All books by {author}", de "Alle Bücher von {author}";
+        edition: en "Edition", de "Ausgabe";
         format: en "Format", de "Ausgabe";
         publisher: en "Publisher", de "Verlag";
         published: en "Published", de "Erschienen";

@@ -1,4 +1,4 @@
-//! The texts of the home page and the pages of topics.
+//! The texts of the home page and the pages of topics, authors and series.
 
 use crate::macros::texts;
 
@@ -16,7 +16,6 @@ texts! {
             de "Im Onlineshop gibt es zurzeit keine Bücher.";
 
         subtopics: en "Subtopics", de "Unterthemen";
-        no_more_books: en "There are no more books on this shelf.", de "In diesem Regal stehen keine weiteren Bücher.";
         more_of_topic(topic): en "More of {topic}", de "Mehr aus „{topic}“";
 
         other_books: en "Other books", de "Weitere Bücher";

@@ -212,6 +212,17 @@ texts! {
             de "Dieses Buch gibt es schon. Nichts wurde geändert. Mit einer eigenen Nummer führen Sie ein Exemplar gesondert.";
         topic: en "Topic", de "Thema";
         publisher: en "Publisher", de "Verlag";
+        subtitle: en "Subtitle", de "Untertitel";
+        series: en "Series", de "Reihe";
+        series_hint: en "Such as Discworld.", de "Etwa Scheibenwelt.";
+        volume: en "Number in the series", de "Band";
+        volume_hint: en "Such as 4 or 2.5.", de "Etwa 4 oder 2,5.";
+        published_hint:
+            en "Of this edition, such as 2019 or 2019-05-17.",
+            de "Dieser Ausgabe, etwa 2019 oder 17.5.2019.";
+        invalid_published:
+            en "Enter a year, a month or a day, such as 2019, 2019-05 or 2019-05-17.",
+            de "Geben Sie ein Jahr, einen Monat oder einen Tag ein, etwa 2019, 2019-05 oder 17.5.2019.";
         year: en "Year of first publication", de "Jahr der Erstausgabe";
         invalid_year: en "A year is a whole number, such as 1813.", de "Ein Jahr ist eine ganze Zahl, etwa 1813.";
         language: en "Language", de "Sprache";

@@ -6,9 +6,9 @@ texts! {
     layout: LayoutTexts {
         skip: en "Skip to the content", de "Zum Inhalt springen";
         search_label:
-            en "Find a book by title, author, topic or ISBN",
-            de "Ein Buch finden: nach Titel, Autor, Thema oder ISBN";
-        search_hint: en "Title, author, ISBN", de "Titel, Autor, ISBN";
+            en "Find a book by title, author, series, topic or ISBN",
+            de "Ein Buch finden: nach Titel, Autor, Reihe, Thema oder ISBN";
+        search_hint: en "Title, author, series, ISBN", de "Titel, Autor, Reihe, ISBN";
         catalogue_feed(shop): en "{shop}, the catalogue", de "{shop}, der Katalog";
         new_titles_feed(shop): en "{shop}, new titles", de "{shop}, neue Titel";
         search: en "Find", de "Suchen";
@@ -41,7 +41,7 @@ texts! {
         check_form_title(page): en "Please look again: {page}", de "Bitte noch einmal ansehen: {page}";
         unnamed_book(number): en "Book no. {number}", de "Buch Nr. {number}";
         app_description(shop): en "Find and order books at {shop}.", de "Bücher finden und bestellen bei {shop}.";
-        search_description: en "Books by title, author, topic or ISBN", de "Bücher nach Titel, Autor, Thema oder ISBN";
+        search_description: en "Books by title, author, series, topic or ISBN", de "Bücher nach Titel, Autor, Reihe, Thema oder ISBN";
 
         rehearsal:
             en "Rehearsal: this is a copy from a backup, not the real shop. It sends no mail and moves no money.",

@@ -7,8 +7,8 @@ texts! {
         title: en "Find a book", de "Ein Buch finden";
         books: en "Books", de "Bücher";
         instructions:
-            en "Type a few words into the box above: a title, an author, a topic or an ISBN.",
-            de "Geben Sie oben ein paar Worte ein: Titel, Autor, Thema oder ISBN.";
+            en "Type a few words into the box above: a title, an author, a series, a topic or an ISBN.",
+            de "Geben Sie oben ein paar Worte ein: Titel, Autor, Reihe, Thema oder ISBN.";
         typo_hint:
             en "The last word can be incomplete, and one typing mistake is fine.",
             de "Das letzte Wort darf unvollständig sein, und ein Tippfehler schadet nicht.";
@@ -23,8 +23,8 @@ texts! {
         no_results: en "Nothing found", de "Nichts gefunden";
         no_results_for: en ["No results for “", "”"], de ["Keine Ergebnisse für „", "“"];
         results_for: en ["Results for “", "”"], de ["Ergebnisse für „", "“"];
-        no_filtered_results: en "No book matches the filters below.", de "Kein Buch passt zu den Filtern unten.";
-        without_filters(titles): en "Without filters: {titles}", de "Ohne Filter: {titles}";
+        no_filtered_results: en "No book matches these filters.", de "Kein Buch passt zu diesen Filtern.";
+        clear_filters: en "Remove the filters", de "Filter entfernen";
         unknown_words:
             en ["We have no book with ", ". Check the spelling, leave it out or try another word."],
             de [
@@ -34,8 +34,8 @@ texts! {
         quotation_marks: en ["“", "”"], de ["„", "“"];
         word_separator: en " or ", de " oder ";
         no_full_match:
-            en "No book has all these words in its title, authors, publisher or topic. Try fewer words.",
-            de "Kein Buch hat alle diese Worte in Titel, Autoren, Verlag oder Thema. Versuchen Sie es mit weniger Worten.";
+            en "No book matches all these words. Try fewer words.",
+            de "Kein Buch passt zu allen diesen Worten. Versuchen Sie es mit weniger Worten.";
         partial_matches:
             en "No book has all of these words. These books have some of them.",
             de "Kein Buch hat alle diese Worte. Diese Bücher haben einige davon.";
@@ -46,9 +46,10 @@ texts! {
             en ["No book has exactly these words. Did you mean ", "? Similar books are below."],
             de ["Genau diese Worte hat kein Buch. Meinten Sie ", "? Ähnliche Bücher stehen unten."];
         sort_by: en "Sort by", de "Sortieren nach";
-        no_more_results: en "No more results.", de "Keine weiteren Treffer.";
+        no_more_results: en "There are no more books here.", de "Hier gibt es keine weiteren Bücher.";
         more_results: en "More results", de "Weitere Treffer";
         best_match: en "Best match", de "Beste Treffer";
+        in_stock_first: en "In stock first", de "Vorrätige zuerst";
         price_ascending: en "Price, low to high", de "Preis aufsteigend";
         price_descending: en "Price, high to low", de "Preis absteigend";
         by_title: en "Title", de "Titel";
@@ -58,8 +59,31 @@ texts! {
         language: en "Language", de "Sprache";
         price: en "Price", de "Preis";
         all: en "All", de "Alle";
+        condition: en "Condition", de "Zustand";
+        used: en "Used", de "Gebraucht";
         price_under(price): en "Under {price}", de "Unter {price}";
         price_between(least, most): en "{least} to {most}", de "{least} bis {most}";
         price_from(least): en "{least} and more", de "Ab {least}";
+
+        ask_to_find: en "Ask us to find it", de "Wir suchen es für Sie";
+        not_found_here: en "Not the book you wanted?", de "Nicht das richtige Buch dabei?";
+        ask_to_find_hint:
+            en "We can order many books that aren’t listed here. Tell us what you know, and we’ll get back to you.",
+            de "Viele Bücher, die hier nicht stehen, können wir besorgen. Schreiben Sie uns, was Sie wissen, und wir melden uns.";
+        requested_book: en "Title, author or ISBN", de "Titel, Autor oder ISBN";
+        optional_name: en "Your name (optional)", de "Ihr Name (freiwillig)";
+        send_request: en "Send request", de "Anfrage senden";
+        needs_book: en "Tell us which book you’re looking for.", de "Schreiben Sie uns, welches Buch Sie suchen.";
+        too_long(most): en "Please use at most {most} characters.", de "Bitte schreiben Sie höchstens {most} Zeichen.";
+        too_many_requests:
+            en "We’ve had a lot of requests just now, so this one wasn’t sent. Please try again later, or contact us.",
+            de "Wir haben gerade sehr viele Anfragen bekommen, deshalb wurde diese nicht gesendet. Versuchen Sie es später, oder melden Sie sich direkt bei uns.";
+        request_not_sent:
+            en "Sorry, your request couldn’t be sent. Please try again later, or contact us.",
+            de "Ihre Anfrage konnte leider nicht gesendet werden. Versuchen Sie es später, oder melden Sie sich direkt bei uns.";
+        request_sent: en "Thank you for your request", de "Danke für Ihre Anfrage";
+        request_sent_text:
+            en "We’ll look for the book and email you. You haven’t ordered anything yet.",
+            de "Wir suchen das Buch und schreiben Ihnen eine E-Mail. Bestellt haben Sie damit noch nichts.";
     }
 }

@@ -1,9 +1,15 @@
-//! The texts of the mails that the shop itself gets about orders.
+//! The texts of the mails that the shop itself gets about orders and requests for books.
 
 use crate::macros::texts;
 
 texts! {
     shop_mails: ShopMailTexts {
+        book_request_subject: en "A customer is looking for a book", de "Anfrage nach einem Buch";
+        book_request_text:
+            en "A customer couldn’t find this book in the online shop, and asks whether you can get it.",
+            de "Dieses Buch war im Onlineshop nicht zu finden. Sie werden gefragt, ob Sie es besorgen können.";
+        requested_book: en "Book", de "Buch";
+        reply: en "Write to the customer", de "Antworten";
         placed_subject: en "New order", de "Neue Bestellung";
         placed_text: en "A new order has come in.", de "Eine neue Bestellung ist eingegangen.";
         cancelled_subject: en "Cancelled by the customer", de "Von der Kundschaft storniert";

@@ -85,8 +85,11 @@ texts! {
             en "A library catalogue did not answer. Type the details, or reload this page later.",
             de "Ein Bibliothekskatalog hat nicht geantwortet. Tippen Sie die Angaben ein, oder laden Sie die Seite später neu.";
 
-        tenfold_price:
-            en "That is ten times the book’s price or more. Correct it, or add the copy again if it is right.",
-            de "Das ist mindestens der zehnfache Preis des Buchs. Korrigieren Sie ihn, oder legen Sie das Exemplar erneut an, wenn er stimmt.";
+        far_above_new(price):
+            en "That is far more than the new book costs ({price}). Correct the price, or save again if it is right.",
+            de "Das ist weit mehr, als das neue Buch kostet ({price}). Korrigieren Sie den Preis, oder speichern Sie erneut, wenn er stimmt.";
+        far_above_copy(price):
+            en "That is far more than another copy costs ({price}). Correct the price, or save again if it is right.",
+            de "Das ist weit mehr, als ein anderes Exemplar kostet ({price}). Korrigieren Sie den Preis, oder speichern Sie erneut, wenn er stimmt.";
     }
 }

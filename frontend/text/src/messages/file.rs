@@ -170,6 +170,8 @@ wording! {
             de "Neue Artikel ohne ISBN und Steuerklasse, die wie Bücher besteuert werden: {n}. Geben Sie anderen Waren ihre Klasse";
         UnknownSuppliers(names):
             de "Die Spalte supply nennt Lieferanten, die der Shop nicht hat: {names}. Die Kundschaft kann diese Bücher erst bestellen, wenn Sie den Lieferanten in den Einstellungen anlegen";
+        FarAboveNew(n):
+            de "Gebrauchte Exemplare, die weit mehr kosten als das neue Buch: {n}";
         UsedBesideStock(n):
             de "Gebrauchte Varianten, die neben ein vorrätiges Buch kommen: {n}. Hat ein früherer Import sie zu dessen Bestand gezählt, importieren Sie diese Datei als Inventur";
     }

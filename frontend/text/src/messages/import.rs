@@ -110,6 +110,8 @@ wording! {
             de "mehrere Bücher haben die ISBN {isbn}: Nennen Sie eines in einer Spalte Artikelnummer";
         UnclearCopy(sku, title, price):
             de "{sku} hat die ISBN von {title:?}, das {price} kostet";
+        FarAboveNew(price):
+            de "Dieses gebrauchte Exemplar kostet {price}, weit mehr als das neue Buch. Stimmt das?";
         OffSale(title, value):
             de "{title:?} war im anderen Shop nicht im Verkauf ({value})";
         ProductGroup(title):

@@ -45,7 +45,15 @@ impl Book {
     /// Approximate memory use, in bytes.
     pub fn weight(&self) -> usize {
         let state = &self.state;
-        let texts = [&state.title, &state.authors, &state.topic, &state.publisher, &state.description];
+        let texts = [
+            &state.title,
+            &state.subtitle,
+            &state.series,
+            &state.authors,
+            &state.topic,
+            &state.publisher,
+            &state.description,
+        ];
         let texts: usize = texts.into_iter().map(|text| text.value.len()).sum();
         // 900 bytes cover the stamps, ids, map nodes and the cache's own bookkeeping.
         900 + texts + 64 * self.state.parts.len() + self.lookup().len()

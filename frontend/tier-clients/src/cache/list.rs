@@ -9,6 +9,7 @@ use domain::ItemId;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
+use wire::search::{SearchRequest, SearchResult};
 
 /// Identifies a part of a list.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -24,7 +25,7 @@ pub enum ListKey {
         /// Maximum number of books.
         limit: usize,
     },
-    /// Other books of the same author or topic.
+    /// Other formats and volumes of a book, and other books of its author or topic.
     Related {
         /// The book to which the others are related.
         item: ItemId,
@@ -38,8 +39,8 @@ pub enum ListKey {
         /// Maximum number of books.
         limit: usize,
     },
-    /// The titles with copies that were published last.
-    InStock { limit: usize },
+    /// A search without typed words, such as that for the page of a topic.
+    Search(Box<SearchRequest>),
 }
 
 impl ListKey {
@@ -48,7 +49,11 @@ impl ListKey {
         match self {
             Self::Books { topic, .. } => 64 + topic.as_ref().map_or(0, |topic| topic.len()),
             Self::Offers(isbns) => 64 + size_of_val(isbns.as_slice()),
-            Self::Newest { .. } | Self::InStock { .. } | Self::Related { .. } => 64,
+            Self::Search(request) => {
+                let texts = [&request.topic, &request.language, &request.author, &request.series, &request.cursor];
+                256 + texts.into_iter().flatten().map(String::len).sum::<usize>()
+            }
+            Self::Newest { .. } | Self::Related { .. } => 64,
         }
     }
 }
@@ -57,6 +62,8 @@ impl ListKey {
 #[derive(Debug)]
 pub struct BookList {
     books: Vec<Arc<Book>>,
+    /// What a search has found beside the books.
+    search: Option<SearchResult<()>>,
     asked_at: Instant,
     /// Number of changes of the list's books.
     changes: AtomicU64,
@@ -67,7 +74,17 @@ pub struct BookList {
 impl BookList {
     /// Creates the list of `books`, which was requested at `asked_at`.
     pub fn new(books: Vec<Arc<Book>>, asked_at: Instant) -> Self {
-        Self { books, asked_at, changes: AtomicU64::new(0), body: Mutex::new(None) }
+        Self { books, search: None, asked_at, changes: AtomicU64::new(0), body: Mutex::new(None) }
+    }
+
+    #[must_use]
+    pub fn with_search(self, search: Option<SearchResult<()>>) -> Self {
+        Self { search, ..self }
+    }
+
+    /// Returns the totals and facets, if the list is the result of a search.
+    pub fn search(&self) -> Option<&SearchResult<()>> {
+        self.search.as_ref()
     }
 
     /// Returns the books as they were when the list was fetched.
@@ -102,6 +119,8 @@ impl BookList {
 
     /// Approximate memory use with the rendered body, in bytes. Most of the books are shared with the cache of books.
     pub fn weight(&self) -> usize {
-        200 + self.books.iter().map(|book| 16 + book.lookup().len()).sum::<usize>()
+        let choices = self.search.iter().flat_map(|found| found.facets.topics.iter().chain(&found.facets.languages));
+        let facets: usize = choices.map(|choice| 32 + choice.value.len()).sum();
+        200 + facets + self.books.iter().map(|book| 16 + book.lookup().len()).sum::<usize>()
     }
 }

@@ -30,13 +30,13 @@ async fn a_bookseller_replaces_the_samples_by_a_spreadsheet(engine: Engine) {
     browser.clicks("#confirm .primary").await;
     browser.says("#picture p", "Imported 30 books").await;
     browser.clicks("#picture a[href='/desk/books/samples']").await;
-    browser.says("main .primary", "Archive 404 sample books").await;
+    browser.says("main .primary", "Archive 405 sample books").await;
     browser.clicks("main .primary").await;
-    browser.says("main h2", "404 sample books are archived.").await;
+    browser.says("main h2", "405 sample books are archived.").await;
     browser.clicks(".crumbs a").await;
     browser.says("main footer", "1–30 of 30 books").await;
     if engine == Engine::Chromium {
-        let paths = ["", "?show=archived", "?show=sold-out", "/samples", "/405", "/1"];
+        let paths = ["", "?show=archived", "?show=sold-out", "/samples", "/406", "/1"];
         let paths = BTreeSet::from(paths.map(|path| format!("/desk/books{path}")));
         assert_pages_accessible(&browser, &shop, &paths).await;
     }

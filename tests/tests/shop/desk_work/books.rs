@@ -103,9 +103,9 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
 async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_own() {
     let shop = Cluster::pairs().start().await;
     let desk = at_desk(&shop, "Ann").await;
-    let list = desk.wait_for_page(LIST, "404 sample books are on sale.").await;
-    assert_has(&list.text, &["1–50 of 404 books", "Page 1 of 9"]);
-    desk.wait_for_page("/desk/books?page=99", "401–404 of 404 books").await;
+    let list = desk.wait_for_page(LIST, "405 sample books are on sale.").await;
+    assert_has(&list.text, &["1–50 of 405 books", "Page 1 of 9"]);
+    desk.wait_for_page("/desk/books?page=99", "401–405 of 405 books").await;
     submit(&desk, "/desk/books/5/edit", &[("title", "Pride and Prejudice"), ("isbn", "9780141439518")]).await;
     let import = async |file: &str, books: &str| {
         let path = start_import(&desk, &[("what", "import")], file).await;
@@ -136,13 +136,13 @@ async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_o
     let page = import(file, "3 books").await;
     assert_has(&page.text, &["1 archived book comes back", "1 book stays archived"]);
     let list = desk.opens(LIST).await.text;
-    assert!(list.contains("1–3 of 3 books") && list.contains("/desk/books/405"), "{list}");
-    let sold_out = desk.wait_for_page("/desk/books?show=sold-out", "/desk/books/405").await;
+    assert!(list.contains("1–3 of 3 books") && list.contains("/desk/books/406"), "{list}");
+    let sold_out = desk.wait_for_page("/desk/books?show=sold-out", "/desk/books/406").await;
     assert_lacks(&sold_out.text, &["Pride"]);
     desk.wait_for_page("/desk/books?show=archived&q=rihla", "/desk/books/7\"").await;
 
     submit(&desk, SAMPLES, &[("what", "bring-back")]).await;
-    desk.wait_for_page(LIST, "1–50 of 405 books").await;
+    desk.wait_for_page(LIST, "1–50 of 406 books").await;
 }
 
 #[tokio::test]
@@ -158,7 +158,7 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
         ("units", "3"),
         ("shelf", "Krimi 2"),
     ];
-    assert_eq!(submit(&desk, "/desk/books/new", &book).await, "/desk/books/405?done=saved");
+    assert_eq!(submit(&desk, "/desk/books/new", &book).await, "/desk/books/406?done=saved");
     for words in ["suesskind", "sueskind", "suskind", "nebelhorn"] {
         desk.wait_for_page(&format!("/find?q={words}"), "Das Parfum").await;
         desk.wait_for_page(&format!("{LIST}?q={words}"), "Krimi 2").await;
@@ -167,13 +167,13 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
     assert_lacks_wording(&changes.text, &["Import of"]);
     desk.wait_for_page("/desk/imports", "No file was sent").await;
 
-    submit(&desk, "/desk/books/405/edit", &[("title", "Parfum")]).await;
+    submit(&desk, "/desk/books/406/edit", &[("title", "Parfum")]).await;
     let exported = export(&shop).await;
     assert!(
-        exported.contains(",shelf,condition,condition_note,") && exported.ends_with(",books,Krimi 2,new,,,,,\r\n"),
+        exported.contains(",shelf,condition,condition_note,") && exported.ends_with(",books,Krimi 2,new,,,,,,,,\r\n"),
         "{exported}"
     );
-    submit(&desk, "/desk/books/405/edit", &[("title", "Parfum"), ("shelf", "")]).await;
+    submit(&desk, "/desk/books/406/edit", &[("title", "Parfum"), ("shelf", "")]).await;
     assert!(export(&shop).await.ends_with(",books,,new,,,,,\r\n"));
 
     let scanned = |isbn, next| [("isbn", isbn), ("title", "Kim"), ("price", "9"), ("units", "4"), ("next", next)];

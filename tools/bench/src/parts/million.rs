@@ -3,6 +3,7 @@
 //! There are two references for searches: the engine with its own queries, and the index alone. Both use a copy of a
 //! catalog's files and get the same queries in this process, from as many clients, with one search per core at a time.
 
+pub(super) mod pages;
 pub(super) mod questions;
 
 use super::Setting;
@@ -198,15 +199,15 @@ where
 }
 
 /// Waits until the replica's index has all titles.
-async fn wait_for_index(shop: &Shop, all: &str) -> Result<(), BenchError> {
+async fn wait_for_index(shop: &Shop, replica: &str, all: &str) -> Result<(), BenchError> {
     let began = Instant::now();
     while began.elapsed() < INDEX_TIMEOUT {
-        if shop.state(REPLICA).await.is_some_and(|state| state.search.as_deref() == Some(all)) {
+        if shop.state(replica).await.is_some_and(|state| state.search.as_deref() == Some(all)) {
             return Ok(());
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    Err(BenchError::new(format!("{REPLICA} does not have {all} in its index")))
+    Err(BenchError::new(format!("{replica} does not have {all} in its index")))
 }
 
 /// Waits until the index in `directory` has merged its segments, which it does after an import.
@@ -238,6 +239,14 @@ async fn measure_start(shop: &Shop, all: &str) -> Result<(f64, f64), BenchError>
     Err(BenchError::new(format!("{REPLICA} did not start")))
 }
 
+/// Returns the size of a catalog's index in MiB.
+pub(super) fn index_size(shop: &Shop) -> Result<f64, BenchError> {
+    let files = fs::read_dir(shop.data().join(REPLICA).join("search")).during("reading the search index")?;
+    // A merge may delete a file meanwhile.
+    let bytes = files.filter_map(|file| file.ok()?.metadata().ok()).map(|file| file.len()).sum();
+    Ok(float(bytes) / f64::from(1 << 20))
+}
+
 /// Copies the files of a directory.
 fn copy_files(from: &Path, to: &PathBuf) -> Result<(), BenchError> {
     fs::create_dir_all(to).during("making a directory")?;
@@ -263,8 +272,8 @@ pub(super) async fn import_titles(setting: &Setting, shop: &Shop, file: &Path) -
 
 pub(super) async fn wait_until_indexed(shop: &Shop, all: &str) -> Result<(), BenchError> {
     eprintln!("  waiting for the search index");
-    wait_for_index(shop, all).await?;
     for replica in [REPLICA, OTHER] {
+        wait_for_index(shop, replica, all).await?;
         wait_for_merge(&shop.data().join(replica).join("search")).await?;
     }
     Ok(())

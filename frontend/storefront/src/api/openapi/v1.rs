@@ -18,6 +18,9 @@ pub(super) fn novel() -> Book {
         offers: None,
         id: ItemId(44),
         title: "Pride and Prejudice".into(),
+        subtitle: None,
+        series: None,
+        volume: None,
         authors: vec!["Jane Austen".into()],
         year: Some(1813),
         language: Some("en".into()),
@@ -43,7 +46,8 @@ fn found() -> Books {
     let choice = |value: &str| vec![Choice { value: value.into(), books: 1 }];
     let prices = vec![PriceBand { min_cents: 1_000, max_cents: Some(1_999), books: 1 }];
     let (topics, languages) = (choice("novels"), choice("en"));
-    let facets = Facets { topics, languages, prices, available: 1, sold_out: 0 };
+    let formats = vec![Choice { value: Format::Paperback.to_string(), books: 1 }];
+    let facets = Facets { topics, languages, prices, available: 1, sold_out: 0, formats, used: 0, not_used: 1 };
     let did_you_mean = Some("austen pride".to_owned());
     Books { books: vec![novel()], next: None, total: Some(1), facets: Some(facets), did_you_mean }
 }
@@ -79,9 +83,9 @@ pub(in crate::api) fn books() -> Described {
         V1,
         "books",
         "List or search books",
-        "Without `q`, `language`, `min_price`, `max_price`, `available` and `sort`, it lists all books by id. \
-         With any of them it is a search, with `total` and `facets`. Results contain all words of `q` in title, \
-         authors, publisher, topic or ISBN. Capitals and accents make no difference, and the last word can be incomplete. \
+        "With only `topic`, `limit` and `cursor`, it lists books by id. With any other parameter it is a search, with \
+         `total` and `facets`. Results contain all words of `q` in title, subtitle, series, volume, authors, publisher, \
+         topic, note or ISBN. Capitals and accents make no difference, and the last word can be incomplete. \
          `\"…\"` searches for exactly these words, and `-word` excludes books. If no book matches, the search \
          allows one typing mistake per word and other spellings of Slavic names, and `did_you_mean` has the \
          corrected query. If no book has all words, books with most of them come first. `next` is the `cursor` \
@@ -89,11 +93,15 @@ pub(in crate::api) fn books() -> Described {
     )
     .takes([
         query("q", false, words(), "The words to search for.", "austin pride"),
+        query("author", false, words(), "The whole name of an author.", "Jane Austen"),
+        query("series", false, words(), "The whole name of a series.", "Discworld"),
         query("topic", false, words(), "The full topic, such as `fiction / crime`.", "fiction"),
         query("language", false, words(), "The language, as an ISO 639-1 code.", "en"),
         query("min_price", false, price(), "Minimum price in the shop's currency.", "10"),
         query("max_price", false, price(), "Maximum price in the shop's currency.", "19.99"),
         query("available", false, ObjectBuilder::new().schema_type(Type::Boolean), "Whether copies are left.", true),
+        query("format", false, reference::<Format>(), "The format of the edition.", "paperback"),
+        query("used", false, ObjectBuilder::new().schema_type(Type::Boolean), "Whether it is a used copy.", false),
         query(
             "sort",
             false,
@@ -103,8 +111,9 @@ pub(in crate::api) fn books() -> Described {
                 "-price",
                 "title",
                 "newest",
+                "volume",
             ])),
-            "By relevance, by rising or falling price, by title, or by year, latest first.",
+            "By relevance, by rising or falling price, by title, by year with the latest first, or by the number in a series.",
             "relevance",
         ),
         query("limit", false, whole(1, MAX_LIMIT as u64).default(Some(json!(100))), "Maximum books per page.", 10),

@@ -14,7 +14,8 @@ use wire::search::SearchRequest;
 /// Books per page when the request has no limit.
 const DEFAULT_LIMIT: usize = 100;
 /// Parameters that make a list a search: the search index sorts and counts the results.
-const SEARCHED_BY: [&str; 6] = ["q", "language", "min_price", "max_price", "available", "sort"];
+const SEARCHED_BY: [&str; 10] =
+    ["q", "author", "series", "language", "min_price", "max_price", "available", "format", "used", "sort"];
 
 /// Lists books. `topic` filters, `limit` and `cursor` page, the others search. Without a search, books are sorted by id.
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, Refusal> {
@@ -40,6 +41,10 @@ async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<H
         min_price: params.parsed("min_price")?,
         max_price: params.parsed("max_price")?,
         available: params.parsed("available")?,
+        author: text("author")?,
+        series: text("series")?,
+        format: params.parsed("format")?,
+        used: params.parsed("used")?,
         sort: text("sort")?,
         limit: params.limit()?.unwrap_or(DEFAULT_LIMIT),
         cursor: text("cursor")?,
@@ -81,6 +86,7 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>, request: HttpReques
     let mut answer = HttpResponse::Ok();
     answer.insert_header((web::headers::SERVED_BY, shop.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
-    let offers = shop.browse.title(&found.value, &seen).await.available().into_iter().map(Into::into).collect();
-    Ok(answer.json(Book { offers: Some(offers), ..shop.sourcing.api_book(found.value.state()) }))
+    let title = shop.browse.title(&found.value, &seen).await;
+    let offers = title.available().into_iter().map(Into::into).collect();
+    Ok(answer.json(Book { offers: Some(offers), ..shop.sourcing.api_book(title.book.state()) }))
 }

@@ -103,7 +103,7 @@ impl Source {
         let book = match shop.browse.book(item, &session.seen).await {
             Ok(found) => Some(Book::from(found.value.state())),
             // The page says that the price is unknown, and keeps what the customer has typed.
-            Err(BrowseError::Catalogs(_)) => None,
+            Err(BrowseError::Catalogs(_) | BrowseError::Search(_)) => None,
             Err(error @ BrowseError::NoSuchItem(_)) => return Err(Problem::from(error).into()),
         };
         Ok(Cart {

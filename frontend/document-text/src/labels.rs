@@ -1,7 +1,7 @@
 //! Price labels with a barcode (Code 128), as a PDF file for rolls or sheets. Lengths are in millimetres.
 
+use crate::FONTS;
 use barcoders::sym::code128::Code128;
-use document_text::FONTS;
 use domain::ItemState;
 use pdf::{Align, Color, Drawing, Metadata, MissingCharacters, Paragraph, Style, Typeface, Typesetter};
 use text::Texts;
@@ -68,7 +68,7 @@ impl Label {
     pub fn new(texts: Texts, currency: &str, book: &ItemState) -> Option<Self> {
         let number = if book.sku.value.is_empty() { book.isbn.value?.to_string() } else { book.sku.value.clone() };
         Some(Self {
-            title: book.title.value.clone(),
+            title: book.full_title(),
             barcode: Barcode::new(&number)?,
             number,
             condition: if book.is_new() { "" } else { texts.condition(book.condition.value) },

@@ -1,26 +1,26 @@
 //! Tests that the index gives the same results as the oracle, and that it is stored correctly.
 
-use domain::{ItemId, Money};
+mod customer_queries;
+
+use domain::{Format, ItemId, ItemState, Money};
 use proptest::prelude::*;
 use search::{
-    Cursor, Document, Filters, Index, IndexHits, IndexRequest, OpenIndexError, Query, Sort, Writer, meant, oracle,
+    Cursor, Document, Filters, Group, Index, IndexHits, IndexRequest, OpenIndexError, Query, Sort, Writer, meant,
+    oracle,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 fn book(id: u32, title: &str, authors: &str) -> Document {
     Document {
-        scope: search::Scope::All,
-        id: ItemId(id),
         title: title.into(),
         authors: authors.into(),
-        isbn: String::new(),
-        publisher: String::new(),
         topic: "novels".into(),
         language: "en".into(),
         price: Money::from_cents(1_000 + u64::from(id)).expect("a price"),
         available: true,
         year: Some(1900),
+        ..Document::from_state(&ItemState::unknown(ItemId(id)))
     }
 }
 
@@ -74,17 +74,22 @@ prop_compose! {
     }
 }
 
+fn format() -> impl Strategy<Value = Option<Format>> {
+    prop::option::of(prop::sample::select(&[Format::Hardback, Format::Other][..]))
+}
+
 prop_compose! {
     fn document()(
         id in 0_u32..40, title in text(4), authors in text(2), publisher in text(1), topic in prop::sample::select(&["war", "war / at sea", "war / at sea / alone", "sea", ""][..]),
         language in prop::sample::select(&["en", "fr", ""][..]), price in 0_u64..6, available: bool,
         year in prop::option::of(prop::sample::select(&[-800_i16, 1869, 1870][..])),
         isbn in prop::sample::select(&["", "978-0-14-143951-8", "0141439513", "9780804429573"][..]),
+        (subtitle, series, volume, format, used) in (text(1), text(2), prop::sample::select(&["", "2", "2.5", "10"][..]), format(), any::<bool>()),
     ) -> Document {
         Document {
-scope: search::Scope::All,
-            id: ItemId(id), title, authors, publisher, isbn: isbn.into(), topic: topic.into(), language: language.into(),
+            subtitle, series, volume: volume.into(), format, used, title, authors, publisher, isbn: isbn.into(), topic: topic.into(), language: language.into(),
             price: Money::from_cents(price * 1_000 - price.min(1)).expect("a price"), available, year,
+            ..book(id, "", "")
         }
     }
 }
@@ -94,6 +99,7 @@ prop_compose! {
         words in prop::collection::vec(prop::sample::select(&[
             "tolstoy", "tolstio", "tols", "war", "-war", "\"the", "peace", "peac", "th", "978-0-14-143951-8", "9780141439519",
             "ouvre", "猫", "und", "tolstoj", "толстои", "소설", "설책을", "소ㅅ", "\"war\"", "1985", "obrien", "bronté", "waer", "zzzz", "-", "", "sea",
+            "thewar", "tol stoy", "two", "hardback", "by",
         ][..]), 0..4),
         end in prop::sample::select(&["", " ", "\"", "!"][..]),
     ) -> String {
@@ -106,11 +112,13 @@ prop_compose! {
         topic in prop::option::of(prop::sample::select(&["war", "war / at sea", "sea", "wa", "nowhere"][..])),
         language in prop::option::of(prop::sample::select(&["en", ""][..])),
         prices in prop::option::of((0_u64..6_000, 0_u64..6_000)), available in prop::option::of(any::<bool>()),
+        format in prop::option::weighted(0.2, Just(Format::Hardback)), used in prop::option::weighted(0.2, any::<bool>()),
     ) -> Filters {
         let money = |cents| Money::from_cents(cents).ok();
         Filters {
             topic: topic.map(Into::into), language: language.map(Into::into),
             min_price: prices.and_then(|(from, _)| money(from)), max_price: prices.and_then(|(_, to)| money(to)), available,
+            format, used,
         }
     }
 }
@@ -248,6 +256,78 @@ fn the_best_match_comes_first() {
         [4, 2, 1, 3],
         "whole words in the title, little else, then the topic, then begun"
     );
+}
+
+#[test]
+fn words_are_found_joined_and_apart_as_full_matches() {
+    let (index, _writer) = index(&[
+        book(1, "X-Men", "Stan Lee"),
+        book(2, "Catch-22", "Joseph Heller"),
+        book(3, "Rebecca", "Daphne du Maurier"),
+        book(4, "The Road", "Cormac McCarthy"),
+        book(5, "Right Ho, Jeeves", "P. G. Wodehouse"),
+        Document { subtitle: "A Life".into(), ..book(6, "Wodehouse", "Robert McCrum") },
+        book(7, "C", "Tom Smith"),
+        book(8, "C# in Depth", "Jon Skeet"),
+        book(9, "Nineteen Eighty-Four", "George Orwell"),
+        book(10, "The Hobbit", "JRR Tolkien"),
+    ]);
+    for (typed, expected) in [
+        ("xmen", vec![1]),
+        ("catch22", vec![2]),
+        ("catch twenty two", vec![2]),
+        ("dumaurier", vec![3]),
+        ("Mc Carthy", vec![4]),
+        ("PG Wodehouse", vec![5]),
+        ("p.g. wodehouse", vec![5]),
+        ("wodehouse", vec![5, 6]),
+        ("C#", vec![8, 7]),
+        ("C", vec![7, 8]),
+        ("1984", vec![9]),
+        ("j. r. r. tolkien", vec![10]),
+    ] {
+        let hits = index.search(&ask(typed)).expect("answers");
+        assert_eq!((found(&index, typed), hits.lenient, hits.partial), (expected, false, false), "{typed}");
+    }
+    let by = index.search(&ask("rebecca by du maurier")).expect("answers");
+    assert_eq!((by.ids, by.partial), (vec![ItemId(3)], false));
+}
+
+/// Volumes 1 to 12 with the ids 101 to 112, a cheaper hardback of volume 4, a volume 2.5, and two books outside the series.
+fn series() -> Vec<Document> {
+    let volume = |id, number: &str| Document {
+        series: "The Harbour Books".into(),
+        volume: number.into(),
+        ..book(id, &format!("Tide {id}"), "Ann Lee")
+    };
+    let mut books: Vec<Document> = (1..=12).rev().map(|number| volume(100 + number, &number.to_string())).collect();
+    books.extend([Document { work: 104, ..volume(4, "4") }, volume(200, "2.5")]);
+    books.extend([book(300, "Moor", "Ben Ray; Lee, Ann"), book(301, "Ann Lee", "Cy Lee")]);
+    books
+}
+
+#[test]
+fn a_series_is_listed_by_volume_with_each_work_once() {
+    let (index, _writer) = index(&series());
+    let groups = vec![Group::Series("harbour books".into())];
+    let ask = IndexRequest { groups, sort: Sort::Volume, by_title: true, limit: 5, ..IndexRequest::default() };
+    assert_eq!(all_pages(&index, ask, || ()), [101, 102, 200, 103, 4, 105, 106, 107, 108, 109, 110, 111, 112]);
+}
+
+#[test]
+fn a_book_has_its_formats_its_neighbours_and_other_works_as_relatives() {
+    let books = series();
+    let (index, _writer) = index(&books);
+    let of = |id| {
+        let book = books.iter().find(|book| book.id.0 == id).expect("a book");
+        let relatives = index.relatives(book, 4).expect("answers");
+        [relatives.formats, relatives.volumes, relatives.by_author]
+            .map(|ids| ids.iter().map(|id| id.0).collect::<Vec<_>>())
+    };
+    assert_eq!(of(104), [vec![4], vec![200, 103, 104, 105], vec![300]]);
+    assert_eq!(of(101), [vec![], vec![101, 102, 200, 103], vec![300]]);
+    assert_eq!(of(112), [vec![], vec![109, 110, 111, 112], vec![300]]);
+    assert_eq!(of(301), [[0_u32; 0]; 3]);
 }
 
 #[test]
@@ -483,7 +563,7 @@ mod slow {
             prop_assert_eq!(index.books(), books.len() as u64);
             for (typed, filters, sort, limit) in queries {
                 let query = Query::parse(&typed).expect("understood");
-                let mut ask = IndexRequest { query, filters, sort, limit, after: None, by_title: false, typed: String::new() };
+                let mut ask = IndexRequest { query, filters, sort, limit, ..IndexRequest::default() };
                 // Page after page, to the end.
                 loop {
                     let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
@@ -512,7 +592,7 @@ mod slow {
             let (index, _writer) = index(&books);
             for (typed, filters, sort) in queries {
                 let query = Query::parse(&typed).expect("understood");
-                let mut ask = IndexRequest { query, filters, sort, limit: 24, after: None, by_title: false, typed: String::new() };
+                let mut ask = IndexRequest { query, filters, sort, limit: 24, ..IndexRequest::default() };
                 for _ in 0..2 {
                     let (actual, expected) = (index.search(&ask).expect("answers"), oracle::search(&books, &ask));
                     prop_assert_eq!(&actual, &expected, "{:?}: {:?}", typed, ask);

@@ -1,28 +1,63 @@
-//! The filters and sort order of a search: reads them from the address, and creates links to others.
+//! The filters and sort order of a listing: reads them from the address, and creates links to others.
 //!
 //! This module does no I/O.
 
+use crate::pages::{author_href, series_href, topic_href};
 use domain::money::has_decimals;
-use domain::{Money, Problem};
+use domain::{Format, Money, Problem};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::input::parse_pairs;
 use text::Texts;
 use wire::search::{Facets, SearchRequest};
 
+/// Books per page.
+pub(in crate::pages) const PAGE: usize = 48;
 /// Maximum values of a filter on the page. Customers find the others with more words.
 const MAX_SHOWN: usize = 12;
 
+/// The page that lists books.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(in crate::pages) enum ListingPage {
+    #[default]
+    Find,
+    Topic(String),
+    Author(String),
+    Series(String),
+}
+
+impl ListingPage {
+    fn path(&self) -> String {
+        match self {
+            Self::Find => "/find".into(),
+            Self::Topic(topic) => topic_href(topic),
+            Self::Author(name) => author_href(name),
+            Self::Series(name) => series_href(name),
+        }
+    }
+
+    const fn usual_sort(&self) -> &'static str {
+        match self {
+            Self::Find | Self::Topic(_) => "relevance",
+            Self::Author(_) => "newest",
+            Self::Series(_) => "volume",
+        }
+    }
+}
+
 /// A search, as the address has it. An empty field is no filter, except `language`: it finds books of unknown language.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Chosen {
-    pub(super) q: String,
+pub(in crate::pages) struct Chosen {
+    page: ListingPage,
+    pub(in crate::pages) q: String,
     topic: Option<String>,
     language: Option<String>,
     min_price: Option<Money>,
     max_price: Option<Money>,
     available: bool,
+    format: Option<Format>,
+    used: bool,
     sort: Option<String>,
-    pub(super) cursor: Option<String>,
+    pub(in crate::pages) cursor: Option<String>,
 }
 
 /// A property by which customers can filter.
@@ -52,18 +87,24 @@ pub(super) struct Sorting {
 
 impl Chosen {
     /// Reads a search from the query of an address.
-    pub(super) fn read(address: &str) -> Result<Self, Problem> {
+    pub(in crate::pages) fn read(page: ListingPage, address: &str) -> Result<Self, Problem> {
         let pairs: Vec<(String, String)> = parse_pairs(address.as_bytes())?;
-        let mut chosen = Self::default();
+        let is_search = page == ListingPage::Find;
+        let mut chosen = Self { page, ..Self::default() };
         for (name, value) in pairs {
             let given = (!value.is_empty()).then(|| value.clone());
             match name.as_str() {
-                "q" => chosen.q = value,
+                "q" if is_search => chosen.q = value,
                 "topic" => chosen.topic = given,
                 "language" => chosen.language = Some(value),
                 "min_price" => chosen.min_price = price("min_price", given)?,
                 "max_price" => chosen.max_price = price("max_price", given)?,
                 "available" => chosen.available = value == "true",
+                "format" => {
+                    let wrong = |error| Problem::invalid("format", format!("format is wrong: {error}."));
+                    chosen.format = given.map(|name| name.parse()).transpose().map_err(wrong)?;
+                }
+                "used" => chosen.used = value == "true",
                 "sort" => chosen.sort = given,
                 "cursor" => chosen.cursor = given,
                 // Links from other sites may have parameters of their own, such as `utm_source`.
@@ -74,30 +115,48 @@ impl Chosen {
     }
 
     /// Whether there are neither words nor filters.
-    pub(super) fn is_empty(&self) -> bool {
-        self.q.trim().is_empty()
-            && Self { q: String::new(), sort: None, cursor: None, ..self.clone() } == Self::default()
+    pub(in crate::pages) fn is_empty(&self) -> bool {
+        self.q.trim().is_empty() && self.first_page() == self.unfiltered()
+    }
+
+    /// Whether the page has no filter and its usual order. Search engines are to list no other.
+    pub(in crate::pages) fn is_plain(&self) -> bool {
+        self.is_empty() && self.sort.is_none()
     }
 
     /// Returns the request to the search index.
-    pub(super) fn to_request(&self) -> Result<SearchRequest, Problem> {
+    pub(in crate::pages) fn to_request(&self) -> Result<SearchRequest, Problem> {
         if let (Some(least), Some(most)) = (self.min_price, self.max_price)
             && least > most
         {
             return Err(Problem::invalid("max_price", "The highest price is below the lowest."));
         }
-        Ok(SearchRequest {
+        let mut request = SearchRequest {
             q: self.q.clone(),
             topic: self.topic.clone(),
             language: self.language.clone(),
             min_price: self.min_price,
             max_price: self.max_price,
             available: self.available.then_some(true),
-            sort: self.sort.clone(),
-            limit: 0,
+            format: self.format,
+            used: self.used.then_some(true),
+            sort: Some(self.sort().into()),
+            limit: PAGE,
             cursor: self.cursor.clone(),
-            by_title: false,
-        })
+            by_title: true,
+            ..SearchRequest::default()
+        };
+        match &self.page {
+            ListingPage::Find => (),
+            ListingPage::Topic(topic) => request.topic = Some(topic.clone()),
+            ListingPage::Author(name) => request.author = Some(name.clone()),
+            ListingPage::Series(name) => request.series = Some(name.clone()),
+        }
+        Ok(request)
+    }
+
+    fn sort(&self) -> &str {
+        self.sort.as_deref().unwrap_or(self.page.usual_sort())
     }
 
     /// Returns the first page of the same search.
@@ -106,7 +165,7 @@ impl Chosen {
     }
 
     /// Returns a search for other words with the same filters and sort order.
-    pub(super) fn asking(&self, words: &str) -> Self {
+    pub(in crate::pages) fn asking(&self, words: &str) -> Self {
         Self { q: words.to_owned(), ..self.first_page() }
     }
 
@@ -117,7 +176,7 @@ impl Chosen {
 
     /// Returns the same search without filters.
     pub(super) fn unfiltered(&self) -> Self {
-        Self { q: self.q.clone(), sort: self.sort.clone(), ..Self::default() }
+        Self { page: self.page.clone(), q: self.q.clone(), sort: self.sort.clone(), ..Self::default() }
     }
 
     /// Returns the filters and the sort order as parameters.
@@ -128,17 +187,19 @@ impl Chosen {
         parameters.extend(self.min_price.map(|price| ("min_price", price.to_string())));
         parameters.extend(self.max_price.map(|price| ("max_price", price.to_string())));
         parameters.extend(self.available.then(|| ("available", "true".to_owned())));
+        parameters.extend(self.format.map(|format| ("format", format.to_string())));
+        parameters.extend(self.used.then(|| ("used", "true".to_owned())));
         parameters.extend(self.sort.clone().map(|sort| ("sort", sort)));
         parameters
     }
 
-    pub(super) fn href(&self) -> String {
+    pub(in crate::pages) fn href(&self) -> String {
         let query = Some(("q", self.q.trim().to_owned())).filter(|(_, words)| !words.is_empty());
         let cursor = self.cursor.clone().map(|cursor| ("cursor", cursor));
         let parts = query.into_iter().chain(self.parameters()).chain(cursor);
         let parts: Vec<String> =
             parts.map(|(name, value)| format!("{name}={}", utf8_percent_encode(&value, NON_ALPHANUMERIC))).collect();
-        format!("/find?{}", parts.join("&"))
+        if parts.is_empty() { self.page.path() } else { format!("{}?{}", self.page.path(), parts.join("&")) }
     }
 }
 
@@ -149,18 +210,18 @@ fn price(field: &str, given: Option<String>) -> Result<Option<Money>, Problem> {
 
 /// Returns all sort orders, with the current one marked.
 pub(super) fn sorting(texts: Texts, chosen: &Chosen) -> Vec<Sorting> {
+    let words = texts.search();
     let orders = [
-        (None, texts.search().best_match()),
-        (Some("price"), texts.search().price_ascending()),
-        (Some("-price"), texts.search().price_descending()),
-        (Some("title"), texts.search().by_title()),
-        (Some("newest"), texts.search().newest()),
+        ("relevance", if chosen.q.trim().is_empty() { words.in_stock_first() } else { words.best_match() }),
+        ("price", words.price_ascending()),
+        ("-price", words.price_descending()),
+        ("title", words.by_title()),
+        ("newest", words.newest()),
     ];
-    let now = chosen.sort.as_deref().filter(|sort| *sort != "relevance");
-    let sorting = |(sort, label): (Option<&str>, &'static str)| Sorting {
+    let sorting = |(sort, label): (&str, &'static str)| Sorting {
         label,
-        href: Chosen { sort: sort.map(str::to_owned), ..chosen.first_page() }.href(),
-        chosen: now == sort,
+        href: Chosen { sort: (sort != chosen.page.usual_sort()).then(|| sort.into()), ..chosen.first_page() }.href(),
+        chosen: chosen.sort() == sort,
     };
     orders.into_iter().map(sorting).collect()
 }
@@ -169,6 +230,8 @@ pub(super) fn sorting(texts: Texts, chosen: &Chosen) -> Vec<Sorting> {
 pub(super) fn facets(texts: Texts, chosen: &Chosen, counted: &Facets, currency: &str) -> Vec<Facet> {
     let facets = [
         Facet { name: texts.search().availability(), choices: availability(texts, chosen, counted) },
+        Facet { name: texts.book().format(), choices: formats(texts, chosen, counted) },
+        Facet { name: texts.search().condition(), choices: conditions(texts, chosen, counted) },
         Facet { name: texts.search().topic(), choices: topics(texts, chosen, counted) },
         Facet { name: texts.search().language(), choices: languages(texts, chosen, counted) },
         Facet { name: texts.search().price(), choices: prices(texts, chosen, counted, currency) },
@@ -193,7 +256,42 @@ fn availability(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> 
     ]
 }
 
+fn formats(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+    let choice = |format: Format| {
+        let books = counted.formats.iter().find(|one| one.value == format.to_string()).map_or(0, |one| one.books);
+        let is_chosen = chosen.format == Some(format);
+        let href = || Chosen { format: (!is_chosen).then_some(format), ..chosen.first_page() }.href();
+        (books > 0 || is_chosen).then(|| Choice {
+            label: texts.format_name(format).into(),
+            books,
+            href: href(),
+            chosen: is_chosen,
+        })
+    };
+    Format::ALL.into_iter().filter_map(choice).collect()
+}
+
+fn conditions(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+    if (counted.used == 0 || counted.not_used == 0) && !chosen.used {
+        return Vec::new();
+    }
+    let choice = |label: &str, used: bool, books: u64| Choice {
+        label: label.to_owned(),
+        books,
+        href: Chosen { used, ..chosen.first_page() }.href(),
+        chosen: chosen.used == used,
+    };
+    vec![
+        choice(texts.search().all(), false, counted.used + counted.not_used),
+        choice(texts.search().used(), true, counted.used),
+    ]
+}
+
 fn topics(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+    // The page of a topic has its subtopics above the books.
+    if matches!(chosen.page, ListingPage::Topic(_)) {
+        return Vec::new();
+    }
     let choice = |one: &wire::search::Choice| {
         let is_chosen = chosen.topic.as_ref() == Some(&one.value);
         let topic = (!is_chosen).then(|| one.value.clone());
@@ -281,6 +379,7 @@ mod tests {
             ],
             available: 3,
             sold_out: 1,
+            ..Facets::default()
         }
     }
 
@@ -288,26 +387,29 @@ mod tests {
     fn the_address_of_a_search_parses_to_the_same_search() {
         let address = "q=war+%26+peace&topic=novels%20%26%20tales&language=&min_price=10&max_price=19.99&available=true\
                        &sort=-price&cursor=abc";
-        let chosen = Chosen::read(address).expect("readable");
+        let chosen = Chosen::read(ListingPage::Find, address).expect("readable");
         assert_eq!((chosen.q.as_str(), chosen.language.as_deref()), ("war & peace", Some("")));
         let again = chosen.href();
-        assert_eq!(Chosen::read(again.trim_start_matches("/find?")).expect("readable"), chosen);
+        assert_eq!(Chosen::read(ListingPage::Find, again.trim_start_matches("/find?")).expect("readable"), chosen);
         assert!(!again.contains(' ') && !again.contains('"'), "{again}");
     }
 
     #[test]
     fn a_form_with_empty_fields_is_no_search() {
         for address in ["", "q=", "q=%20&topic=&min_price=&sort=price", "utm_source=x"] {
-            assert!(Chosen::read(address).expect("readable").is_empty(), "{address}");
+            assert!(Chosen::read(ListingPage::Find, address).expect("readable").is_empty(), "{address}");
         }
-        assert_eq!(Chosen::read("min_price=x").expect_err("no price").field.as_deref(), Some("min_price"));
-        let reversed = Chosen::read("min_price=20&max_price=10").expect("readable").to_request();
+        assert_eq!(
+            Chosen::read(ListingPage::Find, "min_price=x").expect_err("no price").field.as_deref(),
+            Some("min_price")
+        );
+        let reversed = Chosen::read(ListingPage::Find, "min_price=20&max_price=10").expect("readable").to_request();
         assert_eq!(reversed.expect_err("reversed").field.as_deref(), Some("max_price"));
     }
 
     #[test]
     fn a_filter_links_to_its_first_page_and_a_chosen_one_removes_itself() {
-        let chosen = Chosen::read("q=war&topic=war&cursor=abc").expect("readable");
+        let chosen = Chosen::read(ListingPage::Find, "q=war&topic=war&cursor=abc").expect("readable");
         let facets = facets(ENGLISH, &chosen, &counted(), "€");
         let names: Vec<_> = facets.iter().map(|facet| (facet.name, facet.choices.len())).collect();
         assert_eq!(names, [("Availability", 2), ("Topic", 2), ("Price", 2)], "one language is no choice");
@@ -320,7 +422,8 @@ mod tests {
 
     #[test]
     fn the_current_sort_order_is_marked_and_all_start_at_the_first_page() {
-        let sorting = sorting(ENGLISH, &Chosen::read("q=war&sort=title&cursor=abc").expect("readable"));
+        let sorting =
+            sorting(ENGLISH, &Chosen::read(ListingPage::Find, "q=war&sort=title&cursor=abc").expect("readable"));
         let marked: Vec<_> = sorting.iter().filter(|one| one.chosen).map(|one| one.label).collect();
         assert_eq!(marked, ["Title"]);
         assert!(sorting.iter().all(|one| !one.href.contains("cursor")));

@@ -1,0 +1,134 @@
+//! `/find/ask`: "Ask us to find it". A search without a result has the same form.
+
+use super::form::{Visit, verify_form_session};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serde::Deserialize;
+use serve::input::{Form, parse_pairs};
+use shop::Shop;
+use shop::mails::{BookRequest, BookRequestError};
+use shop::session::Session;
+use text::Texts;
+use web::dialog::Dialog;
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+const PATH: &str = "/find/ask";
+
+#[derive(Template)]
+#[template(path = "pages/book_request.html")]
+struct RequestPage {
+    frame: Frame,
+    form: RequestForm,
+    errors: Vec<Error>,
+    is_offered: bool,
+    /// Whether a correct request was not sent.
+    has_failed: bool,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct RequestForm {
+    pub(super) token: String,
+    pub(super) book: String,
+    pub(super) name: String,
+    pub(super) email: String,
+    /// The name of the field that was refused.
+    #[serde(skip)]
+    refused: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct RequestQuery {
+    book: String,
+    sent: Option<String>,
+}
+
+impl RequestForm {
+    pub(super) fn new(shop: &Shop, session: &Session, book: &str) -> Self {
+        Self { token: shop.signer.form_token(session), book: book.into(), ..Self::default() }
+    }
+
+    /// Returns the address of the form on a page of its own.
+    pub(super) fn href(&self) -> String {
+        format!("{PATH}?book={}", utf8_percent_encode(&self.book, NON_ALPHANUMERIC))
+    }
+
+    /// Returns the attributes that mark a field as refused, or nothing.
+    pub(super) fn fault(&self, field: &str) -> String {
+        if self.refused == field {
+            format!(r#" aria-invalid="true" aria-describedby="why-{field}""#)
+        } else {
+            String::new()
+        }
+    }
+
+    fn parse(&self, texts: Texts) -> Result<BookRequest, Error> {
+        if self.book.chars().all(domain::characters::is_invisible) {
+            return Err(Error::in_field("book", texts.search().needs_book()));
+        }
+        for (field, text) in [("book", &self.book), ("name", &self.name)] {
+            if text.chars().count() > BookRequest::MAX_TEXT {
+                return Err(Error::in_field(field, texts.search().too_long(BookRequest::MAX_TEXT)));
+            }
+        }
+        let email =
+            self.email.trim().parse().map_err(|_| Error::in_field("email", texts.accounts().invalid_email()))?;
+        Ok(BookRequest { book: self.book.clone(), name: self.name.clone(), email })
+    }
+}
+
+impl RequestPage {
+    fn new(shop: &Shop, request: &HttpRequest, session: &Session, form: RequestForm) -> Self {
+        let frame = Frame::titled(request, visitor::texts(request).search().ask_to_find()).unlisted();
+        let is_offered = BookRequest::is_offered(&frame.shop);
+        Self { frame: frame.with_session(shop, session), form, errors: Vec::new(), is_offered, has_failed: false }
+    }
+}
+
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let query: RequestQuery = parse_pairs(request.query_string().as_bytes())?;
+    let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
+    let answer = if query.sent.is_some() {
+        let dialog = Dialog::new(&request, texts.search().request_sent(), ("/", texts.layout().home()));
+        let paragraphs = vec![texts.search().request_sent_text().into()];
+        Dialog { paragraphs, ..dialog.with_session(&shop, &visit.session) }.show()
+    } else {
+        let form = RequestForm::new(&shop, &visit.session, &query.book);
+        private_page(StatusCode::OK, &RequestPage::new(&shop, &request, &visit.session, form))
+    };
+    Ok(visit.answered(&shop, &request, answer))
+}
+
+/// Mails the request and redirects, so that a reload sends nothing.
+pub(super) async fn send(
+    shop: Data<Shop>,
+    Form(form): Form<RequestForm>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = verify_form_session(&shop, &request, Some(&form.token), PATH)?;
+    let mut page = RequestPage::new(&shop, &request, &session, form);
+    let (texts, from) = (page.frame.texts, visitor::address(&request));
+    let (status, error) = match page.form.parse(texts) {
+        Err(error) => (StatusCode::UNPROCESSABLE_ENTITY, error),
+        Ok(book_request) => match shop.mailer.send_book_request(&book_request, &page.frame.shop, from).await {
+            Ok(()) => return Ok(see_other(&format!("{PATH}?sent"))),
+            Err(BookRequestError::RateLimited) => {
+                (StatusCode::TOO_MANY_REQUESTS, Error::in_field("", texts.search().too_many_requests()))
+            }
+            Err(BookRequestError::NotSent) => {
+                (StatusCode::SERVICE_UNAVAILABLE, Error::in_field("", texts.search().request_not_sent()))
+            }
+        },
+    };
+    page.has_failed = error.field.is_empty();
+    page.form.refused = error.field.to_string();
+    page.errors.push(error);
+    Ok(private_page(status, &page))
+}
