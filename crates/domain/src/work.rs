@@ -57,6 +57,13 @@ pub fn title_key(title: &str) -> String {
     words.concat()
 }
 
+/// Returns a [`title_key`] without the number at its end, so that "Discworld #7" names its series.
+pub fn without_volume(key: &str) -> &str {
+    Some(key.trim_end_matches(|letter: char| letter.is_ascii_digit() || letter == '#'))
+        .filter(|name| !name.is_empty())
+        .unwrap_or(key)
+}
+
 /// Returns a volume without the word before its number: `Vol. 3`, `#3` and `3.0` are `3`. Other texts stay as they are.
 pub fn bare_volume(text: &str) -> &str {
     let Some(start) = text.find(|letter: char| letter.is_ascii_digit()) else { return text };

@@ -77,6 +77,8 @@ pub struct Letter {
     pub id: String,
     /// The recipient's address.
     pub to: String,
+    /// The address for replies, if it is not the sender's. One that is not valid is left out.
+    pub reply_to: Option<String>,
     pub subject: String,
     /// The content as plain text.
     pub text: String,
@@ -111,7 +113,11 @@ impl Letter {
             body = body.singlepart(file);
         }
         let one_line = |text: &str| text.replace(char::is_control, " ");
-        let message = Message::builder()
+        let reply_to =
+            self.reply_to.and_then(|address| address.parse().ok()).map(|address| Mailbox::new(None, address));
+        let message = reply_to
+            .into_iter()
+            .fold(Message::builder(), lettre::message::MessageBuilder::reply_to)
             .message_id(Some(format!("<{}@{}>", self.id, from.email.domain())))
             .from(Mailbox::new(from.name.as_deref().map(one_line), from.email))
             .to(Mailbox::new(None, to))

@@ -7,6 +7,7 @@ async fn send(sink: &SmtpSink, from: &str, to: &str, text: &str) -> Result<(), S
     let server = sink.address().parse().expect("a server");
     let sender = Sender { server, user: "shop", password: "secret", name: text, address: from };
     let letter = Letter {
+        reply_to: None,
         id: "1".into(),
         to: to.into(),
         subject: text.into(),

@@ -32,9 +32,9 @@ const STOP_WORDS: [&str; 56] = [
 ];
 
 /// Words that customers put around a name, as in "books by Orwell" and "Discworld volume 4". They count as stop words.
-const FILLERS: [&str; 16] = [
+const FILLERS: [&str; 17] = [
     "book", "books", "novel", "novels", "by", "written", "author", "series", "volume", "vol", "part", "number",
-    "edition", "bucher", "reihe", "teil",
+    "edition", "bucher", "reihe", "teil", "band",
 ];
 
 /// Why a query is refused.
@@ -171,6 +171,8 @@ impl Query {
         let (person, series) = (work::author_key(&name), work::title_key(&name));
         self.names =
             vec![special_terms::author(&person), special_terms::surname(&person), special_terms::series(&series)];
+        // "Discworld 7" names its series also if the shop lacks that volume.
+        self.names.push(special_terms::series(work::without_volume(&series)));
     }
 
     fn add_words(&mut self, piece: &str, exact: bool) {
@@ -184,7 +186,7 @@ impl Query {
 
     /// Returns the weights of the words, in their order.
     pub(crate) fn weights(&self) -> Vec<Weight> {
-        let is_common = |word: &Word| [&STOP_WORDS[..], &FILLERS].iter().any(|list| list.contains(&&*word.text));
+        let is_common = Word::is_stop_word;
         let only_common = self.words.iter().all(|word| word.exact || is_common(word));
         let weight = |word: &Word| match word {
             Word { exact: true, .. } => Weight::Required,
@@ -241,11 +243,15 @@ impl Word {
         Self { text, open: false, exact, variants: Vec::new() }
     }
 
+    fn is_stop_word(&self) -> bool {
+        STOP_WORDS.contains(&self.text.as_str()) || FILLERS.contains(&self.text.as_str())
+    }
+
     /// Whether it matches words with one typing mistake.
     pub fn may_be_misspelt(&self) -> bool {
         let letters = self.text.chars().count();
         let number = self.text.chars().all(char::is_numeric);
-        !self.exact && letters >= if number { MIN_MISSPELT_DIGITS } else { MIN_MISSPELT }
+        !self.exact && !self.is_stop_word() && letters >= if number { MIN_MISSPELT_DIGITS } else { MIN_MISSPELT }
     }
 
     /// Whether it matches the start of longer words with one typing mistake.

@@ -73,6 +73,19 @@ const CARDS: [&[BookField]; 4] = [
     &[BookField::Supply, BookField::Expected, BookField::OnSale],
 ];
 
+/// What "Add another format" takes from a book.
+const FIELDS_OF_WORK: [BookField; 9] = [
+    BookField::Title,
+    BookField::Subtitle,
+    BookField::Series,
+    BookField::Volume,
+    BookField::Authors,
+    BookField::Language,
+    BookField::Year,
+    BookField::Topic,
+    BookField::Description,
+];
+
 /// The texts of the form, by the names of their fields.
 type Values = BTreeMap<String, String>;
 
@@ -342,6 +355,11 @@ pub(super) async fn show(
     let texts = visitor::texts(&request);
     let mut form = BookForm { shop: &shop, texts, edited, values };
     form.values.remove("original");
+    if let Some(id) = form.values.remove("format_of") {
+        let book = shop.browse.book(parse_book_id(&id)?, &Seen::default()).await.map_err(Problem::from)?;
+        let details = values_of(book.value.state().clone()).into_iter();
+        form.values.extend(details.filter(|(name, _)| FIELDS_OF_WORK.iter().any(|field| field.name() == name)));
+    }
     if let Some(typed) = form.values.remove("code") {
         if let CodeMatch::OwnNumber(item) = shop.browse.by_code(&typed).await? {
             return Ok(see_other(&format!("/desk/books/{item}")));

@@ -79,6 +79,8 @@ struct Row {
     cover: String,
     title: String,
     authors: String,
+    /// `Discworld 4`; empty if it is in none.
+    series: String,
 
     number: String,
     topic: String,
@@ -208,6 +210,7 @@ impl Row {
             cover: cover_href(&book),
             title: texts.offer_title(state),
             authors: texts.authors(&state.authors.value),
+            series: format!("{} {}", state.series.value, state.volume.value).trim().into(),
             number: state.number(),
             topic: text::shown_topic(&state.topic.value).to_owned(),
             shelf: state.shelf().to_owned(),

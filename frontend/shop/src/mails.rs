@@ -71,6 +71,7 @@ impl Draft {
         Letter {
             id: Uuid::new_v4().to_string(),
             to: to.into(),
+            reply_to: None,
             html: self.to_html(),
             text: self.to_text(),
             subject: self.subject,

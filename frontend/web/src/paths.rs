@@ -1,8 +1,10 @@
 //! Which paths are pages, and which of those are only in English.
 
 /// The paths of pages. Errors below them are always pages, whatever the client accepts.
-pub(crate) const PATHS: [&str; 21] = [
+pub(crate) const PATHS: [&str; 23] = [
     "/topics",
+    "/authors",
+    "/series",
     "/books",
     "/find",
     "/lists",

@@ -50,8 +50,8 @@ async fn on_a_phone_a_reader_goes_to_the_next_volume_and_orders_its_hardback(eng
     browser.says(".series", "Harbour, book 3").await;
     browser.clicks("[aria-labelledby=series] .card:nth-child(2) a").await;
     browser.says(".series", "Harbour, book 4").await;
-    browser.shows(".formats span", &["Hardback", "Paperback"]).await;
-    browser.clicks(".formats a:first-child").await;
+    browser.shows(".formats span", &["Paperback", "Hardback"]).await;
+    browser.clicks(".formats a:last-child").await;
     browser.says(".offer .price", "€19.00").await;
     buys_now(&browser).await;
     browser.says(".stamp", "Ordered").await;

@@ -105,6 +105,7 @@ mod slow {
                                 ("condition", "good"),
                                 ("sku", &new_sku),
                                 ("price", &price),
+                                ("confirmed", &format!("{price}.00")),
                             ],
                         )
                         .await,

@@ -77,7 +77,9 @@ async fn the_form_changes_a_series_and_an_order_keeps_its_format() {
     wait_for_cards(&service, "/series/Harbour%20Books", &[2, 5, 3, 4, 1]).await;
     service.posts("/desk/books/4/edit", &[("published", "spring")]).await.has_status(422).has_text(&["such as 2019"]);
     service.shows("/desk/orders/A1", "High Tide: A Story of the Sea (Hardback)").await;
-    service.shows("/desk/books", "Moor (Hardback)").await;
+    service.shows("/desk/books", "Moor (Hardback)").await.has_text(&["Ann Lee · Harbour Books 3"]);
+    let other_format = service.shows("/desk/books/new?format_of=4", r#"name="volume" value="3""#).await.text;
+    tests::assert_has(&other_format, &[r#"name="title" value="Moor""#, r#"name="isbn" value="""#]);
     let export = service.desk.opens("/desk/books.csv").await.text;
     assert!(export.lines().any(|row| row.starts_with("4,") && row.ends_with(",Harbour Books,3")), "{export}");
 }

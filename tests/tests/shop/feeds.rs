@@ -96,7 +96,7 @@ async fn opds_reader_reaches_every_book_and_can_search() {
     let book = opened(link(&new["publications"][0], "self").as_deref().expect("its own address")).await;
     let title = book["metadata"]["title"].as_str().expect("a title").to_owned();
     let search = link(&start, "search").expect("a search").replace("{?query}", "?query=");
-    let words = title.split_whitespace().next().expect("a word").to_lowercase();
+    let words = title.replace(' ', "+").to_lowercase();
     wait_until(Duration::from_secs(10), "the index finds it", async || {
         let found = shop.get("frontend", &format!("{}{words}", &search[origin.len()..])).await;
         if found.text.contains(&title) { Ok(()) } else { Err(found.text) }

@@ -15,7 +15,7 @@ pub(crate) type Taken<T> = (Option<T>, Option<Message>);
 pub(crate) const YEARS: std::ops::RangeInclusive<i16> = -5000..=3000;
 
 /// Other names for the formats of books, in lower case and without separators.
-const SPELLINGS: [(&str, Format); 44] = [
+const SPELLINGS: [(&str, Format); 46] = [
     ("hardcover", Format::Hardback),
     ("hardbound", Format::Hardback),
     ("clothbound", Format::Hardback),
@@ -23,6 +23,7 @@ const SPELLINGS: [(&str, Format); 44] = [
     ("librarybinding", Format::Hardback),
     ("hc", Format::Hardback),
     ("hb", Format::Hardback),
+    ("hbk", Format::Hardback),
     ("bb", Format::Hardback),
     ("gebunden", Format::Hardback),
     ("gebundeneausgabe", Format::Hardback),
@@ -34,6 +35,7 @@ const SPELLINGS: [(&str, Format); 44] = [
     ("massmarketpaperback", Format::Paperback),
     ("massmarket", Format::Paperback),
     ("pb", Format::Paperback),
+    ("pbk", Format::Paperback),
     ("bc", Format::Paperback),
     ("taschenbuch", Format::Paperback),
     ("broschiert", Format::Paperback),

@@ -315,6 +315,18 @@ fn a_series_is_listed_by_volume_with_each_work_once() {
 }
 
 #[test]
+fn a_series_comes_first_also_if_the_typed_volume_is_missing() {
+    let in_series = |id, volume: &str| Document {
+        series: "Harbour".into(),
+        volume: volume.into(),
+        ..book(id, "Salt and Tide", "Ann Lee")
+    };
+    let (index, _writer) = index(&[book(1, "77", "Di Fox"), in_series(2, "6"), in_series(3, "7")]);
+    assert_eq!(found(&index, "harbour band 7"), [3]);
+    assert_eq!(found(&index, "harbour 77"), [2, 3, 1]);
+}
+
+#[test]
 fn a_book_has_its_formats_its_neighbours_and_other_works_as_relatives() {
     let books = series();
     let (index, _writer) = index(&books);

@@ -51,11 +51,11 @@ impl BookRequest {
         let draft = Draft {
             paragraphs: vec![words.book_request_text().into(), facts.join("\n")],
             link: (words.reply(), format!("mailto:{mailbox}@{domain}").replace("%2E", ".")),
-            ..Draft::new(settings, texts, words.book_request_subject(), ("", "/"))
+            ..Draft::new(settings, texts, &words.book_request_subject(format!("{book:.80}")), ("", "/"))
         };
         // Mail programs drop the second mail of a form that was sent twice, because it has the same id.
         let id = blake3::hash(format!("{} {facts:?}", settings.today()).as_bytes()).to_hex()[..32].to_owned();
-        Letter { id, ..draft.letter(settings.text(Setting::Email)) }
+        Letter { id, reply_to: Some(self.email.as_str().into()), ..draft.letter(settings.text(Setting::Email)) }
     }
 }
 

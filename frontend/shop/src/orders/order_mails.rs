@@ -14,6 +14,7 @@ use order_rules::tasks::{is_repeatable, missed_mails};
 use text::Texts;
 
 /// A mail about an order.
+#[expect(clippy::large_enum_variant, reason = "nearly every mail is ready")]
 pub(super) enum OrderMail {
     /// It can be sent.
     Ready { letter: Letter, to: Email },

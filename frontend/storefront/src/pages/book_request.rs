@@ -5,6 +5,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::account::Email;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
@@ -15,7 +16,7 @@ use text::Texts;
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::form_error::Error;
-use web::page::{Frame, private_page, see_other};
+use web::page::{Frame, private_page};
 use web::visitor;
 
 const PATH: &str = "/find/ask";
@@ -47,7 +48,6 @@ pub(super) struct RequestForm {
 #[serde(default)]
 struct RequestQuery {
     book: String,
-    sent: Option<String>,
 }
 
 impl RequestForm {
@@ -78,8 +78,11 @@ impl RequestForm {
                 return Err(Error::in_field(field, texts.search().too_long(BookRequest::MAX_TEXT)));
             }
         }
-        let email =
-            self.email.trim().parse().map_err(|_| Error::in_field("email", texts.accounts().invalid_email()))?;
+        // No mail reaches `ann@example`, and no confirmation would tell her so.
+        let has_ending =
+            |email: &Email| email.as_str().rsplit_once('.').is_some_and(|(_, end)| end.len() > 1 && !end.contains('@'));
+        let email = self.email.trim().parse().ok().filter(has_ending);
+        let email = email.ok_or_else(|| Error::in_field("email", texts.search().incomplete_email()))?;
         Ok(BookRequest { book: self.book.clone(), name: self.name.clone(), email })
     }
 }
@@ -94,19 +97,13 @@ impl RequestPage {
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let query: RequestQuery = parse_pairs(request.query_string().as_bytes())?;
-    let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
-    let answer = if query.sent.is_some() {
-        let dialog = Dialog::new(&request, texts.search().request_sent(), ("/", texts.layout().home()));
-        let paragraphs = vec![texts.search().request_sent_text().into()];
-        Dialog { paragraphs, ..dialog.with_session(&shop, &visit.session) }.show()
-    } else {
-        let form = RequestForm::new(&shop, &visit.session, &query.book);
-        private_page(StatusCode::OK, &RequestPage::new(&shop, &request, &visit.session, form))
-    };
+    let visit = Visit::begin(&shop, &request);
+    let form = RequestForm::new(&shop, &visit.session, &query.book);
+    let answer = private_page(StatusCode::OK, &RequestPage::new(&shop, &request, &visit.session, form));
     Ok(visit.answered(&shop, &request, answer))
 }
 
-/// Mails the request and redirects, so that a reload sends nothing.
+/// Mails the request, and repeats it on the next page: the customer gets no mail that would show a slip.
 pub(super) async fn send(
     shop: Data<Shop>,
     Form(form): Form<RequestForm>,
@@ -118,7 +115,12 @@ pub(super) async fn send(
     let (status, error) = match page.form.parse(texts) {
         Err(error) => (StatusCode::UNPROCESSABLE_ENTITY, error),
         Ok(book_request) => match shop.mailer.send_book_request(&book_request, &page.frame.shop, from).await {
-            Ok(()) => return Ok(see_other(&format!("{PATH}?sent"))),
+            Ok(()) => {
+                let dialog = Dialog::new(&request, texts.search().request_sent(), ("/", texts.layout().home()));
+                let paragraphs =
+                    vec![texts.search().request_sent_text(&book_request.book, book_request.email.as_str())];
+                return Ok(Dialog { paragraphs, ..dialog.with_session(&shop, &session) }.show());
+            }
             Err(BookRequestError::RateLimited) => {
                 (StatusCode::TOO_MANY_REQUESTS, Error::in_field("", texts.search().too_many_requests()))
             }

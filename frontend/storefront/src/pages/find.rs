@@ -8,7 +8,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::work::{author_key, name_words, title_key};
+use domain::work::{author_key, name_words, title_key, without_volume};
 use domain::{ItemState, Problem};
 use shop::Shop;
 use shop::mails::BookRequest;
@@ -79,10 +79,11 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 /// Returns the link to the series or the author of the best result, if the words are that name or a surname.
 fn named_page(texts: Texts, words: &str, best: &ItemState) -> Option<Link> {
     let (series, person) = (&best.series.value, author_key(words));
-    if person.is_empty() {
+    if person.is_empty() || title_key(words).is_empty() {
         return None;
     }
-    if title_key(series) == title_key(words) {
+    let typed = title_key(words);
+    if [&typed, without_volume(&typed)].contains(&title_key(series).as_str()) {
         return Some(Link { href: series_href(series), text: texts.book().whole_series(series) });
     }
     let is_named = |name: &&str| {

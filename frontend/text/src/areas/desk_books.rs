@@ -212,6 +212,7 @@ texts! {
             de "Dieses Buch gibt es schon. Nichts wurde geändert. Mit einer eigenen Nummer führen Sie ein Exemplar gesondert.";
         topic: en "Topic", de "Thema";
         publisher: en "Publisher", de "Verlag";
+        add_format: en "Add another format", de "Weitere Ausgabe erfassen";
         subtitle: en "Subtitle", de "Untertitel";
         series: en "Series", de "Reihe";
         series_hint: en "Such as Discworld.", de "Etwa Scheibenwelt.";

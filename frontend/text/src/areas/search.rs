@@ -45,6 +45,7 @@ texts! {
         did_you_mean:
             en ["No book has exactly these words. Did you mean ", "? Similar books are below."],
             de ["Genau diese Worte hat kein Buch. Meinten Sie ", "? Ähnliche Bücher stehen unten."];
+        filter: en "Filter:", de "Filter:";
         sort_by: en "Sort by", de "Sortieren nach";
         no_more_results: en "There are no more books here.", de "Hier gibt es keine weiteren Bücher.";
         more_results: en "More results", de "Weitere Treffer";
@@ -82,8 +83,11 @@ texts! {
             en "Sorry, your request couldn’t be sent. Please try again later, or contact us.",
             de "Ihre Anfrage konnte leider nicht gesendet werden. Versuchen Sie es später, oder melden Sie sich direkt bei uns.";
         request_sent: en "Thank you for your request", de "Danke für Ihre Anfrage";
-        request_sent_text:
-            en "We’ll look for the book and email you. You haven’t ordered anything yet.",
-            de "Wir suchen das Buch und schreiben Ihnen eine E-Mail. Bestellt haben Sie damit noch nichts.";
+        request_sent_text(book, email):
+            en "We’ll look for “{book}” and email you at {email}. You haven’t ordered anything yet.",
+            de "Wir suchen „{book}“ und schreiben Ihnen an {email}. Bestellt haben Sie damit noch nichts.";
+        incomplete_email:
+            en "Enter your whole email address, such as ann@example.org.",
+            de "Geben Sie Ihre vollständige E-Mail-Adresse ein, etwa anna@example.org.";
     }
 }

@@ -4,7 +4,7 @@ use crate::macros::texts;
 
 texts! {
     shop_mails: ShopMailTexts {
-        book_request_subject: en "A customer is looking for a book", de "Anfrage nach einem Buch";
+        book_request_subject(book): en "Book request: {book}", de "Buchanfrage: {book}";
         book_request_text:
             en "A customer couldn’t find this book in the online shop, and asks whether you can get it.",
             de "Dieses Buch war im Onlineshop nicht zu finden. Sie werden gefragt, ob Sie es besorgen können.";

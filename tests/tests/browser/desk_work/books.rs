@@ -56,7 +56,7 @@ async fn ticked_books_are_archived_and_that_is_undone(engine: Engine) {
             }
             browser.clicks(".bulk .primary").await;
             browser.says(".notice p", &format!("{books} books were archived.")).await;
-            browser.says("main footer .faint", &format!("1–50 of {} books", 404 - books)).await;
+            browser.says("main footer .faint", &format!("1–50 of {} books", 405 - books)).await;
             browser.clicks(".notice button").await;
             browser.says(".notice p", &format!("{books} books are on sale again.")).await;
         }

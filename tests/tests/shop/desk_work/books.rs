@@ -114,12 +114,12 @@ async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_o
     import("isbn,price\n9780141439518,11\n", "1 book").await;
     shop.wait_for_agreement(TIMEOUT).await;
 
-    desk.wait_for_page(SAMPLES, "Archive 403 sample books").await;
+    desk.wait_for_page(SAMPLES, "Archive 404 sample books").await;
     let done = submit(&desk, SAMPLES, &[("what", "archive")]).await;
-    desk.wait_for_page(&done, "403 sample books are archived.").await;
+    desk.wait_for_page(&done, "404 sample books are archived.").await;
     shop.wait_for_agreement(TIMEOUT).await;
     let changes = desk.opens("/desk/changes").await.text;
-    assert!(changes.contains("Sample books archived: 403.") && !changes.contains("<ins>Archived."), "{changes}");
+    assert!(changes.contains("Sample books archived: 404.") && !changes.contains("<ins>Archived."), "{changes}");
 
     shop.closes().await;
     let repeated = shop.command("catalog", &["init", "--name", "catalogA"]).await;
@@ -174,7 +174,7 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
         "{exported}"
     );
     submit(&desk, "/desk/books/406/edit", &[("title", "Parfum"), ("shelf", "")]).await;
-    assert!(export(&shop).await.ends_with(",books,,new,,,,,\r\n"));
+    assert!(export(&shop).await.ends_with(",books,,new,,,,,,,,\r\n"));
 
     let scanned = |isbn, next| [("isbn", isbn), ("title", "Kim"), ("price", "9"), ("units", "4"), ("next", next)];
     let next = "/desk/scan?mode=receive";

@@ -63,14 +63,14 @@ pub(super) fn series_line(texts: Texts, book: &ItemState) -> Option<SeriesLine> 
     (series.is_some() || !volume.is_empty()).then_some(SeriesLine { series, volume })
 }
 
-/// Returns the tabs in the same order on the pages of all formats; none if the book has no other.
+/// Returns the tabs, the cheapest book first; none if the book has no other.
 pub(super) fn format_tabs(shop: &Shop, texts: Texts, chosen: &Title, others: &[Title]) -> Vec<FormatTab> {
     if others.is_empty() {
         return Vec::new();
     }
     let format = |title: &Title| title.book.state().format.value;
     let mut titles: Vec<&Title> = others.iter().chain([chosen]).collect();
-    titles.sort_by_key(|title| (format(title).is_none(), format(title), title.lead().map(|lead| lead.id)));
+    titles.sort_by_key(|title| title.lead().map(|lead| (lead.cost.value, lead.id)));
     let tab = |title: &&Title| {
         let (book, card) = (title.book.state(), Card::from_title(texts, title, shop));
         let mut name = vec![texts.named_format(format(title)).unwrap_or(texts.book().edition()).to_owned()];
