@@ -1,7 +1,8 @@
 //! The indexed data of a book: words, filters and sort keys.
 
+use crate::query::is_stop_word;
 use crate::text::{folded, indexed, isbn, umlauts_spelt_out, words};
-use crate::variants::variants;
+use crate::variants::{Variant, variants};
 use crate::{sounds, special_terms};
 use domain::{Format, ItemId, ItemState, Money, work};
 use std::collections::{BTreeMap, BTreeSet};
@@ -78,9 +79,18 @@ pub(crate) fn beginnings(word: &str) -> impl Iterator<Item = &str> {
     ends.filter(|(letters, _)| PREFIX_LETTERS.contains(letters)).map(|(_, place)| &word[..place])
 }
 
-/// Returns a hash that all spellings of a title have in common.
+/// Returns a hash that all spellings of a title have in common. Three bytes are enough, since it is only compared among matches.
 pub(crate) fn title_hash(title: &str) -> u32 {
-    short_hash(&work::title_key(title))
+    short_hash(&work::title_key(title)) >> 8
+}
+
+/// Returns the variants of a title's words. A stop word is joined only at the start, as in `thehobbit`: pairs such as `ofthe` are
+/// seldom typed, and would take a twentieth of the index.
+fn title_variants(title: &str) -> Vec<String> {
+    let words = words(title);
+    let has_stop_word = |variant: &Variant| variant.words.clone().any(|place| place > 0 && is_stop_word(&words[place]));
+    let is_needless = |variant: &Variant| variant.is_joined && variant.words.len() == 2 && has_stop_word(variant);
+    variants(&words).into_iter().filter(|variant| !is_needless(variant)).map(|variant| variant.text).collect()
 }
 
 pub(crate) fn short_hash(text: &str) -> u32 {
@@ -140,7 +150,7 @@ impl Document {
             // Many surnames have two words: du Maurier, García Márquez.
             terms.extend((last > 1).then(|| special_terms::surname(&name_words[last - 1..].concat())));
         }
-        let titles = [&self.title, &self.series, &self.volume].into_iter().flat_map(|text| variants_of(text));
+        let titles = [&self.title, &self.series, &self.volume].into_iter().flat_map(|text| title_variants(text));
         terms.extend(titles.map(|text| special_terms::variant(&text)));
         terms.extend((!self.series.is_empty()).then(|| special_terms::series(&work::title_key(&self.series))));
         terms.extend(self.format.map(special_terms::format));

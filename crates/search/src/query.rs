@@ -186,7 +186,7 @@ impl Query {
 
     /// Returns the weights of the words, in their order.
     pub(crate) fn weights(&self) -> Vec<Weight> {
-        let is_common = Word::is_stop_word;
+        let is_common = Word::is_common;
         let only_common = self.words.iter().all(|word| word.exact || is_common(word));
         let weight = |word: &Word| match word {
             Word { exact: true, .. } => Weight::Required,
@@ -238,20 +238,24 @@ impl Query {
     }
 }
 
+pub(crate) fn is_stop_word(word: &str) -> bool {
+    STOP_WORDS.contains(&word)
+}
+
 impl Word {
     fn new(text: String, exact: bool) -> Self {
         Self { text, open: false, exact, variants: Vec::new() }
     }
 
-    fn is_stop_word(&self) -> bool {
-        STOP_WORDS.contains(&self.text.as_str()) || FILLERS.contains(&self.text.as_str())
+    fn is_common(&self) -> bool {
+        is_stop_word(&self.text) || FILLERS.contains(&self.text.as_str())
     }
 
     /// Whether it matches words with one typing mistake.
     pub fn may_be_misspelt(&self) -> bool {
         let letters = self.text.chars().count();
         let number = self.text.chars().all(char::is_numeric);
-        !self.exact && !self.is_stop_word() && letters >= if number { MIN_MISSPELT_DIGITS } else { MIN_MISSPELT }
+        !self.exact && !self.is_common() && letters >= if number { MIN_MISSPELT_DIGITS } else { MIN_MISSPELT }
     }
 
     /// Whether it matches the start of longer words with one typing mistake.

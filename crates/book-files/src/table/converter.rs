@@ -1,5 +1,5 @@
-//! Converts rows to books on a second thread, in their order. That takes about as long as all other work on a table, so a large
-//! file is read nearly twice as fast.
+//! Converts rows to books on a second thread, in their order. That is over half of the work on a table, and the check of a
+//! large file would otherwise leave a core idle.
 
 use super::row::{self, Layout};
 use crate::Found;
