@@ -179,7 +179,7 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
     let scanned = |isbn, next| [("isbn", isbn), ("title", "Kim"), ("price", "9"), ("units", "4"), ("next", next)];
     let next = "/desk/scan?mode=receive";
     assert_eq!(submit(&desk, "/desk/books/new", &scanned("9780140449136", next)).await, next);
-    desk.wait_for_page("/desk/books/406", "<dt>For sale</dt><dd>0</dd>").await;
+    desk.wait_for_page("/desk/books/407", "<dt>For sale</dt><dd>0</dd>").await;
     let elsewhere = submit(&desk, "/desk/books/new", &scanned("9780141439518", "/cart")).await;
-    assert_eq!(elsewhere, "/desk/books/407?done=saved");
+    assert_eq!(elsewhere, "/desk/books/408?done=saved");
 }
