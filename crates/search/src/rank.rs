@@ -39,8 +39,8 @@ const POINTS_PER_WORD: u32 = 512;
 /// Points of a book by the author, or in the series, that the whole query names.
 pub(crate) const POINTS_FOR_NAME: u32 = 64;
 
-/// Returns the points of a book whose title is the whole query. With a subtitle, they are fewer than those for a name: customers
-/// who type "Dickens" want his novels before "Dickens: A Life".
+/// Returns the points of a book whose title is the whole query. A title with a subtitle gets fewer points than an author's name.
+/// So the query "Dickens" finds the novels by Dickens first, and then the biography "Dickens: A Life".
 pub(crate) const fn points_for_title(has_subtitle: bool) -> u32 {
     if has_subtitle { POINTS_FOR_NAME / 2 } else { POINTS_FOR_NAME * 2 }
 }

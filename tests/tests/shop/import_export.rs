@@ -10,6 +10,9 @@ use tests::{Cluster, seed, wait_until};
 /// The columns of an export in addition to [`seed::HEADER`].
 const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note,supply,expected,on_sale,manufacturer_contact,subtitle,series,volume";
 
+/// The columns of the sample books.
+const SAMPLES_HEADER: &str = "id,title,authors,year,language,topic,subtitle,series,volume,format,price,units";
+
 /// Time limit until the search index has an import.
 const INDEXED: Duration = Duration::from_mins(1);
 
@@ -18,7 +21,7 @@ fn rows(text: &str) -> Vec<Vec<String>> {
     let mut reader = csv::Reader::from_reader(text.trim_start_matches('\u{feff}').as_bytes());
     let header: Vec<String> = reader.headers().expect("a header").iter().map(str::to_owned).collect();
     let all = format!("{},{MORE}", seed::HEADER);
-    assert!(header.join(",") == all || !text.starts_with('\u{feff}'), "an export has all columns: {header:?}");
+    assert!([seed::HEADER, SAMPLES_HEADER, &all].contains(&header.join(",").as_str()), "{header:?}");
     let column = |name| all.split(',').position(|other| other == name).expect(name);
     let (price, isbn, tax_class) = (column("price"), column("isbn"), column("tax_class"));
     let mut rows: Vec<Vec<String>> = reader
