@@ -19,7 +19,7 @@ from schemathesis import GenerationMode
 SHOP = os.environ["SHOP_ORIGIN"]
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 CURSOR = json.load(OPENER.open(SHOP + "/api/v1/books?limit=1"))["next"]  # from a response of this shop
-SEARCHED_BY = {"q", "language", "min_price", "max_price", "available", "sort"}
+LISTED_BY = {"topic", "limit", "cursor"}  # any other parameter turns the list of books into a search
 NUMBERS = itertools.count(1)
 CART = "/api/v1/cart"
 cookies = {}  # of the one session whose cart this run fills
@@ -114,7 +114,7 @@ def before_call(context, case, kwargs):
             case.query = query
     # A cursor is valid for one query only. CURSOR is that of a list by id.
     if "cursor" in query:
-        if case.path == "/api/v1/orders" or SEARCHED_BY.intersection(query):
+        if case.path == "/api/v1/orders" or (case.path == "/api/v1/books" and not LISTED_BY.issuperset(query)):
             del query["cursor"]
         else:
             query["cursor"] = CURSOR
