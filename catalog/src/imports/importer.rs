@@ -34,8 +34,8 @@ const RETRY_AFTER: Duration = Duration::from_millis(500);
 const SYNC_TIMEOUT: Duration = Duration::from_secs(15);
 /// Maximum attempts to assign ids to the same books. Operators may add new books meanwhile.
 const MAX_DRAWS: usize = 5;
-/// Maximum batches in flight: while a replica writes one, it propagates the one before, and the next is read.
-const MAX_IN_FLIGHT: usize = 3;
+/// Maximum batches in flight. While a replica writes or propagates one, others wait for its next commit, and the command reads on.
+const MAX_IN_FLIGHT: usize = 4;
 
 /// Why an import stopped before its end.
 #[derive(Debug, thiserror::Error)]

@@ -3,7 +3,7 @@
 //! Pushing makes copies quickly; pulling makes them certain. Each alone would be safe.
 
 use crate::http::{HeadsReport, MAX_ENTRIES, Pull, Push, Pushed};
-use crate::{Replica, Stored, WriteError, store};
+use crate::{Published, Replica, Stored, WriteError, store};
 use cluster::Member;
 use journal::{ActorId, Frozen, Heads, Held, Run};
 use serve::{CallError, Caller, Fleet, task};
@@ -124,6 +124,12 @@ impl<M: Stored> Links<M> {
     /// # Errors
     /// When the peer does not answer, or its entries can't be accepted. Then entries are still missing.
     pub async fn catch_up_with(&self, peer: &Member) -> Result<(), CatchUpError> {
+        self.catch_up(peer, None).await
+    }
+
+    /// Like [`Self::catch_up_with`]. If the peer's own journal has grown here since `earlier`, its pushes arrive, and its newest
+    /// entries are on their way. Pulling them too would make them travel twice.
+    async fn catch_up(&self, peer: &Member, earlier: Option<&Published>) -> Result<(), CatchUpError> {
         let report: HeadsReport = self.caller.get(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;
         // The peer may be back although the fleet has not noticed yet.
         self.fleet.worked(&peer.name);
@@ -134,7 +140,15 @@ impl<M: Stored> Links<M> {
         self.replica.freeze(self.replica.published().held.written_after_retirement(theirs));
         // Entries of a frozen actor are ignored, so an actor whose entries are still missing is frozen only after the pull.
         self.replica.freeze(self.ready_to_freeze(frozen, theirs));
-        self.pull_until(peer, theirs).await?;
+        let now = self.replica.published();
+        let is_pushed = |actor: &ActorId| {
+            report.me == Some(*actor)
+                && !frozen.contains_key(actor)
+                && earlier.is_some_and(|earlier| earlier.seq(*actor) < now.seq(*actor))
+        };
+        let mut targets = theirs.clone();
+        targets.retain(|actor, _| !is_pushed(actor));
+        self.pull_until(peer, &targets).await?;
         self.replica.freeze(frozen.clone());
         Ok(())
     }
@@ -168,9 +182,12 @@ impl<M: Stored> Links<M> {
     }
 
     async fn keep_catching_up(self, peer: Member) {
+        let mut earlier = None;
         // A closed queue means that the process is stopping.
         while !self.replica.queue.is_closed() {
-            let pause = match self.catch_up_with(&peer).await {
+            let result = self.catch_up(&peer, earlier.as_deref()).await;
+            earlier = Some(self.replica.published());
+            let pause = match result {
                 // If its entries can't be accepted, an immediate retry would not help.
                 Ok(()) | Err(CatchUpError::NotWritten(_) | CatchUpError::Incomplete) => INTERVAL,
                 // Asked as soon as it is back, because only then is its actor known.

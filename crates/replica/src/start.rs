@@ -20,9 +20,9 @@ use wire::paths;
 
 /// Maximum queued work of the writer.
 const QUEUE_LENGTH: usize = 16_384;
-/// Own entries in memory for peers: more than a peer that keeps up can lack. That is most during an import, which has two batches of
+/// Own entries in memory for peers: more than a peer that keeps up can lack. That is most during an import, which has four batches of
 /// about 2,000 entries in flight.
-const TAIL_LENGTH: usize = 5000;
+const TAIL_LENGTH: usize = 8000;
 /// Maximum wait for all members, if the files do not prove which actor this is.
 const MAX_WAIT: Duration = Duration::from_secs(15);
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);

@@ -60,6 +60,8 @@ pub(super) const STATEMENTS: &[&str] = &[
 pub(crate) fn books<'a>(from: &dyn Data, ids: impl IntoIterator<Item = &'a ItemId>) -> sql::Result<Vec<Book>> {
     let ids: Vec<u32> = ids.into_iter().map(|id| id.0).collect();
     let states: Vec<ItemState> = of_each(from, BOOK, &ids, |row| read_json(row, "state"))?;
+    // Most books of an import are new.
+    let ids: Vec<u32> = states.iter().map(|state| state.id.0).collect();
     let mut accounts = accounts_of(from, &ids)?;
     let mut gives: BTreeMap<ItemId, BTreeMap<_, _>> = BTreeMap::new();
     for (item, between, units) in of_each(from, GIVES, &ids, give)? {
