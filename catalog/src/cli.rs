@@ -68,7 +68,7 @@ enum Command {
         /// Import the good rows even if the file has bad ones.
         #[arg(long)]
         skip_bad: bool,
-        /// The file's own names for columns (title=Titel,price=Preis), or the system that wrote it (shopify).
+        /// The file's own names for columns (title=Titel,price=Preis), or the system that wrote it (shopify,authors=Vendor).
         #[arg(long, default_value = "", hide_default_value = true, value_name = "OURS=THEIRS,…")]
         map: Mapping,
         /// The encoding of a text file, such as utf-8, windows-1250, iso-8859-2 or macintosh. Default: it is detected.
@@ -100,6 +100,13 @@ enum Command {
         by: OperatorName,
         #[command(flatten)]
         answers: import::answers::AnswerFlags,
+    },
+    /// Fetch the covers of an import at the desk. A frontend starts this command.
+    #[command(hide = true)]
+    FetchCovers {
+        /// The replica that has run the import.
+        name: String,
+        import: uuid::Uuid,
     },
     /// Write a file of invented books for `import`. The same seed gives the same books.
     ///
@@ -219,6 +226,9 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             };
             let choices = import::Choices { task, is_count: count || with_stock, skip_bad, by, supplier };
             import::import(&configs, &file, reading, choices).await
+        }
+        Command::FetchCovers { name, import } => {
+            covers::fetch_for_desk(&shop.config(Tier::Catalog, &name)?, import).await
         }
         Command::Generate(options) => generate::generate(&options),
         Command::Export { file, units, shelf, semicolons, name } => {

@@ -42,6 +42,7 @@ fn words(fields: &Fields) -> BTreeMap<&'static str, (BookField, String)> {
         (BookField::Condition, text(fields.condition.as_ref())),
         (BookField::ConditionNote, fields.condition_note.clone()),
         (BookField::Manufacturer, fields.manufacturer.clone()),
+        (BookField::Handle, fields.handle.clone()),
         (BookField::Supply, fields.supply.clone()),
         (BookField::Expected, fields.expected.map(|day| text(day.as_ref()).unwrap_or_default())),
         (BookField::OnSale, fields.on_sale.map(|day| text(day.as_ref()).unwrap_or_default())),

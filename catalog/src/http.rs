@@ -111,6 +111,7 @@ fn books() -> Vec<Endpoint> {
         internal(paths::READ_ISBNS).body_up_to(BATCH_BYTES).post(reads::by_isbn).example(r#"["9799999999990"]"#),
         internal(paths::READ_OFFERS).post(reads::offers).example(r#"["9799999999990"]"#),
         internal(paths::READ_CODES).post(reads::by_code).example(r#"["a-17"]"#),
+        internal(paths::READ_HANDLES).post(reads::by_handle).example(r#"["emma"]"#),
         internal(paths::READ_SKUS).body_up_to(BATCH_BYTES).post(reads::by_sku).example(r#"["A-17"]"#),
         internal(paths::FIND).get(reads::find),
         internal(paths::COVER).get(covers::show),
@@ -168,6 +169,9 @@ fn imports() -> Vec<Endpoint> {
         internal(paths::REPEAT_IMPORT).post(imports::begin_again).example(examples::FILE),
         internal(paths::CANCEL_IMPORT).post(imports::cancel),
         internal(paths::UNDO_IMPORT).post(imports::undo).example(r#""Ann""#),
+        internal(paths::IMPORT_TAGS).get(imports::tags),
+        internal(paths::BEGIN_COVERS).post(imports::begin_covers),
+        internal(paths::NEXT_COVERS).post(imports::next_covers).example(r#"[{"item":4294967000,"error":null}]"#),
         internal(paths::IMPORT_PARTS).body_up_to(wire::import::PART_BYTES).put(imports::take).example("id,title\n"),
     ]
 }

@@ -9,6 +9,7 @@
 mod deletions;
 mod file;
 mod fleet;
+mod follow_up;
 mod gaps;
 mod history;
 mod importer;
@@ -28,6 +29,7 @@ mod turn;
 mod undo;
 
 pub(crate) use file::CheckedFile;
+pub(crate) use follow_up::is_address;
 pub(crate) use importer::{Importer, Stopped};
 pub(crate) use parts::{BATCH, part};
 pub(crate) use plan::Plan;
@@ -51,7 +53,7 @@ use tokio::runtime::Handle;
 use tokio::task::spawn_blocking;
 use turn::Line;
 use uuid::Uuid;
-use wire::import::{BadRow, ImportOptions, Status};
+use wire::import::{BadRow, CoverResult, ImportOptions, MissingCover, Status, Tag};
 
 /// The advice after an import that has stopped.
 pub(crate) const AGAIN: &str = "Import the file again";
@@ -234,6 +236,21 @@ impl Imports {
     /// 404 for an unknown import.
     pub(crate) fn bad_rows(&self, id: Uuid, most: usize) -> Result<Vec<BadRow>, Problem> {
         self.job(id).map(|job| job.bad_rows(most))
+    }
+
+    /// The most common tags of an imported file.
+    pub(crate) fn tags(&self, id: Uuid) -> Result<Vec<Tag>, Problem> {
+        self.job(id).map(|job| job.tags())
+    }
+
+    /// Returns whether the caller has to start the command that fetches the covers of an import.
+    pub(crate) fn begin_covers(&self, id: Uuid) -> Result<bool, Problem> {
+        self.job(id).map(|job| job.with_covers(|covers| covers.begin(Instant::now())))
+    }
+
+    /// Records the results of that command, and returns its next covers.
+    pub(crate) fn next_covers(&self, id: Uuid, results: Vec<CoverResult>) -> Result<Vec<MissingCover>, Problem> {
+        self.job(id).map(|job| job.with_covers(|covers| covers.next(results, Instant::now())))
     }
 
     /// All remembered imports, the latest first.

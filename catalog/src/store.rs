@@ -205,6 +205,10 @@ impl Store {
         self.0.read(move |data| found_by::by_code(data, &code)).await
     }
 
+    pub(crate) async fn by_handle(&self, handle: String) -> Result<Vec<ItemId>, ReadError> {
+        self.0.read(move |data| found_by::by_handle(data, &handle)).await
+    }
+
     /// A page of the list that staff see, by reading all matching books; `None` if there are too many.
     pub(crate) async fn sorted_books(&self, request: BookListRequest) -> Result<Option<BookListPage>, ReadError> {
         self.0.read(move |data| listing::sorted(data, &request)).await

@@ -257,7 +257,12 @@ async fn release_readiness(shop: Arc<Shop>, clients: Clients, readiness: Readine
     let sign_outs = tokio::time::timeout(MAX_STARTUP_WAIT, shop.desk.sign_outs.exchange());
     let tiers =
         futures::future::join(catalogs.until_any_ready(MAX_STARTUP_WAIT), orders.until_any_ready(MAX_STARTUP_WAIT));
-    let _ = futures::join!(tiers, settings, sign_outs);
+    // The pages come after the catalogs, which tell whether the shop has its sample pages.
+    let pages = async {
+        tiers.await;
+        tokio::time::timeout(MAX_STARTUP_WAIT, shop.pages.refresh()).await
+    };
+    let _ = futures::join!(pages, settings, sign_outs);
     readiness.release("starting");
 }
 

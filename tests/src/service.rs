@@ -97,11 +97,12 @@ impl Service {
         .await
     }
 
-    /// Returns the subjects of the mails to an address, by time.
+    /// Returns the subjects of the mails to an address, by time, without the shop's name at their end.
     pub fn subjects(&self, to: &str) -> Vec<String> {
         let mails = self.smtp.mails().into_iter().filter(|mail| mail.to == to);
         mails
             .filter_map(|mail| mail.text.lines().find_map(|line| line.strip_prefix("Subject: ").map(str::to_owned)))
+            .map(|subject| subject.trim_end_matches(" - Corner Books").to_owned())
             .collect()
     }
 

@@ -1,5 +1,5 @@
-//! Where an import reads a cover: from an `https://` address, or from a file beside the file of books. Only the operator's
-//! process does this; replicas never fetch anything from outside the shop.
+//! Where an import reads a cover: from an `https://` address, or from a file beside the file of books. Only a
+//! command does this; replicas never fetch anything from outside the shop.
 //!
 //! The addresses come from other people's files, so they must not lead into the operator's own network. This module resolves
 //! the host name, requires every address of it to be public, and connects to the address that it checked, even if the name
@@ -35,7 +35,7 @@ impl Source {
     /// # Errors
     /// A sentence for the operator if the text is neither an allowed address nor the name of a file beside the file of books.
     pub(super) fn read(text: &str, directory: &Path) -> Result<Self, String> {
-        if text.contains("://") {
+        if crate::imports::is_address(text) {
             return Ok(Self::Address(allowed(Url::parse(text).map_err(|error| error.to_string())?)?));
         }
         let path = Path::new(text);
@@ -128,7 +128,8 @@ async fn request_from(url: &Url, address: IpAddr) -> Result<Response, String> {
     curl.args(["-q", "--silent", "--show-error", "--proto", "=https", "--noproxy", "*", "--globoff"])
         .args(["--max-time", TIMEOUT_S, "--connect-timeout", CONNECT_S, "--max-filesize", &most])
         .args(["--user-agent", "bookend"])
-        .args(["--header", "Accept: image/webp, image/png, image/jpeg"])
+        // A server that has a choice should not send WebP, which can't be reduced.
+        .args(["--header", "Accept: image/jpeg, image/png, */*;q=0.1"])
         .args(["--write-out", "%{stderr}%{http_code} %{redirect_url}"]);
     if matches!(url.host(), Some(Host::Domain(_))) {
         // Connect to the checked address, even if the name resolves to another one now.
@@ -153,6 +154,7 @@ async fn request_from(url: &Url, address: IpAddr) -> Result<Response, String> {
         (false, _) => Err(stderr_output.lines().next().unwrap_or("curl failed").to_owned()),
         (true, "200") => Ok(Response::Bytes(bytes)),
         (true, "301" | "302" | "303" | "307" | "308") if !next.is_empty() => Ok(Response::Redirect(next.to_owned())),
+        (true, "404" | "410") => Err(format!("the picture is no longer at that address ({status})")),
         (true, status) => Err(format!("the answer is {status}")),
     }
 }

@@ -1,18 +1,26 @@
-//! `catalog import --covers`: fetches covers, several at a time, and uploads them to the running shop.
+//! `catalog import --covers`, and `catalog fetch-covers` for the desk: fetches covers, several at a time, and uploads them to the running shop.
 
 use super::cover_source::Source;
 use super::progress::Progress;
 use crate::covers::examined;
-use crate::imports::Importer;
+use crate::imports::{Importer, is_address};
 use anstream::{eprintln, println};
-use domain::ItemId;
+use domain::{ItemId, OperatorName};
+use futures::future::join_all;
 use futures::{StreamExt as _, stream};
+use serve::Caller;
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
+use uuid::Uuid;
+use wire::import::{CoverResult, MissingCover};
+use wire::paths;
 
 /// Maximum concurrent transfers.
 const MAX_CONCURRENT: usize = 8;
 /// Maximum failures that are printed; the others are only counted.
 const MAX_SHOWN: usize = 50;
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The progress and results of a cover import.
 pub(super) struct Covers {
@@ -69,6 +77,36 @@ impl Covers {
             eprintln!("… and {} more without a cover", self.failed - MAX_SHOWN as u64);
         }
         self.failed
+    }
+}
+
+/// Fetches the missing covers of an import that the replica of `config` has run for the desk, until it names no more.
+pub(super) async fn fetch_for_desk(config: &ReplicaConfig, import: Uuid) -> Result<(), Fatal> {
+    let caller = Caller::new(&config.secrets, &config.member.name);
+    let members = config.roster.in_tier(cluster::Tier::Catalog).cloned().collect();
+    let importer = Importer::connect(members, caller.clone(), None, OperatorName::default(), None).await;
+    let (path, mut results) = (paths::next_covers(import), Vec::new());
+    loop {
+        let covers: Result<Vec<MissingCover>, _> = caller.post(&config.member, &path, &results, REQUEST_TIMEOUT).await;
+        let covers = covers.map_err(|error| Fatal::Failed(error.to_string()))?;
+        if covers.is_empty() {
+            return Ok(());
+        }
+        let fetch = async |MissingCover { item, address, .. }| {
+            let result = match &importer {
+                // The desk's user must not be able to read the files of this machine.
+                Ok(_) if !is_address(&address) => Err("this is no web address".to_owned()),
+                Ok(importer) => match importer.has_cover(item).await {
+                    // Staff have uploaded one since the import.
+                    Ok(true) => Ok(()),
+                    Ok(false) => one(importer, item, &address, Path::new("")).await,
+                    Err(error) => Err(error.to_string()),
+                },
+                Err(error) => Err(error.to_string()),
+            };
+            CoverResult { item, error: result.err() }
+        };
+        results = join_all(covers.into_iter().map(fetch)).await;
     }
 }
 

@@ -62,6 +62,9 @@ pub(crate) async fn import(
     if choices.task != Task::ImportWithCovers {
         file.note_outside_covers();
     }
+    if let Some(question) = &file.author_question {
+        eprintln!("{}", answers::describe(question));
+    }
     let members = configs.iter().map(|config| config.member.clone()).collect();
     let key = choices.is_count.then(|| count_key(path)).transpose();
     let key = key.map_err(|error| Fatal::Failed(format!("{}: {error}", path.display())))?;

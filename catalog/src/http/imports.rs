@@ -9,7 +9,7 @@ use serde::Deserialize;
 use serve::{Insider, Operator, Refusal, clock, input};
 use stock::command::{Command, NewBook, Reply, Shelved};
 use uuid::Uuid;
-use wire::import::{BadRow, ImportOptions, MAX_BAD, Status};
+use wire::import::{BadRow, CoverResult, ImportOptions, MAX_BAD, MissingCover, Status, Tag};
 
 /// The operator's name, for requests whose body has no field for it.
 #[derive(Deserialize)]
@@ -171,6 +171,23 @@ pub(super) async fn bad_rows(
     let mut rows = app.imports.bad_rows(named(&id)?, query.0.limit.unwrap_or(MAX_BAD))?;
     query.0.convert(rows.iter_mut().flat_map(|row| [&mut row.place, &mut row.field, &mut row.reason]));
     Ok(Json(rows))
+}
+
+pub(super) async fn tags(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<Json<Vec<Tag>>, Refusal> {
+    Ok(Json(app.imports.tags(named(&id)?)?))
+}
+
+pub(super) async fn begin_covers(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<Json<bool>, Refusal> {
+    Ok(Json(app.imports.begin_covers(named(&id)?)?))
+}
+
+pub(super) async fn next_covers(
+    _: Insider,
+    app: Data<AppState>,
+    id: Path<String>,
+    results: input::Json<Vec<CoverResult>>,
+) -> Result<Json<Vec<MissingCover>>, Refusal> {
+    Ok(Json(app.imports.next_covers(named(&id)?, results.0)?))
 }
 
 fn named(id: &str) -> Result<Uuid, Refusal> {

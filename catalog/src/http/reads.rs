@@ -141,6 +141,16 @@ pub(super) async fn by_code(
     Ok(Json(app.store.by_code(code).await?))
 }
 
+/// Returns the books that had one address in another shop.
+pub(super) async fn by_handle(
+    _: Insider,
+    app: Data<AppState>,
+    handles: input::Json<[String; 1]>,
+) -> Result<Json<Vec<ItemId>>, Refusal> {
+    let [handle] = handles.0;
+    Ok(Json(app.store.by_handle(handle).await?))
+}
+
 /// The units of this book by replica name, as far as this replica knows. Units of replaced actors are listed separately.
 pub(super) async fn holders(
     _: Insider,

@@ -1,5 +1,6 @@
 //! Checks a whole file by itself, and reads its good rows again for the plan and for the import.
 
+use super::follow_up::{MAX_COVERS, is_address};
 use super::list::titles::{FileTitles, TitleRow};
 use super::settings::{ListSupplier, Preparation};
 use super::{Stopped, part};
@@ -33,12 +34,17 @@ pub(crate) struct CheckedFile {
     pub(crate) broken: Option<BadRow>,
     pub(crate) notes: Vec<Message>,
     pub(super) questions: Vec<Question>,
+    pub(crate) author_question: Option<Question>,
     pub(super) has_unknown_columns: bool,
+    /// The system whose export it is.
+    pub(super) export: Option<&'static str>,
     /// The highest id in the file.
     pub(crate) highest: Option<ItemId>,
     pub(crate) pictures: Option<Arc<Pictures>>,
     /// The rows that name a cover by its address, or as a file beside this one.
     pub(crate) outside_covers: u64,
+    /// Those of them with an address.
+    online_covers: u64,
     pub(super) gaps: Gaps,
     repeated: Repeated,
     /// The supplier whose list it is, and what it says about its titles.
@@ -87,6 +93,8 @@ impl CheckedFile {
             off_sale: books.off_sale().clone(),
             notes,
             questions: books.questions(),
+            author_question: books.author_question(),
+            export: books.export(),
             has_unknown_columns: books.has_unknown_columns(),
             highest: books.highest(),
             repeated: books.repeated().clone(),
@@ -126,8 +134,9 @@ impl CheckedFile {
 
     fn add_outside_cover(&mut self, book: &FiledBook) {
         let Some(name) = &book.cover else { return };
-        if self.pictures.is_none() || name.contains("://") {
+        if self.pictures.is_none() || is_address(name) {
             self.outside_covers += 1;
+            self.online_covers += u64::from(is_address(name));
         } else {
             let reason = RowRemark::MissingPicture(name.clone()).into();
             self.odd.add(|| BadRow { at: book.at.clone(), field: None, reason, ends_file: false });
@@ -142,6 +151,20 @@ impl CheckedFile {
     pub(crate) fn note_outside_covers(&mut self) {
         self.notes
             .extend((self.outside_covers > 0).then(|| ReadingNote::PicturesNotImported(self.outside_covers).into()));
+    }
+
+    /// Whether the desk offers to fetch its covers after the import. A supplier's list has too many.
+    pub(super) fn offers_covers(&self) -> bool {
+        self.supplier.is_none() && (1..=MAX_COVERS).contains(&self.online_covers)
+    }
+
+    /// Like [`Self::note_outside_covers`], at the desk.
+    pub(super) fn note_covers_for_desk(&mut self, is_check: bool) {
+        if self.offers_covers() {
+            self.outside_covers -= self.online_covers;
+            self.notes.extend(is_check.then(|| ReadingNote::CoversOnline(self.online_covers).into()));
+        }
+        self.note_outside_covers();
     }
 
     /// Reads the good rows on another thread, one batch ahead.

@@ -8,6 +8,7 @@ mod file;
 
 use super::Ticket;
 use super::fleet::Fleet;
+use super::follow_up::Tags;
 use super::tally::Tally;
 use book_files::FiledBook;
 use cluster::Member;
@@ -58,12 +59,20 @@ pub(crate) struct Importer {
     in_flight: VecDeque<Part>,
     /// The sources of the covers of imported books, since the last call of [`Self::covers()`].
     covers: BTreeMap<ItemId, String>,
+    pub(super) tags: Tags,
+}
+
+/// What a file says about a book, but is not sent to its home.
+#[derive(Default, PartialEq)]
+struct Extras {
+    /// The source of its cover.
+    cover: Option<String>,
+    tags: Vec<String>,
 }
 
 /// A batch of books in flight to their homes.
 struct Part {
-    /// The sources of their covers.
-    covers: BTreeMap<ItemId, String>,
+    extras: BTreeMap<ItemId, Extras>,
     answers: JoinHandle<Vec<Answer>>,
 }
 
@@ -104,6 +113,7 @@ impl Importer {
             next: None,
             in_flight: VecDeque::new(),
             covers: BTreeMap::new(),
+            tags: Tags::default(),
         })
     }
 
@@ -181,15 +191,15 @@ impl Importer {
     }
 
     /// Gives each book without an id a free one.
-    async fn with_ids(&mut self, books: Vec<FiledBook>) -> Result<Vec<(NewBook, Option<String>)>, Stopped> {
+    async fn with_ids(&mut self, books: Vec<FiledBook>) -> Result<Vec<(NewBook, Extras)>, Stopped> {
         let mut with_ids = Vec::with_capacity(books.len());
-        for FiledBook { id, fields, units, cover, .. } in books {
+        for FiledBook { id, fields, units, cover, tags, .. } in books {
             let drawn = id.is_none();
             let id = match id {
                 Some(id) => id,
                 None => self.next_id().await.map_err(|error| self.stopped(&error))?,
             };
-            with_ids.push((NewBook { id, fields, units, drawn }, cover));
+            with_ids.push((NewBook { id, fields, units, drawn }, Extras { cover, tags }));
         }
         Ok(with_ids)
     }
@@ -214,10 +224,10 @@ impl Importer {
     }
 
     /// Sends each book to its home, without waiting for the answer.
-    fn send(&mut self, books: Vec<(NewBook, Option<String>)>) {
-        let (mut covers, mut batches) = (BTreeMap::new(), BTreeMap::new());
-        for (book, cover) in books {
-            covers.extend(cover.map(|place| (book.id, place)));
+    fn send(&mut self, books: Vec<(NewBook, Extras)>) {
+        let (mut extras, mut batches) = (BTreeMap::new(), BTreeMap::new());
+        for (book, of_book) in books {
+            extras.extend((of_book != Extras::default()).then_some((book.id, of_book)));
             let home = self.fleet.home_of(book.id);
             batches.entry(home.name.as_str()).or_insert_with(|| (home.clone(), Vec::new())).1.push(book);
         }
@@ -225,7 +235,7 @@ impl Importer {
         let caller = &self.fleet.caller;
         let sent = batches.into_values().map(|(home, batch)| send_to_home(caller.clone(), home, path.clone(), batch));
         let answers = tokio::spawn(join_all(sent.collect::<Vec<_>>()));
-        self.in_flight.push_back(Part { covers, answers });
+        self.in_flight.push_back(Part { extras, answers });
     }
 
     fn batch_path(&self) -> String {
@@ -236,7 +246,7 @@ impl Importer {
     /// Processes the answers for a batch. Returns the books whose new ids are taken, without those ids.
     async fn record_answers(&mut self, part: Part) -> Result<Vec<FiledBook>, String> {
         let answers = part.answers.await.map_err(|error| error.to_string())?;
-        let (mut covers, mut counts, mut lost, mut failed) = (part.covers, Vec::new(), Vec::new(), None);
+        let (mut extras, mut counts, mut lost, mut failed) = (part.extras, Vec::new(), Vec::new(), None);
         for Answer { home, batch, shelved } in answers {
             match shelved {
                 // Count the results even if another replica has failed.
@@ -266,14 +276,17 @@ impl Importer {
         for (home, counted) in counts {
             self.count(&home, counted).await;
         }
-        let without_id = |NewBook { id, fields, units, .. }| FiledBook {
-            fields,
-            units,
-            cover: covers.remove(&id),
-            ..FiledBook::default()
+        let without_id = |NewBook { id, fields, units, .. }| {
+            let Extras { cover, tags } = extras.remove(&id).unwrap_or_default();
+            FiledBook { fields, units, cover, tags, ..FiledBook::default() }
         };
         let lost = lost.into_iter().map(without_id).collect();
-        self.covers.append(&mut covers);
+        for (item, Extras { cover, tags }) in extras {
+            self.covers.extend(cover.map(|source| (item, source)));
+            for tag in tags {
+                self.tags.add(tag, item);
+            }
+        }
         Ok(lost)
     }
 

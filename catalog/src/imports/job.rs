@@ -1,5 +1,6 @@
 //! The upload and import of one file from the desk: its data, progress and errors.
 
+use super::follow_up::{CoverQueue, Tags};
 use super::{CheckedFile, Tally, history, options};
 use book_files::ReadOptions;
 use domain::message::{ImportError, Message};
@@ -12,7 +13,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use uuid::Uuid;
 use wire::import::{
-    ArchivedBooks, BadRow, Deletions, FileColumn, ImportOptions, MAX_BYTES, Phase, Status, Undo, UndoPhase,
+    ArchivedBooks, BadRow, CoverProgress, Deletions, FileColumn, ImportOptions, MAX_BYTES, MissingCover, Phase, Status,
+    Tag, Undo, UndoPhase,
 };
 
 /// Maximum messages that are kept about books without a stock-take, and about omitted fields.
@@ -57,6 +59,17 @@ struct State {
     touched: Instant,
     /// Whether the file is read with other options than it was sent with.
     is_repeated: bool,
+    covers: CoverQueue,
+    tags: Vec<Tag>,
+}
+
+impl State {
+    fn new(status: Status) -> Self {
+        // A status that was saved before a restart has lost its tags.
+        let status = Status { tags: 0, ..status };
+        let covers = CoverQueue::default();
+        Self { status, bad_rows: Vec::new(), touched: Instant::now(), is_repeated: false, covers, tags: Vec::new() }
+    }
 }
 
 impl Job {
@@ -89,12 +102,15 @@ impl Job {
             is_kept: false,
             list_digest: String::new(),
             undo: None,
+            export: String::new(),
+            covers: CoverProgress::default(),
+            tags: 0,
         };
         Self::from_status(status, path)
     }
 
     pub(super) fn from_status(status: Status, path: PathBuf) -> Self {
-        let state = Mutex::new(State { status, bad_rows: Vec::new(), touched: Instant::now(), is_repeated: false });
+        let state = Mutex::new(State::new(status));
         Self { shop_currency: None, cancelled: AtomicBool::new(false), file: Mutex::new(path), state }
     }
 
@@ -112,7 +128,22 @@ impl Job {
     }
 
     pub(super) fn status(&self) -> Status {
-        self.state().status.clone()
+        let state = self.state();
+        Status { covers: state.covers.progress(Instant::now()), ..state.status.clone() }
+    }
+
+    pub(super) fn keep_follow_up(&self, covers: Vec<MissingCover>, tags: Tags) {
+        let state = &mut *self.state();
+        state.covers = CoverQueue::new(covers);
+        (state.status.tags, state.tags) = tags.into_common();
+    }
+
+    pub(super) fn with_covers<T>(&self, work: impl FnOnce(&mut CoverQueue) -> T) -> T {
+        work(&mut self.state().covers)
+    }
+
+    pub(super) fn tags(&self) -> Vec<Tag> {
+        self.state().tags.clone()
     }
 
     /// The first bad rows, at most `most`.
@@ -121,8 +152,8 @@ impl Job {
     }
 
     pub(super) fn is_over(&self) -> bool {
-        let status = &self.state().status;
-        status.phase.is_over() && !status.is_being_undone()
+        let State { status, covers, .. } = &*self.state();
+        status.phase.is_over() && !status.is_being_undone() && !covers.is_running(Instant::now())
     }
 
     pub(super) fn path(&self) -> PathBuf {
@@ -202,7 +233,7 @@ impl Job {
         let name = state.status.options.name.clone();
         let new = Self::new(id, ImportOptions { name, ..options }, PathBuf::new(), began_ms);
         let status = Status { phase: Phase::Checking, bytes, ..new.status() };
-        *state = State { status, bad_rows: Vec::new(), touched: Instant::now(), is_repeated: true };
+        *state = State { is_repeated: true, ..State::new(status) };
         Ok(())
     }
 
@@ -228,6 +259,7 @@ impl Job {
     pub(super) fn cancel(&self) {
         self.cancelled.store(true, Ordering::Relaxed);
         let mut state = self.state();
+        state.covers.stop();
         // A running import checks this itself, and stops between two batches.
         if matches!(state.status.phase, Phase::Arriving | Phase::Columns) {
             (state.status.phase, state.status.is_kept) = (Phase::Cancelled, false);

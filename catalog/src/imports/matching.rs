@@ -55,6 +55,7 @@ impl Fleet {
             .filter_map(|book| book.fields.sku.as_deref())
             .filter(|sku| !sku.is_empty())
             .flat_map(with_zeros)
+            .chain(books.iter().filter_map(|book| book.former_sku.clone()))
             .collect();
         let isbns = self.find(paths::READ_ISBNS, &isbns).await?;
         let skus = self.find(paths::READ_SKUS, &skus).await?;
@@ -109,6 +110,10 @@ impl Matches {
 
     /// Keeps the leading zeros of a stored own number, which spreadsheets drop, and applies the answer about unclear copies.
     pub(super) fn correct(&self, book: &mut FiledBook, answer: Option<SameIsbn>) {
+        // Such a book gets the row's corrected number.
+        if book.id.is_none() {
+            book.id = book.former_sku.as_ref().and_then(|sku| self.skus.get(sku)?.first().copied());
+        }
         if let Some(answer) = answer
             && matches!(self.match_book(book), Match::Conflict(RowRemark::UnclearCopy(..)))
         {
@@ -126,6 +131,21 @@ impl Matches {
         if let Some(stored) = book.id.and_then(|id| self.states.get(&id)) {
             book.fields.sku.take_if(|sku| sku == stored.sku.value.trim_start_matches('0'));
         }
+        if self.has_authors_as_publisher(book) {
+            book.fields.publisher = Some(String::new());
+        }
+    }
+
+    /// Whether an earlier import of a shop's export took its column of authors, such as Shopify's `Vendor`, for the publisher.
+    fn has_authors_as_publisher(&self, book: &FiledBook) -> bool {
+        let (Some(_), Some(authors), None) = (&book.fields.handle, &book.fields.authors, &book.fields.publisher) else {
+            return false;
+        };
+        let letters = |text: &str| text.chars().filter(|sign| sign.is_alphanumeric()).collect::<String>();
+        let stored = self.state(&self.match_book(book));
+        stored.is_some_and(|stored| {
+            stored.authors.value.is_empty() && letters(&stored.publisher.value) == letters(authors)
+        })
     }
 
     pub(super) fn offers(&self, isbn: Isbn) -> impl Iterator<Item = &ItemState> {

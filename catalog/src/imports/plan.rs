@@ -56,6 +56,7 @@ struct Correction {
     has_topic: bool,
     has_note: bool,
     has_on_sale: bool,
+    clears_publisher: bool,
 }
 
 impl Correction {
@@ -72,6 +73,7 @@ impl Correction {
             has_note: book.fields.condition_note.is_some(),
             has_topic: book.fields.topic.is_some(),
             has_on_sale: book.fields.on_sale.is_some(),
+            clears_publisher: book.fields.publisher.as_deref() == Some(""),
         }
     }
 
@@ -88,6 +90,7 @@ impl Correction {
             condition_note: fields.condition_note.filter(|_| self.has_note),
             topic: fields.topic.filter(|_| self.has_topic),
             on_sale: fields.on_sale.filter(|_| self.has_on_sale),
+            publisher: if self.clears_publisher { Some(String::new()) } else { fields.publisher },
             ..fields
         }
     }

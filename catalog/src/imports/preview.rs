@@ -181,6 +181,7 @@ impl PreviewBuilder {
                 let has_effect = self.has_known || changes_list || self.preview.new + self.unclear.number > 0;
                 !answers.allow_empty && has_rows && !has_effect
             }
+            Question::AuthorColumn(_) => false,
             Question::PriceColumn { .. }
             | Question::Vocabulary { .. }
             | Question::SilentList(_)

@@ -70,8 +70,9 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers, preparation: Preparatio
     let file = Arc::new(file);
     if options.check_only {
         if let Ok(importer) = importer
-            && let Some(plan) = importer.plan(&file, None, |_| !job.is_cancelled()).await?
+            && let Some(mut plan) = importer.plan(&file, None, |_| !job.is_cancelled()).await?
         {
+            plan.preview.questions.extend(file.author_question.clone());
             job.update(|status| status.preview = Some(plan.preview));
         }
         return Ok(());
@@ -109,11 +110,11 @@ fn check(job: &Job, preparation: Preparation) -> Result<(CheckedFile, Option<Ide
     if let Some(row) = &file.broken {
         return Err(Message::NothingImported(Box::new(row.message())));
     }
-    // Only the command fetches addresses, or reads files beside this one.
-    file.note_outside_covers();
-    if file.has_unknown_columns || job.status().options.map.contains('=') {
+    let options = job.status().options;
+    file.note_covers_for_desk(options.check_only);
+    if file.has_unknown_columns || file.export.is_some() || options.map.contains('=') {
         let columns = job.columns(&file.reading).unwrap_or_default();
-        job.update(|status| status.columns = columns);
+        job.update(|status| (status.columns, status.export) = (columns, file.export.unwrap_or_default().into()));
     }
     Ok((file, job.count_key()?))
 }
@@ -152,7 +153,10 @@ async fn import(job: &Job, peers: &Peers, importer: &mut Importer, file: &Arc<Ch
         job.record_import(file, done, tally);
         !job.is_cancelled()
     };
-    importer.import_file(file, plan, goes_on).await
+    importer.import_file(file, plan, goes_on).await?;
+    let covers = if file.offers_covers() { importer.missing_covers().await } else { Vec::new() };
+    job.keep_follow_up(covers, std::mem::take(&mut importer.tags));
+    Ok(())
 }
 
 /// Takes back the changes of an import, in its turn among the imports.

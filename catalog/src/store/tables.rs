@@ -68,6 +68,7 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/8_sku.sql"),
         replica::FACT_TABLE,
         include_str!("../../tables/9_sku_case.sql"),
+        include_str!("../../tables/10_handle.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_catalog",
@@ -76,9 +77,10 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/1_catalog.sql"),
             replica::FACT_TABLE,
             include_str!("../../tables/9_sku_case.sql"),
+            include_str!("../../tables/10_handle.sql"),
         ],
-        // Earlier programs would take the cancellation of some copies for that of the whole line.
-        works_since: 3,
+        // Earlier programs can't read journal entries with a book's series or handle.
+        works_since: 5,
     }),
     export: replica::Export { table: "cover", rows: covers::export, layout: None },
     own_table: "item",

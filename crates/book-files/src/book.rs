@@ -19,6 +19,10 @@ pub struct FiledBook {
     pub units: Option<u64>,
     /// The source of its cover: an address, or the name of another file.
     pub cover: Option<String>,
+    /// Its tags in the shop from which the file comes.
+    pub tags: Vec<String>,
+    /// The own number as earlier releases have read it, if that differs.
+    pub former_sku: Option<String>,
     /// Whether the supplier has deleted its record of the book.
     pub withdrawn: bool,
     /// Whether the tax class stands for a rate, which other classes may have too.
@@ -86,6 +90,7 @@ impl FiledBook {
             condition: new.condition.or(old.condition),
             condition_note: new.condition_note.or(old.condition_note),
             manufacturer: new.manufacturer.or(old.manufacturer),
+            handle: new.handle.or(old.handle),
             supply: new.supply.or(old.supply),
             expected: new.expected.or(old.expected),
             on_sale: new.on_sale.or(old.on_sale),
@@ -109,6 +114,7 @@ impl FiledBook {
         let availability = if self.withdrawn { Some(Availability::Discontinued) } else { self.availability };
         let fields = Fields {
             sku: None,
+            handle: None,
             shelf: None,
             condition: None,
             condition_note: None,
@@ -116,7 +122,7 @@ impl FiledBook {
             expected: None,
             ..self.fields
         };
-        Self { id: None, units: None, availability, fields, ..self }
+        Self { id: None, former_sku: None, units: None, availability, fields, ..self }
     }
 
     /// Whether the shop can add this book if it does not have it.

@@ -75,6 +75,7 @@ fn content_hash(book: &FiledBook) -> u64 {
         condition: _,
         condition_note: _,
         manufacturer,
+        handle: _,
         supply: _,
         expected: _,
         on_sale,

@@ -48,7 +48,7 @@ pub fn open(path: &Path, reading: &ReadOptions) -> Result<Books, Message> {
 
 /// The columns of a table; `None` if the file is not a table.
 pub fn columns(path: &Path, reading: &ReadOptions) -> Option<Vec<FileColumn>> {
-    Some(open_table(&Source::from_path(path).ok()?, reading)?.columns(reading.is_supplier_list))
+    Some(open_table(&Source::from_path(path).ok()?, reading)?.columns(reading))
 }
 
 /// Opens a table for a pass of its own.
@@ -144,6 +144,16 @@ impl Books {
             Format::Table(table) => table.questions(),
             Format::Onix(_) => Vec::new(),
         }
+    }
+
+    /// The question about the authors of an export that has no column for them, from the rows so far.
+    pub fn author_question(&self) -> Option<Question> {
+        if let Format::Table(table) = &self.format { table.author_question() } else { None }
+    }
+
+    /// The system whose export the file is, by its name in a mapping.
+    pub fn export(&self) -> Option<&'static str> {
+        if let Format::Table(table) = &self.format { table.export() } else { None }
     }
 
     /// What further rows say about the books of earlier ones.

@@ -1,5 +1,6 @@
 //! Reads the books of a table, row by row: CSV in its many forms, or a workbook. Each error names its line and column.
 
+mod authors;
 mod columns;
 mod converter;
 mod delimited;
@@ -27,6 +28,7 @@ use super::values::{self, DateOrder};
 use super::{BadRow, FiledBook, Found, Position, ReadOptions};
 use crate::availability::without_offer;
 use crate::bad_row::io_message;
+use authors::AuthorColumns;
 use converter::{Converted, Converter, PendingRow};
 use delimited::{Broken, Delimited};
 use domain::Format;
@@ -88,6 +90,7 @@ pub(super) struct Table {
     /// The first row of a workbook with a cell to the right of the named columns.
     stray_line: Option<u64>,
     products: Products,
+    authors: AuthorColumns,
     dropped: DroppedColumns,
     taxes: TaxColumns,
     prices: PriceColumns,
@@ -148,21 +151,27 @@ impl Opened {
         Ok(Self { header, rows: Rows::Workbook { first, others: rows } })
     }
 
-    /// The names of the columns, with a sample of each, and ours where the name is known.
-    pub(super) fn columns(mut self, is_supplier_list: bool) -> Vec<FileColumn> {
-        let availability = names::availability_place(&self.header.names()).filter(|_| is_supplier_list);
-        let next = self.rows.next().ok().flatten().unwrap_or_default();
-        let column = |(place, name): (usize, &String)| FileColumn {
-            name: name.trim().to_owned(),
-            sample: next.cells.get(place).map(|cell| cell.chars().take(MAX_SAMPLE).collect()).unwrap_or_default(),
-            ours: match names::usual(name) {
-                Some((ours, _)) if ours != "id" => ours.to_owned(),
-                _ if availability == Some(place) => columns::AVAILABILITY.to_owned(),
-                _ => String::new(),
-            },
+    /// The names of the columns, with a sample of each, and ours where the name is known. Those by which an export groups and
+    /// hides its products are left out, because they can't be changed.
+    pub(super) fn columns(mut self, reading: &ReadOptions) -> Vec<FileColumn> {
+        let names = self.header.names();
+        let availability = names::availability_place(&names).filter(|_| reading.is_supplier_list);
+        let export = reading.mapping.columns(&names, false).ok().filter(|columns| columns.system.is_some());
+        let ours = |place, name| match (&export, names::usual(name)) {
+            (Some(export), _) => {
+                let is_free = export.uses_of(place).all(|used| used == "variant");
+                export.uses_of(place).filter_map(names::own).min().or(is_free.then_some(""))
+            }
+            (None, Some((ours, _))) if ours != "id" => Some(ours),
+            (None, _) => Some(if availability == Some(place) { columns::AVAILABILITY } else { "" }),
         };
-        let columns = self.header.row.cells.iter().enumerate().map(column);
-        columns.filter(|column| !column.name.is_empty()).collect()
+        let next = self.rows.next().ok().flatten().unwrap_or_default();
+        let with_name = names.iter().enumerate().filter(|(_, name)| !name.is_empty());
+        let columns = with_name.filter_map(|(place, name)| {
+            let sample = next.cells.get(place).map(|cell| cell.chars().take(MAX_SAMPLE).collect()).unwrap_or_default();
+            Some(FileColumn { name: name.clone(), sample, ours: ours(place, name.as_str())?.to_owned() })
+        });
+        columns.collect()
     }
 
     /// Reads all dates, and returns their order of day and month if they agree on one.
@@ -196,6 +205,7 @@ impl Table {
             BadRow::at(Position::Line(header.row.line), reason)
         })?;
         let dropped = DroppedColumns::new(&columns, &names, reading);
+        let authors = AuthorColumns::new(&columns, &names, reading);
         let taxes = TaxColumns::new(&columns, &names, reading);
         let layout = Arc::new(Layout { columns, date_order, is_supplier_list: reading.is_supplier_list });
         Ok(Self {
@@ -205,6 +215,7 @@ impl Table {
             names,
             stray_line: None,
             products: Products::default(),
+            authors,
             dropped,
             taxes,
             prices,
@@ -233,6 +244,15 @@ impl Table {
         let vocabularies = self.list.iter().flat_map(ListColumns::questions);
         let columns = self.dropped.questions().chain(self.taxes.question());
         self.prices.question().into_iter().chain(vocabularies).chain(columns).collect()
+    }
+
+    pub(super) fn author_question(&self) -> Option<Question> {
+        self.authors.question()
+    }
+
+    /// The system whose export it is, by its name in a mapping.
+    pub(super) fn export(&self) -> Option<&'static str> {
+        self.layout.columns.system.map(|system| system.id)
     }
 
     /// Whether it is a supplier's list without a column about availability.
@@ -279,6 +299,7 @@ impl Table {
             }
             lost.extend(self.prices.take_later_price(row, &self.layout.columns, book));
             self.taxes.classify(book, row);
+            self.authors.watch(row, book);
             lost.retain(|(field, _)| book.fields.tax_class.is_none() || *field != self.column("tax_class"));
         }
         found

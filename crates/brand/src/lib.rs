@@ -1,5 +1,5 @@
 //! A shop's logo and accent colour: turns what an owner uploads and chooses into pictures and shades that work everywhere.
-//! Also reduces photos for covers, and removes their metadata.
+//! Also reduces photos for covers and pages, and removes their metadata.
 //!
 //! This crate does no I/O. Reading a large picture takes seconds, so async code calls it on a blocking thread.
 
@@ -12,5 +12,5 @@ mod picture;
 pub use accent::{Accent, Rgb};
 pub use logo::{Logo, LogoHash, Rendition};
 pub use metadata::without_metadata;
-pub use photo::fit_cover;
+pub use photo::{Photo, fit_cover};
 pub use picture::{Picture, PictureError};

@@ -23,8 +23,8 @@ pub struct LogoHash(u128);
 
 impl LogoHash {
     /// Returns the hash of a stored picture.
-    pub fn from_png(png: &[u8]) -> Self {
-        let hash = blake3::hash(png);
+    pub fn from_file(file: &[u8]) -> Self {
+        let hash = blake3::hash(file);
         Self(u128::from_be_bytes(std::array::from_fn(|at| hash.as_bytes()[at])))
     }
 }
@@ -90,7 +90,7 @@ impl Logo {
         }
         let narrow = |pixels: usize| u16::try_from(pixels).unwrap_or(u16::MAX);
         let logo = Self {
-            hash: LogoHash::from_png(&png),
+            hash: LogoHash::from_file(&png),
             size: (narrow(size.0), narrow(size.1)),
             has_name: size.0 * 2 >= size.1 * 5,
         };
@@ -233,7 +233,7 @@ mod tests {
     #[test]
     fn a_wide_logo_stands_for_the_name_and_has_square_icons() {
         let (logo, png) = Logo::from_upload(&bar(BLUE, CLEAR)).expect("a logo");
-        assert_eq!(logo.to_string(), format!("{} 300x100 named", LogoHash::from_png(&png)));
+        assert_eq!(logo.to_string(), format!("{} 300x100 named", LogoHash::from_file(&png)));
         assert_eq!(logo.to_string().parse(), Ok(logo));
         let size = |rendition: Rendition| Picture::decode(&rendition.render(&png).expect("drawn")).expect("PNG").size();
         assert_eq!(Rendition::ALL.map(size), [(300, 100), (288, 96), (288, 96), (64, 64), (192, 192), (512, 512)]);

@@ -1,9 +1,11 @@
-//! Reduces a photo until it can be the cover of a book.
+//! Reduces a photo until it can be the cover of a book, or a picture on a page.
 
-use crate::{Picture, PictureError};
+use crate::{Logo, LogoHash, Picture, PictureError};
 use domain::Cover;
 use domain::message::CoverError;
 use jpeg_encoder::{ColorType, Encoder};
+use std::fmt;
+use std::str::FromStr;
 
 /// The longer side in pixels. The next one is tried if a grainy photo is still too large.
 const SIDES: [usize; 3] = [1400, 1000, 500];
@@ -23,6 +25,65 @@ pub fn fit_cover(file: Vec<u8>) -> Result<Vec<u8>, CoverError> {
     })?;
     let mut files = SIDES.into_iter().filter_map(|side| to_jpeg(&picture.clone().shrunk((side, side))));
     files.find(|file| file.len() <= Cover::MAX_BYTES).ok_or(CoverError::NotReducible)
+}
+
+/// A picture on a page, as settings and pages name it: `<hash>-1400x933`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Photo {
+    pub hash: LogoHash,
+    size: (u16, u16),
+}
+
+impl Photo {
+    /// The width of the rendition for phones, in pixels.
+    pub const SMALL_WIDTH: u16 = 720;
+
+    /// Reads an uploaded file, and returns the photo with the JPEG file to store. That is upright, and has none of the upload's
+    /// metadata.
+    pub fn from_upload(file: &[u8]) -> Result<(Self, Vec<u8>), PictureError> {
+        let mut picture = Picture::decode(file)?;
+        for side in SIDES {
+            picture = picture.shrunk((side, side));
+            let (width, height) = picture.size();
+            if let Some(jpeg) = to_jpeg(&picture).filter(|jpeg| jpeg.len() <= Logo::MAX_NOTICE_BYTES)
+                && let (Ok(width), Ok(height)) = (width.try_into(), height.try_into())
+            {
+                return Ok((Self { hash: LogoHash::from_file(&jpeg), size: (width, height) }, jpeg));
+            }
+        }
+        Err(PictureError::Damaged)
+    }
+
+    pub const fn size(self) -> (u16, u16) {
+        self.size
+    }
+
+    /// The name of the stored file, or of the rendition for phones.
+    pub fn file_name(self, is_small: bool) -> String {
+        format!("{}.{}.jpg", self.hash, if is_small { "small" } else { "photo" })
+    }
+
+    /// Makes the rendition for phones from a stored file.
+    pub fn small_file(stored: &[u8]) -> Option<Vec<u8>> {
+        to_jpeg(&Picture::decode(stored).ok()?.shrunk((Self::SMALL_WIDTH.into(), SIDES[0])))
+    }
+}
+
+impl fmt::Display for Photo {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(to, "{}-{}x{}", self.hash, self.size.0, self.size.1)
+    }
+}
+
+impl FromStr for Photo {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        let (hash, size) = text.split_once('-').ok_or(())?;
+        let (width, height) = size.split_once('x').ok_or(())?;
+        let pixels = |text: &str| text.parse::<u16>().ok().filter(|number| *number > 0).ok_or(());
+        Ok(Self { hash: hash.parse()?, size: (pixels(width)?, pixels(height)?) })
+    }
 }
 
 fn to_jpeg(picture: &Picture) -> Option<Vec<u8>> {

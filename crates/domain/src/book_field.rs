@@ -34,6 +34,7 @@ pub enum BookField {
     Subtitle,
     Series,
     Volume,
+    Handle,
 }
 
 impl BookField {
@@ -66,6 +67,7 @@ impl BookField {
             Self::Subtitle => "subtitle",
             Self::Series => "series",
             Self::Volume => "volume",
+            Self::Handle => "handle",
         }
     }
 

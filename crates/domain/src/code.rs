@@ -3,7 +3,7 @@
 //! Scanners send one barcode in several forms: with zeros before it, with the small barcode beside it (5 digits for a price,
 //! 2 for an issue), and after the name of its kind.
 
-use crate::Isbn;
+use crate::{Isbn, ItemId};
 use std::fmt;
 
 /// Digits of the shortest barcode on goods, EAN-8. A shorter number may be a title, such as "1984".
@@ -12,6 +12,14 @@ const MIN_BARCODE_DIGITS: usize = 8;
 /// with Shift in English and German ones.
 const DIGIT_ROWS: [&str; 7] =
     ["&é\"'(-è_çà", "&é\"'(§è!çà", "+ěščřžýáíé", "+ľščťžýáíé", "ąčęėįšųū90", "!@\"#£$%^&*()", "!\"§$%&/()="];
+
+/// What comes before the id of a book in a [`label_code`]. No shop's own numbers are likely to begin like this.
+const LABEL_PREFIX: &str = "BKND";
+
+/// The code on the label of a book whose own number is too long for a barcode, or that has no number.
+pub fn label_code(item: ItemId) -> String {
+    format!("{LABEL_PREFIX}{item}")
+}
 
 /// A scanned or typed code. It is displayed as its ISBN, if it has one. Other codes keep their add-on, which may name an issue.
 #[derive(Clone, Copy, Debug)]
@@ -25,6 +33,8 @@ pub enum Lookup {
     Sku(String),
     /// The same in any case of its ASCII letters, if only one book has it.
     SkuInAnyCase(String),
+    /// The id in a [`label_code`].
+    Id(ItemId),
 }
 
 impl<'a> Code<'a> {
@@ -108,6 +118,7 @@ impl<'a> Code<'a> {
         } else {
             lookups.extend(with_zeros(&main).map(Lookup::Sku));
         }
+        lookups.extend(text.to_uppercase().strip_prefix(LABEL_PREFIX).and_then(|id| id.parse().ok()).map(Lookup::Id));
         lookups.dedup();
         lookups
     }

@@ -32,7 +32,8 @@ macro_rules! with_registers {
             manufacturer,
             subtitle,
             series,
-            volume
+            volume,
+            handle
         )
     };
 }
@@ -145,6 +146,8 @@ pub struct ItemState {
     pub on_sale: Register<Option<Date>>,
     /// The manufacturer's name, postal address and e-mail address, in one line.
     pub manufacturer: Register<String>,
+    /// The last part of its address in the shop from which it was imported, in lower case.
+    pub handle: Register<String>,
     /// How each actor changed the stock.
     pub parts: BTreeMap<ActorId, Part>,
 }
@@ -239,6 +242,8 @@ impl ItemState {
 
     /// Maximum characters of [`Self::manufacturer`].
     pub const MAX_MANUFACTURER: usize = 600;
+    /// Maximum characters of [`Self::handle`], as at Shopify.
+    pub const MAX_HANDLE: usize = 255;
 }
 
 /// A topic and its number of titles.

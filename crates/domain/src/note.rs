@@ -43,6 +43,16 @@ pub enum Note {
     MemberDeleted,
     #[error("Downloaded the backup {0}.")]
     BackupDownloaded(String),
+    #[error("Changed the page {0:?}.")]
+    PageChanged(String),
+    #[error("Published the page {0:?}.")]
+    PagePublished(String),
+    #[error("Made the page {0:?} a draft again.")]
+    PageUnpublished(String),
+    #[error("Deleted the page {0:?}.")]
+    PageDeleted(String),
+    #[error("Brought back the page {0:?}.")]
+    PageRestored(String),
     #[error("Confirmed the date after a jump of the clock.")]
     ClockConfirmed,
     #[error("Dismissed the notice about the restore.")]

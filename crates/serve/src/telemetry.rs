@@ -29,8 +29,18 @@ const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
 const DEFAULT_FILTER: &str = "info,actix_server=warn";
 
 /// The crates of a frontend that write logs. A filter matches the beginning of a name, so `desk` also covers `desk_office`.
-const FRONTEND_CRATES: [&str; 9] =
-    ["storefront", "desk", "web", "shop", "tier_clients", "operations", "settings", "covers", "document_text"];
+const FRONTEND_CRATES: [&str; 10] = [
+    "storefront",
+    "desk",
+    "web",
+    "shop",
+    "tier_clients",
+    "operations",
+    "settings",
+    "own_pages",
+    "covers",
+    "document_text",
+];
 
 static METRICS: OnceLock<(PrometheusHandle, Instant)> = OnceLock::new();
 
@@ -202,7 +212,7 @@ pub(crate) mod tests {
     #[test]
     fn a_filter_for_the_frontend_covers_its_crates() {
         let expanded = "storefront=debug,desk=debug,web=debug,shop=debug,tier_clients=debug,operations=debug,settings=debug,\
-                        covers=debug,document_text=debug,warn,frontend=debug";
+                        own_pages=debug,covers=debug,document_text=debug,warn,frontend=debug";
         assert_eq!(super::expand_frontend("warn,frontend=debug"), expanded);
         assert_eq!(super::expand_frontend("info,frontend::start=debug"), "info,frontend::start=debug");
     }

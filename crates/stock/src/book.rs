@@ -146,6 +146,7 @@ impl Book {
         join(&mut self.state.condition, fields.condition, stamp);
         join(&mut self.state.condition_note, fields.condition_note, stamp);
         join(&mut self.state.manufacturer, fields.manufacturer, stamp);
+        join(&mut self.state.handle, fields.handle, stamp);
         join(&mut self.state.supply, fields.supply, stamp);
         join(&mut self.state.expected, fields.expected, stamp);
         join(&mut self.state.on_sale, fields.on_sale, stamp);
@@ -188,6 +189,7 @@ impl Book {
             condition: fields.condition.map(|_| state.condition.value),
             condition_note: had(&state.condition_note, fields.condition_note.is_some()),
             manufacturer: had(&state.manufacturer, fields.manufacturer.is_some()),
+            handle: had(&state.handle, fields.handle.is_some()),
             supply: had(&state.supply, fields.supply.is_some()),
             expected: had(&state.expected, fields.expected.is_some()),
             on_sale: had(&state.on_sale, fields.on_sale.is_some()),

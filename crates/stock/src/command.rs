@@ -241,6 +241,7 @@ impl Fields {
         long("supply", self.supply.as_deref(), Supplier::MAX_NAME)?;
         long("shelf", self.shelf.as_deref(), MAX_SHELF)?;
         long("manufacturer_contact", self.manufacturer.as_deref(), ItemState::MAX_MANUFACTURER)?;
+        long("handle", self.handle.as_deref(), ItemState::MAX_HANDLE)?;
         long("condition_note", self.condition_note.as_deref(), Condition::MAX_NOTE)?;
         let bytes = self.description.as_ref().map_or(0, String::len);
         if bytes > MAX_DESCRIPTION {

@@ -290,6 +290,8 @@ pub struct Fields {
     pub series: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub volume: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub handle: Option<String>,
     /// A flag, because an earlier release would read `null` as an omitted field, and silently keep the value.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub clears_isbn: bool,

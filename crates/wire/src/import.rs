@@ -1,10 +1,12 @@
 //! Imports at the desk: the request, the progress, and invalid rows.
 
 mod effect;
+mod follow_up;
 mod questions;
 mod settings;
 
 pub use effect::{BookChange, CopyChange, Excerpt, ListUndo, MAX_LISTED, NewTitle, Preview, Undo, UndoPhase};
+pub use follow_up::{CoverProgress, CoverResult, MAX_TAGGED, MissingCover, Tag};
 pub use questions::{Answers, ColumnSubject, Promise, Question, SameIsbn, Sample, Vocabulary};
 pub use settings::{ImportSettings, LayoutRequest, ListLayout, SupplierSettings};
 
@@ -182,6 +184,15 @@ pub struct Status {
     /// Set if the import has changed fields of known books, or a supplier's list.
     #[serde(default)]
     pub undo: Option<Undo>,
+    /// The system whose export the file is, by its name in a mapping; empty for other files.
+    #[serde(default)]
+    pub export: String,
+    /// The covers that the imported file names by web addresses.
+    #[serde(default)]
+    pub covers: CoverProgress,
+    /// The number of tags in the imported file that several books share.
+    #[serde(default)]
+    pub tags: u64,
 }
 
 impl Status {

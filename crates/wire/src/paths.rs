@@ -31,6 +31,8 @@ pub const READ_ISBNS: &str = "/internal/isbns/read";
 pub const READ_SKUS: &str = "/internal/skus/read";
 /// The books of those ISBNs that several have.
 pub const READ_OFFERS: &str = "/internal/offers/read";
+/// Finds books by the address that they had in another shop.
+pub const READ_HANDLES: &str = "/internal/handles/read";
 /// The books of a scanned or typed code.
 pub const READ_CODES: &str = "/internal/codes/read";
 /// Lists all books, or those of a topic.
@@ -129,6 +131,12 @@ pub const BEGIN_IMPORT: &str = "/internal/imports/{id}/begin";
 pub const REPEAT_IMPORT: &str = "/internal/imports/{id}/again";
 pub const CANCEL_IMPORT: &str = "/internal/imports/{id}/cancel";
 pub const UNDO_IMPORT: &str = "/internal/imports/{id}/undo";
+/// Lists the tags in the file of an import, with their books.
+pub const IMPORT_TAGS: &str = "/internal/imports/{id}/tags";
+/// Claims the missing covers of an import for a command that fetches them.
+pub const BEGIN_COVERS: &str = "/internal/imports/{id}/covers/begin";
+/// Takes the results of that command, and returns the next covers.
+pub const NEXT_COVERS: &str = "/internal/imports/{id}/covers/next";
 
 // Catalogs: retirements.
 
@@ -269,6 +277,21 @@ pub fn import_turn(id: Uuid) -> String {
 /// Returns [`IMPORT_STATUS`] with its parameter.
 pub fn import_status(id: Uuid) -> String {
     fill(IMPORT_STATUS, id)
+}
+
+/// Returns [`IMPORT_TAGS`] with its parameter.
+pub fn import_tags(id: Uuid) -> String {
+    fill(IMPORT_TAGS, id)
+}
+
+/// Returns [`BEGIN_COVERS`] with its parameter.
+pub fn begin_covers(id: Uuid) -> String {
+    fill(BEGIN_COVERS, id)
+}
+
+/// Returns [`NEXT_COVERS`] with its parameter.
+pub fn next_covers(id: Uuid) -> String {
+    fill(NEXT_COVERS, id)
 }
 
 /// Returns [`IMPORT_PARTS`] with its parameter.

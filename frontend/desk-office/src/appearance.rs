@@ -1,10 +1,9 @@
-//! `/desk/settings/appearance`: the shop's logo, accent colour, home page, about page, and whether its status is public.
+//! `/desk/settings/appearance`: the shop's logo, accent colour, home page, languages, and whether its status is public.
 //!
-//! Each section is a form of its own. `logo.rs` and `picks.rs` read theirs, and `page.rs` shows all.
+//! Each section is a form of its own. `logo.rs` reads the uploads, and `page.rs` shows all.
 
 pub(crate) mod logo;
 mod page;
-pub(crate) mod picks;
 
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -17,7 +16,7 @@ use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::desk::OperatorSession;
-use shop::settings::appearance::{Accent, Logo, PublicStatus, Rendition};
+use shop::settings::appearance::{Accent, Logo, Photo, PublicStatus, Rendition};
 use shop::settings::{SaveError, Setting, SettingsForm};
 use std::collections::BTreeMap;
 use text::Texts;
@@ -36,7 +35,7 @@ struct SavedQuery {
     /// The id of the part that was saved.
     #[serde(default)]
     saved: String,
-    /// The logo that was replaced or removed.
+    /// The logo or photo that was replaced or removed.
     #[serde(default)]
     was: String,
 }
@@ -45,11 +44,16 @@ pub(crate) async fn show(Administrator(session): Administrator, shop: Data<Shop>
     let query: SavedQuery = parse_pairs(request.query_string().as_bytes())?;
     // Another frontend may have changed the settings a moment ago.
     shop.settings.refresh().await;
-    let view = View { saved: Part::from_id(&query.saved), previous_logo: query.was.parse().ok(), ..View::default() };
+    let view = View {
+        saved: Part::from_id(&query.saved),
+        previous_logo: query.was.parse().ok(),
+        previous_photo: query.was.parse().ok(),
+        ..View::default()
+    };
     Editor { shop: &shop, request: &request, session }.show(StatusCode::OK, view).await
 }
 
-/// Saves the fields that a form sends. The field `logo` names a stored picture, or is empty to remove the logo.
+/// Saves the fields that a form sends. The fields `logo` and `photo` name a stored picture, or are empty to remove it.
 pub(crate) async fn change(
     shop: Data<Shop>,
     AdministratorForm(session, mut fields): AdministratorForm<BTreeMap<String, String>>,
@@ -96,6 +100,7 @@ impl Editor<'_> {
                 let png = self.shop.settings.logos.png(logo.hash, Rendition::Print).await;
                 png.map_err(|_| words.not_stored())?.map(|_| logo.to_string()).ok_or(words.unknown_logo())
             }
+            Setting::Photo => stored_photo(self.shop, self.texts(), &text).await.map(|photo| photo.to_string()),
             Setting::PublicStatus if PublicStatus::from_value(&text).is_none() => Err(words.no_status()),
             _ => Ok(text),
         }
@@ -110,9 +115,10 @@ impl Editor<'_> {
                 let who = self.session.who();
                 tracing::info!(operator = self.session.name(), %who, "the appearance of the shop was changed");
                 shop.changes.record_settings(who, &draft).await;
-                let (was, now) = (&draft.stored[&Setting::Logo], &draft.texts[&Setting::Logo]);
-                let hash = |text: &str| text.parse::<Logo>().ok().map(|logo| logo.hash);
-                let undo = if hash(was).is_none_or(|old| Some(old) == hash(now)) {
+                let picture = if part == Part::Photo { Setting::Photo } else { Setting::Logo };
+                let (was, now) = (&draft.stored[&picture], &draft.texts[&picture]);
+                // The text of a picture begins with its hash.
+                let undo = if was.is_empty() || was.split(' ').next() == now.split(' ').next() {
                     String::new()
                 } else {
                     format!("&was={}", utf8_percent_encode(was, NON_ALPHANUMERIC))
@@ -142,6 +148,14 @@ impl Editor<'_> {
     async fn refuse(&self, status: StatusCode, part: Part, message: impl Into<String>) -> Response {
         self.show(status, View { error: Some((part, message.into())), ..View::default() }).await
     }
+}
+
+/// Returns the photo that a form names, if the shop has stored it.
+pub(crate) async fn stored_photo(shop: &Shop, texts: Texts, text: &str) -> Result<Photo, &'static str> {
+    let words = texts.desk_appearance();
+    let photo: Photo = text.parse().map_err(|()| words.unknown_photo())?;
+    let file = shop.settings.logos.jpeg(photo.hash, false).await;
+    file.map_err(|_| words.not_stored())?.map(|_| photo).ok_or(words.unknown_photo())
 }
 
 /// Returns the form that sets one setting, whatever it is now.

@@ -2,6 +2,8 @@
 //!
 //! A field that is sent empty is cleared, and one that is not sent stays. So does one that the page showed with the same text,
 //! because an import or a colleague may have changed it since.
+//!
+//! If the owner allows it, sellers get the same forms, but only to enter a used copy.
 
 mod lookup;
 mod parse;
@@ -15,7 +17,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{Administrator, AdministratorForm};
+use desk::access::{Seller, SellerForm, is_administrator, needs_administrator};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use domain::code::Code;
 use domain::tax::TaxClass;
@@ -108,9 +110,22 @@ struct BookForm<'a> {
     texts: Texts,
     edited: Option<ItemId>,
     values: Values,
+    is_of_seller: bool,
 }
 
-impl BookForm<'_> {
+impl<'a> BookForm<'a> {
+    /// # Errors
+    /// 403 for a seller who may not use this form.
+    fn new(shop: &'a Shop, session: &OperatorSession, request: &HttpRequest, values: Values) -> Result<Self, Problem> {
+        let is_of_seller = !is_administrator(shop, session);
+        let edited = request.match_info().get("id");
+        if is_of_seller && (edited.is_some() || !shop.settings.current().sellers_may_add_copies()) {
+            return Err(needs_administrator());
+        }
+        let edited = edited.map(parse_book_id).transpose()?;
+        Ok(Self { shop, texts: visitor::texts(request), edited, values, is_of_seller })
+    }
+
     fn value(&self, field: BookField) -> Option<&str> {
         self.values.get(field.name()).map(|value| value.trim())
     }
@@ -171,6 +186,8 @@ impl BookForm<'_> {
     fn has(&self, field: BookField) -> bool {
         match field {
             _ if self.original().is_some() => field == BookField::Condition || used_copy::FIELDS.contains(&field),
+            // These would change what the shop promises about a title.
+            BookField::Supply | BookField::Expected | BookField::OnSale if self.is_of_seller => false,
             BookField::Price => self.edited.is_none(),
             BookField::Units => self.edited.is_none() && self.next().is_none(),
             _ => true,
@@ -200,8 +217,9 @@ impl BookForm<'_> {
             BookField::Topic => ("half", words.topic_hint(), Control::Line),
             BookField::Language => ("half", words.language_hint(), Control::Line),
             BookField::Condition => {
-                let grades = Condition::ALL.map(|grade| (grade.to_string(), self.texts.condition(grade).into()));
-                ("half", self.texts.used_books().condition_hint(), Control::from_choices(grades.into(), value))
+                let grades = Condition::ALL.into_iter().filter(|grade| !(self.is_of_seller && grade.is_new()));
+                let grades = grades.map(|grade| (grade.to_string(), self.texts.condition(grade).into()));
+                ("half", self.texts.used_books().condition_hint(), Control::from_choices(grades.collect(), value))
             }
             BookField::Supply => {
                 let settings = self.shop.settings.current();
@@ -239,7 +257,11 @@ impl BookForm<'_> {
 
     fn page(&self, request: &HttpRequest, session: &OperatorSession, errors: &[Error]) -> BookFormPage<'_> {
         let words = self.texts.desk_books();
-        let title = if self.edited.is_some() { words.edit_book() } else { words.new_book() };
+        let title = match self.edited {
+            Some(_) => words.edit_book(),
+            None if self.is_of_seller => self.texts.used_books().enter_copy(),
+            None => words.new_book(),
+        };
         let cards = CARDS.map(|card| {
             let is_asked =
                 |field| field != BookField::Manufacturer || self.shop.settings.current().has_duty(Duty::Manufacturer);
@@ -258,6 +280,7 @@ impl BookForm<'_> {
             cards: [words.book(), words.sale(), words.details(), self.texts.desk_supply().ordering()]
                 .into_iter()
                 .zip(cards)
+                .take(if self.is_of_seller { CARDS.len() - 1 } else { CARDS.len() })
                 .collect(),
         }
     }
@@ -284,10 +307,6 @@ impl BookForm<'_> {
 
 const fn is_required(field: BookField) -> bool {
     matches!(field, BookField::Title | BookField::Price | BookField::Units)
-}
-
-fn edited_book(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
-    request.match_info().get("id").map(parse_book_id).transpose()
 }
 
 /// Whether an address leads to the scanning page. No other one is followed, so a link can't send staff to another site.
@@ -341,19 +360,21 @@ fn fingerprint(name: &str, text: &str) -> String {
 }
 
 pub(super) async fn show(
-    Administrator(session): Administrator,
+    Seller(session): Seller,
     shop: Data<Shop>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let edited = edited_book(&request)?;
-    let values = match edited {
+    let mut form = BookForm::new(&shop, &session, &request, Values::new())?;
+    let (texts, edited) = (form.texts, form.edited);
+    form.values = match edited {
         Some(id) => {
             values_of(shop.browse.book(id, &Seen::default()).await.map_err(Problem::from)?.value.state().clone())
         }
         None => parse_pairs(request.query_string().as_bytes())?,
     };
-    let texts = visitor::texts(&request);
-    let mut form = BookForm { shop: &shop, texts, edited, values };
+    if form.is_of_seller && !form.is_used() {
+        form.values.insert("condition".into(), Condition::Good.to_string());
+    }
     form.values.remove("original");
     if let Some(id) = form.values.remove("format_of") {
         let book = shop.browse.book(parse_book_id(&id)?, &Seen::default()).await.map_err(Problem::from)?;
@@ -399,12 +420,15 @@ pub(super) async fn show(
 }
 
 pub(super) async fn save(
-    AdministratorForm(session, values): AdministratorForm<Values>,
+    SellerForm(session, values): SellerForm<Values>,
     shop: Data<Shop>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
-    let mut form = BookForm { shop: &shop, texts, edited: edited_book(&request)?, values };
+    let mut form = BookForm::new(&shop, &session, &request, values)?;
+    if form.is_of_seller && !form.is_used() {
+        return Err(needs_administrator().into());
+    }
     // The page has drawn the number, so a form that is sent twice enters one copy.
     if form.is_used() && form.value(BookField::Sku) == Some("") {
         form.values.insert("sku".into(), form.text("proposed").into());

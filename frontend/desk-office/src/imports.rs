@@ -6,6 +6,7 @@
 mod effect;
 mod encodings;
 pub(crate) mod example;
+pub(crate) mod follow_up;
 mod progress;
 mod questions;
 mod status_text;
@@ -16,6 +17,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use book_files::Mapping;
 use desk::access::{Administrator, AdministratorEvents, AdministratorForm, AdministratorUpload, NoFields, role};
 use desk::csv;
 use desk::page::{DeskFrame, Notice, Section, frame};
@@ -215,7 +217,7 @@ pub(super) async fn cancel(
 
 /// Whether the page shows a result, or a question to the operator, and not a running import.
 fn has_ended(status: &Status) -> bool {
-    status.phase.is_over() && !status.is_being_undone() || status.phase == Phase::Columns
+    status.phase.is_over() && !status.is_being_undone() && !status.covers.is_running || status.phase == Phase::Columns
 }
 
 pub(super) async fn undo(
@@ -240,7 +242,11 @@ pub(super) async fn import_again(
     let (catalog, id) = parse_place(&request, &place)?;
     let status = shop.imports.status(catalog, id).await.map_err(|problem| back(&request, problem))?;
     let has_columns = form.keys().any(|name| name.starts_with("column-"));
-    let map = if has_columns { mapping(&status.columns, &form) } else { status.options.map.clone() };
+    let map = match (status.export.is_empty(), has_columns) {
+        (false, _) => export_mapping(&status, &form),
+        (true, true) => mapping(&status.columns, &form),
+        (true, false) => status.options.map.clone(),
+    };
     let options = ImportOptions {
         by: session.who().clone(),
         map,
@@ -266,6 +272,27 @@ fn mapping(columns: &[FileColumn], sent: &BTreeMap<String, String>) -> String {
         Some(progress::mapping_entry(ours, &column.name))
     });
     chosen.collect::<Vec<_>>().join(",")
+}
+
+/// Returns the mapping of another system's export with the columns that the operator has changed: `shopify,authors="Vendor"`.
+fn export_mapping(status: &Status, sent: &BTreeMap<String, String>) -> String {
+    let mut mapping: Mapping = status.options.map.parse().unwrap_or_default();
+    let mut change = |ours: &str, theirs: &str| mapping.change_export(&status.export, ours, theirs);
+    let choice = |(place, column)| Some((column, sent.get(&format!("column-{place}"))?));
+    let choices: Vec<(&FileColumn, &String)> = status.columns.iter().enumerate().filter_map(choice).collect();
+    let changed = || choices.iter().filter(|(column, chosen)| column.ours != **chosen);
+    for (column, _) in changed() {
+        // A field may be read from several columns, such as a long and a short description.
+        let other = choices.iter().find(|(_, chosen)| **chosen == column.ours);
+        change(&column.ours, other.map_or("", |(other, _)| &other.name));
+    }
+    for (column, chosen) in changed() {
+        change(chosen, &column.name);
+    }
+    if let Some(column) = sent.get(questions::AUTHOR_COLUMN) {
+        change("authors", column);
+    }
+    mapping.to_string()
 }
 
 /// Streams the progress until the import is over.

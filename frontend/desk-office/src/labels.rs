@@ -43,7 +43,7 @@ struct LabelsPage {
     notice: Option<Notice>,
     books: String,
     /// Each book with its title.
-    rows: Vec<(ItemId, String, Option<Label>)>,
+    rows: Vec<(ItemId, String, Label)>,
     /// The text of the button, if there is a label.
     print: Option<String>,
 }
@@ -65,7 +65,7 @@ pub(super) async fn show(
         .iter()
         .map(|book| (book.id(), texts.offer_title(book.state()), Label::new(texts, &shop.currency, book.state())))
         .collect();
-    let labels: Vec<Label> = rows.iter().filter_map(|(.., label)| label.clone()).collect();
+    let labels: Vec<Label> = rows.iter().map(|(.., label)| label.clone()).collect();
     let print = (!labels.is_empty()).then(|| words.print().format(labels.len() as u64));
     let mut notice = None;
     if let Some(paper) = query.paper.filter(|_| print.is_some()) {

@@ -1,4 +1,4 @@
-//! The desk's pages about the shop itself: books, imports, the record of changes, settings and staff. The crate [`desk`] has
+//! The desk's pages about the shop itself: books, imports, its own pages, the record of changes, settings and staff. The crate [`desk`] has
 //! their frame and sessions.
 
 mod appearance;
@@ -11,6 +11,7 @@ mod cover;
 mod export;
 mod imports;
 mod labels;
+mod pages;
 mod publishers;
 mod routes;
 mod settings;

@@ -99,7 +99,12 @@ pub fn check_token(shop: &Shop, session: &OperatorSession, token: &str) -> Resul
     if shop.desk.gate.is_form_token(session, token) { Ok(()) } else { Err(wrong_token()) }
 }
 
-pub(crate) fn needs_administrator() -> Problem {
+/// For a page that sellers share with administrators, but may not use in every way.
+pub fn is_administrator(shop: &Shop, session: &OperatorSession) -> bool {
+    role(shop, session) == Some(Role::Administrator)
+}
+
+pub fn needs_administrator() -> Problem {
     Problem::definite(403, ProblemKind::WrongRole, "This needs an administrator.")
 }
 

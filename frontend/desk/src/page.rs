@@ -1,11 +1,10 @@
 //! What all pages of the desk share: the navigation, the title, and the notice after a form.
 
-use crate::access::role;
+use crate::access::is_administrator;
 use crate::icons::Icon;
 use actix_web::HttpRequest;
 use askama::Template;
 use shop::Shop;
-use shop::accounts::staff::Role;
 use shop::desk::OperatorSession;
 use std::fmt::Display;
 use text::Texts;
@@ -20,18 +19,20 @@ pub enum Section {
     ToOrder,
     Scan,
     Books,
+    Pages,
     Reports,
     Settings,
     System,
 }
 
 impl Section {
-    const ALL: [Self; 8] = [
+    const ALL: [Self; 9] = [
         Self::Today,
         Self::Orders,
         Self::ToOrder,
         Self::Scan,
         Self::Books,
+        Self::Pages,
         Self::Reports,
         Self::Settings,
         Self::System,
@@ -39,13 +40,13 @@ impl Section {
 
     const fn is_for_sellers(self) -> bool {
         match self {
-            Self::Today | Self::Orders | Self::ToOrder | Self::Scan | Self::Books => true,
+            Self::Today | Self::Orders | Self::ToOrder | Self::Scan | Self::Books | Self::Pages => true,
             Self::Reports | Self::Settings | Self::System => false,
         }
     }
 
     fn link(self, texts: Texts, current: Self) -> MenuLink {
-        let supply = texts.desk_supply();
+        let (supply, pages) = (texts.desk_supply(), texts.desk_pages());
         let texts = texts.desk();
         let (href, name, icon, badge) = match self {
             Self::Today => ("/desk/today", texts.today(), Icon::Today, None),
@@ -55,6 +56,7 @@ impl Section {
             }
             Self::Scan => ("/desk/scan", texts.scan(), Icon::Scan, None),
             Self::Books => ("/desk/books", texts.books(), Icon::Book, None),
+            Self::Pages => ("/desk/pages", pages.title(), Icon::Document, None),
             Self::Reports => ("/desk/reports", texts.reports(), Icon::Chart, None),
             Self::Settings => ("/desk/settings", texts.settings(), Icon::Sliders, None),
             Self::System => ("/desk", texts.system(), Icon::Pulse, Some(("system", texts.system_badge()))),
@@ -86,6 +88,10 @@ pub struct DeskFrame {
     pub who: String,
     /// Whether the operator may open every page.
     pub is_administrator: bool,
+    /// Whether the operator may enter a used copy.
+    pub may_add_copies: bool,
+    /// Whether the shop has cart replicas, which store its pages.
+    pub has_pages: bool,
     /// How online payments are tried; `None` if they move real money, or are off.
     payment_trial: Option<PaymentTrial>,
 }
@@ -111,11 +117,14 @@ impl DeskFrame {
         let trial = if shop.payments.is_simulated() { PaymentTrial::Simulation } else { PaymentTrial::TestMode };
         let settings = shop.settings.current();
         let is_trial = settings.is_payment_test() || shop.payments.is_simulated() && settings.stripe_key().is_some();
+        let is_administrator = is_administrator(shop, session);
         Self {
             token: shop.desk.gate.form_token(session),
             section,
             who: session.who().to_string(),
-            is_administrator: role(shop, session) == Some(Role::Administrator),
+            is_administrator,
+            may_add_copies: is_administrator || settings.sellers_may_add_copies(),
+            has_pages: shop.carts.are_enabled(),
             payment_trial: is_trial.then_some(trial),
         }
     }
@@ -136,6 +145,7 @@ impl DeskFrame {
     /// Returns the links to the sections that this operator may open.
     fn menu(&self, frame: &Frame) -> impl Iterator<Item = MenuLink> {
         let sections = Section::ALL.into_iter().filter(|section| self.is_administrator || section.is_for_sellers());
+        let sections = sections.filter(|section| self.has_pages || *section != Section::Pages);
         sections.map(|section| section.link(frame.texts, self.section))
     }
 }

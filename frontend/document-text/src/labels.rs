@@ -3,6 +3,7 @@
 use crate::FONTS;
 use barcoders::sym::code128::Code128;
 use domain::ItemState;
+use domain::code::label_code;
 use pdf::{Align, Color, Drawing, Metadata, MissingCharacters, Paragraph, Style, Typeface, Typesetter};
 use text::Texts;
 
@@ -64,16 +65,17 @@ pub struct Label {
 }
 
 impl Label {
-    /// A label with the book's own number, or else its ISBN; `None` if that makes no [`Barcode`].
-    pub fn new(texts: Texts, currency: &str, book: &ItemState) -> Option<Self> {
-        let number = if book.sku.value.is_empty() { book.isbn.value?.to_string() } else { book.sku.value.clone() };
-        Some(Self {
+    /// A label with the book's own number, or else its ISBN. If that makes no [`Barcode`], the label has the book's id.
+    pub fn new(texts: Texts, currency: &str, book: &ItemState) -> Self {
+        let own = Some(book.sku.value.clone()).filter(|sku| !sku.is_empty()).or(book.isbn.value.map(String::from));
+        let number = own.filter(|number| Barcode::new(number).is_some()).unwrap_or_else(|| label_code(book.id));
+        Self {
             title: book.full_title(),
-            barcode: Barcode::new(&number)?,
+            barcode: Barcode::new(&number).unwrap_or_default(),
             number,
             condition: if book.is_new() { "" } else { texts.condition(book.condition.value) },
             price: texts.money(book.cost.value.cents().into(), currency),
-        })
+        }
     }
 
     fn draw(&self, typesetter: &mut Typesetter<'_>) -> Drawing {

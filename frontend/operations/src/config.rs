@@ -47,6 +47,13 @@ impl Config {
         &self.0.paths
     }
 
+    /// Returns the program `bookend` as a command for this shop, still without arguments.
+    pub(crate) fn own_command(&self) -> std::io::Result<std::process::Command> {
+        let mut command = launch::Program::own_command()?;
+        command.envs(self.env_cfg().map(|path| ("ENV_CFG", path))).env("DATA_DIR", self.paths().root());
+        Ok(command)
+    }
+
     /// Returns the id of the shop.
     pub fn cluster(&self) -> ClusterId {
         self.0.cluster

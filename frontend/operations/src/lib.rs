@@ -1,11 +1,14 @@
-//! What a frontend does so that the shop can run unattended: it schedules backups, and raises alarms.
+//! What a frontend does so that the shop can run unattended: it schedules backups, and raises alarms. It also starts the
+//! command that fetches covers.
 
 pub mod alarms;
 pub mod backups;
 mod config;
+mod covers;
 pub mod frontends;
 
 pub use config::Config;
+pub use covers::CoverFetcher;
 
 use alarms::{Alarms, Sources};
 use backups::Backups;
@@ -23,6 +26,7 @@ pub struct Operations {
     pub alarms: Arc<Alarms>,
     /// The scheduled backups.
     pub backups: Arc<Backups>,
+    pub covers: CoverFetcher,
     config: Config,
     frontends: Frontends,
     shop: Arc<Shop>,
@@ -40,9 +44,10 @@ impl Operations {
     ) -> Self {
         let frontends = Frontends::watch(config.clone(), caller, frontends);
         let backups = Arc::new(Backups::new(config.clone(), frontends.clone()));
+        let covers = CoverFetcher { config: config.clone(), catalogs: Arc::clone(&clients.catalogs) };
         let sources = Sources { shop: Arc::clone(&shop), clients, readiness, backups: Arc::clone(&backups) };
         let alarms = Arc::new(Alarms::new(config.clone(), frontends.clone(), sources));
-        Self { alarms, backups, config, frontends, shop }
+        Self { alarms, backups, covers, config, frontends, shop }
     }
 
     /// Starts the tasks that run as long as the frontend does.

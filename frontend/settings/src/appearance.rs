@@ -1,4 +1,4 @@
-//! How the shop presents itself: its logo, accent colour and staff picks, and whether its state is public.
+//! How the shop presents itself: its logo, accent colour, photo and languages, and whether its state is public.
 //!
 //! A text that can't be read counts as not set, so that it never keeps the other settings from loading.
 
@@ -6,12 +6,10 @@ mod logos;
 
 use crate::{Setting, ShopSettings};
 use domain::ItemId;
+use text::Language;
 
-pub use brand::{Accent, Logo, LogoHash, Picture, PictureError, Rendition, Rgb};
+pub use brand::{Accent, Logo, LogoHash, Photo, Picture, PictureError, Rendition, Rgb};
 pub use logos::{Logos, UploadError};
-
-/// Maximum staff picks: two rows of the home page.
-pub const MAX_PICKS: usize = 12;
 
 /// When visitors see the state of the replicas and the number of orders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,11 +40,6 @@ impl PublicStatus {
     }
 }
 
-/// Returns the text of [`Setting::Picks`] for these books.
-pub fn picks_text(picks: &[ItemId]) -> String {
-    picks.iter().map(ItemId::to_string).collect::<Vec<_>>().join(" ")
-}
-
 impl ShopSettings {
     /// The shop's logo. [`Logos`] has its picture.
     pub fn logo(&self) -> Option<Logo> {
@@ -58,9 +51,19 @@ impl ShopSettings {
         self.text(Setting::Accent).parse().ok().map(Accent)
     }
 
-    /// The books that staff recommend on the home page, in their order. Some may be archived.
+    /// The photo beside the headline of the home page.
+    pub fn photo(&self) -> Option<Photo> {
+        self.text(Setting::Photo).parse().ok()
+    }
+
+    /// The one language of the pages for customers; `None` if they can choose.
+    pub fn only_language(&self) -> Option<Language> {
+        self.text(Setting::OnlyLanguage).parse().ok()
+    }
+
+    /// The books with which the page of staff picks begins, in their order.
     pub fn picks(&self) -> Vec<ItemId> {
-        self.text(Setting::Picks).split(' ').filter_map(|id| id.parse().ok()).take(MAX_PICKS).collect()
+        self.text(Setting::Picks).split(' ').filter_map(|id| id.parse().ok()).collect()
     }
 
     /// When the state of the system is public.

@@ -159,6 +159,24 @@ impl ShopSettings {
         &self.deployment
     }
 
+    /// Returns the subject of a mail with the shop's name, once the shop has one.
+    pub fn mail_subject(&self, subject: &str) -> String {
+        match self.text(Setting::Name) {
+            "" => subject.into(),
+            name => format!("{subject} - {name}"),
+        }
+    }
+
+    /// The link to the shop's phone number and to its e-mail address, each with its text.
+    pub fn contact_links(&self) -> Vec<(String, &str)> {
+        let phone = self.text(Setting::Phone);
+        let digits: String =
+            phone.replace("(0)", "").chars().filter(|sign| *sign == '+' || sign.is_ascii_digit()).collect();
+        let email = self.text(Setting::Email);
+        let links = [(format!("tel:{digits}"), phone), (format!("mailto:{email}"), email)];
+        links.into_iter().filter(|(_, text)| !text.is_empty()).collect()
+    }
+
     /// The link to a page of the shop, for a mail.
     pub fn link(&self, path: &str) -> String {
         format!("{}{path}", self.url().trim_end_matches('/'))

@@ -43,6 +43,10 @@ impl ShopSettings {
         self.text(Setting::IsbnLookup) == YES && !self.is_rehearsal()
     }
 
+    pub fn sellers_may_add_copies(&self) -> bool {
+        self.text(Setting::SellersAddCopies) == YES
+    }
+
     /// The language of the mails to the shop; by default that of its country.
     pub fn language(&self) -> Language {
         let speaks_german = self.country().is_some_and(|country| ["AT", "CH", "DE", "LI"].contains(&country.as_str()));
@@ -63,8 +67,10 @@ impl ShopSettings {
     pub(super) fn order_mistakes(&self, texts: Texts) -> Vec<SettingError> {
         let mut errors = Vec::new();
         let languages = Language::ALL.map(Language::tag);
-        let choices: [(Setting, &[&str]); 5] = [
+        let choices: [(Setting, &[&str]); 7] = [
             (Setting::IsbnLookup, &[YES]),
+            (Setting::SellersAddCopies, &[YES]),
+            (Setting::OnlyLanguage, &languages),
             (Setting::InvoiceFor, &[EVERYONE, crate::payments::STAFF]),
             (Setting::OpenPurchases, &[EVERYONE, WITH_TOKEN]),
             (Setting::ShopMails, &[YES]),

@@ -96,6 +96,8 @@ settings! {
     ShopMails: "shop_mails", LINE;
     /// Whether unknown ISBNs are sent to library catalogues.
     IsbnLookup: "isbn_lookup", LINE;
+    /// Whether sellers may enter used copies.
+    SellersAddCopies: "sellers_add_copies", LINE;
     /// A supplier on each line: `name; e-mail; cut-off; working days`.
     Suppliers: "suppliers", TABLE;
     /// What the shop remembers about suppliers; see [`supplier_records`](crate::supplier_records).
@@ -139,9 +141,13 @@ settings! {
     Headline: "headline", LINE;
     /// The introduction of the home page.
     Introduction: "introduction", PARAGRAPH;
-    /// The books that staff recommend on the home page.
+    /// The stored photo of the home page.
+    Photo: "photo", LINE;
+    /// The language of all pages for customers; empty if they can choose.
+    OnlyLanguage: "only_language", LINE;
+    /// The books with which the page of staff picks begins.
     Picks: "picks", PARAGRAPH;
-    /// The text of the page about the shop.
+    /// The text with which the page about the shop begins.
     About: "about", PAGE;
     /// Whether visitors see the state of the replicas and the number of orders.
     PublicStatus: "public_status", LINE;

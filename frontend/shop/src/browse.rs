@@ -263,6 +263,11 @@ impl Browse {
         Ok(self.0.catalogs.by_code(code).await?)
     }
 
+    /// Returns the books that had this address in the shop from which they were imported.
+    pub async fn by_handle(&self, handle: &str) -> Result<Vec<ItemId>, Problem> {
+        Ok(self.0.catalogs.by_handle(handle).await?)
+    }
+
     /// Returns these books, also archived ones.
     pub async fn books_by_id(&self, items: impl IntoIterator<Item = ItemId>) -> Result<Vec<Arc<Book>>, Problem> {
         let load = async |item| Ok(self.book(item, &Seen::default()).await?.value);

@@ -6,7 +6,7 @@ use domain::{ItemId, ItemState, OperatorName, Problem};
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
 use uuid::Uuid;
-use wire::import::{BadRow, ImportOptions, Status};
+use wire::import::{BadRow, ImportOptions, Status, Tag};
 
 const EXPORT_PAGE: usize = 500;
 
@@ -50,6 +50,11 @@ impl Imports {
     /// Starts to take back the fields that an import has changed.
     pub async fn undo(&self, catalog: &str, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
         self.catalogs.undo_import(catalog, id, by).await
+    }
+
+    /// Returns the most common tags of an imported file.
+    pub async fn tags(&self, catalog: &str, id: Uuid) -> Result<Vec<Tag>, Problem> {
+        self.catalogs.import_tags(catalog, id).await
     }
 
     /// Returns the next books of an export; none at its end. They do not go through the cache.

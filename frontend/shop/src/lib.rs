@@ -41,6 +41,7 @@ pub mod watchers;
 pub use covers as cover;
 pub use document_text::labels;
 pub use lists;
+pub use own_pages;
 pub use served_by::ServedBy;
 pub use session;
 pub use settings::{self, payment};
@@ -110,6 +111,7 @@ pub struct Shop {
     pub accounts: Accounts,
     /// The settings that staff change at the desk.
     pub settings: Arc<SettingsStore>,
+    pub pages: own_pages::PageStore,
     pub mailer: Arc<Mailer>,
     /// The rate limit for new lists, carts and accounts of guests.
     pub newcomers: RateLimiter,

@@ -31,6 +31,8 @@ use uuid::Uuid;
 struct Draft {
     language: Language,
     subject: String,
+    /// The subject without the shop's name.
+    heading: String,
     paragraphs: Vec<String>,
     /// The label and the address of its link.
     link: (&'static str, String),
@@ -53,7 +55,8 @@ impl Draft {
             std::iter::once(settings.name()).chain(settings.contact()).chain(settings.register()).collect();
         Self {
             language: texts.language,
-            subject: subject.into(),
+            subject: settings.mail_subject(subject),
+            heading: subject.into(),
             paragraphs: Vec::new(),
             link: (label, settings.link(path)),
             second_link: None,

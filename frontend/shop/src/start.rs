@@ -33,6 +33,7 @@ use crate::visitor_limits::VisitorLimits;
 use crate::watchers::{Most, Watchers};
 use crate::{ServedBy, Shop};
 use cluster::{Member, Paths, ReplicaName, Secrets};
+use own_pages::PageStore;
 use payments::stripe::StripeApi;
 use serve::{Caller, Readiness, task};
 use settings::Deployment;
@@ -166,6 +167,7 @@ impl Shop {
             lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
             marks: Marks::new(objects.clone(), secret),
             accounts: Accounts::new(objects.clone(), secret),
+            pages: PageStore::new(objects.clone(), Arc::clone(catalogs), Arc::clone(&settings), secret),
             settings,
             contexts,
             mailer,
@@ -189,6 +191,8 @@ impl Shop {
         task::spawn(async move { currency.keep_current().await });
         let settings = Arc::clone(&self.settings);
         task::spawn(async move { settings.keep_current().await });
+        let shop = Arc::clone(self);
+        task::spawn(async move { shop.pages.keep_current().await });
         let shop = Arc::clone(self);
         task::spawn(async move { shop.desk.sign_outs.keep_current().await });
         task::spawn(Arc::clone(&self.orders).run_outbox());

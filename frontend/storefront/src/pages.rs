@@ -32,11 +32,14 @@ mod listing;
 mod lists;
 mod live;
 mod offline;
+mod old_address;
 mod opensearch;
 mod order;
 mod order_lookup;
 mod orders;
+mod own_page;
 mod password;
+mod picks;
 mod price;
 mod price_note;
 mod refill;
@@ -60,12 +63,13 @@ pub fn endpoints() -> Vec<Endpoint> {
         page_at("/offline").read(offline::offline),
         page_at("/language").read(language::back).post(language::choose).example("language=de&next=%2Fcart"),
         page_at("/about").read(about::about),
+        page_at("/pages/{address}").read(own_page::show),
         page_at("/shop/{page}").read(legal::show),
         page_at("/api/docs").read(docs::docs),
         page_at("/covers/{file}").read(cover::cover),
         classic("/opensearch.xml").read(opensearch::description),
     ];
-    [books(), purchases(), accounts(), others].into_iter().flatten().collect()
+    [books(), purchases(), accounts(), old_addresses(), others].into_iter().flatten().collect()
 }
 
 fn books() -> Vec<Endpoint> {
@@ -88,6 +92,19 @@ fn books() -> Vec<Endpoint> {
         page_at("/lists").read(lists::lists).post(lists::begin).example("token=x&do=make&name=n&kind=wish"),
         page_at("/lists/shell").read(list::shell),
         page_at("/lists/{id}").read(list::list).post(list::edit).example("token=x&do=add&what=4294967000"),
+    ]
+}
+
+/// The addresses of Shopify, and those of WooCommerce, which end with a slash.
+fn old_addresses() -> Vec<Endpoint> {
+    vec![
+        page_at("/products/{name}").read(old_address::product),
+        page_at("/collections/{parent}/products/{name}").read(old_address::product),
+        page_at("/collections/{name}").read(old_address::collection),
+        page_at("/product/{name}").read(old_address::product),
+        page_at("/product/{name}/").read(old_address::product),
+        page_at("/product-category/{name}/").read(old_address::collection),
+        page_at("/product-category/{parent}/{name}/").read(old_address::collection),
     ]
 }
 

@@ -158,7 +158,7 @@ async fn the_shop_has_its_own_name_address_and_pages() {
     sets(&mut operator, &stage, &[("name", "Lantern & Quay"), ("address", "Main St 1\nBerlin"), ("imprint", imprint)])
         .await;
     let home = guest.opens("/").await;
-    for words in ["<span>Lantern &#38; Quay</span>", "Main St 1<br>Berlin", "href=\"/shop/imprint\">Imprint</a>"] {
+    for words in ["<span>Lantern &#38; Quay</span>", "Main St 1<br/>Berlin", "href=\"/shop/imprint\">Imprint</a>"] {
         assert!(home.body.contains(words), "{words}: {}", home.body);
     }
     let page = guest.opens("/shop/imprint").await;

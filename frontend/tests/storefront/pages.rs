@@ -63,7 +63,8 @@ async fn stock_and_prices_are_shown_as_text() {
         assert!(page.body.contains(stock) && page.body.contains(price), "{id}: {}", page.body);
         assert_eq!(page.body.contains("name=\"key\""), id != 5, "a sold-out book has no form");
     }
-    assert!(browser.opens("/topics/graduate%20school").await.body.contains("Last copy"));
+    let topic = browser.opens("/topics/graduate%20school").await.body;
+    assert!(topic.contains(">In stock<") && !topic.contains("Last copy"), "{topic}");
     assert!(browser.opens("/").await.body.contains("2 titles"));
 }
 
@@ -268,7 +269,7 @@ async fn files_and_covers_may_be_kept_for_ever_under_their_own_address() {
     let home = stage.get("/").await.body;
     let addresses: Vec<&str> =
         home.split(['"', '\'']).filter(|text| text.starts_with("/static/") || text.starts_with("/covers/")).collect();
-    assert_eq!(addresses.len(), 10, "a style sheet, three scripts, an icon and five covers: {addresses:?}");
+    assert_eq!(addresses.len(), 9, "a style sheet, three scripts, an icon and four covers: {addresses:?}");
     for address in addresses {
         let file = stage.get(address).await;
         assert_eq!(file.status, 200, "{address}");

@@ -40,6 +40,7 @@ impl Texts {
             BookField::Supply => self.desk_supply().supplier(),
             BookField::Expected => self.desk_supply().expected(),
             BookField::Manufacturer => self.duties().manufacturer_field(),
+            BookField::Handle => self.desk_imports().handle(),
             BookField::OnSale => self.desk_supply().on_sale(),
             BookField::ConditionNote => self.used_books().note(),
         }

@@ -55,6 +55,12 @@ impl StockWords {
         }
     }
 
+    /// The wording for a list of books. Most titles of a small shop are last copies, so only a book's own page says so.
+    #[must_use]
+    pub const fn without_number(self) -> Self {
+        if matches!(self, Self::LastCopy | Self::Few(_)) { Self::InStock } else { self }
+    }
+
     /// When a customer who orders now can expect the book; `None` unless they have to wait.
     pub const fn expectation(&self) -> Option<Expectation> {
         if let Self::Orderable(expectation) = self { Some(*expectation) } else { None }
@@ -97,6 +103,14 @@ impl Texts {
             StockWords::Few(left) => self.book().few_left(left),
             StockWords::InStock => self.book().in_stock().into(),
             StockWords::HeldElsewhere => self.book().held_elsewhere().into(),
+        }
+    }
+
+    /// The same on a card in a list of books.
+    pub fn card_stock_label(self, stock: &StockWords) -> String {
+        match stock.without_number() {
+            StockWords::InStock => self.book().in_stock_on_card().into(),
+            other => self.stock_label(&other),
         }
     }
 }

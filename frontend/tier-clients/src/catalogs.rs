@@ -17,6 +17,7 @@ use cluster::{Member, ReplicaName, Tier};
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem, ProblemKind};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
@@ -200,14 +201,25 @@ impl Catalogs {
 
     /// Returns the offers of each ISBN that has more than one.
     pub async fn offers(&self, isbns: &[domain::Isbn]) -> Result<Vec<ItemState>, CatalogsError> {
+        self.post(paths::READ_OFFERS, &isbns).await
+    }
+
+    /// Returns those of these books that a catalog knows.
+    pub async fn items(&self, items: &[ItemId]) -> Result<Vec<ItemState>, CatalogsError> {
+        let states: Vec<Option<ItemState>> = self.post(paths::READ_ITEMS, &items).await?;
+        Ok(states.into_iter().flatten().collect())
+    }
+
+    async fn post<T: DeserializeOwned>(&self, path: &str, body: &(impl Serialize + Sync)) -> Result<T, CatalogsError> {
         let ask = |member: Member| async move {
-            self.replicas
-                .caller()
-                .post(&member, paths::READ_OFFERS, &isbns, REQUEST_TIMEOUT)
-                .await
-                .map(CatalogAnswer::Answer)
+            self.replicas.caller().post(&member, path, body, REQUEST_TIMEOUT).await.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
+    }
+
+    /// Returns the books that had this address in the shop from which they were imported.
+    pub async fn by_handle(&self, handle: &str) -> Result<Vec<ItemId>, CatalogsError> {
+        self.find_number(paths::READ_HANDLES, handle).await
     }
 
     /// Returns the book with this SKU.

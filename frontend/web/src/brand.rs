@@ -1,4 +1,4 @@
-//! `/static/brand/{file}`: the pictures of the shop's logo, and the style sheet with its accent colour.
+//! `/static/brand/{file}`: the pictures of the shop's logo, its photos, and the style sheet with its accent colour.
 //!
 //! An address names its content, not the current setting. So browsers may cache it forever, and an issued document keeps its look.
 
@@ -45,6 +45,7 @@ pub fn accent_href(accent: Accent) -> String {
 #[derive(Debug, PartialEq, Eq)]
 enum File {
     Logo(LogoHash, Rendition),
+    Photo { hash: LogoHash, is_small: bool },
     Accent { light: Rgb, dark: Rgb },
 }
 
@@ -56,6 +57,9 @@ impl File {
                 Some(Self::Accent { light: light.parse().ok()?, dark: dark.parse().ok()? })
             }
             [hash, rendition, "png"] => Some(Self::Logo(hash.parse().ok()?, Rendition::named(rendition)?)),
+            [hash, size @ ("photo" | "small"), "jpg"] => {
+                Some(Self::Photo { hash: hash.parse().ok()?, is_small: size == "small" })
+            }
             _ => None,
         }
     }
@@ -66,6 +70,9 @@ pub(crate) async fn file(shop: Data<Shop>, name: Path<String>) -> Result<HttpRes
     let (media, body) = match File::from_name(&name).ok_or_else(none)? {
         File::Logo(hash, rendition) => {
             ("image/png", shop.settings.logos.png(hash, rendition).await.map_err(Problem::from)?.ok_or_else(none)?)
+        }
+        File::Photo { hash, is_small } => {
+            ("image/jpeg", shop.settings.logos.jpeg(hash, is_small).await.map_err(Problem::from)?.ok_or_else(none)?)
         }
         // `html:root` wins over the `:root` of the other style sheets, whichever comes first.
         File::Accent { light, dark } => {
@@ -84,7 +91,7 @@ mod tests {
         let file = |href: String| File::from_name(href.trim_start_matches("/static/brand/"));
         let accent = Accent(Rgb([255, 215, 0]));
         assert_eq!(file(accent_href(accent)), Some(File::Accent { light: accent.on_light(), dark: accent.0 }));
-        let logo: Logo = format!("{} 3x2", LogoHash::from_png(b"x")).parse().expect("a logo");
+        let logo: Logo = format!("{} 3x2", LogoHash::from_file(b"x")).parse().expect("a logo");
         assert_eq!(file(logo_href(logo, Rendition::Icon)), Some(File::Logo(logo.hash, Rendition::Icon)));
         for wrong in ["accent.red-blue.css", "accent.000.css", "0.page.png", &format!("{}.huge.png", logo.hash)] {
             assert_eq!(File::from_name(wrong), None, "{wrong}");

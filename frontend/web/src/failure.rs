@@ -15,7 +15,6 @@ use domain::{Problem, ProblemKind};
 use serve::{reply, request_id};
 use shop::Shop;
 use shop::checkout::PurchaseError;
-use shop::settings::Setting;
 use std::num::NonZeroU16;
 use text::{FailureText, Texts};
 
@@ -182,12 +181,7 @@ impl PageRefusal {
     fn limit(&self, request: &HttpRequest, texts: Texts) -> Option<Limit> {
         let shop = request.app_data::<Data<Shop>>().filter(|_| self.problem.kind == ProblemKind::OrderLimit)?;
         let settings = shop.settings.current();
-        let phone = settings.text(Setting::Phone);
-        let digits: String =
-            phone.replace("(0)", "").chars().filter(|sign| *sign == '+' || sign.is_ascii_digit()).collect();
-        let email = settings.text(Setting::Email);
-        let links = [(format!("tel:{digits}"), phone.to_owned()), (format!("mailto:{email}"), email.to_owned())];
-        let links = links.into_iter().filter(|(_, text)| !text.is_empty()).collect();
+        let links = settings.contact_links().into_iter().map(|(href, text)| (href, text.to_owned())).collect();
         Some(Limit { rule: texts.failures().order_limit_rule(settings.max_unpaid_copies()), links })
     }
 

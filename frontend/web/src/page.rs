@@ -1,7 +1,6 @@
 //! The frame of every page, and the responses that pages are sent in.
 
 use crate::brand::{LogoImage, accent_href, logo_href};
-use crate::paths::is_english_only;
 use crate::static_files::{ICON_HREF, SCRIPT_HREF, SEARCH_HREF, STYLE_HREF, TOAST_HREF};
 use crate::visitor;
 use actix_web::http::StatusCode;
@@ -11,9 +10,10 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemId, Problem, ProblemKind};
 use shop::browse::Book;
+use shop::own_pages::{Page, Site, markdown};
 use shop::session::{Seen, Session};
-use shop::settings::ShopSettings;
 use shop::settings::appearance::Rendition;
+use shop::settings::{Setting, ShopSettings};
 use shop::{Shop, cover};
 use std::fmt;
 use std::sync::Arc;
@@ -25,6 +25,8 @@ pub struct Frame {
     pub texts: Texts,
     /// The shop's name, address and pages.
     pub shop: Arc<ShopSettings>,
+    /// The pages that staff have written.
+    pub site: Arc<Site>,
     /// The address of the page, to return to after a change of language. Empty if the page has one language only.
     pub here: String,
     /// Whether the menu leads to topics, or else to all books.
@@ -58,13 +60,14 @@ pub struct Frame {
 impl Frame {
     /// Returns the frame of a page with this title, in the visitor's language.
     pub fn titled(request: &HttpRequest, what: impl fmt::Display) -> Self {
-        let here = request.uri().path_and_query().filter(|_| !is_english_only(request.path()));
+        let here = request.uri().path_and_query().filter(|_| visitor::only_language(request).is_none());
         let here = here.map(ToString::to_string).unwrap_or_default();
         let services = request.app_data::<Data<Shop>>();
         let shop = services.map(|shop| shop.settings.current()).unwrap_or_default();
         let has_topics = !services.is_some_and(|shop| shop.browse.has_no_topics());
+        let site = services.map(|shop| shop.pages.current()).unwrap_or_default();
         let title = format!("{what} · {}", shop.name());
-        Self { texts: visitor::texts(request), here, shop, has_topics, ..Self::new(title) }
+        Self { texts: visitor::texts(request), here, shop, site, has_topics, ..Self::new(title) }
     }
 
     /// Returns the frame of a page that is only in English, with this window title.
@@ -72,6 +75,7 @@ impl Frame {
         Self {
             texts: ENGLISH,
             shop: Arc::default(),
+            site: Arc::default(),
             here: String::new(),
             has_topics: true,
             title: title.into(),
@@ -121,7 +125,7 @@ impl Frame {
         Language::ALL.into_iter().filter(is_other).filter(|_| !self.here.is_empty())
     }
 
-    /// Returns the addresses and names of the shop's own pages.
+    /// Returns the addresses and names of the legal pages.
     pub fn pages(&self) -> impl Iterator<Item = (String, &'static str)> {
         let guarantee = self
             .shop
@@ -133,6 +137,23 @@ impl Frame {
     /// Returns the lines of the shop's address, hours, e-mail address and phone number.
     pub fn contact(&self) -> Vec<&str> {
         self.shop.contact().collect()
+    }
+
+    pub fn menu_pages(&self) -> impl Iterator<Item = &Page> {
+        self.site.public().filter(|page| page.is_in_menu())
+    }
+
+    pub fn address(&self) -> &str {
+        self.shop.text(Setting::Address)
+    }
+
+    pub fn hours(&self) -> &str {
+        self.shop.text(Setting::Hours)
+    }
+
+    /// Returns the HTML of the notice for customers; empty if there is none.
+    pub fn notice_html(&self) -> String {
+        markdown::with_links(self.shop.notice())
     }
 
     pub fn logo(&self) -> Option<LogoImage> {

@@ -1,7 +1,12 @@
 //! Which paths are pages, and which of those are only in English.
 
 /// The paths of pages. Errors below them are always pages, whatever the client accepts.
-pub(crate) const PATHS: [&str; 23] = [
+pub(crate) const PATHS: [&str; 28] = [
+    "/pages",
+    "/products",
+    "/product",
+    "/collections",
+    "/product-category",
     "/topics",
     "/authors",
     "/series",

@@ -56,14 +56,15 @@ const FILES: &[(&str, &str, &[u8])] = &[
     ("icon-512.png", PNG, include_bytes!("../../static/icon-512.png")),
     ("order.css", STYLE, framed!("../../static/order.css")),
     ("shop.css", STYLE, framed!("../../static/parts.css", "../../static/shop.css")),
-    ("about.css", STYLE, framed!("../../static/parts.css", "../../static/about.css")),
+    ("window.css", STYLE, framed!("../../static/parts.css", "../../static/window.css")),
+    ("about.css", STYLE, framed!("../../static/parts.css", "../../static/window.css", "../../static/about.css")),
     ("checkout.css", STYLE, framed!("../../static/checkout.css")),
     (
         "desk.css",
         STYLE,
         desk_sheet!(
-            "base", "frame", "today", "lists", "order", "counter", "supply", "books", "settings", "brand", "access",
-            "system"
+            "base", "frame", "today", "lists", "order", "counter", "supply", "books", "settings", "brand", "pages",
+            "access", "system"
         ),
     ),
     ("document.css", STYLE, include_bytes!("../../static/document.css")),
@@ -115,6 +116,8 @@ static SERVED: LazyLock<Vec<File>> = LazyLock::new(|| {
 pub static STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("shop.css"));
 /// The address of the style sheet of an order's page, which takes the place of the shop's.
 pub static ORDER_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("order.css"));
+/// The address of the style sheet of the home page, the list of topics and the shop's own pages, which takes the place of the shop's.
+pub static WINDOW_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("window.css"));
 /// The address of the style sheet of the About page and the API's description, which takes the place of the shop's.
 pub static ABOUT_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("about.css"));
 /// The address of the icon.

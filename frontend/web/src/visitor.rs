@@ -4,9 +4,10 @@
 
 use crate::bearer::seller;
 use crate::language;
-use crate::paths::is_english_only;
+use crate::paths::{is_english_only, is_under};
 use actix_web::cookie::Cookie;
 use actix_web::http::header::{self, AcceptLanguage, Header as _};
+use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder};
 use serve::forwarded::{network, visitor_ip};
 pub use serve::origin::{VARIES_BY as ORIGIN_VARIES, is_https, public_origin as origin};
@@ -72,11 +73,20 @@ pub async fn sign_in_session(request: &HttpRequest, shop: &Shop, member: Member)
 
 /// Returns the language of the answer to this request.
 pub fn language(request: &HttpRequest) -> Language {
-    if is_english_only(request.path()) {
-        return Language::English;
+    if let Some(language) = only_language(request) {
+        return language;
     }
     let chosen = request.cookie(language::COOKIE);
     language::negotiate(chosen.as_ref().map(Cookie::value), AcceptLanguage::parse(request).ok().as_ref())
+}
+
+/// Returns the language of a page that has only one. Staff can always choose theirs.
+pub(crate) fn only_language(request: &HttpRequest) -> Option<Language> {
+    if is_english_only(request.path()) {
+        return Some(Language::English);
+    }
+    let shop = request.app_data::<Data<Shop>>().filter(|_| !is_under(request.path(), &["/desk"]))?;
+    shop.settings.current().only_language()
 }
 
 /// Returns the language in the address, `?language=`; English if there is none.

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 16] = [
+const LAYERS: [(&str, &[&str]); 17] = [
     (
         "frontend",
         &["storefront", "desk-system", "desk-office", "desk-api", "desk", "web", "operations", "shop", "tier-clients"],
@@ -17,7 +17,8 @@ const LAYERS: [(&str, &[&str]); 16] = [
     ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
     ("operations", &["shop", "text", "tier-clients"]),
-    ("shop", &["document-text", "lists", "session", "settings", "covers", "tier-clients", "text"]),
+    ("shop", &["document-text", "lists", "session", "own-pages", "settings", "covers", "tier-clients", "text"]),
+    ("own-pages", &["settings", "tier-clients", "text"]),
     ("settings", &["tier-clients", "text"]),
     ("document-text", &["settings", "text"]),
     ("lists", &["session", "text", "tier-clients"]),

@@ -187,6 +187,9 @@ fn is_for_sellers(method: &Method, route: &str) -> bool {
         "/desk" | "/desk/books" | "/desk/books/labels" | "/desk/books/{id}" | "/desk/orders/{id}/credit/undo" => {
             method.is_safe()
         }
+        "/desk/pages" | "/desk/pages/{id}/upload" => method.is_safe(),
+        // They may change notes.
+        "/desk/pages/{id}" => true,
         "/desk/orders/{id}/invoice" | "/desk/orders/{id}/credit" | "/desk/orders/{id}/erase" => false,
         _ => areas.iter().any(|area| route.starts_with(area)),
     }

@@ -62,7 +62,7 @@ async fn the_owner_writes_the_home_page_and_the_about_page() {
     edit("remove", "31").await.has_status(303);
     sends_from(&desk, PAGE, "/desk/books/archive", &[("what", "archive"), ("book-8", "yes")]).await.has_status(303);
     assert_eq!(picks(&visitor).await, ["7"]);
-    assert_has(&desk.opens(PAGE).await.text, &["Archived, not shown"]);
+    assert_has(&desk.opens("/desk/pages/picks").await.text, &["Archived, not shown"]);
 
     // A shop without samples keeps its status to itself, unless the owner says otherwise.
     saves(&desk, &[("about", "# Our story\nA small shop.")]).await.has_status(303);

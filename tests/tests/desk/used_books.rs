@@ -3,6 +3,7 @@
 use crate::small_shop;
 use serde_json::json;
 use tests::counter::{Clerk, TIMEOUT, lines_of, read_barcodes, wait_for_stock};
+use tests::desk::{sends_from, signs_in_as};
 use tests::imports::{start_import, wait_for_import};
 use tests::service::Service;
 use tests::{ApiClient, plain_text, wait_until};
@@ -47,6 +48,25 @@ async fn a_copy_is_entered_once_and_its_label_sells_it_with_zbar() {
     wait_for_stock(&service.shop, &[1, 1, 1, 0, 0]).await;
     service.submits("/desk/books/5/edit", &[("condition", "good")]).await;
     service.shows("/desk/orders/A1", "Emma (Used, acceptable)").await;
+}
+
+#[tokio::test]
+async fn a_seller_enters_only_used_copies_and_only_if_the_owner_allows_it() {
+    let service = start().await;
+    service.submits("/desk/staff", &[("name", "Bo"), ("password", "correct horse"), ("role", "seller")]).await;
+    let seller = service.shop.customer();
+    signs_in_as(&seller, "Bo", "correct horse").await.has_status(303);
+    let send = async |action, condition| {
+        let fields = [("isbn", ISBN), ("original", "2"), ("condition", condition), ("sku", "U9"), ("price", "4")];
+        sends_from(&seller, "/desk/today", action, &fields).await
+    };
+    send("/desk/books/new", "good").await.has_status(403);
+    service.submits("/desk/settings", &[("sellers_add_copies", "yes")]).await;
+    seller.opens("/desk/books").await.has_text(&["Enter a used copy"]);
+    send("/desk/books/new", "new").await.has_status(403);
+    send("/desk/books/1/edit", "good").await.has_status(403);
+    send("/desk/books/new", "good").await.has_status(303);
+    wait_for_stock(&service.shop, &[1, 1, 1, 0, 1]).await;
 }
 
 #[tokio::test]

@@ -123,7 +123,10 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
 
     tokio::join!(shop.kill("orderB"), shop.kill("cartC"));
     let mail = owner.reads("Outage of cartC, orderB").await;
-    assert!(mail.starts_with("Alarm: Outage of cartC, orderB\nThe shop is open and selling.\n"), "{mail}");
+    assert!(
+        mail.starts_with("Alarm: Outage of cartC, orderB - Corner Books\nThe shop is open and selling.\n"),
+        "{mail}"
+    );
     assert_has(&mail, &["cartC, orderB do not answer.", "bookend up\n", "/desk/alarms"]);
     owner.is_told("replica_down orderB", &["begins"]).await;
     owner.sees(&["Outage of orderB", "Outage of cartC"]).await;
@@ -252,7 +255,7 @@ async fn the_desk_shows_where_alarms_go_and_sends_a_test() {
     assert_has(&page, &["has taken the test alarm for shop@example.org", "alarm_url has taken", "Heartbeat Set up"]);
     assert!(!page.contains(SECRET), "{page}");
     let sentence = "Ann hat diese Probe aus der Verwaltung gesendet. Echte Alarme erreichen Sie auf demselben Weg.";
-    assert_has(&owner.mails().concat(), &[&format!("Probealarm\n{sentence}")]);
+    assert_has(&owner.mails().concat(), &[&format!("Probealarm - Corner Books\n{sentence}")]);
     let post = owner.receiver.inbox().posts.iter().find(|post| post["status"] == "test").cloned().expect("a test");
     assert_eq!(post["text"], format!("Corner Books · Probealarm\n{sentence}"));
 

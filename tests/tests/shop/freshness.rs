@@ -111,7 +111,10 @@ async fn after_ones_own_purchase_no_page_shows_the_old_count() {
         let order = buyer.opens(receipt.header("location")).await;
         assert!(order.status == 200 && order.text.contains("Title 1"), "{order}");
         for customer in [&here, &there] {
-            for path in ["/books/1", "/topics/topic%201", "/find?q=Title%201"] {
+            // A list of books says only whether there is a copy.
+            let in_list = if *words == "Sold out" { words } else { ">In stock<" };
+            for (path, words) in [("/books/1", *words), ("/topics/topic%201", in_list), ("/find?q=Title%201", in_list)]
+            {
                 let page = customer.opens(path).await;
                 assert!(page.status == 200 && page.text.contains(words), "{path} does not say {words:?}: {page}");
             }

@@ -25,6 +25,8 @@ async fn send_form(customer: &Customer, path: &str, page: &Answer, form: &[(&str
 
 /// Returns everything that the owner of a list gets: its page, the list from the API, and a first sync.
 async fn visible_to_owner(owner: &Customer, path: &str) -> [String; 3] {
+    // The menu gains the sample pages once the frontend has counted the sample books.
+    owner.wait_for_page("/", "Winter reading").await;
     let knows_nothing = json!({"actor": "f".repeat(32), "since": {}});
     let sync = owner.request(Method::POST, &format!("/api/v1{path}/sync")).json(&knows_nothing);
     let responses = [owner.opens(path).await, owner.get(&format!("/api/v1{path}")).await, owner.send(sync).await];

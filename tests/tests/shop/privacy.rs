@@ -117,6 +117,7 @@ fn desk(shop: &Cluster, order: u64, import: &str) -> BTreeSet<String> {
         path if path.starts_with("/desk/orders/{id}") => vec![one.filled(&order.to_string())],
         path if path.starts_with("/desk/books/{id}") => vec![one.filled("1"), one.filled(&IN_CART.to_string())],
         path if path.starts_with("/desk/replicas/{name}") => replicas.iter().map(|name| one.filled(name)).collect(),
+        path if path.starts_with("/desk/pages/{id}") => vec![one.filled("picks")],
         "/desk/to-order/titles/{id}" => vec![one.filled("1")],
         path if path.starts_with(IMPORT) => vec![path.replace(IMPORT, import)],
         path => panic!("add values for the parameters of {path}, so that it is checked too"),

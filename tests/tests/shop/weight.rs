@@ -148,7 +148,7 @@ async fn a_page_with_24_books_and_their_covers_weighs_what_it_may() {
     let stock = tests::seed::books((1..=24).map(|id| (id * 10, 5)));
     let shop = Cluster::builder().stock(stock).start().await;
     let customer = shop.customer();
-    for path in ["/", "/topics/topic%200", "/find?q=title"] {
+    for (path, books) in [("/", 12), ("/topics/topic%200", 24), ("/find?q=title", 24)] {
         let weight = measure_page(&customer, path).await;
         let page = customer.opens(path).await;
         let covers: Vec<&str> = page.text.split("<img ").skip(1).filter_map(|tag| tag.split('>').next()).collect();
@@ -156,7 +156,7 @@ async fn a_page_with_24_books_and_their_covers_weighs_what_it_may() {
         assert_eq!(without_size, [&""; 0], "{path}: covers without a size shift the layout");
         let at_once = covers.iter().filter(|tag| !tag.contains(" loading=\"lazy\"")).count();
         assert!(at_once <= 4, "{path}: {at_once} covers are not loaded lazily");
-        assert_eq!(weight.pictures.len(), 24, "{path}: {:?}", weight.pictures);
+        assert_eq!(weight.pictures.len(), books, "{path}: {:?}", weight.pictures);
         assert!(weight.all() <= ALL && weight.html <= HTML, "{path}: {} bytes of {weight:?}", weight.all());
     }
 }

@@ -98,7 +98,7 @@ pub(super) fn ask(questions: &[Question]) -> Result<(), Fatal> {
     Err(Fatal::Failed(format!("nothing was imported, because the file needs an answer:\n- {}", texts.join("\n- "))))
 }
 
-fn describe(question: &Question) -> String {
+pub(super) fn describe(question: &Question) -> String {
     match question {
         Question::DroppedColumn { name, value, subject } => {
             let advice = match subject {
@@ -143,6 +143,12 @@ fn describe(question: &Question) -> String {
              again: {titles}. If that is right, add --all-available. If a column does say it, add --availability \
              COLUMN=words. For a file of changes, add --changes."
         ),
+        Question::AuthorColumn(columns) => {
+            let column = |(name, values): &(String, Vec<String>)| format!("{}: {}", quoted(name), values.join(", "));
+            let columns: Vec<_> = columns.iter().map(column).collect();
+            let advice = "No column is read as the authors. If one of these has them, name it as in --map shopify,authors=Vendor:";
+            format!("{advice}\n    {}", columns.join("\n    "))
+        }
         Question::MissedChanges => {
             "The supplier's last file is over a week old. Import its whole list, or the changes since then in their \
              order. If this is the first of those, add --allow-gap."

@@ -2,13 +2,13 @@
 
 use super::{Importer, Stopped};
 use crate::covers::examined;
-use crate::imports::{BATCH, CheckedFile, Plan, Tally, part};
+use crate::imports::{BATCH, CheckedFile, Plan, Tally, is_address, part};
 use book_files::Pictures;
 use domain::ItemId;
 use domain::message::{ListNote, Message};
 use std::path::Path;
 use std::sync::Arc;
-use wire::import::Excerpt;
+use wire::import::{Excerpt, MissingCover};
 use wire::supplier_list::SupplierList;
 
 impl Importer {
@@ -74,6 +74,31 @@ impl Importer {
             }
         }
         self.finish().await
+    }
+
+    /// The imported books that have no cover, although the file names one by a web address.
+    pub(in crate::imports) async fn missing_covers(&mut self) -> Vec<MissingCover> {
+        let mut covers = self.covers();
+        covers.retain(|(_, source)| is_address(source));
+        let mut missing = Vec::new();
+        for part in covers.chunks(BATCH) {
+            // The books are imported already. If they can't be read now, `has_cover` decides when the covers are fetched.
+            let books = self.fleet.states(&part.iter().map(|(item, _)| *item).collect()).await.unwrap_or_default();
+            missing.extend(part.iter().filter_map(|(item, address)| {
+                let title = match books.get(item) {
+                    Some(book) if book.cover.value.is_some() => return None,
+                    Some(book) => book.title.value.clone(),
+                    None => item.to_string(),
+                };
+                Some(MissingCover { item: *item, title, address: address.clone() })
+            }));
+        }
+        missing
+    }
+
+    pub(crate) async fn has_cover(&self, item: ItemId) -> Result<bool, Stopped> {
+        let books = self.fleet.states(&[item].into()).await?;
+        Ok(books.get(&item).is_some_and(|book| book.cover.value.is_some()))
     }
 
     async fn import_picture(&self, item: ItemId, pictures: Arc<Pictures>, name: String) -> Result<(), Box<Message>> {

@@ -1,4 +1,4 @@
-//! Finds books by ISBN or the shop's own number, and books related to another one.
+//! Finds books by ISBN, the shop's own number or their former address, and books related to another one.
 
 use super::books::{states, texts};
 use domain::code::{Code, Lookup};
@@ -12,8 +12,9 @@ use wire::book::CodeMatch;
 /// Other volumes and works of the author that are enough for a book's page.
 const MIN_RELATIVES: usize = 3;
 
-const SET: &str = "insert into found_by (item, isbn, sku) values (?1, ?2, ?3)
-    on conflict (item) do update set isbn = excluded.isbn, sku = excluded.sku";
+const SET: &str = "insert into found_by (item, isbn, sku, handle) values (?1, ?2, ?3, ?4)
+    on conflict (item) do update set isbn = excluded.isbn, sku = excluded.sku, handle = excluded.handle";
+const BY_HANDLE: &str = "select item from found_by where handle = ?1 and handle <> '' order by item limit 100";
 const BY_ISBN: &str = "select isbn, item from found_by where isbn = ?1 and isbn <> ''";
 const BY_SKU: &str = "select sku, item from found_by where sku = ?1 and sku <> ''";
 const BY_LOWER_SKU: &str = "select item from found_by where lower(sku) = ?1 and sku <> '' limit 2";
@@ -23,12 +24,12 @@ const BEFORE: &str = "select state from item where topic = ?1 and id < ?2 and wo
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[SET, BY_ISBN, BY_SKU, BY_LOWER_SKU, AFTER, BEFORE];
+pub(super) const STATEMENTS: &[&str] = &[SET, BY_ISBN, BY_SKU, BY_LOWER_SKU, BY_HANDLE, AFTER, BEFORE];
 
 /// The row of a book with a title.
-pub(super) fn row(state: &ItemState) -> (u32, String, String) {
+pub(super) fn row(state: &ItemState) -> (u32, String, &str, &str) {
     let isbn = state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default();
-    (state.id.0, isbn, state.sku.value.clone())
+    (state.id.0, isbn, &state.sku.value, &state.handle.value)
 }
 
 /// Updates the numbers of books with changed fields.
@@ -62,6 +63,10 @@ pub(crate) fn by_sku(from: &dyn Data, skus: &[String]) -> sql::Result<BTreeMap<S
     of_each(from, BY_SKU, skus, |row| Ok((row.get("sku")?, ItemId(row.get("item")?)))).map(by_key)
 }
 
+pub(crate) fn by_handle(from: &dyn Data, handle: &str) -> sql::Result<Vec<ItemId>> {
+    all(from, BY_HANDLE, [handle.replace('\0', "")], |row| row.get("item").map(ItemId))
+}
+
 /// The books that a scanned or typed code names.
 pub(crate) fn by_code(from: &dyn Data, code: &str) -> sql::Result<CodeMatch> {
     // No number contains the character 0, and PostgreSQL refuses it.
@@ -72,6 +77,7 @@ pub(crate) fn by_code(from: &dyn Data, code: &str) -> sql::Result<CodeMatch> {
                 None => continue,
             },
             Lookup::Sku(sku) => by_sku(from, &[sku])?.into_values().flatten().take(1).collect(),
+            Lookup::Id(item) => states(from, &[item])?.into_keys().collect(),
             Lookup::SkuInAnyCase(sku) => {
                 all(from, BY_LOWER_SKU, [sku.to_ascii_lowercase()], |row| row.get("item").map(ItemId))?
             }

@@ -8,7 +8,7 @@ use sql::{Data, Row, all, first, only, parsed, read_json};
 use std::collections::{BTreeMap, BTreeSet};
 use stock::Reference;
 
-const ITEMS: &str = "select id, topic, words, state, isbn, sku from item left join found_by on item = id
+const ITEMS: &str = "select id, topic, words, state, isbn, sku, handle from item left join found_by on item = id
     where id > ?1 order by id limit ?2";
 const FOUND_BY: &str = "select count(*) as rows from found_by
     where not exists (select 1 from item where id = found_by.item)";
@@ -35,8 +35,9 @@ pub(crate) fn items(from: &dyn Data, after: Option<ItemId>, limit: u32) -> sql::
         let state: ItemState = read_json(stored, "state")?;
         let (id, topic, words, _) = row(&state);
         let found = topic == stored.get::<String>("topic")? && words == stored.get::<String>("words")?;
-        let by: (Option<String>, Option<String>) = (stored.get("isbn")?, stored.get("sku")?);
-        let expected = (!words.is_empty()).then(|| found_by::row(&state)).map(|(_, isbn, sku)| (isbn, sku)).unzip();
+        let by: [Option<String>; 3] = [stored.get("isbn")?, stored.get("sku")?, stored.get("handle")?];
+        let (_, isbn, sku, handle) = found_by::row(&state);
+        let expected = [isbn.as_str(), sku, handle].map(|key| (!words.is_empty()).then(|| key.to_owned()));
         let stored_id: u32 = stored.get("id")?;
         Ok((ItemId(stored_id), found && by == expected && id == stored_id))
     };

@@ -60,6 +60,8 @@ const OPTIONAL_IN_EXPORTS: [&str; 12] = [
 ];
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
+///
+/// After a system, single columns can be changed: `shopify,authors=Vendor,topic=`. A field without a name is not imported.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mapping {
     names: BTreeMap<&'static str, String>,
@@ -70,9 +72,9 @@ impl FromStr for Mapping {
     type Err = Message;
 
     fn from_str(text: &str) -> Result<Self, Message> {
-        if let Some(system) = SYSTEMS.iter().find(|system| system.id.eq_ignore_ascii_case(text.trim())) {
-            return Ok(Self { names: BTreeMap::new(), system: Some(system) });
-        }
+        let (first, rest) = text.split_once(',').unwrap_or((text, ""));
+        let system = SYSTEMS.iter().find(|system| system.id.eq_ignore_ascii_case(first.trim()));
+        let text = if system.is_some() { rest } else { text };
         let mut pairs: Vec<(&str, String)> = Vec::new();
         for part in outside_quotes(text).into_iter().filter(|part| !part.trim().is_empty()) {
             match (part.split_once('='), pairs.last_mut()) {
@@ -94,14 +96,14 @@ impl FromStr for Mapping {
             let ours = own(ours)
                 .or((folded(ours) == AVAILABILITY).then_some(AVAILABILITY))
                 .ok_or_else(|| ColumnError::UnknownField(ours.to_string(), COLUMNS.join(", ")))?;
-            if theirs.is_empty() {
+            if theirs.is_empty() && system.is_none() {
                 return Err(ColumnError::MappingWithoutName(ours.to_string()).into());
             }
             if names.insert(ours, theirs).is_some() {
                 return Err(ColumnError::MappedTwice(FieldName::new(ours)).into());
             }
         }
-        Ok(Self { names, system: None })
+        Ok(Self { names, system })
     }
 }
 
@@ -146,6 +148,11 @@ impl Columns {
         self.cells.get(ours).map_or(&[], Vec::as_slice)
     }
 
+    /// What a column is read as: fields of a book, and the names that `products.rs` explains.
+    pub(super) fn uses_of(&self, place: usize) -> impl Iterator<Item = &'static str> {
+        self.cells.iter().filter(move |(_, places)| places.contains(&place)).map(|(ours, _)| *ours)
+    }
+
     /// The name of a column in error messages.
     pub(super) fn field_name(&self, ours: &str) -> Option<FieldName> {
         self.places(ours).first().map(|place| FieldName::in_column(ours, place + 1))
@@ -180,7 +187,13 @@ impl Columns {
 impl Mapping {
     /// Whether it names all columns that are to be imported.
     pub(super) fn is_complete(&self) -> bool {
-        KEYS.iter().any(|key| self.names.contains_key(key))
+        self.system.is_none() && KEYS.iter().any(|key| self.names.contains_key(key))
+    }
+
+    /// Changes one field of the export of `system`: it is read from the column `theirs`, or not at all if that is empty.
+    pub fn change_export(&mut self, system: &str, ours: &str, theirs: &str) {
+        self.system = SYSTEMS.iter().find(|known| known.id == system);
+        self.names.extend(own(ours).map(|ours| (ours, theirs.to_owned())));
     }
 
     /// The file's name for one of our columns.
@@ -220,6 +233,7 @@ impl Mapping {
                         columns.add(ours, place);
                     }
                 }
+                self.change_columns(&mut columns, header)?;
                 columns.checked(header).map_err(|error| Message::AsExport(system.name.into(), Box::new(error)))
             }
             None if self.names.is_empty() => by_usual_names(header, availability)?.checked(header),
@@ -242,6 +256,21 @@ impl Mapping {
                 columns.checked(header)
             }
         }
+    }
+
+    /// Applies the names of the mapping to the columns of a system. A column that gets another field loses its usual one.
+    fn change_columns(&self, columns: &mut Columns, header: &[String]) -> Result<(), Message> {
+        columns.cells.retain(|ours, _| !self.names.contains_key(ours));
+        for (ours, theirs) in self.names.iter().filter(|(_, theirs)| !theirs.is_empty()) {
+            let place = header.iter().position(|name| same(theirs, name));
+            let place = place.ok_or_else(|| ColumnError::Missing(theirs.clone(), FieldName::new(ours)))?;
+            columns.cells.retain(|field, places| {
+                places.retain(|used| *used != place || own(field).is_none() || self.names.contains_key(field));
+                !places.is_empty()
+            });
+            columns.add(ours, place);
+        }
+        Ok(())
     }
 
     /// Only the columns that the mapping names are imported, above all no `id` of another system. A mapping without a column by

@@ -6,17 +6,42 @@
 //! - `system_id`: the system's id of the row.
 //! - `status`, `is_archived`: whether customers could buy it.
 //! - `sale_price`: a temporary price.
+//! - `slug`: the last part of its web address. Shopify's `product` is that too.
+//! - `tags`, `is_gift_card`.
 
 use super::columns::Columns;
+use super::names::mentions;
 use crate::source::Row;
 use crate::values;
+use domain::ItemState;
 use domain::message::RowRemark;
 use std::collections::HashMap;
 use stock::Fields;
 use stock::command::{MAX_SKU, MAX_TITLE};
 
 /// What a variant takes from its product.
-const INHERITED: [&str; 8] = ["title", "authors", "topic", "publisher", "description", "option", "status", "cover"];
+const INHERITED: [&str; 14] = [
+    "title",
+    "subtitle",
+    "series",
+    "volume",
+    "language",
+    "authors",
+    "topic",
+    "publisher",
+    "description",
+    "option",
+    "status",
+    "cover",
+    "slug",
+    "is_gift_card",
+];
+/// What gift cards and subscriptions are called, in lower case and without spaces.
+const NO_GOODS: [&str; 7] =
+    ["giftcard", "giftvoucher", "giftcertificate", "booktoken", "subscription", "gutschein", "abonnement"];
+const AUTHOR_OPTIONS: [&str; 6] = ["author", "authors", "author(s)", "autor", "autorin", "autoren"];
+/// Maximum characters of a tag: as many as the title of a page can have.
+const MAX_TAG: usize = 100;
 const OFF_SALE: [&str; 9] = ["draft", "archived", "unlisted", "hidden", "private", "false", "n", "0", "-1"];
 /// The names of a product's only variant.
 const NO_VARIANT: [&str; 6] = ["", "default title", "default", "regular", "normal", "standard"];
@@ -63,6 +88,12 @@ impl Products {
                 }
             }
         }
+        // A page has each product once, so only its first variant gets the tags.
+        if let Some(parent) = self.parents.get_mut(cell(&row, columns, "parent")) {
+            for &place in columns.places("tags") {
+                row.cells[place] = std::mem::take(&mut parent.cells[place]);
+            }
+        }
         self.last = (!cell(&row, columns, "product").is_empty()).then(|| row.clone());
         let title = || format!("{:.100}", cell(&row, columns, "title"));
         if cell(&row, columns, "kind").split(',').any(|kind| is_among(kind, &["variable", "grouped"])) {
@@ -70,11 +101,39 @@ impl Products {
             self.parents.extend(keys.into_iter().filter(|key| !key.is_empty()).map(|key| (key, row.clone())));
             return Err(RowRemark::ProductGroup(title()));
         }
+        if is_no_goods(&row, columns) {
+            return Err(RowRemark::NoGoods(title()));
+        }
         let find = |name, words| columns.places(name).iter().find(|place| is_among(&row.cells[**place], words));
         match find("status", &OFF_SALE).or_else(|| find("is_archived", &["y", "yes", "true"])) {
             Some(&place) => Err(RowRemark::OffSale(title(), format!("{}: {}", names[place], row.cells[place].trim()))),
             None => Ok(row),
         }
+    }
+}
+
+/// Whether a row is a gift card or a subscription. A book with an ISBN is neither, whatever it is called.
+fn is_no_goods(row: &Row, columns: &Columns) -> bool {
+    if is_among(cell(row, columns, "is_gift_card"), &["true"]) || mentions(cell(row, columns, "kind"), &[], &NO_GOODS) {
+        return true;
+    }
+    let title = super::names::folded(cell(row, columns, "title"));
+    let is_named =
+        mentions(cell(row, columns, "topic"), &[], &NO_GOODS) || NO_GOODS.iter().any(|name| title.ends_with(name));
+    is_named && ["isbn", "sku"].iter().all(|name| values::isbn(cell(row, columns, name)).is_err())
+}
+
+/// The entries of a list in a cell. WooCommerce puts a backslash before a comma that belongs to an entry.
+fn entries(cell: &str) -> impl Iterator<Item = String> {
+    let entries: Vec<String> =
+        cell.replace(r"\,", "\0").split(',').map(|entry| crate::markup::line_of(&entry.replace('\0', ","))).collect();
+    entries.into_iter().filter(|entry| !entry.is_empty())
+}
+
+pub(super) fn tags(row: &Row, columns: &Columns) -> Vec<String> {
+    match cell(row, columns, "tags") {
+        "" => Vec::new(),
+        tags => entries(tags).filter(|tag| tag.chars().count() <= MAX_TAG).collect(),
     }
 }
 
@@ -92,10 +151,16 @@ pub(super) fn identify(fields: &mut Fields, row: &Row, columns: &Columns) {
         if has(option, ["condition", "zustand"]) || is_grade && has(value, ["used", "gebraucht"]) {
             fields.condition = Some(condition);
             fields.condition_note = values::condition_note(dealer_s_grade, None).0;
+        } else if has_variant_in_name && is_among(option, &AUTHOR_OPTIONS) {
+            let names = entries(value).collect::<Vec<_>>().join("; ");
+            fields.authors = fields.authors.take().or(crate::optional::names(&names).0);
         } else if !has_variant_in_name && let Some(title) = &mut fields.title {
             *title = crate::markup::line(&format!("{title} – {value}")).chars().take(MAX_TITLE).collect();
         }
     }
+    let handle = cells(row, columns, "product").chain(cells(row, columns, "slug")).find(|cell| !cell.is_empty());
+    let handle = handle.map(|handle| crate::markup::line(handle).to_lowercase());
+    fields.handle = handle.filter(|handle| handle.chars().count() <= ItemState::MAX_HANDLE);
     if fields.sku.is_some() || fields.isbn.is_some() && !fields.is_used() {
         return;
     }
@@ -112,7 +177,7 @@ pub fn is_system_number(sku: &str) -> bool {
 }
 
 /// Later imports find their books by this form, so it must not change.
-fn shortened(number: String) -> String {
+pub(super) fn shortened(number: String) -> String {
     if number.chars().count() <= MAX_SKU {
         return number;
     }

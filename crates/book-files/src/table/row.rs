@@ -1,7 +1,7 @@
 //! Converts the cells of a row to a book.
 
 use super::columns::Columns;
-use super::systems::Authors;
+use super::systems::{Authors, System};
 use crate::optional::{self, Taken};
 use crate::values::DateOrder;
 use crate::{FiledBook, Found, MAX_PLACE, Wrong, availability, markup, source, values};
@@ -33,6 +33,7 @@ pub(super) fn book(source: &source::Row, layout: &Layout) -> Found {
     match row.book() {
         Ok(mut book) => {
             super::products::identify(&mut book.fields, source, &layout.columns);
+            book.tags = super::products::tags(source, &layout.columns);
             Found::Book(Box::new(book), row.lost)
         }
         Err(wrong) => Found::Bad(wrong),
@@ -105,7 +106,8 @@ impl<'a> Row<'a> {
         let cover =
             self.optional("cover", |text| optional::short(text.split(", http").next().unwrap_or(text), MAX_PLACE));
         let units = self.units()?;
-        Ok(FiledBook { id, fields, units, cover, ..FiledBook::default() })
+        let former_sku = self.sku_after_apostrophe().map(|_| markup::line_of(self.get("sku")));
+        Ok(FiledBook { id, fields, units, cover, former_sku, ..FiledBook::default() })
     }
 
     /// In other columns, `none` is an empty cell.
@@ -201,11 +203,12 @@ impl<'a> Row<'a> {
         let barcode = (Code::read(barcode).is_other_barcode() && values::isbn(barcode).is_err()).then_some(barcode);
         let isbn = match self.get("isbn") {
             _ if barcode.is_some() => None,
-            text if values::is_nothing(text) => None,
-
+            // LibraryThing writes brackets around an ISBN, and also around none.
+            text if values::is_nothing(text) || text == "[]" => None,
             text => Some(values::isbn(text).map_err(|error| self.bad("isbn", error))?),
         };
-        let sku = Some(markup::line_of(self.get("sku"))).filter(|sku| !values::is_nothing(sku));
+        let sku = self.sku_after_apostrophe().unwrap_or(self.get("sku"));
+        let sku = Some(markup::line_of(sku)).filter(|sku| !values::is_nothing(sku));
         if let Some(sku) = &sku {
             values::check_not_rounded(sku).map_err(|reason| self.bad("sku", reason))?;
         }
@@ -216,9 +219,18 @@ impl<'a> Row<'a> {
             Some(sku) if isbn.is_none() && sku.len() >= 13 && sku.parse::<Isbn>().is_ok() => {
                 Ok((sku.parse().ok(), None))
             }
-            Some(sku) if sku.chars().count() > MAX_SKU => Err(self.bad("sku", ValueError::TooLong(MAX_SKU).into())),
+            Some(sku) if sku.chars().count() > MAX_SKU => {
+                let (shown, short) = (format!("{sku:.200}"), super::products::shortened(sku));
+                let remark = Message::TakenAs(shown, short.clone(), Box::new(ValueError::TooLong(MAX_SKU).into()));
+                Ok((isbn, self.noted("sku", (Some(short), Some(remark)))))
+            }
             sku => Ok((isbn, sku)),
         }
+    }
+
+    /// Shopify writes `'5700223`, so that spreadsheets keep the number a text.
+    fn sku_after_apostrophe(&self) -> Option<&'a str> {
+        self.get("sku").strip_prefix('\'').filter(|number| number.starts_with(|first: char| first.is_ascii_digit()))
     }
 
     /// The units of all branches.
@@ -229,6 +241,7 @@ impl<'a> Row<'a> {
             let cell = self.cells.get(*place).map_or("", |cell| values::bare(cell));
             let cell = if self.layout.is_supplier_list { availability::without_bounds(cell) } else { cell };
             if values::is_nothing(cell) {
+                units = units.or(self.columns.system.and_then(System::default_units));
                 continue;
             }
             // Other shops count below zero what they have sold without having it, and let variants share a stock.

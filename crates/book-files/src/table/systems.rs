@@ -74,6 +74,8 @@ pub(super) const SYSTEMS: &[System] = &[
             ("status", "Status"),
             ("status", "Published"),
             ("status", "Published on online store"),
+            ("tags", "Tags"),
+            ("is_gift_card", "Gift Card"),
         ],
         authors: Authors::Plain,
         escapes_line_ends: false,
@@ -116,6 +118,8 @@ pub(super) const SYSTEMS: &[System] = &[
             ("status", "Published"),
             ("status", "Visibility in catalog"),
             ("sale_price", "Sale price"),
+            ("tags", "Tags"),
+            ("slug", "Slug"),
             ("isbn", "GTIN, UPC, EAN oder ISBN"),
             ("sku", "Artikelnummer"),
             ("price", "Regulärer Preis"),
@@ -130,6 +134,7 @@ pub(super) const SYSTEMS: &[System] = &[
             ("status", "Veröffentlicht"),
             ("status", "Sichtbarkeit im Katalog"),
             ("sale_price", "Angebotspreis"),
+            ("tags", "Schlagwörter"),
             ("option", "Attribut 1 Name"),
             ("variant", "Attribut 1 Wert(e)"),
         ],
@@ -279,6 +284,11 @@ fn matches(theirs: &str, name: &str) -> bool {
 }
 
 impl System {
+    /// The copies of a row whose cell for them is empty.
+    pub(super) fn default_units(&self) -> Option<u64> {
+        (self.id == "abebooks").then_some(1)
+    }
+
     /// Returns our column for one of this system.
     pub(super) fn field(&self, name: &str) -> Option<&'static str> {
         self.columns.iter().find(|(_, theirs)| matches(theirs, name)).map(|(ours, _)| *ours)

@@ -179,6 +179,37 @@ fn year_0_is_unknown_and_two_digits_are_unclear() {
 }
 
 #[test]
+fn the_oddities_of_real_exports_make_no_bad_rows() {
+    let long = "x".repeat(70);
+    let shopify =
+        format!("Handle,Title,Variant SKU,Variant Price\na,A,'5700223,9\nb,B,{long}1,9\nc,C,{long}2,9\nd,D,'Tis,9\n");
+    let numbers: Vec<String> = good(&shopify).into_iter().filter_map(|book| book.fields.sku).collect();
+    assert_eq!((&*numbers[0], numbers[1].chars().count(), &*numbers[3]), ("5700223", 60, "'Tis"));
+    assert_ne!(numbers[1], numbers[2]);
+
+    let librarything = "Book Id\tTitle\tSort Character\tPrimary Author\tISBN\n1\tWax Moon\t1\tLee, Ann\t[]\n";
+    let priced = ReadOptions { price: Money::from_cents(500).ok(), ..ReadOptions::default() };
+    assert_eq!(read_with(librarything, &priced).books[0].fields.isbn, None);
+
+    let abebooks = "listingid\ttitle\tprice\tquantity\tbookcondition\nA\tA\t9\t\tGood\nB\tB\t9\t0\tGood\n";
+    assert_eq!(good(abebooks).iter().map(|book| book.units).collect::<Vec<_>>(), [Some(1), Some(0)]);
+}
+
+#[test]
+fn single_columns_of_an_export_can_be_changed() {
+    let shopify = "Handle,Title,Vendor,Type,Variant Price\nmoon,Wax Moon,Ann Lee,Book,9\n";
+    let fields = read_as(shopify, "shopify,authors=Vendor,topic=").books.remove(0).fields;
+    assert_eq!((fields.authors, fields.publisher), (Some("Ann Lee".to_owned()), None));
+    assert_ne!(fields.topic.as_deref(), Some("book"));
+
+    let woo = "ID,Type,Name,Regular price,Tax status,Attribute 1 name,Attribute 1 value(s)\n\
+        1,simple,Wax Moon,9,taxable,Author,\"Ann Lee, Ben Ray\"\n2,subscription,A Year of Books,90,taxable,,\n";
+    let read = read_as(woo, "");
+    assert_eq!((read.books.len(), read.left_out.len()), (1, 1));
+    assert_eq!(read.books[0].fields.authors.as_deref(), Some("Ann Lee; Ben Ray"));
+}
+
+#[test]
 fn exports_of_other_systems_are_recognised() {
     let shopify = "Handle,Title,Body (HTML),Vendor,Type,Tags,Published,Variant SKU,Variant Inventory Qty,Variant Price,Variant Barcode,Image Src,Status\n\
         moon,Wax Moon,<p>Old.</p>,Holt,Novels,\"a, b\",TRUE,W-1,3,9.50,9780306406157,https://x/1.png,active\n\

@@ -42,6 +42,9 @@ impl ItemState {
         }
         let stamps = with_registers!(stamps);
         let written = stamps.iter().filter(|stamp| stamp.0 > 0);
+        if self.title.stamp.0 > 0 && written.clone().all(|stamp| *stamp == self.title.stamp) {
+            return self.title.stamp;
+        }
         let fields_with_stamp = |candidate: &Stamp| stamps.iter().filter(|stamp| *stamp == candidate).count();
         written.copied().max_by_key(fields_with_stamp).unwrap_or(self.title.stamp)
     }
@@ -50,7 +53,7 @@ impl ItemState {
 impl Serialize for ItemState {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let common = self.common_stamp();
-        let mut state = to.serialize_struct("ItemState", 28)?;
+        let mut state = to.serialize_struct("ItemState", 29)?;
         state.serialize_field("id", &self.id)?;
         state.serialize_field("t", &common)?;
         macro_rules! fields {
@@ -169,6 +172,8 @@ struct Read {
     series: Field<String>,
     #[serde(default)]
     volume: Field<String>,
+    #[serde(default)]
+    handle: Field<String>,
     parts: BTreeMap<ActorId, Part>,
 }
 

@@ -198,6 +198,8 @@ pub enum ReadingNote {
         "Pictures that the file names and that are not imported: {0}. `bookend catalog import --covers` imports them"
     )]
     PicturesNotImported(u64),
+    #[error("Covers that the file names by a web address: {0}. You can fetch them after the import")]
+    CoversOnline(u64),
     #[error("Read as an export of {0}")]
     Export(String),
     #[error("Read the sheet {0:?}, and not {1}")]

@@ -87,6 +87,8 @@ pub enum RowRemark {
     SalePrice(String),
     #[error("{0:?} only groups the products of other rows")]
     ProductGroup(String),
+    #[error("{0:?} is a gift card or a subscription, which this shop does not sell")]
+    NoGoods(String),
     #[error("{0:?} was not on sale in the other shop ({1})")]
     OffSale(String, String),
     #[error("{0} has the ISBN of {1:?}, which costs {2}")]

@@ -30,6 +30,9 @@ pub enum Question {
     ShrunkList { before: u64, now: u64 },
     /// A file of changes comes when the supplier's list is outdated, so others may be missing between them.
     MissedChanges,
+    /// The export of a shop has no column for authors, and these may have them. Each comes with its first values. Only a check at
+    /// the desk asks this, so that scripts keep working.
+    AuthorColumn(Vec<(String, Vec<String>)>),
 }
 
 impl Question {

@@ -1,4 +1,4 @@
-//! `/desk/settings/appearance/logo`: the form that uploads a logo.
+//! `/desk/settings/appearance/logo` and `/photo`: the forms that upload the logo and the photo of the home page.
 
 use super::page::Part;
 use super::{Editor, Response, form_with};
@@ -9,13 +9,13 @@ use actix_web::web::{Bytes, Data};
 use desk::access::{AdministratorUpload, check_token};
 use futures::TryStreamExt as _;
 use shop::Shop;
-use shop::settings::appearance::{Logo, PictureError, UploadError};
+use shop::settings::appearance::{Logo, Photo, PictureError, UploadError};
 use shop::settings::{Setting, SettingsForm};
 use std::time::Duration;
 use text::Texts;
 
 /// Maximum size of a file, as the page names it.
-pub(super) const MAX_MEGABYTES: usize = Logo::MAX_UPLOAD_BYTES / 1_000_000;
+pub(crate) const MAX_MEGABYTES: usize = Logo::MAX_UPLOAD_BYTES / 1_000_000;
 /// Maximum time until a file has arrived over a slow connection.
 pub(crate) const MAX_UPLOAD_TIME: Duration = Duration::from_mins(5);
 /// Maximum size of the token, in bytes.
@@ -30,18 +30,23 @@ pub(crate) async fn upload(
     check_token(&shop, &session, &read_token(&mut form).await.unwrap_or_default())?;
     let editor = Editor { shop: &shop, request: &request, session };
     serve::arrives_within(&request, MAX_UPLOAD_TIME);
+    let is_photo = request.path().ends_with("/photo");
+    let (part, setting) = if is_photo { (Part::Photo, Setting::Photo) } else { (Part::Logo, Setting::Logo) };
     let file = match read_file(&mut form, editor.texts()).await {
         Ok(file) => file,
-        Err((status, message)) => return editor.refuse(status, Part::Logo, message).await,
+        Err((status, message)) => return editor.refuse(status, part, message).await,
     };
-    match shop.settings.logos.upload(file, Logo::from_upload).await {
-        Ok(logo) => editor.save(Part::Logo, form_with(Setting::Logo, logo.to_string())).await,
+    let stored = if is_photo {
+        shop.settings.logos.upload(file, Photo::from_upload).await.map(|photo| photo.to_string())
+    } else {
+        shop.settings.logos.upload(file, Logo::from_upload).await.map(|logo| logo.to_string())
+    };
+    match stored {
+        Ok(picture) => editor.save(part, form_with(setting, picture)).await,
         Err(UploadError::Picture(error)) => {
-            editor.refuse(StatusCode::UNPROCESSABLE_ENTITY, Part::Logo, explain(editor.texts(), error)).await
+            editor.refuse(StatusCode::UNPROCESSABLE_ENTITY, part, explain(editor.texts(), error)).await
         }
-        Err(UploadError::Store(error)) => {
-            editor.refuse_unstored(Part::Logo, error.into(), SettingsForm::default()).await
-        }
+        Err(UploadError::Store(error)) => editor.refuse_unstored(part, error.into(), SettingsForm::default()).await,
     }
 }
 

@@ -1,13 +1,13 @@
 //! The page with the forms of the shop's appearance.
 
-use super::picks::{Candidates, PickRow, pick_rows};
 use super::{Editor, Response};
 use actix_web::http::StatusCode;
 use askama::Template;
 use desk::page::{DeskFrame, Section, frame};
 use domain::Problem;
-use shop::settings::appearance::{Accent, Logo, MAX_PICKS, PublicStatus};
+use shop::settings::appearance::{Accent, Logo, Photo, PublicStatus};
 use shop::settings::{Draft, Setting, SettingsForm};
+use text::Language;
 use text::areas::DeskAppearanceTexts;
 use web::page::{Frame, private_page};
 
@@ -17,13 +17,13 @@ pub(super) enum Part {
     Logo,
     Accent,
     Home,
-    Picks,
-    About,
+    Photo,
+    Languages,
     Status,
 }
 
 impl Part {
-    const ALL: [Self; 6] = [Self::Logo, Self::Accent, Self::Home, Self::Picks, Self::About, Self::Status];
+    const ALL: [Self; 6] = [Self::Logo, Self::Accent, Self::Home, Self::Photo, Self::Languages, Self::Status];
 
     /// The id of its element.
     pub(super) const fn id(self) -> &'static str {
@@ -31,8 +31,8 @@ impl Part {
             Self::Logo => "logo",
             Self::Accent => "colour",
             Self::Home => "home",
-            Self::Picks => "picks",
-            Self::About => "about-page",
+            Self::Photo => "photo",
+            Self::Languages => "languages",
             Self::Status => "status",
         }
     }
@@ -46,8 +46,10 @@ impl Part {
         match setting {
             Setting::Logo => Some(Self::Logo),
             Setting::Accent => Some(Self::Accent),
-            Setting::Headline | Setting::Introduction => Some(Self::Home),
-            Setting::About => Some(Self::About),
+            // Only programs still send the text of the About page here.
+            Setting::Headline | Setting::Introduction | Setting::About => Some(Self::Home),
+            Setting::Photo => Some(Self::Photo),
+            Setting::OnlyLanguage => Some(Self::Languages),
             Setting::PublicStatus => Some(Self::Status),
             _ => None,
         }
@@ -66,9 +68,7 @@ pub(super) struct View {
     pub(super) invalid: Option<Setting>,
     /// The logo that can be brought back.
     pub(super) previous_logo: Option<Logo>,
-    /// What was typed to add a staff pick.
-    pub(super) query: String,
-    pub(super) candidates: Candidates,
+    pub(super) previous_photo: Option<Photo>,
 }
 
 #[derive(Template)]
@@ -81,7 +81,6 @@ struct AppearancePage {
     view: View,
     draft: Draft,
     accent: Accent,
-    picks: Vec<PickRow>,
 }
 
 impl AppearancePage {
@@ -114,8 +113,15 @@ impl AppearancePage {
         self.frame.texts.desk_appearance().logo_hint(super::logo::MAX_MEGABYTES)
     }
 
-    fn picks_help(&self) -> String {
-        self.words.picks_help(MAX_PICKS)
+    fn photo_hint(&self) -> String {
+        self.frame.texts.desk_pages().picture_hint(super::logo::MAX_MEGABYTES)
+    }
+
+    /// Returns the value and the label of each choice about the languages.
+    fn language_choices(&self) -> impl Iterator<Item = (&'static str, String)> {
+        let all = Language::ALL.map(Language::name).join(" / ");
+        let single = Language::ALL.map(|language| (language.tag(), self.words.only_language(language.name())));
+        std::iter::once(("", self.words.any_language(all))).chain(single)
     }
 
     /// Returns the value and the label of each choice about the status, and whether it is chosen.
@@ -134,7 +140,7 @@ impl AppearancePage {
 impl Editor<'_> {
     pub(super) async fn show(&self, status: StatusCode, view: View) -> Response {
         let (shop, texts) = (self.shop, self.texts());
-        let settings = shop.settings.loaded().await.map_err(Problem::from)?;
+        shop.settings.loaded().await.map_err(Problem::from)?;
         let draft = shop.settings.draft(&view.form);
         let page = AppearancePage {
             frame: frame(self.request, texts.desk_appearance().title()),
@@ -142,7 +148,6 @@ impl Editor<'_> {
             settings_tab: "appearance",
             words: texts.desk_appearance(),
             accent: draft.texts[&Setting::Accent].parse().map(Accent).unwrap_or_default(),
-            picks: pick_rows(shop, texts, &settings.picks()).await,
             draft,
             view,
         };

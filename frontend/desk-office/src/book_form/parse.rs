@@ -74,7 +74,7 @@ impl BookForm<'_> {
                 let text = parse_day(text).map_or_else(|| text.to_owned(), |day| day.to_string());
                 set(Detail::Published(optional(&text, words.invalid_published())?));
             }
-            BookField::Id | BookField::Cover | BookField::Archived => (),
+            BookField::Id | BookField::Cover | BookField::Archived | BookField::Handle => (),
         }
         Ok(())
     }

@@ -100,6 +100,9 @@ pub(crate) async fn change(
     if form.value("what") == "labels" {
         return Ok(see_other(&format!("/desk/books/labels?books={}", format_ids(form.books()))));
     }
+    if form.value("what") == "page" {
+        return Ok(see_other(&format!("/desk/pages?books={}", format_ids(form.books()))));
+    }
     let action = form.action().ok_or_else(|| Problem::invalid("what", texts.desk_books().unreadable_form()))?;
     let view: ListView = serve::input::parse_pairs(form.value("view").as_bytes())?;
     let books = form.books();

@@ -43,6 +43,7 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, Stri
         (BookField::Sku, Some(book.sku.value.clone())),
         (BookField::ConditionNote, Some(book.condition_note.value.clone())),
         (BookField::Manufacturer, Some(book.manufacturer.value.clone())),
+        (BookField::Handle, Some(book.handle.value.clone())),
         (BookField::Shelf, Some(book.shelf().to_owned())),
         (BookField::Supply, Some(supply_name(texts, &book.supply.value))),
         (BookField::Expected, book.expected.value.map(|day| texts.day(day))),

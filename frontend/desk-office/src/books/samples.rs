@@ -72,7 +72,10 @@ pub(crate) async fn change(
     AdministratorForm(session, form): AdministratorForm<SamplesForm>,
 ) -> Result<HttpResponse, PageRefusal> {
     match shop.inventory.set_archived(BookSelection::Samples, form.what.archives(), session.who()).await {
-        Ok(_) => Ok(see_other(&format!("/desk/books/samples?done={}", form.what.name()))),
+        Ok(_) => {
+            shop.pages.recount_samples().await;
+            Ok(see_other(&format!("/desk/books/samples?done={}", form.what.name())))
+        }
         Err(problem) => {
             let notice = Notice::refusal(refusal(visitor::texts(&request), &problem));
             render(&shop, &request, &session, status_of(&problem), Some(notice)).await

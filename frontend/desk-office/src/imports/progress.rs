@@ -1,6 +1,7 @@
 //! The progress and the result of an import, which the open page updates.
 
 use super::effect::{BookTable, tables};
+use super::follow_up::{CoverState, describe_tag};
 use super::href;
 use super::questions::{Choice, choices};
 use super::status_text::{Findings, findings, more, percent, remarks, state};
@@ -57,6 +58,10 @@ pub(super) struct Progress {
     tenfold: Option<u64>,
     brings_nothing: bool,
     digest: String,
+    covers: Option<CoverState>,
+    /// The most common tags with the numbers of their books, and the number of all.
+    tags: Vec<(String, String)>,
+    all_tags: u64,
     tables: Vec<BookTable>,
     findings: Vec<Findings>,
     rows: Vec<[String; 3]>,
@@ -65,6 +70,10 @@ pub(super) struct Progress {
 }
 
 impl Progress {
+    fn has_covers_waiting(&self) -> bool {
+        self.covers.as_ref().is_some_and(|covers| covers.is_untouched)
+    }
+
     /// Asks the catalog for the progress.
     pub(super) async fn load(
         shop: &Shop,
@@ -74,7 +83,13 @@ impl Progress {
     ) -> Result<(Status, Self), Problem> {
         let status = shop.imports.status(catalog, id).await?;
         let rows = if status.bad > 0 { shop.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
-        let columns = if status.is_kept { chosen_columns(&status.columns, &status.options.map) } else { Vec::new() };
+        // The columns of an export come with their chosen fields.
+        let is_export = !status.export.is_empty();
+        let map = if is_export { "" } else { &status.options.map };
+        let columns = if status.is_kept { chosen_columns(&status.columns, map) } else { Vec::new() };
+        // While covers are fetched, the page is drawn again every second, which would clear the ticks.
+        let offers_tags = status.tags > 0 && !status.covers.is_running && shop.carts.are_enabled();
+        let tags = if offers_tags { shop.imports.tags(catalog, id).await? } else { Vec::new() };
         let is_imported = status.phase == Phase::Done && !status.options.check_only;
         let preview = status.preview.as_ref().filter(|_| status.is_kept && status.phase == Phase::Done);
         let questions = preview.map_or(&[][..], |preview| &preview.questions);
@@ -92,7 +107,7 @@ impl Progress {
             percent: percent(&status),
             figures: figures(texts, &status),
             remarks: remarks(texts, &status),
-            lacks_copies: !is_list && lacks_copies(&status, &columns),
+            lacks_copies: !is_list && !is_export && lacks_copies(&status, &columns),
             columns,
             fields: FIELDS
                 .map(|field| (field.name(), texts.book_field(field)))
@@ -116,7 +131,10 @@ impl Progress {
                 || !is_list && status.preview.as_ref().is_none_or(|preview| preview.recounted > 0),
             is_imported,
             has_samples: is_imported && shop.inventory.samples().await.is_ok_and(|samples| samples > 0),
-            is_over: status.phase.is_over(),
+            is_over: status.phase.is_over() && !status.covers.is_running,
+            covers: CoverState::new(texts, &status.covers),
+            tags: tags.into_iter().map(|tag| describe_tag(texts, tag)).collect(),
+            all_tags: status.tags,
             findings: findings(texts, &status),
             more: more(texts, status.bad, rows.len() as u64),
             rows: rows.iter().map(|row| translate_row(texts, row)).collect(),

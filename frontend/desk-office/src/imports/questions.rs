@@ -15,6 +15,8 @@ const DROP: &str = "drop:";
 const PRICE: &str = "price:";
 /// The beginning of a field's name, before the column that gets a vocabulary.
 const VOCABULARY: &str = "availability:";
+/// The field with the name of the column that has the authors.
+pub(super) const AUTHOR_COLUMN: &str = "author_column";
 const ALL_AVAILABLE: &str = "all-available";
 const CHANGES: &str = "changes";
 const NEXT_CHANGES: &str = "next-changes";
@@ -114,11 +116,24 @@ pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplie
                 Vec::new(),
                 &[(CHANGES, lists.is_changes()), (WHOLE, lists.is_whole())],
             )),
+            Question::AuthorColumn(columns) => choices.push(author_choice(texts, columns)),
             // The page has a tick for the one, and advice for the other.
             Question::TenfoldPrices(_) | Question::NoBooks => (),
         }
     }
     choices
+}
+
+fn author_choice(texts: Texts, columns: &[(String, Vec<String>)]) -> Choice {
+    let words = texts.desk_imports();
+    let answer =
+        |(name, values): &(String, Vec<String>)| Answer { examples: values.clone(), ..Answer::new(name, name) };
+    Choice {
+        name: AUTHOR_COLUMN.into(),
+        question: words.author_question().into(),
+        details: Vec::new(),
+        options: columns.iter().map(answer).chain([Answer::new("", words.no_author_column())]).collect(),
+    }
 }
 
 fn vocabulary_choice(shop: &Shop, texts: Texts, supplier: &str, column: &str, samples: &[Sample]) -> Choice {

@@ -99,6 +99,12 @@ pub(super) fn findings(texts: Texts, status: &Status) -> Vec<Findings> {
             words.off_sale_hint(books(preview.off_sale.number)),
             &preview.off_sale.first,
         ),
+        (
+            words.failed_covers(),
+            status.covers.failed.number,
+            books(status.covers.failed.number) + ".",
+            &status.covers.failed.first,
+        ),
         (words.unusable(), conflicts, words.rows().format(conflicts) + ".", &preview.conflicts),
         (words.retitled(), preview.retitled, books(preview.retitled) + ".", &preview.titles),
         (words.deleted(), deleted.number, words.deleted_hint(books(deleted.number)), &deleted.first),

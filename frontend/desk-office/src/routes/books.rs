@@ -39,6 +39,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         page_at("/desk/imports/{catalog}/{id}/events").get(imports::events),
         page_at("/desk/imports/{catalog}/{id}/bad.csv").get(imports::bad_rows),
         page_at("/desk/imports/{catalog}/{id}/undo").post(imports::undo).example("token=x"),
+        page_at("/desk/imports/{catalog}/{id}/covers").post(imports::follow_up::fetch_covers).example("token=x"),
+        page_at("/desk/imports/{catalog}/{id}/tags")
+            .post(imports::follow_up::create_pages)
+            .example("token=x&tag-0=Sale"),
         page_at("/desk/books.csv").get(export::download),
     ]
 }

@@ -1,6 +1,7 @@
-//! The routes of the shop's appearance.
+//! The routes of the shop's appearance and of its own pages.
 
-use crate::appearance::{self, logo, picks};
+use crate::appearance::{self, logo};
+use crate::pages::{self, editor, submission};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -11,6 +12,17 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .post(appearance::change)
             .example("token=x&headline=Books+by+the+harbour"),
         page_at("/desk/settings/appearance/logo").read(appearance::show).post(logo::upload).example("token=x"),
-        page_at("/desk/settings/appearance/picks").read(appearance::show).post(picks::change).example("token=x&q=Emma"),
+        page_at("/desk/settings/appearance/photo").read(appearance::show).post(logo::upload).example("token=x"),
+        page_at("/desk/settings/appearance/picks")
+            .read(appearance::show)
+            .post(submission::change_picks)
+            .example("token=x&q=Emma"),
+        page_at("/desk/pages").read(pages::list).post(pages::change).example("token=x&key=k&title=Events"),
+        page_at("/desk/pages/{id}")
+            .body_up_to(submission::FORM_BYTES)
+            .read(editor::show)
+            .post(submission::save)
+            .example("token=x&note-4294967000=Funny"),
+        page_at("/desk/pages/{id}/upload").read(editor::show).post(submission::upload).example("token=x"),
     ]
 }

@@ -32,7 +32,7 @@ pub(crate) fn field(texts: Texts, setting: Setting) -> Field {
         | Setting::PaymentDays
         | Setting::UnpaidCopies
         | Setting::RetentionYears => Control::Keyboard("numeric"),
-        Setting::LapseDays | Setting::ShopMails | Setting::IsbnLookup => Control::Tick,
+        Setting::LapseDays | Setting::ShopMails | Setting::IsbnLookup | Setting::SellersAddCopies => Control::Tick,
         _ if setting.is_secret() => Control::Password,
         _ if Setting::PAGES.contains(&setting) => Control::Lines(24),
         _ => Control::Line,
@@ -73,6 +73,9 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::BlockedSenders => texts.desk_fakes().blocked_senders(),
         Setting::ShopMails => words.shop_mails(),
         Setting::IsbnLookup => texts.used_books().lookup(),
+        Setting::SellersAddCopies => texts.used_books().sellers_add_copies(),
+        Setting::Photo => texts.desk_appearance().photo(),
+        Setting::OnlyLanguage => texts.desk_appearance().languages(),
         Setting::Language => words.shop_language(),
         Setting::Bank => words.bank(),
         Setting::TaxNumber => words.tax_number(),
@@ -110,6 +113,7 @@ fn hint(texts: Texts, setting: Setting) -> String {
         Setting::UnpaidCopies => texts.desk_fakes().unpaid_copies_hint(DEFAULT_UNPAID_COPIES),
         Setting::ShopMails => words.shop_mails_hint().into(),
         Setting::IsbnLookup => texts.used_books().lookup_hint().into(),
+        Setting::SellersAddCopies => texts.used_books().sellers_add_copies_hint().into(),
         Setting::DeliveryDays | Setting::DeliveryDaysAbroad => texts.duties().days_hint().into(),
         Setting::Register => texts.duties().register_hint().into(),
         Setting::Bank => words.bank_hint().into(),

@@ -10,7 +10,7 @@ use super::payments::{ONLINE_TICKS, PaymentsView};
 use super::section::SettingsSection;
 use super::shop_fields;
 use super::stripe::StripeView;
-use super::submission::{Action, Submission, removal_name};
+use super::submission::{Action, SHOP_TICKS, Submission, removal_name};
 use super::table::TableView;
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
@@ -194,7 +194,7 @@ impl SectionView {
             SettingsSection::Shop => {
                 (view.fields, view.hidden) = shop_fields::fields(shop, entries, lock, texts);
                 view.fields.extend(has_duty(Duty::Register).then(|| entries.field(texts, Setting::Register)));
-                view.fields.push(entries.field(texts, Setting::IsbnLookup));
+                view.fields.extend(SHOP_TICKS.map(|setting| entries.field(texts, setting)));
                 view.hidden.push(("shop.ticks".to_owned(), String::new()));
             }
             SettingsSection::Delivery => {

@@ -19,6 +19,9 @@ use shop::settings::{Setting, SettingError, SettingsForm, ShopSettings, TAX_ADDE
 use std::collections::BTreeMap;
 use text::{Texts, currencies};
 
+/// The tick boxes of the section "Shop". A browser sends only those that have a tick.
+pub(super) const SHOP_TICKS: [Setting; 2] = [Setting::IsbnLookup, Setting::SellersAddCopies];
+
 /// The field that says which currency the shop's sign means.
 pub(super) const CURRENCY_CODE: &str = "currency.code";
 /// Maximum rows of a table. No text of a setting has room for more.
@@ -94,7 +97,9 @@ impl Submission {
         read_mail_server(&mut fields);
         read_order_ticks(&mut fields);
         if fields.remove("shop.ticks").is_some() {
-            fields.entry(Setting::IsbnLookup.name().into()).or_default();
+            for setting in SHOP_TICKS {
+                fields.entry(setting.name().into()).or_default();
+            }
         }
         let key = submission.read_key(&mut fields, shop, settings);
         payments::read_ticks(&mut fields, key);
@@ -104,6 +109,7 @@ impl Submission {
                 !matches!(
                     setting,
                     Setting::Logo
+                        | Setting::Photo
                         | Setting::Checklist
                         | Setting::BlockedSenders
                         | Setting::SupplierNames

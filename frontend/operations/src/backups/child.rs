@@ -2,7 +2,7 @@
 
 use super::schedule::Job;
 use crate::Config;
-use launch::{AttachedGroup, Program};
+use launch::AttachedGroup;
 use std::io;
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -18,7 +18,7 @@ const END_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Returns the command that does a job.
 pub(super) fn command(config: &Config, job: Job) -> io::Result<Command> {
-    let mut command = Program::own_command()?;
+    let mut command = config.own_command()?;
     command.args(["backup", "--attached"]);
     match job {
         Job::Backup => (),
@@ -26,7 +26,6 @@ pub(super) fn command(config: &Config, job: Job) -> io::Result<Command> {
             command.arg("--only-command");
         }
     }
-    command.envs(config.env_cfg().map(|path| ("ENV_CFG", path))).env("DATA_DIR", config.paths().root());
     Ok(command)
 }
 

@@ -1,11 +1,11 @@
-//! Stores the pictures of logos and notices in the cart tier, each as the object `logo/<hash>`, and caches their renditions.
+//! Stores the pictures of logos, notices and pages in the cart tier, each as the object `logo/<hash>`, and caches their renditions.
 //!
 //! A picture is never changed or deleted, because issued documents name it. Its object has an item for each part of its Base64.
 
 use crate::ChangeError;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use brand::{Logo, LogoHash, PictureError, Rendition};
+use brand::{Logo, LogoHash, Photo, PictureError, Rendition};
 use bytes::Bytes;
 use crdt::{CounterMap, EditError, Object};
 use moka::sync::Cache;
@@ -20,11 +20,19 @@ const OBJECT_BYTES: usize = Logo::MAX_STORED_BYTES;
 const PART_BYTES: usize = 1_497;
 /// The field of an item with its part.
 const PART_FIELD: &str = "png";
-/// Maximum cached renditions.
-const MAX_CACHED: u64 = 64;
+/// Maximum bytes of the cached renditions.
+const MAX_CACHED_BYTES: u64 = 64 << 20;
 
-/// [`Logo::from_upload`] or [`Logo::from_notice`].
-type PictureReader = fn(&[u8]) -> Result<(Logo, Vec<u8>), PictureError>;
+/// [`Logo::from_upload`], [`Logo::from_notice`] or [`Photo::from_upload`].
+type PictureReader<T> = fn(&[u8]) -> Result<(T, Vec<u8>), PictureError>;
+
+/// A file that is served from a stored picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Variant {
+    Stored,
+    Logo(Rendition),
+    SmallPhoto,
+}
 
 /// Why an uploaded file was not stored.
 #[derive(Debug, thiserror::Error)]
@@ -37,29 +45,32 @@ pub enum UploadError {
     Store(#[from] ChangeError),
 }
 
-/// The pictures of the shop's present and earlier logos.
+/// The pictures of the shop's present and earlier logos, and the photos of its pages.
 pub struct Logos {
     objects: Objects,
-    renditions: Cache<(LogoHash, Rendition), Bytes>,
+    renditions: Cache<(LogoHash, Variant), Bytes>,
     /// Uploads are read one at a time, because a photo needs up to 150 MB.
     upload_turn: Arc<Semaphore>,
 }
 
 impl Logos {
     pub(crate) fn new(objects: Objects) -> Self {
-        Self { objects, renditions: Cache::new(MAX_CACHED), upload_turn: Arc::new(Semaphore::new(1)) }
+        let size = |_: &_, file: &Bytes| u32::try_from(file.len()).unwrap_or(u32::MAX);
+        let renditions = Cache::builder().max_capacity(MAX_CACHED_BYTES).weigher(size).build();
+        Self { objects, renditions, upload_turn: Arc::new(Semaphore::new(1)) }
     }
 
-    /// Stores the picture of an uploaded file. It is the shop's logo only once the settings name it.
-    pub async fn upload(&self, file: Bytes, read: PictureReader) -> Result<Logo, UploadError> {
+    /// Stores the picture of an uploaded file. Customers see it only once the settings or a page name it.
+    pub async fn upload<T: Send + 'static>(&self, file: Bytes, read: PictureReader<T>) -> Result<T, UploadError> {
         let turn = Arc::clone(&self.upload_turn).acquire_owned().await;
         let reading = tokio::task::spawn_blocking(move || {
             // Held until the work is done, even if the request ends earlier.
             let _turn = turn;
             read(&file)
         });
-        let (logo, png) = reading.await.unwrap_or(Err(PictureError::Damaged))?;
-        for (nth, piece) in png.chunks(OBJECT_BYTES).enumerate() {
+        let (picture, stored) = reading.await.unwrap_or(Err(PictureError::Damaged))?;
+        let hash = LogoHash::from_file(&stored);
+        for (nth, piece) in stored.chunks(OBJECT_BYTES).enumerate() {
             let edit = |object: &mut Object, author: Author| -> Result<(), ChangeError> {
                 let map = counters(object)?;
                 if read_picture(map) != piece {
@@ -68,11 +79,11 @@ impl Logos {
                 Ok(())
             };
             // Without a quorum, another frontend could take the picture for lost.
-            if !self.objects.change(&key(logo.hash, nth), empty_map, edit).await?.quorum {
+            if !self.objects.change(&key(hash, nth), empty_map, edit).await?.quorum {
                 return Err(ChangeError::from(ObjectsError::Uncertain).into());
             }
         }
-        Ok(logo)
+        Ok(picture)
     }
 
     /// Returns a rendition as a PNG file; `None` if the shop has no such picture.
@@ -80,20 +91,32 @@ impl Logos {
     /// # Errors
     /// [`ObjectsError`] if the picture is not cached, and too few replicas answer.
     pub async fn png(&self, hash: LogoHash, rendition: Rendition) -> Result<Option<Bytes>, ObjectsError> {
-        if let Some(png) = self.renditions.get(&(hash, rendition)) {
-            return Ok(Some(png));
+        self.file(hash, Variant::Logo(rendition)).await
+    }
+
+    /// Like [`Self::png`], for the JPEG file of a photo.
+    pub async fn jpeg(&self, hash: LogoHash, is_small: bool) -> Result<Option<Bytes>, ObjectsError> {
+        self.file(hash, if is_small { Variant::SmallPhoto } else { Variant::Stored }).await
+    }
+
+    async fn file(&self, hash: LogoHash, variant: Variant) -> Result<Option<Bytes>, ObjectsError> {
+        if let Some(file) = self.renditions.get(&(hash, variant)) {
+            return Ok(Some(file));
         }
         let Some(stored) = self.stored(hash).await? else { return Ok(None) };
-        let rendered = tokio::task::spawn_blocking(move || rendition.render(&stored)).await;
-        let png = rendered.ok().and_then(Result::ok).map(Bytes::from);
-        if let Some(png) = &png {
-            self.renditions.insert((hash, rendition), png.clone());
-        }
-        Ok(png)
+        let render = move || match variant {
+            Variant::Stored => Some(stored),
+            Variant::Logo(rendition) => rendition.render(&stored).ok().map(Bytes::from),
+            Variant::SmallPhoto => Photo::small_file(&stored).map(Bytes::from),
+        };
+        // Requests for the same file wait for one thread that renders it.
+        let renditions = self.renditions.clone();
+        let file = tokio::task::spawn_blocking(move || renditions.optionally_get_with((hash, variant), render));
+        Ok(file.await.ok().flatten())
     }
 
     async fn stored(&self, hash: LogoHash) -> Result<Option<Bytes>, ObjectsError> {
-        if let Some(png) = self.renditions.get(&(hash, Rendition::Print)) {
+        if let Some(png) = self.renditions.get(&(hash, Variant::Stored)) {
             return Ok(Some(png));
         }
         let mut png = Vec::new();
@@ -104,9 +127,9 @@ impl Logos {
                 Some(Object::Elements(_)) | None if seen.quorum => break,
                 Some(Object::Elements(_)) | None => return Err(ObjectsError::Unreachable),
             }
-            if LogoHash::from_png(&png) == hash {
+            if LogoHash::from_file(&png) == hash {
                 let png = Bytes::from(png);
-                self.renditions.insert((hash, Rendition::Print), png.clone());
+                self.renditions.insert((hash, Variant::Stored), png.clone());
                 return Ok(Some(png));
             }
         }

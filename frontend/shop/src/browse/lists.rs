@@ -144,6 +144,7 @@ impl Browse {
                     inner.catalogs.books(topic.as_deref(), *below, *after, *limit).await?
                 }
                 ListKey::Related { item, limit } => inner.catalogs.related(*item, *limit).await?,
+                ListKey::Items(items) => inner.catalogs.items(items).await?,
                 ListKey::Offers(isbns) => inner.catalogs.offers(isbns).await?,
                 ListKey::Search(request) => {
                     let found = inner.catalogs.search(request).await?;

@@ -3,6 +3,7 @@
 use super::search::Results;
 use super::{Answer, Book, Browse};
 use crate::session::Seen;
+use domain::calendar::Date;
 use domain::{ItemId, ItemState, offers};
 use std::sync::Arc;
 use tier_clients::cache::ListKey;
@@ -85,26 +86,42 @@ impl Browse {
         self.with_offers(books, seen).await.into_iter().filter(Title::is_lead).collect()
     }
 
-    pub async fn newest_titles(&self, limit: usize, seen: &Seen) -> Answer<Vec<Title>> {
-        let books = self.newest(limit, seen).await?.value;
-        let mut titles = self.leads(&books, seen).await;
-        if titles.len() < limit && books.len() == limit {
-            titles = self.leads(&self.newest(REFILL, seen).await?.value, seen).await;
-            titles.truncate(limit);
+    /// Returns these books with one call, also archived ones. Unknown books are left out.
+    pub async fn listed_books(&self, items: Vec<ItemId>, seen: &Seen) -> Answer<Vec<Arc<Book>>> {
+        if items.is_empty() { Ok(Vec::new()) } else { Ok(self.list(ListKey::Items(items), seen).await?.value) }
+    }
+
+    /// Returns the newest titles of which customers can buy a copy today. A book that was ordered for a customer has none.
+    pub async fn just_in(&self, limit: usize, today: Date, seen: &Seen) -> Answer<Vec<Title>> {
+        let on_sale = async |books: &[Arc<Book>]| {
+            let titles = self.leads(books, seen).await.into_iter();
+            let has_copy = |title: &Title| title.offers().any(|book| book.count() > 0 && book.embargo(today).is_none());
+            titles.filter(has_copy).take(limit).collect::<Vec<_>>()
+        };
+        let books = self.newest(2 * limit, seen).await?.value;
+        let titles = on_sale(&books).await;
+        if titles.len() == limit || books.len() < 2 * limit {
+            return Ok(titles);
         }
-        let in_stock = || SearchRequest {
+        let books = self.newest(REFILL, seen).await?.value;
+        let with_copies: Vec<_> =
+            books.iter().filter(|book| book.state().count() > 0).take(2 * limit).cloned().collect();
+        let mut titles = on_sale(&with_copies).await;
+        if titles.len() == limit || books.len() < REFILL {
+            return Ok(titles);
+        }
+        // After a wholesaler's list, the last titles that were added are not in the shop.
+        let in_stock = SearchRequest {
             available: Some(true),
             sort: Some("newest".into()),
-            limit,
+            limit: 2 * limit,
             by_title: true,
             ..SearchRequest::default()
         };
-        // After a wholesaler's list, the last titles that were added are not in the shop.
-        if titles.iter().filter(|title| title.available().is_empty()).count() > limit / 2
-            && let Ok(in_stock) = self.list(ListKey::Search(in_stock().into()), seen).await
-            && !in_stock.value.is_empty()
-        {
-            return Ok(self.with_offers(&in_stock.value, seen).await);
+        if let Ok(in_stock) = self.list(ListKey::Search(in_stock.into()), seen).await {
+            let mut more = on_sale(&in_stock.value).await;
+            more.retain(|other| titles.iter().all(|title| title.book.id() != other.book.id()));
+            titles.extend(more.into_iter().take(limit - titles.len()));
         }
         Ok(titles)
     }

@@ -37,7 +37,7 @@ impl Draft {
     pub(super) fn to_html(&self) -> String {
         let page = MailPage {
             language: self.language.tag(),
-            subject: &self.subject,
+            subject: &self.heading,
             shop: &self.shop,
             logo: self.logo,
             accent: self.accent.on_light(),

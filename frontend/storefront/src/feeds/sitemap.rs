@@ -17,6 +17,7 @@ use domain::{ItemId, Problem, ProblemKind, topic};
 use futures::stream;
 use serve::Refusal;
 use shop::Shop;
+use shop::own_pages::Page;
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 use web::visitor;
@@ -27,7 +28,7 @@ const MAX: usize = 50_000;
 const IDS_PER_PART: u32 = 50_000;
 /// Addresses per chunk of the stream.
 const CHUNK: usize = 500;
-/// Name of the part with the pages of topics.
+/// Name of the part with the pages of topics, and the shop's own pages.
 const TOPICS: &str = "topics";
 
 const DECLARATION: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
@@ -79,7 +80,10 @@ pub(super) async fn part(shop: Data<Shop>, file: Path<String>, request: HttpRequ
     match Part::read(&file).ok_or_else(none)? {
         Part::Topics => {
             let topics = shop.browse.topics().await.map_err(Problem::from)?.value;
-            Ok(answer(PART, &origin, pages_above_books(&topics), |address| address))
+            let site = shop.pages.current();
+            let own = site.public().filter(|page| !page.is_sample && !page.id.is_about()).map(Page::href);
+            let addresses = pages_above_books(&topics).into_iter().chain(own).take(MAX).collect();
+            Ok(answer(PART, &origin, addresses, |address| address))
         }
         Part::Books(range) => {
             let (from, below) =

@@ -1,24 +1,32 @@
-//! `/about`: the owner's text about the shop and its address, and the state of its replicas if that is public.
+//! `/about`: the owner's page about the shop with its address, and the state of its replicas if that is public.
 
+use super::form::Visit;
+use super::own_page::{PageQuery, Shelf};
+use super::picks::PickedTitles;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use shop::Shop;
 use shop::about::{MachineText, Replica, TierReplicas};
+use shop::own_pages::{Page, PageId};
 use shop::settings::Setting;
 use shop::settings::appearance::PublicStatus;
 use shop::settings::legal_text::{Paragraph, paragraphs};
 use text::Texts;
+use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::static_files::ABOUT_STYLE_HREF;
 use web::visitor;
 
 #[derive(Template)]
 #[template(path = "pages/about.html")]
-struct AboutPage {
+struct AboutPage<'a> {
     frame: Frame,
+    page: &'a Page,
+    /// What stands in for a page without a text.
     paragraphs: Vec<Paragraph>,
+    shelf: Shelf<'a>,
     status: Option<Status>,
 }
 
@@ -40,14 +48,14 @@ struct Tier {
     replicas: Vec<Replica>,
 }
 
-impl AboutPage {
+impl AboutPage<'_> {
     /// Returns how long a replica has been in its state: `for 4 min`.
     fn since(&self, replica: &Replica) -> String {
         self.frame.texts.status().since(&replica.since)
     }
 }
 
-pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let (texts, settings) = (visitor::texts(&request), shop.settings.current());
     let is_public = match settings.public_status() {
         PublicStatus::WithSamples => {
@@ -57,13 +65,30 @@ pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> HttpRespons
         PublicStatus::Never => false,
     };
     let standard_text = texts.layout().app_description(settings.name());
-    let mut own_texts = [Setting::About, Setting::Introduction].into_iter().map(|setting| settings.text(setting));
+    let stand_in = Some(settings.text(Setting::Introduction)).filter(|text| !text.is_empty()).unwrap_or(&standard_text);
+    let (site, query) = (shop.pages.current(), PageQuery::from_request(&request)?);
+    let own = site.page(&PageId::about()).expect("every shop has this page");
+    let mut frame = Frame { style: &ABOUT_STYLE_HREF, ..Frame::titled(&request, own.title(texts)) };
+    // Only the buttons of books need a session.
+    let visit = (!own.books.is_empty()).then(|| Visit::begin(&shop, &request));
+    let mut titles = PickedTitles::none();
+    if let Some(visit) = &visit {
+        frame = frame.with_session(&shop, &visit.session);
+        // This page also has to say that no catalog answers.
+        titles = query.titles(&shop, own, &visit.session.seen).await.unwrap_or(titles);
+    }
     let about = AboutPage {
-        frame: Frame { style: &ABOUT_STYLE_HREF, ..Frame::titled(&request, texts.layout().about()) },
-        paragraphs: paragraphs(own_texts.find(|text| !text.is_empty()).unwrap_or(&standard_text)),
+        shelf: query.shelf(&shop, &frame, own, &titles),
+        frame,
+        page: own,
+        paragraphs: if own.html.is_empty() { paragraphs(stand_in) } else { Vec::new() },
         status: is_public.then(|| status(&shop, texts)),
     };
-    page(StatusCode::OK, &about)
+    let answer = page(StatusCode::OK, &about);
+    Ok(match visit {
+        Some(visit) => visit.answered(&shop, &request, answer),
+        None => answer,
+    })
 }
 
 fn status(shop: &Shop, texts: Texts) -> Status {

@@ -27,6 +27,7 @@ use serve::input::Form;
 use shop::Shop;
 use shop::browse::{Book, Found, Relatives, Title};
 use shop::checkout::{KeyedPurchase, PurchaseError};
+use shop::own_pages::{Page, Pick};
 use shop::session::Session;
 use std::sync::Arc;
 use text::{StockWords, Texts};
@@ -38,7 +39,7 @@ use web::visitor;
 
 #[derive(Template)]
 #[template(path = "pages/book.html")]
-struct BookPage {
+struct BookPage<'a> {
     frame: Frame,
     item: String,
     title: String,
@@ -55,6 +56,8 @@ struct BookPage {
     topics: Vec<TopicLink>,
     facts: Vec<Fact>,
     description: Vec<String>,
+    /// What staff say about the book on their pages.
+    notes: Vec<(&'a Page, &'a Pick)>,
     /// The text for previews of the page.
     preview: String,
     open_graph: Vec<Property>,
@@ -327,6 +330,7 @@ fn render(
     let origin = origin.as_deref();
     let state = title.book.state();
     let count = if shop.sourcing.awaited_line(state).is_some() { u64::MAX } else { state.count() };
+    let site = shop.pages.current();
     page(
         status,
         &BookPage {
@@ -343,6 +347,7 @@ fn render(
             topics: topics(text::shown_topic(&state.topic.value)),
             facts: edition::facts(texts, state).into_iter().chain(manufacturer).collect(),
             description: edition::paragraphs(state),
+            notes: title.offers().flat_map(|offer| site.notes(offer.id)).collect(),
             preview: edition::preview(texts, state),
             open_graph: edition::open_graph(texts, &title.book, origin),
             linked_data: linked_data(&title.book, &offers(shop, &title, stock), &shop.currency, origin),

@@ -1,72 +1,95 @@
-//! `/`: the owner's welcome, the staff picks, the newest books and the topics.
+//! `/`: the owner's welcome, a row for each page that staff have put there, the newest books and the topics.
 
-use super::card::Card;
 use super::form::Visit;
+use super::picks::{PickedTitles, Picks, has_notes};
 use super::topics::Tile;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
-use futures::future::join_all;
 use shop::Shop;
+use shop::own_pages::{Page, Pick};
 use shop::settings::Setting;
 use shop::topics::{children, has_topics, largest};
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
+use web::static_files::WINDOW_STYLE_HREF;
 use web::visitor;
 
-/// New titles on the page. This number fills rows of two, three, four, six and eight.
-const NEW_TITLES: usize = 24;
+/// Books in a row, and in a row with notes.
+const ROW: usize = 6;
+const ROW_WITH_NOTES: usize = 3;
+/// Books of a page that are read, so that archived ones leave no gap.
+const CANDIDATES: usize = 2 * ROW;
 /// Maximum topics on the page. `/topics` has all of them.
 const MAX_TOPICS: usize = 24;
-/// Maximum books that are visible without scrolling. Their covers are loaded at once.
-const IN_SIGHT: usize = 4;
 
 #[derive(Template)]
 #[template(path = "pages/home.html")]
-struct Home {
+struct Home<'a> {
     frame: Frame,
     /// The owner's texts; empty if there are none.
-    headline: String,
-    introduction: String,
-    /// A sentence about the number of titles, for a shop without an introduction.
-    lede: String,
-    picks: Vec<Card>,
+    headline: &'a str,
+    introduction: &'a str,
+    /// A sentence about the number of titles, for a shop without an introduction; `None` if it has no titles.
+    lede: Option<String>,
+    rows: Vec<(&'a Page, Picks<'a>)>,
+    just_in: Picks<'a>,
     topics: Vec<Tile>,
     /// The text of the link to all topics; `None` if the page shows all.
     all_topics: Option<String>,
-    newest: Vec<Card>,
 }
 
 pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
-    let (settings, seen) = (shop.settings.current(), &visit.session.seen);
-    let picks = join_all(settings.picks().into_iter().map(|id| shop.browse.offered_book(id, seen)));
-    let (topics, newest, picks) =
-        futures::join!(shop.browse.topics(), shop.browse.newest_titles(NEW_TITLES, seen), picks);
-    let (topics, newest) = (topics.map_err(Problem::from)?, newest.map_err(Problem::from)?);
+    let (settings, site, seen) = (shop.settings.current(), shop.pages.current(), &visit.session.seen);
+    let pages: Vec<&Page> = site.public().filter(|page| page.is_on_home_page()).collect();
+    let (topics, just_in, picked) = futures::join!(
+        shop.browse.topics(),
+        shop.browse.just_in(if pages.is_empty() { 2 * ROW } else { ROW }, settings.today(), seen),
+        PickedTitles::load(&shop, pages.iter().flat_map(|page| candidates(page)), seen)
+    );
+    let (topics, just_in) = (topics.map_err(Problem::from)?, just_in.map_err(Problem::from)?);
     let titles: u64 = topics.value.iter().map(|topic| topic.titles).sum();
     let topics = if has_topics(&topics.value) { children(&topics.value, None) } else { Vec::new() };
     let all_topics = (topics.len() > MAX_TOPICS).then(|| texts.browse().all_topics(texts.number(topics.len() as u64)));
 
-    // A pick that is archived or can't be read is left out.
-    let picks: Vec<_> = picks.into_iter().flatten().map(|found| found.value).collect();
-    let mut picks = shop.browse.with_offers(&picks, seen).await;
-    picks.retain(|pick| pick.lead().is_some());
-    let books = picks.iter().chain(&newest).enumerate();
-    let mut cards = books.map(|(at, book)| Card { in_sight: at < IN_SIGHT, ..Card::from_title(texts, book, &shop) });
+    let picked = picked.unwrap_or_else(|_| PickedTitles::none());
+    let mut rows: Vec<_> = pages.into_iter().map(|page| (page, row(&shop, texts, page, &picked))).collect();
+    // A page whose few books are all gone has nothing to show.
+    rows.retain(|(page, row)| !row.books.is_empty() || !page.html.is_empty() || page.books.len() > CANDIDATES);
+    let mut just_in = Picks::from_titles(&shop, texts, &just_in);
+    rows.first_mut().map_or(&mut just_in, |(_, row)| row).put_in_sight();
+
     let headline = settings.text(Setting::Headline);
     let title = if headline.is_empty() { settings.name().into() } else { format!("{} · {headline}", settings.name()) };
+    let frame = Frame::titled(&request, "").with_session(&shop, &visit.session);
     let home = Home {
-        frame: Frame { title, ..Frame::titled(&request, "").with_session(&shop, &visit.session) },
-        headline: headline.into(),
-        introduction: settings.text(Setting::Introduction).into(),
-        lede: texts.browse().home_intro(texts.titles(titles)),
-        picks: cards.by_ref().take(picks.len()).collect(),
+        frame: Frame { title, style: &WINDOW_STYLE_HREF, ..frame },
+        headline,
+        introduction: settings.text(Setting::Introduction),
+        lede: (titles > 0).then(|| texts.browse().home_intro(texts.titles(titles))),
+        rows,
+        just_in,
         topics: largest(topics, MAX_TOPICS).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),
         all_topics,
-        newest: cards.collect(),
     };
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &home)))
+}
+
+fn candidates(page: &Page) -> &[Pick] {
+    &page.books[..page.books.len().min(CANDIDATES)]
+}
+
+fn row<'a>(shop: &Shop, texts: Texts, page: &'a Page, picked: &'a PickedTitles) -> Picks<'a> {
+    let mut picks = picked.visible(candidates(page));
+    if has_notes(&picks[..picks.len().min(ROW_WITH_NOTES)]) {
+        picks.truncate(ROW_WITH_NOTES);
+        return Picks::new(shop, texts, &picks);
+    }
+    // Staff picks without notes have always had two rows.
+    picks.truncate(if page.id.is_picks() { CANDIDATES } else { ROW });
+    Picks::from_titles(shop, texts, picks.iter().map(|(_, title)| *title))
 }

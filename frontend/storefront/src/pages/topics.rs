@@ -13,6 +13,7 @@ use shop::topics::{children, has_topics};
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
+use web::static_files::WINDOW_STYLE_HREF;
 use web::visitor;
 
 /// A topic, as a tile with its name and size.
@@ -45,10 +46,11 @@ struct TopicsPage {
 pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let topics = shop.browse.topics().await.map_err(Problem::from)?;
+    let frame = Frame::titled(&request, texts.layout().topics()).with_session(&shop, &visit.session);
     let answer = page(
         StatusCode::OK,
         &TopicsPage {
-            frame: Frame::titled(&request, texts.layout().topics()).with_session(&shop, &visit.session),
+            frame: Frame { style: &WINDOW_STYLE_HREF, ..frame },
             has_books: !topics.value.is_empty(),
             has_topics: has_topics(&topics.value),
             topics: children(&topics.value, None).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),

@@ -9,6 +9,7 @@ texts! {
         last_copy: en "Last copy", de "Letztes Exemplar";
         few_left(left): en "Only {left} left", de "Nur noch {left} da";
         in_stock: en "In the shop now", de "Jetzt im Laden";
+        in_stock_on_card: en "In stock", de "Vorrätig";
         held_elsewhere: en "Held at the other branch", de "In der anderen Filiale";
 
         see_order: en "See that order", de "Zu dieser Bestellung";

@@ -1,4 +1,4 @@
-//! The texts of the home page and the pages of topics, authors and series.
+//! The texts of the home page, the shop's own pages, and the pages of topics, authors and series.
 
 use crate::macros::texts;
 
@@ -6,11 +6,23 @@ texts! {
     browse: BrowseTexts {
         welcome: en "Welcome to", de "Willkommen bei";
         home_intro(titles): en "{titles} to discover.", de "{titles} zum Entdecken.";
-        staff_picks: en "Our picks", de "Unsere Empfehlungen";
+        staff_picks: en "Staff picks", de "Unsere Empfehlungen";
+        see_all: en "See all", de "Alle ansehen";
+        read_more: en "Read more", de "Weiterlesen";
+        sample: en "Sample", de "Beispiel";
+        preview: en "This is a preview. Customers can’t see this page.", de "Dies ist eine Vorschau. Die Kundschaft sieht diese Seite nicht.";
+        back_to_editor: en "Back to editing", de "Zurück zum Bearbeiten";
+        page_number(page, pages): en "Page {page} of {pages}", de "Seite {page} von {pages}";
+        previous_page: en "Previous", de "Zurück";
+        next_page: en "Next", de "Weiter";
+        moved_title: en "We couldn’t find that page", de "Diese Seite haben wir nicht gefunden";
+        moved_books: en "Were you looking for one of these?", de "Suchen Sie eines dieser Bücher?";
+        search_for(words): en "Search for “{words}”", de "Nach „{words}“ suchen";
         all_books: en "All books in stock", de "Alle vorrätigen Bücher";
         no_topics: en "Our books are not sorted by topic.", de "Unsere Bücher sind nicht nach Themen geordnet.";
         all_topics(number): en "All {number} topics", de "Alle {number} Themen";
-        new_books: en "New on the shelves", de "Neu in den Regalen";
+        new_books: en "Just in", de "Neu eingetroffen";
+        more_new_books: en "More new books", de "Weitere neue Bücher";
         no_books:
             en "There are no books in the online shop at the moment.",
             de "Im Onlineshop gibt es zurzeit keine Bücher.";

@@ -40,8 +40,8 @@ texts! {
             en "This picture has more than {megapixels} megapixels, the limit for its kind of file. Save a smaller copy, and upload that.",
             de "Dieses Bild hat mehr als {megapixels} Megapixel, die Grenze für diese Dateiart. Speichern Sie eine kleinere Kopie, und laden Sie diese hoch.";
         other_format(format):
-            en "{format} files can’t be used as a logo. Open the file, save or export it as PNG or JPEG, and upload that.",
-            de "{format}-Dateien lassen sich nicht als Logo verwenden. Öffnen Sie die Datei, speichern oder exportieren Sie sie als PNG oder JPEG, und laden Sie diese hoch.";
+            en "{format} files can’t be used. Open the file, save or export it as PNG or JPEG, and upload that.",
+            de "{format}-Dateien lassen sich nicht verwenden. Öffnen Sie die Datei, speichern oder exportieren Sie sie als PNG oder JPEG, und laden Sie diese hoch.";
         no_picture:
             en "This file is neither a PNG nor a JPEG picture. Choose another one.",
             de "Diese Datei ist weder ein PNG- noch ein JPEG-Bild. Wählen Sie eine andere.";
@@ -77,38 +77,30 @@ texts! {
         save_home: en "Save home page", de "Startseite speichern";
 
         picks: en "Staff picks", de "Empfehlungen";
-        picks_help(most):
-            en "Up to {most} books at the top of the home page, in this order.",
-            de "Bis zu {most} Bücher oben auf der Startseite, in dieser Reihenfolge.";
-        no_picks: en "No staff picks yet.", de "Noch keine Empfehlungen.";
-        pick_query: en "ISBN or title", de "ISBN oder Titel";
-        add_pick: en "Add", de "Hinzufügen";
-        move_up: en "Move up", de "Nach oben";
-        hidden_pick: en "Archived, not shown", de "Archiviert, nicht sichtbar";
-        choose_pick: en "Which book do you mean?", de "Welches Buch meinen Sie?";
-        more_books:
-            en "More books match. Add the author’s name, or enter the ISBN.",
-            de "Es passen noch mehr Bücher. Ergänzen Sie den Namen des Autors, oder geben Sie die ISBN ein.";
-        no_query: en "Enter an ISBN or a title.", de "Geben Sie eine ISBN oder einen Titel ein.";
-        no_book(query):
-            en "No book on sale matches “{query}”. Check the ISBN, or try fewer words.",
-            de "Kein Buch im Verkauf passt zu „{query}“. Prüfen Sie die ISBN, oder versuchen Sie weniger Wörter.";
-        no_search:
-            en "Books can’t be looked up just now. Try again in a moment.",
-            de "Bücher lassen sich gerade nicht suchen. Versuchen Sie es gleich noch einmal.";
-        picks_full(most):
-            en "There is room for {most} books. Remove one first.",
-            de "Es ist Platz für {most} Bücher. Entfernen Sie zuerst eines.";
-
         about: en "About page", de "Seite „Über uns“";
-        about_help:
-            en "Linked in the footer. Your address and opening hours are added below the text.",
-            de "In der Fußzeile verlinkt. Ihre Anschrift und Öffnungszeiten stehen unter dem Text.";
-        about_text: en "About your shop", de "Über Ihren Laden";
-        about_hint:
-            en "An empty line starts a new paragraph. A line that starts with # is a heading.",
-            de "Eine Leerzeile beginnt einen neuen Absatz. Eine Zeile, die mit # beginnt, ist eine Überschrift.";
-        save_about: en "Save about page", de "Seite speichern";
+        pages_hint:
+            en ["Staff picks, the About page and the other rows of the home page are under ", "Pages", "."],
+            de ["Die Empfehlungen, die Seite „Über uns“ und die weiteren Reihen der Startseite finden Sie unter ", "Seiten", "."];
+
+        photo: en "Photo", de "Foto";
+        photo_help:
+            en "Shown beside the headline of the home page. A wide photo of your shop works best.",
+            de "Steht neben der Überschrift der Startseite. Am besten wirkt ein Foto Ihres Ladens im Querformat.";
+        upload_photo: en "Upload photo", de "Foto hochladen";
+        remove_photo: en "Remove photo", de "Foto entfernen";
+        restore_photo: en "Bring back the previous photo", de "Voriges Foto zurückholen";
+        unknown_photo:
+            en "The shop does not have this picture. Upload it again.",
+            de "Der Laden hat dieses Bild nicht. Laden Sie es noch einmal hoch.";
+
+        languages: en "Languages", de "Sprachen";
+        languages_help:
+            en "The languages of the shop’s pages, and so of the mails to customers. Staff can always choose their own at the desk.",
+            de "Die Sprachen der Seiten des Ladens, und damit der E-Mails an die Kundschaft. Das Personal kann seine eigene immer wählen.";
+        languages_question: en "Customers read the shop in", de "Die Kundschaft liest den Laden auf";
+        any_language(languages): en "{languages}, as they prefer", de "{languages}, nach eigener Wahl";
+        only_language(language): en "{language} only", de "Nur {language}";
+        save_languages: en "Save languages", de "Sprachen speichern";
 
         public_status: en "Shop status", de "Status des Ladens";
         status_help:

@@ -223,6 +223,33 @@ texts! {
             en "For covers, upload a zip archive of the sheet and its pictures, each named after its ISBN.",
             de "Für Cover laden Sie ein Zip-Archiv mit der Tabelle und den Bildern hoch, jedes nach seiner ISBN benannt.";
         covers: en "Covers", de "Cover";
+        handle: en "Address in your former shop", de "Adresse im früheren Shop";
+        author_question: en "Which column has the authors?", de "Welche Spalte enthält die Autorinnen und Autoren?";
+        no_author_column: en "None of these: import the books without authors", de "Keine davon: die Bücher ohne Autorennamen importieren";
+        covers_waiting:
+            en { One: "The file has a web address for the cover of one book.", Other: "The file has web addresses for the covers of {n} books." },
+            de { One: "Die Datei nennt eine Webadresse für das Cover eines Buchs.", Other: "Die Datei nennt Webadressen für die Cover von {n} Büchern." };
+        covers_waiting_hint:
+            en "Fetch them while your former shop is still online. Books that have a cover keep it.",
+            de "Rufen Sie sie ab, solange Ihr früherer Shop noch erreichbar ist. Bücher, die ein Cover haben, behalten es.";
+        covers_missing_hint:
+            en "You can also upload a cover on its book’s page.",
+            de "Sie können ein Cover auch auf der Seite seines Buchs hochladen.";
+        fetch_covers: en "Fetch the covers", de "Cover abrufen";
+        retry_covers: en "Try the missing covers again", de "Fehlende Cover erneut versuchen";
+        fetching_covers(done, all):
+            en "Fetching covers: {done} of {all}. You can leave this page.",
+            de "Cover werden abgerufen: {done} von {all}. Sie können diese Seite verlassen.";
+        covers_fetched(fetched, all): en "Covers fetched: {fetched} of {all}.", de "Cover abgerufen: {fetched} von {all}.";
+        failed_covers: en "Covers that could not be fetched", de "Cover, die sich nicht abrufen ließen";
+        tags: en "Make pages from tags", de "Seiten aus Schlagwörtern anlegen";
+        tags_hint:
+            en "Each tag that you tick becomes a draft page with its books. Shopify’s export has no collections, but many collections are made from a tag.",
+            de "Jedes markierte Schlagwort wird zum Entwurf einer Seite mit seinen Büchern. Der Export von Shopify enthält keine Kategorien, aber viele beruhen auf einem Schlagwort.";
+        more_tags(shown, all): en "These are the {shown} most common of {all} tags.", de "Dies sind die {shown} häufigsten von {all} Schlagwörtern.";
+        first_tagged(kept, all): en "the first {kept} of {all} books", de "die ersten {kept} von {all} Büchern";
+        create_pages: en "Create draft pages", de "Entwürfe anlegen";
+        no_tag: en "Tick at least one tag.", de "Markieren Sie mindestens ein Schlagwort.";
         export: en "Export", de "Export";
         export_hint:
             en "All books that are not archived, as a sheet that you can edit and import again.",

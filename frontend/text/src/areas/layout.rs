@@ -18,6 +18,11 @@ texts! {
             de { One: "{n} Titel vorgeschlagen", Other: "{n} Titel vorgeschlagen" };
         shop: en "Shop", de "Laden";
         topics: en "Topics", de "Themen";
+        menu: en "Menu", de "Menü";
+        browse: en "Browse", de "Stöbern";
+        visit: en "Visit", de "Besuchen Sie uns";
+        hours: en "Opening hours", de "Öffnungszeiten";
+        help: en "Help", de "Service";
         lists: en "Lists", de "Listen";
         cart: en "Cart", de "Warenkorb";
         in_cart: en "in it", de "darin";

@@ -43,9 +43,11 @@ texts! {
         sheet: en "A4 sheet with 24 labels of 70 × 37 mm", de "A4-Bogen mit 24 Etiketten zu 70 × 37 mm";
         first_label: en "First free label of the sheet", de "Erstes freies Etikett des Bogens";
         print_hint: en "Print at 100 %, not fitted to the page.", de "Drucken Sie in 100 %, nicht an die Seite angepasst.";
-        no_barcode:
-            en "No label: give this book a number of at most 16 letters and digits, without accents.",
-            de "Kein Etikett: Geben Sie dem Buch eine Nummer aus höchstens 16 Buchstaben und Ziffern, ohne Umlaute.";
+        sellers_add_copies: en "Sellers may enter used copies", de "Der Verkauf darf gebrauchte Exemplare erfassen";
+        sellers_add_copies_hint:
+            en "They also set the price of each copy. Only administrators can enter new books, or change a book afterwards.",
+            de "Dazu gehört auch der Preis des Exemplars. Neue Bücher erfassen und Bücher nachträglich ändern kann nur die Verwaltung.";
+        enter_copy: en "Enter a used copy", de "Gebrauchtes Exemplar erfassen";
         too_many_labels(most): en "Print at most {most} labels at once.", de "Drucken Sie höchstens {most} Etiketten auf einmal.";
         no_font(packages):
             en "The shop lacks a font for one of these titles. Have this installed: {packages}.",

@@ -161,6 +161,7 @@ wording! {
         PicturesNotImported(n):
             en "Pictures that the file names and that are not imported: {n}. To import them, upload a zip archive of the file and its pictures",
             de "Bilder, die die Datei nennt und die nicht importiert werden: {n}. Laden Sie dafür ein Zip-Archiv mit der Datei und ihren Bildern hoch";
+        CoversOnline(n): de "Cover, die die Datei mit einer Webadresse nennt: {n}. Sie können sie nach dem Import abrufen";
         UnusedPictures(n, name):
             de "Bilder im Archiv, die zu keiner Zeile gehören: {n}, etwa „{name}“. Benennen Sie jedes nach seiner ISBN, oder nennen Sie es in einer Spalte Cover";
         CoversImported(n, failed):

@@ -116,6 +116,7 @@ wording! {
             de "{title:?} war im anderen Shop nicht im Verkauf ({value})";
         ProductGroup(title):
             de "{title:?} fasst nur die Produkte anderer Zeilen zusammen";
+        NoGoods(title): de "{title:?} ist ein Gutschein oder ein Abonnement. Beides verkauft dieser Shop nicht";
         SalePrice(price):
             de "der Angebotspreis {price} wird nicht übernommen: Das Buch bekommt seinen regulären Preis";
         SecondNumber(code):

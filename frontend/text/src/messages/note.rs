@@ -23,6 +23,11 @@ wording! {
     CustomerErased(order): de "Kundendaten der Bestellung {order} gelöscht.";
         ErasedByCustomer(order): de "Die Kundschaft hat ihre Daten zur Bestellung {order} gelöscht.";
         BackupDownloaded(name): de "Sicherung {name} heruntergeladen.";
+        PageChanged(title): de "Seite „{title}“ geändert.";
+        PagePublished(title): de "Seite „{title}“ veröffentlicht.";
+        PageUnpublished(title): de "Seite „{title}“ wieder zum Entwurf gemacht.";
+        PageDeleted(title): de "Seite „{title}“ gelöscht.";
+        PageRestored(title): de "Seite „{title}“ zurückgeholt.";
         ClockConfirmed: de "Datum nach einem Sprung der Uhr bestätigt.";
         RestoreDismissed: de "Hinweis zur Wiederherstellung ausgeblendet.";
         Restored(number):

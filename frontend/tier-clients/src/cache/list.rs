@@ -34,6 +34,8 @@ pub enum ListKey {
     },
     /// The offers of each ISBN that has more than one.
     Offers(Vec<domain::Isbn>),
+    /// These books, as far as a catalog knows them.
+    Items(Vec<ItemId>),
     /// The newest titles.
     Newest {
         /// Maximum number of books.
@@ -48,6 +50,7 @@ impl ListKey {
     pub fn weight(&self) -> usize {
         match self {
             Self::Books { topic, .. } => 64 + topic.as_ref().map_or(0, |topic| topic.len()),
+            Self::Items(items) => 64 + size_of_val(items.as_slice()),
             Self::Offers(isbns) => 64 + size_of_val(isbns.as_slice()),
             Self::Search(request) => {
                 let texts = [&request.topic, &request.language, &request.author, &request.series, &request.cursor];

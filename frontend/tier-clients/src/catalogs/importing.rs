@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 use serve::CallError;
 use std::time::Duration;
 use uuid::Uuid;
-use wire::import::{BadRow, ImportOptions, PART_BYTES, Status};
+use wire::import::{BadRow, ImportOptions, PART_BYTES, Status, Tag};
 use wire::paths;
 
 /// Timeout of a catalog for storing a part of a file or reporting progress.
@@ -71,7 +71,17 @@ impl Catalogs {
         self.replicas.caller().post(member, &paths::undo_import(id), by, REQUEST_TIMEOUT).await.map_err(to_problem)
     }
 
-    /// Stops an import.
+    pub async fn import_tags(&self, catalog: &str, id: Uuid) -> Result<Vec<Tag>, Problem> {
+        self.ask_of_import(catalog, &paths::import_tags(id)).await
+    }
+
+    /// Claims the missing covers of an import. Returns whether the caller has to start the command that fetches them.
+    pub async fn begin_covers(&self, catalog: &str, id: Uuid) -> Result<bool, Problem> {
+        let member = self.named(catalog)?;
+        self.replicas.caller().post(member, &paths::begin_covers(id), &(), REQUEST_TIMEOUT).await.map_err(to_problem)
+    }
+
+    /// Stops an import, or the fetching of its covers.
     pub async fn cancel_import(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {
         let member = self.named(catalog)?;
         let path = paths::cancel_import(id);

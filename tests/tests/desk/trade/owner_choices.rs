@@ -22,7 +22,7 @@ async fn an_archived_book_counts_in_no_total_and_the_notice_reaches_the_checkout
     customer.wait_for_text("/cart", &["Total for 1 copy €10.00"]).await;
     let page = customer.opens("/checkout").await;
     page.has_text(&["Total €10.00", "€3.90"]);
-    assert!(page.text.contains("Closed until &#60;5&#62; May."));
+    assert!(page.text.contains("Closed until &lt;5&gt; May."));
 }
 
 #[tokio::test]

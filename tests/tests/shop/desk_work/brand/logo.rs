@@ -46,7 +46,7 @@ async fn a_logo_shows_everywhere_and_issued_documents_keep_theirs() {
 
     let large = vec![0xff; 25_000_001];
     let refusals: [(&[u8], u16, &str); 4] = [
-        (b"<svg/>", 422, "SVG files can’t be used as a logo."),
+        (b"<svg/>", 422, "SVG files can’t be used."),
         (&WIDE[..200], 422, "This picture can’t be read."),
         (b"", 422, "Choose a picture first."),
         (&large, 413, "more than 25 MB"),

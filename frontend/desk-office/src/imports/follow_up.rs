@@ -1,0 +1,101 @@
+//! What the page of a finished import still offers: to fetch the covers from the web, and to make pages from tags.
+
+use super::{back, href, import_page, parse_place};
+use crate::pages;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use desk::access::{AdministratorForm, NoFields};
+use domain::{Problem, ProblemKind};
+use operations::Operations;
+use shop::Shop;
+use shop::own_pages::{PageForm, PageId, slug};
+use std::collections::BTreeMap;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::page::see_other;
+use web::visitor;
+use wire::import::{CoverProgress, Tag};
+
+/// The state of the covers, in words.
+pub(super) struct CoverState {
+    pub(super) text: String,
+    /// Per cent, while they are being fetched.
+    pub(super) percent: Option<u64>,
+    /// The label of the button, if there is something to fetch.
+    pub(super) button: Option<&'static str>,
+    pub(super) is_untouched: bool,
+}
+
+impl CoverState {
+    /// `None` if the file names no cover that a book lacks.
+    pub(super) fn new(texts: Texts, covers: &CoverProgress) -> Option<Self> {
+        let words = texts.desk_imports();
+        let tried = covers.fetched + covers.failed.number;
+        let all = Some(tried + covers.pending).filter(|all| *all > 0)?;
+        let (text, button) = match (covers.is_running, tried) {
+            (true, _) => (words.fetching_covers(texts.number(tried), texts.number(all)), None),
+            (false, 0) => (words.covers_waiting().format(all), Some(words.fetch_covers())),
+            (false, _) => (
+                words.covers_fetched(texts.number(covers.fetched), texts.number(all)),
+                (covers.fetched < all).then(|| words.retry_covers()),
+            ),
+        };
+        let is_untouched = tried == 0 && !covers.is_running;
+        Some(Self { text, percent: covers.is_running.then(|| tried * 100 / all), button, is_untouched })
+    }
+}
+
+/// Returns the name of a tag and the number of its books in words.
+pub(super) fn describe_tag(texts: Texts, tag: Tag) -> (String, String) {
+    let (words, kept) = (texts.desk_imports(), tag.books.len() as u64);
+    let books =
+        if kept < tag.number { words.first_tagged(kept, texts.number(tag.number)) } else { words.books().format(kept) };
+    (tag.name, books)
+}
+
+pub(crate) async fn fetch_covers(
+    operations: Data<Operations>,
+    place: Path<(String, String)>,
+    request: HttpRequest,
+    AdministratorForm(_, _): AdministratorForm<NoFields>,
+) -> Result<HttpResponse, PageRefusal> {
+    let (catalog, id) = parse_place(&request, &place)?;
+    operations.covers.start(catalog, id).await.map_err(|problem| back(&request, problem))?;
+    Ok(see_other(&href(catalog, id)))
+}
+
+/// The values of the form are the names of the ticked tags. A tag always leads to the same page, so a repetition adds no second one.
+pub(crate) async fn create_pages(
+    shop: Data<Shop>,
+    place: Path<(String, String)>,
+    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<BTreeMap<String, String>>,
+) -> Result<HttpResponse, PageRefusal> {
+    let (texts, (catalog, id)) = (visitor::texts(&request), parse_place(&request, &place)?);
+    let mut tags = shop.imports.tags(catalog, id).await.map_err(|problem| back(&request, problem))?;
+    tags.retain(|tag| form.values().any(|name| *name == tag.name));
+    let mut refusal = tags.is_empty().then(|| Problem::missing("tag", texts.desk_imports().no_tag()));
+    for Tag { name, books, .. } in tags {
+        let is_picks = shop.pages.current().page(&PageId::picks()).is_some_and(|picks| picks.address == slug(&name));
+        let page = if is_picks { PageId::picks() } else { PageId::from_seed(&format!("tag {}", name.to_lowercase())) };
+        if let Err(error) = pages::create(&shop, &page, &title(&name), books).await {
+            let (status, text) = pages::explain(&shop, texts, error, &PageForm::default()).await?;
+            refusal = Some(Problem::definite(status.as_u16(), ProblemKind::Invalid, format!("{name}: {text}")));
+            break;
+        }
+    }
+    Ok(match refusal {
+        Some(problem) => import_page(&shop, &request, &session, (catalog, id), Some(problem)).await,
+        None => see_other("/desk/pages?done=tags"),
+    })
+}
+
+/// Many tags are written like `staff-picks`.
+fn title(tag: &str) -> String {
+    if tag.contains(char::is_uppercase) {
+        return tag.into();
+    }
+    let words = if tag.contains(' ') { tag.into() } else { tag.replace(['-', '_'], " ") };
+    let mut letters = words.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
