@@ -35,6 +35,7 @@ const pagesOf = ({ topic, order, list, served, invoice }) => [
   ['search results', UNLISTED, '/find?q=the'],
   ['topic', [], topic],
   ['book', [], '/books/1'],
+  ['own page', [], '/pages/staff-picks'],
   ['cart', UNLISTED, '/cart'],
   ['checkout', UNLISTED, '/checkout'],
   ['order', UNLISTED, order],

@@ -1,4 +1,4 @@
-// Prepares the pages to measure: creates an order, a cart with a book, and a list.
+// Prepares the pages to measure: creates an order, a cart with a book, a list, and staff picks below a photo.
 
 import { opened, placeOrder, pressed, saveSettings, signInAtDesk } from './browser.mjs';
 
@@ -24,6 +24,33 @@ async function serveOrder(page, shop) {
   await pressed(page, 'form:has([value=packed]) button');
   await page.goto(`${shop}/orders/${uuid}`);
   return { served: `/orders/${uuid}`, invoice: await page.$eval('a[href*="/documents/"]', (link) => link.pathname) };
+}
+
+/**
+ * Gives the home page a photo and staff picks. The photo is drawn with grain, so that it is as heavy as one from a camera.
+ * @param {import('puppeteer-core').Page} page signed in at the desk
+ * @param {string} shop
+ */
+async function dressWindow(page, shop) {
+  await page.goto(`${shop}/desk/settings/appearance`);
+  await page.$eval('input#photo-file', async (input) => {
+    const canvas = new OffscreenCanvas(3000, 2000);
+    const pen = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext('2d'));
+    for (const [size, count] of [[120, 4000], [24, 30_000], [4, 200_000]]) {
+      for (let drawn = 0; drawn < count; drawn++) {
+        pen.fillStyle = `hsl(${Math.random() * 60} 40% ${Math.random() * 100}% / 50%)`;
+        pen.fillRect(Math.random() * canvas.width, Math.random() * canvas.height, size / 2, size * 2);
+      }
+    }
+    const chosen = new DataTransfer();
+    chosen.items.add(new File([await canvas.convertToBlob({ type: 'image/jpeg' })], 'shop.jpg'));
+    input.files = chosen.files;
+  });
+  await pressed(page, '#photo footer .push');
+  await page.goto(`${shop}/desk/pages?books=1.2.3.4.5.6`);
+  await pressed(page, '#page-picks button');
+  await page.type('[name=note-1]', 'Give it a hundred pages. After that, you will miss these people for years.');
+  await pressed(page, '.page-save button');
 }
 
 /** Buys a book, fills a cart and creates a list. Returns the paths of the created pages. */
@@ -57,6 +84,7 @@ export async function prepared(browser, shop) {
   }
   await page.waitForFunction(() => document.querySelector('#status')?.dataset.standing === 'saved');
   const paths = await serveOrder(page, shop);
+  await dressWindow(page, shop);
   await page.close();
   return { topic, order, list, ...paths };
 }

@@ -10,6 +10,7 @@ mod connections;
 mod desk;
 mod failover;
 mod growth;
+mod home;
 mod idle;
 mod imports;
 mod latency;
@@ -65,6 +66,8 @@ pub(crate) enum Name {
     Storage,
     /// Cached lookups and anonymous purchases, compared with the baseline. Needs --baseline
     Baseline,
+    /// The home page with five rows of books, compared with the baseline
+    Home,
     /// Calls, processor time and memory of a shop without visitors, compared with the baseline
     Idle,
     /// A shop on three machines, compared with one on a single machine. Needs root, for network namespaces
@@ -143,6 +146,7 @@ pub(crate) async fn measure(
         Name::CheckoutShared => checkout_shared::measure(setting).await,
         Name::Outbox => outbox::measure(setting).await,
         Name::Storage => storage::measure(setting).await,
+        Name::Home => home::measure(setting).await,
         Name::Idle => idle::measure(setting).await,
         Name::Baseline => baseline::measure(setting).await,
         #[cfg(target_os = "linux")]
