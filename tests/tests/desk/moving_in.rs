@@ -1,10 +1,10 @@
 //! A shop comes over from Shopify or WooCommerce: authors, tags and old addresses. `../shop/covers.rs` has the covers.
 
 use crate::small_shop;
-use tests::assert_lacks;
 use tests::counter::{Clerk, read_barcodes};
 use tests::imports::{start_import, wait_for_import};
 use tests::service::{Service, until_status};
+use tests::{assert_lacks, between};
 
 const STOCK: &str = "id,sku,title,topic,price,units\n1,'77,Old Stock,maps,5,1\n";
 const SHOPIFY: &str = "Handle,Title,Vendor,Type,Tags,Variant SKU,Variant Inventory Qty,Variant Price,Variant Barcode,Gift Card\n\
@@ -56,7 +56,8 @@ async fn a_shopify_export_brings_its_authors_tags_and_addresses() {
         ("/collections/all/products/kim", "Kim"),
         ("/product/emma/", "Emma"),
     ] {
-        assert_eq!(visitor.opens(&target(old).await).await.status_and_heading(), (200, title), "{old}");
+        let page = visitor.opens(&target(old).await).await;
+        assert_eq!(between(&page.text, "<title>", " · "), title, "{old}");
     }
     visitor.opens(&target("/collections/classic-novels").await).await.has_text(&["Emma", "Kim"]);
     assert_eq!(target("/pages/about-us").await, "/about");
