@@ -3,14 +3,17 @@
 A search has exactly one of three parameters. A cursor or context comes from an earlier response. A delta fits a copy. A key
 belongs to one basket. An order names each item once. A cart belongs to the client with its cookie, under any name. Mail
 can be sent to an e-mail address, a name is visible, and the country decides whether an address needs a postal code. At the desk's
-API, a book has exactly one name, a search has no filters, and a tracking number has the form of one. Valid requests are changed to
-follow these rules, so that no check has to be disabled; invalid ones are sent as they are, except for the cookie. Whole numbers in a
-path are written without a fraction.
+API, a book has exactly one name, a search has no filters, a correction names a line of its order, and a tracking number has the form of
+one. Valid requests are changed to follow these rules, so that no check has to be disabled; invalid ones are sent as they are, except for
+the cookie. Whole numbers in a path are written without a fraction.
 """
 
+import contextlib
 import itertools
 import json
 import os
+import urllib.error
+import urllib.parse
 import urllib.request
 
 import schemathesis
@@ -30,11 +33,15 @@ ada = {}  # the cookie of a user of the classic cart API, once there is one
 DESK = "/api/v1/desk/"
 
 
+def operator_token():
+    with open(os.path.join(os.environ["DATA_DIR"], "operator.token")) as file:
+        return file.read().strip()
+
+
 @schemathesis.auth().apply_to(path_regex=f"^{DESK}")
 class OperatorToken:
     def get(self, case, context):
-        with open(os.path.join(os.environ["DATA_DIR"], "operator.token")) as file:
-            return file.read().strip()
+        return operator_token()
 
     def set(self, case, data, context):
         case.headers["Authorization"] = f"Bearer {data}"
@@ -69,6 +76,15 @@ def make_reachable(customer):
         address.update(street="Main St 1", postal_code="10115", city="Berlin")
 
 
+def name_ordered_item(case):
+    """Replaces the item of a request by one that its order has. An unknown order is refused whatever the item is."""
+    number = urllib.parse.quote(str(case.path_parameters["number"]), safe="%", errors="replace")
+    request = urllib.request.Request(f"{SHOP}{DESK}orders/{number}", headers={"Authorization": f"Bearer {operator_token()}"})
+    with contextlib.suppress(urllib.error.HTTPError):
+        for line in json.load(OPENER.open(request)).get("lines", [])[:1]:
+            case.body["item"] = line["item"]
+
+
 def of_desk(case):
     query = case.query or {}
     query.pop("cursor", None)
@@ -84,6 +100,8 @@ def of_desk(case):
         return
     if "lines" in case.body:
         case.body["lines"] = [{"item": item} for item, _ in enumerate(case.body["lines"][:3], 1)]
+    if case.path.endswith(("/cancel-line", "/credits")) and case.body.get("item") is not None:
+        name_ordered_item(case)
     if case.path.endswith("/ship"):
         case.body.update(carrier="DHL", number="00340434", link=None)
 
@@ -114,7 +132,7 @@ def before_call(context, case, kwargs):
             case.query = query
     # A cursor is valid for one query only. CURSOR is that of a list by id.
     if "cursor" in query:
-        if case.path == "/api/v1/orders" or (case.path == "/api/v1/books" and not LISTED_BY.issuperset(query)):
+        if case.path == "/api/v1/orders" or (case.path in ("/search", "/api/v1/books") and not LISTED_BY.issuperset(query)):
             del query["cursor"]
         else:
             query["cursor"] = CURSOR
