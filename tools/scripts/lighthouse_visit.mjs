@@ -11,6 +11,7 @@ import { opened, placeOrder, pressed, saveSettings, signInAtDesk } from './brows
 async function serveOrder(page, shop) {
   await signInAtDesk(page, shop);
   await saveSettings(page, shop, {
+    name: 'Corner Books',
     address: '1 Example Street',
     country: 'DE',
     delivery: 'DE 3.90',
