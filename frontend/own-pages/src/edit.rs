@@ -84,8 +84,8 @@ impl Edit<'_> {
         match &form.action {
             Action::AddBooks(items) => self.add_books(items)?,
             Action::Create(items) => {
-                let wanted = items.iter().copied().filter(|item| !self.slots.has(&removed_book(*item)));
-                self.add_books(&wanted.collect::<Vec<_>>())?;
+                let never_removed = items.iter().copied().filter(|item| !self.slots.has(&removed_book(*item)));
+                self.add_books(&never_removed.collect::<Vec<_>>())?;
             }
             _ => (),
         }

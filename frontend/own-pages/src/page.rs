@@ -91,7 +91,7 @@ pub struct Pick {
     pub item: ItemId,
     /// What staff say about it; may be empty.
     pub note: String,
-    /// Who says so, such as "From the crime table"; may be empty.
+    /// The signature under the note, such as "From the crime table". It may be empty.
     pub signature: String,
 }
 
