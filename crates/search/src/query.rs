@@ -173,6 +173,7 @@ impl Query {
             vec![special_terms::author(&person), special_terms::surname(&person), special_terms::series(&series)];
         // "Discworld 7" names its series also if the shop lacks that volume.
         self.names.push(special_terms::series(work::without_volume(&series)));
+        self.names.dedup();
     }
 
     fn add_words(&mut self, piece: &str, exact: bool) {

@@ -4,7 +4,7 @@
 //! may stand for. The documents of the rarest word are read, and each is checked for the other words. If some of the words are
 //! enough, the documents of several words are read, so that each matching document has at least one of them.
 
-use super::terms::{MANY, Members, Standing, Terms};
+use super::terms::{MANY, Members, Standing, Terms, sorted_documents};
 use crate::bits::Bits;
 use crate::columns::Columns;
 use crate::query::{Query, Strictness, Weight, Word};
@@ -63,21 +63,6 @@ impl ExpandedWord<'_> {
         let longer = self.longer.list.iter().map(|term| (term, self.longer.index));
         let misspelt = self.misspelt.list.iter().map(|term| (term, self.misspelt.index));
         whole.chain(longer).chain(misspelt)
-    }
-
-    /// Returns the matching documents, in ascending order.
-    fn sorted_documents(&self, place: &SegmentTerms<'_>) -> Result<Vec<u32>, IndexError> {
-        let mut sorted_documents = Vec::new();
-        for (term, index) in self.terms(place) {
-            let mut block = index.read_block_postings_from_terminfo(term, IndexRecordOption::Basic)?;
-            while !block.docs().is_empty() {
-                sorted_documents.extend_from_slice(block.docs());
-                block.advance();
-            }
-        }
-        sorted_documents.sort_unstable();
-        sorted_documents.dedup();
-        Ok(sorted_documents)
     }
 }
 
@@ -251,7 +236,7 @@ pub(super) fn each(
     };
     match all {
         Some(all) => all.each().for_each(check),
-        None => rarest.sorted_documents(place)?.into_iter().for_each(check),
+        None => sorted_documents(rarest.terms(place))?.into_iter().for_each(check),
     }
     Ok(())
 }

@@ -104,8 +104,14 @@ impl<'a> Tally<'a> {
 
     /// Counts a book. Returns whether it passes all filters.
     fn count(&mut self, book: Counted, price: impl Fn() -> u32) -> bool {
+        // Two calls, so that the compiler removes the comparisons from the usual one.
+        if self.is_unfiltered { self.add(book, Fails::default()) } else { self.add(book, self.fails(book, price)) }
+    }
+
+    #[expect(clippy::inline_always, reason = "it runs for each matching book, mostly with constant `fails`")]
+    #[inline(always)]
+    fn add(&mut self, book: Counted, fails: Fails) -> bool {
         self.unfiltered += 1;
-        let fails = if self.is_unfiltered { Fails::default() } else { self.fails(book, price) };
         let failed = fails.count();
         // Adding 0 or 1 avoids branches, which the processor would often mispredict.
         let passes_others = |fails_own: bool| u64::from(failed == u8::from(fails_own));

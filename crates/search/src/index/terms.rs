@@ -59,11 +59,33 @@ impl<'a> Terms<'a> {
             [term] if !is_worth_a_set(asking, term) => {
                 Members::Listed(Box::new(self.index.read_postings_from_terminfo(term, IndexRecordOption::Basic)?))
             }
+            list if self.documents() <= FEW => {
+                Members::Few(sorted_documents(list.iter().map(|term| (term, self.index)))?.into_iter())
+            }
             _ => Members::Set(Arc::new(self.read(place)?)),
         })
     }
 }
 
+/// Returns the documents that have one of these terms, in ascending order.
+pub(super) fn sorted_documents<'a>(
+    terms: impl Iterator<Item = (&'a TermInfo, &'a InvertedIndexReader)>,
+) -> Result<Vec<u32>, IndexError> {
+    let mut documents = Vec::new();
+    for (term, index) in terms {
+        let mut block = index.read_block_postings_from_terminfo(term, IndexRecordOption::Basic)?;
+        while !block.docs().is_empty() {
+            documents.extend_from_slice(block.docs());
+            block.advance();
+        }
+    }
+    documents.sort_unstable();
+    documents.dedup();
+    Ok(documents)
+}
+
+/// Maximum number of documents that are kept as a list of their numbers. A set has a bit for every document of the segment.
+const FEW: u64 = 512;
 /// Minimum number of documents to check for which a set can be faster than a search in the posting list.
 pub(super) const MANY: u64 = 1_000;
 /// Number of documents that can be read in the time of one search in a posting list.
@@ -77,15 +99,18 @@ fn is_worth_a_set(asking: u64, term: &TermInfo) -> bool {
 pub(super) enum Members {
     None,
     Listed(Box<SegmentPostings>),
+    /// The documents that have not been passed yet.
+    Few(std::vec::IntoIter<u32>),
     Set(Arc<Bits>),
 }
 
 impl Members {
-    /// Adds the set to `all`. Returns `false` if there is a posting list instead.
+    /// Adds the documents to `all`. Returns `false` if there is a posting list instead.
     pub(super) fn add_to(&self, all: &mut Bits) -> bool {
         match self {
             Self::None => {}
             Self::Listed(_) => return false,
+            Self::Few(documents) => documents.as_slice().iter().for_each(|doc| all.put(*doc)),
             Self::Set(bits) => all.add_all(bits),
         }
         true
@@ -95,6 +120,12 @@ impl Members {
         match self {
             Self::None => false,
             Self::Listed(postings) => contains(postings, doc),
+            Self::Few(documents) => {
+                while documents.as_slice().first().is_some_and(|next| *next < doc) {
+                    documents.next();
+                }
+                documents.as_slice().first() == Some(&doc)
+            }
             Self::Set(bits) => bits.has(doc),
         }
     }
