@@ -22,6 +22,7 @@ mod month;
 mod outbox;
 mod reads;
 mod sale;
+mod searches;
 mod shared;
 mod special_orders;
 mod storage;
@@ -75,8 +76,10 @@ pub(crate) enum Name {
     Machines,
     /// A million titles: import, start and memory of a catalog, and searches compared with the index alone
     Million,
-    /// Import and searches of a million titles, compared with the baseline, and the check of a long price list
+    /// The import of a million titles, compared with the baseline, and the check of a long price list
     Imports,
+    /// Searches and pages in a million titles, compared with the baseline, and an author with 5,000 books beside one with 50
+    Searches,
     /// A wholesaler's list of a million titles, compared with the baseline, and a file of 1,000 changes to it
     Lists,
     /// A wholesaler's million titles beside 5,000 on the shelf, and "To order" with ten times the waiting lines
@@ -152,6 +155,7 @@ pub(crate) async fn measure(
         #[cfg(target_os = "linux")]
         Name::Machines => machines::measure(setting).await,
         Name::Imports => imports::measure(setting).await,
+        Name::Searches => searches::measure(setting).await,
         Name::Lists => lists::measure(setting).await,
         Name::SpecialOrders => special_orders::measure(setting).await,
         Name::Month => month::measure(setting).await,

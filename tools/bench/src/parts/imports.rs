@@ -1,6 +1,5 @@
-//! Imports: a million titles with their searches and pages beside the baseline, and how the check of a price list grows with its length.
+//! Imports: a million titles beside the baseline, and how the check of a price list grows with its length.
 
-use super::million::pages::{self, AuthorTimes, FEW_BOOKS, MANY_BOOKS};
 use super::{Setting, million};
 use crate::comparison::Comparison;
 use crate::error::{BenchError, While};
@@ -13,44 +12,18 @@ use std::time::Instant;
 const MAX_ROUNDS: usize = 3;
 const MAX_PRICES: u64 = 30_000;
 
-struct Round {
-    titles_per_second: f64,
-    searches_per_second: f64,
-    pages_per_second: f64,
-    index_mib: f64,
-    /// `None` for the baseline, which may have no pages of authors.
-    authors: Option<[AuthorTimes; 2]>,
-}
-
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let directory = tempfile::tempdir_in(&setting.place.scratch).during("making a directory")?;
     let file = directory.path().join("titles.csv");
     let rounds = Comparison::measure(setting, setting.rounds().take(MAX_ROUNDS), async |place| {
         let shop = Shop::open(place).await?;
-        let is_own = std::ptr::eq(place, &raw const setting.place);
-        let round = Round {
-            titles_per_second: million::import_titles(setting, &shop, &file).await?,
-            searches_per_second: million::search_rate(setting, &shop, &file).await?,
-            pages_per_second: pages::book_page_rate(setting, &shop).await?,
-            index_mib: million::index_size(&shop)?,
-            authors: if is_own { Some(pages::time_authors(setting, &shop, &file).await?) } else { None },
-        };
+        let titles_per_second = million::import_titles(setting, &shop, &file).await?;
         shop.close();
-        Ok(round)
+        Ok(titles_per_second)
     })
     .await?;
-    let of_author = |page: usize, what: String| {
-        let times = rounds.own().iter().filter_map(|round| Some(&round.authors.as_ref()?[page]));
-        let (many, few) = times.map(|times| (times.many, times.few)).unzip();
-        Figure::beside(what, Unit::Milliseconds, many, format!("with {FEW_BOOKS}"), few)
-    };
     Ok(vec![
-        rounds.figure("import of new titles", Unit::PerSecond, |round| round.titles_per_second),
-        rounds.figure("searches, 8 clients", Unit::PerSecond, |round| round.searches_per_second),
-        rounds.figure("pages of books, 8 clients", Unit::PerSecond, |round| round.pages_per_second),
-        rounds.figure("size of the search index", Unit::Mebibytes, |round| round.index_mib),
-        of_author(0, format!("the page of an author with {MANY_BOOKS} books, p50")),
-        of_author(1, format!("a book of an author with {MANY_BOOKS} books, p50")),
+        rounds.figure("import of new titles", Unit::PerSecond, |titles_per_second| *titles_per_second),
         check_prices(setting, &file).await?,
     ])
 }

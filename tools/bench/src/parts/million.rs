@@ -284,10 +284,13 @@ fn all_titles(setting: &Setting) -> String {
     format!("{} titles", setting.sizes.titles + u64::from(TITLES))
 }
 
-/// Returns the searches per second for the titles of `file`, after a run that reads the index from disk.
-pub(super) async fn search_rate(setting: &Setting, shop: &Shop, file: &Path) -> Result<f64, BenchError> {
-    let questions = Arc::new(Questions::from_file(file, setting.sizes.titles)?);
+/// Returns the searches per second for the queries that follow from `seed`.
+pub(super) async fn search_rate(
+    setting: &Setting,
+    shop: &Shop,
+    questions: &Arc<Questions>,
+    seed: u64,
+) -> Result<f64, BenchError> {
     let span = setting.span * 3;
-    search_shop(&shop.origin(), &questions, 0, span).await?;
-    Ok(float(search_shop(&shop.origin(), &questions, 1, span).await?.len() as u64) / span.as_secs_f64())
+    Ok(float(search_shop(&shop.origin(), questions, seed, span).await?.len() as u64) / span.as_secs_f64())
 }

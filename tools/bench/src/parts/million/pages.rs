@@ -28,24 +28,24 @@ async fn open_page(http: &reqwest::Client, url: String) -> Result<(), BenchError
     answer.during("opening a page")?.bytes().await.during("opening a page").map(drop)
 }
 
-/// Returns the pages of books per second, after a run that fills the caches of the files.
-pub(in crate::parts) async fn book_page_rate(setting: &Setting, shop: &Shop) -> Result<f64, BenchError> {
-    let (http, origin, requests) = (client()?, shop.origin(), AtomicU64::new(0));
+/// Returns the pages of books per second. `requests` counts the pages of all calls, so that each call opens other books.
+pub(in crate::parts) async fn book_page_rate(
+    setting: &Setting,
+    shop: &Shop,
+    requests: &AtomicU64,
+) -> Result<f64, BenchError> {
+    let (http, origin) = (client()?, shop.origin());
     let span = setting.span * 2;
-    let run = async || {
-        let (end, before) = (Instant::now() + span, requests.load(Ordering::Relaxed));
-        let visitor = async |_| {
-            while Instant::now() < end {
-                let id = requests.fetch_add(1, Ordering::Relaxed) * ID_STEP % setting.sizes.titles + 1;
-                open_page(&http, format!("{origin}/books/{id}")).await?;
-            }
-            Ok::<_, BenchError>(())
-        };
-        futures::future::try_join_all((0..CLIENTS).map(visitor)).await?;
-        Ok::<_, BenchError>(float(requests.load(Ordering::Relaxed) - before) / span.as_secs_f64())
+    let (end, before) = (Instant::now() + span, requests.load(Ordering::Relaxed));
+    let visitor = async |_| {
+        while Instant::now() < end {
+            let id = requests.fetch_add(1, Ordering::Relaxed) * ID_STEP % setting.sizes.titles + 1;
+            open_page(&http, format!("{origin}/books/{id}")).await?;
+        }
+        Ok::<_, BenchError>(())
     };
-    run().await?;
-    run().await
+    futures::future::try_join_all((0..CLIENTS).map(visitor)).await?;
+    Ok(float(requests.load(Ordering::Relaxed) - before) / span.as_secs_f64())
 }
 
 /// Adds the two authors, and times their own pages and those of their books.
