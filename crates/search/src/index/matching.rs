@@ -187,6 +187,8 @@ impl WordChecker {
     }
 
     /// Returns how `doc` matches the word. Each call needs a higher `doc` than the one before.
+    #[expect(clippy::inline_always, reason = "it runs for each candidate, and a call costs more than its usual case")]
+    #[inline(always)]
     fn fit(&mut self, doc: u32) -> Option<Fit> {
         if let Some(place) = self.whole.at(doc) {
             Some(Fit::Whole(place))

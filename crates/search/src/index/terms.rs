@@ -116,6 +116,8 @@ impl Members {
         true
     }
 
+    #[expect(clippy::inline_always, reason = "it runs for each candidate, and a call costs more than its usual case")]
+    #[inline(always)]
     pub(super) fn has(&mut self, doc: u32) -> bool {
         match self {
             Self::None => false,
@@ -177,6 +179,8 @@ impl Standing {
         Ok(Self::Sets(Arc::new(Standings::read(term, place)?)))
     }
 
+    #[expect(clippy::inline_always, reason = "it runs for each candidate, and a call costs more than its usual case")]
+    #[inline(always)]
     pub(super) fn at(&mut self, doc: u32) -> Option<document::WordPosition> {
         match self {
             Self::None => None,
@@ -212,6 +216,7 @@ fn place_of(frequency: u32) -> document::WordPosition {
 }
 
 /// Whether a posting list has `doc`, which must not be lower than the last one checked.
+#[inline(never)]
 fn contains(postings: &mut SegmentPostings, doc: u32) -> bool {
     if postings.doc() < doc {
         postings.seek(doc);
