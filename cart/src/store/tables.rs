@@ -12,7 +12,12 @@ use wire::cart::{DeleteRequest, Digest, Key, ObjectDigests, Places};
 /// The tables that all cart replicas share in PostgreSQL.
 pub(crate) const SHARED: SharedTables = SharedTables {
     schema: "bookend_cart",
-    steps: &[include_str!("../../tables/postgres/1_objects.sql"), replica::FACT_TABLE],
+    steps: &[
+        include_str!("../../tables/postgres/1_objects.sql"),
+        replica::FACT_TABLE,
+        replica::SHARED_ROW_CHANGE_TABLE,
+        include_str!("../../tables/postgres/2_object_changes.sql"),
+    ],
     works_since: 1,
 };
 
@@ -25,9 +30,11 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/2_standing.sql"),
         include_str!("../../tables/3_emptiness.sql"),
         replica::FACT_TABLE,
+        replica::ROW_CHANGE_TABLE,
+        include_str!("../../tables/4_object_changes.sql"),
     ],
     shared: Some(SHARED),
-    export: Export { table: "object", rows: export, layout: Some(export_layout) },
+    export: Export { table: "object", rows: export, rows_by_key: export_by_key, layout: Some(export_layout) },
     own_table: "object",
     any_row: "select 1 from object limit 1",
     contradicts_secret: None,
@@ -163,7 +170,16 @@ pub(crate) fn page(objects: &dyn Data, after: &str) -> sql::Result<Vec<Stored>> 
 
 /// The next objects after the key `after`, for a backup.
 fn export(objects: &dyn Data, after: &str) -> sql::Result<Vec<backup::Row>> {
-    all(objects, EXPORT, [after], |row| Ok(backup::Row { key: row.get("key")?, value: row.get("body")? }))
+    all(objects, EXPORT, [after], backup_row)
+}
+
+/// The objects with these keys, for the off-site copy.
+fn export_by_key(objects: &dyn Data, keys: &[&str]) -> sql::Result<Vec<backup::Row>> {
+    of_each(objects, LOAD, keys, backup_row)
+}
+
+fn backup_row(row: &Row<'_>) -> sql::Result<backup::Row> {
+    Ok(backup::Row { key: row.get("key")?, value: row.get("body")? })
 }
 
 /// The holders of the current layout, for a backup.

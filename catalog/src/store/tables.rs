@@ -69,6 +69,8 @@ pub const KIND: Kind = Kind {
         replica::FACT_TABLE,
         include_str!("../../tables/9_sku_case.sql"),
         include_str!("../../tables/10_handle.sql"),
+        replica::ROW_CHANGE_TABLE,
+        include_str!("../../tables/11_cover_changes.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_catalog",
@@ -78,11 +80,13 @@ pub const KIND: Kind = Kind {
             replica::FACT_TABLE,
             include_str!("../../tables/9_sku_case.sql"),
             include_str!("../../tables/10_handle.sql"),
+            replica::SHARED_ROW_CHANGE_TABLE,
+            include_str!("../../tables/postgres/2_cover_changes.sql"),
         ],
         // Earlier programs can't read journal entries with a book's series or handle.
         works_since: 5,
     }),
-    export: replica::Export { table: "cover", rows: covers::export, layout: None },
+    export: replica::Export { table: "cover", rows: covers::export, rows_by_key: covers::export_by_hash, layout: None },
     own_table: "item",
     any_row: "select 1 from item limit 1",
     contradicts_secret: None,

@@ -3,7 +3,7 @@
 //! No query holds a snapshot for long. Journals only grow, so their pages up to fixed heads belong together, and rows are
 //! independent of each other.
 
-use crate::{Fact, Kind, Readers, has_table, store};
+use crate::{ChangesQuery, Fact, Kind, Readers, RowChange, has_table, store};
 use actix_web::web::{Data as AppData, Json};
 use backup::Row;
 use journal::{ActorId, Held, Run};
@@ -24,6 +24,8 @@ pub struct Export {
     pub table: &'static str,
     /// Returns a page of the rows whose keys follow this one, by key.
     pub rows: fn(&dyn Data, &str) -> sql::Result<Vec<Row>>,
+    /// Returns those of the rows with these keys that exist.
+    pub rows_by_key: fn(&dyn Data, &[&str]) -> sql::Result<Vec<Row>>,
     /// Returns the layout as this replica knows it; `None` in a tier whose replicas all have everything.
     pub layout: Option<fn(&dyn Data) -> sql::Result<Holders>>,
 }
@@ -58,6 +60,12 @@ pub struct Overview {
     pub currency: Option<serde_json::Value>,
     /// The layout, in a cart replica with a file of its own.
     pub holders: Option<Holders>,
+    /// The last change of a row; `None` from an earlier version.
+    #[serde(default)]
+    pub last_change: Option<RowChange>,
+    /// Whether a replica has found that these shared tables lack confirmed entries.
+    #[serde(default)]
+    pub has_loss: bool,
 }
 
 /// Asks for the next entries of a journal.
@@ -86,7 +94,14 @@ impl ExportQuery for OverviewQuery {
     fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Overview> {
         let held = if has_table(data, "journal")? { store::held(data)? } else { Held::default() };
         let holders = kind.export.layout.filter(|_| !data.is_shared()).map(|layout| layout(data)).transpose()?;
-        Ok(Overview { held, currency: Fact::Currency.read(data)?, holders })
+        let has_loss = Fact::Loss.read::<serde_json::Value>(data)?.is_some();
+        Ok(Overview {
+            held,
+            currency: Fact::Currency.read(data)?,
+            holders,
+            last_change: RowChange::last(data)?,
+            has_loss,
+        })
     }
 }
 
@@ -131,6 +146,7 @@ pub fn export_endpoints() -> Vec<Endpoint> {
         endpoint::<OverviewQuery>("{}"),
         endpoint::<EntriesQuery>(r#"{"actor":"00000000000000000000000000000001","after":0,"upto":1}"#),
         endpoint::<RowsQuery>(r#"{"after":"~"}"#),
+        endpoint::<ChangesQuery>(r#"{"after":{"seq":0,"key":""}}"#),
     ]
 }
 

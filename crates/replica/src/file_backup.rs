@@ -262,7 +262,12 @@ mod tests {
         any_row: "select 1 from retired limit 1",
         contradicts_secret: None,
         identity_table: "identity",
-        export: crate::Export { table: "none", rows: |_, _| Ok(Vec::new()), layout: None },
+        export: crate::Export {
+            table: "none",
+            rows: |_, _| Ok(Vec::new()),
+            rows_by_key: |_, _| Ok(Vec::new()),
+            layout: None,
+        },
     };
 
     #[test]

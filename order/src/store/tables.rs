@@ -45,6 +45,8 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/10_relist.sql"),
         // Again, for the lists about waiting orders.
         include_str!("../../tables/10_relist.sql"),
+        replica::ROW_CHANGE_TABLE,
+        include_str!("../../tables/11_customer_changes.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_order",
@@ -58,11 +60,18 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/5_term_periods.sql"),
             include_str!("../../tables/10_relist.sql"),
             include_str!("../../tables/10_relist.sql"),
+            replica::SHARED_ROW_CHANGE_TABLE,
+            include_str!("../../tables/postgres/6_customer_changes.sql"),
         ],
         // Earlier programs would list orders by other rules, and can't read all events.
         works_since: 9,
     }),
-    export: replica::Export { table: "customer", rows: customers::export, layout: None },
+    export: replica::Export {
+        table: "customer",
+        rows: customers::export,
+        rows_by_key: customers::export_by_id,
+        layout: None,
+    },
     own_table: "orders",
     any_row: "select 1 from orders limit 1",
     contradicts_secret: Some(customers::contradict_secret),

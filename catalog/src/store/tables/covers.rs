@@ -2,7 +2,7 @@
 
 use domain::cover::hash_of;
 use journal::Hash;
-use sql::{Data, Row, all, each, first, only, parsed};
+use sql::{Data, Row, all, each, first, of_each, only, parsed};
 use std::collections::BTreeMap;
 use stock::Book;
 use stock::command::Image;
@@ -10,7 +10,7 @@ use stock::command::Image;
 const NAME: &str = "insert into cover (hash, bytes) values (?1, null) on conflict do nothing";
 const KEEP: &str = "insert into cover (hash, bytes) values (?1, ?2)
     on conflict (hash) do update set bytes = excluded.bytes where cover.bytes is null";
-const READ: &str = "select bytes from cover where hash = ?1 and bytes is not null";
+const READ: &str = "select hash, bytes from cover where hash = ?1 and bytes is not null";
 const MISSING: &str = "select hash from cover where bytes is null and hash > ?1 order by hash limit ?2";
 const IS_NAMED: &str = "select exists (select 1 from cover where hash = ?1) as there";
 const PAGE: &str = "select hash, bytes from cover where bytes is not null and hash > ?1 order by hash limit 32";
@@ -56,7 +56,16 @@ pub(crate) fn is_named(from: &dyn Data, hash: Hash) -> sql::Result<bool> {
 
 /// The next covers after the hash `after`, for a backup.
 pub(super) fn export(from: &dyn Data, after: &str) -> sql::Result<Vec<backup::Row>> {
-    all(from, PAGE, [after], |row| Ok(backup::Row::from_bytes(row.get("hash")?, &row.get::<Vec<u8>>("bytes")?)))
+    all(from, PAGE, [after], backup_row)
+}
+
+/// The covers with these hashes, for the off-site copy.
+pub(super) fn export_by_hash(from: &dyn Data, hashes: &[&str]) -> sql::Result<Vec<backup::Row>> {
+    of_each(from, READ, hashes, backup_row)
+}
+
+fn backup_row(row: &Row<'_>) -> sql::Result<backup::Row> {
+    Ok(backup::Row::from_bytes(row.get("hash")?, &row.get::<Vec<u8>>("bytes")?))
 }
 
 /// The covers whose bytes have another hash.

@@ -244,6 +244,10 @@ async fn fill_file(engine: &Engine, directory: &std::path::Path) {
     tier.check_and_stop().await;
 }
 
+/// Undoes the migrations that came after those of the lists.
+const WITHOUT_ROW_CHANGES: &str =
+    "drop trigger customer_is_added; drop trigger customer_is_changed; drop table row_change";
+
 #[tokio::test]
 async fn terms_without_a_period_are_found_after_the_update() {
     let (engine, directory) = (Engine::sqlite(), tempfile::tempdir().expect("a directory"));
@@ -257,7 +261,7 @@ async fn terms_without_a_period_are_found_after_the_update() {
     let downgrade =
         "create table earlier as select term, created_ms, number from customer_term; drop table customer_term;
         alter table earlier rename to customer_term; pragma user_version = 11";
-    change_file(directory.path(), downgrade);
+    change_file(directory.path(), &format!("{WITHOUT_ROW_CHANGES}; {downgrade}"));
     let tier = open(&engine, directory.path());
     for order in tier.store.unlisted_orders(9).await.expect("read") {
         tier.execute(Command::Relist(order)).await;
@@ -274,7 +278,7 @@ async fn orders_of_an_earlier_version_are_listed_and_indexed() {
     let downgrade = "drop table list_row; drop table tally; drop table title_word; drop table customer_term;
         drop index orders_unlisted; drop index customer_unindexed; alter table orders drop column listing;
         alter table customer drop column terms; alter table customer drop column is_searched; pragma user_version = 10";
-    change_file(directory.path(), downgrade);
+    change_file(directory.path(), &format!("{WITHOUT_ROW_CHANGES}; {downgrade}"));
     let tier = open(&engine, directory.path());
     tier.place(2, &[Fulfilment::Packed]).await;
     assert_eq!(tier.store.unlisted_orders(9).await.expect("read"), [order_id(1)]);

@@ -110,9 +110,16 @@ pub(super) fn contradict_secret(from: &dyn Data, secret: &Token) -> sql::Result<
 
 /// The next customers after the id `after`, for a backup.
 pub(super) fn export(from: &dyn Data, after: &str) -> sql::Result<Vec<backup::Row>> {
-    all(from, PAGE, (after, EXPORT_PAGE_SIZE), |row| {
-        Ok(backup::Row::from_bytes(row.get("id")?, &row.get::<Vec<u8>>("sealed")?))
-    })
+    all(from, PAGE, (after, EXPORT_PAGE_SIZE), backup_row)
+}
+
+/// The customers with these ids, for the off-site copy.
+pub(super) fn export_by_id(from: &dyn Data, ids: &[&str]) -> sql::Result<Vec<backup::Row>> {
+    of_each(from, READ, ids, backup_row)
+}
+
+fn backup_row(row: &sql::Row<'_>) -> sql::Result<backup::Row> {
+    Ok(backup::Row::from_bytes(row.get("id")?, &row.get::<Vec<u8>>("sealed")?))
 }
 
 /// At most `limit` customers after the id `after`, with their data.
