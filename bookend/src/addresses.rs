@@ -45,6 +45,7 @@ impl Shop {
             let token = self.paths.root().join("operator.token");
             say(format_args!("\nSign in at the desk with your password, or with the token in {}.", token.display()));
         }
+        self.describe_offsite_copy(roster).await;
     }
 
     /// Asks a frontend something that depends on the shop's settings; `None` if it can't tell.

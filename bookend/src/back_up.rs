@@ -24,7 +24,7 @@ use std::io::{self, BufWriter};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-pub(crate) use export::{PARTS, Sources};
+pub(crate) use export::{ChangeCursors, PARTS, Sources};
 
 /// The end of a file's name until it is complete and checked.
 const UNFINISHED: &str = ".unfinished";

@@ -88,7 +88,14 @@ enum Command {
     ///
     /// The file has the data of all machines, env.cfg and the secrets. With `backup_recipient` in env.cfg it is encrypted.
     Backup(crate::back_up::BackupArgs),
-    /// Bring a shop back from a backup, in an empty folder; then `bookend up` opens it
+    /// Test the bucket in env.cfg, write the recovery file of the off-site copy, and start the copying
+    ///
+    /// Unless env.cfg has a `backup_recipient`, it makes a key: the private one goes into the file, the public one into env.cfg.
+    RecoveryFile {
+        /// The new file, such as recovery.txt
+        file: std::path::PathBuf,
+    },
+    /// Bring a shop back from its off-site copy or a backup, in an empty folder; then `bookend up` opens it
     ///
     /// It uses an env.cfg that is there already. Otherwise it takes the backup's, and puts all replicas on this machine unless the
     /// others answer over SSH. A damaged file changes nothing. If a restore is interrupted, run it again.
@@ -121,6 +128,9 @@ enum Command {
     Cart(Tier),
     /// Commands of the frontend
     Frontend(Tier),
+    /// Sends one file of the off-site copy, for a frontend.
+    #[command(name = offsite::job::COMMAND, hide = true)]
+    Offsite,
     /// The part of `up` that runs on each machine.
     #[command(name = "__start", hide = true)]
     Start {
@@ -276,6 +286,8 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Store(Store::Reopen { .. }) => store::reopen(&shop).await?,
         Command::Store(Store::Restored) => restored::restored(&shop).await?,
         Command::Backup(arguments) => crate::back_up::back_up(shop, arguments).await?,
+        Command::RecoveryFile { file } => crate::offsite_copy::write_recovery_file(&shop, &file).await?,
+        Command::Offsite => crate::offsite_copy::run_job(shop).await?,
         Command::Restore(arguments) => {
             shop.adopt_template()?;
             crate::restore::restore(shop, arguments).await?;

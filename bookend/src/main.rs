@@ -20,6 +20,7 @@ mod local_start;
 mod logs;
 mod machine_files;
 mod machines;
+mod offsite_copy;
 mod opener;
 mod opening_stock;
 mod other_version;

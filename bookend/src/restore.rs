@@ -1,8 +1,10 @@
-//! `bookend restore`: makes a shop from a backup, which `bookend up` opens without a further step.
+//! `bookend restore`: makes a shop from a backup or from its off-site copy, which `bookend up` opens without a further step.
 //!
 //! The whole file and the target are checked first, so a refusal changes nothing.
 
 mod batches;
+mod from_bucket;
+mod input;
 mod load;
 mod machines;
 mod unfinished;
@@ -11,34 +13,38 @@ use crate::data_checks::blocking;
 use crate::machine_files::MachineFiles;
 use crate::out::{say, warn};
 use crate::programs::Programs;
-use crate::progress::Progress;
-use crate::shop::{Shop, failed_at};
+use crate::shop::{Shop, failed, failed_at};
 use crate::store::Location;
-use backup::{BackupReader, FileError, Header, Part, PrivateKeys, Record};
+use backup::{Header, PrivateKeys};
 use catalog::LaterSales;
 use clap::Args;
 use cluster::{ClusterId, Restore, Roster, Tier};
 use futures::future::join_all;
+use input::{Input, Summary};
 use load::{Loaded, Targets};
 use machines::Placement;
+use offsite::RecoveryFile;
 use serve::clock;
 use serve::command_line::Fatal;
-use std::cell::Cell;
 use std::fs::{self, File};
-use std::io::{self, Read};
-use std::path::PathBuf;
-use std::sync::Arc;
+use std::io::{self, Read as _};
+use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 use unfinished::{TentativeMark, set_flag};
 
 /// The file in the data directory with the backup's `env.cfg`, if the restored shop has another one.
 const ORIGINAL_ENV_CFG: &str = "env.cfg.from-backup";
+/// Far more than a recovery file has.
+const MAX_RECOVERY_BYTES: u64 = 64 << 10;
+/// A shop whose last file is younger than this may still be open.
+const RECENT_MS: u64 = 5 * 60 * 1000;
 
 const AFTER_RESTORE: &str = "
 What happened after the backup is not in the shop:
   - Copies that were sold since are in stock again, and deliveries are missing. Count the shelf.
   - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
   - Changes of books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
+  - The off-site copy uses the bucket and the recovery file of that time. Check both at the desk, under Settings, Backups.
 Until you dismiss the notice on the desk's page Today, no order of the backup is cancelled as overdue, unless it was to be paid online.
 Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
 
@@ -54,12 +60,16 @@ When you have seen enough, run `bookend down` and delete this folder: it has you
 /// The options of the command.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct RestoreArgs {
-    /// A file that `bookend backup` wrote
+    /// The recovery file of the off-site copy (`-` reads it from the input), or a file that `bookend backup` wrote
     file: PathBuf,
+    /// With a recovery file: restore the last state before this time, such as "2026-12-31 14:30". It is in UTC, unless it ends
+    /// with an offset such as +01:00
+    #[arg(long, value_name = "TIME", value_parser = offsite::parse_moment)]
+    at: Option<u64>,
     /// The file with the private key of an encrypted backup
     #[arg(long, short, value_name = "FILE")]
     identity: Option<PathBuf>,
-    /// Only check that the file is whole, and say from when it is
+    /// Only check that the backup or the off-site copy is whole, and say from when it is
     #[arg(long)]
     check: bool,
     /// Make a copy that can run beside the real shop: on free ports of this machine, without mails, alarms, payments and backups
@@ -80,9 +90,10 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     let early_mark = if is_empty && !arguments.check { TentativeMark::set(&shop)? } else { TentativeMark::default() };
     let keys = arguments.identity.as_deref().map(PrivateKeys::from_file).transpose();
     let keys = keys.map_err(|error| Fatal::Usage(error.to_string()))?.unwrap_or_default();
-    let file = Arc::new(Input { path: arguments.file.clone(), keys });
-    let (header, has_objects) = file.check()?;
-    say(format_args!("{} is whole. It has the shop as it was on {}.", file.path.display(), moment(header.at_ms)));
+    let (file, Summary { header, has_objects }) = match read_recovery_file(&arguments.file)? {
+        Some((recovery, own_keys)) => open_offsite_copy(&shop, &arguments, &recovery, own_keys, keys).await?,
+        None => open_backup(&arguments, keys)?,
+    };
     if !header.missing.is_empty() {
         warn(format_args!(
             "But the backup could not read {}: changes that only they had are missing.",
@@ -93,8 +104,7 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
         return Ok(());
     }
 
-    let cluster = header.files.secrets.get("cluster.id").and_then(|id| id.trim().parse().ok());
-    let cluster: ClusterId = cluster.ok_or_else(|| file.error(&FileError::Damaged("it has no cluster.id")))?;
+    let cluster = header.shop().ok_or_else(|| failed("the backup is damaged: it has no cluster.id"))?;
     let placement = Placement::choose(&shop, &header.files, cluster, &arguments).await?;
     if has_objects && placement.roster.in_tier(Tier::Cart).next().is_none() {
         let env_cfg = shop.env_cfg.display();
@@ -130,6 +140,69 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     Ok(())
 }
 
+/// Returns the bucket and the keys in a recovery file; `None` for another file.
+fn read_recovery_file(path: &Path) -> Result<Option<(RecoveryFile, PrivateKeys)>, Fatal> {
+    let mut bytes = Vec::new();
+    // If this fails, so does the reading as a backup, which says why.
+    drop(if path == Path::new("-") {
+        io::stdin().take(MAX_RECOVERY_BYTES).read_to_end(&mut bytes)
+    } else {
+        File::open(path).and_then(|file| file.take(MAX_RECOVERY_BYTES).read_to_end(&mut bytes))
+    });
+    // The start of a compressed backup may have the lines of its env.cfg as they are.
+    let recovery = RecoveryFile::parse(&bytes).filter(|_| !backup::is_backup(&bytes)).transpose();
+    let recovery = recovery.map_err(|error| Fatal::Usage(format!("the recovery file can't be used: {error}")))?;
+    Ok(recovery.map(|recovery| (recovery, PrivateKeys::from_bytes(&bytes))))
+}
+
+fn open_backup(arguments: &RestoreArgs, keys: PrivateKeys) -> Result<(Input, Summary), Fatal> {
+    let name = arguments.file.display();
+    let input = Input::from_backup(&arguments.file, keys)?;
+    if arguments.at.is_some() {
+        return Err(Fatal::Usage(format!("--at needs the recovery file of an off-site copy, and {name} is none")));
+    }
+    let summary = input.check(|_, _| true).map_err(|error| input.describe(error))?;
+    say(format_args!("{name} is whole. It has the shop as it was on {}.", moment(summary.header.at_ms)));
+    Ok((input, summary))
+}
+
+async fn open_offsite_copy(
+    shop: &Shop,
+    arguments: &RestoreArgs,
+    recovery: &RecoveryFile,
+    mut keys: PrivateKeys,
+    further_keys: PrivateKeys,
+) -> Result<(Input, Summary), Fatal> {
+    if arguments.at.is_some_and(|at_ms| at_ms > clock::now_ms() + 1000) {
+        return Err(Fatal::Usage(
+            "the time of --at has not come yet. It is in UTC: for your local time, add its offset, as in \"2026-12-31 15:30+01:00\"".into(),
+        ));
+    }
+    keys.extend(further_keys);
+    if keys.is_empty() {
+        return Err(Fatal::Usage(
+            "the recovery file has no whole line AGE-SECRET-KEY-…: copy it again, or name the file of the private key with --identity"
+                .into(),
+        ));
+    }
+    // The system's folder for temporary files may be small.
+    let data = shop.paths.root();
+    let scratch = if data.exists() && !arguments.check { data.to_owned() } else { std::env::temp_dir() };
+    let download = from_bucket::download(recovery, keys, arguments.at, &scratch).await?;
+    if arguments.check && download.is_behind {
+        return Err(failed(
+            "the off-site copy is not whole. To make the running shop send a new full copy, delete its folder data/offsite",
+        ));
+    }
+    let is_real = !arguments.check && !arguments.rehearsal;
+    if is_real && download.summary.header.at_ms + RECENT_MS > clock::now_ms() {
+        warn(
+            "If the old server still runs, close it before you open this one. Otherwise both would sell the same copies.",
+        );
+    }
+    Ok((download.input, download.summary))
+}
+
 /// Returns the files of the backup, with the chosen `env.cfg` and the record of this restore.
 fn files_to_store(shop: &Shop, header: &Header, placement: &Placement, is_rehearsal: bool) -> MachineFiles {
     let mut files = backup::ShopFiles { env_cfg: placement.env_cfg.clone(), ..header.files.clone() };
@@ -150,81 +223,25 @@ fn with_restore(lines: &str, header: &Header) -> String {
 }
 
 /// Checks a backup that is not encrypted, and returns its header.
-pub(crate) fn check_backup(path: PathBuf) -> Result<Header, Fatal> {
-    Ok(Input { path, keys: PrivateKeys::default() }.check()?.0)
+pub(crate) fn check_backup(path: &Path) -> Result<Header, Fatal> {
+    let input = Input::from_backup(path, PrivateKeys::default())?;
+    Ok(input.check(|_, _| true).map_err(|error| input.describe(error))?.header)
 }
 
 /// Replaces the data of a closed shop with its own backup. Its secrets stay: one may have been replaced for a reason.
 pub(crate) async fn replace_data(shop: Shop, path: PathBuf, later: LaterSales) -> Result<(), Fatal> {
-    let header = check_backup(path.clone())?;
+    let header = check_backup(&path)?;
+    let input = Input::from_backup(&path, PrivateKeys::default())?;
     let targets = Targets::choose(&shop, &shop.roster()?)?;
     let lines = fs::read_to_string(shop.paths.root().join(Restore::FILE)).unwrap_or_default();
-    cluster::write_secret(shop.paths.root(), Restore::FILE, &with_restore(&lines, &header))
-        .map_err(crate::shop::failed)?;
-    let loaded = blocking(move || targets.load(&shop, &Input { path, keys: PrivateKeys::default() }, &later)).await?;
+    cluster::write_secret(shop.paths.root(), Restore::FILE, &with_restore(&lines, &header)).map_err(failed)?;
+    let loaded = blocking(move || targets.load(&shop, &input, &later)).await?;
     for (title, copies) in loaded.catalog.shortfalls {
         warn(format_args!(
             "Count {title:?}, and check its open orders: lost orders have {copies} more of it than the backup had for sale."
         ));
     }
     Ok(())
-}
-
-/// The file of a backup, and the keys for it.
-struct Input {
-    path: PathBuf,
-    keys: PrivateKeys,
-}
-
-impl Input {
-    /// Reads the whole file. Returns its header, and whether it has objects of the cart tier.
-    fn check(&self) -> Result<(Header, bool), Fatal> {
-        let mut has_objects = false;
-        let header = self.read("Checking", |record| {
-            has_objects |= matches!(record, Record::Rows(Part::Cart, _));
-            Ok(())
-        })?;
-        Ok((header, has_objects))
-    }
-
-    /// Calls `take` with each record, and shows the progress of this activity. Returns the header of a whole file.
-    fn read(&self, activity: &'static str, mut take: impl FnMut(Record) -> Result<(), Fatal>) -> Result<Header, Fatal> {
-        let unreadable = |error| self.error(&FileError::Unreadable(error));
-        let file = File::open(&self.path).map_err(unreadable)?;
-        let metadata = file.metadata().map_err(unreadable)?;
-        if !metadata.is_file() {
-            return Err(Fatal::Usage(format!(
-                "{} is no file: name one backup, such as the newest",
-                self.path.display()
-            )));
-        }
-        let position = Cell::new(0);
-        let mut reader = BackupReader::new(CountingReader { file, position: &position }, &self.keys)
-            .map_err(|error| self.error(&error))?;
-        let mut progress = Progress::new(activity);
-        while let Some(record) = reader.next_record().map_err(|error| self.error(&error))? {
-            take(record)?;
-            progress.report(crate::progress::share(position.get(), metadata.len(), 100));
-        }
-        Ok(reader.header().clone())
-    }
-
-    fn error(&self, error: &FileError) -> Fatal {
-        Fatal::Failed(format!("{} {error}", self.path.display()))
-    }
-}
-
-struct CountingReader<'a> {
-    file: File,
-    position: &'a Cell<u64>,
-}
-
-impl Read for CountingReader<'_> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let count = self.file.read(buffer)?;
-        self.position.set(self.position.get() + count as u64);
-        Ok(count)
-    }
 }
 
 /// Rejects a shop of which a replica still answers. Two shops would sell the same copies, and mail the same customers.

@@ -109,7 +109,7 @@ fn check(shop: &Shop, previous: &KeptProgram) -> Result<Header, Fatal> {
             "the earlier version can't read env.cfg. Remove the settings that it does not know".into(),
         ));
     }
-    restore::check_backup(backup)
+    restore::check_backup(&backup)
 }
 
 async fn find_loss(shop: &Shop, header: &Header, arguments: &RollbackArgs) -> Result<Loss, Fatal> {

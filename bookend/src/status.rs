@@ -26,6 +26,7 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
     if !all_ready && let Err(error) = shop.reject_lost_data().and_then(|()| serve::fence::check(&shop.paths)) {
         warn(format_args!("bookend: {error}"));
     }
+    shop.describe_offsite_copy(&roster).await;
     // The shop's own alarm comes only after `alarm_after`.
     let is_full = shop.warn_of_full_replicas(&roster, &ready).await;
     let has_alarm = shop.print_alarms(&roster).await || is_full;

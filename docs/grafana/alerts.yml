@@ -66,6 +66,13 @@ groups:
           summary: "A scheduled backup was not made."
           description: "`bookend backup` makes one, or says why it can't."
 
+      - alert: BookendOffsiteCopy
+        expr: max without (instance, replica) (frontend_alarms{kind="offsite"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The off-site copy is 15 minutes behind."
+          description: "The desk and `bookend status` name the cause."
+
       - alert: BookendCertificate
         expr: max without (instance, replica) (frontend_alarms{kind="certificate"}) > 0
         labels: { severity: warning }

@@ -140,6 +140,7 @@ pub struct Tiers {
 pub struct Frontend {
     server: Bound,
     shop: Arc<Shop>,
+    operations: Arc<Operations>,
 }
 
 impl Frontend {
@@ -148,10 +149,11 @@ impl Frontend {
         self.server.address()
     }
 
-    /// Serves until it is stopped, and then finishes the mails that have begun.
+    /// Serves until it is stopped, and then finishes the mails that have begun, and the off-site copy.
     pub async fn run(self) -> Result<(), ServeError> {
         let result = self.server.run().await;
         self.shop.orders.finish_mails().await;
+        self.operations.offsite.send_last_increment().await;
         result
     }
 }
@@ -208,9 +210,13 @@ pub fn bind(
     let system = Arc::new(System::new(Arc::clone(&shop), clients.clone()));
     let reporting = Arc::clone(&shop);
     let alarms = Arc::clone(&operations.alarms);
+    let offsite = Arc::clone(&operations.offsite);
     readiness.set_detail(Arc::new(move || {
         let mut detail = reporting.about.readiness_detail();
         detail["alarms"] = serde_json::json!(alarms.reports());
+        if let Some(offsite) = offsite.detail() {
+            detail["offsite"] = offsite;
+        }
         detail
     }));
     let limits = Limits { body_bytes: BODY_BYTES, ..Limits::default() };
@@ -247,7 +253,7 @@ pub fn bind(
     system.spawn_tasks();
     operations.spawn_tasks();
     task::spawn(release_readiness(Arc::clone(&shop), clients, readiness));
-    Ok(Frontend { server: bound, shop })
+    Ok(Frontend { server: bound, shop, operations })
 }
 
 /// Accepts traffic after the first attempt to reach the other tiers. A frontend without them still shows useful pages.

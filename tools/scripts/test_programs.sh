@@ -7,7 +7,7 @@
 
 # Every NAME that the function provide_programs looks for.
 # shellcheck disable=SC2034 # test.sh reads it
-PROGRAMS=(age caddy chromium curl firefox fonts keepalived namespaces nginx node pdftotext pebble postgres promtool ssh stripe_library zbar zookeeper)
+PROGRAMS=(age caddy chromium curl firefox fonts keepalived minio namespaces nginx node pdftotext pebble postgres promtool ssh stripe_library zbar zookeeper)
 
 # The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.
 SKIP=() SKIPPED_NAMES='' MISSING=''
@@ -91,6 +91,18 @@ provide_stripe_library() {
     skip stripe_library "stripe $version for Python, which ./runme.sh test --slow installs with python3 and its venv"
 }
 
+# Puts the S3 server MinIO on the path. Debian has no package of it, but conda-forge has.
+provide_minio() {
+    local prefix=$TARGET/minio
+    export PATH=$PATH:$prefix/bin
+    has minio && return 0
+    if [ "$MAY_INSTALL" = 1 ] && has micromamba; then
+        micromamba create -y -q -p "$prefix" -c conda-forge minio-server >/dev/null 2>&1 && has minio && return 0
+        [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but micromamba can't install minio-server."
+    fi
+    skip minio "minio, which ./runme.sh test --slow installs from conda-forge if micromamba is there"
+}
+
 # Provides the programs that tests in process run.
 provide_small_programs() {
     provide node nodejs
@@ -111,6 +123,7 @@ provide_programs() {
     provide postgres postgresql
     provide ssh "dropbear-bin openssh-client iproute2"
     provide age age
+    provide_minio
     provide curl curl
     provide pebble pebble
     provide caddy caddy install_server

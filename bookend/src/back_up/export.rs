@@ -12,14 +12,14 @@ use super::source::Source;
 use crate::out::warn;
 use crate::progress::share;
 use crate::shop::Shop;
-use backup::{Header, Part, Record, ShopFiles};
+use backup::{Header, Part, Record, Row, ShopFiles};
 use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
 use journal::{ActorId, Heads, Run};
 use membership::Membership;
-use replica::{DataPlace, EntriesQuery, Kind, Overview, OverviewQuery, RowsQuery};
+use replica::{ChangesQuery, DataPlace, EntriesQuery, Kind, Overview, OverviewQuery, RowChange, RowsQuery};
 use serve::command_line::Fatal;
 use serve::{Caller, clock};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
 use tokio::runtime::Handle;
 use wire::currency::ShopCurrency;
@@ -31,6 +31,11 @@ pub(crate) const PARTS: [(Part, Kind); 3] =
 const ENTRIES_PERCENT: u8 = 80;
 /// Maximum wait for ZooKeeper's list of cart replicas.
 const ZOOKEEPER_TIMEOUT: Duration = Duration::from_secs(5);
+/// Maximum time for the probe by which a backup leaves out a replica that hangs.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The last change of a row that was read at each replica, by its name.
+pub(crate) type ChangeCursors = BTreeMap<String, RowChange>;
 
 /// The readable replicas of all tiers, and what they had when the backup began.
 pub(crate) struct Sources {
@@ -50,6 +55,16 @@ impl Sources {
     /// # Errors
     /// If the others do not have all confirmed data of a tier.
     pub(crate) fn open(shop: &Shop, roster: &Roster, secrets: &Secrets) -> Result<Self, Fatal> {
+        Self::open_within(shop, roster, secrets, PROBE_TIMEOUT)
+    }
+
+    /// Like [`Self::open`], with another time in which a replica has to answer.
+    pub(crate) fn open_within(
+        shop: &Shop,
+        roster: &Roster,
+        secrets: &Secrets,
+        probe_timeout: Duration,
+    ) -> Result<Self, Fatal> {
         let (mut tiers, mut missing) = (Vec::new(), Vec::new());
         // No other machine answers one that has missed a restore. What it has alone is still worth reading.
         let is_outdated = shop.paths.outdated().exists() && roster.store().is_none();
@@ -61,7 +76,7 @@ impl Sources {
             missing.extend(absent.map(|member| member.name.to_string()));
             let mut sources = Vec::new();
             for member in &members {
-                let source = open_source(shop, roster, secrets, kind, member);
+                let source = open_source(shop, roster, secrets, kind, member, probe_timeout);
                 match source.and_then(|source| source.query(&OverviewQuery {}).map(|overview| (source, overview))) {
                     Ok(source) => sources.push(source),
                     Err(error) if members.len() == 1 => return Err(error),
@@ -84,8 +99,14 @@ impl Sources {
         self.missing.is_empty()
     }
 
+    /// Whether the database is empty, or is known to lack changes that the shop has confirmed.
+    pub(crate) fn has_lost_data(&self) -> bool {
+        let is_empty = |tier: &TierSources| matches!(tier.part, Part::Catalog) && tier.journals.is_empty();
+        self.tiers.iter().any(|tier| is_empty(tier) || tier.sources.iter().any(|(_, overview)| overview.has_loss))
+    }
+
     /// Returns the header of a backup that was begun at this time.
-    pub(super) fn header(&self, at_ms: u64, files: ShopFiles) -> Header {
+    pub(crate) fn header(&self, at_ms: u64, files: ShopFiles) -> Header {
         let ends =
             |tier: &TierSources| (tier.part, tier.journals.iter().map(|(actor, plan)| (*actor, plan.end)).collect());
         let overviews = self.tiers.iter().flat_map(|tier| &tier.sources).map(|(_, overview)| overview);
@@ -97,6 +118,7 @@ impl Sources {
             currency,
             journals: self.tiers.iter().map(ends).collect(),
             missing: self.missing.clone(),
+            previous: None,
         }
     }
 
@@ -123,8 +145,46 @@ impl Sources {
         Ok(())
     }
 
+    /// Returns the last changes of rows when the backup began.
+    pub(crate) fn change_cursors(&self) -> ChangeCursors {
+        let sources = self.tiers.iter().flat_map(|tier| &tier.sources);
+        sources
+            .filter_map(|(source, overview)| Some((source.name.to_string(), overview.last_change.clone()?)))
+            .collect()
+    }
+
+    /// Calls `take` with the rows that have changed after these cursors, each state once, and returns the next cursors.
+    /// `None` if a replica can't tell what has changed since. One that can't be read now keeps its cursor.
+    pub(crate) fn read_changes(
+        &self,
+        cursors: &ChangeCursors,
+        mut take: impl FnMut(Part, Vec<Row>) -> Result<(), Fatal>,
+    ) -> Result<Option<ChangeCursors>, Fatal> {
+        let mut cursors = cursors.clone();
+        let mut taken = HashSet::new();
+        for tier in &self.tiers {
+            // During an update, a replica of an earlier version notes no changes. Its peers have its rows too.
+            for (source, _) in tier.sources.iter().filter(|(_, overview)| overview.last_change.is_some()) {
+                let Some(cursor) = cursors.get_mut(source.name.as_str()) else { return Ok(None) };
+                let mut has_more = true;
+                while has_more {
+                    let Some(mut page) = source.query(&ChangesQuery { after: cursor.clone() })? else {
+                        return Ok(None);
+                    };
+                    page.rows.retain(|row| taken.insert((row.key.clone(), blake3::hash(row.value.as_bytes()))));
+                    if !page.rows.is_empty() {
+                        take(tier.part, page.rows)?;
+                    }
+                    *cursor = page.last;
+                    has_more = page.has_more;
+                }
+            }
+        }
+        Ok(Some(cursors))
+    }
+
     /// Calls `write` with each record, and with the progress in percent.
-    pub(super) fn export(&self, mut write: impl FnMut(&Record, u8) -> Result<(), Fatal>) -> Result<(), Fatal> {
+    pub(crate) fn export(&self, mut write: impl FnMut(&Record, u8) -> Result<(), Fatal>) -> Result<(), Fatal> {
         let total = self.tiers.iter().flat_map(|tier| tier.journals.values()).map(|plan| plan.end.seq).sum();
         let mut done = 0;
         self.read_entries(&BTreeMap::new(), |part, run| {
@@ -165,7 +225,14 @@ fn members(roster: &Roster, tier: Tier, secrets: &Secrets) -> Vec<Member> {
     members
 }
 
-fn open_source(shop: &Shop, roster: &Roster, secrets: &Secrets, kind: Kind, member: &Member) -> Result<Source, Fatal> {
+fn open_source(
+    shop: &Shop,
+    roster: &Roster,
+    secrets: &Secrets,
+    kind: Kind,
+    member: &Member,
+    probe_timeout: Duration,
+) -> Result<Source, Fatal> {
     let place = DataPlace::new(kind, &shop.paths, &member.name, roster.store());
     // In a container, the replica may be on this machine, and its file in another volume.
     if roster.store().is_some() || shop.is_on_this_machine(member) && place.exists() {
@@ -173,7 +240,7 @@ fn open_source(shop: &Shop, roster: &Roster, secrets: &Secrets, kind: Kind, memb
     }
     let caller = Caller::new(secrets, &member.name);
     let is_named = roster.member(member.name.as_str()).is_some();
-    Source::from_member(kind, member, &if is_named { caller } else { caller.encrypting() })
+    Source::from_member(kind, member, &if is_named { caller } else { caller.encrypting() }, probe_timeout)
 }
 
 fn reject_gaps(members: &[Member], sources: &[(Source, Overview)]) -> Result<(), Fatal> {

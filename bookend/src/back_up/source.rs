@@ -9,8 +9,6 @@ use tokio::runtime::Handle;
 
 /// Maximum time for one page, also from a busy replica over a slow line.
 const TIMEOUT: Duration = Duration::from_mins(1);
-/// Maximum time for the probe by which a replica that hangs is left out.
-const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Attempts for one page. A replica that crashed is back within a second.
 const MAX_ATTEMPTS: u32 = 4;
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -36,9 +34,14 @@ impl Source {
         Ok(Self { name: place.name().clone(), kind, access: Access::Direct(Box::new(place.read_only()?)) })
     }
 
-    /// Checks that a replica answers.
-    pub(super) fn from_member(kind: Kind, member: &Member, caller: &Caller) -> Result<Self, Fatal> {
-        let probe = caller.get_bytes(member, "/healthz", PROBE_TIMEOUT);
+    /// Checks that a replica answers within `probe_timeout`.
+    pub(super) fn from_member(
+        kind: Kind,
+        member: &Member,
+        caller: &Caller,
+        probe_timeout: Duration,
+    ) -> Result<Self, Fatal> {
+        let probe = caller.get_bytes(member, "/healthz", probe_timeout);
         Handle::current().block_on(probe).map_err(|error| Fatal::Failed(error.to_string()))?;
         let caller = caller.clone().with_answers_up_to(MAX_PAGE_BYTES);
         Ok(Self { name: member.name.clone(), kind, access: Access::Remote(caller, member.clone()) })

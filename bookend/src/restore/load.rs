@@ -1,7 +1,7 @@
 //! Loads a checked backup into the replicas of this machine, or into PostgreSQL. Other replicas read from them when they start.
 
-use super::Input;
 use super::batches::Batches;
+use super::input::Input;
 use crate::back_up::PARTS;
 use crate::data_checks::blocking;
 use crate::shop::Shop;
@@ -95,7 +95,7 @@ impl Targets {
             self.carts.iter().map(|cart| CartLoader::start(&config(cart))).collect::<Result<_, _>>()?;
         let mut unusable_objects = 0;
         let (mut order_entries, mut catalog_entries) = (Batches::default(), Batches::default());
-        let header = file.read("Restoring", |record| match record {
+        let header = file.load(|record| match record {
             Record::Entries(Part::Order, run) => order.load_entries(order_entries.push(run)),
             Record::Entries(Part::Catalog, run) => catalog.load_entries(catalog_entries.push(run)),
             Record::Entries(Part::Cart, _) => {

@@ -2,7 +2,9 @@
 
 #![expect(deprecated, reason = "the `age-keygen` of Debian and Ubuntu makes only classic keys")]
 
+use age::secrecy::ExposeSecret as _;
 use age::{Identity, Recipient, pq, x25519};
+use serde::{Deserialize, Serialize};
 use std::fs::File;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
@@ -68,15 +70,45 @@ impl PrivateKeys {
         let mut bytes = Vec::new();
         let read = File::open(path).and_then(|file| file.take(MAX_BYTES).read_to_end(&mut bytes));
         read.map_err(|error| KeyError::Unreadable(path.to_owned(), error))?;
-        // In UTF-16, every other byte of a key is zero.
-        bytes.retain(|byte| *byte != 0);
-        let text = String::from_utf8_lossy(&bytes);
-        let words = text.split(|character: char| !character.is_ascii_alphanumeric() && character != '-');
-        let keys: Vec<_> = words
-            .filter_map(|word| identity::<x25519::Identity>(word).or_else(|| identity::<pq::Identity>(word)))
-            .collect();
-        if keys.is_empty() { Err(KeyError::NotAKey(path.to_owned())) } else { Ok(Self(keys)) }
+        let keys = Self::from_bytes(&bytes);
+        if keys.is_empty() { Err(KeyError::NotAKey(path.to_owned())) } else { Ok(keys) }
     }
+
+    /// Returns the keys in the content of a file, which may have none.
+    pub fn from_bytes(bytes: &[u8]) -> Self {
+        let text = readable_text(bytes);
+        let words = text.split(|character: char| !character.is_ascii_alphanumeric() && character != '-');
+        let key = |word: &str| identity::<x25519::Identity>(word).or_else(|| identity::<pq::Identity>(word));
+        Self(words.filter_map(key).collect())
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub fn extend(&mut self, other: Self) {
+        self.0.extend(other.0);
+    }
+}
+
+/// A new key, in the classic form that every version of the program `age` reads.
+#[derive(Serialize, Deserialize)]
+pub struct KeyPair {
+    pub private: String,
+    pub public: String,
+}
+
+impl KeyPair {
+    pub fn generate() -> Self {
+        let identity = x25519::Identity::generate();
+        Self { private: identity.to_string().expose_secret().to_owned(), public: identity.to_public().to_string() }
+    }
+}
+
+/// Returns the text of a file in UTF-8, or the ASCII characters of one in UTF-16, where every other byte is zero.
+pub fn readable_text(bytes: &[u8]) -> String {
+    let bytes: Vec<u8> = bytes.iter().copied().filter(|byte| *byte != 0).collect();
+    String::from_utf8_lossy(&bytes).replace(['\u{feff}', char::REPLACEMENT_CHARACTER], "")
 }
 
 fn identity<I: Identity + FromStr + Send + Sync + 'static>(text: &str) -> Option<Box<dyn Identity + Send + Sync>> {

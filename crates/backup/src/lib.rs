@@ -10,7 +10,7 @@ mod record;
 pub mod status;
 mod writer;
 
-pub use keys::{KeyError, PrivateKeys, Recipients};
-pub use reader::{BackupReader, FileError};
+pub use keys::{KeyError, KeyPair, PrivateKeys, Recipients, readable_text};
+pub use reader::{BackupReader, FileError, is_backup};
 pub use record::{Header, Part, Record, Row, ShopFiles};
 pub use writer::BackupWriter;

@@ -1,6 +1,6 @@
 //! Reads the file of a backup as a stream, and checks it on the way: its checksums, and that every journal is whole.
 
-use crate::record::{FORMAT, Signature};
+use crate::record::{INCREMENT_FORMAT, Signature};
 use crate::{Header, Part, PrivateKeys, Record};
 use age::DecryptError;
 use flate2::bufread::GzDecoder;
@@ -25,6 +25,12 @@ pub enum FileError {
     /// It is from `bookend catalog backup` or the like.
     #[error("is the backup of one replica: `bookend catalog restore` takes it, or the same with `order` or `cart`")]
     OfOneReplica,
+    /// It is an increment, and the files before it are missing.
+    #[error("is only a part of the off-site copy: restore the shop with its recovery file")]
+    Increment,
+    /// It has the name of a file in the bucket, but another content.
+    #[error("is not the file that its name says: it is from another shop, or was renamed")]
+    Foreign,
     /// A later version wrote it.
     #[error("was written by a later version of Bookend (format {0}): update this program")]
     LaterFormat(u32),
@@ -64,8 +70,18 @@ pub struct BackupReader<'a> {
 }
 
 impl<'a> BackupReader<'a> {
-    /// Reads the header.
+    /// Reads the header of a whole backup.
     pub fn new(input: impl Read + 'a, keys: &PrivateKeys) -> Result<Self, FileError> {
+        let reader = Self::after(input, keys, BTreeMap::new())?;
+        if reader.header.previous.is_some() { Err(FileError::Increment) } else { Ok(reader) }
+    }
+
+    /// Reads the header of an increment, whose entries have to continue these `journals`.
+    pub fn after(
+        input: impl Read + 'a,
+        keys: &PrivateKeys,
+        journals: BTreeMap<Part, Heads>,
+    ) -> Result<Self, FileError> {
         let mut input: Box<dyn BufRead + 'a> = Box::new(BufReader::new(input));
         if input.fill_buf()?.starts_with(AGE_START) {
             input = Box::new(BufReader::new(decrypt(input, keys)?));
@@ -82,11 +98,11 @@ impl<'a> BackupReader<'a> {
             return Err(FileError::NotABackup);
         }
         let Signature { bookend_backup: format } = read_line(&mut start.as_slice().chain(&mut lines))?;
-        if format > FORMAT {
+        if format > INCREMENT_FORMAT {
             return Err(FileError::LaterFormat(format));
         }
         let header = read_line(&mut lines)?;
-        Ok(Self { lines, header, journals: BTreeMap::new() })
+        Ok(Self { lines, header, journals })
     }
 
     pub fn header(&self) -> &Header {
@@ -132,6 +148,11 @@ impl<'a> BackupReader<'a> {
             Err(FileError::Damaged("a journal is incomplete"))
         }
     }
+}
+
+/// Whether a file begins like a backup.
+pub fn is_backup(start: &[u8]) -> bool {
+    [AGE_START, GZIP_START, SQLITE_START].iter().any(|signature| start.starts_with(signature))
 }
 
 fn decrypt<'a>(input: Box<dyn BufRead + 'a>, keys: &PrivateKeys) -> Result<impl Read + use<'a>, FileError> {

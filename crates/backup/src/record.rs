@@ -5,12 +5,15 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use cluster::{ClusterId, Restore};
 use journal::{Heads, Run};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The version of the format that this program writes, and the latest that it reads.
+/// The version of the format of a whole backup.
 pub(crate) const FORMAT: u32 = 1;
+/// The version of an increment, and the latest that this program reads. An earlier program must not take it for a whole backup.
+pub(crate) const INCREMENT_FORMAT: u32 = 2;
 
 /// The first line.
 #[derive(Debug, Serialize, Deserialize)]
@@ -31,6 +34,23 @@ pub struct Header {
     pub journals: BTreeMap<Part, Heads>,
     /// The replicas that could not be read. Changes that only they had are missing.
     pub missing: Vec<String>,
+    /// In an increment of the off-site copy, the name of the file that it continues. It has only the later entries, and the rows
+    /// that have changed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub previous: Option<String>,
+}
+
+impl Header {
+    /// Returns the id of the shop.
+    pub fn shop(&self) -> Option<ClusterId> {
+        self.files.secrets.get("cluster.id")?.trim().parse().ok()
+    }
+
+    /// Returns the time of the shop's last restore; 0 if there was none.
+    pub fn generation(&self) -> u64 {
+        let restores = self.files.secrets.get(Restore::FILE);
+        restores.and_then(|lines| Restore::last_in(lines)).map_or(0, |restore| restore.at_ms)
+    }
 }
 
 /// The files that every machine of a shop needs, by name.

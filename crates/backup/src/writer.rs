@@ -1,6 +1,6 @@
 //! Writes the file of a backup as a stream.
 
-use crate::record::{FORMAT, Signature};
+use crate::record::{FORMAT, INCREMENT_FORMAT, Signature};
 use crate::{Header, Recipients, Record};
 use age::stream::StreamWriter;
 use flate2::Compression;
@@ -31,7 +31,8 @@ impl<W: Write> BackupWriter<W> {
             Output::Encrypted(encryptor.wrap_output(output)?)
         };
         let mut writer = Self(GzEncoder::new(output, COMPRESSION));
-        writer.line(&Signature { bookend_backup: FORMAT })?;
+        let format = if header.previous.is_some() { INCREMENT_FORMAT } else { FORMAT };
+        writer.line(&Signature { bookend_backup: format })?;
         writer.line(header)?;
         Ok(writer)
     }

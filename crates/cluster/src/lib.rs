@@ -5,6 +5,7 @@
 //! only to check whether an address belongs to this machine. It does not know which members are *alive*, and an address proves
 //! nothing: safety depends on the journals alone.
 
+mod bucket;
 mod line;
 mod machines;
 mod membership;
@@ -22,6 +23,7 @@ mod shop_mark;
 mod shop_url;
 mod unattended;
 
+pub use bucket::{BucketField, BucketSettings, InvalidBucketField};
 pub use machines::{Machine, machines};
 pub use membership::{Ensemble, MembershipSetting, ZooKeeperAddress};
 pub use mistakes::EnvCfgErrors;

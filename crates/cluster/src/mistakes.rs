@@ -76,6 +76,8 @@ pub(crate) enum Mistake {
         "`backup_recipient` is not a public key of age: write the one that `age-keygen` prints, which begins with age1"
     )]
     NotARecipient,
+    #[error(transparent)]
+    Bucket(#[from] crate::InvalidBucketField),
     #[error("`{given}` is given, but `{missing}` is missing: HTTPS needs a certificate and its key")]
     Incomplete { given: &'static str, missing: &'static str },
     #[error("`membership` is {value:?}: write static or zookeeper")]

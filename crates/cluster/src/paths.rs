@@ -51,6 +51,11 @@ impl Paths {
         self.root.join("backups")
     }
 
+    /// Returns the directory in which this machine notes what it has sent to the bucket.
+    pub fn offsite(&self) -> PathBuf {
+        self.root.join("offsite")
+    }
+
     /// Returns the directory of process ids and locks, which are only needed while processes run.
     pub fn run(&self) -> PathBuf {
         self.root.join("run")

@@ -121,6 +121,12 @@ impl Draft {
         if let Some(advice) = self.public.acme_obstacle(self.values.contains_key(CERTIFICATE), spans_machines, ports) {
             return Some((Some(self.values[ACME].0), Mistake::Invalid { key: ACME, value: "on".into(), advice }));
         }
+        // A value that is given but wrong has its own mistake.
+        if let Some(Err(missing)) = self.unattended.backups.bucket.as_ref().map(crate::BucketSettings::check_complete)
+            && !self.values.contains_key(missing.0.key())
+        {
+            return Some((None, missing.into()));
+        }
         let (given, missing) = match (self.values.get(CERTIFICATE), self.values.get(CERTIFICATE_KEY)) {
             (Some((line, _)), None) => ((*line, CERTIFICATE), CERTIFICATE_KEY),
             (None, Some((line, _))) => ((*line, CERTIFICATE_KEY), CERTIFICATE),

@@ -1,6 +1,7 @@
 //! The keys of `env.cfg` for a shop that runs unattended: backups, alarms, and the proxies in front of it.
 
 use crate::mistakes::{Mistake, excerpt};
+use crate::{BucketField, BucketSettings};
 use ipnet::IpNet;
 use std::fmt;
 use std::net::IpAddr;
@@ -17,12 +18,17 @@ const ALARM_AFTER: &str = "alarm_after";
 const ALARM_URL: &str = "alarm_url";
 const HEARTBEAT_URL: &str = "heartbeat_url";
 const TRUSTED_PROXIES: &str = "trusted_proxies";
-pub(crate) const KEYS: [&str; 9] = [
+pub(crate) const KEYS: [&str; 14] = [
     BACKUP_DIR,
     BACKUP_EVERY,
     BACKUP_KEEP,
     BACKUP_RECIPIENT,
     BACKUP_COMMAND,
+    BucketField::Endpoint.key(),
+    BucketField::Name.key(),
+    BucketField::Region.key(),
+    BucketField::KeyId.key(),
+    BucketField::Secret.key(),
     ALARM_AFTER,
     ALARM_URL,
     HEARTBEAT_URL,
@@ -50,11 +56,21 @@ pub struct BackupSettings {
     pub recipients: Vec<String>,
     /// A shell command that runs after each backup, with the file as `$1`.
     pub command: Option<Confidential>,
+    /// The bucket of the off-site copy. Nothing is sent there without [`Self::recipients`].
+    pub bucket: Option<BucketSettings>,
 }
 
 impl Default for BackupSettings {
     fn default() -> Self {
-        Self { directory: None, every: None, is_off: false, keep: DEFAULT_KEEP, recipients: Vec::new(), command: None }
+        Self {
+            directory: None,
+            every: None,
+            is_off: false,
+            keep: DEFAULT_KEEP,
+            recipients: Vec::new(),
+            command: None,
+            bucket: None,
+        }
     }
 }
 
@@ -157,7 +173,11 @@ impl UnattendedSettings {
                 let advice = "write addresses or networks with commas between them, such as 192.0.2.10,10.88.0.0/16";
                 self.trusted_proxies = TrustedProxies(networks.ok_or_else(|| invalid(advice))?);
             }
-            _ => (),
+            _ => {
+                if let Some(field) = BucketField::from_key(key) {
+                    self.backups.bucket.get_or_insert_default().set(field, value)?;
+                }
+            }
         }
         Ok(())
     }
@@ -230,6 +250,7 @@ mod tests {
             "backup_keep=0",
             "backup_recipient=AGE-SECRET-KEY-1HIDDEN",
             "backup_recipient=,",
+            "backup_s3_endpoint=https://id:HIDDEN@s3.example",
             "alarm_after=soon",
             "alarm_url=hc-ping.example/HIDDEN",
             "heartbeat_url=file:///HIDDEN",

@@ -31,10 +31,12 @@ pub enum AlarmKind {
     SharedAddress,
     /// A frontend can't accept connections.
     Connections,
+    /// The off-site copy is 15 minutes behind.
+    Offsite,
 }
 
 impl AlarmKind {
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 13] = [
         Self::ReplicaDown,
         Self::StrandedUnits,
         Self::Disk,
@@ -47,6 +49,7 @@ impl AlarmKind {
         Self::UnpaidOrders,
         Self::SharedAddress,
         Self::Connections,
+        Self::Offsite,
     ];
 
     /// Returns its name in JSON, and in the label `kind` of the metric `frontend_alarms`.
@@ -64,6 +67,7 @@ impl AlarmKind {
             Self::UnpaidOrders => "unpaid_orders",
             Self::SharedAddress => "shared_address",
             Self::Connections => "connections",
+            Self::Offsite => "offsite",
         }
     }
 }

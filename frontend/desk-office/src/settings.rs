@@ -7,6 +7,7 @@ mod choices;
 mod field;
 pub(crate) mod guarantee;
 pub(crate) mod legal;
+pub(crate) mod offsite;
 mod page;
 mod payments;
 mod section;

@@ -22,6 +22,7 @@ pub use wording::{Description, PAGE};
 use crate::Config;
 use crate::backups::Backups;
 use crate::frontends::Frontends;
+use crate::offsite_copy::OffsiteCopy;
 use cluster::{AlarmSettings, Member};
 use exchange::{LocalStatus, RecordFile};
 use fault::{Fault, Translations};
@@ -98,6 +99,7 @@ pub(crate) struct Sources {
     pub(crate) clients: Clients,
     pub(crate) readiness: Readiness,
     pub(crate) backups: Arc<Backups>,
+    pub(crate) offsite: Arc<OffsiteCopy>,
 }
 
 pub struct Alarms {
@@ -107,6 +109,7 @@ pub struct Alarms {
     clients: Clients,
     readiness: Readiness,
     backups: Arc<Backups>,
+    offsite: Arc<OffsiteCopy>,
     spans_machines: bool,
     webhooks: Webhooks,
     file: tokio::sync::Mutex<RecordFile>,
@@ -116,7 +119,7 @@ pub struct Alarms {
 impl Alarms {
     /// Creates the alarms, with the record of the last run.
     pub(crate) fn new(config: Config, frontends: Frontends, sources: Sources) -> Self {
-        let Sources { shop, clients, readiness, backups } = sources;
+        let Sources { shop, clients, readiness, backups, offsite } = sources;
         let file = RecordFile::open(&config);
         let state = State {
             timers: Timers::new(clock::now_ms()),
@@ -134,6 +137,7 @@ impl Alarms {
             clients,
             readiness,
             backups,
+            offsite,
             webhooks: Webhooks::default(),
             file: file.into(),
             state: state.into(),
@@ -267,6 +271,7 @@ impl Alarms {
         let mut replicas: Vec<Replica> = others.chain([own]).collect();
         replicas.sort_by(|one, other| one.name.cmp(&other.name));
         let backup = self.backups.fault();
+        let offsite = self.offsite.report().and_then(|report| report.fault(self.after_ms(), clock::now_ms()));
         let stranded = shop::about::stranded(catalogs.fleet());
         let state = self.state();
         Observation {
@@ -275,6 +280,8 @@ impl Alarms {
             stranded,
             mail: state.mail_failure().cloned(),
             backup,
+            offsite,
+            is_offsite_unconfirmed: self.offsite.is_unconfirmed(),
             payment: state.statuses().filter_map(|status| status.payment).min(),
             unpaid_stock: state.unpaid_stock,
             shared_address: state.statuses().filter_map(|status| status.shared_address).min(),

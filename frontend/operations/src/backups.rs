@@ -125,8 +125,13 @@ impl Backups {
     /// Notes that the backup with this name was downloaded.
     pub fn note_download(&self, name: &str) {
         if let Some(at_ms) = self.directory().time_of(name) {
-            self.change(|state| state.note_download(at_ms, clock::now_ms()));
+            self.note_copy(at_ms);
         }
+    }
+
+    /// Notes that the shop's state at this time is stored away from its server.
+    pub(crate) fn note_copy(&self, at_ms: u64) {
+        self.change(|state| state.note_download(at_ms, clock::now_ms()));
     }
 
     /// Looks at all machines, and returns their backups.

@@ -1,11 +1,12 @@
-//! What a frontend does so that the shop can run unattended: it schedules backups, and raises alarms. It also starts the
-//! command that fetches covers.
+//! What a frontend does so that the shop can run unattended: it schedules backups, keeps the off-site copy current, and raises
+//! alarms. It also starts the command that fetches covers.
 
 pub mod alarms;
 pub mod backups;
 mod config;
 mod covers;
 pub mod frontends;
+pub mod offsite_copy;
 
 pub use config::Config;
 pub use covers::CoverFetcher;
@@ -14,6 +15,7 @@ use alarms::{Alarms, Sources};
 use backups::Backups;
 use cluster::{Member, ShopMark};
 use frontends::Frontends;
+use offsite_copy::OffsiteCopy;
 use serve::endpoint::Endpoint;
 use serve::{Caller, Readiness, task};
 use shop::Shop;
@@ -26,6 +28,7 @@ pub struct Operations {
     pub alarms: Arc<Alarms>,
     /// The scheduled backups.
     pub backups: Arc<Backups>,
+    pub offsite: Arc<OffsiteCopy>,
     pub covers: CoverFetcher,
     config: Config,
     frontends: Frontends,
@@ -45,9 +48,17 @@ impl Operations {
         let frontends = Frontends::watch(config.clone(), caller, frontends);
         let backups = Arc::new(Backups::new(config.clone(), frontends.clone()));
         let covers = CoverFetcher { config: config.clone(), catalogs: Arc::clone(&clients.catalogs) };
-        let sources = Sources { shop: Arc::clone(&shop), clients, readiness, backups: Arc::clone(&backups) };
+        let offsite =
+            Arc::new(OffsiteCopy::new(config.clone(), frontends.clone(), Arc::clone(&shop), Arc::clone(&backups)));
+        let sources = Sources {
+            shop: Arc::clone(&shop),
+            clients,
+            readiness,
+            backups: Arc::clone(&backups),
+            offsite: Arc::clone(&offsite),
+        };
         let alarms = Arc::new(Alarms::new(config.clone(), frontends.clone(), sources));
-        Self { alarms, backups, covers, config, frontends, shop }
+        Self { alarms, backups, offsite, covers, config, frontends, shop }
     }
 
     /// Starts the tasks that run as long as the frontend does.
@@ -56,6 +67,7 @@ impl Operations {
         task::spawn(self.frontends.clone().follow_roster());
         self.alarms.spawn_tasks();
         self.backups.spawn_tasks();
+        task::spawn(Arc::clone(&self.offsite).drive());
         task::spawn(Arc::clone(&self.backups).follow_checklist(Arc::clone(&self.shop)));
         task::spawn(Arc::clone(&self.backups).follow_downloads(Arc::clone(&self.shop)));
         if let Some(env_cfg) = self.config.env_cfg() {
@@ -75,5 +87,5 @@ async fn mark_shop(shop: Arc<Shop>, mark: ShopMark) {
 
 /// Returns the endpoints for other frontends, within the scope `/internal`. They need [`Operations`] as application data.
 pub fn endpoints() -> Vec<Endpoint> {
-    std::iter::once(alarms::endpoint()).chain(backups::endpoints()).collect()
+    [alarms::endpoint(), offsite_copy::endpoint()].into_iter().chain(backups::endpoints()).collect()
 }

@@ -15,7 +15,7 @@ pub(super) struct Secret {
     pub(super) recipient: Option<Setting>,
 }
 
-pub(super) const SECRETS: [Secret; 2] = [
+pub(super) const SECRETS: [Secret; 3] = [
     Secret {
         setting: Setting::SmtpPassword,
         item: "smtp_password_sealed",
@@ -26,6 +26,12 @@ pub(super) const SECRETS: [Secret; 2] = [
         setting: Setting::StripeKey,
         item: "stripe_key_sealed",
         context: "bookend frontend stripe key v1",
+        recipient: None,
+    },
+    Secret {
+        setting: Setting::Offsite,
+        item: "offsite_sealed",
+        context: "bookend frontend off-site copy v1",
         recipient: None,
     },
 ];

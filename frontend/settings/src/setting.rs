@@ -151,6 +151,8 @@ settings! {
     About: "about", PAGE;
     /// Whether visitors see the state of the replicas and the number of orders.
     PublicStatus: "public_status", LINE;
+    /// The bucket of the off-site copy with its key, and the public key for its files, as JSON. It is stored encrypted.
+    Offsite: "offsite", TABLE;
     /// What the owner has skipped, confirmed or hidden in the checklist of a new shop.
     Checklist: "checklist", PARAGRAPH;
 }

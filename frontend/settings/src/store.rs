@@ -113,11 +113,15 @@ impl SettingsStore {
     /// # Errors
     /// [`ObjectsError`] if this frontend has never read them, and can't now.
     pub async fn loaded(&self) -> Result<Arc<ShopSettings>, ObjectsError> {
-        let is_loaded = || self.objects.is_none() || self.cached.borrow().is_some();
-        if !is_loaded() {
+        if !self.is_loaded() {
             self.refresh().await;
         }
-        if is_loaded() { Ok(self.current()) } else { Err(ObjectsError::Unreachable) }
+        if self.is_loaded() { Ok(self.current()) } else { Err(ObjectsError::Unreachable) }
+    }
+
+    /// Whether this frontend has read the settings, or the shop can't have any.
+    pub fn is_loaded(&self) -> bool {
+        self.objects.is_none() || self.cached.borrow().is_some()
     }
 
     /// Whether the shop has staff or settings.

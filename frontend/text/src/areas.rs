@@ -24,6 +24,7 @@ mod desk_failures;
 mod desk_fakes;
 mod desk_imports;
 mod desk_lists;
+mod desk_offsite;
 mod desk_online;
 mod desk_order_page;
 mod desk_orders;

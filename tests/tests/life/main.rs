@@ -14,6 +14,7 @@ mod join;
 mod machines;
 mod missing_disk;
 mod moves;
+mod offsite_copy;
 mod own_pages;
 mod proxy;
 mod public_shop;

@@ -19,6 +19,7 @@ mod lists;
 mod machines;
 mod million;
 mod month;
+mod offsite_copy;
 mod outbox;
 mod reads;
 mod sale;
@@ -61,6 +62,8 @@ pub(crate) enum Name {
     Checkout,
     /// The rate of these purchases with PostgreSQL, compared with the baseline
     CheckoutShared,
+    /// Purchases while the off-site copy is sent, compared with a shop without one. Needs minio
+    Offsite,
     /// The time from the last of 18,000 such purchases to the last mail
     Outbox,
     /// The bytes of a shipped order at an order replica, compared with the baseline
@@ -90,6 +93,8 @@ pub(crate) enum Name {
     Desk,
     /// Time and memory of backup and restore of the same two shops
     Backup,
+    /// The off-site copy of one more order in the same two shops. Needs minio
+    Increment,
     /// A month's reports, a restart and purchases in the same two shops
     Growth,
 }
@@ -147,6 +152,7 @@ pub(crate) async fn measure(
         Name::Carts => carts::measure(setting).await,
         Name::Checkout => checkout::measure(setting).await,
         Name::CheckoutShared => checkout_shared::measure(setting).await,
+        Name::Offsite => offsite_copy::measure_purchases(setting).await,
         Name::Outbox => outbox::measure(setting).await,
         Name::Storage => storage::measure(setting).await,
         Name::Home => home::measure(setting).await,
@@ -162,6 +168,7 @@ pub(crate) async fn measure(
         Name::Million => million::measure(setting).await,
         Name::Desk => desk::measure(setting, shop_pair.get(setting).await?).await,
         Name::Backup => backup::measure(setting, shop_pair.get(setting).await?).await,
+        Name::Increment => offsite_copy::measure_increment(setting, shop_pair.get(setting).await?).await,
         Name::Growth => growth::measure(setting, shop_pair.get(setting).await?).await,
     }
 }

@@ -1,5 +1,7 @@
 //! The amounts of data that the parts work with.
 
+use std::time::Duration;
+
 /// The amounts of data of a run.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Sizes {
@@ -20,6 +22,8 @@ pub(crate) struct Sizes {
     pub(crate) burst_orders: u32,
     /// Orders whose disk space is measured.
     pub(crate) shipped_orders: u32,
+    /// A measurement beside the off-site copy, which sends a file every 30 seconds.
+    pub(crate) copy_interval: Duration,
 }
 
 impl Sizes {
@@ -34,6 +38,7 @@ impl Sizes {
         timed_purchases: 150,
         burst_orders: 18_000,
         shipped_orders: 500,
+        copy_interval: Duration::from_secs(30),
     };
 
     /// The sizes for `--quick`.
@@ -47,5 +52,6 @@ impl Sizes {
         timed_purchases: 20,
         burst_orders: 200,
         shipped_orders: 50,
+        copy_interval: Duration::from_secs(2),
     };
 }

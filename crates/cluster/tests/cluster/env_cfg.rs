@@ -136,7 +136,8 @@ fn the_message_for_an_unknown_key_has_the_nearest_key_or_the_valid_forms() {
     assert_eq!(
         mistakes_after_smallest("database_url=x\n"),
         "env.cfg has 1 mistake:\n  line 7: unknown key \"database_url\": a key is `membership`, `zookeeper`, `pem_file`, `ssh_user`, `frontend_cert`, `frontend_key`, `store`, \
-         `backup_dir`, `backup_every`, `backup_keep`, `backup_recipient`, `backup_command`, `alarm_after`, `alarm_url`, `heartbeat_url`, \
+         `backup_dir`, `backup_every`, `backup_keep`, `backup_recipient`, `backup_command`, `backup_s3_endpoint`, `backup_s3_bucket`, \
+         `backup_s3_region`, `backup_s3_key_id`, `backup_s3_secret`, `alarm_after`, `alarm_url`, `heartbeat_url`, \
          `trusted_proxies`, `url`, `acme`, `acme_directory`, `acme_http_port`, or the name \
          of a replica with _ip or _port behind it, and a replica is `catalogA` to `catalogZ`, `orderA` to `orderZ`, `cartA` to `cartZ`, or `frontend`, \
          `frontendB` to `frontendZ`"

@@ -1,6 +1,6 @@
 //! The routes of the settings, staff and API tokens.
 
-use crate::settings::{self, backups, checklist, guarantee, legal, test_mail};
+use crate::settings::{self, backups, checklist, guarantee, legal, offsite, test_mail};
 use crate::staff::{self, tokens};
 use serve::endpoint::{Endpoint, page_at};
 
@@ -42,6 +42,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         page_at("/desk/settings/checklist").read(checklist::show).post(checklist::mark).example("token=x&set=logo"),
         page_at("/desk/settings/test-mail").read(test_mail::show).post(test_mail::send).example("token=x&to=ann"),
         page_at("/desk/settings/backups").read(backups::show).post(backups::start).example("token=x&key=k"),
+        page_at("/desk/settings/offsite").read(offsite::show).post(offsite::change).example("token=x&bucket=books"),
         page_at("/desk/settings/backups/events").get(backups::events),
         // No HEAD: a download is recorded.
         page_at("/desk/settings/backups/{name}").get(backups::download),

@@ -3,6 +3,7 @@
 
 mod picture;
 
+use super::offsite::OffsiteSection;
 use actix_web::body::SizedStream;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
@@ -33,7 +34,10 @@ use web::visitor;
 struct BackupsPage {
     frame: Frame,
     desk: DeskFrame,
+    offsite: OffsiteSection,
     picture: Picture,
+    /// Whether copies leave the server by themselves, so that the checklist needs no confirmation.
+    is_copied: bool,
     /// Whether the checklist's step is done.
     is_confirmed: bool,
 }
@@ -63,9 +67,12 @@ pub(crate) async fn show(
     let texts = visitor::texts(&request);
     // The page is needed most when parts of the shop are down, so it does without the settings then.
     let (settings, backups) = futures::join!(shop.settings.loaded(), operations.backups.overview());
+    let has_offsite_copy = operations.offsite.report().is_some_and(|report| report.stored_ms.is_some());
     let page = BackupsPage {
         frame: frame(&request, texts.desk_backups().title()),
         desk: DeskFrame::new(&shop, &session, Section::Settings),
+        offsite: OffsiteSection::new(&shop, &operations.offsite, texts),
+        is_copied: has_offsite_copy || backups.has_command && backups.copied_ms.is_some(),
         picture: Picture::new(&shop, &session, texts, backups, query.started.is_some()),
         is_confirmed: settings.is_ok_and(|settings| settings.checklist_marks().has(Mark::BackedUp)),
     };

@@ -97,6 +97,7 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::Picks => texts.desk_appearance().picks(),
         Setting::About => texts.desk_appearance().about(),
         Setting::PublicStatus => texts.desk_appearance().public_status(),
+        Setting::Offsite => texts.desk_offsite().title(),
         Setting::Checklist => words.checklist_title(),
     }
 }

@@ -86,7 +86,7 @@ impl Submission {
             ..Self::default()
         };
         submission.form.baseline = fields.remove("baseline").unwrap_or_default();
-        let secrets = Setting::ALL.into_iter().filter(|setting| setting.is_secret());
+        let secrets = [Setting::SmtpPassword, Setting::StripeKey].into_iter();
         submission.form.removals = secrets.filter(|secret| fields.remove(&removal_name(*secret)).is_some()).collect();
         for table in Table::ALL {
             submission.read_table(&mut fields, table, currency, texts);
@@ -111,6 +111,7 @@ impl Submission {
                     Setting::Logo
                         | Setting::Photo
                         | Setting::Checklist
+                        | Setting::Offsite
                         | Setting::BlockedSenders
                         | Setting::SupplierNames
                         | Setting::SupplierLayouts

@@ -95,7 +95,10 @@ pub(super) async fn alarms(
     }
     alarms.extend(distance_sales_alarm(shop, texts).await);
     if !settings.is_rehearsal() {
-        let warnings = backup_warnings::warnings(texts, settings.zone(), &operations.backups.known_overview());
+        let mut warnings = backup_warnings::warnings(texts, settings.zone(), &operations.backups.known_overview());
+        if operations.offsite.report().is_some_and(|report| report.upkeep_failure().is_some()) {
+            warnings.push(texts.desk_offsite().upkeep_failing().to_owned());
+        }
         alarms.extend(
             warnings
                 .into_iter()

@@ -1,5 +1,6 @@
 //! What can be wrong with a shop. Frontends store these values, and send them to each other.
 
+use crate::offsite_copy::OffsiteFault;
 use serde::{Deserialize, Serialize};
 use serve::clock::ClockJump;
 use std::collections::BTreeMap;
@@ -29,6 +30,8 @@ pub(super) enum Fault {
     BackupFailed { is_command: bool, reason: String },
     /// A backup has been due for long.
     BackupOverdue { last_ms: Option<u64> },
+    /// The off-site copy is too far behind.
+    Offsite(OffsiteFault),
     /// The certificate of these frontends ends soon, or they have rejected its successor.
     Certificate {
         frontends: Vec<String>,
@@ -75,6 +78,7 @@ impl Fault {
             Self::Mail(_) => AlarmKind::Mail,
             Self::BackupFailed { .. } => AlarmKind::BackupFailed,
             Self::BackupOverdue { .. } => AlarmKind::BackupOverdue,
+            Self::Offsite(_) => AlarmKind::Offsite,
             Self::Certificate { .. } => AlarmKind::Certificate,
             Self::Payment(_) => AlarmKind::Payment,
             Self::Clock { .. } => AlarmKind::Clock,

@@ -3,6 +3,7 @@
 use super::fault::{Fault, Machine, PaymentFault, Translations};
 use super::unpaid_stock::UnpaidStock;
 use crate::backups::BackupFault;
+use crate::offsite_copy::OffsiteFault;
 use backup::status::BackupStage;
 use cluster::{ReplicaName, Tier};
 use serve::State;
@@ -25,6 +26,9 @@ pub(super) struct Observation {
     pub(super) stranded: StrandedAlarm,
     pub(super) mail: Option<Translations>,
     pub(super) backup: Option<BackupFault>,
+    pub(super) offsite: Option<OffsiteFault>,
+    /// Whether the off-site copy has not succeeded since this frontend's start.
+    pub(super) is_offsite_unconfirmed: bool,
     pub(super) payment: Option<PaymentFault>,
     /// `None` while it can't be measured.
     pub(super) unpaid_stock: Option<UnpaidStock>,
@@ -92,6 +96,7 @@ impl Observation {
             }
             BackupFault::Overdue { last_ms } => Fault::BackupOverdue { last_ms },
         }));
+        faults.extend(self.offsite.clone().map(Fault::Offsite));
         faults.extend(self.certificate_fault());
         faults.extend(self.payment.map(Fault::Payment));
         faults.extend(self.unpaid_stock.and_then(UnpaidStock::fault));
@@ -116,6 +121,7 @@ impl Observation {
             // Their settings are in the cart tier.
             Fault::Mail(_) | Fault::Payment(_) => self.stops_carts(),
             Fault::UnpaidOrders { .. } => self.unpaid_stock.is_none(),
+            Fault::Offsite(_) => self.is_offsite_unconfirmed,
             Fault::Connections { frontends } => is_silent(frontends),
             Fault::Replica { .. }
             | Fault::BackupFailed { .. }

@@ -4,6 +4,7 @@ use super::Alarm;
 use super::fault::{Fault, PaymentFault};
 use super::observation::Effect;
 use super::record::{News, Notice, Phase};
+use crate::offsite_copy::{OffsiteFault, explain};
 use serve::clock::ClockJump;
 use shop::settings::{Setting, ShopSettings};
 use std::collections::BTreeSet;
@@ -67,6 +68,7 @@ pub(super) fn public_text(fault: &Fault) -> String {
         Fault::Disk { .. } | Fault::Certificate { .. } | Fault::Connections { .. } => {
             format!("{title}: {}", fault.subject())
         }
+        Fault::Offsite(OffsiteFault { failure: Some(failure), .. }) => format!("{title}: {}", failure.cause.summary()),
         _ => title,
     }
 }
@@ -84,6 +86,7 @@ fn title(texts: Texts, fault: &Fault) -> String {
         Fault::Mail(_) => words.mail().into(),
         Fault::BackupFailed { .. } => words.backup_failed().into(),
         Fault::BackupOverdue { .. } => words.backup_overdue().into(),
+        Fault::Offsite(_) => texts.desk_offsite().alarm().into(),
         Fault::Certificate { ends_ms: 0, .. } => words.no_certificate().into(),
         Fault::Certificate { ends_soon: true, .. } => words.certificate().into(),
         Fault::Certificate { ends_soon: false, .. } => words.certificate_rejected().into(),
@@ -157,6 +160,7 @@ impl Writer<'_> {
         let fault = &alarm.fault;
         let detail = match fault {
             Fault::BackupFailed { reason, .. } => Some(reason),
+            Fault::Offsite(fault) => fault.failure.as_ref().map(|failure| &failure.detail),
             Fault::Certificate { rejection, .. } => rejection.as_ref(),
             _ => None,
         };
@@ -213,6 +217,10 @@ impl Writer<'_> {
             Fault::BackupFailed { is_command: true, .. } => words.backup_command_text().into(),
             Fault::BackupOverdue { last_ms: Some(last_ms) } => words.backup_overdue_text(self.moment(*last_ms)),
             Fault::BackupOverdue { last_ms: None } => words.no_backup_text().into(),
+            Fault::Offsite(OffsiteFault { stored_ms: Some(at_ms), .. }) => {
+                self.texts.desk_offsite().behind_since(self.moment(*at_ms))
+            }
+            Fault::Offsite(OffsiteFault { stored_ms: None, .. }) => self.texts.desk_offsite().behind().into(),
             Fault::Certificate { ends_ms: 0, .. } => words.no_certificate_text().into(),
             Fault::Certificate { ends_ms, rejection, .. } => {
                 let end = words.certificate_text(fault.subject(), self.moment(*ends_ms));
@@ -242,6 +250,8 @@ impl Writer<'_> {
             Fault::Mail(_) => words.mail_action(),
             Fault::Clock { .. } => words.clock_action(),
             Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => words.backup_action(),
+            Fault::Offsite(OffsiteFault { failure: Some(failure), .. }) => explain(self.texts, failure.cause),
+            Fault::Offsite(OffsiteFault { failure: None, .. }) => self.texts.desk_offsite().slow(),
             Fault::Certificate { is_automatic: true, .. } => words.renewal_action(),
             Fault::Certificate { .. } => words.certificate_action(),
             Fault::Payment(PaymentFault::LiveKeyInSimulation) => words.simulation_action(),
@@ -259,7 +269,7 @@ impl Writer<'_> {
         match fault {
             Fault::Stranded { .. } => Some(("/desk/replicas".into(), self.texts.alarms().show_stranded())),
             Fault::Mail(_) => Some((setting(Setting::Smtp), self.texts.desk_today().check_mail())),
-            Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => {
+            Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } | Fault::Offsite(_) => {
                 Some((BACKUP_PAGE.into(), self.texts.alarms().check_backups()))
             }
             Fault::Payment(PaymentFault::BadKey | PaymentFault::AccountRefuses) => {

@@ -149,8 +149,8 @@ texts! {
             en "A backup has your customers’ data, and secrets that open this desk. An encrypted one (.age) needs its key.",
             de "Eine Sicherung enthält Kundendaten und Geheimnisse, die diese Verwaltung öffnen. Eine verschlüsselte (.age) braucht ihren Schlüssel.";
         leftover_backups_action:
-            en "Ask for the files to be deleted. Change the password of the mail server, the Stripe key and the passwords in env.cfg. Then run these commands in the shop’s folder; staff and customers sign in again afterwards.",
-            de "Lassen Sie die Dateien löschen. Ändern Sie das Passwort des Mailservers, den Stripe-Schlüssel und die Passwörter in env.cfg. Führen Sie dann diese Befehle im Ordner des Shops aus; Personal und Kundschaft melden sich danach neu an.";
+            en "Ask for the files to be deleted. If a recovery file is among them, set up the off-site copy again with a new access key, and delete the old key. Change the password of the mail server, the Stripe key and the passwords in env.cfg. Then run these commands in the shop’s folder; staff and customers sign in again afterwards.",
+            de "Lassen Sie die Dateien löschen. Ist eine Wiederherstellungsdatei darunter, richten Sie die externe Sicherung mit einem neuen Zugangsschlüssel neu ein, und löschen Sie den alten. Ändern Sie das Passwort des Mailservers, den Stripe-Schlüssel und die Passwörter in env.cfg. Führen Sie dann diese Befehle im Ordner des Shops aus; Personal und Kundschaft melden sich danach neu an.";
         downloads_unavailable:
             en "The downloads can’t be listed at the moment. Reload the page shortly.",
             de "Die Downloads lassen sich gerade nicht auflisten. Laden Sie die Seite gleich noch einmal.";

@@ -5,6 +5,7 @@ use crate::macros::texts;
 texts! {
     desk_backups: DeskBackupTexts {
         title: en "Backups", de "Datensicherung";
+        daily_files: en "Backup files on this server", de "Sicherungsdateien auf diesem Server";
         about:
             en "One file brings back your books, orders, customers, invoices and settings after a disk or a machine is lost.",
             de "Eine Datei bringt Bücher, Bestellungen, Kunden, Rechnungen und Einstellungen zurück, wenn eine Festplatte oder ein Rechner verloren geht.";
@@ -36,17 +37,11 @@ texts! {
         shortly: en "In a moment", de "In Kürze";
 
         copy: en "Copy elsewhere", de "Kopie außer Haus";
-        no_copy:
-            en "None. If the machine is lost, so are its backups.",
-            de "Keine. Geht der Rechner verloren, sind auch seine Sicherungen weg.";
-        copy_hint:
-            en ["Download a file regularly, or have ", " in env.cfg send each one to another place."],
-            de ["Laden Sie regelmäßig eine Datei herunter, oder lassen Sie jede mit ", " in env.cfg an einen anderen Ort senden."];
         after_each: en "After each backup", de "Nach jeder Sicherung";
         last_copy(when): en "Last sent on {when}.", de "Zuletzt gesendet am {when}.";
         never_copied: en "None has been sent yet.", de "Bisher wurde keine gesendet.";
 
-        encryption: en "Encryption", de "Verschlüsselung";
+        encryption: en "File encryption", de "Verschlüsselung der Dateien";
         encrypts: en "On", de "Ein";
         key_hint:
             en "Keep the secret key away from the shop’s machine. Without it, nobody can restore these backups.",
@@ -111,20 +106,20 @@ texts! {
 
         restore: en "Restoring", de "Wiederherstellen";
         restore_about:
-            en "The shop returns as it was when the backup began. To try only a file and its key, add --check. For a trial copy that sends nothing, add --rehearsal.",
-            de "Der Laden kehrt so zurück, wie er zu Beginn der Sicherung war. Um nur eine Datei und ihren Schlüssel zu prüfen, ergänzen Sie --check. Für einen Probelauf, der nichts versendet, ergänzen Sie --rehearsal.";
+            en "A recovery file brings back the newest state. A backup file brings back the state of its own time. To try only a file and its key, add --check. For a trial copy that sends nothing, add --rehearsal.",
+            de "Die Wiederherstellungsdatei bringt den neuesten Stand zurück, eine Sicherungsdatei den Stand ihres Zeitpunkts. Um nur eine Datei und ihren Schlüssel zu prüfen, ergänzen Sie --check. Für einen Probelauf, der nichts versendet, ergänzen Sie --rehearsal.";
         restore_folder:
-            en "Put the file into an empty folder, on a machine that has Bookend.",
-            de "Legen Sie die Datei in einen leeren Ordner, auf einem Rechner mit Bookend.";
+            en "Put your recovery file or a backup file into an empty folder, on a machine that has Bookend.",
+            de "Legen Sie Ihre Wiederherstellungsdatei oder eine Sicherungsdatei in einen leeren Ordner, auf einem Rechner mit Bookend.";
         restore_commands: en "Run these commands in that folder:", de "Führen Sie in diesem Ordner diese Befehle aus:";
         file_placeholder: en "FILE", de "DATEI";
         restore_manual:
-            en ["For an encrypted file, add ", " with your secret key. The manual has the details in docs/backups.md."],
-            de ["Bei einer verschlüsselten Datei ergänzen Sie ", " mit Ihrem geheimen Schlüssel. Einzelheiten stehen im Handbuch unter docs/backups.md."];
+            en ["For a backup file whose name ends in .age, add ", " with your secret key. The manual has the details in docs/backups.md."],
+            de ["Bei einer Sicherungsdatei mit der Endung .age ergänzen Sie ", " mit Ihrem geheimen Schlüssel. Einzelheiten stehen im Handbuch unter docs/backups.md."];
 
         confirm_hint:
-            en "This step is done when you download a backup, or a copy is sent elsewhere. If you back up in another way, confirm it here.",
-            de "Dieser Schritt ist erledigt, sobald Sie eine Sicherung herunterladen oder eine Kopie außer Haus geht. Sichern Sie auf andere Weise, bestätigen Sie es hier.";
+            en "This step is done when the off-site copy runs, or you download a backup. If you back up in another way, confirm it here.",
+            de "Dieser Schritt ist erledigt, sobald die externe Sicherung läuft oder Sie eine Sicherung herunterladen. Sichern Sie auf andere Weise, bestätigen Sie es hier.";
         confirm: en "Backups are arranged", de "Die Sicherung ist geregelt";
         confirmed: en "The checklist counts backups as arranged.", de "Die Sicherung gilt als geregelt.";
         undo: en "Take that back", de "Zurücknehmen";

@@ -65,8 +65,8 @@ texts! {
             en ["Stop anonymous orders", "Any program can still reserve books without a customer."],
             de ["Anonyme Bestellungen sperren", "Noch kann jedes Programm ohne Namen Bücher reservieren."];
         backups:
-            en ["Arrange backups", "Keep a copy away from the shop’s machine."],
-            de ["Datensicherung regeln", "Bewahren Sie eine Kopie an einem anderen Ort auf."];
+            en ["Arrange backups", "Without an off-site copy, losing the server means losing the shop."],
+            de ["Datensicherung regeln", "Ohne externe Sicherung geht mit dem Server auch der Shop verloren."];
 
         invoice:
             en ["Who may pay by invoice?", "So far any stranger can get books first and pay later. You can keep that for orders that staff enter."],

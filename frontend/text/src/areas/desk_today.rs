@@ -54,12 +54,14 @@ texts! {
                 "Count the shelf, but first put the books of those orders aside. Deliveries are missing, and sold copies may be on sale again, unless a rollback has kept them out of stock.",
                 "Check each open order: it may have been paid, sent, collected or refunded since. Record that again.",
                 "Repeat later changes of books, settings, staff, API tokens and secrets, and erasures of customers’ data.",
+                "If you have an off-site copy, check under Settings, Backups that it runs, and that the code there is the one in your recovery file.",
             ],
             de [
                 "Suchen Sie spätere Bestellungen, Rechnungen und Zahlungen im Postfach, auf Papier und bei Ihrer Bank oder Stripe. Nach einem Rollback stehen sie auch in der Sicherung in data/before-rollback.",
                 "Legen Sie die Bücher dieser Bestellungen beiseite, und zählen Sie dann das Regal. Lieferungen fehlen, und Verkauftes kann wieder im Verkauf sein, wenn kein Rollback es abgezogen hat.",
                 "Prüfen Sie jede offene Bestellung: Sie kann seither bezahlt, versandt, abgeholt oder erstattet sein. Tragen Sie das nach.",
                 "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal, API-Tokens und Geheimnissen sowie Löschungen von Kundendaten.",
+                "Haben Sie eine externe Sicherung, prüfen Sie unter Einstellungen, Datensicherung, dass sie läuft und dass der Code dort zu Ihrer Wiederherstellungsdatei passt.",
             ];
         dismiss_restore: en "All done: hide this notice", de "Alles erledigt: Hinweis ausblenden";
     }

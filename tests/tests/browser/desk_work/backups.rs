@@ -21,11 +21,11 @@ async fn the_page_follows_a_backup_to_its_end_with_chromium() {
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
     browser.opens(&format!("{}{PAGE}", shop.url("frontend"))).await;
-    browser.clicks(".backups .primary").await;
-    browser.shows(".backups .primary", &[]).await;
+    browser.clicks("#picture .primary").await;
+    browser.shows("#picture .primary", &[]).await;
     assert_eq!(browser.texts(".backup-progress").await.len(), 1);
     fs::write(release, "").expect("the file can be written");
-    browser.says(".backups .primary", "Back up now").await;
+    browser.says("#picture .primary", "Back up now").await;
     let fault = browser.texts("#fault strong").await.concat();
     assert!(fault.starts_with("The copy elsewhere failed on"), "{fault}");
     assert_eq!(browser.texts(".backup-files a").await.len(), 1);

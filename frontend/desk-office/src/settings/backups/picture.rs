@@ -59,11 +59,6 @@ impl Picture {
         self.backups.has_command && self.backups.percent == Some(100)
     }
 
-    /// Whether `backup_command` copies the backups, so that the checklist needs no confirmation.
-    pub(super) fn is_copied(&self) -> bool {
-        self.backups.has_command && self.backups.copied_ms.is_some()
-    }
-
     fn moment(&self, at_ms: u64) -> Moment {
         self.texts.moment(at_ms, &self.zone)
     }

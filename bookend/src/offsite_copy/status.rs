@@ -1,0 +1,51 @@
+//! What `bookend status` and `bookend up` say about the off-site copy.
+
+use crate::out::warn;
+use crate::restore::moment;
+use crate::shop::Shop;
+use cluster::{Roster, Tier};
+use futures::future::join_all;
+use offsite::job::OffsiteDetail;
+use serde::Deserialize as _;
+
+const NO_COPY: &str = "The shop has no off-site copy: if this server's disk is lost, so is the shop, with its backups. Set one up at \
+    the desk, under Settings, Backups.";
+const NO_KEY: &str = "Nothing is sent to the bucket in env.cfg yet, because the shop has no key to encrypt it. Run: bookend \
+    recovery-file recovery.txt";
+
+impl Shop {
+    /// Says how current the off-site copy is, or that a public shop has none.
+    pub(crate) async fn describe_offsite_copy(&self, roster: &Roster) {
+        let frontends =
+            roster.in_tier(Tier::Frontend).filter(|member| !self.only_here || self.is_on_this_machine(member));
+        let states: Vec<_> =
+            join_all(frontends.map(|frontend| self.state(frontend))).await.into_iter().flatten().collect();
+        if states.is_empty() || self.paths.rehearsal().exists() {
+            return;
+        }
+        let details: Vec<_> = states.iter().filter_map(|state| state.detail.get("offsite")).collect();
+        let newest = details
+            .iter()
+            .filter_map(|detail| OffsiteDetail::deserialize(*detail).ok())
+            .max_by_key(|detail| detail.stored_ms);
+        let backups = roster.backups();
+        match newest {
+            Some(OffsiteDetail { stored_ms: Some(stored_ms), lacks_replicas, .. }) => {
+                let exception =
+                    if lacks_replicas { ", except for changes at the replicas that do not answer" } else { "" };
+                warn(format_args!("The off-site copy has everything up to {}{exception}.", moment(stored_ms)));
+            }
+            Some(OffsiteDetail { stored_ms: None, .. }) => {
+                warn("The off-site copy is not up to date yet. The desk shows its progress, under Settings, Backups.");
+            }
+            // A frontend can't read the settings.
+            None if !details.is_empty() => (),
+            None if backups.bucket.is_some() && backups.recipients.is_empty() => warn(NO_KEY),
+            None if self.public_url(roster).is_some() && backups.command.is_none() => warn(NO_COPY),
+            None => (),
+        }
+        if let Some(cause) = newest.and_then(|detail| detail.cause) {
+            warn(format_args!("Warning: the latest changes are not copied, because {}.", cause.summary()));
+        }
+    }
+}

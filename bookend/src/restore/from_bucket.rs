@@ -1,0 +1,242 @@
+//! Downloads the newest whole state of a shop from its bucket, and names each file that keeps it from a newer one.
+//!
+//! Only the content of a file makes it unusable. If the bucket does not answer, the restore fails, and takes no older state.
+
+use super::input::{Input, Piece, ReadError, Summary};
+use super::moment;
+use crate::out::{say, warn};
+use crate::progress::{Progress, share};
+use crate::shop::failed;
+use backup::{FileError, Header, PrivateKeys};
+use cluster::ClusterId;
+use futures::{StreamExt as _, stream};
+use offsite::names::{self, FileHash, FileName, TEST_FILE};
+use offsite::{Bucket, Depth, Failure, RecoveryFile, chains};
+use serve::clock;
+use serve::command_line::Fatal;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs::File;
+use std::ops::Range;
+use std::os::unix::fs::FileExt as _;
+use std::path::Path;
+
+const CONCURRENT_DOWNLOADS: usize = 8;
+/// Maximum files with foreign names that are listed one by one.
+const MAX_NAMED: usize = 10;
+
+/// A checked state of the shop.
+pub(super) struct Download {
+    pub(super) input: Input,
+    pub(super) summary: Summary,
+    /// Whether the bucket has a newer file that can't be restored.
+    pub(super) is_behind: bool,
+}
+
+/// The folder of a shop in its bucket.
+struct ShopFolder {
+    bucket: Bucket,
+    shop: ClusterId,
+    /// The size of each file.
+    sizes: BTreeMap<FileName, u64>,
+    /// The files that have been downloaded, with their places in the local file.
+    downloaded: BTreeMap<FileName, Range<u64>>,
+    /// The end of the local file.
+    end: u64,
+}
+
+/// Downloads the newest state, or the last one up to `until_ms`, into a file without a name in the directory `scratch`.
+pub(super) async fn download(
+    recovery: &RecoveryFile,
+    keys: PrivateKeys,
+    until_ms: Option<u64>,
+    scratch: &Path,
+) -> Result<Download, Fatal> {
+    let unusable = |failure: Failure| failed(format!("the bucket {} can't be read: {failure}", recovery.bucket));
+    let bucket = Bucket::new(&recovery.bucket, clock::now_ms).map_err(unusable)?;
+    let shop = match recovery.shop {
+        Some(shop) => shop,
+        None => only_shop(&bucket.list("", Depth::Top).await.map_err(unusable)?.folders)?,
+    };
+    let mut folder = ShopFolder::list(bucket, shop).await.map_err(unusable)?;
+    let listed = folder.files_until(until_ms)?;
+    let file = tempfile::tempfile_in(scratch)
+        .map_err(|error| failed(format!("{} can't be written: {error}", scratch.display())))?;
+    let mut input = Input { file, pieces: Vec::new(), keys };
+    let mut usable = listed.clone();
+    let found = loop {
+        let path = chains::newest_whole(&usable);
+        let Some(last) = path.last().copied() else { break None };
+        let rejection = match folder.fetch(&path, &input.file).await.map_err(unusable)? {
+            Some(rejection) => rejection,
+            None => match folder.check(&path, &mut input, until_ms.is_some())? {
+                Ok(summary) => break Some((last, summary)),
+                Err(rejection) => rejection,
+            },
+        };
+        warn(format_args!("{} {}.", folder.key(&rejection.file), rejection.reason));
+        usable.remove(&rejection.file);
+    };
+    let reached = found.as_ref().map(|(last, _)| last);
+    for file in chains::after_gaps(&listed, reached) {
+        let missing = match file.previous {
+            Some(hash) if file.number > 1 => format!("{}/{:06}_…_{hash}.age", folder.key(&file.chain), file.number - 1),
+            _ => folder.key(&file.chain.base()),
+        };
+        warn(format_args!("{missing} is missing in the bucket, so the files after it can't be used."));
+    }
+    let Some((last, summary)) = found else {
+        return Err(failed("no state of the shop can be restored, for the reasons above"));
+    };
+    say(format_args!("The off-site copy is whole up to {}.", moment(last.at_ms)));
+    let newest = chains::newest(&listed).filter(|newest| *newest != last);
+    if let Some(newest) = newest {
+        warn(format_args!(
+            "WARNING: that is not the newest state. Without the faults above, it would be {}.",
+            moment(newest.at_ms)
+        ));
+    }
+    Ok(Download { input, summary, is_behind: newest.is_some() })
+}
+
+fn only_shop(folders: &[String]) -> Result<ClusterId, Fatal> {
+    match folders.iter().filter_map(|name| names::shop_of_folder(name)).collect::<Vec<_>>()[..] {
+        [] => Err(failed("the bucket has no copy of any shop")),
+        [shop] => Ok(shop),
+        ref shops => Err(Fatal::Usage(format!(
+            "the bucket has copies of several shops. Add one of these lines to the recovery file:\n{}",
+            shops.iter().map(|shop| format!("shop={shop}")).collect::<Vec<_>>().join("\n")
+        ))),
+    }
+}
+
+/// A file that can't be restored.
+struct Rejection {
+    file: FileName,
+    /// Continues a sentence that begins with the file's name.
+    reason: String,
+}
+
+impl ShopFolder {
+    /// Lists the files, and names those that the shop has not written.
+    async fn list(bucket: Bucket, shop: ClusterId) -> Result<Self, Failure> {
+        let folder = names::folder(shop);
+        let (mut sizes, mut foreign) = (BTreeMap::new(), Vec::new());
+        for (name, size) in bucket.list(&folder, Depth::All).await?.files {
+            match name.parse::<FileName>() {
+                Ok(file) => drop(sizes.insert(file, size)),
+                // Some tools store a folder as an empty file.
+                Err(_) if name == TEST_FILE || name.is_empty() || name.ends_with('/') => (),
+                Err(_) => foreign.push(name),
+            }
+        }
+        for name in foreign.iter().take(MAX_NAMED) {
+            warn(format_args!("{folder}{} is not a file of the shop, and is left out.", name.escape_debug()));
+        }
+        if foreign.len() > MAX_NAMED {
+            warn(format_args!("So are {} more files in that folder.", foreign.len() - MAX_NAMED));
+        }
+        Ok(Self { bucket, shop, sizes, downloaded: BTreeMap::new(), end: 0 })
+    }
+
+    /// Returns the files up to a time; at least one.
+    fn files_until(&self, until_ms: Option<u64>) -> Result<BTreeSet<FileName>, Fatal> {
+        let Some(first_ms) = self.sizes.keys().map(|file| file.at_ms).min() else {
+            return Err(failed(format!(
+                "the bucket has no copy of this shop: its folder {} is empty",
+                names::folder(self.shop)
+            )));
+        };
+        if until_ms.is_some_and(|until_ms| until_ms < first_ms) {
+            return Err(Fatal::Usage(format!(
+                "the bucket has no state that old. Its oldest is from {}",
+                moment(first_ms)
+            )));
+        }
+        Ok(self.sizes.keys().filter(|file| until_ms.is_none_or(|until_ms| file.at_ms <= until_ms)).copied().collect())
+    }
+
+    fn key(&self, name: &impl std::fmt::Display) -> String {
+        format!("{}{name}", names::folder(self.shop))
+    }
+
+    /// Downloads those of these files that `local` does not have yet. Returns the first one whose bytes are wrong.
+    async fn fetch(&mut self, path: &[FileName], local: &File) -> Result<Option<Rejection>, Failure> {
+        let mut places = Vec::new();
+        for file in path.iter().filter(|file| !self.downloaded.contains_key(file)) {
+            let start = self.end;
+            self.end += self.sizes[file];
+            places.push((*file, start..self.end));
+        }
+        let total = places.iter().map(|(_, place)| place.end - place.start).sum();
+        let progress = std::cell::RefCell::new((Progress::new("Downloading"), 0));
+        let (bucket, folder) = (&self.bucket, names::folder(self.shop));
+        let fetch_one = async |(file, place): (FileName, Range<u64>)| {
+            let (mut hasher, mut position) = (blake3::Hasher::new(), place.start);
+            let take = |bytes: &[u8]| {
+                hasher.update(bytes);
+                local.write_all_at(bytes, position)?;
+                position += bytes.len() as u64;
+                let (progress, done) = &mut *progress.borrow_mut();
+                *done += bytes.len() as u64;
+                progress.report(share(*done, total, 100));
+                Ok(())
+            };
+            bucket.download(&format!("{folder}{file}"), place.end - place.start, take).await?;
+            Ok::<_, Failure>((file, place.start..position, FileHash::from(hasher.finalize())))
+        };
+        let mut results = stream::iter(places).map(fetch_one).buffered(CONCURRENT_DOWNLOADS);
+        while let Some(result) = results.next().await {
+            let (file, place, hash) = result?;
+            if hash != file.hash {
+                let reason =
+                    if place.is_empty() { "is empty or gone" } else { "is damaged, or was replaced by another file" };
+                return Ok(Some(Rejection { file, reason: reason.into() }));
+            }
+            self.downloaded.insert(file, place);
+        }
+        Ok(None)
+    }
+
+    /// Makes these downloaded files the input, and checks that each is whole, of this shop, and what its name says.
+    fn check(
+        &self,
+        path: &[FileName],
+        input: &mut Input,
+        has_moment: bool,
+    ) -> Result<Result<Summary, Rejection>, Fatal> {
+        input.pieces =
+            path.iter().map(|file| Piece { name: self.key(file), bytes: self.downloaded[file].clone() }).collect();
+        let is_expected = |index: usize, header: &Header| {
+            let (file, previous) = (path[index], index.checked_sub(1).map(|before| path[before].to_string()));
+            header.shop() == Some(self.shop)
+                && header.generation() == file.chain.generation
+                && header.at_ms == file.at_ms
+                && header.previous == previous
+        };
+        match input.check(is_expected) {
+            Ok(summary) => Ok(Ok(summary)),
+            // An old recovery file must not bring back an old state while the right one exists.
+            Err(ReadError::Piece(0, FileError::WrongKey)) if !has_moment => Err(Fatal::Usage(format!(
+                "{} is encrypted for another key, so the shop was using another recovery file on {}. That is a newer one if the \
+                 off-site copy was set up again, or an older one if the shop went back to an earlier state. Use that file. To go \
+                 back to a state that this one opens, name its time with --at",
+                self.key(&path[0]),
+                moment(path[0].at_ms)
+            ))),
+            Err(
+                error @ (ReadError::Other(_)
+                | ReadError::Piece(_, FileError::LaterFormat(_) | FileError::Unreadable(_))),
+            ) => Err(input.describe(error)),
+            Err(ReadError::Piece(index, error)) => {
+                let reason = match error {
+                    FileError::WrongKey => {
+                        "is encrypted for another key: add the recovery file of that time with --identity".into()
+                    }
+                    FileError::Damaged(how) => format!("is damaged ({how})"),
+                    _ => FileError::Foreign.to_string(),
+                };
+                Ok(Err(Rejection { file: path[index], reason }))
+            }
+        }
+    }
+}

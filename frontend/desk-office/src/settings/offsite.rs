@@ -1,0 +1,349 @@
+//! `/desk/settings/offsite`: sets up the off-site copy in two steps, or stops it.
+//!
+//! Nothing is stored before the end of step 2. Until then the secrets travel in an encrypted hidden field, so the shop never keeps
+//! the private key.
+
+mod section;
+
+pub(super) use section::OffsiteSection;
+
+use super::store_failure;
+use actix_web::http::StatusCode;
+use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::{Administrator, AdministratorForm};
+use desk::backup_warnings::PATH as BACKUPS_PATH;
+use desk::page::{DeskFrame, Section, frame};
+use domain::Problem;
+use domain::note::Note;
+use operations::Operations;
+use operations::offsite_copy::{BucketField, BucketSettings, Cause, KeyPair, RecoveryFile, Setup, Target, explain};
+use section::FailureText;
+use serde::{Deserialize, Serialize};
+use shop::Shop;
+use shop::checklist_marks::set_mark;
+use shop::desk::OperatorSession;
+use shop::settings::checklist::Mark;
+use shop::settings::{SaveError, Setting, SettingsForm};
+use std::time::{Duration, Instant};
+use text::Texts;
+use web::failure::PageRefusal;
+use web::field::{Control, Field};
+use web::headers::NOT_KEPT;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+/// How long the last button waits for the first copy. That of a small shop is done by then, and the next page can say so.
+const FIRST_COPY_WAIT: Duration = Duration::from_secs(8);
+const POLL: Duration = Duration::from_millis(200);
+
+#[derive(Template)]
+#[template(path = "pages/desk/offsite_bucket.html")]
+struct BucketPage {
+    frame: Frame,
+    desk: DeskFrame,
+    fields: Vec<Field>,
+    /// The encrypted [`Entry`].
+    entry: String,
+    failure: Option<FailureText>,
+    /// Whether a bucket can be entered. If not, the page only stops the present copying.
+    is_open: bool,
+    is_copying: bool,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/offsite_recovery.html")]
+struct RecoveryPage {
+    frame: Frame,
+    desk: DeskFrame,
+    bucket: String,
+    entry: String,
+    field: Field,
+    /// Whether an earlier recovery file opens the files that the bucket has so far.
+    is_copying: bool,
+    /// Why the setting was not stored.
+    refusal: Option<String>,
+}
+
+/// What earlier steps have entered.
+#[derive(Serialize, Deserialize)]
+struct Entry {
+    bucket: BucketSettings,
+    /// Made with the first page, so that reloading step 2 does not outdate a file that was already saved.
+    keys: KeyPair,
+    is_tested: bool,
+}
+
+impl Entry {
+    fn new() -> Self {
+        Self { bucket: BucketSettings::default(), keys: KeyPair::generate(), is_tested: false }
+    }
+}
+
+#[derive(Clone, Copy, Default, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Button {
+    #[default]
+    Test,
+    Download,
+    Start,
+    Stop,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct OffsiteForm {
+    #[serde(rename = "do")]
+    button: Button,
+    endpoint: String,
+    bucket: String,
+    region: String,
+    key_id: String,
+    secret: String,
+    entry: String,
+    /// The code from the recovery file, which shows that the administrator has the right one.
+    code: String,
+    sure: Option<String>,
+}
+
+/// One request of an administrator.
+struct Visit<'a> {
+    shop: &'a Shop,
+    operations: &'a Operations,
+    session: &'a OperatorSession,
+    request: &'a HttpRequest,
+    texts: Texts,
+}
+
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    shop.settings.loaded().await.map_err(Problem::from)?;
+    if !operations.offsite.is_open_to_desk() && !matches!(operations.offsite.setup(), Setup::Desk(_)) {
+        return Ok(see_other(BACKUPS_PATH));
+    }
+    let visit = Visit {
+        shop: &shop,
+        operations: &operations,
+        session: &session,
+        request: &request,
+        texts: visitor::texts(&request),
+    };
+    Ok(private_page(StatusCode::OK, &visit.first_page()))
+}
+
+pub(crate) async fn change(
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    AdministratorForm(session, form): AdministratorForm<OffsiteForm>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    shop.settings.loaded().await.map_err(Problem::from)?;
+    if !operations.offsite.is_open_to_desk() && !matches!(form.button, Button::Stop) {
+        return Ok(see_other(BACKUPS_PATH));
+    }
+    let visit = Visit {
+        shop: &shop,
+        operations: &operations,
+        session: &session,
+        request: &request,
+        texts: visitor::texts(&request),
+    };
+    let entry =
+        shop.settings.open_entry(Setting::Offsite, &form.entry).and_then(|json| serde_json::from_str(&json).ok());
+    let words = visit.texts.desk_offsite();
+    Ok(match (form.button, entry) {
+        (Button::Test, entry) => visit.test(&form, entry.unwrap_or_else(Entry::new)).await,
+        (Button::Download, Some(Entry { bucket, keys, is_tested: true })) => visit.download(&bucket, &keys),
+        (Button::Start, Some(Entry { bucket, keys, is_tested: true })) => visit.start(&form, bucket, &keys).await,
+        (Button::Download | Button::Start, _) => visit.refuse(words.start_again()),
+        (Button::Stop, _) if form.sure.is_none() => visit.refuse(words.stop_unconfirmed()),
+        (Button::Stop, _) => visit.stop().await,
+    })
+}
+
+impl OffsiteForm {
+    fn typed(&self, field: BucketField) -> &str {
+        match field {
+            BucketField::Endpoint => &self.endpoint,
+            BucketField::Name => &self.bucket,
+            BucketField::Region => &self.region,
+            BucketField::KeyId => &self.key_id,
+            BucketField::Secret => &self.secret,
+        }
+    }
+}
+
+impl Visit<'_> {
+    /// Returns step 1, with the present bucket. Its secret has to be entered again: the recovery file would reveal it.
+    fn first_page(&self) -> BucketPage {
+        let setup = self.operations.offsite.setup();
+        let stored = |field| setup.target().map_or("", |target| target.bucket.get(field));
+        BucketPage {
+            frame: frame(self.request, self.texts.desk_offsite().title()),
+            desk: DeskFrame::new(self.shop, self.session, Section::Settings),
+            fields: BucketField::ALL.map(|field| form_field(self.texts, field, stored(field))).into(),
+            entry: self.seal(&Entry::new()),
+            failure: None,
+            is_open: self.operations.offsite.is_open_to_desk(),
+            is_copying: matches!(setup, Setup::Desk(_)),
+        }
+    }
+
+    fn second_page(&self, bucket: &BucketSettings, entry: String) -> RecoveryPage {
+        let words = self.texts.desk_offsite();
+        let field = Field::new("code", words.code()).with_control(Control::Keyboard("numeric"));
+        RecoveryPage {
+            frame: frame(self.request, words.title()),
+            desk: DeskFrame::new(self.shop, self.session, Section::Settings),
+            bucket: bucket.get(BucketField::Name).to_owned(),
+            entry,
+            field: Field { hint: words.code_hint().into(), ..field },
+            is_copying: self.operations.offsite.setup().target().is_some(),
+            refusal: None,
+        }
+    }
+
+    fn refuse(&self, reason: &str) -> HttpResponse {
+        let failure = FailureText { title: reason.to_owned(), advice: "", detail: String::new() };
+        private_page(StatusCode::UNPROCESSABLE_ENTITY, &BucketPage { failure: Some(failure), ..self.first_page() })
+    }
+
+    /// Tests the bucket, and leads to step 2 if it works.
+    async fn test(&self, form: &OffsiteForm, earlier: Entry) -> HttpResponse {
+        let words = self.texts.desk_offsite();
+        let earlier_secret = earlier.bucket.get(BucketField::Secret);
+        let mut bucket = BucketSettings::default();
+        let mut fields = BucketField::ALL.map(|field| {
+            let mut shown = form_field(self.texts, field, form.typed(field));
+            let keeps_secret = matches!(field, BucketField::Secret) && form.secret.trim().is_empty();
+            if bucket.set(field, if keeps_secret { earlier_secret } else { form.typed(field) }).is_err() {
+                shown.error = invalid_text(self.texts, field).into();
+            }
+            shown
+        });
+        let mut failure = None;
+        let mut is_key_refused = false;
+        if fields.iter().all(|field| field.error.is_empty()) {
+            let Err(error) = self.operations.offsite.test(&bucket).await else {
+                let entry = self.seal(&Entry { bucket: bucket.clone(), keys: earlier.keys, is_tested: true });
+                return private_page(StatusCode::OK, &self.second_page(&bucket, entry));
+            };
+            is_key_refused = matches!(error.cause, Cause::WrongKey);
+            let advice = explain(self.texts, error.cause);
+            failure = Some(FailureText { title: words.test_failed().into(), advice, detail: error.detail });
+        }
+        if !bucket.get(BucketField::Secret).is_empty() && !is_key_refused {
+            let [.., secret] = &mut fields;
+            secret.hint = words.secret_kept().into();
+        }
+        let entry = self.seal(&Entry { bucket, keys: earlier.keys, is_tested: false });
+        private_page(
+            StatusCode::UNPROCESSABLE_ENTITY,
+            &BucketPage { fields: fields.into(), entry, failure, ..self.first_page() },
+        )
+    }
+
+    fn download(&self, bucket: &BucketSettings, keys: &KeyPair) -> HttpResponse {
+        HttpResponse::Ok()
+            .insert_header(ContentType::plaintext())
+            .insert_header((CONTENT_DISPOSITION, "attachment; filename=\"recovery.txt\""))
+            .insert_header(NOT_KEPT)
+            .body(self.operations.offsite.recovery_file(bucket, keys))
+    }
+
+    async fn start(&self, form: &OffsiteForm, bucket: BucketSettings, keys: &KeyPair) -> HttpResponse {
+        let mut page = self.second_page(&bucket, form.entry.clone());
+        let code = RecoveryFile::code(&bucket, &keys.public);
+        page.field.value.clone_from(&form.code);
+        if form.code.chars().filter(char::is_ascii_digit).collect::<String>() != code {
+            page.field.error = self.texts.desk_offsite().wrong_code().into();
+            return private_page(StatusCode::UNPROCESSABLE_ENTITY, &page);
+        }
+        let target = Target { bucket, recipients: vec![keys.public.clone()] };
+        let text = serde_json::to_string(&target).expect("texts have a JSON form");
+        let setting = SettingsForm { texts: [(Setting::Offsite, text)].into(), ..SettingsForm::default() };
+        match self.save(&setting).await {
+            Err(refusal) => {
+                return private_page(StatusCode::SERVICE_UNAVAILABLE, &RecoveryPage { refusal: Some(refusal), ..page });
+            }
+            Ok(true) => {
+                // Like a backup, the file keeps its value when this administrator leaves.
+                let note = Note::BackupDownloaded(format!("recovery.txt ({code})"));
+                self.shop.changes.record(self.session.who(), note).await;
+            }
+            Ok(false) => (),
+        }
+        let began = Instant::now();
+        let is_waiting = || {
+            self.operations
+                .offsite
+                .report()
+                .is_some_and(|report| report.stored_ms.is_none() && report.failure().is_none())
+        };
+        while is_waiting() && began.elapsed() < FIRST_COPY_WAIT {
+            tokio::time::sleep(POLL).await;
+        }
+        see_other(BACKUPS_PATH)
+    }
+
+    async fn stop(&self) -> HttpResponse {
+        match self.save(&SettingsForm { removals: [Setting::Offsite].into(), ..SettingsForm::default() }).await {
+            Err(refusal) => return self.refuse(&refusal),
+            // If this fails, the step can still be taken back on the page of backups.
+            Ok(true) => drop(set_mark(self.shop, Mark::BackedUp, false, self.texts).await),
+            Ok(false) => (),
+        }
+        see_other(BACKUPS_PATH)
+    }
+
+    /// Saves the setting, and returns whether it has changed.
+    async fn save(&self, form: &SettingsForm) -> Result<bool, String> {
+        match self.shop.settings.save(form, &self.shop.currency, self.texts).await {
+            Ok(draft) => {
+                self.shop.changes.record_settings(self.session.who(), &draft).await;
+                Ok(draft.changed().next().is_some())
+            }
+            Err(SaveError::Refused(_, errors)) => {
+                Err(errors.into_iter().map(|error| error.message).collect::<Vec<_>>().join(" "))
+            }
+            Err(SaveError::Store(error)) => Err(store_failure(&error.into(), self.texts).to_owned()),
+        }
+    }
+
+    fn seal(&self, entry: &Entry) -> String {
+        self.shop.settings.seal_entry(Setting::Offsite, &serde_json::to_string(entry).expect("texts have a JSON form"))
+    }
+}
+
+fn form_field(texts: Texts, field: BucketField, value: &str) -> Field {
+    let words = texts.desk_offsite();
+    let plain = |name, label| Field { value: value.to_owned(), ..Field::new(name, label) };
+    match field {
+        BucketField::Endpoint => Field {
+            hint: words.endpoint_hint().into(),
+            ..plain("endpoint", words.endpoint()).with_control(Control::Keyboard("url"))
+        },
+        BucketField::Name => plain("bucket", words.bucket()).with_class("half"),
+        BucketField::Region => {
+            Field { hint: words.region_hint().into(), ..plain("region", words.region()).with_class("half") }
+        }
+        BucketField::KeyId => plain("key_id", words.key_id()).with_class("half"),
+        BucketField::Secret => Field::new("secret", words.secret()).with_control(Control::Password).with_class("half"),
+    }
+}
+
+const fn invalid_text(texts: Texts, field: BucketField) -> &'static str {
+    let words = texts.desk_offsite();
+    match field {
+        BucketField::Endpoint => words.invalid_endpoint(),
+        BucketField::Name => words.invalid_bucket(),
+        BucketField::Region => words.invalid_region(),
+        BucketField::KeyId | BucketField::Secret => words.invalid_key(),
+    }
+}
