@@ -105,7 +105,7 @@ impl Sender {
             Relation::Same if self.has_only_new_carts(&chain, &sources)? => return Ok(up_to_date),
             Relation::Same | Relation::Ahead => (),
         }
-        // Somebody may have emptied the bucket.
+        // The base may have been deleted from the bucket.
         if !self.list_chains(header.generation())?.with_base.contains(&chain.last.chain) {
             return Ok(NEEDS_BASE);
         }

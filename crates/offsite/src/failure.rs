@@ -7,7 +7,7 @@ const MAX_CLOCK_OFFSET_MS: u64 = 10 * 60 * 1000;
 /// Maximum characters that are quoted from an answer.
 const MAX_QUOTE: usize = 200;
 
-/// What somebody has to put right.
+/// The kind of a failure, from which the advice to the owner follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {

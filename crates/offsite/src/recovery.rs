@@ -14,7 +14,7 @@ const INSTRUCTIONS: &str = "\
 #     bookend up
 #
 # Keep it away from the shop's server, for example in a password manager and in a second place.
-# Whoever has it can read the whole shop, with your customers' data.";
+# This file gives access to the whole shop, including your customers' data.";
 
 /// The bucket of a recovery file. [`backup::PrivateKeys`] reads its key from the same text.
 #[derive(Debug, PartialEq, Eq)]

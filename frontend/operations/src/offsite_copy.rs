@@ -42,11 +42,11 @@ const TAKEOVER_DELAY: Duration = Duration::from_secs(10);
 /// A base that has failed is repeated after this multiple of its time, so that a full bucket does not keep the machine busy.
 const BASE_RETRY_FACTOR: u32 = 4;
 const MAX_BASE_RETRY_DELAY: Duration = Duration::from_mins(10);
-/// The delay instead while the increments of the old chain still succeed.
+/// The delay before a failed base is repeated while the increments of the old chain still succeed.
 const UPKEEP_RETRY_DELAY: Duration = Duration::from_hours(1);
 /// Maximum time for the last increment of a frontend that stops. The launcher kills it after ten seconds.
 const LAST_TIMEOUT: Duration = Duration::from_secs(6);
-/// Maximum time for the test of a bucket, for which somebody waits.
+/// Maximum time for the test of a bucket, while an administrator waits at the desk.
 const TEST_TIMEOUT: Duration = Duration::from_secs(20);
 const CALL_TIMEOUT: Duration = Duration::from_secs(2);
 const PATH: &str = "/internal/offsite";
@@ -54,7 +54,7 @@ const PATH: &str = "/internal/offsite";
 /// Where the off-site copy is set up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Setup {
-    /// Nowhere yet.
+    /// Neither the desk nor `env.cfg` names a bucket.
     None,
     Desk(Target),
     EnvCfg(Target),

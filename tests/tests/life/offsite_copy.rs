@@ -292,7 +292,7 @@ async fn an_earlier_moment_is_restored_and_the_old_server_stays_out_with_minio()
         }
     })
     .await;
-    // `--at` has whole seconds.
+    // `--at` includes the whole of its second, so the purchase has to come in a later one.
     tokio::time::sleep(Duration::from_secs(1)).await;
     shop.customer().buys(1, 1).await.expect("bought");
     shop.closes().await;

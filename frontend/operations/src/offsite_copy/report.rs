@@ -110,7 +110,7 @@ mod tests {
     #[test]
     fn an_alarm_comes_after_fifteen_minutes_with_its_cause_and_ends_with_a_success() {
         let mut report = Report::new("bucket".into(), 0);
-        assert_eq!(cause_at(&report, 13), [None], "nobody has sent anything");
+        assert_eq!(cause_at(&report, 13), [None], "no job has run so far");
         report.record(Job::Increment, &Ok(stored_at(20)), 0);
         report.record(Job::Increment, &Err(Failure::new(Cause::WrongKey, "")), 0);
         assert_eq!([32, 33].map(|minute| cause_at(&report, minute)), [vec![], vec![Some(Cause::WrongKey)]]);

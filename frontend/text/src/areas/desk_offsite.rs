@@ -44,7 +44,7 @@ texts! {
             en ["The file env.cfg names a bucket, but nothing is sent yet. To start, run ", " on the shop’s server."],
             de ["Die Datei env.cfg nennt einen Bucket, aber noch wird nichts gesendet. Führen Sie dazu ", " auf dem Server des Shops aus."];
         only_in_env_cfg:
-            en "This shop’s backups are encrypted with the key of whoever runs its server. Ask them to set up the off-site copy in the file env.cfg.",
+            en "This shop’s backups are encrypted with your server operator’s key. Ask the operator to set up the off-site copy in the file env.cfg.",
             de "Die Sicherungen dieses Shops sind mit dem Schlüssel der Person verschlüsselt, die den Server betreut. Bitten Sie sie, die externe Sicherung in der Datei env.cfg einzurichten.";
         in_rehearsal:
             en "This is a rehearsal, so nothing is sent to the bucket.",
@@ -89,7 +89,7 @@ texts! {
             de "Nur mit dieser Datei lässt sich die externe Sicherung lesen. Der Shop bewahrt sie nicht auf und kann sie Ihnen später nicht noch einmal geben.";
         download: en "Download the recovery file", de "Wiederherstellungsdatei herunterladen";
         keep_it:
-            en "Keep it in a password manager and in a second safe place. Whoever has it can read the whole shop, with your customers’ data.",
+            en "Keep it in a password manager and in a second safe place. The file gives access to the whole shop, including your customers’ data.",
             de "Bewahren Sie sie in einem Passwortmanager und an einem zweiten sicheren Ort auf. Wer sie hat, kann den ganzen Shop samt Kundendaten lesen.";
         keep_old_file:
             en "Keep your earlier recovery file too. Only that one opens what has been copied so far.",
@@ -135,7 +135,7 @@ texts! {
             en "The bucket is in another region. Enter the region and the endpoint that your provider shows for it.",
             de "Der Bucket liegt in einer anderen Region. Geben Sie die Region und den Endpunkt ein, die Ihr Anbieter dafür anzeigt.";
         clock:
-            en "The clock of the shop’s server is wrong, so the storage service refuses it. Ask whoever runs the server to set the clock.",
+            en "The clock of the shop’s server is wrong, so the storage service refuses it. Ask your server operator to set the clock.",
             de "Die Uhr des Shop-Servers geht falsch, daher lehnt der Speicherdienst ab. Lassen Sie die Uhr von der Person stellen, die den Server betreut.";
         no_room:
             en "The bucket is full. Raise its limit with your provider.",
@@ -147,7 +147,7 @@ texts! {
             en "The shop has been restored on another server, which uses the bucket now. Close one of the two at once, or both may sell the same copies. See “An old machine returns” in docs/backups.md.",
             de "Der Shop wurde auf einem anderen Server wiederhergestellt, der jetzt den Bucket nutzt. Schließen Sie sofort einen der beiden, sonst verkaufen womöglich beide dieselben Exemplare. Siehe „An old machine returns“ in docs/backups.md.";
         local_failure:
-            en "The shop could not prepare the copy on its own server. Pass this message on to whoever runs the server.",
+            en "The shop could not prepare the copy on its own server. Pass this message on to your server operator.",
             de "Der Shop konnte die Kopie auf dem eigenen Server nicht erstellen. Geben Sie diese Meldung an die Person weiter, die den Server betreut.";
 
         alarm: en "Off-site copy is behind", de "Externe Sicherung im Rückstand";
