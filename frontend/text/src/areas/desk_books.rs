@@ -5,29 +5,29 @@ use crate::macros::texts;
 texts! {
     desk_books: DeskBookTexts {
         books: en "Books", de "Bücher";
-        tabs: en "Books, import and changes", de "Bücher, Import und Änderungen";
+        tabs: en "Books, import and change log", de "Bücher, Import und Änderungsprotokoll";
         import: en "Import", de "Import";
-        changes: en "Changes", de "Änderungen";
+        changes: en "Change log", de "Änderungsprotokoll";
         import_books: en "Import books", de "Bücher importieren";
         find_book: en "ISBN, title, author or publisher", de "ISBN, Titel, Autor oder Verlag";
-        find: en "Find", de "Finden";
-        filters: en "Which books", de "Welche Bücher";
+        find: en "Search", de "Suchen";
+        filters: en "Filter books", de "Bücher filtern";
         on_sale: en "On sale", de "Im Sortiment";
         sold_out: en "Sold out", de "Ausverkauft";
         archived: en "Archived", de "Archiviert";
-        no_books: en "No book was found.", de "Kein Buch gefunden.";
+        no_books: en "No books found.", de "Kein Buch gefunden.";
         no_books_yet:
-            en "The shop has no books on sale. Import a spreadsheet, or enter the first book.",
-            de "Der Shop hat keine Bücher im Sortiment. Importieren Sie eine Tabelle oder erfassen Sie das erste Buch.";
-        none_sold_out: en "No book is sold out.", de "Kein Buch ist ausverkauft.";
+            en "You don’t have any books on sale. Import a spreadsheet, or add your first book.",
+            de "Sie haben keine Bücher im Sortiment. Importieren Sie eine Tabelle oder legen Sie Ihr erstes Buch an.";
+        none_sold_out: en "No books are sold out.", de "Kein Buch ist ausverkauft.";
         none_archived:
-            en "No book is archived. To archive books that you no longer sell, tick them in the list.",
-            de "Kein Buch ist archiviert. Bücher, die Sie nicht mehr führen, haken Sie zum Archivieren in der Liste an.";
+            en "There are no archived books. To archive books you no longer sell, tick them in the list.",
+            de "Es gibt keine archivierten Bücher. Um Bücher zu archivieren, die Sie nicht mehr führen, wählen Sie sie in der Liste aus.";
         book: en "Book", de "Buch";
-        isbn_or_number: en "ISBN or number", de "ISBN oder Nummer";
+        isbn_or_number: en "ISBN or SKU", de "ISBN oder SKU";
         stock: en "Stock", de "Bestand";
         shelf: en "Shelf", de "Regal";
-        shelf_hint: en "Picking lists are sorted by it.", de "Picklisten sind danach sortiert.";
+        shelf_hint: en "Picking lists are sorted by shelf.", de "Picklisten sind nach Regal sortiert.";
         select_all: en "Select all on this page", de "Alle auf dieser Seite auswählen";
         select_book(title): en "Select {title}", de "{title} auswählen";
         selected: en "selected", de "ausgewählt";
@@ -43,11 +43,11 @@ texts! {
 
         archive: en "Archive", de "Archivieren";
         archive_book: en "Archive this book", de "Dieses Buch archivieren";
-        bring_back: en "Bring back", de "Zurückholen";
+        bring_back: en "Unarchive", de "Wieder aufnehmen";
         undo: en "Undo", de "Rückgängig machen";
         archive_hint:
-            en "An archived book leaves the shop and can’t be bought. It keeps its copies, stays in orders and invoices, and can be brought back.",
-            de "Ein archiviertes Buch verschwindet aus dem Shop und ist nicht mehr zu kaufen. Es behält seine Exemplare, bleibt in Bestellungen und Rechnungen und lässt sich zurückholen.";
+            en "Archiving hides a book from your shop, so it can’t be bought. It keeps its stock and still appears in orders and invoices, and you can unarchive it later.",
+            de "Ein archiviertes Buch wird im Shop nicht mehr angezeigt und kann nicht gekauft werden. Sein Bestand bleibt erhalten, in Bestellungen und Rechnungen steht es weiterhin, und Sie können es später wieder aufnehmen.";
         is_archived:
             en "This book is archived: customers can’t see or buy it.",
             de "Dieses Buch ist archiviert: Die Kundschaft kann es weder sehen noch kaufen.";
@@ -57,12 +57,12 @@ texts! {
         were_brought_back:
             en { One: "1 book is on sale again.", Other: "{n} books are on sale again." },
             de { One: "1 Buch ist wieder im Sortiment.", Other: "{n} Bücher sind wieder im Sortiment." };
-        none_selected: en "Tick at least one book first.", de "Haken Sie zuerst mindestens ein Buch an.";
+        none_selected: en "Tick at least one book first.", de "Wählen Sie zuerst mindestens ein Buch aus.";
         already_so:
-            en "That had been done already. Nothing was changed.",
-            de "Das war schon erledigt. Nichts wurde geändert.";
+            en "That had already been done, so nothing was changed.",
+            de "Das war bereits erledigt. Es wurde nichts geändert.";
         received_and_back:
-            en "The book was archived. It has new copies, so it is on sale again.",
+            en "This book was archived. Now that you’ve added copies, it’s back on sale.",
             de "Das Buch war archiviert. Mit den neuen Exemplaren ist es wieder im Sortiment.";
 
         samples: en "Sample books", de "Beispielbücher";
@@ -75,159 +75,163 @@ texts! {
         no_samples: en "This shop has no sample books.", de "Dieser Shop hat keine Beispielbücher.";
         remove_samples: en "Remove the samples", de "Beispiele entfernen";
         samples_hint:
-            en "They are there for trying the shop. Removing archives them: customers no longer see them, and orders that contain them stay as they are. You can undo it here at any time.",
-            de "Sie sind zum Ausprobieren da. Beim Entfernen werden sie archiviert: Die Kundschaft sieht sie nicht mehr, und Bestellungen mit ihnen bleiben, wie sie sind. Sie können das hier jederzeit rückgängig machen.";
+            en "The sample books are there to help you try out the shop. Removing them archives them: customers will no longer see them, and orders that contain them won’t change. You can undo this here at any time.",
+            de "Mit den Beispielbüchern können Sie den Shop ausprobieren. Beim Entfernen werden sie archiviert: Die Kundschaft sieht sie nicht mehr, und Bestellungen, die sie enthalten, bleiben unverändert. Sie können das hier jederzeit rückgängig machen.";
         own_books_stay:
-            en "Your own books stay. So does a sample to which you have given an ISBN, a number of your own, or another title or author.",
-            de "Ihre eigenen Bücher bleiben, ebenso ein Beispiel, dem Sie eine ISBN, eine eigene Nummer, einen anderen Titel oder Autor gegeben haben.";
+            en "Your own books won’t be affected. Nor will any sample that you’ve given an ISBN, a SKU, or a different title or author.",
+            de "Ihre eigenen Bücher bleiben erhalten, ebenso Beispielbücher, bei denen Sie eine ISBN oder SKU eingetragen oder Titel oder Autor geändert haben.";
         confirm_samples:
             en { One: "Archive the sample book", Other: "Archive {n} sample books" },
             de { One: "Das Beispielbuch archivieren", Other: "{n} Beispielbücher archivieren" };
         keep_samples: en "Keep them", de "Behalten";
-        samples_removed: en "The samples are removed.", de "Die Beispiele sind entfernt.";
+        samples_removed: en "The samples have been removed.", de "Die Beispiele wurden entfernt.";
         samples_back: en "The samples are on sale again.", de "Die Beispiele sind wieder im Sortiment.";
-        bring_samples_back: en "Bring the samples back", de "Beispiele zurückholen";
+        bring_samples_back: en "Unarchive the samples", de "Beispiele wieder aufnehmen";
 
         details: en "Details", de "Angaben";
-        number: en "Number in this shop", de "Nummer in diesem Shop";
+        number: en "Item number", de "Artikelnummer";
         published: en "Publication date", de "Erscheinungsdatum";
         format: en "Format", de "Ausgabe";
         technical_details: en "Technical details", de "Technische Details";
         holdings_hint:
-            en "The copies are divided among the shop’s servers, so that each can sell while another is down.",
+            en "Copies are shared out among the shop’s servers, so that each can keep selling if another goes down.",
             de "Die Exemplare sind auf die Server des Shops verteilt, damit jeder verkaufen kann, wenn ein anderer ausfällt.";
-        may_sell(units): en "may sell {units} alone", de "darf {units} allein verkaufen";
-        holds_unknown: en "holds an unknown number", de "hat eine unbekannte Zahl";
+        may_sell(units): en "can sell {units} on its own", de "kann {units} eigenständig verkaufen";
+        holds_unknown: en "number of copies unknown", de "Anzahl unbekannt";
         stranded(units): en "{units} that no catalog can sell", de "{units}, die kein Katalog verkaufen kann";
-        holder_down: en "does not answer", de "antwortet nicht";
-        holder_stranded: en "can’t be sold at present", de "derzeit nicht verkäuflich";
+        holder_down: en "not responding", de "antwortet nicht";
+        holder_stranded: en "can’t be sold at the moment", de "derzeit nicht verkäuflich";
         not_available:
-            en "A part of the shop does not answer. Nothing was changed: try again in a moment.",
-            de "Ein Teil des Shops antwortet nicht. Nichts wurde geändert: Versuchen Sie es gleich noch einmal.";
+            en "Part of the shop isn’t responding, so nothing was changed. Try again in a moment.",
+            de "Ein Teil des Shops antwortet nicht. Es wurde nichts geändert. Versuchen Sie es gleich noch einmal.";
         maybe_saved:
-            en "A part of the shop did not answer in time, so the change may have been saved. It is safe to send it again.",
-            de "Ein Teil des Shops hat nicht rechtzeitig geantwortet; die Änderung ist vielleicht gespeichert. Sie können sie gefahrlos noch einmal senden.";
+            en "Part of the shop didn’t respond in time, so your change may or may not have been saved. It’s safe to submit it again.",
+            de "Ein Teil des Shops hat nicht rechtzeitig geantwortet. Ob die Änderung gespeichert wurde, ist daher unklar. Sie können sie bedenkenlos noch einmal senden.";
         disk_full:
-            en "The shop’s disk is full. Nothing was changed: free some space, and try again.",
-            de "Der Speicherplatz des Shops ist voll. Nichts wurde geändert: Schaffen Sie Platz und versuchen Sie es erneut.";
+            en "The server’s disk is full, so nothing was changed. Free up some space and try again.",
+            de "Der Speicherplatz des Servers ist voll. Es wurde nichts geändert. Geben Sie Speicherplatz frei und versuchen Sie es erneut.";
         no_form_key:
-            en "The form is incomplete. Nothing was changed: send it again from this page.",
-            de "Das Formular ist unvollständig. Nichts wurde geändert: Senden Sie es von dieser Seite noch einmal.";
+            en "The form was incomplete, so nothing was changed. Submit it again from this page.",
+            de "Das Formular war unvollständig. Es wurde nichts geändert. Senden Sie es von dieser Seite noch einmal ab.";
         choose_cover: en "Choose a picture first: PNG, JPEG or WebP.", de "Wählen Sie zuerst ein Bild: PNG, JPEG oder WebP.";
         cover_too_large(mib):
-            en "A cover has at most {mib} MiB. Choose a smaller picture.",
-            de "Ein Umschlag hat höchstens {mib} MiB. Wählen Sie ein kleineres Bild.";
+            en "A cover can be up to {mib} MiB. Choose a smaller picture.",
+            de "Ein Cover darf höchstens {mib} MiB groß sein. Wählen Sie ein kleineres Bild.";
         unreadable_form:
-            en "The form could not be read. Open the page again, and send it from there.",
-            de "Das Formular war nicht lesbar. Öffnen Sie die Seite neu und senden Sie es von dort.";
+            en "The form couldn’t be read. Open the page again and resubmit it.",
+            de "Das Formular konnte nicht gelesen werden. Öffnen Sie die Seite neu und senden Sie es noch einmal ab.";
         cancel: en "Cancel", de "Abbrechen";
-        sale: en "Sale", de "Verkauf";
-        topic_hint: en "Such as “fiction / crime”.", de "Etwa „Belletristik / Krimi“.";
+        sale: en "Selling", de "Verkauf";
+        topic_hint: en "For example, “fiction / crime”.", de "Zum Beispiel „Belletristik / Krimi“.";
         units_by_scan:
-            en "The copies are booked with the scanned list.",
-            de "Die Exemplare werden mit der gescannten Liste gebucht.";
+            en "The copies will be recorded when you save your scanned list.",
+            de "Die Exemplare werden erst mit der gescannten Liste gebucht.";
 
         title: en "Title", de "Titel";
         authors: en "Authors", de "Autoren";
         authors_hint: en "Separate names with a semicolon.", de "Trennen Sie Namen mit einem Semikolon.";
         price: en "Price", de "Preis";
         units: en "Copies", de "Exemplare";
-        all_units: en "For sale", de "Zu verkaufen";
+        all_units: en "For sale", de "Im Verkauf";
         ordered_copies: en "Ordered, not packed", de "Bestellt, nicht gepackt";
         shelf_copies: en "Should be on the shelf", de "Sollbestand im Regal";
         new_price: en "New price", de "Neuer Preis";
-        set_price: en "Set the price", de "Preis setzen";
-        price_set: en "The price is set.", de "Der Preis ist gesetzt.";
+        set_price: en "Save price", de "Preis speichern";
+        price_set: en "The price has been saved.", de "Der Preis wurde gespeichert.";
         invalid_price:
-            en "A price is a number with at most two decimals, such as 12.50.",
-            de "Ein Preis ist eine Zahl mit höchstens zwei Nachkommastellen, etwa 12,50.";
+            en "Enter a price with up to two decimal places, such as 12.50.",
+            de "Geben Sie einen Preis mit höchstens zwei Nachkommastellen ein, etwa 12,50.";
         whole_price:
-            en "The shop’s currency has no decimals: a price is a whole number, such as 1250.",
-            de "Die Währung des Shops hat keine Nachkommastellen: Ein Preis ist eine ganze Zahl, etwa 1250.";
+            en "Your shop’s currency has no decimal places. Enter a whole number, such as 1250.",
+            de "Die Währung des Shops hat keine Nachkommastellen. Geben Sie eine ganze Zahl ein, etwa 1250.";
         tax_class: en "Tax class", de "Steuerklasse";
         tax_class_hint:
-            en "The rates of each class are in the settings.",
-            de "Die Sätze jeder Klasse stehen in den Einstellungen.";
+            en "The rates for each class are under Settings.",
+            de "Die Steuersätze der einzelnen Klassen finden Sie in den Einstellungen.";
         invalid_tax_class: en "Choose a class from the list.", de "Wählen Sie eine Klasse aus der Liste.";
         price_jump(old, new):
-            en "From {old} to {new} is a factor of ten or more. Nothing was changed: set the price again to confirm it.",
-            de "Von {old} auf {new} ist ein Faktor von zehn oder mehr. Nichts wurde geändert: Setzen Sie den Preis zur Bestätigung noch einmal.";
-        difference_label: en "Copies received, or removed with a minus", de "Zugang, oder Abgang mit einem Minus";
-        change_stock: en "Change the stock", de "Bestand ändern";
-        stock_changed: en "The stock is changed.", de "Der Bestand ist geändert.";
+            en "Going from {old} to {new} changes the price by a factor of ten or more, so it hasn’t been saved yet. If it’s correct, save it again to confirm.",
+            de "Von {old} auf {new} ändert sich der Preis um den Faktor zehn oder mehr. Er wurde daher noch nicht gespeichert. Wenn er stimmt, speichern Sie ihn zur Bestätigung noch einmal.";
+        difference_label: en "Copies to add or remove", de "Zugang oder Abgang";
+        change_stock: en "Adjust stock", de "Bestand korrigieren";
+        stock_changed: en "The stock has been adjusted.", de "Der Bestand wurde korrigiert.";
         invalid_difference:
-            en "A difference is a whole number such as 5 or -2, at most 1000000 up or down.",
-            de "Eine Änderung ist eine ganze Zahl wie 5 oder -2, höchstens 1000000.";
+            en "Enter a whole number such as 5 or -2. You can add or remove up to 1000000 copies.",
+            de "Geben Sie eine ganze Zahl wie 5 oder -2 ein. Sie können höchstens 1000000 Exemplare zu- oder abbuchen.";
         answer_lost:
-            en "The first change was saved, but its answer was lost. Check the stock, and send the remaining difference.",
-            de "Die erste Eingabe wurde ausgeführt, nur die Antwort ging verloren. Prüfen Sie den Bestand und senden Sie, was noch fehlt.";
+            en "Your first change was saved, although the confirmation didn’t reach you. Check the stock, then enter any remaining difference.",
+            de "Ihre erste Eingabe wurde gespeichert, nur die Bestätigung kam nicht an. Prüfen Sie den Bestand und geben Sie die verbleibende Differenz ein.";
         count: en "Copies counted", de "Gezählte Exemplare";
-        difference_hint: en "Such as 10 for a delivery, or -1 for a damaged copy.", de "Etwa 10 für eine Lieferung oder -1 für ein beschädigtes Exemplar.";
+        difference_hint:
+            en "For example, 10 for a delivery or -1 for a damaged copy.",
+            de "Zum Beispiel 10 für eine Lieferung oder -1 für ein beschädigtes Exemplar.";
         count_label:
-            en "Copies on the shelf, with those of orders that are not marked as packed",
-            de "Exemplare im Regal, samt bestellten, die noch nicht als gepackt markiert sind";
+            en "All copies on the shelf, including those for orders not yet marked as packed",
+            de "Alle Exemplare im Regal, auch bestellte, die noch nicht als gepackt markiert sind";
         count_force:
-            en "Also while a part of the shop does not answer. Its sales in the meantime are then counted wrong.",
-            de "Auch wenn ein Teil des Shops nicht antwortet. Seine Verkäufe in dieser Zeit werden dann falsch gezählt.";
-        set_stock: en "Set the stock", de "Bestand setzen";
+            en "Save even though part of the shop isn’t responding. Any sales it has made in the meantime will be miscounted.",
+            de "Speichern, obwohl ein Teil des Shops nicht antwortet. Was dort inzwischen verkauft wurde, wird dann falsch gezählt.";
+        set_stock: en "Save the count", de "Zählung speichern";
         count_result(counted, ordered, for_sale):
             en "{counted} counted, {ordered} ordered, {for_sale} for sale.",
-            de "{counted} gezählt, {ordered} bestellt, {for_sale} zu verkaufen.";
+            de "{counted} gezählt, {ordered} bestellt, {for_sale} im Verkauf.";
         ordered_copies_missing(missing):
-            en "Missing for orders: {missing}. Those orders are under Waiting now. If you find a copy, count the book again.",
-            de "Für Bestellungen fehlen: {missing}. Diese Bestellungen stehen nun unter „Wartet“. Finden Sie ein Exemplar, zählen Sie das Buch noch einmal.";
+            en "Copies missing for customers’ orders: {missing}. Those orders are now under “Awaiting stock”. If you find a copy, count the book again.",
+            de "Fehlende Exemplare für Bestellungen: {missing}. Diese Bestellungen stehen jetzt unter „Wartet auf Ware“. Wenn Sie ein Exemplar finden, zählen Sie das Buch noch einmal.";
         counted_before:
-            en "This count was saved before. Nothing was changed.",
-            de "Diese Zählung wurde schon gespeichert. Nichts wurde geändert.";
+            en "This count had already been saved, so nothing was changed.",
+            de "Diese Zählung wurde bereits gespeichert. Es wurde nichts geändert.";
         count_outdated:
-            en "Copies were packed, added or removed after you opened this page. Nothing was changed: check your count, and set the stock again.",
-            de "Seit Sie die Seite geöffnet haben, wurden Exemplare gepackt, zu- oder abgebucht. Nichts wurde geändert: Prüfen Sie Ihre Zählung und setzen Sie den Bestand noch einmal.";
+            en "Copies have been packed, added or removed since you opened this page, so nothing was changed. Check your count and save it again.",
+            de "Seit Sie die Seite geöffnet haben, wurden Exemplare gepackt, zu- oder abgebucht. Es wurde nichts geändert. Prüfen Sie Ihre Zählung und speichern Sie sie noch einmal.";
         invalid_count:
-            en "The number that was counted is a whole number from 0 to 1000000.",
-            de "Die gezählte Menge ist eine ganze Zahl von 0 bis 1000000.";
-        cover: en "Cover", de "Umschlag";
-        cover_now: en "The cover as it is now", de "Der jetzige Umschlag";
+            en "Enter the count as a whole number from 0 to 1000000.",
+            de "Geben Sie die gezählte Menge als ganze Zahl von 0 bis 1000000 ein.";
+        cover: en "Cover", de "Cover";
+        cover_now: en "Current cover", de "Aktuelles Cover";
         cover_file: en "Picture or photo (JPEG, PNG or WebP)", de "Bild oder Foto (JPEG, PNG oder WebP)";
         use_cover: en "Use this picture", de "Dieses Bild verwenden";
-        remove_cover: en "Take the cover away", de "Umschlag entfernen";
-        cover_set: en "The book has this cover now.", de "Das Buch hat jetzt diesen Umschlag.";
+        remove_cover: en "Remove cover", de "Cover entfernen";
+        cover_set: en "The cover has been saved.", de "Das Cover wurde gespeichert.";
         cover_removed:
-            en "The cover was removed; a generated one replaces it.",
-            de "Der Umschlag ist entfernt; ein gezeichneter ersetzt ihn.";
-        watch: en "Watch them under System", de "Unter System beobachten";
-        who_changed: en "Who changed it", de "Änderungen";
-        as_customer: en "As customers see it", de "Im Laden ansehen";
-        new_book: en "Enter a book", de "Buch erfassen";
-        edit_book: en "Correct the details", de "Angaben korrigieren";
-        edit_hint:
-            en "To remove a detail, empty its field.",
-            de "Um eine Angabe zu entfernen, leeren Sie ihr Feld.";
+            en "The cover has been removed. An automatically generated one is shown instead.",
+            de "Das Cover wurde entfernt. Stattdessen wird ein automatisch erzeugtes angezeigt.";
+        watch: en "View them under System", de "Unter „System“ ansehen";
+        who_changed: en "Change log", de "Änderungsprotokoll";
+        as_customer: en "View in shop", de "Im Shop ansehen";
+        new_book: en "Add a book", de "Buch anlegen";
+        edit_book: en "Edit details", de "Angaben bearbeiten";
+        edit_hint: en "To remove a detail, clear its field.", de "Um eine Angabe zu entfernen, leeren Sie das Feld.";
         isbn: en "ISBN", de "ISBN";
-        invalid_isbn: en "This is not an ISBN: check its digits.", de "Das ist keine ISBN: Prüfen Sie die Ziffern.";
-        sku: en "The shop's own number", de "Eigene Artikelnummer";
-        sku_hint: en "For used copies and books without an ISBN.", de "Für gebrauchte Exemplare und Bücher ohne ISBN.";
-        no_key: en "Enter an ISBN or a number of your own.", de "Geben Sie eine ISBN oder eine eigene Nummer ein.";
+        invalid_isbn:
+            en "This isn’t a valid ISBN. Check the digits.",
+            de "Das ist keine gültige ISBN. Prüfen Sie die Ziffern.";
+        sku: en "SKU", de "SKU";
+        sku_hint:
+            en "Your own code, for used copies and books without an ISBN.",
+            de "Ihre eigene Nummer für gebrauchte Exemplare und Bücher ohne ISBN.";
+        no_key: en "Enter an ISBN or a SKU.", de "Geben Sie eine ISBN oder eine SKU ein.";
         book_exists:
-            en "The shop has this book already. Nothing was changed. To list a copy separately, give it a number of its own.",
-            de "Dieses Buch gibt es schon. Nichts wurde geändert. Mit einer eigenen Nummer führen Sie ein Exemplar gesondert.";
+            en "This book is already in your catalogue, so nothing was changed. To list a copy separately, give it its own SKU.",
+            de "Dieses Buch steht bereits im Katalog. Es wurde nichts geändert. Um ein Exemplar gesondert zu führen, geben Sie ihm eine eigene SKU.";
         topic: en "Topic", de "Thema";
         publisher: en "Publisher", de "Verlag";
-        add_format: en "Add another format", de "Weitere Ausgabe erfassen";
+        add_format: en "Add another format", de "Weitere Ausgabe anlegen";
         subtitle: en "Subtitle", de "Untertitel";
         series: en "Series", de "Reihe";
-        series_hint: en "Such as Discworld.", de "Etwa Scheibenwelt.";
+        series_hint: en "For example, Discworld.", de "Zum Beispiel Scheibenwelt.";
         volume: en "Number in the series", de "Band";
-        volume_hint: en "Such as 4 or 2.5.", de "Etwa 4 oder 2,5.";
+        volume_hint: en "For example, 4 or 2.5.", de "Zum Beispiel 4 oder 2,5.";
         published_hint:
-            en "Of this edition, such as 2019 or 2019-05-17.",
-            de "Dieser Ausgabe, etwa 2019 oder 17.5.2019.";
+            en "The date of this edition, such as 2019 or 2019-05-17.",
+            de "Das Datum dieser Ausgabe, etwa 2019 oder 17.5.2019.";
         invalid_published:
-            en "Enter a year, a month or a day, such as 2019, 2019-05 or 2019-05-17.",
-            de "Geben Sie ein Jahr, einen Monat oder einen Tag ein, etwa 2019, 2019-05 oder 17.5.2019.";
+            en "Enter a year, a month or a full date, such as 2019, 2019-05 or 2019-05-17.",
+            de "Geben Sie ein Jahr, einen Monat oder ein Datum ein, etwa 2019, 2019-05 oder 17.5.2019.";
         year: en "Year of first publication", de "Jahr der Erstausgabe";
-        invalid_year: en "A year is a whole number, such as 1813.", de "Ein Jahr ist eine ganze Zahl, etwa 1813.";
+        invalid_year: en "Enter a year, such as 1813.", de "Geben Sie eine Jahreszahl ein, etwa 1813.";
         language: en "Language", de "Sprache";
-        language_hint: en "Such as en or English.", de "Etwa de oder Deutsch.";
+        language_hint: en "For example, “en” or “English”.", de "Zum Beispiel „de“ oder „Deutsch“.";
         description: en "Description", de "Beschreibung";
         required: en "Please fill this in.", de "Bitte ausfüllen.";
 
@@ -236,7 +240,7 @@ texts! {
             en ["Latest first", "Title", "Shelf", "Lowest price", "Highest price", "Fewest copies", "Most copies"],
             de ["Neueste zuerst", "Titel", "Regal", "Niedrigster Preis", "Höchster Preis", "Kleinster Bestand", "Größter Bestand"];
         too_many_to_sort:
-            en "So many books can be sorted only by title or price. For another order, enter words or a shelf first.",
-            de "So viele Bücher lassen sich nur nach Titel oder Preis sortieren. Geben Sie sonst erst Wörter oder ein Regal ein.";
+            en "A list this long can only be sorted by title or price. To sort it another way, narrow it down by search or shelf first.",
+            de "Eine so lange Liste lässt sich nur nach Titel oder Preis sortieren. Für eine andere Sortierung grenzen Sie sie zuerst mit Suchbegriffen oder einem Regal ein.";
     }
 }

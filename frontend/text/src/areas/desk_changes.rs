@@ -1,45 +1,49 @@
-//! The texts of the desk's record of changes.
+//! The texts of the desk's change log.
 
 use crate::macros::texts;
 
 texts! {
     desk_changes: DeskChangeTexts {
-        title: en "Changes", de "Änderungen";
-        of_book(book): en "Changes of book {book}", de "Änderungen an Buch {book}";
-        book_number: en "Number of a book", de "Nummer eines Buchs";
+        title: en "Change log", de "Änderungsprotokoll";
+        of_book(book): en "Change log for item {book}", de "Änderungsprotokoll für Artikel {book}";
+        book_number: en "Item number", de "Artikelnummer";
         show: en "Show", de "Anzeigen";
         show_all: en "Show all changes", de "Alle Änderungen anzeigen";
         invalid_number:
-            en "A book’s number is a whole number, such as 48. Its page shows it.",
-            de "Die Nummer eines Buchs ist eine ganze Zahl, etwa 48. Sie steht auf seiner Seite.";
-        none: en "No changes are recorded.", de "Es sind keine Änderungen verzeichnet.";
-        none_of_book: en "No changes of this book are recorded.", de "Zu diesem Buch sind keine Änderungen verzeichnet.";
+            en "Enter an item number, such as 48. You’ll find it on the book’s page.",
+            de "Geben Sie eine Artikelnummer ein, etwa 48. Sie finden sie auf der Seite des Buchs.";
+        none: en "No changes have been recorded.", de "Es wurden keine Änderungen protokolliert.";
+        none_of_book:
+            en "No changes have been recorded for this book.",
+            de "Zu diesem Buch wurden keine Änderungen protokolliert.";
         when: en "When", de "Wann";
         who: en "Who", de "Wer";
         what: en "What", de "Was";
         no_name: en "no name", de "ohne Namen";
         newest_first: en "Newest first", de "Neueste zuerst";
-        latest: en "The latest", de "Die neuesten";
+        latest: en "Latest changes", de "Neueste Änderungen";
         earlier: en "Earlier changes", de "Frühere Änderungen";
-        no_earlier: en "There are no earlier changes.", de "Frühere Änderungen gibt es nicht.";
+        no_earlier: en "There are no earlier changes.", de "Es gibt keine früheren Änderungen.";
         export: en "Export CSV", de "CSV exportieren";
         hint:
-            en "“No name” means the command line or another program. Names are verified for staff accounts only. What an import changed is listed with each book. Of a long setting, the part from its first difference on is shown.",
-            de "„Ohne Namen“ steht für die Kommandozeile oder ein anderes Programm. Geprüft sind nur die Namen von Personalkonten. Was ein Import geändert hat, steht beim jeweiligen Buch. Von einer langen Einstellung erscheint der Teil ab dem ersten Unterschied.";
+            en "“No name” means the change was made from the command line or by another program. Names are only verified for staff accounts. Changes made by an import are listed under each book. Long settings are shown from the point where they first differ.",
+            de "„Ohne Namen“ bedeutet, dass die Änderung über die Kommandozeile oder durch ein anderes Programm erfolgt ist. Geprüft sind nur die Namen von Personalkonten. Änderungen durch einen Import stehen beim jeweiligen Buch. Lange Einstellungen werden ab der ersten geänderten Stelle angezeigt.";
 
         counted: en "Counted", de "Gezählt";
         imported: en "Import", de "Import";
         retired: en "Retired", de "Stillgelegt";
-        added: en "A new book.", de "Ein neues Buch.";
+        added: en "Book added.", de "Buch angelegt.";
         archived: en "Archived.", de "Archiviert.";
-        brought_back: en "Brought back from the archive.", de "Aus dem Archiv zurückgeholt.";
-        cover_set: en "A new cover.", de "Ein neuer Umschlag.";
-        cover_removed: en "The cover was removed.", de "Der Umschlag wurde entfernt.";
-        unknown_order: en "with an unknown number", de "mit unbekannter Nummer";
-        order_placed(order): en "Order {order} is placed.", de "Bestellung {order} ist eingegangen.";
-        order_packed(order): en "Order {order} is packed.", de "Bestellung {order} ist gepackt.";
-        order_shipped(order): en "Order {order} is shipped.", de "Bestellung {order} ist versandt oder übergeben.";
-        order_cancelled(order): en "Order {order} is cancelled.", de "Bestellung {order} ist storniert.";
+        brought_back: en "Unarchived.", de "Wieder aufgenommen.";
+        cover_set: en "New cover added.", de "Neues Cover hinzugefügt.";
+        cover_removed: en "Cover removed.", de "Cover entfernt.";
+        unknown_order: en "(number unknown)", de "(Nummer unbekannt)";
+        order_placed(order): en "Order {order} was placed.", de "Bestellung {order} ist eingegangen.";
+        order_packed(order): en "Order {order} was packed.", de "Bestellung {order} wurde gepackt.";
+        order_shipped(order):
+            en "Order {order} was shipped or collected.",
+            de "Bestellung {order} wurde versandt oder übergeben.";
+        order_cancelled(order): en "Order {order} was cancelled.", de "Bestellung {order} wurde storniert.";
         server_retired(server):
             en "The server {server} was taken out of service.",
             de "Der Server {server} wurde außer Betrieb genommen.";

@@ -18,26 +18,26 @@ texts! {
             en "Enter two dates such as 2027-01-31, the earlier one first.",
             de "Geben Sie zwei Daten wie 2027-01-31 ein, das frühere zuerst.";
         long_period:
-            en "Choose a period of at most ten years.",
+            en "Choose a period of up to ten years.",
             de "Wählen Sie einen Zeitraum von höchstens zehn Jahren.";
         sales: en "Sales", de "Umsatz";
-        sales_hint: en "including tax, by day of order", de "mit Steuer, nach Bestelltag";
+        sales_hint: en "including tax, by order date", de "inkl. Steuer, nach Bestelldatum";
         copies: en "Copies sold", de "Verkaufte Exemplare";
         average: en "Average order", de "Je Bestellung";
         chart(day, amount):
-            en "Sales as a chart. The highest: {day}, {amount}.",
-            de "Umsatz als Diagramm. Am höchsten: {day}, {amount}.";
+            en "Sales chart. Highest: {day}, {amount}.",
+            de "Umsatzdiagramm. Höchster Wert: {day}, {amount}.";
         no_sales: en "Nothing was sold in this period.", de "In diesem Zeitraum wurde nichts verkauft.";
         by_day: en "Figures by day", de "Zahlen nach Tagen";
         day: en "Day", de "Tag";
         takings: en "Takings", de "Einnahmen";
         takings_hint:
-            en "Payments less refunds, on the day they were recorded. Counter sales are paid at your till, and are not included.",
+            en "Payments less refunds, by the date they were recorded. Counter sales go through your till and aren’t included.",
             de "Zahlungen abzüglich Erstattungen, am Tag ihrer Erfassung. Ladenverkäufe laufen über Ihre Kasse und sind nicht enthalten.";
         unknown_method: en "Method not recorded", de "Zahlungsart nicht erfasst";
-        best_sellers: en "Best sellers", de "Bestseller";
+        best_sellers: en "Bestsellers", de "Bestseller";
         of_titles(shown, all):
-            en "{shown} of {all} titles; the reorder list has all",
+            en "{shown} of {all} titles; see the reorder list for all of them",
             de "{shown} von {all} Titeln; alle stehen in der Nachbestellliste";
         title: en "Title", de "Titel";
         sold: en "Sold", de "Verkauft";
@@ -50,26 +50,26 @@ texts! {
 
         distance_sales: en "Net sales to consumers in other EU countries", de "Nettoumsatz mit Privatkundschaft im EU-Ausland";
         distance_rule:
-            en "Above €10,000 in this year or the last, the VAT of the customer’s country applies. Your sales through other channels count too.",
-            de "Über 10.000 € in diesem oder im letzten Jahr gilt die Umsatzsteuer des Ziellands. Ihre Verkäufe auf anderen Wegen zählen mit.";
+            en "If these sales exceed €10,000 this year or did so last year, VAT is due at the rate of the customer’s country. Your sales through other channels count too.",
+            de "Liegt dieser Umsatz im laufenden Jahr oder im Vorjahr über 10.000 €, gilt die Umsatzsteuer des Ziellands. Verkäufe über andere Vertriebswege zählen mit.";
         distance_warning(amount, year):
-            en "In {year} you have sold {amount} net to consumers in other EU countries. Ask your tax adviser when to enter their rates.",
+            en "Your net sales to consumers in other EU countries in {year} come to {amount}. Ask your tax adviser when to add those countries’ VAT rates.",
             de "{year} haben Sie für {amount} netto an Privatkundschaft im EU-Ausland verkauft. Fragen Sie Ihre Steuerberatung, wann Sie die dortigen Sätze eintragen.";
 
         for_adviser: en "For your tax adviser", de "Für die Steuerberatung";
         month: en "Month", de "Monat";
-        download_month: en "Download the month", de "Monat herunterladen";
+        download_month: en "Download selected month", de "Monat herunterladen";
         month_hint:
-            en "One zip file with every invoice and credit note as PDF, and tables of invoices, payments and takings. Counter sales are in your till.",
-            de "Eine Zip-Datei mit allen Rechnungen und Korrekturen als PDF und Tabellen der Rechnungen, Zahlungen und Einnahmen. Ladenverkäufe stehen in Ihrer Kasse.";
-        stock: en "Today’s stock with its value", de "Heutiger Bestand mit Wert";
+            en "A zip file with every invoice and credit note as a PDF, plus spreadsheets of invoices, payments and takings. For counter sales, see your till records.",
+            de "Eine Zip-Datei mit allen Rechnungen und Korrekturen als PDF sowie Tabellen der Rechnungen, Zahlungen und Einnahmen. Ladenverkäufe finden Sie in Ihrer Kasse.";
+        stock: en "Current stock and its value", de "Aktueller Bestand mit Warenwert";
         payments: en "Payments and refunds", de "Zahlungen und Erstattungen";
-        whole_period: en "Everything of this period (zip)", de "Alles aus diesem Zeitraum (Zip)";
+        whole_period: en "Everything for this period (zip)", de "Alles aus diesem Zeitraum (Zip)";
         lacks_font(file):
-            en "{file}: the server lacks a font for it. Search for its number at the desk, and print its page.",
-            de "{file}: Dem Server fehlt dafür eine Schrift. Suchen Sie im Büro nach der Nummer und drucken Sie die Seite.";
+            en "{file}: this document needs a font that isn’t installed on the server. Search for its number at the desk and print it from there.",
+            de "{file}: Auf dem Server fehlt eine Schrift für diesen Beleg. Suchen Sie in der Verwaltung nach seiner Nummer und drucken Sie ihn dort aus.";
         maybe_incomplete:
-            en "A part of the shop was down, so documents and payments may be missing. Download this file again later.",
-            de "Ein Teil des Ladens war ausgefallen; Belege und Zahlungen können fehlen. Laden Sie die Datei später noch einmal herunter.";
+            en "Part of the shop was down, so some documents and payments may be missing. Download this file again later.",
+            de "Ein Teil des Shops war ausgefallen, daher können Belege und Zahlungen fehlen. Laden Sie die Datei später noch einmal herunter.";
     }
 }

@@ -1,4 +1,4 @@
-//! The texts about suppliers, and of the pages under “To order”.
+//! The texts about suppliers, and of the pages under “Purchasing”.
 
 use crate::macros::texts;
 
@@ -6,146 +6,148 @@ texts! {
     desk_supply: DeskSupplyTexts {
         suppliers: en "Suppliers", de "Lieferanten";
         section:
-            en ["Where you order books. The first one is your usual supplier. Customers’ dates follow from these times.", "Save suppliers"],
-            de ["Wo Sie Bücher bestellen. Der erste ist Ihr üblicher Lieferant. Die Termine für die Kundschaft folgen aus diesen Zeiten.", "Lieferanten speichern"];
+            en ["The suppliers you order books from. The first is your main supplier. The dates customers see are based on these times.", "Save suppliers"],
+            de ["Bei diesen Lieferanten bestellen Sie Bücher. Der erste ist Ihr Hauptlieferant. Aus diesen Zeiten ergeben sich die Liefertermine für Ihre Kundschaft.", "Lieferanten speichern"];
         no_suppliers:
-            en "No suppliers. Customers can order only the books that you have.",
+            en "No suppliers yet. Customers can only order books you have in stock.",
             de "Keine Lieferanten. Die Kundschaft kann nur vorrätige Bücher bestellen.";
         add_supplier: en "Add a supplier", de "Lieferanten hinzufügen";
         name: en "Name", de "Name";
-        email: en "E-mail for orders", de "E-Mail für Bestellungen";
+        email: en "Email for orders", de "E-Mail für Bestellungen";
         cut_off: en "Order by", de "Bestellschluss";
         working_days: en "Working days", de "Arbeitstage";
         invalid_name:
-            en "Enter a name of at most 60 characters, without a semicolon, that no other supplier has.",
-            de "Geben Sie einen Namen mit höchstens 60 Zeichen ohne Semikolon ein, den kein anderer Lieferant hat.";
+            en "Enter a name of up to 60 characters, with no semicolons. Each supplier needs a different name.",
+            de "Geben Sie einen Namen mit höchstens 60 Zeichen und ohne Semikolon ein. Jeder Name darf nur einmal vorkommen.";
         invalid_email:
-            en "Enter an e-mail address, or leave the field empty.",
+            en "Enter an email address, or leave the field empty.",
             de "Geben Sie eine E-Mail-Adresse ein, oder lassen Sie das Feld leer.";
         invalid_cut_off:
             en "Enter a time such as 17:00, or leave the field empty.",
             de "Geben Sie eine Uhrzeit wie 17:00 ein, oder lassen Sie das Feld leer.";
         invalid_days:
-            en "Enter the working days until a delivery, from 0 to 250.",
-            de "Geben Sie die Arbeitstage bis zur Lieferung ein, von 0 bis 250.";
+            en "Enter the delivery time in working days, from 0 to 250.",
+            de "Geben Sie die Lieferzeit in Arbeitstagen ein, von 0 bis 250.";
 
-        to_order: en "To order", de "Einkauf";
-        to_order_tab: en "To order", de "Zu bestellen";
-        badge: en "titles to order", de "Titel zu bestellen";
-        on_order: en "On order", de "Bestellt";
-        overdue: en "Overdue", de "Überfällig";
+        to_order: en "Purchasing", de "Einkauf";
+        to_order_tab: en "Books to buy", de "Bedarf";
+        badge: en "titles to buy", de "Titel zu bestellen";
+        on_order: en "Incoming", de "Im Zulauf";
+        overdue: en "Delayed", de "Verspätet";
         any_supplier: en "Your supplier", de "Ihr Lieferant";
         set_suppliers:
-            en "Name your suppliers under Settings to give customers a date.",
-            de "Tragen Sie Ihre Lieferanten in den Einstellungen ein, damit die Kundschaft einen Termin erfährt.";
+            en "Add your suppliers under Settings so that customers can be given a date.",
+            de "Tragen Sie Ihre Lieferanten in den Einstellungen ein, damit Ihre Kundschaft einen Liefertermin erhält.";
         order_by(time, day): en "Order by {time} for {day}", de "Bis {time} Uhr bestellen für {day}";
         order_for(day): en "Order now for {day}", de "Jetzt bestellen für {day}";
         for_whom: en "For", de "Für";
         at_supplier: en "At the supplier", de "Beim Lieferanten";
         copies: en "Copies", de "Exemplare";
-        the_shelf: en "The shelf", de "Das Regal";
+        the_shelf: en "Shop stock", de "Ladenbestand";
         sold_out(copies): en "Sold out, {copies} sold this week", de "Ausverkauft, diese Woche {copies} verkauft";
         more_orders(orders):
             en { One: "and 1 more order", Other: "and {orders} more orders" },
             de { One: "und 1 weitere Bestellung", Other: "und {orders} weitere Bestellungen" };
-        not_known: en "Not known", de "Unbekannt";
+        not_known: en "Unknown", de "Unbekannt";
         price_changed(old, new): en "Ordered at {old}, now {new}", de "Bestellt zu {old}, jetzt {new}";
-        nothing_to_order: en "Nothing to order here.", de "Hier ist nichts zu bestellen.";
+        nothing_to_order:
+            en "Nothing to order from this supplier.",
+            de "Bei diesem Lieferanten ist nichts zu bestellen.";
         add_title: en "Add a title", de "Titel hinzufügen";
-        code: en "ISBN or item number", de "ISBN oder Artikelnummer";
+        code: en "ISBN or SKU", de "ISBN oder SKU";
         unknown_code(code):
-            en "No book that can be reordered has the number “{code}”. Check it, or enter the book first.",
-            de "Kein nachbestellbares Buch hat die Nummer „{code}“. Prüfen Sie sie, oder legen Sie das Buch zuerst an.";
+            en "“{code}” doesn’t match any book that can be reordered. Check the number, or add the book first.",
+            de "Zu „{code}“ gibt es kein nachbestellbares Buch. Prüfen Sie die Nummer oder legen Sie das Buch zuerst an.";
         download: en "Download CSV", de "CSV herunterladen";
-        write_mail: en "Write e-mail", de "E-Mail schreiben";
-        open_mail: en "Open in your mail program", de "Im E-Mail-Programm öffnen";
+        write_mail: en "Write email", de "E-Mail schreiben";
+        open_mail: en "Open in your email app", de "Im E-Mail-Programm öffnen";
         mail_hint:
-            en "Send this text to your supplier, and then mark the titles as ordered.",
+            en "Send this text to your supplier, then mark the titles as ordered.",
             de "Senden Sie diesen Text an Ihren Lieferanten, und markieren Sie die Titel dann als bestellt.";
         mail_subject(shop): en "Order from {shop}", de "Bestellung von {shop}";
-        mail_opening: en "Please send us these books:", de "Bitte liefern Sie uns diese Bücher:";
+        mail_opening: en "Please supply the following books:", de "Bitte liefern Sie uns folgende Titel:";
         mark_ordered: en "Mark as ordered", de "Als bestellt markieren";
-        tick_first: en "Tick at least one title.", de "Kreuzen Sie mindestens einen Titel an.";
+        tick_first: en "Tick at least one title.", de "Wählen Sie mindestens einen Titel aus.";
         invalid_copies(title):
-            en "Enter 1 to 9999 copies for “{title}”, or untick it.",
-            de "Geben Sie für „{title}“ 1 bis 9999 Exemplare ein, oder entfernen Sie das Kreuz.";
+            en "Enter a quantity from 1 to 9999 for “{title}”, or untick it.",
+            de "Geben Sie für „{title}“ eine Menge von 1 bis 9999 ein oder entfernen Sie das Häkchen.";
         too_many_lines(most):
-            en "At most {most} lines can be on order. Remove those under “On order” that will not come.",
-            de "Höchstens {most} Zeilen können bestellt sein. Entfernen Sie unter „Bestellt“, was nicht mehr kommt.";
+            en "You can have up to {most} lines on order at a time. Under “Incoming”, remove any that aren’t coming.",
+            de "Es können höchstens {most} Positionen gleichzeitig bestellt sein. Entfernen Sie unter „Im Zulauf“, was nicht mehr kommt.";
         marked(sum): en "Marked as ordered: {sum}.", de "Als bestellt markiert: {sum}.";
-        waiting_file: en "All waiting lines as CSV", de "Alle wartenden Positionen als CSV";
+        waiting_file: en "Download all items awaiting stock (CSV)", de "Alle wartenden Positionen als CSV";
 
         supplier: en "Supplier", de "Lieferant";
         ordered_on: en "Ordered on", de "Bestellt am";
-        nothing_on_order: en "Nothing is on order.", de "Es ist nichts bestellt.";
+        nothing_on_order: en "Nothing is on order from your suppliers.", de "Es ist nichts im Zulauf.";
         not_coming: en "Not coming", de "Kommt nicht";
         on_order_hint:
-            en "Scanning a delivery takes its copies off this list. A title that is not coming goes back to “To order” if a customer waits for it.",
-            de "Der Wareneingang nimmt gelieferte Exemplare von dieser Liste. Ein Titel, der nicht kommt, steht wieder unter „Zu bestellen“, wenn jemand darauf wartet.";
-        nothing_overdue: en "Nothing is overdue.", de "Nichts ist überfällig.";
-        overdue_since(day): en "Overdue since {day}:", de "Überfällig seit {day}:";
+            en "Copies come off this list when you scan the delivery. If you mark a title as “Not coming” and a customer is waiting for it, it goes back to “Books to buy”.",
+            de "Gelieferte Exemplare verschwinden beim Wareneingang von dieser Liste. Ein Titel, der nicht kommt, steht wieder unter „Bedarf“, wenn eine Kundenbestellung darauf wartet.";
+        nothing_overdue: en "Nothing is delayed.", de "Es gibt keine verspäteten Titel.";
+        overdue_since(day): en "Delayed since {day}:", de "Verspätet seit {day}:";
         more_overdue(titles):
-            en { One: "1 more title is overdue", Other: "{titles} more titles are overdue" },
-            de { One: "1 weiterer Titel ist überfällig", Other: "{titles} weitere Titel sind überfällig" };
+            en { One: "1 more title is delayed", Other: "{titles} more titles are delayed" },
+            de { One: "1 weiterer Titel ist verspätet", Other: "{titles} weitere Titel sind verspätet" };
 
         new_date: en "New date", de "Neuer Termin";
-        other_supplier: en "Other supplier", de "Anderer Lieferant";
-        unobtainable: en "Can’t be had", de "Nicht lieferbar";
-        customer_cancels: en "Customer cancels", de "Kundschaft storniert";
+        other_supplier: en "Change supplier", de "Lieferanten wechseln";
+        unobtainable: en "No longer available", de "Nicht mehr lieferbar";
+        customer_cancels: en "Cancel for customer", de "Storno auf Kundenwunsch";
         date_hint:
-            en "Leave the day empty for “No date yet”. The ticked customers get a mail, at most one a week.",
-            de "Lassen Sie den Tag leer für „Noch kein Termin“. Die angekreuzte Kundschaft bekommt eine E-Mail, höchstens eine pro Woche.";
+            en "Leave the date blank for “No date yet”. The customers you tick will be emailed, but no more than once a week.",
+            de "Lassen Sie das Datum leer, um „Noch kein Termin“ anzugeben. Zu den ausgewählten Bestellungen wird eine E-Mail verschickt, höchstens jedoch eine pro Woche.";
         supplier_hint:
-            en "The title goes back to “To order”, under this supplier. If it is on order, cancel it with the former one yourself.",
-            de "Der Titel steht wieder unter „Zu bestellen“, bei diesem Lieferanten. Ist er schon bestellt, stornieren Sie ihn beim bisherigen selbst.";
+            en "The title will go back to “Books to buy”, under the supplier you choose. If it’s already on order, you’ll need to cancel it with the previous supplier yourself.",
+            de "Der Titel steht dann wieder unter „Bedarf“, beim gewählten Lieferanten. Ist er schon bestellt, müssen Sie ihn beim bisherigen Lieferanten selbst stornieren.";
         unobtainable_hint:
-            en "The missing copies of the ticked orders are cancelled, and the customers get a mail. The storefront stops offering the title. The rest of each order keeps its delivery price. This can’t be undone.",
-            de "Die fehlenden Exemplare der angekreuzten Bestellungen werden storniert, und die Kundschaft bekommt eine E-Mail. Der Shop bietet den Titel nicht mehr an. Der Rest jeder Bestellung behält seine Versandkosten. Das lässt sich nicht rückgängig machen.";
+            en "The missing copies in the ticked orders will be cancelled and the customers will be emailed. Your shop will stop offering the title. The delivery charge for the rest of each order stays the same. This can’t be undone.",
+            de "Die fehlenden Exemplare der ausgewählten Bestellungen werden storniert, und die Kundschaft wird per E-Mail benachrichtigt. Der Shop bietet den Titel nicht mehr an. Die Versandkosten für den Rest der Bestellung bleiben gleich. Das lässt sich nicht rückgängig machen.";
         cancel_hint:
-            en "The missing copies of the ticked orders are cancelled at the customer’s wish. A smaller order can lose its free delivery. This can’t be undone.",
-            de "Die fehlenden Exemplare der angekreuzten Bestellungen werden auf Wunsch der Kundschaft storniert. Eine kleinere Bestellung kann die kostenlose Lieferung verlieren. Das lässt sich nicht rückgängig machen.";
+            en "The missing copies in the ticked orders will be cancelled at the customer’s request. The smaller order may no longer qualify for free delivery. This can’t be undone.",
+            de "Die fehlenden Exemplare der ausgewählten Bestellungen werden auf Kundenwunsch storniert. Durch den geringeren Bestellwert kann der kostenlose Versand entfallen. Das lässt sich nicht rückgängig machen.";
         expected_by: en "Expected by", de "Erwartet bis";
-        save_date: en "Save the date", de "Termin speichern";
-        move_title: en "Move the title", de "Titel verschieben";
+        save_date: en "Save new date", de "Termin speichern";
+        move_title: en "Move to this supplier", de "Diesem Lieferanten zuordnen";
         cancel_copies: en "Cancel the missing copies", de "Fehlende Exemplare stornieren";
-        waiting_orders: en "Orders that wait for it", de "Bestellungen, die darauf warten";
-        nobody_waits: en "No order waits for this title.", de "Keine Bestellung wartet auf diesen Titel.";
+        waiting_orders: en "Orders waiting for this book", de "Wartende Bestellungen";
+        nobody_waits: en "No orders are waiting for this title.", de "Keine Bestellung wartet auf diesen Titel.";
         tick_order:
-            en "Tick at least one order that still waits.",
-            de "Kreuzen Sie mindestens eine Bestellung an, die noch wartet.";
+            en "Tick at least one order that’s still waiting.",
+            de "Wählen Sie mindestens eine Bestellung aus, die noch wartet.";
         invalid_day:
-            en "Enter today or a later day, at most five years ahead.",
-            de "Geben Sie heute oder einen späteren Tag ein, höchstens fünf Jahre im Voraus.";
+            en "Enter a date between today and five years from now.",
+            de "Geben Sie ein Datum ab heute ein, das höchstens fünf Jahre in der Zukunft liegt.";
         changed(orders): en "Saved for {orders}.", de "Gespeichert für {orders}.";
         not_changed(order, reason): en "Not saved for {order}: {reason}", de "Nicht gespeichert für {order}: {reason}";
         ring(orders):
-            en "No mail goes out for {orders}, so please ring.",
-            de "Für {orders} geht keine E-Mail hinaus. Bitte rufen Sie an.";
+            en "No email will be sent for {orders}, so please call instead.",
+            de "Für {orders} wird keine E-Mail verschickt. Bitte rufen Sie an.";
 
-        ordering: en "Ordering", de "Bestellen";
-        expected: en "Supplier expects it on", de "Beim Lieferanten erwartet am";
-        on_sale: en "First day of sale", de "Erstverkaufstag";
+        ordering: en "Supplier and availability", de "Lieferant und Lieferbarkeit";
+        expected: en "Expected at supplier", de "Beim Lieferanten erwartet am";
+        on_sale: en "On-sale date", de "Erstverkaufstag";
         supply_hint:
-            en "With a supplier, customers can order the book when you have no copy.",
-            de "Mit einem Lieferanten kann die Kundschaft das Buch bestellen, wenn Sie keines haben.";
+            en "If you choose a supplier, customers can order the book even when it’s out of stock.",
+            de "Wenn Sie einen Lieferanten wählen, ist das Buch auch bestellbar, wenn es nicht vorrätig ist.";
         expected_hint:
-            en "Only while the supplier has no copies. Customers see the month.",
-            de "Nur solange der Lieferant keine Exemplare hat. Die Kundschaft sieht den Monat.";
+            en "Only needed while the supplier is out of stock. Customers see just the month.",
+            de "Nur nötig, solange der Lieferant das Buch nicht vorrätig hat. Die Kundschaft sieht nur den Monat.";
         on_sale_hint:
-            en "Until then the book can only be preordered, also at the counter.",
+            en "Until this date the book can only be pre-ordered, even at the counter.",
             de "Bis dahin lässt sich das Buch nur vorbestellen, auch im Laden.";
         no_day:
-            en "Enter a day such as 2027-03-02, or leave the field empty.",
-            de "Geben Sie einen Tag wie 2.3.2027 ein, oder lassen Sie das Feld leer.";
+            en "Enter a date such as 2027-03-02, or leave the field empty.",
+            de "Geben Sie ein Datum wie 2.3.2027 ein oder lassen Sie das Feld leer.";
         available: en "Available", de "Lieferbar";
 
         list_of(day): en "availability as of {day}", de "Lieferbarkeit vom {day}";
         list_outdated(supplier, day):
-            en "The last list of {supplier} is from {day}. Customers can’t order its titles until a new one is imported.",
-            de "Die letzte Liste von {supplier} ist vom {day}. Die Kundschaft kann ihre Titel erst wieder bestellen, wenn eine neue importiert ist.";
+            en "The latest list from {supplier} is dated {day}. Customers can’t order the titles on it until you import a new one.",
+            de "Die letzte Liste von {supplier} stammt vom {day}. Die Titel darauf sind erst wieder bestellbar, wenn Sie eine neue Liste importieren.";
 
         moved_to(supplier):
-            en "The title is now to be ordered from {supplier}. Give its customers the new date.",
+            en "This title has been moved to {supplier}. Give the customers waiting for it a new date.",
             de "Der Titel ist jetzt bei {supplier} zu bestellen. Nennen Sie der Kundschaft den neuen Termin.";
     }
 }
