@@ -6,67 +6,77 @@ texts! {
     desk_offsite: DeskOffsiteTexts {
         title: en "Off-site copy", de "Externe Sicherung";
         about:
-            en "The shop sends every change to online storage within a minute, encrypted. If the server is lost, your orders are not.",
+            en "Every change is encrypted and sent to online storage within a minute, so losing the server doesn’t mean losing your orders.",
             de "Der Shop sendet jede Änderung binnen einer Minute verschlüsselt an einen Online-Speicher. Geht der Server verloren, bleiben Ihre Bestellungen erhalten.";
         none:
-            en "The off-site copy is switched off. Backup files that are only on this server would be lost with it.",
-            de "Die externe Sicherung ist ausgeschaltet. Sicherungsdateien, die nur auf diesem Server liegen, gingen mit ihm verloren.";
+            en "The off-site copy is switched off. If you lose this server, you’ll also lose any backup files that are only stored on it.",
+            de "Die externe Sicherung ist ausgeschaltet. Geht dieser Server verloren, sind auch alle Sicherungsdateien weg, die nur dort liegen.";
         set_up: en "Set up the off-site copy", de "Externe Sicherung einrichten";
         change: en "Change or stop", de "Ändern oder beenden";
         stored(when):
-            en "Everything up to {when} is stored off this server.",
+            en "Everything up to {when} has been copied off-site.",
             de "Alles bis {when} ist außerhalb dieses Servers gesichert.";
         lacks_replicas:
-            en "A machine of the shop does not answer. Changes that only this machine has are not in the copy.",
-            de "Ein Rechner des Shops antwortet nicht. Änderungen, die nur dieser Rechner hat, fehlen in der Sicherung.";
+            en "One of the shop’s servers isn’t responding. Any changes stored only on that server are missing from the off-site copy.",
+            de "Ein Server des Shops antwortet nicht. Änderungen, die nur dort gespeichert sind, fehlen in der externen Sicherung.";
         unknown:
-            en "The settings can’t be read at the moment, so the state of the off-site copy is not known.",
+            en "The settings can’t be read at the moment, so the status of the off-site copy is unknown.",
             de "Die Einstellungen sind gerade nicht lesbar, daher ist der Stand der externen Sicherung unbekannt.";
         sending_base(percent):
-            en "The full copy is being sent: {percent}%. You can leave this page.",
-            de "Die vollständige Kopie wird gesendet: {percent}\u{a0}%. Sie können diese Seite verlassen.";
+            en "Uploading a full copy: {percent}%. You can leave this page.",
+            de "Die vollständige Kopie wird hochgeladen: {percent}\u{a0}%. Sie können diese Seite verlassen.";
         starting: en "Copying is about to start.", de "Die Sicherung beginnt in Kürze.";
         refresh: en "Refresh", de "Aktualisieren";
         failing:
-            en "The latest changes have not been copied. The shop tries again by itself.",
-            de "Die neuesten Änderungen sind nicht gesichert. Der Shop versucht es von selbst erneut.";
+            en "The latest changes haven’t been copied. The shop will try again automatically.",
+            de "Die neuesten Änderungen sind nicht gesichert. Der Shop versucht es automatisch erneut.";
         upkeep_failing:
-            en "The off-site copy is up to date, but the shop could not send the daily full copy or delete the old ones.",
-            de "Die externe Sicherung ist aktuell, aber der Shop konnte die tägliche vollständige Kopie nicht senden oder die alten nicht löschen.";
+            en "The off-site copy is up to date, but the shop couldn’t upload its daily full copy or delete the old ones.",
+            de "Die externe Sicherung ist aktuell, aber der Shop konnte die tägliche vollständige Kopie nicht hochladen oder die alten nicht löschen.";
         recovery_file: en "Recovery file", de "Wiederherstellungsdatei";
         current_code(code):
-            en "The current file has the code {code}. If you have lost that file, set up the off-site copy again.",
+            en "Your current recovery file has the code {code}. If you’ve lost that file, set up the off-site copy again.",
             de "Die gültige Datei hat den Code {code}. Haben Sie diese Datei verloren, richten Sie die externe Sicherung neu ein.";
         in_env_cfg:
-            en "The bucket is set in the file env.cfg on the shop’s server.",
+            en "The bucket is set in the env.cfg file on the shop’s server.",
             de "Der Bucket ist in der Datei env.cfg auf dem Server des Shops eingetragen.";
         lacks_key:
-            en ["The file env.cfg names a bucket, but nothing is sent yet. To start, run ", " on the shop’s server."],
-            de ["Die Datei env.cfg nennt einen Bucket, aber noch wird nichts gesendet. Führen Sie dazu ", " auf dem Server des Shops aus."];
+            en [
+                "A bucket is set in the env.cfg file, but nothing is being copied yet. To start copying, run ",
+                " on the shop’s server.",
+            ],
+            de [
+                "In der Datei env.cfg ist ein Bucket eingetragen, aber es wird noch nichts gesichert. Um die Sicherung zu starten, führen Sie ",
+                " auf dem Server des Shops aus.",
+            ];
         only_in_env_cfg:
-            en "This shop’s backups are encrypted with your server operator’s key. Ask the operator to set up the off-site copy in the file env.cfg.",
-            de "Die Sicherungen dieses Shops sind mit dem Schlüssel der Person verschlüsselt, die den Server betreut. Bitten Sie sie, die externe Sicherung in der Datei env.cfg einzurichten.";
+            en "This shop’s backups are encrypted with a key that belongs to the person who runs your server. Ask them to set up the off-site copy in the env.cfg file.",
+            de "Die Sicherungen dieses Shops sind mit einem Schlüssel Ihrer Serverbetreuung verschlüsselt. Bitten Sie sie, die externe Sicherung in der Datei env.cfg einzurichten.";
         in_rehearsal:
             en "This is a rehearsal, so nothing is sent to the bucket.",
             de "Dies ist ein Probelauf, daher wird nichts an den Bucket gesendet.";
 
         step_one: en "Step 1 of 2: your storage", de "Schritt 1 von 2: Ihr Speicher";
         step_one_about:
-            en "Create a private bucket with any provider of S3-compatible storage, and an access key that may list, read, write and delete its files.",
+            en "Create a private bucket with any S3-compatible storage provider, and an access key with permission to list, read, write and delete the files in it.",
             de "Legen Sie bei einem Anbieter von S3-kompatiblem Speicher einen privaten Bucket an, dazu einen Zugangsschlüssel, der dessen Dateien auflisten, lesen, schreiben und löschen darf.";
         replaces:
-            en "The present copying goes on until you finish step 2. You will get a new recovery file.",
+            en "Your current off-site copy keeps running until you finish step 2. You’ll get a new recovery file.",
             de "Die bisherige Sicherung läuft weiter, bis Sie Schritt 2 abschließen. Sie erhalten eine neue Wiederherstellungsdatei.";
         endpoint: en "Endpoint", de "Endpunkt";
         endpoint_hint:
-            en "Your provider shows it beside the bucket, for example https://s3.eu-west-2.amazonaws.com.",
+            en "Your provider shows this with the bucket’s details, for example https://s3.eu-west-2.amazonaws.com.",
             de "Ihr Anbieter zeigt ihn beim Bucket an, zum Beispiel https://s3.eu-central-1.amazonaws.com.";
         bucket: en "Bucket", de "Bucket";
         region: en "Region (optional)", de "Region (optional)";
-        region_hint: en "Leave it empty unless the test asks for it.", de "Nur ausfüllen, wenn der Test danach fragt.";
+        region_hint:
+            en "Leave this blank unless the test asks for it.",
+            de "Nur ausfüllen, wenn der Test danach fragt.";
         key_id: en "Access key ID", de "ID des Zugangsschlüssels";
         secret: en "Secret access key", de "Geheimer Zugangsschlüssel";
-        secret_kept: en "Leave it empty to keep the one you entered.", de "Leer lassen, um den eingegebenen zu behalten.";
+        secret_kept:
+            en "Leave this blank to keep the key you’ve already entered.",
+            de "Leer lassen, um den bereits eingegebenen Schlüssel zu behalten.";
         test: en "Test", de "Testen";
         invalid_endpoint:
             en "Enter the web address of the storage service, such as s3.eu-west-2.amazonaws.com.",
@@ -78,87 +88,89 @@ texts! {
             en "Enter the short name of the region, such as eu-west-2.",
             de "Geben Sie den Kurznamen der Region ein, etwa eu-central-1.";
         invalid_key:
-            en "Enter this as your storage provider shows it. If you have a recovery file, it is in there too.",
+            en "Enter this exactly as your storage provider shows it. If you have a recovery file, you’ll also find it there.",
             de "Geben Sie diesen Wert so ein, wie Ihr Speicheranbieter ihn anzeigt. Er steht auch in Ihrer Wiederherstellungsdatei, falls Sie eine haben.";
-        test_failed: en "The test has failed. Nothing was saved.", de "Der Test ist fehlgeschlagen. Es wurde nichts gespeichert.";
+        test_failed:
+            en "The test failed. Nothing has been saved.",
+            de "Der Test ist fehlgeschlagen. Es wurde nichts gespeichert.";
 
         step_two: en "Step 2 of 2: your recovery file", de "Schritt 2 von 2: Ihre Wiederherstellungsdatei";
-        test_passed(bucket): en "The bucket {bucket} works.", de "Der Bucket {bucket} funktioniert.";
+        test_passed(bucket): en "The bucket {bucket} passed the test.", de "Der Bucket {bucket} funktioniert.";
         step_two_about:
-            en "This file is the only way to read the off-site copy. The shop does not keep it, and can’t give it to you again.",
+            en "The off-site copy can only be read with this file. The shop doesn’t keep the file, so you won’t be able to download it again later.",
             de "Nur mit dieser Datei lässt sich die externe Sicherung lesen. Der Shop bewahrt sie nicht auf und kann sie Ihnen später nicht noch einmal geben.";
         download: en "Download the recovery file", de "Wiederherstellungsdatei herunterladen";
         keep_it:
-            en "Keep it in a password manager and in a second safe place. The file gives access to the whole shop, including your customers’ data.",
+            en "Keep it in a password manager and in one other safe place. The file gives access to the whole shop, including your customers’ data.",
             de "Bewahren Sie sie in einem Passwortmanager und an einem zweiten sicheren Ort auf. Wer sie hat, kann den ganzen Shop samt Kundendaten lesen.";
         keep_old_file:
-            en "Keep your earlier recovery file too. Only that one opens what has been copied so far.",
-            de "Behalten Sie auch Ihre bisherige Wiederherstellungsdatei. Nur sie öffnet, was bisher gesichert wurde.";
+            en "Keep your previous recovery file too. It’s the only one that can open what has been copied so far.",
+            de "Behalten Sie auch Ihre bisherige Wiederherstellungsdatei. Nur mit ihr lässt sich lesen, was bisher gesichert wurde.";
         cancel: en "Cancel", de "Abbrechen";
-        code: en "Code in the file", de "Code in der Datei";
+        code: en "Code from the file", de "Code aus der Datei";
         code_hint:
-            en "Open the file, and enter the six digits from its second line.",
-            de "Öffnen Sie die Datei, und geben Sie die sechs Ziffern aus ihrer zweiten Zeile ein.";
+            en "Open the file and enter the six-digit code from the second line.",
+            de "Öffnen Sie die Datei, und geben Sie den sechsstelligen Code aus der zweiten Zeile ein.";
         wrong_code:
-            en "This code is not the one in the file. Check the digits. If they are right, your file is from another attempt: download it again above.",
-            de "Dieser Code steht nicht in der Datei. Prüfen Sie die Ziffern. Stimmen sie, stammt Ihre Datei aus einem anderen Versuch: Laden Sie sie oben erneut herunter.";
-        start: en "I have saved the file: start copying", de "Datei ist gespeichert: Sicherung starten";
+            en "That code doesn’t match. Check the digits. If they’re correct, your file is from a different attempt, so download it again above.",
+            de "Der Code stimmt nicht. Prüfen Sie die Ziffern. Sind sie richtig, stammt Ihre Datei aus einem anderen Versuch. Laden Sie sie dann oben erneut herunter.";
+        start: en "I’ve saved the file – start copying", de "Datei ist gespeichert: Sicherung starten";
         start_again:
-            en "This page can no longer be used. Please enter the details again.",
-            de "Diese Seite gilt nicht mehr. Bitte geben Sie die Angaben erneut ein.";
+            en "This page has expired. Please enter the details again.",
+            de "Diese Seite ist abgelaufen. Bitte geben Sie die Daten erneut ein.";
 
         stop_title: en "Stop the off-site copy", de "Externe Sicherung beenden";
         stop_about:
-            en "The files in the bucket stay there until you delete them, and your recovery file still opens them.",
-            de "Die Dateien im Bucket bleiben erhalten, bis Sie sie löschen, und Ihre Wiederherstellungsdatei öffnet sie weiterhin.";
+            en "The files stay in the bucket until you delete them, and you can still open them with your recovery file.",
+            de "Die Dateien im Bucket bleiben erhalten, bis Sie sie löschen, und lassen sich weiterhin mit Ihrer Wiederherstellungsdatei öffnen.";
         stop_sure:
             en "I understand that new orders will no longer be copied",
             de "Mir ist klar, dass neue Bestellungen nicht mehr gesichert werden";
         stop: en "Stop copying", de "Sicherung beenden";
         stop_unconfirmed:
-            en "Copying goes on. To stop it, tick the box first.",
+            en "The off-site copy is still running. To stop it, tick the box first.",
             de "Die Sicherung läuft weiter. Um sie zu beenden, setzen Sie zuerst das Häkchen.";
 
         unreachable:
-            en "The storage service does not answer. Check the endpoint, and whether the provider reports an outage.",
+            en "The storage service isn’t responding. Check the endpoint, and see whether your provider is reporting an outage.",
             de "Der Speicherdienst antwortet nicht. Prüfen Sie den Endpunkt und ob der Anbieter eine Störung meldet.";
         wrong_key:
-            en "The storage service does not accept the access key. Copy its ID and its secret again, or create a new key.",
+            en "The storage service rejected the access key. Copy and paste the key ID and secret key again, or create a new key.",
             de "Der Speicherdienst akzeptiert den Zugangsschlüssel nicht. Kopieren Sie ID und geheimen Schlüssel erneut, oder erstellen Sie einen neuen.";
         forbidden:
-            en "The access key is not allowed to use this bucket. Check the bucket’s name, and let the key list, read, write and delete its files.",
+            en "This access key doesn’t have permission to use the bucket. Check the bucket’s name, and give the key permission to list, read, write and delete the files in it.",
             de "Der Zugangsschlüssel darf diesen Bucket nicht nutzen. Prüfen Sie den Namen des Buckets, und erlauben Sie dem Schlüssel, dessen Dateien aufzulisten, zu lesen, zu schreiben und zu löschen.";
         no_bucket:
-            en "The storage service has no bucket with this name. Check the name, or create the bucket there.",
-            de "Der Speicherdienst hat keinen Bucket mit diesem Namen. Prüfen Sie den Namen, oder legen Sie den Bucket dort an.";
+            en "The storage service has no bucket with this name. Check the name, or create the bucket first.",
+            de "Beim Speicherdienst gibt es keinen Bucket mit diesem Namen. Prüfen Sie den Namen, oder legen Sie den Bucket dort an.";
         wrong_region:
             en "The bucket is in another region. Enter the region and the endpoint that your provider shows for it.",
             de "Der Bucket liegt in einer anderen Region. Geben Sie die Region und den Endpunkt ein, die Ihr Anbieter dafür anzeigt.";
         clock:
-            en "The clock of the shop’s server is wrong, so the storage service refuses it. Ask your server operator to set the clock.",
-            de "Die Uhr des Shop-Servers geht falsch, daher lehnt der Speicherdienst ab. Lassen Sie die Uhr von der Person stellen, die den Server betreut.";
+            en "The storage service refused access because the clock on the shop’s server is wrong. Ask the person who runs your server to correct it.",
+            de "Der Speicherdienst verweigert den Zugriff, weil die Uhr des Shop-Servers falsch geht. Bitten Sie Ihre Serverbetreuung, die Uhr zu stellen.";
         no_room:
-            en "The bucket is full. Raise its limit with your provider.",
-            de "Der Bucket ist voll. Erhöhen Sie sein Limit bei Ihrem Anbieter.";
+            en "The bucket is full. Increase its storage limit with your provider.",
+            de "Der Bucket ist voll. Erhöhen Sie das Speicherlimit bei Ihrem Anbieter.";
         unexpected:
-            en "The endpoint does not answer like S3 storage. Check that it is the address of the S3 service, and not that of the provider’s website.",
-            de "Der Endpunkt antwortet nicht wie ein S3-Speicher. Prüfen Sie, ob es die Adresse des S3-Dienstes ist und nicht die der Website des Anbieters.";
+            en "This endpoint doesn’t appear to be S3 storage. Check that you’ve entered the address of the S3 service rather than the provider’s website.",
+            de "Der Endpunkt scheint kein S3-Speicher zu sein. Prüfen Sie, ob Sie die Adresse des S3-Dienstes eingetragen haben und nicht die Website des Anbieters.";
         outdated:
-            en "The shop has been restored on another server, which uses the bucket now. Close one of the two at once, or both may sell the same copies. See “An old machine returns” in docs/backups.md.",
-            de "Der Shop wurde auf einem anderen Server wiederhergestellt, der jetzt den Bucket nutzt. Schließen Sie sofort einen der beiden, sonst verkaufen womöglich beide dieselben Exemplare. Siehe „An old machine returns“ in docs/backups.md.";
+            en "The shop has been restored on another server, which is now using the bucket. Shut down one of the two shops immediately, or both may sell the same copies. See “An old machine returns” in docs/backups.md.",
+            de "Der Shop wurde auf einem anderen Server wiederhergestellt, der jetzt den Bucket nutzt. Schalten Sie sofort einen der beiden Shops ab, sonst verkaufen womöglich beide dieselben Exemplare. Siehe „An old machine returns“ in docs/backups.md.";
         local_failure:
-            en "The shop could not prepare the copy on its own server. Pass this message on to your server operator.",
-            de "Der Shop konnte die Kopie auf dem eigenen Server nicht erstellen. Geben Sie diese Meldung an die Person weiter, die den Server betreut.";
+            en "The shop couldn’t prepare the copy on its own server. Pass this message on to the person who runs your server.",
+            de "Der Shop konnte die Kopie auf dem eigenen Server nicht erstellen. Geben Sie diese Meldung an Ihre Serverbetreuung weiter.";
 
-        alarm: en "Off-site copy is behind", de "Externe Sicherung im Rückstand";
+        alarm: en "Off-site copy out of date", de "Externe Sicherung nicht aktuell";
         behind_since(when):
-            en "Changes after {when} are not in the off-site copy. They would be lost with the server.",
-            de "Änderungen nach {when} fehlen in der externen Sicherung. Sie gingen mit dem Server verloren.";
+            en "Changes made since {when} aren’t in the off-site copy. If you lost the server, you would lose them too.",
+            de "Änderungen seit dem {when} fehlen in der externen Sicherung. Bei einem Verlust des Servers wären auch sie verloren.";
         behind:
-            en "The latest changes are not in the off-site copy. They would be lost with the server.",
-            de "Die neuesten Änderungen fehlen in der externen Sicherung. Sie gingen mit dem Server verloren.";
+            en "The latest changes aren’t in the off-site copy. If you lost the server, you would lose them too.",
+            de "Die neuesten Änderungen fehlen in der externen Sicherung. Bei einem Verlust des Servers wären auch sie verloren.";
         slow:
-            en "No error is known, so a large upload may still be running. The page of backups shows its progress.",
-            de "Es ist kein Fehler bekannt, vielleicht läuft noch ein großer Upload. Die Seite der Datensicherung zeigt den Fortschritt.";
+            en "No error has been reported, so a large upload may still be running. You can follow its progress on the Backups page.",
+            de "Es wurde kein Fehler gemeldet, vielleicht läuft noch ein großer Upload. Den Fortschritt sehen Sie auf der Seite „Datensicherung“.";
     }
 }

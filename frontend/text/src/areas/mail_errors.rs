@@ -10,51 +10,51 @@ const MAX_ORDERS: usize = 5;
 texts! {
     mail_errors: MailErrorTexts {
         no_server:
-            en "No mail server is set: customers get no mail.",
-            de "Kein Mailserver ist eingerichtet: Die Kundschaft erhält keine E-Mails.";
-        last_failure(reason): en "The last mail was not sent: {reason}.", de "Die letzte E-Mail wurde nicht versandt: {reason}.";
+            en "No mail server has been set up, so customers aren’t getting any emails.",
+            de "Es ist kein Mailserver eingerichtet, daher erhält Ihre Kundschaft keine E-Mails.";
+        last_failure(reason):
+            en "The last email couldn’t be sent: {reason}.",
+            de "Die letzte E-Mail konnte nicht versandt werden: {reason}.";
 
         all_wait:
-            en "Mails wait in the outbox and are tried again. Saving the settings tries them at once.",
-            de "E-Mails warten im Postausgang und werden erneut versucht. Das Speichern der Einstellungen versucht es sofort.";
+            en "Emails are waiting in the outbox, and the shop will keep trying to send them. Save the settings to try again straight away.",
+            de "Die E-Mails bleiben im Postausgang, und der Shop versucht weiter, sie zu versenden. Wenn Sie die Einstellungen speichern, versucht er es sofort.";
         some_wait(orders, reason):
-            en "Mail for {orders} waits and is tried again: {reason}.",
-            de "Post zu {orders} wartet und wird erneut versucht: {reason}.";
+            en "Emails about {orders} are delayed, and the shop will try again: {reason}.",
+            de "E-Mails zu {orders} verzögern sich, der Shop versucht es erneut: {reason}.";
         and_more(orders, count): en "{orders} and {count} more", de "{orders} und {count} weiteren";
         recipient_limit:
-            en "the address has got many mails in a short time",
-            de "Die Adresse hat in kurzer Zeit viele E-Mails erhalten";
+            en "too many emails have been sent to this address in a short time",
+            de "An diese Adresse gingen in kurzer Zeit zu viele E-Mails";
         address: en "the recipient’s address can’t be used", de "Die Empfängeradresse ist nicht verwendbar";
         refused(reply):
-            en "the mail server refuses the recipient ({reply})",
+            en "the mail server rejected the recipient’s address ({reply})",
             de "Der Mailserver weist die Empfängeradresse ab ({reply})";
         deferred(reply):
-            en "the mail server does not take it now ({reply})",
-            de "Der Mailserver nimmt sie derzeit nicht an ({reply})";
+            en "the mail server isn’t accepting the message at the moment ({reply})",
+            de "Der Mailserver nimmt die Nachricht derzeit nicht an ({reply})";
         connection:
-            en "the connection to the mail server failed; check its host and port, and that it offers encryption",
-            de "Die Verbindung zum Mailserver ist gescheitert; prüfen Sie Host und Port, und ob er Verschlüsselung anbietet";
+            en "the connection to the mail server failed; check the host and port, and that the server supports encryption",
+            de "Die Verbindung zum Mailserver ist fehlgeschlagen; prüfen Sie Host und Port und ob der Server Verschlüsselung unterstützt";
         credentials:
-            en "the mail server does not accept the user and password",
-            de "Der Mailserver nimmt Benutzername und Passwort nicht an";
+            en "the mail server rejected the username or password",
+            de "Der Mailserver akzeptiert den Benutzernamen oder das Passwort nicht";
         login_method:
-            en "the mail server does not allow this kind of login; ask your provider for an application password",
+            en "the mail server doesn’t allow this kind of login; ask your provider for an app password",
             de "Der Mailserver erlaubt diese Art der Anmeldung nicht; fragen Sie Ihren Anbieter nach einem App-Passwort";
         login_required:
-            en "the mail server requires a login or encryption; enter a user and password, and use port 587 or 465",
-            de "Der Mailserver verlangt eine Anmeldung oder Verschlüsselung; tragen Sie Benutzername und Passwort ein, mit Port 587 oder 465";
+            en "the mail server requires a login or encryption; enter a username and password, and use port 587 or 465",
+            de "Der Mailserver verlangt eine Anmeldung oder Verschlüsselung; tragen Sie Benutzername und Passwort ein, und verwenden Sie Port 587 oder 465";
         sender:
-            en "the mail server refuses the shop’s e-mail address as the sender; use the address of your account there",
-            de "Der Mailserver weist die E-Mail-Adresse des Ladens als Absender ab; verwenden Sie die Adresse Ihres dortigen Kontos";
+            en "the mail server won’t send from the shop’s email address; use the address that belongs to your email account",
+            de "Der Mailserver weist die E-Mail-Adresse des Shops als Absender ab; verwenden Sie die Adresse Ihres E-Mail-Kontos";
         relaying:
-            en "the mail server does not pass on the shop’s mails; check the user and password",
-            de "Der Mailserver leitet die E-Mails des Ladens nicht weiter; prüfen Sie Benutzername und Passwort";
-        limit:
-            en "a limit of the account at the mail server is reached",
-            de "Ein Limit des Kontos am Mailserver ist erreicht";
+            en "the mail server won’t deliver the shop’s emails; check the username and password",
+            de "Der Mailserver leitet die E-Mails des Shops nicht weiter; prüfen Sie Benutzername und Passwort";
+        limit: en "your email account has reached one of its limits", de "Ihr E-Mail-Konto hat ein Limit erreicht";
         other:
-            en "the mail server answers with an error; ask your provider if it lasts",
-            de "Der Mailserver antwortet mit einem Fehler; fragen Sie Ihren Anbieter, wenn das anhält";
+            en "the mail server returned an error; contact your provider if this keeps happening",
+            de "Der Mailserver meldet einen Fehler; wenden Sie sich an Ihren Anbieter, wenn das anhält";
     }
 }
 
