@@ -20,16 +20,16 @@ texts! {
             en "Earlier price reduction taken back: {title}",
             de "Früherer Preisnachlass zurückgenommen: {title}";
         credit_undone: en "Credit taken back", de "Nachlass zurückgenommen";
-        reissue_subject: en "Your corrected invoice", de "Ihre berichtigte Rechnung";
+        reissue_subject: en "Your corrected invoice", de "Ihre korrigierte Rechnung";
         reissue_text:
-            en "We have cancelled the invoice for your order and written a new one. What you have paid counts for the new one.",
-            de "wir haben die Rechnung zu Ihrer Bestellung storniert und neu ausgestellt. Was Sie bezahlt haben, gilt für die neue.";
+            en "We’ve cancelled the invoice for your order and issued a new one. Anything you’ve already paid counts towards the new invoice.",
+            de "wir haben die Rechnung zu Ihrer Bestellung storniert und neu ausgestellt. Was Sie bereits bezahlt haben, wird auf die neue Rechnung angerechnet.";
         not_found_text(copies):
-            en "We are sorry: we can’t find {copies} in the shop.",
-            de "Es tut uns leid: Wir können {copies} im Laden nicht finden.";
+            en "We’re sorry, but we can’t find {copies} in the shop.",
+            de "Leider können wir {copies} im Laden nicht finden.";
         damaged_text(copies):
-            en "We are sorry: we found damage on {copies}.",
-            de "Es tut uns leid: Wir haben an {copies} einen Schaden entdeckt.";
+            en "We’re sorry, but we’ve found damage to {copies}.",
+            de "Leider haben wir an {copies} einen Schaden festgestellt.";
 
         damage: en "Damage", de "Beschädigung";
         delay: en "Late delivery", de "Verspätete Lieferung";
@@ -37,91 +37,97 @@ texts! {
         goodwill: en "Goodwill", de "Kulanz";
         not_found: en "Can’t be found", de "Nicht auffindbar";
         damaged: en "Damaged", de "Beschädigt";
-        customer_wish: en "The customer asked for it", de "Auf Kundenwunsch";
+        customer_wish: en "Customer’s request", de "Auf Kundenwunsch";
         wrong_recipient: en "Name, address or VAT number", de "Name, Anschrift oder USt-IdNr.";
         wrong_tax: en "Tax", de "Steuer";
-        wrong_shop: en "The shop’s own details", de "Eigene Angaben des Ladens";
+        wrong_shop: en "The shop’s own details", de "Angaben zum Laden";
 
-        reissue: en "Correct the invoice", de "Rechnung berichtigen";
-        credit: en "Credit an amount", de "Betrag gutschreiben";
-        remove: en "Cancel one line", de "Eine Position stornieren";
+        reissue: en "Correct the invoice", de "Rechnung korrigieren";
+        credit: en "Issue a credit", de "Gutschrift erstellen";
+        remove: en "Cancel an item", de "Position stornieren";
         reason: en "Reason", de "Grund";
-        what_was_wrong: en "What was wrong", de "Was war falsch";
+        what_was_wrong: en "What was wrong?", de "Was war falsch?";
         recipient: en "Name and address on the invoice", de "Name und Anschrift auf der Rechnung";
-        rate: en "Tax rate in %", de "Steuersatz in %";
-        part: en "For", de "Wofür";
+        rate: en "Tax rate (%)", de "Steuersatz in %";
+        part: en "Credit for", de "Gutschrift für";
         part_with_rest(part, amount): en "{part} (up to {amount})", de "{part} (bis {amount})";
         with_tax: en "Including tax.", de "Einschließlich Steuer.";
         without_tax:
-            en "Without tax. The tax on it is credited too.",
+            en "Excluding tax. The tax on this amount will be credited too.",
             de "Ohne Steuer. Die Steuer darauf wird mit gutgeschrieben.";
         copies: en "Copies to cancel", de "Zu stornierende Exemplare";
         copies_of(copies, all, title): en "{copies} of {all} × {title}", de "{copies} von {all} × {title}";
-        preview: en "Show what happens", de "Vorschau anzeigen";
-        not_saved: en "Nothing is saved yet. This will happen:", de "Noch ist nichts gespeichert. Das wird geschehen:";
+        preview: en "Preview the changes", de "Vorschau anzeigen";
+        not_saved:
+            en "Nothing has been saved yet. Here’s what will happen:",
+            de "Noch ist nichts gespeichert. Wenn Sie bestätigen, geschieht Folgendes:";
         confirm(action): en "Confirm: {action}", de "Bestätigen: {action}";
         will_reissue(number):
-            en "Invoice {number} is cancelled. The new invoice is made out to:",
+            en "Invoice {number} will be cancelled. The new invoice will be made out to:",
             de "Die Rechnung {number} wird storniert. Die neue Rechnung lautet auf:";
-        will_credit(what): en "A credit note is issued. {what}.", de "Eine Rechnungskorrektur wird ausgestellt. {what}.";
+        will_credit(what):
+            en "A credit note will be issued. {what}.",
+            de "Eine Rechnungskorrektur wird ausgestellt. {what}.";
         will_write_off(copies):
-            en "{copies}: cancelled and taken out of stock. This can’t be undone.",
-            de "{copies}: wird storniert und aus dem Bestand genommen. Das lässt sich nicht rückgängig machen.";
+            en "{copies} will be cancelled and taken out of stock. This can’t be undone.",
+            de "{copies} wird storniert und aus dem Bestand genommen. Das lässt sich nicht rückgängig machen.";
         will_restock(copies):
-            en "{copies}: cancelled. Copies in the shop are for sale again. This can’t be undone.",
-            de "{copies}: wird storniert. Exemplare im Laden sind wieder verkäuflich. Das lässt sich nicht rückgängig machen.";
+            en "{copies} will be cancelled. Any copies in the shop will go back on sale. This can’t be undone.",
+            de "{copies} wird storniert. Exemplare, die im Laden sind, gehen zurück in den Verkauf. Das lässt sich nicht rückgängig machen.";
         will_cancel_order:
-            en "No book remains, so the whole order is cancelled.",
-            de "Es bleibt kein Buch übrig, also wird die ganze Bestellung storniert.";
-        total_before: en "Total so far", de "Bisherige Summe";
-        undo(credit): en "Take back: {credit}", de "Zurücknehmen: {credit}";
-        undo_button: en "Take the credit back", de "Nachlass zurücknehmen";
+            en "That leaves no books, so the whole order will be cancelled.",
+            de "Da kein Buch übrig bleibt, wird die ganze Bestellung storniert.";
+        total_before: en "Previous total", de "Bisherige Summe";
+        undo(credit): en "Reverse: {credit}", de "Zurücknehmen: {credit}";
+        undo_button: en "Reverse the credit", de "Gutschrift zurücknehmen";
         undo_hint:
-            en "The customer gets an invoice correction, and owes the amount again, also if it was already paid back.",
-            de "Die Kundschaft erhält eine Rechnungskorrektur und schuldet den Betrag wieder, auch wenn er schon erstattet wurde.";
+            en "The customer will get an invoice correction and owe the amount again, even if it has already been refunded.",
+            de "Der Kunde erhält eine Rechnungskorrektur und schuldet den Betrag wieder, auch wenn dieser schon erstattet wurde.";
         credited(amount, part, reason):
             en "Credit of {amount} for {part} ({reason})",
-            de "Nachlass von {amount} für {part} ({reason})";
-        reissued(reason): en "Invoice corrected: {reason}", de "Rechnung berichtigt: {reason}";
-        done: en "The correction is saved.", de "Die Korrektur ist gespeichert.";
+            de "Gutschrift von {amount} für {part} ({reason})";
+        reissued(reason): en "Invoice corrected: {reason}", de "Rechnung korrigiert: {reason}";
+        done: en "The correction has been saved.", de "Die Korrektur wurde gespeichert.";
 
-        choose: en "Choose one.", de "Bitte wählen Sie aus.";
+        choose: en "Choose an option.", de "Bitte treffen Sie eine Auswahl.";
         no_amount: en "Enter an amount, such as 2.50.", de "Geben Sie einen Betrag ein, etwa 2,50.";
         no_rate(title):
             en "{title}: enter a rate from 0 to 100, such as 7.",
             de "{title}: Geben Sie einen Satz von 0 bis 100 ein, etwa 7.";
         no_invoice:
-            en "This order has no invoice yet. It gets one when it is packed or paid in full.",
-            de "Diese Bestellung hat noch keine Rechnung. Sie erhält sie, sobald sie gepackt oder ganz bezahlt ist.";
+            en "This order doesn’t have an invoice yet. One is issued when the order is packed or paid in full.",
+            de "Zu dieser Bestellung gibt es noch keine Rechnung. Sie wird ausgestellt, sobald die Bestellung gepackt oder vollständig bezahlt ist.";
         closed:
-            en "Nothing can be corrected: this order is cancelled, returned, or too old.",
-            de "Hier lässt sich nichts korrigieren: Die Bestellung ist storniert, zurückgegeben oder zu alt.";
-        too_much(amount): en "Enter more than 0, and at most {amount}.", de "Geben Sie mehr als 0 ein, höchstens {amount}.";
+            en "This order can’t be corrected because it has been cancelled or returned, or is too old.",
+            de "Diese Bestellung lässt sich nicht mehr korrigieren: Sie ist storniert, zurückgegeben oder zu alt.";
+        too_much(amount):
+            en "Enter an amount above 0 and no more than {amount}.",
+            de "Geben Sie einen Betrag über 0 und bis höchstens {amount} ein.";
         packed:
-            en "This order is packed already. Cancel all of it, or record a return once it has left.",
+            en "This order has already been packed. Cancel the whole order, or record a return after it has left the shop.",
             de "Diese Bestellung ist schon gepackt. Stornieren Sie sie ganz, oder erfassen Sie nach der Übergabe eine Rückgabe.";
         awaited:
-            en "Copies of this book have yet to come. If they can’t be had, say so under “To order”.",
+            en "Some copies of this book haven’t arrived yet. If they’re no longer available, record that under “Purchasing”.",
             de "Von diesem Buch stehen noch Exemplare aus. Sind sie nicht lieferbar, vermerken Sie das unter „Einkauf“.";
         no_recipient:
-            en "Enter the name and the address, in at most 12 lines.",
-            de "Geben Sie Namen und Anschrift ein, in höchstens 12 Zeilen.";
+            en "Enter the name and address, using up to 12 lines.",
+            de "Geben Sie Namen und Anschrift ein (höchstens 12 Zeilen).";
         no_vat_number:
-            en "Enter the customer’s VAT number, with at most 20 characters.",
-            de "Geben Sie die USt-IdNr. der Kundschaft ein, mit höchstens 20 Zeichen.";
-        unchanged: en "You have changed nothing yet.", de "Sie haben noch nichts geändert.";
-        accountant: en "Sell and correct invoices", de "Verkaufen und Rechnungen korrigieren";
+            en "Enter the customer’s VAT number (up to 20 characters).",
+            de "Geben Sie die USt-IdNr. des Kunden ein (höchstens 20 Zeichen).";
+        unchanged: en "You haven’t changed anything yet.", de "Sie haben noch nichts geändert.";
+        accountant: en "Accountant", de "Buchhaltung";
         accountant_hint:
-            en "May also replace an invoice and credit an amount, which can send money back.",
-            de "Darf auch Rechnungen ersetzen und Beträge gutschreiben, wodurch Geld zurückfließen kann.";
+            en "Can also correct invoices and issue credits, which may trigger refunds.",
+            de "Darf auch Rechnungen korrigieren und Gutschriften erstellen, was Erstattungen auslösen kann.";
 
         not_told:
-            en "The shop can’t mail this customer, so tell them yourself.",
-            de "Der Laden kann dieser Kundschaft keine E-Mail schicken; geben Sie selbst Bescheid.";
+            en "The shop can’t email this customer, so please let them know yourself.",
+            de "Der Shop kann diesem Kunden keine E-Mail senden. Bitte geben Sie selbst Bescheid.";
 
         odd_rate(rate):
-            en "Check the rate: your settings have no {rate} % for this order.",
-            de "Prüfen Sie den Steuersatz: Ihre Einstellungen haben keine {rate} % für diese Bestellung.";
+            en "Check the tax rate: according to your settings, {rate} % doesn’t apply to this order.",
+            de "Prüfen Sie den Steuersatz: Ihre Einstellungen sehen für diese Bestellung keinen Satz von {rate} % vor.";
         short_vat_number:
             en "Check the VAT number: it is unusually short.",
             de "Prüfen Sie die USt-IdNr.: Sie ist ungewöhnlich kurz.";

@@ -20,6 +20,8 @@ texts! {
         staff: en "Staff", de "Personal";
         save: en "Save", de "Speichern";
         saved: en "Saved.", de "Gespeichert.";
-        not_saved: en "Nothing was saved: see below.", de "Nichts wurde gespeichert: siehe unten.";
+        not_saved:
+            en "Nothing was saved. See below for details.",
+            de "Es wurde nichts gespeichert. Bitte beachten Sie die Hinweise unten.";
     }
 }

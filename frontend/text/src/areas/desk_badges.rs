@@ -7,15 +7,15 @@ texts! {
         to_pack: en "To pack", de "Zu packen";
         to_ship: en "To ship", de "Zu versenden";
         to_collect: en "To collect", de "Abholbereit";
-        on_hold: en "On hold", de "Wartet";
-        withdrawn: en "Withdrawn", de "Widerrufen";
+        on_hold: en "Awaiting payment", de "Zahlung ausstehend";
+        withdrawn: en "Return requested", de "Widerrufen";
         shipped: en "Shipped", de "Versandt";
-        returned: en "Taken back", de "Zurückgenommen";
-        handed_over: en "Handed over", de "Ausgehändigt";
+        returned: en "Returned", de "Zurückgegeben";
+        handed_over: en "Collected", de "Abgeholt";
         cancelled: en "Cancelled", de "Storniert";
 
         paid: en "Paid", de "Bezahlt";
-        partly_paid: en "Partly paid", de "Teils bezahlt";
+        partly_paid: en "Partly paid", de "Teilweise bezahlt";
         unpaid: en "Unpaid", de "Unbezahlt";
         nothing_due: en "Nothing due", de "Nichts offen";
         not_recorded: en "Not recorded", de "Nicht erfasst";
@@ -25,10 +25,10 @@ texts! {
         by_invoice: en "By invoice", de "Auf Rechnung";
         transfer_due: en "Transfer due", de "Vorkasse offen";
         due_on(day): en "Due {day}", de "Fällig {day}";
-        overdue: en "Overdue", de "Überfällig";
+        overdue: en "Payment overdue", de "Zahlung überfällig";
         refund_due: en "Refund due", de "Zu erstatten";
         refunded: en "Refunded", de "Erstattet";
-        partly_refunded: en "Partly refunded", de "Teils erstattet";
+        partly_refunded: en "Partly refunded", de "Teilweise erstattet";
 
         collection: en "Collection", de "Abholung";
         delivery: en "Delivery", de "Lieferung";

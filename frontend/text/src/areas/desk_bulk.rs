@@ -17,18 +17,18 @@ texts! {
         labels: en "Labels", de "Etiketten";
         cancel: en "Cancel…", de "Stornieren …";
         none_selected:
-            en "No order was selected. Tick the orders, then choose the action.",
-            de "Es war keine Bestellung ausgewählt. Kreuzen Sie Bestellungen an, und wählen Sie dann die Aktion.";
+            en "No orders were selected. Tick the orders you want, then choose an action.",
+            de "Es war keine Bestellung ausgewählt. Wählen Sie zuerst Bestellungen aus und dann eine Aktion.";
         invalid_selection(limit):
             en "Nothing was changed. Select between 1 and {limit} orders in the list, then choose an action.",
-            de "Nichts wurde geändert. Wählen Sie in der Liste 1 bis {limit} Bestellungen und dann eine Aktion.";
+            de "Es wurde nichts geändert. Wählen Sie in der Liste 1 bis {limit} Bestellungen und dann eine Aktion.";
 
         cancel_title(orders):
             en { One: "Cancel this order?", Other: "Cancel these {orders} orders?" },
             de { One: "Diese Bestellung stornieren?", Other: "Diese {orders} Bestellungen stornieren?" };
         cancel_effect:
-            en "Their copies are for sale again at once, customers get a mail, and invoices get a credit note. Payments have to be refunded. This can’t be undone.",
-            de "Die Exemplare sind sofort wieder verkäuflich, die Kundschaft erhält eine E-Mail, Rechnungen werden korrigiert. Zahlungen sind zu erstatten. Das lässt sich nicht rückgängig machen.";
+            en "The copies will go back on sale straight away, customers will get an email, and a credit note will be issued for each invoice. Any payments will need to be refunded. This can’t be undone.",
+            de "Die Exemplare gehen sofort zurück in den Verkauf, die Kunden erhalten eine E-Mail, und Rechnungen werden korrigiert. Zahlungen müssen erstattet werden. Das lässt sich nicht rückgängig machen.";
         cancel_yes(orders):
             en { One: "Yes, cancel 1 order", Other: "Yes, cancel {orders} orders" },
             de { One: "Ja, 1 Bestellung stornieren", Other: "Ja, {orders} Bestellungen stornieren" };
@@ -42,47 +42,47 @@ texts! {
             en { One: "1 order was cancelled.", Other: "{orders} orders were cancelled." },
             de { One: "1 Bestellung wurde storniert.", Other: "{orders} Bestellungen wurden storniert." };
         left_out(orders):
-            en { One: "1 order is left out:", Other: "{orders} orders are left out:" },
-            de { One: "1 Bestellung ist ausgelassen:", Other: "{orders} Bestellungen sind ausgelassen:" };
-        is_packed: en "It is packed already.", de "Sie ist schon gepackt.";
-        has_left: en "It is shipped or handed over already.", de "Sie ist schon versandt oder ausgehändigt.";
-        is_cancelled: en "It is cancelled already.", de "Sie ist schon storniert.";
-        is_unpaid: en "It waits for its payment in advance.", de "Sie wartet auf die Vorkasse.";
+            en { One: "1 order has been left out:", Other: "{orders} orders have been left out:" },
+            de { One: "1 Bestellung wurde ausgelassen:", Other: "{orders} Bestellungen wurden ausgelassen:" };
+        is_packed: en "Already packed.", de "Bereits gepackt.";
+        has_left: en "Already shipped or collected.", de "Bereits versandt oder abgeholt.";
+        is_cancelled: en "Already cancelled.", de "Bereits storniert.";
+        is_unpaid: en "Still awaiting payment in advance.", de "Die Vorkasse steht noch aus.";
         is_withdrawn:
-            en "The customer has withdrawn from all its books. Cancel it.",
-            de "Alle ihre Bücher sind widerrufen. Stornieren Sie sie.";
+            en "The customer no longer wants any of the books. Cancel the order.",
+            de "Alle Bücher wurden widerrufen. Stornieren Sie die Bestellung.";
         has_changed:
-            en "It has changed since the list was shown. Check it again.",
-            de "Sie hat sich geändert, seit die Liste angezeigt wurde. Prüfen Sie sie erneut.";
+            en "This order has changed since you opened the list. Check it again.",
+            de "Die Bestellung hat sich geändert, seit Sie die Liste geöffnet haben. Prüfen Sie sie erneut.";
         is_unknown: en "There is no order with this number.", de "Es gibt keine Bestellung mit dieser Nummer.";
         is_unavailable:
-            en "A part of the shop did not answer. It is safe to try again.",
-            de "Ein Teil des Shops hat nicht geantwortet. Sie können es gefahrlos erneut versuchen.";
+            en "Part of the shop didn’t respond. It’s safe to try again.",
+            de "Ein Teil des Shops hat nicht geantwortet. Sie können es bedenkenlos noch einmal versuchen.";
 
         print: en "Print", de "Drucken";
         back: en "Back to the orders", de "Zurück zu den Bestellungen";
         slip: en "Packing slip", de "Lieferschein";
         label: en "Address label", de "Adressetikett";
         label_hint:
-            en "A label is 100 × 150 mm. Print without margins, at a scale of 100 %.",
+            en "Labels are 100 × 150 mm. Print them at 100% scale, with no margins.",
             de "Ein Etikett misst 100 × 150 mm. Drucken Sie ohne Ränder und in Originalgröße.";
         sender: en "From", de "Absender";
-        by_number(number): en "Collected by number {number}", de "Abholung mit Nummer {number}";
+        by_number(number): en "To be collected with order number {number}", de "Abholung mit Bestellnummer {number}";
         isbn: en "ISBN", de "ISBN";
         shelf: en "Shelf", de "Regal";
         pick_summary(copies, orders):
             en "Copies: {copies}. Orders: {orders}.",
             de "Exemplare: {copies}. Bestellungen: {orders}.";
-        nothing_to_pick: en "No books have to be picked.", de "Es sind keine Bücher herauszusuchen.";
+        nothing_to_pick: en "There are no books to pick.", de "Es sind keine Bücher herauszusuchen.";
         pick_withdrawn:
-            en "Books that customers have withdrawn are left out. See these orders:",
-            de "Widerrufene Bücher fehlen in dieser Liste. Siehe diese Bestellungen:";
+            en "Books that customers no longer want have been left off this list. See these orders:",
+            de "Widerrufene Bücher stehen nicht auf dieser Liste. Das betrifft diese Bestellungen:";
         pick_more:
-            en "More orders are open: print the next list after these are packed.",
+            en "There are more orders to pack. Print the next list when you’ve packed these.",
             de "Weitere Bestellungen sind offen: Drucken Sie die nächste Liste, wenn diese gepackt sind.";
         more(count): en "{count} more", de "{count} weitere";
-        notes: en "Notes from customers", de "Anmerkungen der Kundschaft";
+        notes: en "Notes from customers", de "Kundenanmerkungen";
 
-        is_waiting: en "It waits for books.", de "Sie wartet auf Bücher.";
+        is_waiting: en "Still awaiting stock.", de "Wartet noch auf Ware.";
     }
 }

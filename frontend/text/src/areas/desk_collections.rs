@@ -7,16 +7,16 @@ texts! {
         to_reshelve: en "To put back on the shelf", de "Zurück ins Regal";
         lapsed: en "Cancelled: not collected in time", de "Storniert: nicht rechtzeitig abgeholt";
         lapses:
-            en "After that day, the order is cancelled by itself.",
-            de "Nach diesem Tag wird die Bestellung von selbst storniert.";
-        keep: en "Keep until the customer comes", de "Bis zur Abholung zurücklegen";
+            en "After that, the order will be cancelled automatically.",
+            de "Danach wird die Bestellung automatisch storniert.";
+        keep: en "Keep until collected", de "Bis zur Abholung zurücklegen";
         keep_hint:
-            en "No reminder follows, and the order does not lapse. You can still cancel it.",
-            de "Es folgt keine Erinnerung, und die Bestellung verfällt nicht. Stornieren können Sie sie weiterhin.";
-        kept: en "Kept until the customer comes.", de "Bis zur Abholung zurückgelegt.";
+            en "The customer won’t get a reminder, and the order won’t be cancelled automatically. You can still cancel it yourself.",
+            de "Es wird keine Erinnerung versandt, und die Bestellung wird nicht automatisch storniert. Sie können sie weiterhin selbst stornieren.";
+        kept: en "The books will be kept until they’re collected.", de "Bis zur Abholung zurückgelegt.";
         reshelve_hint:
-            en "Nobody collected this order. Its copies are for sale again: unpack them, and put them back on the shelf.",
-            de "Niemand hat diese Bestellung abgeholt. Die Exemplare sind wieder zu verkaufen: Packen Sie sie aus, und stellen Sie sie zurück ins Regal.";
+            en "This order wasn’t collected, and its copies are back on sale. Unpack them and put them back on the shelf.",
+            de "Diese Bestellung wurde nicht abgeholt, die Exemplare sind wieder im Verkauf. Packen Sie sie aus und stellen Sie sie zurück ins Regal.";
         reshelve: en "The books are back on the shelf", de "Die Bücher stehen wieder im Regal";
         reshelved: en "Put back on the shelf.", de "Zurück ins Regal gestellt.";
     }

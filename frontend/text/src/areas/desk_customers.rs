@@ -6,52 +6,52 @@ use domain::mail_detail::MailRefusal;
 
 texts! {
     desk_customers: DeskCustomerTexts {
-        correct: en "Correct the customer’s details", de "Kundendaten korrigieren";
-        correct_email: en "Correct the e-mail address", de "E-Mail-Adresse korrigieren";
-        title(number): en "Correct the customer of order {number}", de "Kundendaten der Bestellung {number} korrigieren";
+        correct: en "Edit customer details", de "Kundendaten bearbeiten";
+        correct_email: en "Edit email address", de "E-Mail-Adresse bearbeiten";
+        title(number):
+            en "Edit customer details for order {number}",
+            de "Kundendaten der Bestellung {number} bearbeiten";
         email_hint:
-            en "After a change you can send the order’s mails again.",
-            de "Nach einer Änderung können Sie die E-Mails der Bestellung erneut senden.";
+            en "If you change this, you can resend the emails for this order.",
+            de "Nach einer Änderung können Sie die E-Mails zu dieser Bestellung erneut senden.";
         invoice_stays(number):
-            en "Invoice {number} keeps its name and address until an administrator uses “Correct the invoice”.",
-            de "Die Rechnung {number} behält Namen und Anschrift, bis die Verwaltung „Rechnung berichtigen“ wählt.";
+            en "The name and address on invoice {number} won’t change until an administrator uses “Correct the invoice”.",
+            de "Name und Anschrift auf der Rechnung {number} ändern sich erst, wenn ein Administrator „Rechnung korrigieren“ wählt.";
         amounts_stay:
-            en "The tax and the price of the delivery stay as they are, also with another address.",
-            de "Steuer und Lieferpreis bleiben auch mit einer anderen Adresse, wie sie sind.";
+            en "The tax and the delivery charge stay the same, even if you change the address.",
+            de "Steuer und Versandkosten bleiben gleich, auch wenn Sie die Adresse ändern.";
         tax_follows:
-            en "The tax follows the delivery address. The price of the delivery stays as it was ordered.",
-            de "Die Steuer richtet sich nach der Lieferadresse. Der Lieferpreis bleibt wie bestellt.";
+            en "The tax depends on the delivery address. The delivery charge stays the same.",
+            de "Die Steuer richtet sich nach der Lieferadresse. Die Versandkosten bleiben gleich.";
         only_email:
-            en "The order is shipped or cancelled, so only its e-mail address can be corrected.",
+            en "This order has been shipped or cancelled, so you can only change the email address.",
             de "Die Bestellung ist ausgeliefert oder storniert. Nur die E-Mail-Adresse lässt sich noch korrigieren.";
         too_late:
-            en "Nothing can be corrected: the order is shipped or cancelled, or has no customer’s data.",
-            de "Es lässt sich nichts korrigieren: Die Bestellung ist ausgeliefert oder storniert oder hat keine Kundendaten.";
+            en "These details can’t be edited: the order has been shipped or cancelled, or has no customer details.",
+            de "Hier lässt sich nichts ändern: Die Bestellung ist ausgeliefert oder storniert, oder es gibt keine Kundendaten dazu.";
         no_delivery:
-            en "Country: the shop does not deliver there. Add it to the deliveries in the settings first.",
-            de "Land: Dorthin liefert der Laden nicht. Tragen Sie es zuerst in den Einstellungen bei den Lieferungen ein.";
-        original: en "As the customer entered it", de "Ursprüngliche Angaben";
+            en "Country: you don’t deliver to this country. Add it under “Delivery” in the settings first.",
+            de "Land: In dieses Land liefern Sie nicht. Fügen Sie es zuerst in den Einstellungen unter „Versand“ hinzu.";
+        original: en "Originally entered by the customer", de "Ursprüngliche Angaben";
         corrected(parts): en "Corrected: {parts}", de "Korrigiert: {parts}";
         name: en "name", de "Name";
-        email: en "e-mail address", de "E-Mail-Adresse";
+        email: en "email address", de "E-Mail-Adresse";
         phone: en "phone", de "Telefon";
         company: en "company or VAT number", de "Firma oder USt-IdNr.";
         address: en "delivery address", de "Lieferadresse";
         billing_address: en "billing address", de "Rechnungsadresse";
-        resend: en "Send the mails to the corrected address", de "E-Mails an die korrigierte Adresse senden";
+        resend: en "Resend emails to the corrected address", de "E-Mails an die korrigierte Adresse senden";
         resend_hint(subjects): en "To be sent: {subjects}.", de "Gesendet wird: {subjects}.";
         unusable_address:
-            en "The address can’t be passed to the mail server.",
-            de "Die Adresse lässt sich nicht an den Mailserver übergeben.";
-        no_mailbox(reply):
-            en "There is no such mailbox ({reply}).",
-            de "Dieses Postfach gibt es nicht ({reply}).";
+            en "This address can’t be used to send email.",
+            de "An diese Adresse lassen sich keine E-Mails senden.";
+        no_mailbox(reply): en "This mailbox doesn’t exist ({reply}).", de "Dieses Postfach gibt es nicht ({reply}).";
         no_domain(reply):
-            en "The part after the @ is unknown or takes no mail ({reply}).",
-            de "Der Teil nach dem @ ist unbekannt oder nimmt keine Post an ({reply}).";
-        mailbox_closed(reply): en "The mailbox is closed ({reply}).", de "Das Postfach ist gesperrt ({reply}).";
+            en "The domain (the part after the @) is unknown or doesn’t accept email ({reply}).",
+            de "Die Domain (der Teil nach dem @) ist unbekannt oder nimmt keine E-Mails an ({reply}).";
+        mailbox_closed(reply): en "The mailbox has been disabled ({reply}).", de "Das Postfach ist gesperrt ({reply}).";
         mailbox_full(reply): en "The mailbox is full ({reply}).", de "Das Postfach ist voll ({reply}).";
-        other_reply(reply): en "The mail server answered {reply}.", de "Der Mailserver antwortete mit {reply}.";
+        other_reply(reply): en "The mail server replied with {reply}.", de "Der Mailserver antwortete mit {reply}.";
     }
 }
 

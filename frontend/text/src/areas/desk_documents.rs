@@ -4,48 +4,48 @@ use crate::macros::texts;
 
 texts! {
     desk_documents: DeskDocumentTexts {
-        payment_days: en "Days to pay an invoice", de "Zahlungsziel in Tagen";
+        payment_days: en "Invoice payment terms (days)", de "Zahlungsziel in Tagen";
         payment_days_hint:
-            en "Invoices name the due date. Without a number, it is 14 days after their date.",
-            de "Rechnungen nennen den Tag der Fälligkeit. Ohne Zahl liegt er 14 Tage nach ihrem Datum.";
+            en "Sets the due date shown on invoices. If you leave this empty, payment is due 14 days after the invoice date.",
+            de "Bestimmt das Fälligkeitsdatum auf Rechnungen. Bleibt das Feld leer, gelten 14 Tage ab Rechnungsdatum.";
         retention_years: en "Years to keep invoice addresses", de "Aufbewahrung von Rechnungsanschriften in Jahren";
         retention_years_hint:
-            en "Then the customer’s name and address are erased from the invoice. Without a number, 11 years. A change applies to new invoices. Ask your tax adviser what you need.",
-            de "Danach werden Name und Anschrift aus der Rechnung gelöscht. Ohne Zahl 11 Jahre. Eine Änderung gilt für neue Rechnungen. Fragen Sie Ihre Steuerberatung, was Sie brauchen.";
+            en "After this time, the customer’s name and address are erased from the invoice. If you leave this empty, they’re kept for 11 years. Changes apply to new invoices only. Ask your tax adviser how long you need to keep them.",
+            de "Danach werden Name und Anschrift aus der Rechnung gelöscht. Bleibt das Feld leer, gelten 11 Jahre. Eine Änderung gilt nur für neue Rechnungen. Fragen Sie Ihre Steuerberatung, welche Frist für Sie gilt.";
         no_period(min, max):
             en "Enter a whole number from {min} to {max}.",
             de "Geben Sie eine ganze Zahl von {min} bis {max} ein.";
         tax_number_hint:
-            en "No invoice is issued without it.",
-            de "Ohne sie wird keine Rechnung ausgestellt.";
+            en "Invoices can’t be issued without it.",
+            de "Ohne diese Nummer werden keine Rechnungen ausgestellt.";
 
         needs_address:
-            en "Invoices and credit notes wait until the settings have the shop’s address. Then they are issued by themselves.",
-            de "Rechnungen und Korrekturen warten, bis die Anschrift des Ladens in den Einstellungen steht. Dann werden sie von selbst ausgestellt.";
+            en "Invoices and credit notes are on hold until the shop’s address is entered in the settings. They’ll then be issued automatically.",
+            de "Rechnungen und Korrekturen sind zurückgestellt, bis die Anschrift des Ladens in den Einstellungen steht. Dann werden sie automatisch ausgestellt.";
         needs_tax_number:
-            en "Invoices and credit notes wait until the settings have the shop’s VAT or tax number. Then they are issued by themselves.",
-            de "Rechnungen und Korrekturen warten, bis die USt-IdNr. oder Steuernummer in den Einstellungen steht. Dann werden sie von selbst ausgestellt.";
+            en "Invoices and credit notes are on hold until the shop’s VAT or tax number is entered in the settings. They’ll then be issued automatically.",
+            de "Rechnungen und Korrekturen sind zurückgestellt, bis die USt-IdNr. oder Steuernummer in den Einstellungen steht. Dann werden sie automatisch ausgestellt.";
         needs_customer:
-            en "An invoice or credit note waits, because the customer’s data can’t be read. It is issued by itself once the data or the shop’s secrets are restored. If they are lost, an administrator can erase the customer: it is then issued without a recipient.",
-            de "Eine Rechnung oder Korrektur wartet, weil die Kundendaten nicht lesbar sind. Sie wird von selbst ausgestellt, sobald die Daten oder die Geheimnisse des Ladens wiederhergestellt sind. Sind sie verloren, kann ein Administrator die Kundendaten löschen: Dann wird sie ohne Empfänger ausgestellt.";
+            en "An invoice or credit note is on hold because the customer’s data can’t be read. It will be issued automatically when the data or the shop’s secrets have been restored. If they’re lost for good, an administrator can erase the customer’s data, and the document will then be issued without a recipient.",
+            de "Eine Rechnung oder Korrektur ist zurückgestellt, weil die Kundendaten nicht lesbar sind. Sie wird automatisch ausgestellt, sobald die Daten oder die geheimen Schlüssel des Shops wiederhergestellt sind. Sind diese endgültig verloren, kann ein Administrator die Kundendaten löschen. Der Beleg wird dann ohne Empfänger ausgestellt.";
         held_for_shop:
-            en "Invoices that wait for the shop’s address or tax number",
-            de "Rechnungen, die auf Anschrift oder Steuernummer des Ladens warten";
+            en "Invoices waiting for the shop’s address or tax number",
+            de "Rechnungen, für die Anschrift oder Steuernummer des Ladens fehlen";
         held_for_customer:
-            en "Invoices that wait because the customer’s data can’t be read",
-            de "Rechnungen, die warten, weil die Kundendaten nicht lesbar sind";
-        held: en "An invoice or credit note had to wait.", de "Eine Rechnung oder Korrektur musste warten.";
+            en "Invoices on hold because the customer’s data can’t be read",
+            de "Rechnungen, deren Kundendaten nicht lesbar sind";
+        held: en "An invoice or credit note was put on hold.", de "Eine Rechnung oder Korrektur wurde zurückgestellt.";
 
-        lacked_font: en "Documents that lacked a font", de "Belege, für die eine Schrift fehlte";
+        lacked_font: en "Documents with a missing font", de "Belege, für die eine Schrift fehlte";
         font_missing:
-            en "A document had no PDF file, because a font was missing.",
-            de "Zu einem Beleg gab es keine PDF-Datei, weil eine Schrift fehlte.";
+            en "A document couldn’t be created as a PDF because a font was missing.",
+            de "Ein Beleg konnte nicht als PDF erstellt werden, weil eine Schrift fehlte.";
         install_fonts(orders, characters, packages):
-            en "The documents of {orders} have no PDF files, because no font on the shop’s machine has these characters: {characters}. Customers get a link to the page instead. Install {packages}, or another font that has them, and restart the shop.",
-            de "Zu den Belegen von {orders} gibt es keine PDF-Dateien, weil keine Schrift auf dem Rechner des Ladens diese Zeichen hat: {characters}. Kunden erhalten stattdessen einen Link zur Seite. Installieren Sie {packages} oder eine andere passende Schrift und starten Sie den Laden neu.";
+            en "The documents for {orders} couldn’t be created as PDFs because no font on your server has these characters: {characters}. Customers get a link to the web version instead. Install {packages}, or another font with these characters, and restart the shop.",
+            de "Die Belege zu {orders} konnten nicht als PDF erstellt werden, weil keine Schrift auf Ihrem Server diese Zeichen enthält: {characters}. Kunden erhalten stattdessen einen Link zur Webansicht. Installieren Sie {packages} oder eine andere passende Schrift und starten Sie den Shop neu.";
 
         needs_name:
-            en "Invoices and credit notes wait until the settings have the shop’s name. Then they are issued by themselves.",
-            de "Rechnungen und Korrekturen warten, bis der Name des Ladens in den Einstellungen steht. Dann werden sie von selbst ausgestellt.";
+            en "Invoices and credit notes are on hold until the shop’s name is entered in the settings. They’ll then be issued automatically.",
+            de "Rechnungen und Korrekturen sind zurückgestellt, bis der Name des Ladens in den Einstellungen steht. Dann werden sie automatisch ausgestellt.";
     }
 }

@@ -12,87 +12,87 @@ texts! {
         card: en "Card", de "Karte";
         transfer: en "Transfer", de "Überweisung";
         payable: en "Order value", de "Bestellwert";
-        open: en "Open", de "Offen";
-        paid_by: en "Paid by", de "Zahlungsweg";
-        refunded_by: en "Paid back by", de "Weg der Erstattung";
+        open: en "Amount due", de "Offener Betrag";
+        paid_by: en "Paid by", de "Zahlungsart";
+        refunded_by: en "Refunded by", de "Erstattungsart";
         record_payment: en "Record a payment", de "Zahlung eintragen";
         record_refund: en "Record a refund", de "Erstattung eintragen";
         save_payment: en "Record this payment", de "Diese Zahlung eintragen";
         mark_refunded: en "Mark as refunded", de "Als erstattet markieren";
         payment_hint:
-            en "This only records it. Take cash and cards at your till.",
-            de "Hier wird sie nur vermerkt. Bargeld und Karten nehmen Sie an Ihrer Kasse an.";
+            en "This only records the payment. Take cash or card payments at your till.",
+            de "Die Zahlung wird hier nur vermerkt. Bar- und Kartenzahlungen kassieren Sie an Ihrer Kasse.";
         refund_hint:
-            en "Pay the money back first. This only records it and tells the customer.",
-            de "Zahlen Sie das Geld zuerst zurück. Hier wird es nur vermerkt und mitgeteilt.";
+            en "Refund the money first. This only records the refund and notifies the customer.",
+            de "Erstatten Sie zuerst das Geld. Hier wird die Erstattung nur vermerkt und dem Kunden mitgeteilt.";
         reverse: en "Reverse", de "Zurücknehmen";
         reversed: en "reversed", de "zurückgenommen";
         reversal(booking): en "Reversed: {booking}", de "Zurückgenommen: {booking}";
-        take_at_till: en "Open amount. Take it at your till.", de "Offener Betrag. Kassieren Sie ihn an Ihrer Kasse.";
-        hand_over: en "Hand over and mark as paid", de "Aushändigen und als bezahlt markieren";
+        take_at_till: en "Amount due. Take payment at your till.", de "Offener Betrag. Bitte an der Kasse kassieren.";
+        hand_over: en "Mark as collected and paid", de "Als abgeholt und bezahlt markieren";
         kept_until(day):
-            en "The books are kept for the customer until {day}.",
+            en "The books will be kept for the customer until {day}.",
             de "Die Bücher sind bis zum {day} zurückgelegt.";
 
         invalid_amount(text, example):
-            en "“{text}” is no amount, so nothing was recorded. Type one above zero, such as {example}.",
-            de "„{text}“ ist kein Betrag, nichts wurde gespeichert. Geben Sie einen über null ein, etwa {example}.";
+            en "“{text}” isn’t a valid amount, so nothing was recorded. Enter an amount above zero, such as {example}.",
+            de "„{text}“ ist kein gültiger Betrag, deshalb wurde nichts gespeichert. Geben Sie einen Betrag über null ein, etwa {example}.";
         refund_too_large(amount):
-            en "A refund can’t exceed the {amount} that the shop has of this order. Nothing was recorded.",
-            de "Eine Erstattung kann nicht höher sein als die {amount}, die der Laden aus dieser Bestellung hat. Nichts wurde gespeichert.";
+            en "You can’t refund more than the {amount} you’re holding for this order. Nothing was recorded.",
+            de "Sie können höchstens die {amount} erstatten, die von den Zahlungen zu dieser Bestellung noch bei Ihnen sind. Es wurde nichts gespeichert.";
         refund_first:
-            en "Money of this payment is recorded as refunded. Reverse that refund first.",
-            de "Geld aus dieser Zahlung ist als erstattet eingetragen. Nehmen Sie zuerst diese Erstattung zurück.";
+            en "A refund has been recorded against this payment. Reverse the refund first.",
+            de "Zu dieser Zahlung ist eine Erstattung eingetragen. Nehmen Sie zuerst die Erstattung zurück.";
         excess_title(amount): en "Record {amount}?", de "{amount} eintragen?";
         excess_payment(due, excess):
-            en "The open amount is {due}. The order will be listed for a refund of {excess}.",
+            en "The amount due is {due}, so the order will be listed as needing a refund of {excess}.",
             de "Offen sind {due}. Für die Bestellung wird eine Erstattung von {excess} vorgemerkt.";
         excess_refund(due, excess):
-            en "The refund that is due is {due}. The customer will owe you {excess}. To lower the price, record a return with credit first.",
-            de "Zu erstatten sind {due}. Die Kundschaft schuldet Ihnen danach {excess}. Um den Preis zu senken, tragen Sie zuerst eine Rückgabe mit Gutschrift ein.";
+            en "The refund due is {due}, so the customer will owe you {excess}. To lower the price instead, first record a return and credit its price.",
+            de "Zu erstatten sind {due}. Der Kunde schuldet Ihnen danach {excess}. Um den Preis zu senken, tragen Sie zuerst eine Rückgabe mit Gutschrift ein.";
         excess_yes(amount): en "Yes, record {amount}", de "Ja, {amount} eintragen";
 
-        awaited: en "Waiting for payment", de "Wartet auf Zahlung";
+        awaited: en "Awaiting payment", de "Zahlung ausstehend";
         not_paid(amount):
-            en "This order is to be paid in advance, and can’t be packed while {amount} is open.",
+            en "This order must be paid in advance, so it can’t be packed while {amount} is still due.",
             de "Diese Bestellung wird im Voraus bezahlt und lässt sich nicht packen, solange {amount} offen sind.";
         not_packed:
-            en "The order was not marked as packed. Record its payment first.",
-            de "Die Bestellung wurde nicht als gepackt markiert. Tragen Sie zuerst ihre Zahlung ein.";
+            en "The order wasn’t marked as packed. Record the payment first.",
+            de "Die Bestellung wurde nicht als gepackt markiert. Tragen Sie zuerst die Zahlung ein.";
         lapses(moment):
-            en "Without a payment by {moment}, it is cancelled.",
-            de "Ohne Zahlung bis {moment} wird sie storniert.";
+            en "If no payment arrives by {moment}, it will be cancelled.",
+            de "Geht bis {moment} keine Zahlung ein, wird sie storniert.";
         partly_paid(day):
-            en "The last day to pay: {day}. As a part is paid, it is not cancelled by itself: wait for the rest, or cancel it.",
-            de "Letzter Zahlungstag: {day}. Da ein Teil bezahlt ist, wird sie nicht von selbst storniert: Warten Sie auf den Rest, oder stornieren Sie sie.";
+            en "Payment deadline: {day}. As the order is partly paid, it won’t be cancelled automatically. Wait for the rest, or cancel it yourself.",
+            de "Zahlungsfrist: {day}. Da ein Teil bezahlt ist, wird die Bestellung nicht automatisch storniert. Warten Sie auf den Rest oder stornieren Sie sie selbst.";
         lapsed: en "Cancelled: not paid in time", de "Storniert: nicht rechtzeitig bezahlt";
 
-        for_collection: en "Ways to pay for a collection", de "Zahlungsarten bei Abholung";
-        for_delivery: en "Ways to pay for a delivery", de "Zahlungsarten bei Lieferung";
-        no_method: en "Tick at least one way to pay.", de "Wählen Sie mindestens eine Zahlungsart.";
+        for_collection: en "Payment methods for collection", de "Zahlungsarten bei Abholung";
+        for_delivery: en "Payment methods for delivery", de "Zahlungsarten bei Lieferung";
+        no_method: en "Tick at least one payment method.", de "Wählen Sie mindestens eine Zahlungsart.";
         unknown_method(name, names):
-            en "“{name}” is no way to pay. Use {names}.",
+            en "“{name}” isn’t a payment method. Choose from: {names}.",
             de "„{name}“ ist keine Zahlungsart. Möglich sind {names}.";
         needs_bank:
-            en "Customers who transfer in advance need your bank details. Enter them, or remove that way to pay.",
-            de "Für die Vorkasse braucht die Kundschaft Ihre Bankverbindung. Tragen Sie sie ein, oder wählen Sie die Vorkasse ab.";
-        advance_days: en "Days to pay in advance", de "Tage für die Vorkasse";
+            en "Customers need your bank details to pay in advance by transfer. Enter your details, or turn off that payment method.",
+            de "Für die Vorkasse brauchen Kunden Ihre Bankverbindung. Tragen Sie sie ein oder wählen Sie die Vorkasse ab.";
+        advance_days: en "Days to pay in advance", de "Zahlungsfrist bei Vorkasse in Tagen";
         advance_days_hint(days):
-            en "After this many whole days, an order without any payment is cancelled. Default: {days}.",
-            de "Nach so vielen ganzen Tagen wird eine Bestellung ohne jede Zahlung storniert. Vorgabe: {days}.";
-        collection_days: en "Days to collect", de "Tage für die Abholung";
+            en "An order is cancelled if nothing has been paid after this many full days. Default: {days}.",
+            de "Ist nach so vielen vollen Tagen noch nichts bezahlt, wird die Bestellung storniert. Standard: {days}.";
+        collection_days: en "Days to collect", de "Abholfrist in Tagen";
         collection_days_hint(days):
-            en "Customers read that you keep packed books this long. Default: {days}.",
-            de "Die Kundschaft liest, dass Sie gepackte Bücher so lange zurücklegen. Vorgabe: {days}.";
+            en "Customers are told that you’ll keep their packed books for this long. Default: {days}.",
+            de "Kunden wird mitgeteilt, dass Sie gepackte Bücher so lange zurücklegen. Standard: {days}.";
         invalid_days(most):
             en "Enter a number of days from 1 to {most}.",
-            de "Geben Sie eine Zahl von Tagen zwischen 1 und {most} ein.";
+            de "Geben Sie eine Anzahl von 1 bis {most} Tagen ein.";
         no_bank:
-            en "Customers can pay by invoice, but no bank details are set, so invoices do not say how to pay.",
-            de "Die Kundschaft kann auf Rechnung zahlen, aber die Bankverbindung fehlt: Rechnungen sagen nicht, wohin zu zahlen ist.";
+            en "Customers can pay by invoice, but your bank details are missing, so invoices don’t say how to pay.",
+            de "Kunden können auf Rechnung zahlen, aber Ihre Bankverbindung fehlt. Auf den Rechnungen steht daher nicht, wohin sie überweisen sollen.";
 
         only_invoice:
-            en "Customers would have no way left to pay. Collections and deliveries each need a tick beside another one.",
-            de "Der Kundschaft bliebe keine Zahlungsart. Abholung und Lieferung brauchen beide ein Häkchen bei einer anderen.";
+            en "Customers would be left with no payment method. Tick at least one other method for both collection and delivery.",
+            de "Ihren Kunden bliebe keine Zahlungsart. Wählen Sie für Abholung und Lieferung jeweils mindestens eine weitere aus.";
     }
 }

@@ -7,9 +7,9 @@ texts! {
         weekdays:
             en ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"],
             de ["Montag", "Dienstag", "Mittwoch", "Donnerstag", "Freitag", "Samstag", "Sonntag"];
-        waiting_work: en "Waiting work", de "Offene Arbeit";
+        waiting_work: en "To do", de "Offene Aufgaben";
         longest_wait(time): en "Oldest: {time}", de "Älteste: {time}";
-        none_waiting: en "Nothing is waiting", de "Nichts liegt an";
+        none_waiting: en "Nothing waiting", de "Nichts zu tun";
         minutes(count): en "{count} min", de "{count} Min.";
         hours: en { One: "{n} hour", Other: "{n} hours" }, de { One: "{n} Stunde", Other: "{n} Stunden" };
         days(count): en "{count} days", de "{count} Tage";
@@ -26,42 +26,44 @@ texts! {
         payment: en "Payment", de "Zahlung";
         total: en "Total", de "Summe";
         also_waiting: en "Also waiting", de "Außerdem offen";
-        so_far: en "Today so far", de "Heute bisher";
+        so_far: en "Today so far", de "Heute bis jetzt";
         sold_out: en "Sold out this week", de "Diese Woche ausverkauft";
         sold_in_week(copies): en "{copies} sold in 7 days", de "{copies} in 7 Tagen verkauft";
         none_sold_out:
-            en "No title has sold out in the last 7 days.",
-            de "In den letzten 7 Tagen ist kein Titel ausgegangen.";
-        more_sold_out: en "There may be more.", de "Es kann weitere geben.";
-        show_all: en "Show all", de "Alle zeigen";
+            en "No titles have sold out in the last 7 days.",
+            de "In den letzten 7 Tagen wurde kein Titel ausverkauft.";
+        more_sold_out: en "There may be more.", de "Möglicherweise gibt es weitere.";
+        show_all: en "Show all", de "Alle anzeigen";
         check_system: en "Check the system", de "System prüfen";
-        check_mail: en "Check the mail settings", de "E-Mail-Einstellungen prüfen";
+        check_mail: en "Check the email settings", de "E-Mail-Einstellungen prüfen";
         check_setting: en "Go to the setting", de "Zur Einstellung";
         stale:
             en "The latest orders may be missing here. Reload the page in a moment.",
-            de "Die neuesten Bestellungen können hier fehlen. Laden Sie die Seite gleich noch einmal.";
+            de "Die neuesten Bestellungen fehlen hier vielleicht. Laden Sie die Seite gleich noch einmal.";
         orders_unavailable:
-            en "Orders can't be read at the moment, so this page is incomplete.",
-            de "Bestellungen sind gerade nicht lesbar, diese Seite ist unvollständig.";
+            en "Orders can’t be loaded at the moment, so this page is incomplete.",
+            de "Die Bestellungen lassen sich gerade nicht laden, daher ist diese Seite unvollständig.";
 
-        restored(time): en "The shop went back to {time}", de "Der Shop wurde auf den {time} zurückgesetzt";
+        restored(time):
+            en "The shop has been restored to how it was on {time}",
+            de "Der Shop wurde auf den Stand vom {time} zurückgesetzt";
         restored_text:
-            en "It was restored from a backup. What happened after that moment is missing here. While this notice shows, no order from before gets a reminder or is cancelled as overdue, unless it was to be paid online.",
-            de "Er wurde aus einer Sicherung wiederhergestellt. Was danach geschah, fehlt hier. Solange dieser Hinweis steht, wird keine ältere Bestellung angemahnt oder als überfällig storniert, außer sie war online zu bezahlen.";
+            en "The shop was restored from a backup, so anything that happened after that time is missing. Until you hide this notice, earlier orders won’t get reminders or be cancelled as overdue, unless they were to be paid online.",
+            de "Der Shop wurde aus einer Sicherung wiederhergestellt. Alles, was danach geschah, fehlt. Bis Sie diesen Hinweis ausblenden, werden ältere Bestellungen weder angemahnt noch als überfällig storniert, außer sie sollten online bezahlt werden.";
         restored_steps:
             en [
-                "Look for later orders, invoices and payments in your mailbox, on paper, and at your bank or Stripe. After a rollback, they are also in the backup in data/before-rollback.",
-                "Count the shelf, but first put the books of those orders aside. Deliveries are missing, and sold copies may be on sale again, unless a rollback has kept them out of stock.",
-                "Check each open order: it may have been paid, sent, collected or refunded since. Record that again.",
-                "Repeat later changes of books, settings, staff, API tokens and secrets, and erasures of customers’ data.",
-                "If you have an off-site copy, check under Settings, Backups that it runs, and that the code there is the one in your recovery file.",
+                "Look for the missing orders, invoices and payments in your email, on paper, and at your bank or Stripe. If an update was undone with “bookend rollback”, they’re also in the backup in data/before-rollback, and the copies for those orders have been kept out of stock.",
+                "Put the books for those orders aside, then count your stock. Deliveries you’ve received since the backup are missing, and copies you’ve sold may be back on sale.",
+                "Check each open order: it may have been paid, shipped, collected or refunded since the backup. If so, record that again.",
+                "Redo any later changes to books, settings, staff, API tokens and secrets. If you erased any customer data after the backup, erase it again.",
+                "If you have an off-site copy, go to “Backups” in the settings. Check that the copy is running, and that the code shown there matches the one in your recovery file.",
             ],
             de [
-                "Suchen Sie spätere Bestellungen, Rechnungen und Zahlungen im Postfach, auf Papier und bei Ihrer Bank oder Stripe. Nach einem Rollback stehen sie auch in der Sicherung in data/before-rollback.",
-                "Legen Sie die Bücher dieser Bestellungen beiseite, und zählen Sie dann das Regal. Lieferungen fehlen, und Verkauftes kann wieder im Verkauf sein, wenn kein Rollback es abgezogen hat.",
-                "Prüfen Sie jede offene Bestellung: Sie kann seither bezahlt, versandt, abgeholt oder erstattet sein. Tragen Sie das nach.",
-                "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal, API-Tokens und Geheimnissen sowie Löschungen von Kundendaten.",
-                "Haben Sie eine externe Sicherung, prüfen Sie unter Einstellungen, Datensicherung, dass sie läuft und dass der Code dort zu Ihrer Wiederherstellungsdatei passt.",
+                "Suchen Sie die fehlenden Bestellungen, Rechnungen und Zahlungen in Ihren E-Mails, auf Papier und bei Ihrer Bank oder Stripe. Wurde ein Update mit „bookend rollback“ rückgängig gemacht, stehen sie auch in der Sicherung in data/before-rollback, und die Exemplare dieser Bestellungen sind bereits vom Bestand abgezogen.",
+                "Legen Sie die Bücher für diese Bestellungen zurück und zählen Sie dann Ihren Bestand. Wareneingänge seit der Sicherung fehlen, und verkaufte Exemplare können wieder im Verkauf sein.",
+                "Prüfen Sie jede offene Bestellung: Vielleicht wurde sie seit der Sicherung bezahlt, versandt, abgeholt oder erstattet. Tragen Sie das nach.",
+                "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal, API-Tokens und geheimen Schlüsseln. Haben Sie nach der Sicherung Kundendaten gelöscht, löschen Sie diese erneut.",
+                "Wenn Sie eine externe Sicherung haben, prüfen Sie in den Einstellungen unter „Datensicherung“, ob sie läuft und ob der Code dort mit dem in Ihrer Wiederherstellungsdatei übereinstimmt.",
             ];
         dismiss_restore: en "All done: hide this notice", de "Alles erledigt: Hinweis ausblenden";
     }

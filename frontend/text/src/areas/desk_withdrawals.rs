@@ -4,38 +4,42 @@ use crate::macros::texts;
 
 texts! {
     desk_withdrawals: DeskWithdrawalTexts {
-        by_customer(books): en "Withdrawal by the customer: {books}", de "Widerruf: {books}";
-        by_letter(day, books): en "Withdrawal by letter of {day}: {books}", de "Widerruf per Brief vom {day}: {books}";
+        by_customer(books): en "Return requested by the customer: {books}", de "Widerruf: {books}";
+        by_letter(day, books):
+            en "Return request dated {day}, recorded by staff: {books}",
+            de "Widerruf vom {day}, vom Personal erfasst: {books}";
         possibly_late: en "possibly late", de "möglicherweise verspätet";
-        late_withdrawal: en "withdrawal possibly late", de "Widerruf möglicherweise verspätet";
+        late_withdrawal: en "return request possibly late", de "Widerruf möglicherweise verspätet";
         after_last_day(day):
-            en "The period ended on {day}, unless that was a public holiday or your terms allow more than 14 days.",
-            de "Die Frist endete am {day}, außer das war ein Feiertag oder Ihre Bedingungen gewähren mehr als 14 Tage.";
+            en "The cancellation period ended on {day}, unless that was a public holiday or your terms allow more than 14 days.",
+            de "Die Widerrufsfrist endete am {day}, es sei denn, das war ein Feiertag oder Ihre Bedingungen gewähren mehr als 14 Tage.";
         unless_arrived(day):
-            en "It is in time if the parcel arrived on {day} or later. Public holidays and your terms can extend the 14 days.",
-            de "Er ist rechtzeitig, wenn das Paket am {day} oder später ankam. Feiertage und Ihre Bedingungen können die 14 Tage verlängern.";
+            en "The request is in time if the parcel arrived on or after {day}. Public holidays and your terms can extend the 14 days.",
+            de "Der Widerruf ist fristgerecht, wenn das Paket am {day} oder später ankam. Feiertage und Ihre Bedingungen können die Frist von 14 Tagen verlängern.";
         how_to_decline:
-            en "To decline it, tell the customer, and record the copies as kept, without crediting their price.",
-            de "Um ihn abzulehnen, teilen Sie das mit und speichern Sie die Rückgabe als „Bleibt bei der Kundschaft“, ohne Gutschrift.";
+            en "To decline the request, tell the customer, then record the return as “Kept by the customer” without crediting the price.",
+            de "Um den Widerruf abzulehnen, informieren Sie den Kunden und speichern Sie die Rückgabe als „Bleibt beim Kunden“, ohne den Preis gutzuschreiben.";
         leave_out:
-            en "The customer has withdrawn from some copies. Leave them out, and record them as returned once the rest has left.",
-            de "Einige Exemplare sind widerrufen. Lassen Sie sie weg, und speichern Sie ihre Rückgabe, sobald der Rest ausgeliefert ist.";
-        record_letter: en "Record a withdrawal by letter", de "Widerruf per Brief erfassen";
+            en "The customer no longer wants some of the copies. Leave them out, and record them as returned after the rest have left the shop.",
+            de "Einige Exemplare wurden widerrufen. Packen Sie diese nicht ein, und erfassen Sie ihre Rückgabe, sobald der Rest ausgeliefert ist.";
+        record_letter: en "Record a return request", de "Widerruf erfassen";
         letter_hint:
-            en "Also for one by e-mail or telephone. If the shop sends mail, the customer gets a receipt.",
-            de "Auch für einen Widerruf per E-Mail oder Telefon. Wenn der Shop E-Mails versendet, folgt eine Eingangsbestätigung.";
-        letter_day: en "Day on which the customer sent it", de "Tag der Absendung";
+            en "Use this when a customer cancels by letter, email or phone. If email is set up, they’ll be sent an acknowledgement.",
+            de "Für einen Widerruf per Brief, E-Mail oder Telefon. Wenn der Shop E-Mails versendet, erhält der Kunde eine Eingangsbestätigung.";
+        letter_day: en "Date the customer sent the request", de "Absendedatum";
         invalid_day(first, last):
-            en "Enter a day from {first}, the day of the order, to {last}.",
-            de "Geben Sie einen Tag vom {first}, dem Tag der Bestellung, bis zum {last} ein.";
-        save_letter: en "Record the withdrawal", de "Widerruf speichern";
+            en "Enter a date between {first} (the order date) and {last}.",
+            de "Geben Sie ein Datum zwischen dem {first} (Bestelldatum) und dem {last} ein.";
+        save_letter: en "Record the request", de "Widerruf speichern";
         nothing_left:
-            en "All copies of this order are cancelled, withdrawn or returned.",
+            en "Every copy in this order has already been cancelled or returned, or has a return request.",
             de "Alle Exemplare dieser Bestellung sind storniert, widerrufen oder zurückgegeben.";
-        undo: en "Undo the last letter", de "Letzten Brief zurücknehmen";
+        undo: en "Undo the last return request", de "Zuletzt erfassten Widerruf zurücknehmen";
         undo_hint:
-            en "If you recorded it by mistake. The customer may have a receipt: tell them.",
-            de "Falls er versehentlich erfasst wurde. Eine Eingangsbestätigung ist vielleicht schon versandt: Geben Sie Bescheid.";
-        undone: en "The letter was recorded by mistake", de "Der Brief war versehentlich erfasst";
+            en "Use this if you recorded the request by mistake. The customer may already have had an acknowledgement, so let them know.",
+            de "Falls Sie den Widerruf versehentlich erfasst haben. Der Kunde hat vielleicht schon eine Eingangsbestätigung erhalten: Geben Sie ihm Bescheid.";
+        undone:
+            en "Return request undone: it was recorded by mistake",
+            de "Versehentlich erfasster Widerruf zurückgenommen";
     }
 }
