@@ -11,12 +11,12 @@ texts! {
         vat_number: en "VAT number", de "USt-IdNr.";
         delivery_address: en "Delivery address", de "Lieferadresse";
         billing_address: en "Billing address", de "Rechnungsadresse";
-        use_billing_address: en "Use a separate billing address", de "Eigene Rechnungsadresse angeben";
+        use_billing_address: en "Use a separate billing address", de "Abweichende Rechnungsadresse angeben";
         delivery_name: en "Name on the parcel", de "Name auf dem Paket";
         billing_name: en "Name on the invoice", de "Name auf der Rechnung";
-        other_name_hint: en "If it is not the name above.", de "Falls es nicht der Name oben ist.";
+        other_name_hint: en "If different from the name above.", de "Falls abweichend vom Namen oben.";
         country: en "Country", de "Land";
-        street: en "Street and number", de "Straße und Hausnummer";
+        street: en "Street address", de "Straße und Hausnummer";
         line2: en "Company, flat or c/o", de "Adresszusatz";
         city: en "Town or city", de "Ort";
         postal_code: en "Postal code", de "Postleitzahl";
@@ -30,25 +30,25 @@ texts! {
         prefecture: en "Prefecture", de "Präfektur";
         emirate: en "Emirate", de "Emirat";
         region: en "Region", de "Region";
-        optional: en "(optional)", de "(freiwillig)";
+        optional: en "(optional)", de "(optional)";
         choose: en "Choose…", de "Bitte wählen …";
         in_billing_address(field): en "{field} (billing address)", de "{field} (Rechnungsadresse)";
-        missing(field): en "{field}: please fill this in.", de "{field}: Bitte füllen Sie das aus.";
+        missing(field): en "{field}: please fill this in.", de "{field}: Bitte füllen Sie dieses Feld aus.";
         not_chosen(field):
             en "{field}: please choose one from the list.",
-            de "{field}: Bitte wählen Sie aus der Liste.";
+            de "{field}: Bitte wählen Sie einen Eintrag aus der Liste.";
         too_long(field, max):
-            en "{field}: this text is too long. Please shorten it to {max} characters.",
+            en "{field}: this is too long. Please use {max} characters or fewer.",
             de "{field}: Dieser Text ist zu lang. Bitte kürzen Sie ihn auf {max} Zeichen.";
         wrong_postal_code(field, example):
-            en "{field}: please check it. In this country it looks like {example}.",
-            de "{field}: Bitte prüfen Sie die Angabe. In diesem Land sieht sie so aus: {example}.";
+            en "{field}: this doesn’t look right. For this country, it should look like {example}.",
+            de "{field}: Bitte prüfen Sie die Angabe. Ein Beispiel für dieses Land: {example}.";
         doubtful_domain(email):
-            en "Is {email} right? The part after the @ looks mistyped or incomplete. Correct it, or send the form again to keep it.",
-            de "Stimmt {email}? Der Teil nach dem @ sieht vertippt oder unvollständig aus. Korrigieren Sie die Adresse, oder senden Sie das Formular noch einmal, um sie zu behalten.";
+            en "Is {email} correct? The part after the @ looks mistyped or incomplete. Please correct it, or submit the form again to use it as it is.",
+            de "Stimmt {email}? Der Teil nach dem @ scheint unvollständig zu sein oder einen Tippfehler zu enthalten. Korrigieren Sie die Adresse oder senden Sie das Formular noch einmal ab, wenn sie richtig ist.";
         doubtful_letters(email):
-            en "Is {email} right? Mail may not arrive with accents or other scripts before the @. Correct it, or send the form again to keep it.",
-            de "Stimmt {email}? Mit Umlauten oder anderen Schriften vor dem @ kommt Post oft nicht an. Korrigieren Sie die Adresse, oder senden Sie das Formular noch einmal, um sie zu behalten.";
+            en "Is {email} correct? Emails may not arrive if there are accents or non-Latin letters before the @. Please correct it, or submit the form again to use it as it is.",
+            de "Stimmt {email}? Stehen vor dem @ Umlaute oder nichtlateinische Zeichen, kommen E-Mails oft nicht an. Korrigieren Sie die Adresse oder senden Sie das Formular noch einmal ab, wenn sie richtig ist.";
     }
 }
 

@@ -7,28 +7,28 @@ texts! {
         sold_out: en "Sold out", de "Ausverkauft";
         archived: en "No longer sold", de "Nicht mehr im Sortiment";
         last_copy: en "Last copy", de "Letztes Exemplar";
-        few_left(left): en "Only {left} left", de "Nur noch {left} da";
-        in_stock: en "In the shop now", de "Jetzt im Laden";
+        few_left(left): en "Only {left} left", de "Nur noch {left} vorrätig";
+        in_stock: en "In the shop now", de "Im Laden vorrätig";
         in_stock_on_card: en "In stock", de "Vorrätig";
-        held_elsewhere: en "Held at the other branch", de "In der anderen Filiale";
+        held_elsewhere: en "Temporarily unavailable", de "Vorübergehend nicht verfügbar";
 
-        see_order: en "See that order", de "Zu dieser Bestellung";
+        see_order: en "View that order", de "Zu dieser Bestellung";
         stale:
-            en "Our catalog does not answer right now. Price and stock are from a moment ago.",
-            de "Unser Katalog antwortet gerade nicht. Preis und Bestand sind von vor einem Augenblick.";
+            en "We can’t check the latest price and stock right now, so they may be slightly out of date.",
+            de "Wir können Preis und Bestand gerade nicht abrufen. Die Angaben sind daher möglicherweise nicht ganz aktuell.";
         first_published(year): en "First published {year}", de "Erstmals erschienen {year}";
         buy_now: en "Buy now", de "Jetzt kaufen";
         held_elsewhere_hint:
-            en "The branch with this book can’t be reached right now. Try to buy it now, or again in a moment.",
-            de "Die Filiale mit diesem Buch ist gerade nicht zu erreichen. Versuchen Sie es jetzt oder gleich noch einmal.";
-        all_sold: en "All copies are sold.", de "Alle Exemplare sind verkauft.";
+            en "We can’t confirm our stock of this book right now. You can still try to buy it, or come back in a moment.",
+            de "Wir können den Bestand dieses Buches gerade nicht bestätigen. Sie können den Kauf trotzdem versuchen oder gleich noch einmal vorbeischauen.";
+        all_sold: en "We’ve sold all our copies.", de "Alle Exemplare sind verkauft.";
         more_in_topic: en ["See more books in ", "."], de ["Weitere Bücher gibt es unter ", "."];
         add_to_list: en "Add to a list", de "Auf eine Liste setzen";
         related: en "You may also like", de "Das könnte Ihnen auch gefallen";
         volume(number): en "Book {number}", de "Band {number}";
         volume_after_series(number): en ", book {number}", de ", Band {number}";
         in_this_series: en "In this series", de "In dieser Reihe";
-        whole_series(series): en "All of {series}", de "Alle Bände von {series}";
+        whole_series(series): en "All books in {series}", de "Alle Bände von {series}";
         this_book: en "This book", de "Dieses Buch";
         more_by(author): en "More by {author}", de "Mehr von {author}";
         all_by(author): en "All books by {author}", de "Alle Bücher von {author}";
@@ -40,14 +40,14 @@ texts! {
         isbn: en "ISBN", de "ISBN";
         title_by_authors(title, authors): en "{title}, by {authors}", de "{title}, von {authors}";
         just_sold_out:
-            en "The last copy was just sold. Nothing was charged.",
-            de "Das letzte Exemplar wurde gerade verkauft. Es wurde nichts berechnet.";
+            en "Sorry, the last copy has just been sold. You haven’t been charged.",
+            de "Das letzte Exemplar wurde leider gerade verkauft. Ihnen wurde nichts berechnet.";
         not_enough_copies(left):
-            en "Only {left} left: choose a smaller number and try again.",
-            de "Nur noch {left} da: Wählen Sie eine kleinere Zahl und versuchen Sie es noch einmal.";
+            en "We only have {left} left. Please choose fewer copies and try again.",
+            de "Wir haben nur noch {left} vorrätig. Bitte verringern Sie die Anzahl und versuchen Sie es noch einmal.";
         already_bought:
-            en "You have already bought this book here. To buy more, press “Buy now” again.",
-            de "Sie haben dieses Buch hier schon gekauft. Um mehr zu kaufen, drücken Sie noch einmal „Jetzt kaufen“.";
+            en "You’ve already bought this book here. If you’d like more copies, choose “Buy now” again.",
+            de "Sie haben dieses Buch hier bereits gekauft. Wenn Sie weitere Exemplare möchten, wählen Sie noch einmal „Jetzt kaufen“.";
 
         hardback: en "Hardback", de "Gebunden";
         paperback: en "Paperback", de "Taschenbuch";

@@ -10,7 +10,9 @@ texts! {
         see_all: en "See all", de "Alle ansehen";
         read_more: en "Read more", de "Weiterlesen";
         sample: en "Sample", de "Beispiel";
-        preview: en "This is a preview. Customers can’t see this page.", de "Dies ist eine Vorschau. Die Kundschaft sieht diese Seite nicht.";
+        preview:
+            en "This is a preview. Customers can’t see this page.",
+            de "Dies ist eine Vorschau. Die Seite ist nicht öffentlich sichtbar.";
         back_to_editor: en "Back to editing", de "Zurück zum Bearbeiten";
         page_number(page, pages): en "Page {page} of {pages}", de "Seite {page} von {pages}";
         previous_page: en "Previous", de "Zurück";
@@ -19,7 +21,7 @@ texts! {
         moved_books: en "Were you looking for one of these?", de "Suchen Sie eines dieser Bücher?";
         search_for(words): en "Search for “{words}”", de "Nach „{words}“ suchen";
         all_books: en "All books in stock", de "Alle vorrätigen Bücher";
-        no_topics: en "Our books are not sorted by topic.", de "Unsere Bücher sind nicht nach Themen geordnet.";
+        no_topics: en "Our books aren’t sorted by topic.", de "Unsere Bücher sind nicht nach Themen geordnet.";
         all_topics(number): en "All {number} topics", de "Alle {number} Themen";
         new_books: en "Just in", de "Neu eingetroffen";
         more_new_books: en "More new books", de "Weitere neue Bücher";
@@ -28,7 +30,7 @@ texts! {
             de "Im Onlineshop gibt es zurzeit keine Bücher.";
 
         subtopics: en "Subtopics", de "Unterthemen";
-        more_of_topic(topic): en "More of {topic}", de "Mehr aus „{topic}“";
+        more_of_topic(topic): en "More in {topic}", de "Mehr aus „{topic}“";
 
         other_books: en "Other books", de "Weitere Bücher";
     }

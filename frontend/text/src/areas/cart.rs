@@ -4,66 +4,68 @@ use crate::macros::texts;
 
 texts! {
     cart: CartTexts {
-        not_changed: en "Your cart was not changed", de "Ihr Warenkorb wurde nicht geändert";
+        not_changed: en "Your cart hasn’t been changed", de "Ihr Warenkorb wurde nicht geändert";
         undo: en "Undo", de "Rückgängig machen";
         continue_shopping: en "Continue shopping", de "Weiter einkaufen";
         empty:
-            en "Your cart is empty. Choose “Add to cart” on any book that is in stock; we keep your cart for you.",
-            de "Ihr Warenkorb ist leer. Wählen Sie bei einem vorrätigen Buch „In den Warenkorb“; wir heben den Warenkorb für Sie auf.";
+            en "Your cart is empty. Choose “Add to cart” on any book that’s in stock, and we’ll save it here for you.",
+            de "Ihr Warenkorb ist leer. Wählen Sie bei einem vorrätigen Buch „In den Warenkorb“, dann speichern wir es hier für Sie.";
         emptied:
-            en "No new order was placed: your cart was already ordered or emptied, perhaps in another window. Please look at “Your orders”.",
-            de "Es gibt keine neue Bestellung: Ihr Warenkorb war schon bestellt oder geleert, vielleicht in einem anderen Fenster. Bitte sehen Sie unter „Ihre Bestellungen“ nach.";
+            en "We haven’t placed a new order, because your cart had already been ordered or emptied, perhaps in another window. Please check “Your orders”.",
+            de "Es wurde keine neue Bestellung aufgegeben: Ihr Warenkorb wurde bereits bestellt oder geleert, vielleicht in einem anderen Fenster. Bitte sehen Sie unter „Ihre Bestellungen“ nach.";
         changed_since_added:
-            en "Changed since you added these books:",
-            de "Geändert, seit Sie diese Bücher hineingelegt haben:";
+            en "Something has changed since you added these books:",
+            de "Seit Sie diese Bücher in den Warenkorb gelegt haben, hat sich etwas geändert:";
         new_price:
-            en "The price of a book. You pay today’s price.",
-            de "Der Preis eines Buches. Sie zahlen den Preis von heute.";
+            en "The price of a book has changed. You’ll pay the current price.",
+            de "Ein Buch hat einen neuen Preis. Es gilt der aktuelle Preis.";
         checkout: en "Checkout", de "Zur Kasse";
-        keep_browsing: en "Keep browsing", de "Weiter umsehen";
+        keep_browsing: en "Keep browsing", de "Weiter stöbern";
         not_reserved:
-            en "Books in your cart are not reserved. If one is sold to someone else, we tell you here before you pay.",
+            en "Books in your cart aren’t reserved. If someone else buys one first, we’ll let you know here before you pay.",
             de "Bücher im Warenkorb sind nicht reserviert. Wird eines an jemand anderen verkauft, erfahren Sie es hier, bevor Sie zahlen.";
-        added: en "Added to your cart.", de "In Ihren Warenkorb gelegt.";
+        added: en "Added to your cart.", de "In den Warenkorb gelegt.";
         removed: en "Removed from your cart.", de "Aus Ihrem Warenkorb entfernt.";
-        quantity_changed: en "The quantity was changed.", de "Die Anzahl wurde geändert.";
+        quantity_changed: en "Quantity updated.", de "Die Anzahl wurde geändert.";
         restore_quantity(copies): en "Change back to {copies}", de "Zurück auf {copies}";
         merged:
-            en "You are signed in. The books you added as a guest are now in your account’s cart.",
+            en "You’re signed in. The books you added as a guest are now in your account’s cart.",
             de "Sie sind angemeldet. Die Bücher, die Sie als Gast ausgewählt hatten, liegen jetzt im Warenkorb Ihres Kontos.";
         merged_quantities(here, there, both):
-            en "You had {here} here and {there} in your account: {both} now.",
-            de "Sie hatten hier {here} und in Ihrem Konto {there}: Jetzt sind es {both}.";
-        not_in_cart: en "It is not in your cart any more.", de "Es liegt nicht mehr in Ihrem Warenkorb.";
-        just_sold_out: en "The last copy was just sold.", de "Das letzte Exemplar wurde gerade verkauft.";
+            en "You added {here} as a guest and had {there} in your account, so you now have {both}.",
+            de "Sie hatten {here} als Gast ausgewählt und {there} in Ihrem Konto, zusammen also {both}.";
+        not_in_cart: en "This book is no longer in your cart.", de "Dieses Buch liegt nicht mehr in Ihrem Warenkorb.";
+        just_sold_out:
+            en "Sorry, the last copy has just been sold.",
+            de "Das letzte Exemplar wurde leider gerade verkauft.";
         full:
-            en "A cart holds at most 100 different books, and at most 100 of one book.",
-            de "In einen Warenkorb passen höchstens 100 verschiedene Bücher, und höchstens 100 von einem Buch.";
+            en "Your cart can hold up to 100 different books, and up to 100 copies of each.",
+            de "In den Warenkorb passen bis zu 100 verschiedene Bücher mit jeweils bis zu 100 Exemplaren.";
         invalid_quantity:
-            en "Nothing was changed. Enter a whole number from 1 to 100, or remove the book.",
-            de "Es wurde nichts geändert. Geben Sie eine ganze Zahl von 1 bis 100 ein, oder entfernen Sie das Buch.";
-        unknown_price: en "The price is not available right now.", de "Der Preis ist gerade nicht verfügbar.";
+            en "Please enter a whole number from 1 to 100, or remove the book. Nothing has been changed.",
+            de "Bitte geben Sie eine ganze Zahl von 1 bis 100 ein oder entfernen Sie das Buch. Es wurde nichts geändert.";
+        unknown_price: en "The price isn’t available right now.", de "Der Preis ist gerade nicht verfügbar.";
         unit_price(price): en "{price} each", de "je {price}";
-        previous_price(price): en "{price} when you added it", de "{price}, als Sie es hineinlegten";
-        take_instead(copies): en "Take {copies} instead", de "Stattdessen {copies} nehmen";
+        previous_price(price): en "Was {price} when you added it", de "Beim Hinzufügen noch {price}";
+        take_instead(copies): en "Change to {copies}", de "Auf {copies} ändern";
         update: en "Update", de "Ändern";
         total:
             en { One: "Total for {n} copy", Other: "Total for {n} copies" },
             de { One: "Summe für {n} Exemplar", Other: "Summe für {n} Exemplare" };
-        unknown_total: en "not known right now", de "gerade nicht bekannt";
+        unknown_total: en "not available right now", de "gerade nicht verfügbar";
         delivery_free_from(country, price, total):
-            en "Delivery to {country}: {price}, free from {total}. Collection in the shop is free.",
-            de "Lieferung nach {country}: {price}, ab {total} frei. Abholung im Laden ist frei.";
+            en "Delivery to {country}: {price}, or free on orders of {total} or more. Collection from the shop is free.",
+            de "Lieferung ({country}): {price}, ab {total} versandkostenfrei. Die Abholung im Laden ist kostenlos.";
         delivery(country, price):
-            en "Delivery to {country}: {price}. Collection in the shop is free.",
-            de "Lieferung nach {country}: {price}. Abholung im Laden ist frei.";
+            en "Delivery to {country}: {price}. Collection from the shop is free.",
+            de "Lieferung ({country}): {price}. Die Abholung im Laden ist kostenlos.";
         no_longer_sold: en "We no longer sell this book.", de "Dieses Buch führen wir nicht mehr.";
         sold_out: en "Sold out.", de "Ausverkauft.";
         not_enough_copies(left, requested):
-            en "Only {left} left, and {requested} are in your cart.",
-            de "Nur noch {left} da, und {requested} liegen in Ihrem Warenkorb.";
+            en "Only {left} left, but you’ve chosen {requested}.",
+            de "Nur noch {left} vorrätig, Sie haben aber {requested} gewählt.";
         max_copies(most):
-            en "One order takes at most {most} copies of a book.",
-            de "In eine Bestellung passen höchstens {most} Exemplare eines Buches.";
+            en "You can order up to {most} copies of a book at a time.",
+            de "Sie können pro Bestellung bis zu {most} Exemplare eines Buches kaufen.";
     }
 }

@@ -5,31 +5,28 @@ use crate::macros::texts;
 texts! {
     failures: FailureTexts {
         bad_request:
-            en (
-                "That did not work",
-                "Something was missing in the request. Going back and trying again usually helps.",
-            ),
+            en ("That didn’t work", "Some information was missing. Going back and trying again usually helps."),
             de (
                 "Das hat nicht geklappt",
-                "In der Anfrage fehlte etwas. Meist hilft es, zurückzugehen und es noch einmal zu versuchen.",
+                "Es fehlten Angaben. Meist hilft es, zurückzugehen und es noch einmal zu versuchen.",
             );
         list_forbidden:
             en (
-                "Please start from the list",
-                "For your safety, a list can only be changed on a page of this shop that you opened.",
+                "Please open the list first",
+                "For your security, a list can only be changed from a page of our shop that you’ve opened yourself.",
             ),
             de (
-                "Bitte beginnen Sie auf der Liste",
-                "Zu Ihrer Sicherheit lässt sich eine Liste nur auf einer Seite dieses Ladens ändern, die Sie geöffnet haben.",
+                "Bitte öffnen Sie zuerst die Liste",
+                "Zu Ihrer Sicherheit lässt sich eine Liste nur auf einer Seite unseres Shops ändern, die Sie selbst geöffnet haben.",
             );
         forbidden:
             en (
-                "Please start from the shop’s own page",
-                "For your safety, a form only works on a page of this shop that you opened.",
+                "Please open the page again",
+                "For your security, our forms only work on a page of our shop that you’ve opened yourself.",
             ),
             de (
-                "Bitte beginnen Sie auf einer Seite des Ladens",
-                "Zu Ihrer Sicherheit funktioniert ein Formular nur auf einer Seite dieses Ladens, die Sie geöffnet haben.",
+                "Bitte öffnen Sie die Seite neu",
+                "Zu Ihrer Sicherheit funktionieren Formulare nur auf einer Seite unseres Shops, die Sie selbst geöffnet haben.",
             );
         order_limit:
             en (
@@ -47,199 +44,237 @@ texts! {
         needs_customer:
             en (
                 "Please order at the checkout",
-                "This shop needs your name and e-mail address for an order. Nothing was bought: go back, and order from there.",
+                "We need your name and email address to take an order, so nothing has been ordered yet. Please go back and order through the checkout.",
             ),
             de (
                 "Bitte bestellen Sie an der Kasse",
-                "Dieser Laden braucht für eine Bestellung Ihren Namen und Ihre E-Mail-Adresse. Es wurde nichts gekauft: Gehen Sie zurück, und bestellen Sie von dort.",
+                "Für eine Bestellung brauchen wir Ihren Namen und Ihre E-Mail-Adresse. Es wurde noch nichts bestellt. Bitte gehen Sie zurück und bestellen Sie über die Kasse.",
             );
         no_carts:
             en (
-                "Not in this shop",
-                "This shop has no carts, no lists and no accounts. Buy one book at a time, with “Buy now” on its page.",
+                "Not available in this shop",
+                "Our shop doesn’t have carts, lists or accounts. You can buy books one at a time by choosing “Buy now” on a book’s page.",
             ),
             de (
-                "Nicht in diesem Laden",
-                "Dieser Laden hat keine Warenkörbe, keine Listen und keine Konten. Kaufen Sie ein Buch nach dem anderen, mit „Jetzt kaufen“ auf seiner Seite.",
+                "In diesem Shop nicht verfügbar",
+                "In unserem Shop gibt es keine Warenkörbe, Listen oder Konten. Sie können Bücher einzeln kaufen: Wählen Sie dazu beim jeweiligen Buch „Jetzt kaufen“.",
             );
         order_not_found:
-            en ("Order not found", "Check that you copied the whole link. It is long because it is secret. If it is whole, ask the shop."),
+            en (
+                "Order not found",
+                "Please check that you’ve copied the whole link. It’s a long one, to keep your order private. If it still doesn’t work, please contact us.",
+            ),
             de (
                 "Bestellung nicht gefunden",
-                "Prüfen Sie, ob Sie den ganzen Link kopiert haben. Er ist lang, weil er geheim ist. Ist er vollständig, fragen Sie im Laden nach.",
+                "Bitte prüfen Sie, ob Sie den ganzen Link kopiert haben. Er ist so lang, damit ihn niemand erraten kann. Wenn es trotzdem nicht klappt, wenden Sie sich bitte an uns.",
             );
         list_not_found:
-            en ("List not found", "Check that you copied the whole link. It is long because it is secret."),
+            en (
+                "List not found",
+                "Please check that you’ve copied the whole link. It’s a long one, to keep the list private.",
+            ),
             de (
                 "Liste nicht gefunden",
-                "Prüfen Sie, ob Sie den ganzen Link kopiert haben. Er ist lang, weil er geheim ist.",
+                "Bitte prüfen Sie, ob Sie den ganzen Link kopiert haben. Er ist so lang, damit ihn niemand erraten kann.",
             );
         no_longer_sold:
-            en ("We no longer sell this book", "The search box above finds all books that we have, perhaps also another edition."),
+            en (
+                "We no longer sell this book",
+                "Try searching our books using the box above. We may have another edition.",
+            ),
             de (
                 "Dieses Buch führen wir nicht mehr",
-                "Die Suche oben findet alle Bücher, die wir haben, vielleicht auch eine andere Ausgabe.",
+                "Über die Suche oben finden Sie unser ganzes Sortiment. Vielleicht haben wir eine andere Ausgabe.",
             );
         page_not_found:
             en (
                 "Page not found",
-                "The page may have moved, or the link may have a typing mistake. The search box above finds every book we have.",
+                "The page may have moved, or there may be a typo in the link. You can search all our books using the box above.",
             ),
             de (
                 "Seite nicht gefunden",
-                "Vielleicht ist die Seite umgezogen, oder im Link ist ein Tippfehler. Das Suchfeld oben findet jedes Buch, das wir haben.",
+                "Vielleicht wurde die Seite verschoben, oder der Link enthält einen Tippfehler. Über die Suche oben finden Sie unser ganzes Sortiment.",
             );
         method_not_allowed:
-            en ("That does not work here", "This address does not accept this kind of request."),
-            de ("Das geht hier nicht", "Diese Adresse nimmt solche Anfragen nicht an.");
+            en ("That doesn’t work here", "This page can’t be used in that way."),
+            de ("Das geht hier nicht", "Diese Seite lässt sich so nicht aufrufen.");
         gone:
-            en ("No longer here", "This page was removed on purpose."),
-            de ("Nicht mehr da", "Diese Seite wurde mit Absicht entfernt.");
+            en ("This page is no longer available", "We’ve taken it down."),
+            de ("Diese Seite gibt es nicht mehr", "Wir haben sie entfernt.");
         too_large:
-            en ("Too much at once", "You sent more than this shop accepts."),
-            de ("Zu viel auf einmal", "Sie haben mehr gesendet, als dieser Laden annimmt.");
+            en ("Too much at once", "That was more than we can accept in one go."),
+            de ("Zu viel auf einmal", "So viele Daten können wir nicht auf einmal annehmen.");
         unsupported_format:
-            en ("Wrong format", "This page can’t read what was sent."),
-            de ("Falsches Format", "Diese Seite kann nicht lesen, was gesendet wurde.");
+            en ("Wrong format", "We couldn’t read what was sent."),
+            de ("Falsches Format", "Wir konnten die gesendeten Daten nicht lesen.");
         invalid_value:
-            en ("Something is not right", "One of the values is not valid."),
-            de ("Etwas stimmt nicht", "Einer der Werte ist ungültig.");
+            en ("Something isn’t right", "One of the details you entered isn’t valid."),
+            de ("Etwas stimmt nicht", "Eine Ihrer Angaben ist ungültig.");
         rate_limited:
-            en ("A little slower, please", "Too many attempts in a short time. Nothing was done."),
-            de ("Etwas langsamer, bitte", "Zu viele Versuche in kurzer Zeit. Es ist nichts geschehen.");
-        catalog_unavailable:
             en (
-                "Books are unavailable right now",
-                "Our catalog does not answer at the moment. It is usually back within seconds: reload this page.",
+                "Please wait a moment",
+                "There have been too many attempts in a short time, so this one didn’t go through.",
             ),
             de (
-                "Die Bücher sind gerade nicht verfügbar",
-                "Unser Katalog antwortet gerade nicht. Meist ist er in Sekunden wieder da: Laden Sie diese Seite neu.",
+                "Bitte warten Sie einen Moment",
+                "Es gab zu viele Versuche in kurzer Zeit, deshalb wurde dieser nicht ausgeführt.",
+            );
+        catalog_unavailable:
+            en ("We can’t show our books right now", "This usually only lasts a few seconds. Please reload the page."),
+            de (
+                "Wir können unsere Bücher gerade nicht anzeigen",
+                "Das dauert meist nur wenige Sekunden. Bitte laden Sie die Seite neu.",
             );
         search_not_ready:
             en (
-                "The search is being set up",
-                "That takes a few minutes at most: reload this page. Until then you can find every book by topic.",
+                "Search isn’t ready yet",
+                "It will be ready within a few minutes, so please reload the page shortly. In the meantime, you can browse all our books by topic.",
             ),
             de (
-                "Die Suche wird eingerichtet",
-                "Das dauert höchstens ein paar Minuten: Laden Sie diese Seite neu. Bis dahin finden Sie jedes Buch über die Themen.",
+                "Die Suche wird gerade eingerichtet",
+                "Das dauert höchstens ein paar Minuten. Bitte laden Sie die Seite dann neu. Bis dahin finden Sie alle Bücher über die Themen.",
             );
         orders_unavailable:
             en (
                 "Orders are unavailable right now",
-                "We can’t show orders at the moment. Your orders are safe; try again in a moment.",
+                "Your orders are safe, but we can’t show them at the moment. Please try again shortly.",
             ),
             de (
                 "Bestellungen sind gerade nicht verfügbar",
-                "Wir können Bestellungen gerade nicht anzeigen. Ihre Bestellungen sind sicher; versuchen Sie es gleich noch einmal.",
+                "Ihre Bestellungen sind sicher gespeichert, wir können sie nur gerade nicht anzeigen. Bitte versuchen Sie es gleich noch einmal.",
             );
         list_uncertain:
-            en ("No answer came in time", "Your change may have been saved: check the list before you try again."),
+            en (
+                "We couldn’t confirm your change",
+                "It may have been saved, so please check the list before you try again.",
+            ),
             de (
-                "Es kam keine rechtzeitige Antwort",
-                "Vielleicht wurde Ihre Änderung gespeichert: Sehen Sie auf der Liste nach, bevor Sie es noch einmal versuchen.",
+                "Wir konnten Ihre Änderung nicht bestätigen",
+                "Vielleicht wurde sie trotzdem gespeichert. Bitte sehen Sie auf der Liste nach, bevor Sie es noch einmal versuchen.",
             );
         lists_unavailable:
             en (
                 "Lists are unavailable right now",
-                "Nothing was changed. What is on your device is safe; reload this page in a moment.",
+                "Nothing has been changed, and anything saved on your device is safe. Please reload the page in a moment.",
             ),
             de (
                 "Listen sind gerade nicht verfügbar",
-                "Es wurde nichts geändert. Was auf Ihrem Gerät ist, ist sicher; laden Sie diese Seite gleich noch einmal.",
+                "Es wurde nichts geändert, und was auf Ihrem Gerät gespeichert ist, bleibt erhalten. Bitte laden Sie die Seite gleich noch einmal.",
             );
         copy_unavailable:
             en (
-                "This copy is unavailable right now",
-                "The catalog that has the last copy does not answer at the moment. Nothing was bought; it is usually back within seconds.",
+                "This copy is temporarily unavailable",
+                "We can’t confirm the last copy right now, so nothing has been ordered. This usually only lasts a few seconds.",
             ),
             de (
-                "Dieses Exemplar ist gerade nicht verfügbar",
-                "Der Katalog mit dem letzten Exemplar antwortet gerade nicht. Es wurde nichts gekauft; meist ist er in Sekunden wieder da.",
+                "Dieses Exemplar ist vorübergehend nicht verfügbar",
+                "Wir können das letzte Exemplar gerade nicht zusagen, deshalb wurde nichts bestellt. Das dauert meist nur wenige Sekunden.",
             );
         copy_stranded:
             en (
                 "Not for sale at the moment",
-                "The shop has to repair its stock before it can sell the remaining copies of this book, and that can take a while. Nothing was bought.",
+                "We need to correct our stock records before we can sell the remaining copies of this book, which may take a while. Nothing has been ordered.",
             ),
             de (
-                "Zurzeit nicht zu kaufen",
-                "Der Laden muss erst seinen Bestand in Ordnung bringen, bevor er die übrigen Exemplare dieses Buches verkaufen kann, und das kann dauern. Es wurde nichts gekauft.",
+                "Zurzeit nicht erhältlich",
+                "Wir müssen erst unseren Bestand korrigieren, bevor wir die übrigen Exemplare dieses Buches verkaufen können. Das kann eine Weile dauern. Es wurde nichts bestellt.",
             );
         carts_unavailable:
             en (
-                "Carts are unavailable right now",
-                "Your cart is safe, and nothing was changed. You can still browse, and buy without a cart: press “Buy now” on the page of a book.",
+                "Your cart is unavailable right now",
+                "Your cart is safe and hasn’t been changed. You can keep browsing, and you can still order by choosing “Buy now” on a book’s page.",
             ),
             de (
-                "Warenkörbe sind gerade nicht verfügbar",
-                "Ihr Warenkorb ist sicher, und nichts wurde geändert. Sie können sich weiter umsehen und ohne Warenkorb kaufen: mit „Jetzt kaufen“ auf der Seite eines Buches.",
+                "Ihr Warenkorb ist gerade nicht verfügbar",
+                "Ihr Warenkorb bleibt unverändert erhalten. Sie können weiter stöbern und auch ohne Warenkorb bestellen: Wählen Sie dazu beim jeweiligen Buch „Jetzt kaufen“.",
             );
         cart_uncertain:
-            en ("No answer came in time", "Your change may have been saved. Check your cart before you try again."),
+            en (
+                "We couldn’t confirm your change",
+                "It may have been saved, so please check your cart before you try again.",
+            ),
             de (
-                "Es kam keine rechtzeitige Antwort",
-                "Vielleicht wurde Ihre Änderung gespeichert. Sehen Sie in Ihren Warenkorb, bevor Sie es noch einmal versuchen.",
+                "Wir konnten Ihre Änderung nicht bestätigen",
+                "Vielleicht wurde sie trotzdem gespeichert. Bitte sehen Sie in Ihrem Warenkorb nach, bevor Sie es noch einmal versuchen.",
             );
         checkout_uncertain:
             en (
-                "We can’t tell yet",
-                "Your order may have been placed, but we can’t check that right now. Nothing is lost: try again, and you see that order or it is placed now.",
+                "We can’t confirm your order yet",
+                "Your order may have gone through, but we can’t check right now. Nothing has been lost. Please try again: we’ll show you the order if it went through, and place it if it didn’t.",
             ),
             de (
-                "Das wissen wir noch nicht",
-                "Vielleicht wurde Ihre Bestellung aufgegeben, aber wir können das gerade nicht prüfen. Verloren ist nichts: Versuchen Sie es noch einmal, dann sehen Sie diese Bestellung, oder sie wird jetzt aufgegeben.",
+                "Wir können Ihre Bestellung noch nicht bestätigen",
+                "Vielleicht ist Ihre Bestellung eingegangen, aber wir können das gerade nicht prüfen. Es geht nichts verloren. Bitte versuchen Sie es noch einmal: Ist sie schon eingegangen, zeigen wir sie Ihnen, andernfalls wird sie dann aufgegeben.",
             );
         accounts_unavailable:
-            en ("Accounts are unavailable right now", "Nothing was done. You can still buy without an account."),
+            en (
+                "Accounts are unavailable right now",
+                "Nothing has been changed. You can still order without an account.",
+            ),
             de (
-                "Konten sind gerade nicht verfügbar",
-                "Es ist nichts geschehen. Sie können weiterhin ohne Konto kaufen.",
+                "Kundenkonten sind gerade nicht verfügbar",
+                "Es wurde nichts geändert. Sie können weiterhin ohne Konto bestellen.",
             );
         order_uncertain:
-            en ("No answer came in time", "Your order may have gone through. Press the button to find out."),
+            en (
+                "We can’t confirm your order yet",
+                "Your order may have gone through. Use the button below to find out.",
+            ),
             de (
-                "Es kam keine rechtzeitige Antwort",
-                "Vielleicht ist Ihre Bestellung durchgegangen. Drücken Sie den Knopf, um es zu erfahren.",
+                "Wir können Ihre Bestellung noch nicht bestätigen",
+                "Vielleicht ist Ihre Bestellung eingegangen. Mit der Schaltfläche unten finden Sie es heraus.",
             );
         paused_nothing_bought:
-            en ("Checkout is paused", "Browsing still works, and nothing you chose is lost. Nothing was bought."),
+            en (
+                "Checkout is temporarily unavailable",
+                "Nothing has been ordered. You can keep browsing, and you won’t lose the books you’ve chosen.",
+            ),
             de (
-                "Die Kasse macht Pause",
-                "Umsehen können Sie sich weiter, und nichts, was Sie gewählt haben, ist verloren. Es wurde nichts gekauft.",
+                "Die Kasse ist vorübergehend nicht verfügbar",
+                "Es wurde nichts bestellt. Sie können weiter stöbern, und Ihre Auswahl bleibt erhalten.",
             );
         paused:
-            en ("Checkout is paused", "Browsing still works, and nothing you chose is lost."),
+            en (
+                "Checkout is temporarily unavailable",
+                "You can keep browsing, and you won’t lose the books you’ve chosen.",
+            ),
             de (
-                "Die Kasse macht Pause",
-                "Umsehen können Sie sich weiter, und nichts, was Sie gewählt haben, ist verloren.",
+                "Die Kasse ist vorübergehend nicht verfügbar",
+                "Sie können weiter stöbern, und Ihre Auswahl bleibt erhalten.",
             );
         internal_error:
-            en ("Something broke here", "That was our fault, not yours. It has been noted; trying again may help."),
+            en (
+                "Sorry, something went wrong",
+                "This was our fault, not yours, and the error has been logged. It may help to try again.",
+            ),
             de (
-                "Hier ist etwas kaputtgegangen",
-                "Das war unser Fehler, nicht Ihrer. Er ist vermerkt; vielleicht hilft es, es noch einmal zu versuchen.",
+                "Da ist leider etwas schiefgegangen",
+                "Der Fehler liegt bei uns und wurde protokolliert. Vielleicht klappt es beim nächsten Versuch.",
             );
         lists_still_work: en ["Your ", "lists", " still work."], de ["Ihre ", "Listen", " funktionieren weiterhin."];
         retry_is_safe:
-            en "Trying again is safe: you will not buy twice.",
-            de "Sie können es gefahrlos noch einmal versuchen: Es wird nicht doppelt gekauft.";
-        nothing_changed: en "Nothing was changed yet.", de "Noch wurde nichts geändert.";
+            en "It’s safe to try again: your order won’t be placed twice.",
+            de "Sie können es unbesorgt noch einmal versuchen: Es wird nichts doppelt bestellt.";
+        nothing_changed: en "Nothing has been changed yet.", de "Noch wurde nichts geändert.";
         back: en "Back to the previous page", de "Zurück zur vorigen Seite";
         back_to_list: en "Back to the list", de "Zurück zur Liste";
-        back_to_lists: en "Back to the lists", de "Zurück zu den Listen";
-        report_hint: en ["If you report this, mention ", "."], de ["Wenn Sie das melden, nennen Sie ", "."];
+        back_to_lists: en "Back to your lists", de "Zurück zu den Listen";
+        report_hint:
+            en ["If you report this problem, please quote ", "."],
+            de ["Wenn Sie den Fehler melden, geben Sie bitte diese Kennung an: ", "."];
 
         resend_form:
-            en "The shop did not answer. Please send the form again: nothing happens twice.",
-            de "Der Laden hat nicht geantwortet. Bitte senden Sie das Formular noch einmal: Nichts geschieht doppelt.";
+            en "Our shop didn’t respond. Please submit the form again. Nothing will be done twice.",
+            de "Unser Shop hat nicht geantwortet. Bitte senden Sie das Formular noch einmal ab. Es wird nichts doppelt ausgeführt.";
 
         no_room:
-            en ("The shop can’t take orders or changes right now", "Nothing was bought or changed. Please try again later."),
+            en (
+                "We can’t take orders or save changes right now",
+                "Nothing has been ordered or changed. Please try again later.",
+            ),
             de (
-                "Der Shop nimmt gerade keine Bestellungen und Änderungen an",
-                "Es wurde nichts gekauft oder geändert. Bitte versuchen Sie es später noch einmal.",
+                "Wir können gerade keine Bestellungen und Änderungen annehmen",
+                "Es wurde nichts bestellt oder geändert. Bitte versuchen Sie es später noch einmal.",
             );
     }
 }

@@ -5,36 +5,36 @@ use crate::macros::texts;
 texts! {
     gifts: GiftTexts {
         instructions:
-            en "To give a book, buy it here. Others then see that it is taken. If you bought it elsewhere, mark it, so that it is not given twice. The owner’s own page of the list does not show what is given.",
-            de "Kaufen Sie ein Buch hier, um es zu schenken: Dann kann niemand sonst dasselbe Exemplar schenken. Haben Sie es von woanders, vermerken Sie es, damit es niemand doppelt schenkt. Wer die Liste angelegt hat, sieht auf der eigenen Seite nicht, was geschenkt wird.";
+            en "To give one of these books, buy it here, and others will see that it’s taken. If you’ve bought it elsewhere, let them know with “I bought it elsewhere”, so that it isn’t given twice. The owner’s own view of the list doesn’t show what’s been taken.",
+            de "Wenn Sie ein Buch schenken möchten, kaufen Sie es hier. Andere sehen dann, dass es vergeben ist. Haben Sie es schon anderswo besorgt, wählen Sie „Anderswo gekauft“, damit es nicht doppelt geschenkt wird. Wer die Liste angelegt hat, sieht in der eigenen Ansicht nicht, was vergeben ist.";
         buy: en "Buy as a gift", de "Als Geschenk kaufen";
-        given: en "Given already", de "Schon geschenkt";
-        partly_given(given, requested): en "{given} of {requested} given", de "{given} von {requested} geschenkt";
-        mark: en "I have it from elsewhere", de "Ich habe es von woanders";
-        marked: en "You are giving this, from elsewhere", de "Das schenken Sie, von woanders";
-        unmark: en "Take that back", de "Doch nicht";
+        given: en "Already taken", de "Schon vergeben";
+        partly_given(given, requested): en "{given} of {requested} taken", de "{given} von {requested} vergeben";
+        mark: en "I bought it elsewhere", de "Anderswo gekauft";
+        marked: en "You’re giving this (bought elsewhere)", de "Das schenken Sie (anderswo gekauft)";
+        unmark: en "Undo", de "Rückgängig machen";
         given_by_other:
-            en "Someone is already giving this. Nothing was marked.",
-            de "Das schenkt schon jemand. Es wurde nichts vermerkt.";
+            en "Someone else is already giving this, so we haven’t marked it as your gift.",
+            de "Das schenkt schon jemand anderes, deshalb haben wir es nicht für Sie vermerkt.";
         all_given:
-            en "This has already been given. Nothing was bought.",
-            de "Das ist schon geschenkt. Es wurde nichts gekauft.";
+            en "Someone is already giving this book. Nothing has been ordered.",
+            de "Dieses Buch ist schon vergeben. Es wurde nichts bestellt.";
         sold_out:
-            en "This book is sold out. Nothing was bought.",
-            de "Dieses Buch ist ausverkauft. Es wurde nichts gekauft.";
+            en "Sorry, this book is sold out. Nothing has been ordered.",
+            de "Dieses Buch ist leider ausverkauft. Es wurde nichts bestellt.";
         not_on_list:
-            en "This is no longer on the list. Nothing was bought.",
-            de "Das steht nicht mehr auf der Liste. Es wurde nichts gekauft.";
+            en "This is no longer on the list. Nothing has been ordered.",
+            de "Das steht nicht mehr auf der Liste. Es wurde nichts bestellt.";
         not_a_book:
-            en "Only books of this shop can be bought here; what you have from elsewhere can be marked.",
-            de "Hier können nur Bücher dieses Ladens gekauft werden; was Sie von woanders haben, lässt sich vermerken.";
+            en "You can only buy books from our catalogue here. For anything else, choose “I bought it elsewhere”.",
+            de "Hier können Sie nur Bücher aus unserem Sortiment kaufen. Für alles andere wählen Sie „Anderswo gekauft“.";
         not_a_gift_list:
-            en "This is no longer a gift list. Nothing was bought.",
-            de "Das ist keine Geschenkliste mehr. Es wurde nichts gekauft.";
+            en "This is no longer a gift list. Nothing has been ordered.",
+            de "Das ist keine Geschenkliste mehr. Es wurde nichts bestellt.";
 
         checkout_title: en "Your gift", de "Ihr Geschenk";
         checkout_hint:
-            en "The owner of the list is not told. Others see only that the book is taken.",
+            en "We won’t tell the owner of the list. Others will only see that the book is taken.",
             de "Die beschenkte Person erfährt nichts davon. Andere sehen nur, dass das Buch vergeben ist.";
     }
 }

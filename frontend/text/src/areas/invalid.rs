@@ -5,47 +5,51 @@ use crate::macros::texts;
 texts! {
     invalid: InvalidTexts {
         token:
-            en "This form is from another session, so nothing was bought and nothing was changed. Cookies may be switched off, or the page may be old: open it again and try there.",
-            de "Dieses Formular gehört zu einer anderen Sitzung, darum wurde nichts gekauft und nichts geändert. Vielleicht sind Cookies abgeschaltet, oder die Seite ist alt: Öffnen Sie sie neu und versuchen Sie es dort.";
+            en "Nothing has been ordered or changed. The page may have been out of date, or cookies may be switched off in your browser. Please open the page again and try once more.",
+            de "Es wurde nichts bestellt oder geändert. Vielleicht war die Seite veraltet, oder Cookies sind in Ihrem Browser deaktiviert. Bitte öffnen Sie die Seite neu und versuchen Sie es noch einmal.";
         read_only:
-            en "With this link you can read the list, but not change it.",
-            de "Mit diesem Link können Sie die Liste lesen, aber nicht ändern.";
-        topic: en "We have no books under this topic.", de "Zu diesem Thema haben wir keine Bücher.";
-        book: en "There is no book with this number.", de "Ein Buch mit dieser Nummer gibt es nicht.";
+            en "This link lets you view the list, but not change it.",
+            de "Mit diesem Link können Sie die Liste ansehen, aber nicht ändern.";
+        topic: en "We don’t have any books on this topic.", de "Zu diesem Thema haben wir keine Bücher.";
+        book:
+            en "We couldn’t find a book with this item number.",
+            de "Wir haben kein Buch mit dieser Artikelnummer gefunden.";
         copies:
-            en "Enter the number of copies: a whole number from 1 to 100.",
-            de "Geben Sie die Zahl der Exemplare ein: eine ganze Zahl von 1 bis 100.";
+            en "Enter the number of copies as a whole number from 1 to 100.",
+            de "Geben Sie die Anzahl als ganze Zahl von 1 bis 100 ein.";
         key:
-            en "Something is missing in the form: open its page again and press the button there.",
-            de "Im Formular fehlt etwas: Öffnen Sie seine Seite neu und drücken Sie dort den Knopf.";
+            en "Part of the form was missing. Please open the page again and try once more.",
+            de "Im Formular fehlte etwas. Bitte öffnen Sie die Seite neu und versuchen Sie es noch einmal.";
         form:
-            en "The form is incomplete: open its page again and try there.",
-            de "Das Formular ist nicht vollständig: Öffnen Sie seine Seite neu und versuchen Sie es dort.";
+            en "The form was incomplete. Please open the page again and try once more.",
+            de "Das Formular war unvollständig. Bitte öffnen Sie die Seite neu und versuchen Sie es noch einmal.";
         query:
-            en "That is a very long search: try a few words of it.",
-            de "Das ist eine sehr lange Suche: Versuchen Sie es mit ein paar Worten daraus.";
+            en "That search is too long. Please try just a few words.",
+            de "Diese Suche ist zu lang. Bitte versuchen Sie es mit wenigen Wörtern.";
         cursor:
-            en "This link is not valid: start at the first page.",
-            de "Dieser Link ist ungültig: Beginnen Sie auf der ersten Seite.";
+            en "This link isn’t valid. Please start again from the first page.",
+            de "Dieser Link ist ungültig. Bitte beginnen Sie wieder auf der ersten Seite.";
         price:
-            en "A price is a number such as 12.50, and the highest is not below the lowest.",
-            de "Ein Preis ist eine Zahl wie 12.50, und der höchste liegt nicht unter dem niedrigsten.";
+            en "Enter prices as numbers, such as 12.50. The maximum can’t be lower than the minimum.",
+            de "Geben Sie Preise als Zahl ein, etwa 12.50. Der Höchstpreis darf nicht unter dem Mindestpreis liegen.";
         basket:
-            en "This form was already used for another order: open its page again.",
-            de "Mit diesem Formular wurde schon etwas anderes bestellt: Öffnen Sie seine Seite neu.";
+            en "This form has already been used for a different order. Please open the page again.",
+            de "Mit diesem Formular wurde bereits etwas anderes bestellt. Bitte öffnen Sie die Seite neu.";
         line:
-            en "Enter the title or the number of a book, or a few words: at most 120 characters.",
-            de "Geben Sie den Titel oder die Nummer eines Buches ein, oder ein paar Worte: höchstens 120 Zeichen.";
-        name: en "A name has at most 80 characters.", de "Ein Name hat höchstens 80 Zeichen.";
-        added_by: en "Your name has at most 40 characters here.", de "Ihr Name hat hier höchstens 40 Zeichen.";
-        note: en "A note has at most 300 characters.", de "Eine Notiz hat höchstens 300 Zeichen.";
+            en "Enter a book’s title or item number, or a few words of your own (up to 120 characters).",
+            de "Geben Sie einen Buchtitel, eine Artikelnummer oder einen kurzen Text ein (bis zu 120 Zeichen).";
+        name: en "The name can be up to 80 characters long.", de "Der Name darf bis zu 80 Zeichen lang sein.";
+        added_by: en "Your name can be up to 40 characters long.", de "Ihr Name darf bis zu 40 Zeichen lang sein.";
+        note: en "A note can be up to 300 characters long.", de "Eine Notiz darf bis zu 300 Zeichen lang sein.";
         kind:
-            en "A list is a wish list, a reading list or a gift list.",
-            de "Eine Liste ist eine Wunschliste, eine Leseliste oder eine Geschenkliste.";
-        missing_line: en "It is no longer on the list.", de "Das steht nicht mehr auf der Liste.";
-        full_list: en "The list is full: remove something first.", de "Die Liste ist voll: Entfernen Sie erst etwas.";
+            en "Please choose a wish list, a reading list or a gift list.",
+            de "Bitte wählen Sie Wunschliste, Leseliste oder Geschenkliste.";
+        missing_line: en "This is no longer on the list.", de "Das steht nicht mehr auf der Liste.";
+        full_list:
+            en "This list is full. Please remove something first.",
+            de "Die Liste ist voll. Bitte entfernen Sie zuerst einen Eintrag.";
         link:
-            en "This is not a link to a list in this shop: check that you copied all of it.",
-            de "Das ist kein Link zu einer Liste dieses Ladens: Prüfen Sie, ob Sie ihn ganz kopiert haben.";
+            en "That isn’t a link to a list in our shop. Please check that you’ve copied all of it.",
+            de "Dieser Link führt zu keiner Liste in unserem Shop. Bitte prüfen Sie, ob Sie ihn vollständig kopiert haben.";
     }
 }

@@ -4,33 +4,33 @@ use crate::macros::texts;
 
 texts! {
     layout: LayoutTexts {
-        skip: en "Skip to the content", de "Zum Inhalt springen";
+        skip: en "Skip to content", de "Zum Inhalt springen";
         search_label:
             en "Find a book by title, author, series, topic or ISBN",
-            de "Ein Buch finden: nach Titel, Autor, Reihe, Thema oder ISBN";
+            de "Bücher nach Titel, Autor, Reihe, Thema oder ISBN suchen";
         search_hint: en "Title, author, series, ISBN", de "Titel, Autor, Reihe, ISBN";
-        catalogue_feed(shop): en "{shop}, the catalogue", de "{shop}, der Katalog";
-        new_titles_feed(shop): en "{shop}, new titles", de "{shop}, neue Titel";
-        search: en "Find", de "Suchen";
+        catalogue_feed(shop): en "{shop}: catalogue", de "{shop}: Katalog";
+        new_titles_feed(shop): en "{shop}: new titles", de "{shop}: neue Titel";
+        search: en "Search", de "Suchen";
         suggestions: en "Titles", de "Titel";
         suggestion_count:
             en { One: "{n} title suggested", Other: "{n} titles suggested" },
             de { One: "{n} Titel vorgeschlagen", Other: "{n} Titel vorgeschlagen" };
-        shop: en "Shop", de "Laden";
+        shop: en "Shop", de "Shop";
         topics: en "Topics", de "Themen";
         menu: en "Menu", de "Menü";
         browse: en "Browse", de "Stöbern";
-        visit: en "Visit", de "Besuchen Sie uns";
+        visit: en "Visit us", de "Besuchen Sie uns";
         hours: en "Opening hours", de "Öffnungszeiten";
         help: en "Help", de "Service";
         lists: en "Lists", de "Listen";
         cart: en "Cart", de "Warenkorb";
-        in_cart: en "in it", de "darin";
+        in_cart: en "in your cart", de "im Warenkorb";
         sign_in: en "Sign in", de "Anmelden";
         account: en "Account", de "Konto";
         about: en "About us", de "Über uns";
         home: en "Home", de "Startseite";
-        api_link: en "For programs", de "Für Programme";
+        api_link: en "API", de "API";
         language_menu: en "Language", de "Sprache";
         breadcrumbs: en "You are here", de "Sie sind hier";
         pagination: en "Pages", de "Seiten";
@@ -42,14 +42,14 @@ texts! {
         copies: en "Copies", de "Exemplare";
         add_to_cart: en "Add to cart", de "In den Warenkorb";
         remove: en "Remove", de "Entfernen";
-        check_form: en "Please look again", de "Bitte sehen Sie noch einmal nach";
-        check_form_title(page): en "Please look again: {page}", de "Bitte noch einmal ansehen: {page}";
+        check_form: en "Please check the details", de "Bitte prüfen Sie Ihre Angaben";
+        check_form_title(page): en "Please check the details: {page}", de "Bitte Angaben prüfen: {page}";
         unnamed_book(number): en "Book no. {number}", de "Buch Nr. {number}";
         app_description(shop): en "Find and order books at {shop}.", de "Bücher finden und bestellen bei {shop}.";
         search_description: en "Books by title, author, series, topic or ISBN", de "Bücher nach Titel, Autor, Reihe, Thema oder ISBN";
 
         rehearsal:
-            en "Rehearsal: this is a copy from a backup, not the real shop. It sends no mail and moves no money.",
-            de "Probelauf: Dies ist eine Kopie aus einer Sicherung, nicht der echte Shop. Sie versendet keine E-Mails und bewegt kein Geld.";
+            en "Rehearsal: this is a copy restored from a backup, not the real shop. No emails are sent and no money changes hands.",
+            de "Probelauf: Dies ist eine Kopie aus einer Sicherung, nicht der echte Shop. Es werden keine E-Mails versendet und keine Zahlungen ausgeführt.";
     }
 }

@@ -4,7 +4,7 @@ use crate::macros::texts;
 
 texts! {
     legal: LegalTexts {
-        imprint: en "Imprint", de "Impressum";
+        imprint: en "Legal notice", de "Impressum";
         terms: en "Terms of sale", de "AGB";
         privacy: en "Privacy", de "Datenschutz";
         shipping: en "Delivery and payment", de "Lieferung und Zahlung";

@@ -5,81 +5,85 @@ use crate::macros::texts;
 texts! {
     mails: MailTexts {
         withdrawal_unconfirmed_text:
-            en "We got a withdrawal for your order, but can’t confirm it: the name may differ, or the books are cancelled or returned already. Please open the order to see what you can do. If you sent no withdrawal, ignore this mail.",
-            de "Wir haben einen Widerruf zu Ihrer Bestellung erhalten, können ihn aber nicht bestätigen: Vielleicht weicht der Name ab, oder die Bücher sind schon storniert oder zurückgegeben. Bitte öffnen Sie die Bestellung, um zu sehen, was Sie tun können. Wenn Sie nichts widerrufen haben, ignorieren Sie diese E-Mail.";
-        withdrawal_unconfirmed_subject: en "Withdrawal not confirmed", de "Widerruf nicht bestätigt";
+            en "We’ve received a return request for your order, but we can’t confirm it. The name may not match the one on the order, or the books may already have been cancelled or returned. Please open your order to see your options. If you didn’t send this request, you can ignore this email.",
+            de "Wir haben einen Widerruf zu Ihrer Bestellung erhalten, können ihn aber nicht bestätigen. Vielleicht weicht der Name von dem in der Bestellung ab, oder die Bücher wurden bereits storniert oder zurückgegeben. Bitte öffnen Sie Ihre Bestellung, dort sehen Sie Ihre Möglichkeiten. Wenn Sie nichts widerrufen haben, können Sie diese E-Mail ignorieren.";
+        withdrawal_unconfirmed_subject: en "Return request not confirmed", de "Widerruf nicht bestätigt";
 
         link_subject: en "Link to your order", de "Link zu Ihrer Bestellung";
         link_text:
-            en "Here is the link to your order. If you did not ask for it, ignore this mail: nobody else got it.",
-            de "Hier ist der Link zu Ihrer Bestellung. Wenn Sie ihn nicht angefordert haben, ignorieren Sie diese E-Mail: Niemand sonst hat ihn erhalten.";
+            en "Here’s the link to your order. If you didn’t ask for it, you can ignore this email. We haven’t sent it to anyone else.",
+            de "Hier ist der Link zu Ihrer Bestellung. Wenn Sie ihn nicht angefordert haben, können Sie diese E-Mail ignorieren. Wir haben ihn nur an Sie gesendet.";
 
         // In German, the text after the greeting continues its sentence.
         greeting(name): en "Hello {name},", de "Guten Tag {name},";
         greeting_without_name: en "Hello,", de "Guten Tag,";
         received_subject: en "Order received", de "Bestellung eingegangen";
         received_text:
-            en "Thank you for your order. We will write again when it is ready.",
+            en "Thank you for your order. We’ll email you again when it’s ready.",
             de "vielen Dank für Ihre Bestellung. Wir melden uns, sobald sie bereit ist.";
         changed_subject: en "Order changed", de "Bestellung geändert";
         changed_text:
-            en "We have cancelled a part of your order. The books that remain are listed below.",
-            de "wir haben einen Teil Ihrer Bestellung storniert. Die übrigen Bücher stehen unten.";
+            en "We’ve cancelled part of your order. The remaining books are listed below.",
+            de "wir haben einen Teil Ihrer Bestellung storniert. Die übrigen Bücher finden Sie unten.";
         ready_subject: en "Ready for collection", de "Bereit zur Abholung";
         ready_text:
-            en "Your books are ready for collection in the shop.",
-            de "Ihre Bücher liegen im Laden zur Abholung bereit.";
+            en "Your books are ready to collect from the shop. We look forward to seeing you.",
+            de "Ihre Bücher liegen im Laden zur Abholung bereit. Wir freuen uns auf Ihren Besuch.";
         sent_subject: en "Order sent", de "Bestellung versandt";
-        sent_text: en "Your books are on their way.", de "Ihre Bücher sind unterwegs.";
+        sent_text:
+            en "Your books are on their way. We hope you enjoy them.",
+            de "Ihre Bücher sind unterwegs. Wir wünschen Ihnen viel Freude damit.";
         cancelled_subject: en "Order cancelled", de "Bestellung storniert";
-        cancelled_text: en "Your order is cancelled.", de "Ihre Bestellung ist storniert.";
+        cancelled_text: en "Your order has been cancelled.", de "Ihre Bestellung wurde storniert.";
         withdrawn_subject: en "Withdrawal received", de "Widerruf eingegangen";
         withdrawn_text:
             en "You have withdrawn from the purchase of these books. If you have them already, please return them within 14 days.",
             de "Sie haben den Kauf dieser Bücher widerrufen. Wenn Sie sie schon haben, geben Sie sie bitte binnen 14 Tagen zurück.";
-        refunded_subject: en "Money refunded", de "Betrag erstattet";
+        refunded_subject: en "Your refund", de "Ihre Erstattung";
         refunded_text:
-            en "We have refunded money for your order.",
-            de "wir haben Ihnen Geld für Ihre Bestellung erstattet.";
+            en "We’ve issued a refund for your order.",
+            de "wir haben Ihnen zu Ihrer Bestellung einen Betrag erstattet.";
         paid_subject: en "Payment received", de "Zahlung eingegangen";
-        paid_text: en "Thank you, your payment has reached us.", de "vielen Dank, Ihre Zahlung ist bei uns eingegangen.";
-        reversed_subject: en "Correction of a payment", de "Korrektur einer Zahlung";
+        paid_text:
+            en "Thank you, we’ve received your payment.",
+            de "vielen Dank, Ihre Zahlung ist bei uns eingegangen.";
+        reversed_subject: en "Payment correction", de "Korrektur einer Zahlung";
         reversed_text:
-            en "We recorded a payment by mistake, and wrote to you about it. We are sorry. This is how your order stands now.",
-            de "wir haben versehentlich eine Zahlung eingetragen und Ihnen dazu geschrieben. Bitte entschuldigen Sie das. So steht Ihre Bestellung jetzt.";
-        lapsed_subject: en "Order cancelled, not paid in time", de "Bestellung storniert, nicht rechtzeitig bezahlt";
+            en "We emailed you about a payment that we had recorded by mistake. We’re sorry for the confusion. Here’s how your order stands now.",
+            de "wir haben versehentlich eine Zahlung verbucht und Ihnen dazu geschrieben. Bitte entschuldigen Sie das Versehen. Hier ist der aktuelle Stand Ihrer Bestellung.";
+        lapsed_subject: en "Order cancelled (not paid in time)", de "Bestellung storniert (nicht rechtzeitig bezahlt)";
         lapsed_text:
-            en "We have cancelled your order, because no payment reached us in time. If yours is on its way, we will refund it. You are welcome to order again.",
-            de "wir haben Ihre Bestellung storniert, weil die Zahlung nicht rechtzeitig einging. Ist Ihre noch unterwegs, erstatten wir sie. Sie können gern erneut bestellen.";
-        tracking_subject: en "Tracking of your parcel", de "Sendungsverfolgung Ihres Pakets";
+            en "We didn’t receive your payment in time, so we’ve cancelled your order. If your payment is already on its way, we’ll refund it. You’re very welcome to order again.",
+            de "wir haben Ihre Bestellung storniert, weil die Zahlung nicht rechtzeitig eingegangen ist. Sollte Ihre Zahlung noch unterwegs sein, erstatten wir sie. Sie können gern erneut bestellen.";
+        tracking_subject: en "Tracking details for your parcel", de "Sendungsverfolgung für Ihr Paket";
         tracking_text:
-            en "This is how you can follow your parcel. It replaces what we wrote before.",
-            de "so können Sie Ihr Paket verfolgen. Diese Angabe ersetzt frühere.";
+            en "Here are the tracking details for your parcel. They replace any we sent you earlier.",
+            de "hier sind die Angaben zur Sendungsverfolgung Ihres Pakets. Frühere Angaben gelten damit nicht mehr.";
         tracking_number(number): en "Tracking number: {number}", de "Sendungsnummer: {number}";
         reminder_subject: en "Your books are waiting", de "Ihre Bücher warten auf Sie";
         reminder_text:
-            en "Your books are still waiting for you in the shop.",
+            en "Just a reminder that your books are still waiting for you in the shop.",
             de "Ihre Bücher liegen noch im Laden für Sie bereit.";
-        uncollected_subject: en "Order cancelled, not collected", de "Bestellung storniert, nicht abgeholt";
+        uncollected_subject: en "Order cancelled (not collected)", de "Bestellung storniert (nicht abgeholt)";
         uncollected_text:
-            en "We have cancelled your order, because it was not collected in time. You owe us nothing, and are welcome to order again.",
-            de "wir haben Ihre Bestellung storniert, weil sie nicht rechtzeitig abgeholt wurde. Sie schulden uns nichts und können gern erneut bestellen.";
+            en "Your order wasn’t collected in time, so we’ve cancelled it. There’s nothing to pay, and you’re very welcome to order again.",
+            de "wir haben Ihre Bestellung storniert, weil sie nicht rechtzeitig abgeholt wurde. Ihnen entstehen keine Kosten, und Sie können gern erneut bestellen.";
         invoice_subject: en "Your invoice", de "Ihre Rechnung";
-        invoice_text: en "Here is the invoice for your order.", de "hier ist die Rechnung zu Ihrer Bestellung.";
+        invoice_text: en "Here’s the invoice for your order.", de "hier ist die Rechnung zu Ihrer Bestellung.";
         credit_subject: en "Your credit note", de "Ihre Rechnungskorrektur";
         credit_text:
-            en "We have corrected the invoice for your order.",
+            en "We’ve corrected the invoice for your order.",
             de "wir haben die Rechnung zu Ihrer Bestellung korrigiert.";
         collect_by(day): en "Please collect them by {day}.", de "Bitte holen Sie sie bis zum {day} ab.";
         attached(document): en "Attached: {document}", de "Im Anhang: {document}";
         order_link:
-            en "Your order, with invoices, cancellation and withdrawal",
-            de "Ihre Bestellung, mit Rechnungen, Storno und Widerruf";
+            en "View your order (invoices, cancellations, returns)",
+            de "Bestellung ansehen (Rechnungen, Storno, Widerruf)";
 
         password_reset_text:
-            en "This link works once, for one hour. If you did not ask for it, ignore this mail: your password stays.",
-            de "Dieser Link gilt einmal, für eine Stunde. Wenn Sie ihn nicht angefordert haben, ignorieren Sie diese E-Mail: Ihr Passwort bleibt.";
+            en "You can use this link once, within the next hour. If you didn’t ask for it, you can ignore this email and your password will stay the same.",
+            de "Dieser Link ist eine Stunde gültig und kann nur einmal verwendet werden. Wenn Sie ihn nicht angefordert haben, können Sie diese E-Mail ignorieren. Ihr Passwort bleibt dann unverändert.";
 
-        test_subject: en "Test mail", de "Test-E-Mail";
+        test_subject: en "Test email", de "Test-E-Mail";
     }
 }

@@ -4,11 +4,11 @@ use crate::macros::texts;
 
 texts! {
     offline: OfflineTexts {
-        title: en "Offline", de "Ohne Verbindung";
-        heading: en "The shop can’t be reached", de "Der Laden ist nicht zu erreichen";
+        title: en "Offline", de "Keine Verbindung";
+        heading: en "We can’t connect to the shop", de "Der Shop ist nicht erreichbar";
         help:
-            en "This page is not on your device, and the shop does not answer. You can still open your lists and the pages you have seen. Changes to your lists are saved here and sent when the shop is back.",
-            de "Diese Seite ist nicht auf Ihrem Gerät, und der Laden antwortet nicht. Ihre Listen und Seiten, die Sie schon gesehen haben, können Sie trotzdem öffnen. Änderungen an Ihren Listen werden hier gespeichert und gesendet, sobald der Laden wieder da ist.";
+            en "The shop isn’t responding, and this page isn’t saved on your device. You can still open your lists and the pages you’ve already visited. Any changes to your lists will be saved on this device and sent when you’re connected again.",
+            de "Der Shop antwortet nicht, und diese Seite ist nicht auf Ihrem Gerät gespeichert. Ihre Listen und bereits besuchte Seiten können Sie trotzdem öffnen. Änderungen an Ihren Listen werden auf diesem Gerät gespeichert und übertragen, sobald der Shop wieder erreichbar ist.";
         your_lists: en "Your lists", de "Ihre Listen";
     }
 }

@@ -9,61 +9,75 @@ texts! {
         ordered: en "Ordered", de "Bestellt";
         progress: en "Progress", de "Fortschritt";
         next: en "What happens next", de "So geht es weiter";
-        packs: en "We are packing your books.", de "Wir packen Ihre Bücher.";
+        packs: en "We’re packing your books.", de "Wir packen Ihre Bücher.";
         undeliverable:
-            en "We can’t deliver this order, because your address was erased.",
+            en "We can’t deliver this order because your address has been deleted.",
             de "Wir können diese Bestellung nicht liefern, weil Ihre Anschrift gelöscht wurde.";
         packs_when_paid:
-            en "We pack your books as soon as they are paid.",
-            de "Wir packen Ihre Bücher, sobald sie bezahlt sind.";
-        writes_when_sent: en "We write when they are on their way.", de "Wir schreiben Ihnen, wenn sie unterwegs sind.";
-        writes_when_ready: en "We write when you can collect them.", de "Wir schreiben Ihnen, wenn Sie sie abholen können.";
-        shows_when_sent: en "This page shows when they are on their way.", de "Diese Seite zeigt, wenn sie unterwegs sind.";
+            en "We’ll pack your books as soon as we receive your payment.",
+            de "Wir packen Ihre Bücher, sobald Ihre Zahlung eingegangen ist.";
+        writes_when_sent:
+            en "We’ll email you when they’re on their way.",
+            de "Wir benachrichtigen Sie per E-Mail, sobald sie unterwegs sind.";
+        writes_when_ready:
+            en "We’ll email you when they’re ready to collect.",
+            de "Wir benachrichtigen Sie per E-Mail, sobald sie zur Abholung bereitliegen.";
+        shows_when_sent:
+            en "Check this page to see when they’re on their way.",
+            de "Sobald sie unterwegs sind, sehen Sie das auf dieser Seite.";
         shows_when_ready:
-            en "This page shows when you can collect them.",
-            de "Diese Seite zeigt, wenn Sie sie abholen können.";
+            en "Check this page to see when they’re ready to collect.",
+            de "Sobald sie zur Abholung bereitliegen, sehen Sie das auf dieser Seite.";
         keeps(days):
-            en { One: "We then keep them until the next day.", Other: "We then keep them for {days} days." },
-            de { One: "Wir legen sie dann bis zum nächsten Tag zurück.", Other: "Wir legen sie dann {days} Tage zurück." };
+            en {
+                One: "We’ll then hold them for you until the next day.",
+                Other: "We’ll then hold them for you for {days} days.",
+            },
+            de {
+                One: "Wir legen sie dann bis zum nächsten Tag für Sie zurück.",
+                Other: "Wir legen sie dann {days} Tage für Sie zurück.",
+            };
         collect_by(day, number):
-            en "Your books are ready. Please collect them by {day}, and name the number {number}.",
-            de "Ihre Bücher liegen bereit. Bitte holen Sie sie bis zum {day} ab, und nennen Sie die Nummer {number}.";
-        lapses: en "After that day we cancel the order.", de "Nach diesem Tag stornieren wir die Bestellung.";
+            en "Your books are ready. Please collect them by {day}, quoting order number {number}.",
+            de "Ihre Bücher liegen bereit. Bitte holen Sie sie bis zum {day} ab und nennen Sie dabei die Bestellnummer {number}.";
+        lapses: en "After that, we’ll cancel the order.", de "Danach stornieren wir die Bestellung.";
         kept(number):
-            en "Your books are ready, and we keep them until you come. Please name the number {number}.",
-            de "Ihre Bücher liegen bereit, bis Sie kommen. Bitte nennen Sie die Nummer {number}.";
+            en "Your books are ready, and we’ll hold them until you come in. Please quote order number {number}.",
+            de "Ihre Bücher liegen für Sie bereit, bis Sie vorbeikommen. Bitte nennen Sie bei der Abholung die Bestellnummer {number}.";
         uncollected:
-            en "This order is cancelled, because it was not collected in time.",
-            de "Diese Bestellung ist storniert, weil sie nicht rechtzeitig abgeholt wurde.";
+            en "This order has been cancelled because it wasn’t collected in time.",
+            de "Diese Bestellung wurde storniert, weil sie nicht rechtzeitig abgeholt wurde.";
         parcel: en "Your parcel", de "Ihr Paket";
-        follow_parcel: en "Follow your parcel", de "Paket verfolgen";
-        leaves_soon: en "Your books are packed, and leave us soon.", de "Ihre Bücher sind gepackt und gehen bald auf den Weg.";
+        follow_parcel: en "Track your parcel", de "Paket verfolgen";
+        leaves_soon:
+            en "Your books are packed and will be on their way soon.",
+            de "Ihre Bücher sind verpackt und werden bald versandt.";
         sent(day): en "We sent your books on {day}.", de "Wir haben Ihre Bücher am {day} versandt.";
         collected(day): en "You collected your books on {day}.", de "Sie haben Ihre Bücher am {day} abgeholt.";
         withdrawn:
-            en "You have withdrawn from this order, so we will cancel it.",
+            en "You’ve asked to return this order. As the books are still with us, we’ll simply cancel it.",
             de "Sie haben diese Bestellung widerrufen, deshalb stornieren wir sie.";
         send_back(address):
-            en "Please send or bring back the copies that you have withdrawn from, and name the order: {address}.",
-            de "Bitte senden oder bringen Sie die widerrufenen Exemplare zurück, und nennen Sie die Bestellung: {address}.";
-        cancelled: en "This order is cancelled.", de "Diese Bestellung ist storniert.";
+            en "Please send or bring back the books you’ve asked to return, quoting your order number. Our address is {address}.",
+            de "Bitte senden oder bringen Sie die Bücher, deren Kauf Sie widerrufen haben, zurück und geben Sie dabei die Bestellnummer an. Unsere Anschrift: {address}.";
+        cancelled: en "This order has been cancelled.", de "Diese Bestellung wurde storniert.";
         lapsed:
-            en "This order is cancelled, because no payment reached us in time. If yours is on its way, we will refund it.",
-            de "Diese Bestellung ist storniert, weil die Zahlung nicht rechtzeitig einging. Ist Ihre noch unterwegs, erstatten wir sie.";
+            en "This order has been cancelled because we didn’t receive your payment in time. If your payment is already on its way, we’ll refund it.",
+            de "Diese Bestellung wurde storniert, weil die Zahlung nicht rechtzeitig eingegangen ist. Sollte Ihre Zahlung noch unterwegs sein, erstatten wir sie.";
         paid_in_full: en "Paid in full. Thank you.", de "Vollständig bezahlt. Vielen Dank.";
         details: en "Your details", de "Ihre Angaben";
-        collect_at: en "Collect at", de "Abholung bei";
+        collect_at: en "Collect from", de "Abholung bei";
         deliver_to: en "Delivery to", de "Lieferung an";
         ordered_by: en "Ordered by", de "Bestellt von";
         invoice_to: en "Invoice to", de "Rechnung an";
-        mails_to: en "E-mails go to", de "E-Mails gehen an";
+        mails_to: en "Email", de "E-Mail";
         mail_refused(address):
-            en "We could not deliver an e-mail to {address}. If the address is wrong, please tell us the right one. This page has all you need.",
-            de "Wir konnten eine E-Mail an {address} nicht zustellen. Ist die Adresse falsch, nennen Sie uns bitte die richtige. Auf dieser Seite steht alles Nötige.";
+            en "We couldn’t deliver an email to {address}. If that address is wrong, please let us know the right one. You’ll find everything you need on this page.",
+            de "Wir konnten eine E-Mail an {address} nicht zustellen. Falls die Adresse falsch ist, teilen Sie uns bitte die richtige mit. Alles Wichtige finden Sie auch auf dieser Seite.";
         summary: en "Your order", de "Ihre Bestellung";
 
         paid_back:
-            en "Your payment has gone back to you, so this order is on hold. Please get in touch if you still want the books.",
+            en "Your payment has been returned to you, so this order is on hold. Please get in touch if you still want the books.",
             de "Ihre Zahlung ist an Sie zurückgegangen, daher ruht diese Bestellung. Bitte melden Sie sich, wenn Sie die Bücher noch möchten.";
     }
 }

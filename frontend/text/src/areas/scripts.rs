@@ -8,19 +8,19 @@ texts! {
         saving: en "Saving", de "Wird gespeichert";
         offline: en "Offline: saved on this device", de "Offline: auf diesem Gerät gespeichert";
         missing:
-            en "Offline: this list is not on this device yet",
-            de "Offline: Diese Liste ist noch nicht auf diesem Gerät";
+            en "Offline: this list isn’t saved on this device yet",
+            de "Offline: Diese Liste ist noch nicht auf diesem Gerät gespeichert";
         unknown:
-            en "The shop does not know this list; what is here is on this device only",
-            de "Der Laden kennt diese Liste nicht; was hier steht, ist nur auf diesem Gerät";
-        refused: en "The shop did not accept the last change", de "Der Laden hat die letzte Änderung nicht angenommen";
+            en "We can’t find this list in our shop, so it’s only saved on this device",
+            de "Wir finden diese Liste nicht in unserem Shop. Sie ist nur auf diesem Gerät gespeichert";
+        refused: en "We couldn’t save your last change", de "Wir konnten Ihre letzte Änderung nicht speichern";
         no_line:
-            en "Enter the number of a book, or a few words.",
-            de "Geben Sie die Nummer eines Buches ein, oder ein paar Worte.";
-        no_count: en "From 1 to 100 copies.", de "Von 1 bis 100 Exemplare.";
+            en "Enter a book’s item number or a few words.",
+            de "Geben Sie eine Artikelnummer oder einen kurzen Text ein.";
+        no_count: en "Enter a number from 1 to 100.", de "Geben Sie eine Zahl von 1 bis 100 ein.";
         full:
-            en "A list has room for 500 lines: remove some.",
-            de "Auf einer Liste ist Platz für 500 Zeilen: Entfernen Sie welche.";
+            en "A list can hold up to 500 entries. Please remove some first.",
+            de "Auf eine Liste passen bis zu 500 Einträge. Bitte entfernen Sie zuerst einige.";
         book: en "Book no. {n}", de "Buch Nr. {n}";
         unnamed: en "Unnamed list", de "Liste ohne Namen";
         put_on: en "Add to a list", de "Auf eine Liste setzen";

@@ -8,43 +8,43 @@ texts! {
         books: en "Books", de "Bücher";
         instructions:
             en "Type a few words into the box above: a title, an author, a series, a topic or an ISBN.",
-            de "Geben Sie oben ein paar Worte ein: Titel, Autor, Reihe, Thema oder ISBN.";
+            de "Geben Sie oben ein paar Wörter ein: Titel, Autor, Reihe, Thema oder ISBN.";
         typo_hint:
-            en "The last word can be incomplete, and one typing mistake is fine.",
-            de "Das letzte Wort darf unvollständig sein, und ein Tippfehler schadet nicht.";
+            en "You don’t need to finish the last word, and a single typo won’t matter.",
+            de "Das letzte Wort müssen Sie nicht ausschreiben, und ein Tippfehler macht nichts.";
         syntax_hint:
-            en ["\"in quotes\"", " finds exactly these words, ", "-word", " excludes books with that word."],
+            en ["\"in quotes\"", " finds that exact phrase, and ", "-word", " leaves out books with that word."],
             de [
                 "\"in Anführungszeichen\"",
-                " findet genau diese Worte, ",
+                " findet genau diesen Wortlaut, ",
                 "-Wort",
                 " schließt Bücher mit diesem Wort aus.",
             ];
         no_results: en "Nothing found", de "Nichts gefunden";
         no_results_for: en ["No results for “", "”"], de ["Keine Ergebnisse für „", "“"];
         results_for: en ["Results for “", "”"], de ["Ergebnisse für „", "“"];
-        no_filtered_results: en "No book matches these filters.", de "Kein Buch passt zu diesen Filtern.";
-        clear_filters: en "Remove the filters", de "Filter entfernen";
+        no_filtered_results: en "No books match these filters.", de "Kein Buch passt zu diesen Filtern.";
+        clear_filters: en "Clear filters", de "Filter entfernen";
         unknown_words:
-            en ["We have no book with ", ". Check the spelling, leave it out or try another word."],
+            en ["We couldn’t find any books matching ", ". Check the spelling, leave it out or try another word."],
             de [
-                "Wir haben kein Buch mit ",
-                ". Prüfen Sie die Schreibweise, lassen Sie es weg oder versuchen Sie ein anderes Wort.",
+                "Wir haben kein Buch zu ",
+                " gefunden. Prüfen Sie die Schreibweise, lassen Sie das Wort weg oder versuchen Sie ein anderes.",
             ];
         quotation_marks: en ["“", "”"], de ["„", "“"];
         word_separator: en " or ", de " oder ";
         no_full_match:
-            en "No book matches all these words. Try fewer words.",
-            de "Kein Buch passt zu allen diesen Worten. Versuchen Sie es mit weniger Worten.";
+            en "No books match all these words. Try using fewer words.",
+            de "Kein Buch passt zu allen Suchbegriffen. Versuchen Sie es mit weniger Begriffen.";
         partial_matches:
-            en "No book has all of these words. These books have some of them.",
-            de "Kein Buch hat alle diese Worte. Diese Bücher haben einige davon.";
+            en "No books match all these words, but these match some of them.",
+            de "Kein Buch passt zu allen Suchbegriffen. Diese Bücher passen zu einigen davon.";
         browse_topics:
-            en ["You can also ", "browse the topics", "."],
-            de ["Sie können auch ", "die Themen durchsehen", "."];
+            en ["You can also ", "browse by topic", "."],
+            de ["Sie können auch ", "in den Themen stöbern", "."];
         did_you_mean:
-            en ["No book has exactly these words. Did you mean ", "? Similar books are below."],
-            de ["Genau diese Worte hat kein Buch. Meinten Sie ", "? Ähnliche Bücher stehen unten."];
+            en ["We couldn’t find an exact match. Did you mean ", "? Here are some similar books."],
+            de ["Wir haben keinen genauen Treffer gefunden. Meinten Sie ", "? Hier sind ähnliche Bücher."];
         filter: en "Filter:", de "Filter:";
         sort_by: en "Sort by", de "Sortieren nach";
         no_more_results: en "There are no more books here.", de "Hier gibt es keine weiteren Bücher.";
@@ -64,7 +64,7 @@ texts! {
         used: en "Used", de "Gebraucht";
         price_under(price): en "Under {price}", de "Unter {price}";
         price_between(least, most): en "{least} to {most}", de "{least} bis {most}";
-        price_from(least): en "{least} and more", de "Ab {least}";
+        price_from(least): en "{least} and over", de "Ab {least}";
 
         ask_to_find: en "Ask us to find it", de "Wir suchen es für Sie";
         not_found_here: en "Not the book you wanted?", de "Nicht das richtige Buch dabei?";
@@ -72,10 +72,10 @@ texts! {
             en "We can order many books that aren’t listed here. Tell us what you know, and we’ll get back to you.",
             de "Viele Bücher, die hier nicht stehen, können wir besorgen. Schreiben Sie uns, was Sie wissen, und wir melden uns.";
         requested_book: en "Title, author or ISBN", de "Titel, Autor oder ISBN";
-        optional_name: en "Your name (optional)", de "Ihr Name (freiwillig)";
+        optional_name: en "Your name (optional)", de "Ihr Name (optional)";
         send_request: en "Send request", de "Anfrage senden";
         needs_book: en "Tell us which book you’re looking for.", de "Schreiben Sie uns, welches Buch Sie suchen.";
-        too_long(most): en "Please use at most {most} characters.", de "Bitte schreiben Sie höchstens {most} Zeichen.";
+        too_long(most): en "Please use {most} characters or fewer.", de "Bitte verwenden Sie höchstens {most} Zeichen.";
         too_many_requests:
             en "We’ve had a lot of requests just now, so this one wasn’t sent. Please try again later, or contact us.",
             de "Wir haben gerade sehr viele Anfragen bekommen, deshalb wurde diese nicht gesendet. Versuchen Sie es später, oder melden Sie sich direkt bei uns.";
@@ -87,7 +87,7 @@ texts! {
             en "We’ll look for “{book}” and email you at {email}. You haven’t ordered anything yet.",
             de "Wir suchen „{book}“ und schreiben Ihnen an {email}. Bestellt haben Sie damit noch nichts.";
         incomplete_email:
-            en "Enter your whole email address, such as ann@example.org.",
+            en "Enter your full email address, such as ann@example.org.",
             de "Geben Sie Ihre vollständige E-Mail-Adresse ein, etwa anna@example.org.";
     }
 }

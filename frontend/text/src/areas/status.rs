@@ -4,26 +4,26 @@ use crate::macros::texts;
 
 texts! {
     status: StatusTexts {
-        title: en "Shop status", de "Status des Ladens";
+        title: en "Shop status", de "Status des Shops";
         promise:
-            en "The parts of this shop, and whether they are working. Where a part has a twin, the twin takes over if it fails.",
-            de "Die Teile dieses Ladens, und ob sie in Betrieb sind. Hat ein Teil einen Zwilling, übernimmt dieser bei einem Ausfall.";
-        contact: en "Find us", de "So erreichen Sie uns";
+            en "Here you can see whether each part of the shop is working. If a part fails and has a standby, the standby takes over.",
+            de "Hier sehen Sie, ob alle Teile des Shops in Betrieb sind. Fällt ein doppelt vorhandener Teil aus, übernimmt der andere.";
+        contact: en "Contact us", de "So erreichen Sie uns";
         stock: en "Stock", de "Bestand";
         stock_promise:
-            en "We never sell more copies than there are.",
-            de "Wir verkaufen nie mehr Exemplare, als es gibt.";
+            en "We never sell more copies than we have.",
+            de "Wir verkaufen nie mehr Exemplare, als wir haben.";
         orders: en "Orders", de "Bestellungen";
         orders_promise:
-            en "One press is always one order, with one number.",
-            de "Einmal drücken ist immer eine Bestellung, mit einer Nummer.";
+            en "One click always means one order, with one order number.",
+            de "Ein Klick ergibt immer genau eine Bestellung mit einer Bestellnummer.";
         carts: en "Carts and lists", de "Warenkörbe und Listen";
         carts_promise:
-            en "What you save is still there on your next visit.",
+            en "Anything you save will still be there on your next visit.",
             de "Was Sie speichern, ist beim nächsten Besuch noch da.";
         counts: en "Copies left", de "Verfügbare Exemplare";
         counts_promise:
-            en "The number you see may be a second old. It is never negative, and always includes your own purchases.",
+            en "The number you see may be a second out of date. It’s never negative, and always takes your own purchases into account.",
             de "Die Zahl, die Sie sehen, kann eine Sekunde alt sein. Sie ist nie negativ und berücksichtigt immer Ihre eigenen Käufe.";
         catalogs: en "Books and stock", de "Bücher und Bestand";
         order_replicas: en "Ordering", de "Bestellen";
@@ -31,19 +31,19 @@ texts! {
         frontend: en "This website", de "Diese Website";
         uptime(span): en ", up for {span}.", de ", in Betrieb seit {span}.";
         cache_summary(books, hits, misses):
-            en "It remembers {books} books, and has answered {hits} requests from memory and {misses} by looking them up.",
-            de "Sie hat sich {books} Bücher gemerkt und {hits} Anfragen aus dem Gedächtnis beantwortet, {misses} durch Nachschlagen.";
+            en "It has {books} books in its cache, and has answered {hits} lookups from the cache and {misses} by fetching the details.",
+            de "Im Zwischenspeicher liegen {books} Bücher. {hits} Abfragen wurden daraus beantwortet, für {misses} wurden die Daten neu abgerufen.";
         refresh: en "Refresh", de "Aktualisieren";
-        api_link: en "For programs: the API", de "Für Programme: die API";
+        api_link: en "API", de "API";
         up: en "Up", de "In Betrieb";
         not_ready: en "Not ready", de "Nicht bereit";
         down: en "Down", de "Ausgefallen";
-        unknown: en "Not heard from yet", de "Noch nichts gehört";
+        unknown: en "No response yet", de "Noch keine Antwort";
         since(span): en "for {span}", de "seit {span}";
-        answered_last: en "answered last", de "hat zuletzt geantwortet";
+        answered_last: en "most recent to respond", de "hat zuletzt geantwortet";
         units_held:
-            en { One: "may sell {n} unit alone", Other: "may sell {n} units alone" },
-            de { One: "darf {n} Stück allein verkaufen", Other: "darf {n} Stück allein verkaufen" };
+            en { One: "can sell {n} copy on its own", Other: "can sell {n} copies on its own" },
+            de { One: "darf {n} Exemplar allein verkaufen", Other: "darf {n} Exemplare allein verkaufen" };
         orders_stored:
             en { One: "{n} order", Other: "{n} orders" },
             de { One: "{n} Bestellung", Other: "{n} Bestellungen" };
@@ -51,27 +51,27 @@ texts! {
             en { One: "{n} cart, list or account", Other: "{n} carts, lists and accounts" },
             de { One: "{n} Warenkorb, Liste oder Konto", Other: "{n} Warenkörbe, Listen und Konten" };
         hints_stored:
-            en { One: "keeps {n} copy for others", Other: "keeps {n} copies for others" },
-            de { One: "verwahrt {n} Kopie für andere", Other: "verwahrt {n} Kopien für andere" };
-        filling: en "is being filled from the others", de "wird von den anderen aufgefüllt";
+            en { One: "holding {n} record for others", Other: "holding {n} records for others" },
+            de { One: "verwahrt {n} Datensatz für andere", Other: "verwahrt {n} Datensätze für andere" };
+        filling: en "copying data from the others", de "übernimmt gerade Daten von den anderen";
         peer_lacks(entries, peer):
-            en { One: "{peer} lacks 1 entry of it", Other: "{peer} lacks {entries} entries of it" },
-            de { One: "{peer} fehlt davon 1 Eintrag", Other: "{peer} fehlen davon {entries} Einträge" };
-        in_sync: en "in step with its peers", de "auf demselben Stand wie die anderen";
+            en { One: "{peer} is 1 entry behind", Other: "{peer} is {entries} entries behind" },
+            de { One: "{peer} liegt 1 Eintrag zurück", Other: "{peer} liegt {entries} Einträge zurück" };
+        in_sync: en "in sync with the others", de "auf demselben Stand wie die anderen";
         journal_frozen(journal):
-            en "believes nothing new of journal {journal}",
-            de "glaubt dem Journal {journal} nichts Neues mehr";
+            en "no longer accepts new entries from journal {journal}",
+            de "übernimmt keine neuen Einträge aus Journal {journal} mehr";
         journals_retired:
             en { One: "{n} journal is retired", Other: "{n} journals are retired" },
             de { One: "{n} Journal ist stillgelegt", Other: "{n} Journale sind stillgelegt" };
-        machines: en "Machines", de "Rechner";
-        machine: en "Machine", de "Rechner";
-        failure_stops_nothing: en "If it fails, the shop goes on.", de "Wenn er ausfällt, läuft der Laden weiter.";
+        machines: en "Servers", de "Server";
+        machine: en "Server", de "Server";
+        failure_stops_nothing: en "If it fails, the shop keeps running.", de "Wenn er ausfällt, läuft der Shop weiter.";
         failure_stops_carts:
-            en "If it fails, carts, lists and accounts stop.",
-            de "Wenn er ausfällt, fehlen Warenkörbe, Listen und Konten.";
+            en "If it fails, carts, lists and accounts stop working.",
+            de "Wenn er ausfällt, sind Warenkörbe, Listen und Konten nicht verfügbar.";
         failure_stops_shop:
-            en "If it fails, the shop stops selling.",
-            de "Wenn er ausfällt, verkauft der Laden nichts mehr.";
+            en "If it fails, the shop can’t take orders.",
+            de "Wenn er ausfällt, kann der Shop keine Bestellungen annehmen.";
     }
 }

@@ -4,80 +4,92 @@ use crate::macros::texts;
 
 texts! {
     waiting: WaitingTexts {
-        we_order: en "We order it for you", de "Wir bestellen es für Sie";
-        preorder: en "Preorder", de "Vorbestellung";
-        expected_by(day): en "Expected by {day}", de "Erwartet bis {day}";
+        we_order: en "Available to order", de "Bestellbar";
+        preorder: en "Pre-order", de "Vorbestellung";
+        expected_by(day): en "Expected by {day}", de "Voraussichtlich bis {day}";
         usually_within(days, number):
             en { One: "Usually within one working day", Other: "Usually within {number} working days" },
             de { One: "Meist innerhalb eines Werktags", Other: "Meist innerhalb von {number} Werktagen" };
         small_numbers:
             en ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"],
             de ["einem", "zwei", "drei", "vier", "fünf", "sechs", "sieben", "acht", "neun", "zehn"];
-        expected_in(month): en "Expected in {month}", de "Erwartet im {month}";
-        on_sale_from(day): en "On sale from {day}", de "Im Verkauf ab {day}";
+        expected_in(month): en "Expected in {month}", de "Voraussichtlich im {month}";
+        on_sale_from(day): en "On sale from {day}", de "Erhältlich ab {day}";
         no_date: en "No date yet", de "Noch kein Termin";
-        partly_here(held, copies): en "{held} of {copies} are here", de "{held} von {copies} sind da";
+        partly_here(held, copies): en "{held} of {copies} here so far", de "{held} von {copies} schon da";
 
-        state: en "Waiting for books", de "Wartet auf Bücher";
-        books_here: en "Books here", de "Bücher da";
+        state: en "Awaiting stock", de "Wartet auf Ware";
+        books_here: en "Stock arrived", de "Eingetroffen";
         keeps_and_writes:
-            en "We keep your books together, and write when all are here.",
-            de "Wir halten Ihre Bücher zusammen und schreiben Ihnen, sobald alle da sind.";
+            en "We’ll keep your books together and email you when they’ve all arrived.",
+            de "Wir legen Ihre Bücher für Sie zurück und benachrichtigen Sie per E-Mail, sobald alle da sind.";
         keeps_and_shows:
-            en "We keep your books together. This page shows when all are here.",
-            de "Wir halten Ihre Bücher zusammen. Diese Seite zeigt, wann alle da sind.";
-        nothing_due: en "Nothing is due yet", de "Noch ist nichts zu zahlen";
-        can_cancel: en "You can cancel until we pack them.", de "Sie können stornieren, bis wir sie packen.";
+            en "We’ll keep your books together. Your order page will show when they’ve all arrived.",
+            de "Wir legen Ihre Bücher für Sie zurück. Sobald alle da sind, sehen Sie das auf der Seite Ihrer Bestellung.";
+        nothing_due: en "Nothing to pay yet", de "Noch ist nichts zu zahlen";
+        can_cancel:
+            en "You can cancel at any time until we pack them.",
+            de "Bis wir sie packen, können Sie jederzeit stornieren.";
         then_pay(days):
-            en { One: "You then have 1 day to pay, and can cancel until we pack them.", Other: "You then have {days} days to pay, and can cancel until we pack them." },
-            de { One: "Dann haben Sie 1 Tag Zeit zu zahlen und können stornieren, bis wir sie packen.", Other: "Dann haben Sie {days} Tage Zeit zu zahlen und können stornieren, bis wir sie packen." };
+            en {
+                One: "You’ll then have 1 day to pay, and you can cancel at any time until we pack them.",
+                Other: "You’ll then have {days} days to pay, and you can cancel at any time until we pack them.",
+            },
+            de {
+                One: "Dann haben Sie 1 Tag Zeit für die Zahlung. Bis wir die Bücher packen, können Sie jederzeit stornieren.",
+                Other: "Dann haben Sie {days} Tage Zeit für die Zahlung. Bis wir die Bücher packen, können Sie jederzeit stornieren.",
+            };
 
         arrived_subject: en "Your books are here", de "Ihre Bücher sind da";
-        pay_subject: en "Your books are here, please pay", de "Ihre Bücher sind da, bitte zahlen Sie";
+        pay_subject:
+            en "Your books are here and payment is due",
+            de "Ihre Bücher sind da, die Zahlung ist jetzt fällig";
         arrived_text:
-            en "All books of your order have reached us.",
-            de "alle Bücher Ihrer Bestellung sind bei uns eingetroffen.";
+            en "Good news: all the books in your order have arrived at the shop.",
+            de "gute Nachrichten: Alle Bücher Ihrer Bestellung sind bei uns eingetroffen.";
 
         postponed_subject: en "New date for your order", de "Neuer Termin für Ihre Bestellung";
         postponed_text:
-            en "The date for your books has changed. If you would rather not wait, you can cancel on the page of your order, at no cost.",
+            en "The date we’re expecting your books has changed. If you’d rather not wait, you can cancel free of charge on your order page.",
             de "der Termin für Ihre Bücher hat sich geändert. Wenn Sie nicht warten möchten, können Sie auf der Seite Ihrer Bestellung kostenlos stornieren.";
-        unobtainable_subject: en "A book cannot be had", de "Ein Buch ist nicht lieferbar";
+        unobtainable_subject: en "A book you ordered is no longer available", de "Ein Buch ist nicht mehr lieferbar";
         unobtainable_text:
-            en "We are sorry: we can’t get a book that you have ordered. You pay nothing for it.",
-            de "leider können wir ein Buch, das Sie bestellt haben, nicht besorgen. Sie zahlen dafür nichts.";
-        unobtainable_book(copies, title): en "Can’t be had: {copies} × {title}.", de "Nicht lieferbar: {copies} × {title}.";
-        rest_stays: en "The other books stay ordered.", de "Die übrigen Bücher bleiben bestellt.";
-        copies_unobtainable(copies): en "{copies} can’t be had", de "{copies} nicht lieferbar";
+            en "We’re sorry, but we can’t get hold of a book you ordered. You won’t have to pay for it.",
+            de "leider können wir ein Buch, das Sie bestellt haben, nicht besorgen. Sie zahlen dafür selbstverständlich nichts.";
+        unobtainable_book(copies, title):
+            en "No longer available: {copies} × {title}.",
+            de "Nicht mehr lieferbar: {copies} × {title}.";
+        rest_stays: en "The rest of your order still stands.", de "Die übrigen Bücher bleiben bestellt.";
+        copies_unobtainable(copies): en "{copies} no longer available", de "{copies} nicht mehr lieferbar";
         copies_follow(copies): en "{copies} in a second order", de "{copies} in einer zweiten Bestellung";
         rest_follows:
-            en "The other books follow in a second order, at no extra cost.",
+            en "The other books will follow in a second order, at no extra cost.",
             de "Die übrigen Bücher folgen in einer zweiten Bestellung, ohne Mehrkosten.";
         ahead_text:
-            en "We are getting the books ready that are here already.",
-            de "wir machen die Bücher fertig, die schon da sind.";
+            en "We’re getting your order ready with the books that have already arrived.",
+            de "wir stellen jetzt die Bücher für Sie zusammen, die schon da sind.";
         rest_subject: en "The rest of your order", de "Der Rest Ihrer Bestellung";
         rest_text:
-            en "The books that are still to come now have an order of their own, at no extra cost.",
-            de "die Bücher, die noch fehlen, haben nun eine eigene Bestellung, ohne Mehrkosten.";
+            en "We’ve moved the books you’re still waiting for to a separate order, at no extra cost.",
+            de "für die Bücher, die noch fehlen, haben wir eine eigene Bestellung angelegt. Mehrkosten entstehen Ihnen dadurch nicht.";
         rest_of(order): en "This is the rest of order {order}.", de "Dies ist der Rest der Bestellung {order}.";
-        second_order: en "The second order", de "Die zweite Bestellung";
+        second_order: en "Second order", de "Zweite Bestellung";
 
-        unobtainable: en "Can’t be had any more", de "Nicht mehr lieferbar";
-        unpublished: en "Not published yet", de "Noch nicht erschienen";
-        order_today_by(time): en "Order today by {time}.", de "Bestellen Sie heute bis {time} Uhr.";
+        unobtainable: en "No longer available", de "Nicht mehr lieferbar";
+        unpublished: en "Not yet published", de "Noch nicht erschienen";
+        order_today_by(time): en "Order by {time} today.", de "Bestellen Sie heute bis {time} Uhr.";
         pay_when_here:
-            en "You pay only when the book is in our shop.",
+            en "You won’t pay until the book arrives at our shop.",
             de "Sie zahlen erst, wenn das Buch bei uns im Laden ist.";
         order_now: en "Order now", de "Jetzt bestellen";
         order_and_pay_later(total): en "Order now, pay {total} later", de "Zahlungspflichtig bestellen, {total} später zahlen";
         place_two_orders(first, later):
-            en "Order, and pay {first} first and {later} later",
+            en "Order and pay {first} first, {later} later",
             de "Zahlungspflichtig bestellen: zuerst {first}, später {later}";
-        when_books_are_here: en "When your books are here", de "Sobald Ihre Bücher da sind";
+        when_books_are_here: en "Once your books have arrived", de "Sobald Ihre Bücher da sind";
         waits_now:
-            en "A book is no longer in the shop. Please confirm that you will wait for it.",
-            de "Ein Buch ist nicht mehr im Laden. Bitte bestätigen Sie, dass Sie darauf warten.";
+            en "A book is no longer in stock. Please confirm that you’re happy to wait for it.",
+            de "Ein Buch ist nicht mehr vorrätig. Bitte bestätigen Sie, dass Sie darauf warten möchten.";
         ask_us:
             en "We may be able to get the book for you. Ask us:",
             de "Vielleicht können wir das Buch für Sie besorgen. Fragen Sie uns:";
@@ -86,68 +98,72 @@ texts! {
             de "Vielleicht können wir das Buch für Sie besorgen. Fragen Sie uns im Laden.";
 
         replacement_text(order):
-            en "We are sorry: a book of your order {order} is damaged or missing. We have taken it out of that order, and get it again for you with this one, at no extra cost.",
-            de "Es tut uns leid: Ein Buch Ihrer Bestellung {order} ist beschädigt oder fehlt. Wir haben es dort herausgenommen und besorgen es mit dieser Bestellung neu, ohne Mehrkosten.";
-        replacement_subject: en "We order a book again", de "Wir bestellen ein Buch neu";
+            en "We’re sorry, one of the books in order {order} was damaged or missing. We’ve moved it to this new order and are getting you another copy, at no extra cost.",
+            de "Ihre Bestellung {order} ist leider nicht vollständig: Ein Buch war beschädigt oder fehlte. Wir haben es in diese neue Bestellung übernommen und besorgen Ihnen ohne Mehrkosten ein anderes Exemplar.";
+        replacement_subject: en "We’re reordering a book for you", de "Wir bestellen ein Buch für Sie nach";
 
         written_off:
-            en "A book was damaged or missing, and follows in a second order. You pay for it there; what you have paid for it here, we pay back.",
-            de "ein Buch war beschädigt oder fehlte und folgt in einer zweiten Bestellung. Sie bezahlen es dort; was Sie hier dafür gezahlt haben, erstatten wir.";
+            en "One of your books was damaged or missing, so it will follow in a second order. You’ll pay for it with that order, and we’ll refund anything you’ve already paid for it on this one.",
+            de "eines Ihrer Bücher war beschädigt oder fehlte und folgt daher in einer zweiten Bestellung. Sie bezahlen es mit dieser zweiten Bestellung. Was Sie bereits dafür gezahlt haben, erstatten wir Ihnen.";
 
         not_on_shelf: en "We can’t find this book in the shop", de "Wir finden dieses Buch gerade nicht im Laden";
         partly_on_shelf(missing, copies):
             en "We can’t find {missing} of these {copies} copies in the shop",
             de "Wir finden {missing} dieser {copies} Exemplare gerade nicht im Laden";
         gets_next_copy:
-            en "We are sorry: a book of this order is missing from our shelf. You get the next copy that comes, or you can cancel it.",
-            de "Es tut uns leid: Ein Buch dieser Bestellung fehlt in unserem Regal. Sie bekommen das nächste Exemplar, das kommt, oder können es stornieren.";
+            en "We’re sorry, a book in this order is missing from our shelves. You’ll get the next copy that comes in, or you can cancel it if you prefer.",
+            de "Leider finden wir ein Buch dieser Bestellung nicht im Regal. Sie erhalten das nächste Exemplar, das eintrifft, können das Buch aber auch stornieren.";
         end_of(day): en "the end of {day}", de "einschließlich {day}";
         date_changed:
-            en "The date for a book has changed. Please check it before you order.",
+            en "The expected date for a book has changed. Please check it before you order.",
             de "Der Termin für ein Buch hat sich geändert. Bitte prüfen Sie ihn, bevor Sie bestellen.";
 
-        two_orders: en "You get two orders.", de "Sie erhalten zwei Bestellungen.";
+        two_orders: en "We’ll split this into two orders.", de "Wir teilen Ihren Einkauf in zwei Bestellungen auf.";
         two_orders_reason:
-            en "One of your books is more than two weeks away or has no date yet, so the books from our shelf go ahead.",
-            de "Eines Ihrer Bücher kommt erst in über zwei Wochen oder hat noch keinen Termin, daher gehen die Bücher aus unserem Regal voraus.";
+            en "One of your books is more than two weeks away or has no date yet, so you’ll get the books we have in stock first.",
+            de "Eines Ihrer Bücher kommt erst in über zwei Wochen oder hat noch keinen Termin. Die vorrätigen Bücher erhalten Sie deshalb vorab.";
         two_deliveries:
-            en "Each order has its own delivery price, and counts on its own towards any free delivery. Collection in the shop is free.",
-            de "Jede Bestellung hat ihre eigenen Versandkosten und zählt für eine kostenlose Lieferung für sich. Abholung im Laden ist frei.";
-        priced_for_each: en "Each of your two orders counts on its own.", de "Jede Ihrer zwei Bestellungen zählt für sich.";
+            en "Delivery is charged for each order, and each counts separately towards any free delivery. Collection from the shop is free.",
+            de "Versandkosten fallen je Bestellung an, und auch eine Grenze für kostenlosen Versand gilt je Bestellung. Die Abholung im Laden ist kostenlos.";
+        priced_for_each:
+            en "Delivery is worked out separately for each of your two orders.",
+            de "Der Versand wird für jede der beiden Bestellungen einzeln berechnet.";
         first_order(books, total):
             en "First order: {books}, for {total}.",
             de "Erste Bestellung: {books}, für {total}.";
         later_order(books, total):
-            en "Later order: {books}, for {total}. You pay for it only when its books are here.",
-            de "Spätere Bestellung: {books}, für {total}. Sie zahlen dafür erst, wenn ihre Bücher da sind.";
-        with_delivery(total, delivery): en "{total}, of which {delivery} is delivery", de "{total}, davon {delivery} Versand";
+            en "Later order: {books}, for {total}. You won’t pay for this order until its books arrive.",
+            de "Spätere Bestellung: {books}, für {total}. Diese Bestellung bezahlen Sie erst, wenn die Bücher da sind.";
+        with_delivery(total, delivery):
+            en "{total} including {delivery} delivery",
+            de "{total} inkl. {delivery} Versand";
         with_free_delivery(total): en "{total} with free delivery", de "{total} mit kostenlosem Versand";
         of_first_order(handover): en "{handover}, first order", de "{handover}, erste Bestellung";
         of_later_order(handover): en "{handover}, later order", de "{handover}, spätere Bestellung";
         orders_changed:
-            en "The books are divided differently between your orders now. Please check them.",
-            de "Die Bücher verteilen sich nun anders auf Ihre Bestellungen. Bitte prüfen Sie sie.";
+            en "The way your books are split between the orders has changed. Please check them again.",
+            de "Die Aufteilung der Bücher auf Ihre Bestellungen hat sich geändert. Bitte prüfen Sie sie noch einmal.";
         later_follows:
-            en "The books that come later have an order of their own.",
-            de "Die Bücher, die später kommen, haben eine eigene Bestellung.";
+            en "The books that are coming later are in a separate order.",
+            de "Für die Bücher, die später kommen, gibt es eine eigene Bestellung.";
         later_stays:
-            en "This does not cancel your order of the books that come later. You can do that on its own page.",
-            de "Ihre Bestellung der Bücher, die später kommen, wird dadurch nicht storniert. Das können Sie auf deren eigener Seite tun.";
+            en "This doesn’t cancel your separate order for the books that are coming later. You can cancel that order on its own page.",
+            de "Die separate Bestellung der Bücher, die später kommen, bleibt bestehen. Sie können sie auf der zugehörigen Seite stornieren.";
         later_text:
-            en "This order has your books that come later, so that the others need not wait for them.",
-            de "diese Bestellung enthält Ihre Bücher, die später kommen, damit die anderen nicht darauf warten müssen.";
+            en "We’ve put the books that are coming later in this separate order, so that they don’t hold up the others.",
+            de "die Bücher, die später kommen, haben wir in dieser separaten Bestellung zusammengefasst, damit Sie auf die anderen nicht warten müssen.";
         other_order_has(order, books, total):
-            en "Order {order} has {books}, for {total}.",
+            en "Order {order} contains {books}, for {total}.",
             de "Bestellung {order} enthält {books}, für {total}.";
         delivery_inherited(price):
-            en "Because the first order was cancelled, this order now includes the delivery of {price}.",
-            de "Weil die erste Bestellung storniert wurde, enthält diese Bestellung nun den Versand von {price}.";
-        later_link: en "The later order", de "Die spätere Bestellung";
+            en "As the first order was cancelled, this order now includes the delivery charge of {price}.",
+            de "Weil die erste Bestellung storniert wurde, enthält diese Bestellung nun die Versandkosten von {price}.";
+        later_link: en "Later order", de "Spätere Bestellung";
         delivery_moves:
-            en "The delivery is now charged with the second order, unless we have already asked you to pay that one.",
+            en "The delivery charge now moves to the second order, unless we’ve already asked you to pay for that order.",
             de "Der Versand wird nun mit der zweiten Bestellung berechnet, sofern wir Sie für diese noch nicht um Zahlung gebeten haben.";
         delivery_would_move(price):
-            en "This order pays for the delivery of both parts. If all of it is cancelled, the second order costs {price} for its delivery.",
-            de "Diese Bestellung trägt den Versand beider Teile. Wird sie ganz storniert, kostet der Versand der zweiten Bestellung {price}.";
+            en "This order includes the delivery charge for both parts. If it’s cancelled in full, delivery of the second order will cost {price}.",
+            de "Diese Bestellung enthält die Versandkosten für beide Teile. Wird sie vollständig storniert, kostet der Versand der zweiten Bestellung {price}.";
     }
 }
