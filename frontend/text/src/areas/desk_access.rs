@@ -4,155 +4,155 @@ use crate::macros::texts;
 
 texts! {
     desk_access: DeskAccessTexts {
-        welcome: en "Welcome to your shop", de "Willkommen in Ihrem Laden";
+        welcome: en "Welcome to your shop", de "Willkommen in Ihrem Shop";
         welcome_hint:
-            en "Choose a name and a password. You become the shop’s administrator, and a checklist leads you through the rest.",
-            de "Wählen Sie einen Namen und ein Passwort. Sie verwalten dann den Laden, und eine Checkliste führt Sie durch den Rest.";
+            en "Choose a name and a password. You’ll be the shop’s administrator, and a checklist will guide you through the rest.",
+            de "Wählen Sie einen Namen und ein Passwort. Damit übernehmen Sie die Administration des Shops. Eine Checkliste führt Sie durch die weiteren Schritte.";
         name_hint:
-            en "You sign in with it, and it is recorded with what you change.",
-            de "Damit melden Sie sich an, und er wird mit Ihren Änderungen gespeichert.";
-        repeat_password: en "Password again", de "Passwort wiederholen";
+            en "You’ll sign in with this name, and it’s recorded with every change you make.",
+            de "Mit diesem Namen melden Sie sich an. Er wird bei Ihren Änderungen vermerkt.";
+        repeat_password: en "Confirm password", de "Passwort wiederholen";
         passwords_differ:
-            en "The two passwords differ. Enter both again.",
-            de "Die beiden Passwörter sind verschieden. Geben Sie beide noch einmal ein.";
+            en "The passwords don’t match. Enter both again.",
+            de "Die Passwörter stimmen nicht überein. Geben Sie beide noch einmal ein.";
         create_account: en "Create my account", de "Mein Konto anlegen";
         link_invalid:
             en (
-                "This link does not work",
-                "Check that you copied all of it. A link works for 24 hours. For a new one, run “bookend up” again in the shop’s folder.",
+                "This link doesn’t work",
+                "Check that you copied the whole link. Links are valid for 24 hours. To get a new one, run “bookend up” again in the shop’s folder.",
             ),
             de (
                 "Dieser Link funktioniert nicht",
-                "Prüfen Sie, ob Sie ihn ganz kopiert haben. Ein Link gilt 24 Stunden. Einen neuen erhalten Sie, wenn Sie im Ordner des Ladens noch einmal „bookend up“ ausführen.",
+                "Prüfen Sie, ob Sie den Link vollständig kopiert haben. Er ist 24 Stunden gültig. Einen neuen erhalten Sie, wenn Sie im Ordner des Shops noch einmal „bookend up“ ausführen.",
             );
         link_used:
             en (
-                "This link is used up",
-                "It only creates the first administrator. Sign in, or ask that person for an account. If the shop has no administrator, “bookend up” prints a new link.",
+                "This link has already been used",
+                "It can only be used to create the first administrator. Sign in, or ask your administrator for an account. If the shop has no administrator, run “bookend up” to get a new link.",
             ),
             de (
-                "Dieser Link ist verbraucht",
-                "Er legt nur das erste Konto zum Verwalten an. Melden Sie sich an, oder bitten Sie diese Person um ein Konto. Gibt es niemanden, der den Laden verwaltet, zeigt „bookend up“ einen neuen Link.",
+                "Dieser Link wurde bereits verwendet",
+                "Mit ihm lässt sich nur das erste Administrationskonto anlegen. Melden Sie sich an oder bitten Sie die Administration um ein Konto. Hat der Shop kein Administrationskonto, erhalten Sie mit „bookend up“ einen neuen Link.",
             );
 
         sign_in_title: en "Sign in to the desk", de "Bei der Verwaltung anmelden";
         your_name: en "Your name", de "Ihr Name";
-        no_password: en "No password, or forgotten it?", de "Kein Passwort, oder vergessen?";
+        no_password: en "No password, or forgotten it?", de "Kein Passwort oder Passwort vergessen?";
         ask_administrator:
-            en "An administrator can give you an account or a new password, under Settings, Staff.",
-            de "Wer den Laden verwaltet, kann Ihnen unter Einstellungen, Personal ein Konto oder ein neues Passwort geben.";
+            en "An administrator can set up an account for you or give you a new password under Settings › Staff.",
+            de "Die Administration kann Ihnen unter Einstellungen › Personal ein Konto anlegen oder ein neues Passwort geben.";
         token_hint:
-            en "If you run the shop’s server, enter your name, and the operator’s token as the password. It is in the file operator.token of the shop’s data directory.",
-            de "Wenn Sie den Server des Ladens betreiben, geben Sie Ihren Namen ein und als Passwort das Betreiber-Token. Es steht in der Datei operator.token im Datenverzeichnis.";
+            en "If you run the shop’s server, enter your name and use the operator token as your password. You’ll find it in the file operator.token in the shop’s data directory.",
+            de "Wenn Sie den Server des Shops betreuen, geben Sie Ihren Namen und als Passwort das Betreiber-Token ein. Sie finden es in der Datei operator.token im Datenverzeichnis.";
         name_missing: en "Enter a name.", de "Geben Sie einen Namen ein.";
         name_too_long(most):
-            en "A name has at most {most} characters, on one line.",
-            de "Ein Name hat höchstens {most} Zeichen in einer Zeile.";
-        wrong_credentials:
-            en "The name or the password is wrong.",
-            de "Der Name oder das Passwort ist falsch.";
+            en "The name can be up to {most} characters long and must be on one line.",
+            de "Der Name darf höchstens {most} Zeichen lang sein und keinen Zeilenumbruch enthalten.";
+        wrong_credentials: en "Incorrect name or password.", de "Name oder Passwort ist falsch.";
         rate_limited(seconds):
-            en "Tried too often. Try again in {seconds} s.",
+            en "Too many attempts. Try again in {seconds} s.",
             de "Zu viele Versuche. Versuchen Sie es in {seconds} s erneut.";
 
         staff_hint:
-            en "Everybody signs in with a name and a password of their own, so the record of changes shows who did what.",
+            en "Each member of staff signs in with their own name and password, so the change log shows who did what.",
             de "Alle melden sich mit eigenem Namen und Passwort an. So zeigt das Änderungsprotokoll, wer was getan hat.";
         no_staff:
-            en "Nobody has an account yet. Begin with your own, as an administrator.",
-            de "Noch hat niemand ein Konto. Beginnen Sie mit Ihrem eigenen, mit der Rolle „Verwalten“.";
+            en "There are no staff accounts yet. Start by adding yourself as an administrator.",
+            de "Es gibt noch keine Konten. Legen Sie zuerst Ihr eigenes mit der Rolle „Administration“ an.";
         you: en "You", de "Sie";
         name: en "Name", de "Name";
-        change: en "Change", de "Ändern";
-        add_person: en "Add a person", de "Person hinzufügen";
+        change: en "Edit", de "Bearbeiten";
+        add_person: en "Add a staff member", de "Person hinzufügen";
         add_person_hint:
-            en "Tell them the name and the password yourself: the shop sends no e-mail.",
-            de "Teilen Sie Name und Passwort selbst mit: Der Laden verschickt dazu keine E-Mail.";
-        change_person(name): en "The account of {name}", de "Das Konto von {name}";
+            en "Give them their name and password yourself. The shop won’t email them.",
+            de "Teilen Sie der Person Namen und Passwort selbst mit. Der Shop verschickt dazu keine E-Mail.";
+        change_person(name): en "{name}’s account", de "Konto von {name}";
         change_person_hint:
-            en "A change signs this person out on other devices. What they have done stays in the records.",
-            de "Nach einer Änderung ist die Person auf anderen Geräten abgemeldet. Was sie getan hat, bleibt in den Protokollen.";
-        keep_password: en "Leave it empty to keep the old one.", de "Lassen Sie es leer, um das alte zu behalten.";
+            en "Any change signs this person out on other devices. Their past activity stays on record.",
+            de "Nach einer Änderung wird die Person auf anderen Geräten abgemeldet. Ihre bisherigen Vorgänge bleiben protokolliert.";
+        keep_password:
+            en "Leave this blank to keep the current password.",
+            de "Lassen Sie das Feld leer, um das bisherige Passwort zu behalten.";
         role: en "Role", de "Rolle";
-        seller: en "Sell and pack", de "Verkaufen und packen";
+        seller: en "Seller", de "Verkauf";
         seller_hint:
-            en "Works on orders and at the counter, receives and looks up books.",
-            de "Bearbeitet Bestellungen, verkauft an der Theke, nimmt Bücher an und schlägt sie nach.";
-        administrator: en "Administer", de "Verwalten";
+            en "Can handle orders, sell at the counter, receive deliveries and look up books.",
+            de "Darf Bestellungen bearbeiten, an der Theke verkaufen, Wareneingänge erfassen und Bücher nachschlagen.";
+        administrator: en "Administrator", de "Administration";
         administrator_hint:
-            en "May do everything: also prices, counts, reports, settings and staff.",
-            de "Darf alles: auch Preise, Inventur, Berichte, Einstellungen und Personal.";
-        save_account: en "Save the account", de "Konto speichern";
-        remove_account: en "Remove the account", de "Konto entfernen";
+            en "Has full access, including prices, stock counts, reports, settings and staff.",
+            de "Hat Zugriff auf alles, auch auf Preise, Inventur, Berichte, Einstellungen und Personal.";
+        save_account: en "Save account", de "Konto speichern";
+        remove_account: en "Remove account", de "Konto entfernen";
         cancel: en "Cancel", de "Abbrechen";
-        account_saved: en "The account is saved.", de "Das Konto ist gespeichert.";
+        account_saved: en "The account has been saved.", de "Das Konto wurde gespeichert.";
         account_removed:
-            en "The account is removed, and that person is signed out.",
-            de "Das Konto ist entfernt, und die Person ist abgemeldet.";
+            en "The account has been removed, and its owner has been signed out.",
+            de "Das Konto wurde entfernt und die Person abgemeldet.";
         name_taken(name):
-            en "The name “{name}” is in use already. Choose another.",
+            en "The name “{name}” is already taken. Choose a different one.",
             de "Der Name „{name}“ ist schon vergeben. Wählen Sie einen anderen.";
 
         tokens: en "API tokens", de "API-Tokens";
         tokens_hint:
-            en "A token lets a program work with your orders: a till, a shipping tool, your accountant’s script.",
-            de "Mit einem Token arbeitet ein Programm mit Ihren Bestellungen: eine Kasse, ein Versandprogramm, das Skript Ihrer Buchhaltung.";
-        api_description: en "The API’s description", de "Beschreibung der API (englisch)";
-        no_tokens: en "No program has a token.", de "Kein Programm hat ein Token.";
+            en "A token lets other software work with your orders, such as a till, a shipping tool or your accountant’s script.",
+            de "Mit einem Token kann andere Software auf Ihre Bestellungen zugreifen, etwa eine Kasse, ein Versandprogramm oder ein Skript Ihrer Buchhaltung.";
+        api_description: en "API documentation", de "API-Dokumentation (englisch)";
+        no_tokens: en "You don’t have any API tokens.", de "Sie haben keine API-Tokens.";
         token_created(day, name): en "Created on {day} by {name}", de "Angelegt am {day} von {name}";
         new_token: en "New token", de "Neues Token";
         new_token_hint:
-            en "Give each program its own, so that you can revoke one without stopping the others.",
-            de "Geben Sie jedem Programm ein eigenes. So können Sie eines widerrufen, ohne die anderen anzuhalten.";
+            en "Give each program its own token, so you can revoke one without affecting the others.",
+            de "Geben Sie jedem Programm ein eigenes Token. So können Sie eines widerrufen, ohne dass die anderen betroffen sind.";
         token_name_hint:
-            en "Such as “Till”. The program’s changes are recorded under this name.",
+            en "For example, “Till”. Changes made by the program are recorded under this name.",
             de "Zum Beispiel „Kasse“. Die Änderungen des Programms werden unter diesem Namen gespeichert.";
         token_seller_hint:
-            en "Also packs, ships and cancels orders, records payments, sells copies and receives books.",
-            de "Packt, versendet und storniert auch Bestellungen, erfasst Zahlungen, verkauft Exemplare und nimmt Bücher an.";
+            en "Can also pack, ship and cancel orders, record payments, sell copies and receive deliveries.",
+            de "Darf außerdem Bestellungen packen, versenden und stornieren, Exemplare verkaufen sowie Zahlungen und Wareneingänge erfassen.";
         reader: en "Read orders", de "Bestellungen lesen";
         reader_hint:
-            en "Sees orders with their customers, payments and invoices, and changes nothing.",
-            de "Sieht Bestellungen mit Kundendaten, Zahlungen und Rechnungen, und ändert nichts.";
-        create_token: en "Create the token", de "Token anlegen";
-        secret_title(name): en "The token for {name}", de "Das Token für {name}";
+            en "Can view orders, including customer details, payments and invoices, but can’t change anything.",
+            de "Darf Bestellungen samt Kundendaten, Zahlungen und Rechnungen einsehen, aber nichts ändern.";
+        create_token: en "Create token", de "Token anlegen";
+        secret_title(name): en "Token for {name}", de "Token für {name}";
         secret_hint:
-            en "Copy it into the program now: it is shown only this once. Keep it as secret as a password.",
-            de "Kopieren Sie es jetzt in das Programm: Es wird nur dieses eine Mal gezeigt. Halten Sie es geheim wie ein Passwort.";
+            en "Copy it into your program now, as it won’t be shown again. Keep it secret, like a password.",
+            de "Kopieren Sie es jetzt in das Programm, denn es wird nur dieses eine Mal angezeigt. Halten Sie es geheim wie ein Passwort.";
         revoke: en "Revoke", de "Widerrufen";
         revoke_warning:
-            en "The program loses its access within seconds. This can’t be undone, but you can create a new token.",
-            de "Das Programm verliert in wenigen Sekunden den Zugang. Das lässt sich nicht zurücknehmen, aber Sie können ein neues Token anlegen.";
+            en "The program will lose access within seconds. This can’t be undone, but you can create a new token.",
+            de "Das Programm verliert innerhalb weniger Sekunden den Zugriff. Das lässt sich nicht rückgängig machen, Sie können aber ein neues Token anlegen.";
         revoke_token(name): en "Revoke “{name}” now", de "„{name}“ jetzt widerrufen";
-        token_revoked: en "The token is revoked.", de "Das Token ist widerrufen.";
+        token_revoked: en "The token has been revoked.", de "Das Token wurde widerrufen.";
         too_many_tokens(most):
-            en "A shop has at most {most} tokens. Revoke one first.",
-            de "Ein Laden hat höchstens {most} Tokens. Widerrufen Sie erst eines.";
+            en "You can have up to {most} tokens. Revoke one before creating another.",
+            de "Sie können höchstens {most} Tokens anlegen. Widerrufen Sie zuerst eines.";
 
         common_password:
-            en "This password is among the first that a stranger would try. Choose another, such as three unrelated words.",
-            de "Dieses Passwort probieren Fremde als eines der ersten. Wählen Sie ein anderes, etwa drei Wörter ohne Zusammenhang.";
+            en "This password is too easy to guess. Choose a different one, such as three unrelated words.",
+            de "Dieses Passwort ist zu leicht zu erraten. Wählen Sie ein anderes, etwa drei Wörter ohne Zusammenhang.";
         last_administrator(name):
-            en "{name} is the only administrator, so nothing was changed. Make another person an administrator first.",
-            de "Nur {name} darf den Shop verwalten, daher wurde nichts geändert. Geben Sie diese Rolle zuerst einer weiteren Person.";
-        leftovers(name): en "What {name} may still have", de "Was {name} noch haben kann";
+            en "{name} is the only administrator, so nothing was changed. Make a colleague an administrator first.",
+            de "Nur {name} hat die Rolle „Administration“, daher wurde nichts geändert. Geben Sie diese Rolle zuerst einer weiteren Person.";
+        leftovers(name): en "What {name} may still have access to", de "Worauf {name} noch Zugriff haben könnte";
         leftovers_hint:
-            en "These keep working when an administrator’s account is removed.",
-            de "Das bleibt nutzbar, auch wenn das Konto entfernt wird.";
+            en "These keep working even after an administrator’s account has been removed.",
+            de "Folgendes bleibt nutzbar, auch wenn das Konto entfernt wird.";
         no_leftovers: en "None.", de "Keine.";
         leftover_tokens_action:
-            en "Revoke them, and give new ones to the programs that you still use.",
-            de "Widerrufen Sie sie, und geben Sie den Programmen, die Sie weiter nutzen, neue.";
-        open_tokens: en "Go to the tokens", de "Zu den Tokens";
+            en "Revoke these tokens, and create new ones for the programs you still use.",
+            de "Widerrufen Sie diese Tokens und legen Sie für Programme, die Sie weiter nutzen, neue an.";
+        open_tokens: en "Go to API tokens", de "Zu den API-Tokens";
         downloaded_backups: en "Downloaded backups", de "Heruntergeladene Sicherungen";
         leftover_backups_text:
-            en "A backup has your customers’ data, and secrets that open this desk. An encrypted one (.age) needs its key.",
-            de "Eine Sicherung enthält Kundendaten und Geheimnisse, die diese Verwaltung öffnen. Eine verschlüsselte (.age) braucht ihren Schlüssel.";
+            en "A backup contains your customers’ data and secret keys that give access to this desk. An encrypted backup (.age) can only be opened with its key.",
+            de "Eine Sicherung enthält Kundendaten und geheime Zugangsdaten für diese Verwaltung. Eine verschlüsselte Sicherung (.age) lässt sich nur mit ihrem Schlüssel öffnen.";
         leftover_backups_action:
-            en "Ask for the files to be deleted. If a recovery file is among them, set up the off-site copy again with a new access key, and delete the old key. Change the password of the mail server, the Stripe key and the passwords in env.cfg. Then run these commands in the shop’s folder; staff and customers sign in again afterwards.",
-            de "Lassen Sie die Dateien löschen. Ist eine Wiederherstellungsdatei darunter, richten Sie die externe Sicherung mit einem neuen Zugangsschlüssel neu ein, und löschen Sie den alten. Ändern Sie das Passwort des Mailservers, den Stripe-Schlüssel und die Passwörter in env.cfg. Führen Sie dann diese Befehle im Ordner des Shops aus; Personal und Kundschaft melden sich danach neu an.";
+            en "Ask for the files to be deleted. If they include a recovery file, set up the off-site copy again with a new access key, and delete the old key. Change the mail server password, the Stripe key and the passwords in env.cfg. Then run these commands in the shop’s folder. Staff and customers will need to sign in again afterwards.",
+            de "Lassen Sie die Dateien löschen. Ist eine Wiederherstellungsdatei darunter, richten Sie die externe Sicherung mit einem neuen Zugangsschlüssel neu ein und löschen Sie den alten. Ändern Sie das Passwort des Mailservers, den Stripe-Schlüssel und die Passwörter in env.cfg. Führen Sie dann diese Befehle im Ordner des Shops aus. Personal und Kundschaft müssen sich danach neu anmelden.";
         downloads_unavailable:
-            en "The downloads can’t be listed at the moment. Reload the page shortly.",
-            de "Die Downloads lassen sich gerade nicht auflisten. Laden Sie die Seite gleich noch einmal.";
+            en "The list of downloads isn’t available right now. Reload the page in a moment.",
+            de "Die Liste der Downloads ist gerade nicht verfügbar. Laden Sie die Seite gleich noch einmal.";
     }
 }

@@ -6,72 +6,72 @@ texts! {
     desk_appearance: DeskAppearanceTexts {
         title: en "Appearance", de "Gestaltung";
         saved: en "Saved.", de "Gespeichert.";
-        view: en "See it in the shop", de "Im Laden ansehen";
+        view: en "View in the shop", de "Im Shop ansehen";
         conflict:
-            en "Nothing was saved: somebody else has changed this in the meantime. Save again to replace their version.",
-            de "Nichts wurde gespeichert: Jemand anderes hat dies inzwischen geändert. Speichern Sie erneut, um diese Fassung zu ersetzen.";
+            en "Nothing was saved, because another administrator has changed this in the meantime. Save again to replace their version.",
+            de "Es wurde nichts gespeichert, weil jemand aus Ihrem Team dies inzwischen geändert hat. Speichern Sie erneut, um diese Änderung zu überschreiben.";
         not_stored:
-            en "This could not be saved just now. Try again in a moment.",
+            en "This couldn’t be saved just now. Try again in a moment.",
             de "Das ließ sich gerade nicht speichern. Versuchen Sie es gleich noch einmal.";
 
         logo: en "Logo", de "Logo";
         logo_help:
-            en "Shown on the shop’s pages, as its icon, in e-mails and on new invoices. Issued invoices stay as they are.",
-            de "Erscheint auf den Seiten des Ladens, als Symbol, in E-Mails und auf neuen Rechnungen. Ausgestellte Rechnungen bleiben, wie sie sind.";
-        logo_preview: en "The head of your pages", de "Der Kopf Ihrer Seiten";
+            en "Your logo appears on the shop’s pages, as its browser icon, in emails and on new invoices. Invoices you’ve already issued won’t change.",
+            de "Ihr Logo erscheint auf den Seiten des Shops, als Browser-Symbol, in E-Mails und auf neuen Rechnungen. Bereits ausgestellte Rechnungen bleiben unverändert.";
+        logo_preview: en "Your page header", de "Ihre Kopfzeile";
         logo_file: en "Picture", de "Bild";
         logo_hint(megabytes):
-            en "PNG or JPEG, up to {megabytes} MB. It is scaled down, and an empty margin is cut off.",
-            de "PNG oder JPEG, bis {megabytes} MB. Es wird verkleinert, und ein leerer Rand wird abgeschnitten.";
+            en "PNG or JPEG, up to {megabytes} MB. The picture is scaled down, and any blank margin is trimmed.",
+            de "PNG oder JPEG, bis {megabytes} MB. Das Bild wird verkleinert, leere Ränder werden abgeschnitten.";
         upload_logo: en "Upload logo", de "Logo hochladen";
         replace_logo: en "Replace logo", de "Logo ersetzen";
         remove_logo: en "Remove logo", de "Logo entfernen";
-        restore_logo: en "Bring back the previous logo", de "Voriges Logo zurückholen";
-        show_name: en "Show the name beside it", de "Namen daneben zeigen";
-        hide_name: en "Hide the name beside it", de "Namen daneben ausblenden";
+        restore_logo: en "Restore previous logo", de "Voriges Logo wiederherstellen";
+        show_name: en "Show shop name", de "Shopnamen anzeigen";
+        hide_name: en "Hide shop name", de "Shopnamen ausblenden";
         no_file: en "Choose a picture first.", de "Wählen Sie zuerst ein Bild aus.";
         incomplete_upload:
-            en "The picture did not arrive completely. Upload it again.",
-            de "Das Bild ist nicht vollständig angekommen. Laden Sie es noch einmal hoch.";
+            en "The upload didn’t finish. Upload the picture again.",
+            de "Das Bild wurde nicht vollständig übertragen. Laden Sie es noch einmal hoch.";
         large_file(megabytes):
-            en "This file has more than {megabytes} MB. Save a smaller copy, and upload that.",
-            de "Diese Datei hat mehr als {megabytes} MB. Speichern Sie eine kleinere Kopie, und laden Sie diese hoch.";
+            en "This file is larger than {megabytes} MB. Save a smaller copy and upload that.",
+            de "Diese Datei ist größer als {megabytes} MB. Speichern Sie eine kleinere Kopie und laden Sie diese hoch.";
         many_pixels(megapixels):
-            en "This picture has more than {megapixels} megapixels, the limit for its kind of file. Save a smaller copy, and upload that.",
-            de "Dieses Bild hat mehr als {megapixels} Megapixel, die Grenze für diese Dateiart. Speichern Sie eine kleinere Kopie, und laden Sie diese hoch.";
+            en "This picture is over {megapixels} megapixels, the limit for this file type. Save a smaller copy and upload that.",
+            de "Bei diesem Dateityp sind höchstens {megapixels} Megapixel möglich. Speichern Sie eine kleinere Kopie des Bildes und laden Sie diese hoch.";
         other_format(format):
             en "{format} files can’t be used. Open the file, save or export it as PNG or JPEG, and upload that.",
-            de "{format}-Dateien lassen sich nicht verwenden. Öffnen Sie die Datei, speichern oder exportieren Sie sie als PNG oder JPEG, und laden Sie diese hoch.";
+            de "{format}-Dateien werden nicht unterstützt. Speichern oder exportieren Sie das Bild als PNG oder JPEG und laden Sie es dann hoch.";
         no_picture:
-            en "This file is neither a PNG nor a JPEG picture. Choose another one.",
+            en "This file isn’t a PNG or JPEG picture. Choose a different one.",
             de "Diese Datei ist weder ein PNG- noch ein JPEG-Bild. Wählen Sie eine andere.";
         damaged_picture:
             en "This picture can’t be read. Open it, save it again as PNG or JPEG, and upload that.",
             de "Dieses Bild lässt sich nicht lesen. Öffnen Sie es, speichern Sie es neu als PNG oder JPEG, und laden Sie es dann hoch.";
         blank_picture:
-            en "This picture is all white or transparent. Choose another one.",
+            en "This picture is completely white or transparent. Choose a different one.",
             de "Dieses Bild ist ganz weiß oder durchsichtig. Wählen Sie ein anderes.";
         unknown_logo:
-            en "The shop does not have this logo. Upload it again.",
-            de "Der Laden hat dieses Logo nicht. Laden Sie es noch einmal hoch.";
+            en "This logo couldn’t be found. Upload it again.",
+            de "Dieses Logo wurde nicht gefunden. Laden Sie es noch einmal hoch.";
 
         accent: en "Accent colour", de "Akzentfarbe";
         accent_help:
-            en "For buttons and links. Choose any: it is made darker or lighter where text would be hard to read.",
-            de "Für Schaltflächen und Links. Wählen Sie frei: Die Farbe wird dunkler oder heller, wo Text schlecht lesbar wäre.";
+            en "Used for buttons and links. Choose any colour: it’s darkened or lightened automatically wherever text would be hard to read.",
+            de "Für Schaltflächen und Links. Sie haben freie Wahl: Wo Text schlecht lesbar wäre, wird die Farbe automatisch abgedunkelt oder aufgehellt.";
         colour: en "Colour", de "Farbe";
         on_light: en "On light pages", de "Auf hellen Seiten";
         on_dark: en "On dark pages", de "Auf dunklen Seiten";
         save_accent: en "Save colour", de "Farbe speichern";
-        reset_accent: en "Use the standard colour", de "Standardfarbe verwenden";
+        reset_accent: en "Use the default colour", de "Standardfarbe verwenden";
         no_colour:
             en "Enter a colour such as #1d6b4f.",
             de "Geben Sie eine Farbe wie #1d6b4f ein.";
 
         home: en "Home page", de "Startseite";
         home_help:
-            en "The first words that visitors read, whichever language they have chosen. An empty field shows the standard text.",
-            de "Die ersten Worte, die Besucher lesen, gleich in welcher Sprache. Ein leeres Feld zeigt den Standardtext.";
+            en "The first thing visitors read. Your text is shown whichever language they choose. Leave a field blank to use the default text.",
+            de "Das lesen Besucher als Erstes, unabhängig von der gewählten Sprache. Bleibt ein Feld leer, erscheint der Standardtext.";
         headline: en "Headline", de "Überschrift";
         introduction: en "Introduction", de "Einleitung";
         save_home: en "Save home page", de "Startseite speichern";
@@ -79,40 +79,40 @@ texts! {
         picks: en "Staff picks", de "Empfehlungen";
         about: en "About page", de "Seite „Über uns“";
         pages_hint:
-            en ["Staff picks, the About page and the other rows of the home page are under ", "Pages", "."],
-            de ["Die Empfehlungen, die Seite „Über uns“ und die weiteren Reihen der Startseite finden Sie unter ", "Seiten", "."];
+            en ["You’ll find staff picks, the About page and the other sections of the home page under ", "Pages", "."],
+            de ["Die Empfehlungen, die Seite „Über uns“ und die weiteren Bereiche der Startseite finden Sie unter ", "Seiten", "."];
 
         photo: en "Photo", de "Foto";
         photo_help:
-            en "Shown beside the headline of the home page. A wide photo of your shop works best.",
+            en "Shown beside the headline on the home page. A landscape photo of your shop works best.",
             de "Steht neben der Überschrift der Startseite. Am besten wirkt ein Foto Ihres Ladens im Querformat.";
         upload_photo: en "Upload photo", de "Foto hochladen";
         remove_photo: en "Remove photo", de "Foto entfernen";
-        restore_photo: en "Bring back the previous photo", de "Voriges Foto zurückholen";
+        restore_photo: en "Restore previous photo", de "Voriges Foto wiederherstellen";
         unknown_photo:
-            en "The shop does not have this picture. Upload it again.",
-            de "Der Laden hat dieses Bild nicht. Laden Sie es noch einmal hoch.";
+            en "This picture couldn’t be found. Upload it again.",
+            de "Dieses Bild wurde nicht gefunden. Laden Sie es noch einmal hoch.";
 
         languages: en "Languages", de "Sprachen";
         languages_help:
-            en "The languages of the shop’s pages, and so of the mails to customers. Staff can always choose their own at the desk.",
-            de "Die Sprachen der Seiten des Ladens, und damit der E-Mails an die Kundschaft. Das Personal kann seine eigene immer wählen.";
-        languages_question: en "Customers read the shop in", de "Die Kundschaft liest den Laden auf";
-        any_language(languages): en "{languages}, as they prefer", de "{languages}, nach eigener Wahl";
+            en "The languages used for the shop’s pages and for emails to customers. Staff can always choose their own language at the desk.",
+            de "Die Sprachen für die Seiten des Shops und die E-Mails an Ihre Kundschaft. In der Verwaltung kann das Personal seine Sprache immer selbst wählen.";
+        languages_question: en "Show the shop in", de "Shop anzeigen auf";
+        any_language(languages): en "{languages}, as each customer prefers", de "{languages}, nach Wahl der Kundschaft";
         only_language(language): en "{language} only", de "Nur {language}";
         save_languages: en "Save languages", de "Sprachen speichern";
 
-        public_status: en "Shop status", de "Status des Ladens";
+        public_status: en "Shop status", de "Shop-Status";
         status_help:
-            en "The about page can show which parts of the shop are working, and how many orders it has had.",
-            de "Die Seite „Über uns“ kann zeigen, welche Teile des Ladens in Betrieb sind und wie viele Bestellungen er hatte.";
-        status_question: en "Visitors see the status", de "Besucher sehen den Status";
+            en "The About page can show which parts of the shop are working and how many orders it has received.",
+            de "Die Seite „Über uns“ kann zeigen, welche Teile des Shops in Betrieb sind und wie viele Bestellungen eingegangen sind.";
+        status_question: en "Show the status to visitors", de "Status für Besucher anzeigen";
         status_with_samples:
-            en "Only while sample books are on sale, and the shop is not public",
+            en "Only while sample books are on sale and the shop isn’t public",
             de "Nur solange Beispielbücher im Verkauf sind und der Shop nicht öffentlich ist";
         status_always: en "Always", de "Immer";
         status_never: en "Never", de "Nie";
-        no_status: en "Choose one of the three.", de "Wählen Sie eine der drei Möglichkeiten.";
+        no_status: en "Choose one of the three options.", de "Wählen Sie eine der drei Möglichkeiten.";
         save_status: en "Save choice", de "Auswahl speichern";
     }
 }

@@ -4,20 +4,20 @@ use crate::macros::texts;
 
 texts! {
     desk_checklist: DeskChecklistTexts {
-        title: en "Set up your shop", de "Laden einrichten";
+        title: en "Set up your shop", de "Shop einrichten";
         progress(done, all): en "{done} of {all} done", de "{done} von {all} erledigt";
         done: en "Done:", de "Erledigt:";
         skipped: en "Skipped", de "Übersprungen";
         skip: en "Skip", de "Überspringen";
-        resume: en "Put back", de "Wieder aufnehmen";
+        resume: en "Restore", de "Wiederherstellen";
         hide: en "Hide this list", de "Liste ausblenden";
         show: en "Show this list on Today", de "Liste unter „Heute“ zeigen";
-        is_hidden: en "Today does not show this list.", de "„Heute“ zeigt diese Liste nicht.";
-        is_finished: en "Nothing is left to do.", de "Es ist nichts mehr zu tun.";
-        where_hidden: en "It stays in the settings.", de "Sie bleibt in den Einstellungen.";
+        is_hidden: en "This list is hidden from the Today page.", de "Diese Liste ist unter „Heute“ ausgeblendet.";
+        is_finished: en "There’s nothing left to do.", de "Alles erledigt.";
+        where_hidden: en "You can still find it under Settings.", de "Sie finden sie weiterhin in den Einstellungen.";
 
         name:
-            en ["Name and address", "For pages, e-mails and invoices."],
+            en ["Name and address", "Shown on your pages, emails and invoices."],
             de ["Name und Anschrift", "Für Seiten, E-Mails und Rechnungen."];
         country:
             en ["Country, currency and time zone", "Choose them before your first order."],
@@ -27,62 +27,64 @@ texts! {
             de ["Beispielbücher entfernen", "Die Kundschaft sieht sie noch."];
         books:
             en ["Add your books", "Import a file, or enter them one by one."],
-            de ["Eigene Bücher aufnehmen", "Aus einer Datei oder einzeln."];
+            de ["Eigene Bücher anlegen", "Importieren Sie eine Datei oder erfassen Sie die Bücher einzeln."];
         tax:
-            en ["Delivery and tax", "Invoices need your rates and tax number."],
-            de ["Versand und Steuer", "Rechnungen brauchen Steuersätze und Steuernummer."];
+            en ["Delivery and tax", "Your tax rates and tax number are needed for invoices."],
+            de ["Versand und Steuer", "Steuersätze und Steuernummer gehören auf jede Rechnung."];
         payment:
-            en ["Ways to pay", "Invoices need your bank details. Online payment needs Stripe’s live key; a test key does not count."],
-            de ["Zahlungsarten", "Rechnungen brauchen Ihre Bankverbindung, die Online-Zahlung den Live-Schlüssel von Stripe; ein Testschlüssel zählt nicht."];
+            en ["Payment methods", "Add your bank details for invoices. For online payments you need a live Stripe key; a test key doesn’t count."],
+            de ["Zahlungsarten", "Für Rechnungen brauchen Sie Ihre Bankverbindung, für Online-Zahlungen den Live-Schlüssel von Stripe. Ein Testschlüssel genügt nicht."];
         mail:
-            en ["E-mail", "Without a mail server, customers get no confirmation."],
-            de ["E-Mail", "Ohne Mailserver gibt es keine Bestätigungen."];
+            en ["Email", "Without a mail server, customers won’t get order confirmations."],
+            de ["E-Mail", "Ohne Mailserver werden keine Bestellbestätigungen verschickt."];
         outside_mail:
-            en ["Send a test mail to an outside address", "Gmail and others may refuse your emails, or file them as spam."],
-            de ["Test-E-Mail an eine fremde Adresse senden", "Gmail und andere können Ihre E-Mails ablehnen oder als Spam einordnen."];
+            en ["Send a test email to an outside address", "Gmail and other providers may reject your emails or mark them as spam."],
+            de ["Test-E-Mail an eine externe Adresse senden", "Gmail und andere Anbieter können Ihre E-Mails ablehnen oder als Spam einstufen."];
         outside_reason:
-            en "Large providers accept emails only from senders that they can verify. Send one to a mailbox of yours at such a provider, for example Gmail or Outlook, to see what your customers will get.",
+            en "Large providers such as Gmail and Outlook only accept emails from senders they can verify. Send a test email to an address you have with one of them to see what your customers will get.",
             de "Große Anbieter nehmen nur E-Mails an, deren Absender sie prüfen können. Senden Sie eine an ein eigenes Postfach bei einem solchen Anbieter, etwa Gmail oder GMX, um zu sehen, was bei Ihrer Kundschaft ankommt.";
-        outside_address: en "Your address at another provider", de "Ihre Adresse bei einem anderen Anbieter";
+        outside_address:
+            en "Your email address with another provider",
+            de "Ihre E-Mail-Adresse bei einem anderen Anbieter";
         own_address:
-            en "This is the shop’s own address. Enter one at another provider.",
-            de "Das ist die Adresse des Ladens. Geben Sie eine bei einem anderen Anbieter ein.";
-        send: en "Send the test mail", de "Test-E-Mail senden";
+            en "This is the shop’s own address. Enter an address with another provider.",
+            de "Das ist die Adresse des Shops. Geben Sie eine Adresse bei einem anderen Anbieter ein.";
+        send: en "Send test email", de "Test-E-Mail senden";
         sent(address):
-            en "Your mail server has accepted a test mail to {address}. Look for it in that mailbox now.",
+            en "Your mail server has accepted a test email to {address}. Check that inbox now.",
             de "Ihr Mailserver hat eine Test-E-Mail an {address} angenommen. Sehen Sie jetzt in diesem Postfach nach.";
         if_it_fails:
-            en "If it is in the spam folder, or has not come after ten minutes, your domain probably lacks its SPF and DKIM records. Ask your email provider for both, add them where you manage your domain, and try again. The manual’s page “Mail” has the steps.",
-            de "Liegt sie im Spam-Ordner oder ist sie nach zehn Minuten nicht da, fehlen Ihrer Domain wahrscheinlich die Einträge für SPF und DKIM. Fragen Sie Ihren E-Mail-Anbieter nach beiden, tragen Sie sie dort ein, wo Sie Ihre Domain verwalten, und versuchen Sie es erneut. Die Schritte stehen im Handbuch unter „Mail“.";
-        has_arrived: en "It arrived in the inbox", de "Sie ist im Posteingang angekommen";
+            en "If the email lands in spam or hasn’t arrived after ten minutes, your domain is probably missing its SPF and DKIM records. Ask your email provider for both, add them where you manage your domain, and try again. The steps are on the “Mail” page of the manual.",
+            de "Landet die E-Mail im Spam-Ordner oder ist sie nach zehn Minuten noch nicht da, fehlen Ihrer Domain wahrscheinlich die SPF- und DKIM-Einträge. Fragen Sie Ihren E-Mail-Anbieter nach beiden, tragen Sie sie dort ein, wo Sie Ihre Domain verwalten, und versuchen Sie es erneut. Eine Anleitung finden Sie im Handbuch unter „Mail“.";
+        has_arrived: en "It arrived in my inbox", de "Sie ist im Posteingang angekommen";
         legal:
-            en ["Legal texts", "Legal notice, terms, privacy and withdrawal."],
+            en ["Legal texts", "Legal notice, terms, privacy policy and cancellation rights."],
             de ["Rechtstexte", "Impressum, AGB, Datenschutz und Widerruf."];
         logo:
-            en ["Add your logo", "For the shop, e-mails and invoices."],
-            de ["Logo hochladen", "Für Laden, E-Mails und Rechnungen."];
+            en ["Add your logo", "Shown in the shop, in emails and on invoices."],
+            de ["Logo hochladen", "Für Shop, E-Mails und Rechnungen."];
         purchases:
-            en ["Stop anonymous orders", "Any program can still reserve books without a customer."],
-            de ["Anonyme Bestellungen sperren", "Noch kann jedes Programm ohne Namen Bücher reservieren."];
+            en ["Turn off anonymous API orders", "At the moment, any program can reserve books without giving a customer’s name."],
+            de ["Anonyme API-Bestellungen sperren", "Derzeit kann jedes Programm Bücher reservieren, ohne einen Kundennamen anzugeben."];
         backups:
-            en ["Arrange backups", "Without an off-site copy, losing the server means losing the shop."],
-            de ["Datensicherung regeln", "Ohne externe Sicherung geht mit dem Server auch der Shop verloren."];
+            en ["Set up backups", "Without an off-site copy, losing the server means losing the shop."],
+            de ["Datensicherung einrichten", "Ohne externe Sicherung geht mit dem Server auch der Shop verloren."];
 
         invoice:
-            en ["Who may pay by invoice?", "So far any stranger can get books first and pay later. You can keep that for orders that staff enter."],
+            en ["Choose who can pay by invoice", "At the moment, anyone can get their books first and pay later. You can limit this to orders entered by staff."],
             de ["Wer darf auf Rechnung kaufen?", "Bisher bekommen auch Fremde erst die Bücher und zahlen später. Sie können das auf Bestellungen beschränken, die Ihr Team erfasst."];
 
         delivery_time:
-            en ["Say how long a delivery takes", "Customers have to know before they order, also those abroad."],
-            de ["Lieferzeit angeben", "Die Kundschaft muss sie vor der Bestellung kennen, auch im Ausland."];
+            en ["Set your delivery times", "Customers must be told before they order, including those abroad."],
+            de ["Lieferzeit angeben", "Ihre Kundschaft muss sie vor der Bestellung erfahren, auch bei Lieferungen ins Ausland."];
         register:
-            en ["Name your register and managers", "Invoices and mails need them. Skip this if you are in no commercial register."],
-            de ["Register und Geschäftsführung nennen", "Sie gehören auf Rechnungen und E-Mails. Ohne Eintrag im Handelsregister überspringen Sie das."];
+            en ["Add your company details", "Your registration and directors must appear on invoices and emails. Skip this if you aren’t in a commercial register."],
+            de ["Register und Geschäftsführung angeben", "Diese Angaben gehören auf Rechnungen und in E-Mails. Ohne Eintrag im Handelsregister können Sie den Schritt überspringen."];
         guarantee:
-            en ["Upload the notice on the legal guarantee", "Every shop in the EU has to show the official picture."],
-            de ["Mitteilung zur Gewährleistung hochladen", "Jeder Laden in der EU muss das amtliche Bild zeigen."];
+            en ["Upload the legal guarantee notice", "Every shop in the EU must display the official notice."],
+            de ["Mitteilung zur Gewährleistung hochladen", "Jeder Shop in der EU muss die amtliche Mitteilung zeigen."];
         manufacturer:
-            en ["Enter the publishers’ addresses", "A book’s page has to name its manufacturer."],
-            de ["Anschriften der Verlage eintragen", "Die Seite eines Buchs muss den Hersteller nennen."];
+            en ["Add publishers’ addresses", "Each book’s page must show its manufacturer."],
+            de ["Anschriften der Verlage eintragen", "Bei jedem Buch muss der Hersteller angegeben sein."];
     }
 }

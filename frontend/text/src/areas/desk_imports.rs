@@ -7,13 +7,13 @@ texts! {
         title: en "Import books", de "Bücher importieren";
         prepare: en "List your books in a spreadsheet", de "Tragen Sie Ihre Bücher in eine Tabelle ein";
         prepare_hint:
-            en "One row for each book, below a row that names the columns. Each book needs an ISBN or a number of your own, a title and a price. The other columns are optional.",
-            de "Eine Zeile je Buch, darüber eine Zeile mit den Namen der Spalten. Jedes Buch braucht eine ISBN oder eine eigene Nummer, einen Titel und einen Preis. Die anderen Spalten sind freiwillig.";
+            en "Put the column headings in the first row, then add one row per book. Each book needs an ISBN or SKU, a title and a price. The other columns are optional.",
+            de "In die erste Zeile gehören die Spaltenüberschriften, darunter eine Zeile je Buch. Jedes Buch braucht eine ISBN oder SKU, einen Titel und einen Preis. Die übrigen Spalten sind optional.";
         example: en "Example", de "Beispiel";
         download_example: en "Download this example", de "Dieses Beispiel herunterladen";
         other_systems:
-            en "Exports of Shopify, WooCommerce, Square, AbeBooks and others work as they are, and so do ONIX 3 files.",
-            de "Exporte von Shopify, WooCommerce, Square, AbeBooks und anderen passen unverändert, ebenso ONIX-3-Dateien.";
+            en "Exports from Shopify, WooCommerce, Square, AbeBooks and others work as they are, and so do ONIX 3 files.",
+            de "Exporte aus Shopify, WooCommerce, Square, AbeBooks und anderen Systemen können Sie unverändert hochladen, ebenso ONIX-3-Dateien.";
         example_columns:
             en ["ISBN", "Title", "Author", "Price", "Copies", "Topic", "Shelf"],
             de ["ISBN", "Titel", "Autor", "Preis", "Bestand", "Thema", "Regal"];
@@ -25,40 +25,44 @@ texts! {
             de ["Suppe für Sterngucker", "Max Muster", "Kochen"];
         upload: en "Upload the file", de "Laden Sie die Datei hoch";
         upload_hint:
-            en "The file is checked first. You see what would change, and then confirm the import.",
+            en "The file is checked first, so you can see what would change before you confirm the import.",
             de "Die Datei wird zuerst geprüft. Sie sehen, was sich ändern würde, und bestätigen dann den Import.";
         file(mib):
-            en "Excel, OpenDocument, CSV or ONIX 3, at most {mib} MiB",
+            en "Excel, OpenDocument, CSV or ONIX 3, up to {mib} MiB",
             de "Excel, OpenDocument, CSV oder ONIX 3, höchstens {mib} MiB";
         send: en "Upload", de "Hochladen";
         more_options: en "More options", de "Weitere Optionen";
         what_to_do: en "What to do", de "Was geschehen soll";
         check_first: en "Check the file and compare it with the shop", de "Datei prüfen und mit dem Shop vergleichen";
-        import_at_once: en "Import it at once", de "Sofort importieren";
+        import_at_once: en "Import it straight away", de "Sofort importieren";
         is_count:
-            en "It is a stock count: the file has the copies on the shelf, with those of unpacked orders",
-            de "Es ist eine Inventur: Die Datei nennt die Exemplare im Regal, samt denen ungepackter Bestellungen";
-        skip_bad: en "Import the good rows even if others are bad", de "Gute Zeilen importieren, auch wenn andere fehlerhaft sind";
-        map: en "Names of the columns in the file", de "Namen der Spalten in der Datei";
+            en "This is a stock count: the file lists the copies on the shelf, including those for orders not yet packed",
+            de "Dies ist eine Inventur: Die Datei enthält den Bestand im Regal, einschließlich der Exemplare für noch nicht gepackte Bestellungen";
+        skip_bad:
+            en "Import the valid rows even if others have errors",
+            de "Gültige Zeilen importieren, auch wenn andere fehlerhaft sind";
+        map: en "Column names in the file", de "Spaltennamen in der Datei";
         map_hint:
-            en "Such as title=Titel,price=Preis. Usually empty: you can choose unknown columns after the upload.",
-            de "Etwa title=Titel,price=Preis. Meist leer: Unbekannte Spalten können Sie nach dem Hochladen zuordnen.";
-        encoding: en "Encoding, if letters come out wrong", de "Zeichensatz, falls Buchstaben falsch erscheinen";
-        detect: en "Detect it", de "Automatisch erkennen";
-        default_price: en "Price of new books without one", de "Preis für neue Bücher ohne Preis";
+            en "For example, title=Titel,price=Preis. You can usually leave this blank and match any unrecognised columns after uploading.",
+            de "Zum Beispiel title=Titel,price=Preis. Das Feld kann meist leer bleiben: Unbekannte Spalten können Sie nach dem Hochladen zuordnen.";
+        encoding: en "Encoding, if characters look wrong", de "Zeichensatz, falls Zeichen falsch dargestellt werden";
+        detect: en "Detect automatically", de "Automatisch erkennen";
+        default_price: en "Price for new books that don’t have one", de "Preis für neue Bücher ohne Preis";
         currency: en "Currency in an ONIX file, if not the shop’s", de "Währung einer ONIX-Datei, falls nicht die des Shops";
-        known_books: en "Books that you have already", de "Bücher, die Sie schon führen";
+        known_books: en "Books already in your catalogue", de "Bücher, die Sie schon führen";
         known_books_hint:
-            en "They are found by their ISBN or number, and only what the file has is changed. So a file with ISBNs and prices updates your prices.",
-            de "Sie werden an ISBN oder Nummer erkannt, und nur was in der Datei steht, ändert sich. Eine Datei mit ISBN und Preis aktualisiert also Ihre Preise.";
+            en "Books are matched by ISBN, SKU or item number, and only the details in the file are changed. For example, a file of ISBNs and prices just updates your prices.",
+            de "Bücher werden an ISBN, SKU oder Artikelnummer erkannt. Geändert wird nur, was in der Datei steht: Eine Datei mit ISBN und Preis aktualisiert also nur Ihre Preise.";
         stock_hint:
             en "Their stock changes only if you mark the file as a stock count.",
             de "Ihr Bestand ändert sich nur, wenn Sie die Datei als Inventur kennzeichnen.";
         archived_hint:
-            en "An archived book comes back if the file has copies of it.",
-            de "Ein archiviertes Buch kommt zurück, wenn die Datei Exemplare davon nennt.";
+            en "An archived book is unarchived if the file lists copies of it.",
+            de "Ein archiviertes Buch wird wieder aufgenommen, wenn die Datei Bestand dafür enthält.";
         recent: en "Recent imports", de "Letzte Importe";
-        no_imports: en "No file was sent since the shop was started.", de "Seit dem Start des Shops wurde keine Datei gesendet.";
+        no_imports:
+            en "No files have been uploaded since the shop was last started.",
+            de "Seit dem letzten Start des Shops wurde keine Datei hochgeladen.";
         file_column: en "File", de "Datei";
         result: en "Result", de "Ergebnis";
 
@@ -76,122 +80,128 @@ texts! {
         japanese: en "Japanese", de "Japanisch";
         korean: en "Korean", de "Koreanisch";
 
-        choose_file: en "Choose a file that is not empty.", de "Wählen Sie eine Datei, die nicht leer ist.";
+        choose_file: en "Choose a file that isn’t empty.", de "Wählen Sie eine Datei, die nicht leer ist.";
         other_session:
-            en "This form does not belong to your session, so nothing was imported. Send the file again.",
-            de "Dieses Formular gehört nicht zu Ihrer Sitzung; nichts wurde importiert. Senden Sie die Datei noch einmal.";
+            en "This page was out of date, so nothing was imported. Upload the file again.",
+            de "Diese Seite war nicht mehr aktuell, daher wurde nichts importiert. Laden Sie die Datei noch einmal hoch.";
         invalid_field(field):
-            en "The field {field} does not fit this form. Nothing was imported: send the file again from this page.",
-            de "Das Feld {field} passt nicht zu diesem Formular. Nichts wurde importiert: Senden Sie die Datei von dieser Seite noch einmal.";
+            en "The field {field} isn’t valid for this form, so nothing was imported. Upload the file again from this page.",
+            de "Das Feld {field} ist in diesem Formular ungültig, daher wurde nichts importiert. Laden Sie die Datei auf dieser Seite noch einmal hoch.";
         too_large(mib):
-            en "A file has at most {mib} MiB here. Send it in parts, or import it on the command line.",
-            de "Eine Datei hat hier höchstens {mib} MiB. Senden Sie sie in Teilen oder importieren Sie sie auf der Kommandozeile.";
+            en "You can upload files of up to {mib} MiB here. Split the file into smaller ones, or import it from the command line.",
+            de "Hier können Sie Dateien bis {mib} MiB hochladen. Teilen Sie die Datei auf oder importieren Sie sie über die Kommandozeile.";
         incomplete_upload:
-            en "The upload was incomplete, and nothing was imported. Send the file again.",
-            de "Die Datei kam nicht vollständig an; nichts wurde importiert. Senden Sie sie noch einmal.";
+            en "The upload didn’t finish, so nothing was imported. Upload the file again.",
+            de "Die Datei wurde nicht vollständig übertragen, daher wurde nichts importiert. Laden Sie sie noch einmal hoch.";
         no_such_import:
-            en "This import is no longer known. If it has not ended, send the file again.",
-            de "Dieser Import ist nicht mehr bekannt. Falls er nicht zu Ende kam, senden Sie die Datei noch einmal.";
+            en "This import can no longer be found. If it didn’t finish, upload the file again.",
+            de "Dieser Import ist nicht mehr verfügbar. Falls er nicht abgeschlossen wurde, laden Sie die Datei noch einmal hoch.";
         not_available:
-            en "The part of the shop that has this file does not answer. If it was restarted, the import has ended: send the file again.",
-            de "Der Teil des Shops, der diese Datei hat, antwortet nicht. Wurde er neu gestartet, ist der Import beendet: Senden Sie die Datei noch einmal.";
+            en "The part of the shop that’s handling this file isn’t responding. If it has been restarted, the import has stopped and you’ll need to upload the file again.",
+            de "Der Teil des Shops, der diese Datei verarbeitet, antwortet nicht. Falls er neu gestartet wurde, ist der Import abgebrochen. Laden Sie die Datei dann noch einmal hoch.";
 
-        nameless: en "A file without a name", de "Eine Datei ohne Namen";
+        nameless: en "Unnamed file", de "Datei ohne Namen";
         rows: en { One: "1 row", Other: "{n} rows" }, de { One: "1 Zeile", Other: "{n} Zeilen" };
         books: en { One: "1 book", Other: "{n} books" }, de { One: "1 Buch", Other: "{n} Bücher" };
-        good: en { One: "1 good row", Other: "{n} good rows" }, de { One: "1 gute Zeile", Other: "{n} gute Zeilen" };
-        bad: en { One: "1 bad one", Other: "{n} bad ones" }, de { One: "1 fehlerhafte", Other: "{n} fehlerhafte" };
-        arriving(kib): en "Arriving: {kib} KiB so far", de "Wird hochgeladen: bisher {kib} KiB";
-        choose_columns: en "Choose the columns of this file", de "Ordnen Sie die Spalten dieser Datei zu";
-        waiting: en "Waiting until another import is done", de "Wartet auf das Ende eines anderen Imports";
+        good:
+            en { One: "1 valid row", Other: "{n} valid rows" },
+            de { One: "1 gültige Zeile", Other: "{n} gültige Zeilen" };
+        bad:
+            en { One: "1 with errors", Other: "{n} with errors" },
+            de { One: "1 fehlerhafte", Other: "{n} fehlerhafte" };
+        arriving(kib): en "Uploading: {kib} KiB so far", de "Wird hochgeladen: bisher {kib} KiB";
+        choose_columns: en "Match the columns in this file", de "Ordnen Sie die Spalten dieser Datei zu";
+        waiting: en "Waiting for another import to finish", de "Wartet auf das Ende eines anderen Imports";
         checking(rows): en "Checking: {rows} so far", de "Wird geprüft: bisher {rows}";
         importing(done, all): en "Importing: {done} of {all}", de "Wird importiert: {done} von {all}";
         all_good:
             en {
-                One: "Checked: the row is good, and nothing was imported yet",
-                Other: "Checked: all {n} rows are good, and nothing was imported yet",
+                One: "Checked: the row is valid. Nothing has been imported yet",
+                Other: "Checked: all {n} rows are valid. Nothing has been imported yet",
             },
             de {
                 One: "Geprüft: Die Zeile ist in Ordnung, noch wurde nichts importiert",
                 Other: "Geprüft: Alle {n} Zeilen sind in Ordnung, noch wurde nichts importiert",
             };
         checked(good, bad):
-            en "Checked: {good} and {bad}; nothing was imported",
-            de "Geprüft: {good} und {bad}; nichts wurde importiert";
+            en "Checked: {good} and {bad}. Nothing has been imported",
+            de "Geprüft: {good} und {bad}. Es wurde nichts importiert";
         imported(books): en "Imported {books}", de "{books} importiert";
-        cancelled_after(books): en "Cancelled after {books}: they stay", de "Abgebrochen. Schon importiert und geblieben: {books}";
+        cancelled_after(books):
+            en "Cancelled after {books}. Anything already imported has been kept",
+            de "Abgebrochen. Bereits Importiertes bleibt erhalten: {books}";
         cancelled: en "Cancelled: nothing was imported", de "Abgebrochen: Nichts wurde importiert";
         progress: en "Progress", de "Fortschritt";
-        cancel: en "Cancel it: what was imported stays", de "Abbrechen: Importiertes bleibt";
+        cancel: en "Cancel and keep what’s been imported", de "Abbrechen und Importiertes behalten";
         reload: en "Reload", de "Neu laden";
 
-        good_rows: en "Good rows", de "Gute Zeilen";
-        bad_rows: en "Bad rows", de "Fehlerhafte Zeilen";
+        good_rows: en "Valid rows", de "Gültige Zeilen";
+        bad_rows: en "Rows with errors", de "Fehlerhafte Zeilen";
         added: en "Books added", de "Neue Bücher";
         changed: en "Books changed", de "Geänderte Bücher";
         recounted: en "Recounted", de "Neu gezählt";
         new_books: en "New books", de "Neue Bücher";
         with_changes: en "Books with changes", de "Bücher mit Änderungen";
-        with_other_copies: en "Books with other copies", de "Mit anderem Bestand";
-        unusable: en "Rows without a book", de "Zeilen ohne Buch";
-        retitled: en "Books that would get another title", de "Bücher, die einen anderen Titel bekämen";
+        with_other_copies: en "Books with different stock", de "Mit abweichendem Bestand";
+        unusable: en "Rows that can’t be used", de "Nicht verwendbare Zeilen";
+        retitled: en "Books whose title would change", de "Bücher, deren Titel sich ändern würde";
         come_back:
             en {
-                One: "1 archived book comes back, because the file has copies of it.",
-                Other: "{n} archived books come back, because the file has copies of them.",
+                One: "1 archived book goes back into the catalogue, because the file lists copies of it.",
+                Other: "{n} archived books go back into the catalogue, because the file lists copies of them.",
             },
             de {
-                One: "1 archiviertes Buch kommt zurück, weil die Datei Exemplare davon nennt.",
-                Other: "{n} archivierte Bücher kommen zurück, weil die Datei Exemplare davon nennt.",
+                One: "1 archiviertes Buch wird wieder aufgenommen, weil die Datei Bestand dafür enthält.",
+                Other: "{n} archivierte Bücher werden wieder aufgenommen, weil die Datei Bestand dafür enthält.",
             };
         stay_archived:
             en {
-                One: "1 book stays archived, because the file has no copies of it.",
-                Other: "{n} books stay archived, because the file has no copies of them.",
+                One: "1 book stays archived, because the file lists no copies of it.",
+                Other: "{n} books stay archived, because the file lists no copies of them.",
             },
             de {
-                One: "1 Buch bleibt archiviert, weil die Datei keine Exemplare davon nennt.",
-                Other: "{n} Bücher bleiben archiviert, weil die Datei keine Exemplare davon nennt.",
+                One: "1 Buch bleibt archiviert, weil die Datei keinen Bestand dafür enthält.",
+                Other: "{n} Bücher bleiben archiviert, weil die Datei keinen Bestand dafür enthält.",
             };
         not_recounted:
             en {
-                One: "1 book has other copies in this file and in the shop. Its stock stays: the file is not marked as a stock count.",
-                Other: "{n} books have other copies in this file and in the shop. Their stock stays: the file is not marked as a stock count.",
+                One: "For 1 book, the number of copies in the file differs from your stock. Your stock stays as it is, because the file isn’t marked as a stock count.",
+                Other: "For {n} books, the number of copies in the file differs from your stock. Your stock stays as it is, because the file isn’t marked as a stock count.",
             },
             de {
-                One: "1 Buch hat in der Datei einen anderen Bestand als im Shop. Er bleibt, denn die Datei ist nicht als Inventur gekennzeichnet.",
-                Other: "{n} Bücher haben in der Datei einen anderen Bestand als im Shop. Er bleibt, denn die Datei ist nicht als Inventur gekennzeichnet.",
+                One: "Bei 1 Buch weicht der Bestand in der Datei von Ihrem ab. Ihr Bestand bleibt unverändert, weil die Datei nicht als Inventur gekennzeichnet ist.",
+                Other: "Bei {n} Büchern weicht der Bestand in der Datei von Ihrem ab. Ihr Bestand bleibt unverändert, weil die Datei nicht als Inventur gekennzeichnet ist.",
             };
 
         columns: en "Columns", de "Spalten";
-        other_columns: en "Choose other columns", de "Spalten anders zuordnen";
+        other_columns: en "Change how columns are matched", de "Spalten anders zuordnen";
         columns_hint:
-            en "Say what each column holds. One has to be the ISBN or a number, and new books need a title and a price.",
-            de "Geben Sie an, was jede Spalte enthält. Eine muss die ISBN oder eine Nummer sein, und neue Bücher brauchen Titel und Preis.";
+            en "Choose what each column contains. One must be the ISBN, SKU or item number, and new books need a title and a price.",
+            de "Geben Sie an, was jede Spalte enthält. Eine muss die ISBN, SKU oder Artikelnummer sein. Neue Bücher brauchen außerdem Titel und Preis.";
         column: en "Column", de "Spalte";
         first_value: en "First value", de "Erster Wert";
         import_as: en "Import as", de "Importieren als";
         do_not_import: en "Do not import", de "Nicht importieren";
         proceed: en "Continue", de "Weiter";
-        leave_out_bad: en "Leave out the bad rows", de "Fehlerhafte Zeilen auslassen";
+        leave_out_bad: en "Skip the rows with errors", de "Fehlerhafte Zeilen auslassen";
         import_file: en "Import this file", de "Diese Datei importieren";
-        show_books: en "Show the books", de "Bücher anzeigen";
+        show_books: en "View books", de "Bücher anzeigen";
         other_file: en "Upload another file", de "Andere Datei hochladen";
 
-        first_of(shown): en "These are the first {shown}.", de "Hier stehen die ersten {shown}.";
+        first_of(shown): en "Showing the first {shown}.", de "Angezeigt werden die ersten {shown}.";
         deleted: en "Deleted by the supplier", de "Vom Lieferanten gelöscht";
         deleted_hint(books):
-            en "The supplier has deleted {books} of this shop. Your own copies stay for sale.",
-            de "Der Lieferant hat {books} dieses Shops gelöscht. Ihre eigenen Exemplare bleiben im Verkauf.";
+            en "The supplier has deleted {books} that you list. Your own copies stay on sale.",
+            de "Der Lieferant hat {books} aus Ihrem Sortiment bei sich gelöscht. Ihre eigenen Exemplare bleiben im Verkauf.";
         uncounted: en "Not counted", de "Nicht gezählt";
         uncounted_hint(books):
-            en "{books} could not be counted: count them, or import the file again.",
-            de "Nicht gezählt: {books}. Zählen Sie von Hand oder importieren Sie die Datei noch einmal.";
+            en "The count couldn’t be saved for {books}. Enter it by hand, or import the file again.",
+            de "Für {books} ließ sich die Zählung nicht speichern. Tragen Sie sie von Hand ein oder importieren Sie die Datei noch einmal.";
         lacks_copies:
             en "No column was recognised as the number of copies. If the file has one, choose it below before you import.",
-            de "Keine Spalte wurde als Zahl der Exemplare erkannt. Falls die Datei eine hat, wählen Sie sie vor dem Import unten aus.";
+            de "Es wurde keine Spalte mit dem Bestand erkannt. Falls die Datei eine hat, ordnen Sie sie vor dem Import unten zu.";
         skipped: en "Not imported", de "Nicht importiert";
-        skipped_hint(rows): en "{rows} brought no book.", de "{rows} ohne Buch.";
+        skipped_hint(rows): en "{rows} skipped.", de "{rows} übersprungen.";
         left_out: en "Left out", de "Ausgelassen";
         left_out_hint:
             en {
@@ -203,48 +213,50 @@ texts! {
                 Other: "{n} Felder wurden ausgelassen oder gekürzt; die Bücher sind trotzdem gültig.",
             };
         bad_rows_hint:
-            en "Correct these rows in your file, and upload it again.",
+            en "Correct these rows in your file, then upload it again.",
             de "Korrigieren Sie diese Zeilen in Ihrer Datei und laden Sie sie noch einmal hoch.";
         place: en "Where", de "Wo";
         field: en "Field", de "Feld";
-        reason: en "Why", de "Warum";
-        bad_rows_file: en "The bad rows as CSV", de "Fehlerhafte Zeilen als CSV";
+        reason: en "Problem", de "Problem";
+        bad_rows_file: en "Download errors as CSV", de "Fehlerhafte Zeilen als CSV";
         file_has_first(most, all):
-            en "The file has the first {most} of {all} bad rows.",
-            de "Die Datei enthält die ersten {most} von {all} fehlerhaften Zeilen.";
+            en "The download contains the first {most} of {all} rows with errors.",
+            de "Der Download enthält die ersten {most} von {all} fehlerhaften Zeilen.";
         file_has_all(shown, all):
-            en "These are the first {shown} of {all}; the file has all.",
-            de "Hier stehen die ersten {shown} von {all}; die Datei enthält alle.";
+            en "Showing the first {shown} of {all}. The download contains them all.",
+            de "Angezeigt werden die ersten {shown} von {all}. Der Download enthält alle.";
 
         recent_hint:
-            en "The last 20 imports that changed books, and other files since the shop was started. All imports are under Changes.",
-            de "Die letzten 20 Importe, die Bücher geändert haben, und weitere Dateien seit dem Start des Shops. Alle Importe stehen unter Änderungen.";
+            en "This list shows the last 20 imports that changed books, plus any other files uploaded since the shop was last started. You’ll find all imports in the change log.",
+            de "Die Liste zeigt die letzten 20 Importe, die Bücher geändert haben, und weitere Dateien seit dem letzten Start des Shops. Alle Importe finden Sie im Änderungsprotokoll.";
         covers_hint:
-            en "For covers, upload a zip archive of the sheet and its pictures, each named after its ISBN.",
-            de "Für Cover laden Sie ein Zip-Archiv mit der Tabelle und den Bildern hoch, jedes nach seiner ISBN benannt.";
+            en "To add covers, upload a zip file containing the spreadsheet and the pictures, with each picture named after the book’s ISBN.",
+            de "Für Cover laden Sie ein Zip-Archiv mit der Tabelle und den Bildern hoch. Benennen Sie jedes Bild nach der ISBN des Buchs.";
         covers: en "Covers", de "Cover";
-        handle: en "Address in your former shop", de "Adresse im früheren Shop";
-        author_question: en "Which column has the authors?", de "Welche Spalte enthält die Autorinnen und Autoren?";
+        handle: en "Web address in your old shop", de "Webadresse im früheren Shop";
+        author_question:
+            en "Which column contains the authors?",
+            de "Welche Spalte enthält die Autorinnen und Autoren?";
         no_author_column: en "None of these: import the books without authors", de "Keine davon: die Bücher ohne Autorennamen importieren";
         covers_waiting:
-            en { One: "The file has a web address for the cover of one book.", Other: "The file has web addresses for the covers of {n} books." },
-            de { One: "Die Datei nennt eine Webadresse für das Cover eines Buchs.", Other: "Die Datei nennt Webadressen für die Cover von {n} Büchern." };
+            en { One: "The file links to a cover for one book.", Other: "The file links to covers for {n} books." },
+            de { One: "Die Datei enthält einen Link zum Cover eines Buchs.", Other: "Die Datei enthält Links zu den Covern von {n} Büchern." };
         covers_waiting_hint:
-            en "Fetch them while your former shop is still online. Books that have a cover keep it.",
-            de "Rufen Sie sie ab, solange Ihr früherer Shop noch erreichbar ist. Bücher, die ein Cover haben, behalten es.";
+            en "Fetch the covers while your old shop is still online. Books that already have a cover will keep it.",
+            de "Rufen Sie die Cover ab, solange Ihr früherer Shop noch erreichbar ist. Vorhandene Cover bleiben erhalten.";
         covers_missing_hint:
-            en "You can also upload a cover on its book’s page.",
-            de "Sie können ein Cover auch auf der Seite seines Buchs hochladen.";
+            en "You can also upload a cover on the book’s own page.",
+            de "Sie können ein Cover auch direkt beim jeweiligen Buch hochladen.";
         fetch_covers: en "Fetch the covers", de "Cover abrufen";
-        retry_covers: en "Try the missing covers again", de "Fehlende Cover erneut versuchen";
+        retry_covers: en "Try the missing covers again", de "Fehlende Cover erneut abrufen";
         fetching_covers(done, all):
             en "Fetching covers: {done} of {all}. You can leave this page.",
             de "Cover werden abgerufen: {done} von {all}. Sie können diese Seite verlassen.";
         covers_fetched(fetched, all): en "Covers fetched: {fetched} of {all}.", de "Cover abgerufen: {fetched} von {all}.";
         failed_covers: en "Covers that could not be fetched", de "Cover, die sich nicht abrufen ließen";
-        tags: en "Make pages from tags", de "Seiten aus Schlagwörtern anlegen";
+        tags: en "Create pages from tags", de "Seiten aus Schlagwörtern anlegen";
         tags_hint:
-            en "Each tag that you tick becomes a draft page with its books. Shopify’s export has no collections, but many collections are made from a tag.",
+            en "Each tag you tick becomes a draft page listing its books. Shopify’s export doesn’t include collections, but many collections are based on a tag.",
             de "Jedes markierte Schlagwort wird zum Entwurf einer Seite mit seinen Büchern. Der Export von Shopify enthält keine Kategorien, aber viele beruhen auf einem Schlagwort.";
         more_tags(shown, all): en "These are the {shown} most common of {all} tags.", de "Dies sind die {shown} häufigsten von {all} Schlagwörtern.";
         first_tagged(kept, all): en "the first {kept} of {all} books", de "die ersten {kept} von {all} Büchern";
@@ -252,55 +264,65 @@ texts! {
         no_tag: en "Tick at least one tag.", de "Markieren Sie mindestens ein Schlagwort.";
         export: en "Export", de "Export";
         export_hint:
-            en "All books that are not archived, as a sheet that you can edit and import again.",
+            en "All your books except archived ones, as a spreadsheet you can edit and import again.",
             de "Alle nicht archivierten Bücher als Tabelle, die Sie bearbeiten und wieder importieren können.";
         download_books: en "Download all books", de "Alle Bücher herunterladen";
-        with_copies: en "With the copies on the shelf, for a stock count", de "Mit dem Bestand im Regal, für eine Inventur";
+        with_copies:
+            en "Include the copies on the shelf, for a stock count",
+            de "Mit dem Bestand im Regal, für eine Inventur";
 
-        changes_hint: en "The largest changes of price come first.", de "Die größten Preisänderungen stehen oben.";
+        changes_hint: en "The biggest price changes are listed first.", de "Die größten Preisänderungen stehen oben.";
         copies_hint:
-            en "Their copies for sale change only if you import the file as a stock count, and only the first time.",
+            en "The number of copies for sale only changes if you import the file as a stock count, and only the first time you do so.",
             de "Ihr verkäuflicher Bestand ändert sich nur, wenn Sie die Datei als Inventur importieren, und nur beim ersten Mal.";
-        new_copies(copies): en "Copies in all: {copies}.", de "Exemplare insgesamt: {copies}.";
-        off_sale: en "Stays off sale", de "Kommt nicht in den Verkauf";
-        tenfold: en "A factor of ten or more. Is a decimal sign missing?", de "Faktor zehn oder mehr. Fehlt ein Komma?";
+        new_copies(copies): en "Total copies: {copies}.", de "Exemplare insgesamt: {copies}.";
+        off_sale: en "Not going on sale", de "Kommt nicht in den Verkauf";
+        tenfold:
+            en "This price changes by a factor of ten or more. Is a decimal point missing?",
+            de "Der Preis ändert sich um den Faktor zehn oder mehr. Fehlt ein Komma?";
         needs_answer:
-            en "Checked: this file needs your answer, and nothing was imported yet",
-            de "Geprüft: Diese Datei braucht Ihre Antwort, noch wurde nichts importiert";
-        brings_nothing: en "Checked: no book of this file would come in", de "Geprüft: Kein Buch dieser Datei käme in den Shop";
+            en "Checked: please answer the questions below. Nothing has been imported yet",
+            de "Geprüft: Bitte beantworten Sie die Fragen unten. Noch wurde nichts importiert";
+        brings_nothing:
+            en "Checked: none of the books in this file can be imported",
+            de "Geprüft: Aus dieser Datei lässt sich kein Buch importieren";
         nothing_hint:
-            en "The reasons are below. New books need a title and a price. If the file has no prices, enter one for all its books.",
-            de "Die Gründe stehen unten. Neue Bücher brauchen Titel und Preis. Hat die Datei keine Preise, geben Sie einen für alle ihre Bücher ein.";
+            en "The reasons are listed below. New books need a title and a price. If the file has no prices, enter one price to use for all its books.",
+            de "Die Gründe stehen unten. Neue Bücher brauchen Titel und Preis. Enthält die Datei keine Preise, geben Sie einen Preis für alle Bücher darin ein.";
         check_again: en "Check again", de "Erneut prüfen";
         ask_again: en "Change my answers", de "Antworten ändern";
         hidden_rows(column, value):
-            en "The column “{column}” says “{value}”. Should such rows go on sale?",
-            de "In der Spalte „{column}“ steht „{value}“. Sollen solche Zeilen in den Verkauf?";
+            en "Some rows have “{value}” in the “{column}” column. Should they go on sale?",
+            de "Bei einigen Zeilen steht in der Spalte „{column}“ der Wert „{value}“. Sollen diese Artikel in den Verkauf?";
         skip_hidden: en "No, leave them out", de "Nein, auslassen";
         sell_hidden: en "Yes, import them like the others", de "Ja, wie die anderen importieren";
         dropped_column(column, value):
-            en "The column “{column}” says “{value}”, and is not imported. Do you need it?",
-            de "In der Spalte „{column}“ steht „{value}“, und sie wird nicht importiert. Brauchen Sie sie?";
+            en "The “{column}” column, which contains values such as “{value}”, won’t be imported. Do you need it?",
+            de "Die Spalte „{column}“ mit Werten wie „{value}“ wird nicht importiert. Wird sie gebraucht?";
         dropped_hint:
-            en "If you do, choose it under Columns, or rename it in the file: Price, Copies, Condition or Tax class.",
-            de "Wenn ja, ordnen Sie sie unter Spalten zu, oder benennen Sie sie in der Datei um: Preis, Bestand, Zustand oder Steuerklasse.";
-        drop_column: en "No, import the file without it", de "Nein, die Datei ohne sie importieren";
+            en "If you do, match it under “Columns”, or rename it in the file to Price, Copies, Condition or Tax class.",
+            de "Wenn ja, ordnen Sie sie unter „Spalten“ zu oder benennen Sie sie in der Datei in Preis, Bestand, Zustand oder Steuerklasse um.";
+        drop_column: en "No, import the file without it", de "Nein, ohne diese Spalte importieren";
         unclear_copies:
-            en "These rows have the ISBN of one of your books, with a new number and another price. What are they?",
-            de "Diese Zeilen haben die ISBN eines Ihrer Bücher, mit neuer Nummer und anderem Preis. Was sind sie?";
-        used_copies: en "Used copies: add them beside my books", de "Gebrauchte Exemplare: neben meinen Büchern anlegen";
-        same_books: en "The same books: change their numbers and prices", de "Dieselben Bücher: Nummern und Preise ändern";
+            en "These rows have the same ISBN as a book you already list, but a new SKU and a different price. What are they?",
+            de "Diese Zeilen haben dieselbe ISBN wie eines Ihrer Bücher, aber eine neue SKU und einen anderen Preis. Worum handelt es sich?";
+        used_copies:
+            en "Used copies: add them alongside my existing books",
+            de "Gebrauchte Exemplare: zusätzlich zu meinen Büchern anlegen";
+        same_books:
+            en "The same books: update their SKUs and prices",
+            de "Dieselben Bücher: SKU und Preis aktualisieren";
         tax_value(column, value):
-            en "How are the articles taxed that have “{value}” under “{column}”?",
+            en "How should items with “{value}” under “{column}” be taxed?",
             de "Wie werden Artikel mit „{value}“ unter „{column}“ besteuert?";
         empty_tax(column):
-            en "How are the articles taxed that have no ISBN, and nothing under “{column}”?",
+            en "How should items with no ISBN and nothing under “{column}” be taxed?",
             de "Wie werden Artikel ohne ISBN besteuert, bei denen „{column}“ leer ist?";
 
         confirm_tenfold:
             en {
-                One: "1 price changes by a factor of ten or more. I have checked it below, and it is right.",
-                Other: "{n} prices change by a factor of ten or more. I have checked them below, and they are right.",
+                One: "1 price will change by a factor of ten or more. I’ve checked it below, and it’s correct.",
+                Other: "{n} prices will change by a factor of ten or more. I’ve checked them below, and they’re correct.",
             },
             de {
                 One: "1 Preis ändert sich um den Faktor zehn oder mehr. Ich habe ihn unten geprüft, er stimmt.",
@@ -309,23 +331,23 @@ texts! {
 
         undo: en "Undo the changes", de "Änderungen zurücknehmen";
         undo_hint:
-            en "Prices and details go back. New books, copies, covers and later changes stay.",
-            de "Preise und Angaben werden zurückgesetzt. Neue Bücher, Bestand, Cover und spätere Änderungen bleiben.";
+            en "Prices and details go back to what they were. New books, stock, covers and later changes are kept.",
+            de "Preise und Angaben werden zurückgesetzt. Neue Bücher, Bestand, Cover und spätere Änderungen bleiben erhalten.";
         undoing(books): en "Undoing: {books} so far", de "Wird zurückgenommen: bisher {books}";
         undone(books):
-            en "Undone: former values are back for {books}",
+            en "Undone: previous values restored for {books}",
             de "Zurückgenommen: frühere Werte für {books} wiederhergestellt";
         undo_stopped:
-            en "The undo has stopped, because a part of the shop did not answer. Undo again when all parts run.",
-            de "Das Zurücknehmen wurde beendet, weil ein Teil des Shops nicht antwortet. Wiederholen Sie es, wenn alle Teile laufen.";
+            en "Undoing stopped because part of the shop wasn’t responding. Try again when everything is running.",
+            de "Das Zurücknehmen wurde abgebrochen, weil ein Teil des Shops nicht geantwortet hat. Versuchen Sie es erneut, sobald alles wieder läuft.";
         kept: en "Not undone", de "Nicht zurückgenommen";
         kept_hint:
-            en "These values were changed after the import, or later changes depend on them. They stay.",
-            de "Diese Werte wurden nach dem Import geändert, oder spätere Änderungen hängen von ihnen ab. Sie bleiben.";
+            en "These values have been kept, because they were changed after the import or later changes depend on them.",
+            de "Diese Werte bleiben erhalten, weil sie nach dem Import geändert wurden oder spätere Änderungen von ihnen abhängen.";
 
         for_example(title): en "For example: {title}", de "Zum Beispiel: {title}";
         off_sale_hint(books):
-            en "{books}. If you sell one of them already, it stays on sale.",
+            en "{books}. Any that you already sell will stay on sale.",
             de "{books}. Was Sie davon schon verkaufen, bleibt im Verkauf.";
     }
 }

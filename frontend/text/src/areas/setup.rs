@@ -5,75 +5,81 @@ use crate::macros::texts;
 texts! {
     setup: SetupTexts {
         too_long(bytes, limit):
-            en "This text has {bytes} bytes; at most {limit}.",
-            de "Dieser Text hat {bytes} Bytes; erlaubt sind {limit}.";
+            en "This text is too long: it’s {bytes} bytes, and the limit is {limit}.",
+            de "Dieser Text ist zu lang: Er hat {bytes} Bytes, erlaubt sind {limit}.";
         no_country(text):
-            en "“{text}” is no country. Use its two letters, such as DE.",
-            de "„{text}“ ist kein Land. Schreiben Sie seine zwei Buchstaben, etwa DE.";
+            en "“{text}” isn’t a recognised country. Use the two-letter country code, such as DE.",
+            de "„{text}“ ist kein bekanntes Land. Geben Sie den zweistelligen Ländercode ein, etwa DE.";
         country_suggestion(text, code, name):
-            en "“{text}” is no country code. Write {code} for {name}.",
-            de "„{text}“ ist kein Ländercode. Schreiben Sie {code} für {name}.";
+            en "“{text}” isn’t a country code. Use {code} for {name}.",
+            de "„{text}“ ist kein Ländercode. Verwenden Sie {code} für {name}.";
         no_region(text, country):
-            en "“{text}” is no state or province of {country}. The shop knows those of the United States, Canada and Australia, such as NY.",
-            de "„{text}“ ist kein Bundesstaat und keine Provinz von {country}. Der Laden kennt die der USA, Kanadas und Australiens, etwa NY.";
+            en "“{text}” isn’t a recognised state or province for {country}. You can use those of the United States, Canada and Australia, such as NY.",
+            de "„{text}“ ist für {country} nicht als Bundesstaat oder Provinz bekannt. Möglich sind die der USA, Kanadas und Australiens, etwa NY.";
         no_zone(text):
-            en "“{text}” is no time zone. Write it like Europe/Berlin.",
-            de "„{text}“ ist keine Zeitzone. Schreiben Sie etwa Europe/Berlin.";
+            en "“{text}” isn’t a recognised time zone. Enter one such as Europe/Berlin.",
+            de "„{text}“ ist keine bekannte Zeitzone. Geben Sie zum Beispiel Europe/Berlin ein.";
         no_tax_mode_value(text):
-            en "“{text}” is neither “included” nor “added”.",
-            de "„{text}“ ist weder „included“ noch „added“.";
+            en "“{text}” isn’t valid here. Use “included” or “added”.",
+            de "„{text}“ ist hier nicht möglich. Erlaubt ist „included“ oder „added“.";
         no_delivery_price(line):
-            en "“{line}” is no price of a delivery. Write it like “DE 3.90” or “DE 3.90; 0 from 30”.",
-            de "„{line}“ ist kein Versandpreis. Schreiben Sie etwa „DE 3,90“ oder „DE 3,90; 0 ab 30“.";
-        two_delivery_prices(country): en "{country} has two lines.", de "{country} hat zwei Zeilen.";
+            en "“{line}” isn’t a valid delivery charge. Use the format “DE 3.90” or “DE 3.90; 0 from 30”.",
+            de "„{line}“ ist keine gültige Angabe für Versandkosten. Schreiben Sie etwa „DE 3,90“ oder „DE 3,90; 0 ab 30“.";
+        two_delivery_prices(country): en "{country} is listed twice.", de "{country} ist doppelt aufgeführt.";
         fraction_of_coin(amount):
-            en "A delivery for {amount} can't be paid: this currency has no decimals.",
-            de "Versandkosten von {amount} sind nicht zahlbar: Diese Währung hat keine Nachkommastellen.";
+            en "A delivery charge of {amount} isn’t possible, because this currency has no decimal places.",
+            de "Versandkosten von {amount} sind nicht möglich, weil diese Währung keine Nachkommastellen hat.";
         no_rate(line):
-            en "“{line}” is no tax rate. Write it like “DE 7”, “DE standard 19”, “US-NY 8.875” or “DE 9 from 2027-01-01”.",
-            de "„{line}“ ist kein Steuersatz. Schreiben Sie etwa „DE 7“, „DE standard 19“, „US-NY 8,875“ oder „DE 9 ab 1.1.2027“.";
+            en "“{line}” isn’t a valid tax rate. Use the format “DE 7”, “DE standard 19”, “US-NY 8.875” or “DE 9 from 2027-01-01”.",
+            de "„{line}“ ist kein gültiger Steuersatz. Schreiben Sie etwa „DE 7“, „DE standard 19“, „US-NY 8,875“ oder „DE 9 ab 1.1.2027“.";
         no_reason(line):
-            en "“{line}” has an unknown reason. Write “export”, “small business”, “zero-rated” or “reverse charge”.",
-            de "„{line}“ hat einen unbekannten Grund. Schreiben Sie „Ausfuhr“, „Kleinunternehmer“, „Nullsatz“ oder „reverse charge“.";
+            en "The reason in “{line}” isn’t recognised. Use “export”, “small business”, “zero-rated” or “reverse charge”.",
+            de "Der Grund in „{line}“ ist unbekannt. Möglich sind „Ausfuhr“, „Kleinunternehmer“, „Nullsatz“ und „reverse charge“.";
         two_rates(place, first, second):
-            en "{place} has two lines for the same goods and day: “{first}” and “{second}”. For goods other than books, write “standard” before the rate.",
-            de "{place} hat zwei Zeilen für dieselben Waren und denselben Tag: „{first}“ und „{second}“. Für andere Waren als Bücher schreiben Sie „standard“ vor den Satz.";
+            en "{place} has two rates for the same goods and date: “{first}” and “{second}”. For goods other than books, put “standard” before the rate.",
+            de "Für {place} gibt es zwei Sätze für dieselben Waren und dasselbe Datum: „{first}“ und „{second}“. Für andere Waren als Bücher schreiben Sie „standard“ vor den Satz.";
         short_year(line):
-            en "“{line}”: write the year with four digits, such as 2027-01-01.",
+            en "“{line}”: use four digits for the year, as in 2027-01-01.",
             de "„{line}“: Schreiben Sie das Jahr mit vier Ziffern, etwa 1.1.2027.";
         fraction(line, percent, rate):
-            en "“{line}”: Is {percent}\u{a0}% meant? Then write {percent}. If {rate}\u{a0}% is right, add the percent sign.",
-            de "„{line}“: Sind {percent}\u{a0}% gemeint? Dann schreiben Sie {percent}. Wenn {rate}\u{a0}% stimmt, ergänzen Sie das Prozentzeichen.";
+            en "“{line}”: did you mean {percent}\u{a0}%? If so, enter {percent}. If you did mean {rate}\u{a0}%, add the percent sign.",
+            de "„{line}“: Meinen Sie {percent}\u{a0}%? Dann schreiben Sie {percent}. Wenn {rate}\u{a0}% stimmt, ergänzen Sie das Prozentzeichen.";
         country_missing:
-            en "The tax rates need the shop's country: it decides the tax of collected orders.",
-            de "Die Steuersätze brauchen das Land des Ladens: Es bestimmt die Steuer abgeholter Bestellungen.";
+            en "To use tax rates, choose your shop’s country. It determines the tax on orders that are collected.",
+            de "Für die Steuersätze müssen Sie das Land Ihres Ladens angeben. Danach richtet sich die Steuer bei Abholung.";
         region_missing:
-            en "The tax rates need the shop's state or province: it decides the tax of collected orders.",
-            de "Die Steuersätze brauchen den Bundesstaat des Ladens: Er bestimmt die Steuer abgeholter Bestellungen.";
+            en "To use tax rates, choose your shop’s state or province. It determines the tax on orders that are collected.",
+            de "Für die Steuersätze müssen Sie den Bundesstaat Ihres Ladens angeben. Danach richtet sich die Steuer bei Abholung.";
         no_rate_today(place):
-            en "There is no rate for today for books in {place}, where the shop is. Add a rate without a date.",
-            de "Für Bücher in {place}, wo der Laden ist, gilt heute kein Steuersatz. Ergänzen Sie einen Satz ohne Datum.";
+            en "There’s no current tax rate for books in {place}, where your shop is based. Add a rate without a start date.",
+            de "Für Bücher in {place}, dem Standort Ihres Ladens, gilt derzeit kein Steuersatz. Ergänzen Sie einen Satz ohne Datum.";
         no_choice(text, values):
-            en "“{text}” is not possible here. Use {values}, or nothing.",
-            de "„{text}“ ist hier nicht möglich. Erlaubt ist {values} oder nichts.";
+            en "“{text}” isn’t valid here. Use {values}, or leave it blank.",
+            de "„{text}“ ist hier nicht möglich. Verwenden Sie {values} oder lassen Sie das Feld leer.";
         late_reminder(days):
-            en "The reminder has to come before the last day to collect. Enter a number below {days}.",
-            de "Die Erinnerung muss vor dem letzten Abholtag kommen. Geben Sie eine Zahl unter {days} ein.";
-        no_mail_name(line): en "“{line}” names no mail and language.", de "„{line}“ nennt keine E-Mail und Sprache.";
+            en "The reminder must be sent before the last day for collection. Enter a number below {days}.",
+            de "Die Erinnerung muss vor dem letzten Abholtag verschickt werden. Geben Sie eine Zahl unter {days} ein.";
+        no_mail_name(line):
+            en "“{line}” doesn’t specify an email and a language.",
+            de "Aus „{line}“ geht nicht hervor, welche E-Mail und welche Sprache gemeint sind.";
         no_mail_server:
             en "Enter a server such as mail.example, and a port such as 587.",
             de "Geben Sie einen Server wie mail.example ein und einen Port wie 587.";
-        no_sender: en "Mails need a valid sender.", de "E-Mails brauchen einen gültigen Absender.";
-        no_url: en "Mails need the shop's web address.", de "E-Mails brauchen die Webadresse des Ladens.";
+        no_sender:
+            en "To send emails, you need a valid sender address.",
+            de "Für den E-Mail-Versand brauchen Sie eine gültige Absenderadresse.";
+        no_url:
+            en "To send emails, you need to enter the shop’s web address.",
+            de "Für den E-Mail-Versand müssen Sie die Webadresse des Shops eintragen.";
         no_currency(text):
-            en "“{text}” is no currency that the shop can have. Choose one from the list.",
-            de "„{text}“ ist keine Währung, die der Laden führen kann. Wählen Sie aus der Liste.";
+            en "“{text}” isn’t a supported currency. Choose one from the list.",
+            de "Die Währung „{text}“ wird nicht unterstützt. Wählen Sie eine aus der Liste.";
         currency_has_documents:
-            en "The currency is fixed, because the shop has issued an invoice.",
-            de "Die Währung steht fest, weil der Laden eine Rechnung ausgestellt hat.";
+            en "The currency can’t be changed, because the shop has already issued an invoice.",
+            de "Die Währung lässt sich nicht mehr ändern, weil der Shop bereits eine Rechnung ausgestellt hat.";
         currency_has_orders:
-            en "The currency is fixed, because the shop has orders, and no sample books.",
-            de "Die Währung steht fest, weil der Laden Bestellungen und keine Beispielbücher hat.";
+            en "The currency can’t be changed, because the shop has taken orders and has no sample books.",
+            de "Die Währung lässt sich nicht mehr ändern, weil der Shop bereits Bestellungen und keine Beispielbücher hat.";
 
         choose_country: en "Choose a country.", de "Wählen Sie ein Land.";
         choose_from_list: en "Choose one from the list.", de "Wählen Sie aus der Liste.";
@@ -81,58 +87,58 @@ texts! {
             en "Enter the amount in figures, such as {example}.",
             de "Geben Sie den Betrag in Ziffern ein, etwa {example}.";
         second_price:
-            en "This country has a price for such orders already. Enter another total, or remove the row.",
-            de "Dieses Land hat für solche Bestellungen schon einen Preis. Geben Sie einen anderen Bestellwert ein, oder entfernen Sie die Zeile.";
+            en "This country already has a price for this order value. Enter a different value, or remove the row.",
+            de "Für dieses Land gibt es schon einen Preis zu diesem Bestellwert. Geben Sie einen anderen Bestellwert ein oder entfernen Sie die Zeile.";
         no_base_price:
-            en "This country needs a price for any order too. Leave this field empty, or add such a row.",
-            de "Dieses Land braucht auch einen Preis für jeden Bestellwert. Lassen Sie dieses Feld leer, oder ergänzen Sie eine solche Zeile.";
+            en "This country also needs a price with no minimum order. Leave this field blank, or add a row without a minimum.",
+            de "Für dieses Land fehlt ein Preis ohne Mindestbestellwert. Lassen Sie dieses Feld leer oder ergänzen Sie eine Zeile ohne Mindestbestellwert.";
         no_class:
-            en "Name the goods with one word that is no state, such as e-books.",
-            de "Benennen Sie die Waren mit einem Wort, das kein Bundesstaat ist, etwa E-Books.";
+            en "Enter one word for this type of goods, such as e-books. It can’t be the name of a state.",
+            de "Geben Sie für die Warenart ein einzelnes Wort ein, etwa E-Books. Es darf kein Bundesstaat sein.";
         no_percentage:
-            en "Enter the rate in figures from 0 to 100, such as 7 or 5.5.",
-            de "Geben Sie den Satz in Ziffern von 0 bis 100 ein, etwa 7 oder 5,5.";
+            en "Enter the rate as a number from 0 to 100, such as 7 or 5.5.",
+            de "Geben Sie den Satz als Zahl von 0 bis 100 ein, etwa 7 oder 5,5.";
         rate_as_fraction(percent, rate):
-            en "Is {percent}\u{a0}% meant? Then enter {percent}. If {rate}\u{a0}% is right, add the percent sign.",
-            de "Sind {percent}\u{a0}% gemeint? Dann geben Sie {percent} ein. Wenn {rate}\u{a0}% stimmt, ergänzen Sie das Prozentzeichen.";
+            en "Did you mean {percent}\u{a0}%? If so, enter {percent}. If you did mean {rate}\u{a0}%, add the percent sign.",
+            de "Meinen Sie {percent}\u{a0}%? Dann geben Sie {percent} ein. Wenn {rate}\u{a0}% stimmt, ergänzen Sie das Prozentzeichen.";
         reason_needs_zero:
-            en "Only a rate of 0 has a reason, and only one from the list.",
-            de "Nur der Satz 0 hat einen Grund, und nur einen aus der Liste.";
+            en "You can only give a reason for a rate of 0, and it must be one from the list.",
+            de "Einen Grund können Sie nur beim Satz 0 angeben, und er muss aus der Liste stammen.";
         no_day:
-            en "Enter a day whose year has four digits, such as 2027-01-01.",
-            de "Geben Sie einen Tag mit vierstelligem Jahr ein, etwa 1.1.2027.";
+            en "Enter a date with a four-digit year, such as 2027-01-01.",
+            de "Geben Sie ein Datum mit vierstelliger Jahreszahl ein, etwa 1.1.2027.";
         second_rate:
-            en "These goods have a rate for this place and day already. Choose other goods, or another first day.",
-            de "Diese Waren haben für diesen Ort und Tag schon einen Satz. Wählen Sie andere Waren oder einen anderen ersten Tag.";
+            en "These goods already have a rate for this place and date. Choose different goods or a different start date.",
+            de "Für diese Waren gibt es an diesem Ort und Datum schon einen Satz. Wählen Sie andere Waren oder einen anderen Stichtag.";
         hash_in_mail:
-            en "No line can begin with #. Put a space before it.",
-            de "Keine Zeile kann mit # beginnen. Setzen Sie ein Leerzeichen davor.";
+            en "A line can’t begin with #. Put a space before it.",
+            de "Zeilen dürfen nicht mit # beginnen. Setzen Sie ein Leerzeichen davor.";
         second_mail_text:
-            en "This e-mail has a text in this language already. Remove one of the two.",
-            de "Diese E-Mail hat in dieser Sprache schon einen Text. Entfernen Sie einen der beiden.";
+            en "This email already has a text in this language. Remove one of the two.",
+            de "Für diese E-Mail gibt es in dieser Sprache schon einen Text. Entfernen Sie einen der beiden.";
 
         no_rates:
-            en "The shop has no tax rates, so orders and invoices have no tax.",
-            de "Der Laden hat keine Steuersätze. Bestellungen und Rechnungen haben daher keine Steuer.";
+            en "You haven’t set any tax rates, so orders and invoices don’t show any tax.",
+            de "Sie haben keine Steuersätze hinterlegt. Bestellungen und Rechnungen weisen daher keine Steuer aus.";
         no_tax_mode:
-            en "Your prices include the tax. Shops in your country usually add it at the checkout: please choose.",
-            de "Ihre Preise enthalten die Steuer. In Ihrem Land wird sie meist an der Kasse aufgeschlagen: Bitte wählen Sie.";
+            en "Your prices currently include tax, but shops in your country usually add it at checkout. Please choose which you want.",
+            de "Ihre Preise enthalten derzeit die Steuer. In Ihrem Land wird sie aber meist an der Kasse aufgeschlagen. Bitte legen Sie fest, was gelten soll.";
         zero_without_reason:
-            en "Invoices call your books “zero-rated”. If you are exempt as a small business, choose that as the reason of the rate.",
-            de "Rechnungen nennen für Ihre Bücher den „Nullsatz“. Wenn Sie Kleinunternehmer sind, wählen Sie das als Grund des Steuersatzes.";
+            en "Your invoices show books as “zero-rated”. If you’re exempt as a small business, choose that as the reason for the rate.",
+            de "Auf Rechnungen steht bei Ihren Büchern „Nullsatz“. Wenn Sie Kleinunternehmer sind, wählen Sie das als Grund für den Steuersatz.";
         mistyped_iban(beginning):
-            en "The IBAN that begins with {beginning} has a typing error: its check digits don't fit.",
-            de "Die IBAN, die mit {beginning} beginnt, hat einen Tippfehler: Ihre Prüfziffern passen nicht.";
+            en "There’s a typo in the IBAN beginning {beginning}: its check digits don’t match.",
+            de "Die IBAN, die mit {beginning} beginnt, enthält einen Tippfehler: Die Prüfziffern stimmen nicht.";
         no_time_zone:
-            en "The shop has no time zone, so the days of invoices and reports are those of UTC.",
-            de "Der Laden hat keine Zeitzone. Die Tage von Rechnungen und Berichten gelten daher in UTC.";
+            en "You haven’t set a time zone, so the dates on invoices and reports are in UTC.",
+            de "Sie haben keine Zeitzone festgelegt. Das Datum auf Rechnungen und in Berichten richtet sich daher nach UTC.";
 
         only_book_rate(country):
-            en "{country} has a tax rate for books, but not for all your other goods. Add it: until then they get your own country’s rate.",
-            de "{country} hat einen Steuersatz für Bücher, aber nicht für alle anderen Waren. Ergänzen Sie ihn: Bis dahin gilt dafür der Satz Ihres Landes.";
+            en "{country} has a tax rate for books, but not for all your other goods. Add the missing rates. Until you do, your own country’s rate applies.",
+            de "Für {country} gibt es einen Steuersatz für Bücher, aber nicht für alle anderen Waren. Ergänzen Sie die fehlenden Sätze. Bis dahin gilt der Satz Ihres Landes.";
 
         other_url(url):
-            en "The shop is at {url}, but links in mails lead to another web address. Empty that field.",
-            de "Der Shop ist unter {url} erreichbar, aber Links in E-Mails führen zu einer anderen Webadresse. Leeren Sie dieses Feld.";
+            en "Your shop is at {url}, but links in emails go to a different address. Clear the “Web address” field.",
+            de "Der Shop ist unter {url} erreichbar, aber Links in E-Mails führen zu einer anderen Adresse. Leeren Sie das Feld „Webadresse“.";
     }
 }
