@@ -73,32 +73,37 @@ wording! {
         Row(value): en "{value}", de "{value}";
         Import(value): en "{value}", de "{value}";
         Stock(value): en "{value}", de "{value}";
-        Cover(reason): de "Das Bild eignet sich nicht als Umschlag: {reason}.";
+        Cover(reason):
+            en "This picture can’t be used as a cover: {reason}.",
+            de "Das Bild eignet sich nicht als Cover: {reason}.";
         At(place, reason): en "{place}: {reason}", de "{place}: {reason}";
         InField(place, field, reason): en "{place}, {field}: {reason}", de "{place}, {field}: {reason}";
-        Named(field, error): de "{field} {error}";
+        Named(field, error): en "{field} {error}", de "{field} {error}";
         Quoted(text, reason): en "{text:?}: {reason}", de "{text:?}: {reason}";
         LeftOut(text, reason): en "{text:?} was left out: {reason}", de "{text:?} wurde ausgelassen: {reason}";
         TakenAs(text, part, reason):
-            en "{text:?} was taken as {part}: {reason}",
+            en "{text:?} was read as {part}: {reason}",
             de "{text:?} wurde als {part} gelesen: {reason}";
         DefaultPrice(reason): en "the price for new books: {reason}", de "Der Preis für neue Bücher: {reason}";
         ShopCountry(reason): en "SHOP_COUNTRY: {reason}", de "SHOP_COUNTRY: {reason}";
-        AsExport(system, reason): en "as an export of {system}: {reason}", de "Als Export von {system}: {reason}";
+        AsExport(system, reason):
+            en "read as an export from {system}: {reason}",
+            de "Gelesen als Export aus {system}: {reason}";
         WithNote(reason, note): en "{reason}", de "{reason}";
         WorkbookUnreadable(reason):
-            en "this workbook can't be read: {reason}",
+            en "this workbook can’t be read: {reason}",
             de "Diese Arbeitsmappe ist nicht lesbar: {reason}";
         WorkbookTooLarge(reason):
+            en "this workbook is too large: {reason}. Save the sheet that lists your books as a CSV file",
             de "Diese Arbeitsmappe ist zu groß: {reason}. Speichern Sie das Blatt mit den Büchern als CSV";
         AfterBytes(n, error): en "after {n} bytes: {error}", de "Nach {n} Bytes: {error}";
         ReadingStopped(reason, n):
             en "{reason}. Reading stopped after {n} records",
-            de "{reason}. Das Lesen endete nach {n} Datensätzen";
+            de "{reason}. Das Einlesen wurde nach {n} Datensätzen abgebrochen";
         NothingImported(reason): en "{reason}. Nothing was imported", de "{reason}. Nichts wurde importiert";
         NotCompared(reason):
-            en "The file was not compared with the shop: {reason}",
-            de "Die Datei wurde nicht mit dem Shop verglichen: {reason}";
+            en "The file couldn’t be compared with your catalogue: {reason}",
+            de "Die Datei ließ sich nicht mit Ihrem Katalog vergleichen: {reason}";
         Text(value): de "{value}";
     }
 }

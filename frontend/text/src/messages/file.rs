@@ -6,46 +6,82 @@ use domain::message::{ColumnError, FileError, ListNote, OnixError, ReadingNote, 
 
 wording! {
     FileError {
-        Folder: de "Das ist ein Ordner: Wählen Sie eine Datei darin";
-        Replaced: de "Die Datei wurde ersetzt, während sie gelesen wurde";
+        Folder: en "this is a folder. Choose a file inside it", de "Das ist ein Ordner: Wählen Sie eine Datei darin";
+        Replaced:
+            en "the file was replaced while it was being read",
+            de "Die Datei wurde ersetzt, während sie gelesen wurde";
         Empty: de "Die Datei ist leer";
-        NoText: de "Diese Datei ist kein Text: Gelesen werden CSV, Excel und ONIX";
-        Pdf: de "Aus einem PDF lassen sich keine Bücher lesen: Bitten Sie um eine CSV-, Excel- oder ONIX-Datei";
-        Damaged: de "Die Datei ist nicht lesbar: Etwas darin ist beschädigt";
-        ArchiveUnreadable(error): de "Dieses Archiv ist nicht lesbar: {error}";
-        ArchiveEncrypted: de "Dieses Archiv hat ein Passwort: Entpacken Sie es zuerst";
+        NoText:
+            en "this type of file can’t be imported. Use a CSV, Excel or ONIX file",
+            de "Dieser Dateityp lässt sich nicht importieren. Verwenden Sie eine CSV-, Excel- oder ONIX-Datei";
+        Pdf:
+            en "books can’t be imported from a PDF. Ask for a CSV, Excel or ONIX file",
+            de "Aus einem PDF lassen sich keine Bücher importieren. Bitten Sie um eine CSV-, Excel- oder ONIX-Datei";
+        Damaged: en "the file is damaged and can’t be read", de "Die Datei ist beschädigt und lässt sich nicht lesen";
+        ArchiveUnreadable(error):
+            en "this archive can’t be read: {error}",
+            de "Dieses Archiv ist nicht lesbar: {error}";
+        ArchiveEncrypted:
+            en "this archive is password-protected. Unzip it first",
+            de "Dieses Archiv ist passwortgeschützt. Entpacken Sie es zuerst";
         ArchiveDamaged(error): de "Das Archiv ist beschädigt: {error}";
-        ArchiveEmpty: de "Dieses Archiv enthält keine Dateien";
-        NestedArchive(name): de "Dieses Archiv enthält ein weiteres, {name}: Entpacken Sie es zuerst";
+        ArchiveEmpty: en "this archive is empty", de "Dieses Archiv enthält keine Dateien";
+        NestedArchive(name):
+            en "this archive contains another archive, {name}. Unzip it first",
+            de "Dieses Archiv enthält ein weiteres, {name}: Entpacken Sie es zuerst";
         SeveralFiles(n, names):
+            en "this archive contains {n} files ({names}). Unzip it and import them one at a time",
             de "Dieses Archiv enthält {n} Dateien ({names}): Entpacken Sie es und importieren Sie sie einzeln";
-        UnknownEncoding(name): de "Der Zeichensatz {name:?} ist nicht bekannt: Wählen Sie einen aus der Liste";
+        UnknownEncoding(name):
+            en "the encoding {name:?} isn’t recognised. Choose one from the list",
+            de "Der Zeichensatz {name:?} ist nicht bekannt: Wählen Sie einen aus der Liste";
         WrongEncoding(name):
-            en "it has a letter that is not {name}: choose the file’s encoding under “More options”",
-            de "Ein Buchstabe ist nicht {name}; wählen Sie den Zeichensatz unter „Weitere Optionen“";
-        CutInLetter: de "Die Datei endet mitten in einem Buchstaben: Sie ist abgeschnitten";
-        CutInRow: de "Die Datei endet mitten in dieser Zeile: Sie ist abgeschnitten";
-        BookTooLarge(n): de "Ein Buch mit mehr als {n} MiB: Etwas darin ist nicht geschlossen";
-        OpenQuote: de "In dieser Zeile beginnt ein Anführungszeichen, das nie geschlossen wird";
+            en "the file contains a character that isn’t valid in {name}. Choose the file’s encoding under “More options”",
+            de "Die Datei enthält ein Zeichen, das in {name} ungültig ist. Wählen Sie den Zeichensatz unter „Weitere Optionen“";
+        CutInLetter:
+            en "the file is incomplete: it ends in the middle of a character",
+            de "Die Datei ist unvollständig: Sie endet mitten in einem Zeichen";
+        CutInRow:
+            en "the file is incomplete: it ends in the middle of this row",
+            de "Die Datei ist unvollständig: Sie endet mitten in dieser Zeile";
+        BookTooLarge(n):
+            en "the entry for one book is over {n} MiB. A closing quotation mark or tag is probably missing",
+            de "Der Eintrag für ein Buch ist größer als {n} MiB. Vermutlich fehlt ein schließendes Anführungszeichen oder Tag";
+        OpenQuote:
+            en "a quotation mark in this line is never closed",
+            de "Ein Anführungszeichen in dieser Zeile wird nie geschlossen";
         MissingQuote(n):
-            de "In Zeile {n} beginnt ein Text in Anführungszeichen und geht nach dem nächsten weiter: Ein Anführungszeichen fehlt";
+            en "a quotation mark is missing: the quoted text that starts in line {n} carries on past the next quotation mark",
+            de "Ein Anführungszeichen fehlt: Der Text, der in Zeile {n} beginnt, geht nach dem nächsten Anführungszeichen weiter";
     }
 }
 
 wording! {
     WorkbookError {
-        Empty: de "Die sichtbaren Blätter dieser Arbeitsmappe sind leer";
-        NoSpreadsheet: de "Diese OpenDocument-Datei ist keine Tabelle";
-        Encrypted: de "Sie hat ein Passwort. Speichern Sie sie ohne";
-        CutOff: de "Sie ist abgeschnitten";
+        Empty:
+            en "all visible sheets in this workbook are empty",
+            de "Die sichtbaren Blätter dieser Arbeitsmappe sind leer";
+        NoSpreadsheet: en "this OpenDocument file isn’t a spreadsheet", de "Diese OpenDocument-Datei ist keine Tabelle";
+        Encrypted:
+            en "it’s password-protected. Save it without a password",
+            de "Sie ist passwortgeschützt. Speichern Sie sie ohne Passwort";
+        CutOff: en "it’s incomplete", de "Sie ist unvollständig";
         TooDeep: de "Ihre Elemente sind zu tief verschachtelt";
-        UnknownEntity: de "Sie enthält eine unbekannte Entität";
+        UnknownEntity: en "it contains an unknown entity", de "Sie enthält eine unbekannte Entität";
         Span(n): de "Ihre Blätter umfassen {n} Zellen";
-        Memory(n): de "Texte und Formate brauchen mehr als {n} MiB Speicher";
-        UnpackedSize(n): de "Entpackt hat sie mehr als {n} GiB";
-        LongText: de "Sie enthält einen Text von mehreren MiB";
-        LongRecord: de "Sie enthält einen Text von mehr als 1 MiB";
-        LargePart(n): de "Sie enthält ein Bild oder einen anderen Teil von mehr als {n} MiB";
+        Memory(n):
+            en "its text and formatting need more than {n} MiB of memory",
+            de "Texte und Formate brauchen mehr als {n} MiB Speicher";
+        UnpackedSize(n): en "it’s larger than {n} GiB when unpacked", de "Entpackt ist sie größer als {n} GiB";
+        LongText:
+            en "it contains a piece of text that’s several MiB long",
+            de "Sie enthält einen Text von mehreren MiB";
+        LongRecord:
+            en "it contains a piece of text that’s over 1 MiB long",
+            de "Sie enthält einen Text von mehr als 1 MiB";
+        LargePart(n):
+            en "it contains a picture or other item larger than {n} MiB",
+            de "Sie enthält ein Bild oder einen anderen Teil von mehr als {n} MiB";
         Rows(n): de "Ein Blatt hat mehr als {n} Zeilen";
         Sheets(n): de "Sie hat mehr als {n} Blätter";
         LongRow(line, n): de "Zeile {line} hat mehr als {n} KiB Text";
@@ -56,80 +92,115 @@ wording! {
 
 wording! {
     ColumnError {
-        MappingSyntax(systems): de "Schreiben Sie title=Titel,price=Preis oder nennen Sie ein System: {systems}";
-        UnknownField(name, names): de "{name:?} ist keine Spalte; bekannt sind {names}";
-        MappingWithoutName(name): de "Auf {name}= folgt der Name der Spalte in der Datei";
+        MappingSyntax(systems):
+            en "use the format title=Titel,price=Preis, or enter one of these systems: {systems}",
+            de "Verwenden Sie das Format title=Titel,price=Preis oder geben Sie eines dieser Systeme an: {systems}";
+        UnknownField(name, names):
+            en "{name:?} isn’t a recognised column. Use one of these: {names}",
+            de "{name:?} ist keine bekannte Spalte. Möglich sind: {names}";
+        MappingWithoutName(name):
+            en "after {name}=, add the name of that column in your file",
+            de "Nach {name}= fehlt der Name der Spalte in Ihrer Datei";
         MappedTwice(field): en "{field} was chosen for two columns", de "{field} ist zwei Spalten zugeordnet";
-        Duplicate(name): de "Die Spalte {name} kommt zweimal vor";
-        Missing(name, field): de "Es gibt keine Spalte {name:?} (zugeordnet als {field})";
+        Duplicate(name): en "the column {name} appears twice", de "Die Spalte {name} kommt zweimal vor";
+        Missing(name, field):
+            en "the file has no column called {name:?} to import as {field}",
+            de "Es gibt keine Spalte {name:?} (zugeordnet als {field})";
         NoKey:
-            en "a file needs a column with the ISBN or a number of your own, by which its books are found again",
-            de "Eine Datei braucht eine Spalte mit der ISBN oder einer eigenen Nummer, an der die Bücher wiedererkannt werden";
+            en "the file needs an ISBN or SKU column, so that its books can be identified",
+            de "Die Datei braucht eine Spalte mit der ISBN oder SKU, damit sich die Bücher zuordnen lassen";
         UnclearKey(names, option):
-            en "a file needs a column with the ISBN or a number of your own; it has {names}",
-            de "Eine Datei braucht eine Spalte mit der ISBN oder einer eigenen Nummer; sie hat {names}";
+            en "the file needs an ISBN or SKU column. Columns found: {names}",
+            de "Die Datei braucht eine Spalte mit der ISBN oder SKU. Gefunden wurden: {names}";
         OnlyKeys:
-            en "this file names books, but says nothing about them: it needs a title, a price or copies",
-            de "Diese Datei nennt Bücher, sagt aber nichts über sie: Sie braucht Titel, Preis oder Bestand";
+            en "this file identifies books but has no details to import. Add a column for the title, price or copies",
+            de "Diese Datei enthält nur Nummern, aber keine Angaben zu den Büchern. Ergänzen Sie eine Spalte für Titel, Preis oder Bestand";
         UnmappedId:
-            en "if the column id has the numbers of this shop, add id=id to the names of the columns",
-            de "Wenn die Spalte id die Nummern dieses Shops enthält, ergänzen Sie id=id bei den Namen der Spalten";
+            en "if the “id” column contains this shop’s item numbers, add id=id to “Column names in the file” under “More options”",
+            de "Wenn die Spalte „id“ die Artikelnummern dieses Shops enthält, ergänzen Sie id=id unter „Weitere Optionen“ bei „Spaltennamen in der Datei“";
         UnclearId(option):
-            en "if the column id has the numbers of this shop, add id=id to the names of the columns",
-            de "Wenn die Spalte id die Nummern dieses Shops enthält, ergänzen Sie id=id bei den Namen der Spalten";
-        ValueInHeader(value): de "Die erste Zeile muss die Spalten benennen, enthält aber den Wert {value}";
+            en "if the “id” column contains this shop’s item numbers, add id=id to “Column names in the file” under “More options”",
+            de "Wenn die Spalte „id“ die Artikelnummern dieses Shops enthält, ergänzen Sie id=id unter „Weitere Optionen“ bei „Spaltennamen in der Datei“";
+        ValueInHeader(value):
+            en "the first line must contain the column headings, but it contains the value {value}",
+            de "In der ersten Zeile müssen die Spaltenüberschriften stehen, sie enthält aber den Wert {value}";
         NoHeader(known, names):
-            de "Die erste Zeile muss die Spalten benennen, etwa ISBN, Titel und Preis; sie enthält {names}";
+            en "the first line must contain column headings such as ISBN, Title and Price, but it contains {names}",
+            de "In der ersten Zeile müssen Spaltenüberschriften wie ISBN, Titel und Preis stehen, sie enthält aber {names}";
         Unknown(names, option):
-            en "unknown columns: {names}. Name them as in the example",
+            en "unrecognised columns: {names}. Use the same headings as the example",
             de "Unbekannte Spalten: {names}. Benennen Sie sie wie im Beispiel";
         Guessed(names, guess, option):
-            en "unknown columns: {names}. Name them as in the example",
+            en "unrecognised columns: {names}. Use the same headings as the example",
             de "Unbekannte Spalten: {names}. Benennen Sie sie wie im Beispiel";
         GuessedOptional(names, guess, option, without):
-            en "unknown columns: {names}. Name them as in the example",
+            en "unrecognised columns: {names}. Use the same headings as the example",
             de "Unbekannte Spalten: {names}. Benennen Sie sie wie im Beispiel";
     }
 }
 
 wording! {
     OnixError {
-        LateDeclaration: de "Eine XML-Deklaration steht mitten in der Datei";
+        LateDeclaration:
+            en "there’s an XML declaration in the middle of the file",
+            de "Eine XML-Deklaration steht mitten in der Datei";
         OtherXml: de "Dieses XML ist keine ONIX-Nachricht";
         NoMessage: de "Diese Datei enthält keine ONIX-Nachricht";
-        CutInMessage: de "Die Datei endet vor ihrer Nachricht: Sie ist abgeschnitten";
-        CutInRecord: de "Die Datei endet mitten in diesem Datensatz: Sie ist abgeschnitten";
+        CutInMessage:
+            en "the file is incomplete: it ends in the middle of the ONIX message",
+            de "Die Datei ist unvollständig: Sie endet mitten in der ONIX-Nachricht";
+        CutInRecord:
+            en "the file is incomplete: it ends in the middle of this record",
+            de "Die Datei ist unvollständig: Sie endet mitten in diesem Datensatz";
         TooDeep: de "Elemente sind zu tief verschachtelt";
-        UnknownEntity(name): de "&{name}; ist kein Zeichen";
-        OwnEntities: de "Die Datei deklariert eigene Entitäten, die nicht gelesen werden";
-        Release2: de "Das ist ONIX 2.1, das 2014 endete: Bitten Sie den Absender um ONIX 3";
-        OtherRelease(release): de "ONIX {release} wird nicht gelesen, nur ONIX 3";
+        UnknownEntity(name): en "&{name}; isn’t a recognised character", de "&{name}; ist kein bekanntes Zeichen";
+        OwnEntities:
+            en "the file declares its own entities, which aren’t supported",
+            de "Die Datei deklariert eigene Entitäten. Das wird nicht unterstützt";
+        Release2:
+            en "this is ONIX 2.1, which was retired in 2014. Ask the sender for ONIX 3",
+            de "Das ist ONIX 2.1, das 2014 eingestellt wurde. Bitten Sie den Absender um ONIX 3";
+        OtherRelease(release):
+            en "ONIX {release} isn’t supported, only ONIX 3",
+            de "ONIX {release} wird nicht unterstützt, nur ONIX 3";
         TestRecord: de "Das ist ein Testdatensatz";
         NotAnnounced(day):
+            en "the publisher doesn’t allow this title to be announced or ordered before {day}. Import it again on that day",
             de "Der Verlag erlaubt vor dem {day} weder die Ankündigung noch Bestellungen: Importieren Sie den Titel an diesem Tag noch einmal";
         NoSalesRights(country): de "Der Verlag bietet den Titel in {country} nicht zum Verkauf an";
-        TradePack: de "Das ist ein Paket für den Handel";
-        NoBook(number): de "Die Nummer {number} gehört zu keinem Buch";
-        NoIsbn: de "fehlt (ProductIDType 15, 03 oder 02), sodass das Buch nicht wiedererkannt würde";
-        Missing: de "fehlt";
-        Free: de "Das Buch ist kostenlos";
-        NoPriceYet: de "Das Buch hat noch keinen Preis";
-        NotSoldSeparately: de "Das Buch wird nicht einzeln verkauft";
-        PriceOnRequest: de "Der Lieferant nennt den Preis auf Anfrage";
-        OtherCountries: de "fehlt für das Land dieses Shops";
-        NoConsumerPrice: de "Es gibt heute keinen Ladenpreis, nur andere wie den Einkaufspreis";
+        TradePack: en "this is a trade-only pack", de "Das ist ein Paket für den Handel";
+        NoBook(number): en "{number} isn’t the number of a book", de "Die Nummer {number} gehört zu keinem Buch";
+        NoIsbn:
+            en "missing (ProductIDType 15, 03 or 02), so the book can’t be identified",
+            de "fehlt (ProductIDType 15, 03 oder 02), daher lässt sich das Buch nicht zuordnen";
+        Missing: en "missing", de "fehlt";
+        Free: en "the book is free of charge", de "Das Buch ist kostenlos";
+        NoPriceYet: en "the book doesn’t have a price yet", de "Das Buch hat noch keinen Preis";
+        NotSoldSeparately: en "the book isn’t sold separately", de "Das Buch wird nicht einzeln verkauft";
+        PriceOnRequest:
+            en "the supplier only gives the price on request",
+            de "Der Lieferant nennt den Preis auf Anfrage";
+        OtherCountries: en "missing for your shop’s country", de "fehlt für das Land dieses Shops";
+        NoConsumerPrice:
+            en "there’s no current retail price, only other prices such as the trade price",
+            de "Es gibt keinen aktuellen Ladenpreis, nur andere Preise wie den Einkaufspreis";
         UnknownCountry:
-            en "it depends on the country: choose the shop’s country in the settings",
+            en "this depends on the country. Choose your shop’s country under Settings",
             de "hängt vom Land ab: Wählen Sie das Land des Shops in den Einstellungen";
-        IncompleteTax: de "ist ohne Steuer, und die Steuer fehlt";
-        NoTax: de "ist ohne Steuer, und der Datensatz nennt sie nicht";
+        IncompleteTax:
+            en "the price excludes tax, and the tax is missing",
+            de "ist ein Nettopreis, und die Steuer fehlt";
+        NoTax:
+            en "the price excludes tax, and the record doesn’t say how much tax to add",
+            de "ist ein Nettopreis, und der Datensatz enthält keine Steuerangabe";
         OtherCurrencies(ours, others, code):
-            en "there is none in {ours}, only in {others}. With the currency {code} under “More options”, its number is taken as it is",
-            de "fehlt in {ours}, es gibt ihn nur in {others}. Mit der Währung {code} unter „Weitere Optionen“ wird die Zahl unverändert übernommen";
+            en "there’s no price in {ours}, only in {others}. To use that figure without converting it, enter {code} as the currency under “More options”",
+            de "ist nicht in {ours} angegeben, nur in {others}. Um den Betrag ohne Umrechnung zu übernehmen, tragen Sie unter „Weitere Optionen“ die Währung {code} ein";
         UnknownCurrency(others, code):
-            en "there is one in {others}, and the currency of the shop is not known. With the currency {code} under “More options”, its number is taken as it is",
-            de "steht in {others} da, und die Währung des Shops ist nicht bekannt. Mit der Währung {code} unter „Weitere Optionen“ wird die Zahl unverändert übernommen";
+            en "the price is in {others}, and your shop’s currency isn’t known. To use that figure without converting it, enter {code} as the currency under “More options”",
+            de "ist in {others} angegeben, und die Währung des Shops ist nicht bekannt. Um den Betrag ohne Umrechnung zu übernehmen, tragen Sie unter „Weitere Optionen“ die Währung {code} ein";
         LaterPrice(price, day):
+            en "{price} applies from {day}. Import the file again on that day",
             de "{price} gilt ab {day}: Importieren Sie die Datei an diesem Tag noch einmal";
     }
 }
@@ -137,43 +208,70 @@ wording! {
 wording! {
     ListNote {
         Totals(name, available, missing, gone):
+            en "Titles listed by {name}: {available} available, {missing} temporarily unavailable and {gone} discontinued.",
             de "{name} meldet {available} Titel als lieferbar, {missing} als zurzeit nicht lieferbar und {gone} als vergriffen.";
-        Dropped(n): de "Titel, die nicht mehr in der Liste stehen und über sie nicht mehr bestellbar sind: {n}.";
-        Changed(n): de "Titel mit anderer Lieferbarkeit als in der letzten Liste: {n}.";
-        Corrected(n): de "Bücher, die Titel, Autor, Thema oder Erstverkaufstag so behalten, wie Ihr Team sie erfasst hat: {n}.";
-        Recalled: de "Die Datei wurde mit den Antworten zur letzten Datei dieses Lieferanten mit denselben Spalten gelesen.";
-        NotRemembered: de "Die Antworten ließen sich nicht beim Lieferanten speichern. Der nächste Import fragt deshalb noch einmal.";
-        NoWholeList: de "Der Shop hat keine Gesamtliste dieses Lieferanten. Bestellbar sind deshalb nur die Titel dieser Datei.";
+        Dropped(n):
+            en "Titles that are no longer on the list, so customers can’t order them from it: {n}.",
+            de "Titel, die nicht mehr in der Liste stehen und über sie nicht mehr bestellbar sind: {n}.";
+        Changed(n):
+            en "Titles whose availability has changed since the last list: {n}.",
+            de "Titel, deren Lieferbarkeit sich seit der letzten Liste geändert hat: {n}.";
+        Corrected(n):
+            en "Books that keep the title, author, topic or on-sale date entered by your staff: {n}.",
+            de "Bücher, die Titel, Autor, Thema oder Erstverkaufstag so behalten, wie Ihr Team sie erfasst hat: {n}.";
+        Recalled:
+            en "This file has the same columns as an earlier file from this supplier, so your previous answers were used.",
+            de "Diese Datei hat dieselben Spalten wie eine frühere Datei dieses Lieferanten. Ihre letzten Antworten wurden deshalb übernommen.";
+        NotRemembered:
+            en "Your answers couldn’t be saved for this supplier, so you’ll be asked again next time.",
+            de "Ihre Antworten ließen sich für diesen Lieferanten nicht speichern. Beim nächsten Import werden Sie deshalb erneut gefragt.";
+        NoWholeList:
+            en "The shop doesn’t have a full list from this supplier, so customers can only order the titles in this file.",
+            de "Der Shop hat keine Gesamtliste dieses Lieferanten. Bestellbar sind deshalb nur die Titel dieser Datei.";
     }
 }
 
 wording! {
     ReadingNote {
-        Export(system): de "Gelesen als Export von {system}";
-        Sheet(name, others): de "Gelesen wurde das Blatt {name:?}, nicht {others}";
-        SheetAmongMany(name, others, n): de "Gelesen wurde das Blatt {name:?}, nicht {others} und {n} weitere";
+        Export(system): en "Read as an export from {system}", de "Gelesen als Export aus {system}";
+        Sheet(name, others):
+            en "Only the sheet {name:?} was read, not {others}",
+            de "Gelesen wurde das Blatt {name:?}, nicht {others}";
+        SheetAmongMany(name, others, n):
+            en "Only the sheet {name:?} was read, not {others} or {n} more",
+            de "Gelesen wurde das Blatt {name:?}, nicht {others} und {n} weitere";
         Encoding(name):
-            en "Read as {name}. If letters are wrong, choose the file’s encoding under “More options”",
-            de "Gelesen als {name}. Falls Buchstaben falsch sind, wählen Sie den Zeichensatz unter „Weitere Optionen“";
-        RepairedLetters(n): de "Buchstaben, die nicht UTF-8 waren und als Windows-1252 gelesen wurden: {n}";
+            en "Read as {name}. If characters look wrong, choose the file’s encoding under “More options”",
+            de "Gelesen als {name}. Falls Zeichen falsch dargestellt werden, wählen Sie den Zeichensatz unter „Weitere Optionen“";
+        RepairedLetters(n):
+            en "Characters that weren’t valid UTF-8 and were read as Windows-1252: {n}",
+            de "Zeichen, die kein gültiges UTF-8 waren und als Windows-1252 gelesen wurden: {n}";
         IgnoredColumns(names): de "Nicht importierte Spalten: {names}";
-        StrayCells(n): de "Zellen in Spalten ohne Namen wurden nicht importiert; die erste steht in Zeile {n}";
+        StrayCells(n):
+            en "Cells in columns with no heading weren’t imported. The first is in line {n}",
+            de "Zellen in Spalten ohne Überschrift wurden nicht importiert. Die erste steht in Zeile {n}";
         PicturesNotImported(n):
-            en "Pictures that the file names and that are not imported: {n}. To import them, upload a zip archive of the file and its pictures",
-            de "Bilder, die die Datei nennt und die nicht importiert werden: {n}. Laden Sie dafür ein Zip-Archiv mit der Datei und ihren Bildern hoch";
-        CoversOnline(n): de "Cover, die die Datei mit einer Webadresse nennt: {n}. Sie können sie nach dem Import abrufen";
+            en "Pictures listed in the file but not imported: {n}. To import them, upload a zip file containing both the file and its pictures",
+            de "In der Datei aufgeführte, aber nicht importierte Bilder: {n}. Um sie zu importieren, laden Sie ein Zip-Archiv mit der Datei und den Bildern hoch";
+        CoversOnline(n):
+            en "Covers that the file links to: {n}. You can fetch them after the import",
+            de "In der Datei verlinkte Cover: {n}. Sie können sie nach dem Import abrufen";
         UnusedPictures(n, name):
-            de "Bilder im Archiv, die zu keiner Zeile gehören: {n}, etwa „{name}“. Benennen Sie jedes nach seiner ISBN, oder nennen Sie es in einer Spalte Cover";
+            en "Pictures in the archive that don’t match any row: {n}, such as “{name}”. Use the book’s ISBN as the file name, or list the picture in a “cover” column",
+            de "Bilder im Archiv, die zu keiner Zeile passen: {n}, etwa „{name}“. Benennen Sie jedes Bild nach der ISBN des Buchs oder tragen Sie es in einer Spalte „Cover“ ein";
         CoversImported(n, failed):
             en "Covers imported: {n}. Not imported: {failed}.",
             de "Importierte Cover: {n}. Nicht importiert: {failed}.";
         TaxedAsBooks(n):
-            de "Neue Artikel ohne ISBN und Steuerklasse, die wie Bücher besteuert werden: {n}. Geben Sie anderen Waren ihre Klasse";
+            en "New items with no ISBN or tax class, which are taxed as books: {n}. Set a tax class for any that aren’t books",
+            de "Neue Artikel ohne ISBN und Steuerklasse, die wie Bücher besteuert werden: {n}. Weisen Sie anderen Waren die passende Steuerklasse zu";
         UnknownSuppliers(names):
-            de "Die Spalte supply nennt Lieferanten, die der Shop nicht hat: {names}. Die Kundschaft kann diese Bücher erst bestellen, wenn Sie den Lieferanten in den Einstellungen anlegen";
+            en "The “supply” column lists suppliers you haven’t set up: {names}. Customers can’t order these books until you add the suppliers under Settings",
+            de "Die Spalte „supply“ enthält Lieferanten, die noch nicht angelegt sind: {names}. Diese Bücher sind erst bestellbar, wenn Sie die Lieferanten in den Einstellungen anlegen";
         FarAboveNew(n):
             de "Gebrauchte Exemplare, die weit mehr kosten als das neue Buch: {n}";
         UsedBesideStock(n):
-            de "Gebrauchte Varianten, die neben ein vorrätiges Buch kommen: {n}. Hat ein früherer Import sie zu dessen Bestand gezählt, importieren Sie diese Datei als Inventur";
+            en "Used variants added alongside a book you stock: {n}. If an earlier import included them in that book’s stock, import this file as a stock count",
+            de "Gebrauchte Varianten, die zusätzlich zu einem vorrätigen Buch angelegt werden: {n}. Hat ein früherer Import sie zu dessen Bestand gezählt, importieren Sie diese Datei als Inventur";
     }
 }

@@ -7,57 +7,71 @@ use domain::message::{BookKey, ImportError, RowRemark, StockRemark};
 wording! {
     ImportError {
         TooLarge(n):
-            en "The file has more than {n} MiB. Send it in parts.",
-            de "Die Datei hat mehr als {n} MiB. Senden Sie sie in Teilen.";
+            en "The file is larger than {n} MiB. Split it into smaller files.",
+            de "Die Datei ist größer als {n} MiB. Teilen Sie sie in kleinere Dateien auf.";
         DiskFull:
-            en "The shop’s disk is full; nothing was imported.",
-            de "Der Speicherplatz des Shops ist voll; nichts wurde importiert.";
+            en "The server has run out of disk space, so nothing was imported.",
+            de "Auf dem Server ist kein Speicherplatz mehr frei, daher wurde nichts importiert.";
         NotStored:
-            en "The shop can’t store the file; nothing was imported.",
-            de "Der Shop kann die Datei nicht speichern; nichts wurde importiert.";
+            en "The file couldn’t be stored, so nothing was imported.",
+            de "Die Datei ließ sich nicht speichern, daher wurde nichts importiert.";
         FileGone:
-            en "The shop no longer has the file. Send it again.",
-            de "Der Shop hat die Datei nicht mehr. Senden Sie sie noch einmal.";
+            en "The shop no longer has this file. Upload it again.",
+            de "Die Datei liegt dem Shop nicht mehr vor. Laden Sie sie noch einmal hoch.";
         Busy:
-            en "Other files are being imported; wait until one of them is done.",
+            en "Other files are being imported. Wait for one of them to finish.",
             de "Andere Dateien werden gerade importiert; warten Sie, bis eine fertig ist.";
-        UploadClosed: de "Dieser Import nimmt keine Daten mehr an.";
-        UploadIncomplete: de "Die Datei kam nicht vollständig an.";
-        ColumnsNotChosen: de "Die Spalten wurden nicht rechtzeitig zugeordnet. Senden Sie die Datei noch einmal.";
+        UploadClosed: en "This upload can’t accept any more data.", de "Dieser Import nimmt keine Daten mehr an.";
+        UploadIncomplete: en "The upload didn’t finish.", de "Die Datei wurde nicht vollständig übertragen.";
+        ColumnsNotChosen:
+            en "The columns weren’t matched in time. Upload the file again.",
+            de "Die Spalten wurden nicht rechtzeitig zugeordnet. Laden Sie die Datei noch einmal hoch.";
         BadRows:
-            de "Die Datei hat fehlerhafte Zeilen; nichts wurde importiert. Korrigieren Sie sie oder importieren Sie nur die guten.";
+            en "Some rows have errors, so nothing was imported. Correct them, or import only the valid rows.",
+            de "Die Datei enthält fehlerhafte Zeilen, daher wurde nichts importiert. Korrigieren Sie diese oder importieren Sie nur die gültigen Zeilen.";
         Unreadable: de "Die Datei war nicht lesbar.";
-        EndUnreadable: de "Die Datei war nicht bis zum Ende lesbar.";
+        EndUnreadable: en "The file couldn’t be read to the end.", de "Die Datei war nicht bis zum Ende lesbar.";
         ReplicaDown(error):
-            en "A part of the shop does not answer, and an import needs all of them. Try again in a moment.",
-            de "Ein Teil des Shops antwortet nicht, und ein Import braucht alle. Versuchen Sie es gleich noch einmal.";
+            en "Part of the shop isn’t responding, and imports need every part to be running. Try again in a moment.",
+            de "Ein Teil des Shops antwortet nicht. Für einen Import müssen alle Teile laufen. Versuchen Sie es gleich noch einmal.";
         QueueDown(error):
-            en "A part of the shop does not answer. Import the file again in a moment.",
+            en "Part of the shop isn’t responding. Import the file again in a moment.",
             de "Ein Teil des Shops antwortet nicht. Importieren Sie die Datei gleich noch einmal.";
-        LostTurn: de "Dieser Import stockte, und ein anderer hat begonnen. Importieren Sie die Datei noch einmal.";
+        LostTurn:
+            en "This import stalled, and another one has started. Import the file again.",
+            de "Dieser Import ist ins Stocken geraten, und ein anderer hat begonnen. Importieren Sie die Datei noch einmal.";
         Interrupted(n, reason):
-            en "The import stopped after {n} books. Import the file again: no book is added twice.",
-            de "Der Import brach nach {n} Büchern ab. Importieren Sie die Datei noch einmal: Kein Buch entsteht doppelt.";
-        Running: de "Ein Import läuft gerade. Speichern Sie das Buch noch einmal, wenn er fertig ist.";
+            en "The import stopped after {n} books. Import the file again. No book will be added twice.",
+            de "Der Import wurde nach {n} Büchern abgebrochen. Importieren Sie die Datei noch einmal. Dabei wird kein Buch doppelt angelegt.";
+        Running:
+            en "An import is running. Save the book again when it has finished.",
+            de "Ein Import läuft gerade. Speichern Sie das Buch noch einmal, wenn er fertig ist.";
         FileChanged:
+            en "The file has changed since it was checked. Import it again.",
             de "Die Datei wurde nach der Prüfung geändert. Importieren Sie sie noch einmal.";
         ShopChanged:
-            de "Bücher dieser Datei wurden nach der Prüfung geändert, deshalb wurde nichts importiert. Dies ist die neue Prüfung.";
+            en "Some of the books in this file have changed in the shop since it was checked, so nothing was imported. Here are the results of a new check.",
+            de "Einige Bücher aus dieser Datei wurden seit der Prüfung im Shop geändert, daher wurde nichts importiert. Hier sehen Sie das Ergebnis der neuen Prüfung.";
         Restarted:
-            de "Der Shop wurde während dieses Imports neu gestartet. Senden Sie die Datei noch einmal, um den Rest zu importieren.";
-        UnknownSupplier(name, others): en "The shop has no supplier “{name}”. Add it under Settings first.", de "Der Shop hat keinen Lieferanten „{name}“. Legen Sie ihn zuerst in den Einstellungen an.";
-        ListAsCount: de "Die Liste eines Lieferanten kann keine Inventur Ihres Bestands sein. Wählen Sie eines von beiden.";
+            en "The shop was restarted during this import. Upload the file again to import the rest.",
+            de "Der Shop wurde während dieses Imports neu gestartet. Laden Sie die Datei noch einmal hoch, um den Rest zu importieren.";
+        UnknownSupplier(name, others):
+            en "You don’t have a supplier called “{name}”. Add it under Settings first.",
+            de "Den Lieferanten „{name}“ gibt es noch nicht. Legen Sie ihn zuerst in den Einstellungen an.";
+        ListAsCount:
+            en "A file can be a supplier’s list or a count of your own stock, but not both. Choose one.",
+            de "Eine Datei kann nicht zugleich Lieferantenliste und Inventur Ihres Bestands sein. Wählen Sie eines von beiden.";
         LayoutUnreadable:
             en "The shop’s settings can’t be read right now. Nothing was imported; try again in a moment.",
             de "Die Einstellungen des Shops sind gerade nicht lesbar. Nichts wurde importiert; versuchen Sie es gleich noch einmal.";
         EmptyList:
-            en "No row of this list can be used, so nothing was imported.",
+            en "None of the rows in this list can be used, so nothing was imported.",
             de "Keine Zeile dieser Liste ist brauchbar, deshalb wurde nichts importiert.";
         LongList(n, max):
             en "The list has {n} titles, and the limit is {max}. Nothing was imported.",
             de "Die Liste hat {n} Titel; erlaubt sind {max}. Nichts wurde importiert.";
         ListNotStored(error):
-            en "The titles were imported, but not their availability. Import the file again.",
+            en "The titles were imported, but their availability wasn’t. Import the file again.",
             de "Die Titel wurden importiert, ihre Lieferbarkeit aber nicht. Importieren Sie die Datei noch einmal.";
         NothingToUndo:
             de "Dieser Import hat keine Änderungen, die sich jetzt zurücknehmen lassen.";
@@ -66,84 +80,128 @@ wording! {
 
 wording! {
     BookKey {
-        Sku(sku): de "die Nummer {sku}";
+        Sku(sku): en "SKU {sku}", de "die SKU {sku}";
         Isbn(isbn): de "die ISBN {isbn}";
-        Id(id): de "die Nummer {id}";
+        Id(id): en "item number {id}", de "die Artikelnummer {id}";
         None: de "keine Nummer";
     }
 }
 
 wording! {
     RowRemark {
-        Width(n, width): de "{n} Felder, aber die erste Zeile nennt {width}";
-        NoKey: de "Ein Buch braucht eine ISBN oder eine eigene Artikelnummer, an der es wiedererkannt wird";
-        Duplicate(number): de "{number} steht schon in einer früheren Zeile";
-        SharedIsbn(isbn, n): de "{isbn} ist auch die ISBN des Buchs in Zeile {n}: Zwei Bücher können nicht dieselbe haben";
-        SameRecord(isbn, n): de "{isbn} steht unverändert auch in Datensatz {n}";
+        Width(n, width):
+            en "this row has {n} fields, but the first line has {width}",
+            de "Diese Zeile hat {n} Felder, die erste Zeile aber {width}";
+        NoKey:
+            en "each book needs an ISBN, SKU or item number, so that it can be identified",
+            de "Jedes Buch braucht eine ISBN, SKU oder Artikelnummer, damit es sich zuordnen lässt";
+        Duplicate(number):
+            en "{number} already appears in an earlier row",
+            de "{number} steht schon in einer früheren Zeile";
+        SharedIsbn(isbn, n):
+            en "{isbn} is also the ISBN of the book in line {n}. Two books can’t have the same ISBN",
+            de "{isbn} ist auch die ISBN des Buchs in Zeile {n}. Zwei Bücher können nicht dieselbe ISBN haben";
+        SameRecord(isbn, n):
+            en "{isbn} also appears in record {n}, with the same details",
+            de "{isbn} steht unverändert auch in Datensatz {n}";
         Revision(isbn, n):
+            en "{isbn} also appears in record {n}, so it’s imported there with the changes from this record",
             de "{isbn} steht auch in Datensatz {n} und wird dort importiert, mit den Änderungen dieses Datensatzes";
         TooManyRevisions(isbn, n, max):
-            de "{isbn} steht auch in Datensatz {n}, wie mehr als {max} andere: Teilen Sie die Datei";
+            en "{isbn} also appears in record {n}, and more than {max} other books are repeated. Split the file into smaller ones",
+            de "{isbn} steht auch in Datensatz {n}, und mehr als {max} weitere Bücher kommen mehrfach vor. Teilen Sie die Datei auf";
         FurtherCopy(isbn, n):
-            en "{isbn} is in line {n} too: its copy is added there. To sell copies apart, give each a number in a column sku",
-            de "{isbn} steht auch in Zeile {n}: Das Exemplar wird dort mitgezählt. Um Exemplare einzeln zu verkaufen, geben Sie jedem eine Artikelnummer";
+            en "{isbn} also appears in line {n}, so this copy is counted there. To sell copies separately, give each one its own SKU in an “sku” column",
+            de "{isbn} steht auch in Zeile {n}: Das Exemplar wird dort mitgezählt. Um Exemplare einzeln zu verkaufen, geben Sie jedem eine eigene SKU";
         FurtherCopies(isbn, n, units):
-            en "{isbn} is in line {n} too: its {units} copies are added there. To sell copies apart, give each a number in a column sku",
-            de "{isbn} steht auch in Zeile {n}: Die {units} Exemplare werden dort mitgezählt. Um Exemplare einzeln zu verkaufen, geben Sie jedem eine Artikelnummer";
+            en "{isbn} also appears in line {n}, so these {units} copies are counted there. To sell copies separately, give each one its own SKU in an “sku” column",
+            de "{isbn} steht auch in Zeile {n}: Die {units} Exemplare werden dort mitgezählt. Um Exemplare einzeln zu verkaufen, geben Sie jedem eine eigene SKU";
         Unused(isbn, n):
-            de "{isbn} steht auch in Zeile {n}: Diese Zeile wird nicht verwendet. Um Exemplare einzeln zu verkaufen, geben Sie jedem eine Artikelnummer";
-        EmptyInNewBook: de "ist leer, und der Shop hat dieses Buch noch nicht";
+            en "{isbn} also appears in line {n}, so this row isn’t used. To sell copies separately, give each one its own SKU in an “sku” column",
+            de "{isbn} steht auch in Zeile {n}: Diese Zeile wird nicht verwendet. Um Exemplare einzeln zu verkaufen, geben Sie jedem eine eigene SKU";
+        EmptyInNewBook:
+            en "is empty, but is required for a book that isn’t in your catalogue yet",
+            de "ist leer, wird für ein neues Buch aber benötigt";
         NeedsTitle(number): de "Kein Buch hat {number}, und ein neues braucht einen Titel";
         NeedsPrice(number): de "Kein Buch hat {number}, und ein neues braucht einen Preis";
-        UnknownId(id): de "Buch {id} gibt es nicht, und ein neues braucht Titel und Preis";
-        KeyTaken(number, id): de "{number} gehört zu Buch {id}";
-        Retitled(old, new): de "{old:?} wird zu {new:?}";
-        Deleted(title, id, n): de "{title:?} (Buch {id}), zu verkaufen: {n}";
-        DeletesUnknown: de "löscht ein Buch, das dieser Shop nicht hat";
-        NoNewBook: de "Die Liste eines Lieferanten bringt nur neue Bücher mit ISBN";
-        OwnPrice(title): de "„{title}“ hat eine eigene Nummer und einen eigenen Preis, ist also vielleicht ein besonderes Exemplar, und bleibt unverändert";
-        Download: de "Das ist ein Download, den der Shop nicht ausliefern kann";
-        ZeroPrice: de "ist null: In einer Liste heißt das, dass der Titel noch keinen Preis hat";
+        UnknownId(id):
+            en "item {id} doesn’t exist, and a new book needs a title and a price",
+            de "Artikel {id} gibt es nicht, und ein neues Buch braucht Titel und Preis";
+        KeyTaken(number, id): en "{number} already belongs to item {id}", de "{number} gehört bereits zu Artikel {id}";
+        Retitled(old, new): en "“{old}” becomes “{new}”", de "„{old}“ wird zu „{new}“";
+        Deleted(title, id, n):
+            en "“{title}” (item {id}), copies for sale: {n}",
+            de "„{title}“ (Artikel {id}), Exemplare im Verkauf: {n}";
+        DeletesUnknown:
+            en "this record deletes a book that isn’t in your catalogue",
+            de "löscht ein Buch, das nicht in Ihrem Katalog steht";
+        NoNewBook:
+            en "only new books with an ISBN are imported from a supplier’s list",
+            de "Aus einer Lieferantenliste werden nur neue Bücher mit ISBN importiert";
+        OwnPrice(title):
+            en "“{title}” has its own SKU and price and may be a special copy, so it stays as it is",
+            de "„{title}“ hat eine eigene SKU und einen eigenen Preis, ist also vielleicht ein besonderes Exemplar und bleibt unverändert";
+        Download:
+            en "this is a download, which the shop can’t deliver",
+            de "Das ist ein Download, den der Shop nicht ausliefern kann";
+        ZeroPrice:
+            en "is zero, which in a supplier’s list means that the title doesn’t have a price yet",
+            de "ist null. In einer Lieferantenliste heißt das, dass der Titel noch keinen Preis hat";
         UsedWithoutNumber:
-            de "ein gebrauchtes oder beschädigtes Exemplar braucht eine eigene Nummer";
+            en "a used or damaged copy needs its own SKU",
+            de "Ein gebrauchtes oder beschädigtes Exemplar braucht eine eigene SKU";
         SeveralOffers(isbn):
-            de "mehrere Bücher haben die ISBN {isbn}: Nennen Sie eines in einer Spalte Artikelnummer";
+            en "several books have the ISBN {isbn}. Add an “sku” column to say which one you mean",
+            de "Mehrere Bücher haben die ISBN {isbn}. Geben Sie in einer Spalte „SKU“ an, welches gemeint ist";
         UnclearCopy(sku, title, price):
-            de "{sku} hat die ISBN von {title:?}, das {price} kostet";
+            en "{sku} has the same ISBN as “{title}”, which costs {price}",
+            de "{sku} hat dieselbe ISBN wie „{title}“ zum Preis von {price}";
         FarAboveNew(price):
             de "Dieses gebrauchte Exemplar kostet {price}, weit mehr als das neue Buch. Stimmt das?";
         OffSale(title, value):
-            de "{title:?} war im anderen Shop nicht im Verkauf ({value})";
+            en "“{title}” wasn’t on sale in your old shop ({value})",
+            de "„{title}“ war im früheren Shop nicht im Verkauf ({value})";
         ProductGroup(title):
-            de "{title:?} fasst nur die Produkte anderer Zeilen zusammen";
-        NoGoods(title): de "{title:?} ist ein Gutschein oder ein Abonnement. Beides verkauft dieser Shop nicht";
+            en "“{title}” is only a group of products from other rows",
+            de "„{title}“ fasst nur die Produkte anderer Zeilen zusammen";
+        NoGoods(title):
+            en "“{title}” is a gift card or a subscription, which this shop doesn’t sell",
+            de "„{title}“ ist ein Gutschein oder ein Abonnement. Beides verkauft dieser Shop nicht";
         SalePrice(price):
-            de "der Angebotspreis {price} wird nicht übernommen: Das Buch bekommt seinen regulären Preis";
+            en "the sale price of {price} isn’t imported. The regular price is used instead",
+            de "Der Angebotspreis {price} wird nicht übernommen. Es gilt der reguläre Preis";
         SecondNumber(code):
-            de "der Strichcode {code} ist keine ISBN, und der Artikel behält seine eigene Nummer. Zum Scannen machen Sie den Strichcode zu seiner Nummer";
-        StaysArchived(title):
-            de "„{title}“ bleibt archiviert";
+            en "the barcode {code} isn’t an ISBN, so the item keeps its SKU. To scan the item, use the barcode as its SKU",
+            de "Der Strichcode {code} ist keine ISBN, daher behält der Artikel seine SKU. Um ihn scannen zu können, tragen Sie den Strichcode als SKU ein";
+        StaysArchived(title): en "“{title}” stays archived", de "„{title}“ bleibt archiviert";
         MissingPicture(name):
-            de "das Archiv hat kein Bild {name:?}";
+            en "the archive doesn’t contain a picture called {name:?}",
+            de "Das Archiv enthält kein Bild namens {name:?}";
     }
 }
 
 wording! {
     StockRemark {
         CountOutdated(id):
-            en "Book {id}: its stock changed during the count",
-            de "Buch {id}: Der Bestand hat sich während der Zählung geändert";
+            en "Item {id}: the stock changed during the count",
+            de "Artikel {id}: Der Bestand hat sich während der Zählung geändert";
         CountFailed(id, reason):
-            en "Book {id}: a part of the shop did not answer",
-            de "Buch {id}: Ein Teil des Shops hat nicht geantwortet";
-        Counted(id, counted, ordered, n): de "Buch {id}: {counted} gezählt, {ordered} bestellt, {n} zu verkaufen.";
+            en "Item {id}: part of the shop didn’t respond",
+            de "Artikel {id}: Ein Teil des Shops hat nicht geantwortet";
+        Counted(id, counted, ordered, n):
+            en "Item {id}: {counted} counted, {ordered} ordered by customers, {n} for sale.",
+            de "Artikel {id}: {counted} gezählt, {ordered} bestellt, {n} im Verkauf.";
         CountedTooFew(id, counted, ordered, n, missing):
-            de "Buch {id}: {counted} gezählt, {ordered} bestellt, {n} zu verkaufen. Für Bestellungen fehlen: {missing}. Diese Bestellungen warten auf das nächste Exemplar.";
-        MoreWithOrders(n): de "Weitere Bücher mit bestellten Exemplaren: {n}.";
+            en "Item {id}: {counted} counted, {ordered} ordered by customers, {n} for sale. You’re {missing} short, so some orders will have to wait for more stock.",
+            de "Artikel {id}: {counted} gezählt, {ordered} bestellt, {n} im Verkauf. Fehlmenge für Bestellungen: {missing}. Diese Bestellungen warten auf Ware.";
+        MoreWithOrders(n):
+            en "Other books with copies ordered by customers: {n}.",
+            de "Weitere Bücher mit bestellten Exemplaren: {n}.";
         CountedBefore(n):
-            de "Bücher, die mit derselben Datei schon gezählt wurden: {n}. Sie behalten ihren Bestand, damit kein verkauftes Exemplar zurückkommt. Zählen Sie auf der Seite des Buchs neu oder importieren Sie eine Datei mit anderem Inhalt.";
+            en "Books already counted with this same file: {n}. Their stock stays as it is, so that copies sold since then don’t go back on sale. Enter a new count on the book’s page, or import an updated file.",
+            de "Bücher, die mit derselben Datei schon gezählt wurden: {n}. Ihr Bestand bleibt unverändert, damit verkaufte Exemplare nicht wieder im Verkauf landen. Tragen Sie beim Buch eine neue Zählung ein oder importieren Sie eine aktualisierte Datei.";
         Negative(id, n):
-            en "The book has only {n} copies for sale; the stock can’t be negative.",
-            de "Das Buch hat nur {n} Exemplare zu verkaufen; der Bestand kann nicht negativ werden.";
+            en "Stock can’t go below zero, and this book only has {n} for sale.",
+            de "Der Bestand kann nicht unter null sinken. Exemplare im Verkauf: {n}.";
     }
 }

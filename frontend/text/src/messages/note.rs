@@ -7,48 +7,69 @@ use domain::note::{ImportName, ImportTotals, Note};
 wording! {
     Note {
         Setting(name, was, now): de "Einstellung {name} geändert.";
-        AdministratorAdded(name): de "Konto für {name} angelegt (Verwaltung).";
+        AdministratorAdded(name): de "Konto für {name} angelegt (Administration).";
         SellerAdded(name): de "Konto für {name} angelegt (Verkauf).";
-        MadeAdministrator(name): de "Rolle von {name} geändert: Verwaltung.";
+        MadeAdministrator(name): de "Rolle von {name} geändert: Administration.";
         MadeSeller(name): de "Rolle von {name} geändert: Verkauf.";
         PasswordChanged(name): de "Neues Passwort für {name} gesetzt.";
         AccountRemoved(name): de "Konto von {name} entfernt.";
-        ReaderTokenCreated(name): de "API-Token {name} erstellt, das Bestellungen liest.";
-        SellerTokenCreated(name): de "API-Token {name} erstellt, das verkauft.";
-        AccountantTokenCreated(name): de "API-Token {name} erstellt, das verkauft und Rechnungen korrigiert.";
+        ReaderTokenCreated(name):
+            en "Created the API token {name} (Read orders).",
+            de "API-Token {name} angelegt (Bestellungen lesen).";
+        SellerTokenCreated(name):
+            en "Created the API token {name} (Seller).",
+            de "API-Token {name} angelegt (Verkauf).";
+        AccountantTokenCreated(name):
+            en "Created the API token {name} (Accountant).",
+            de "API-Token {name} angelegt (Buchhaltung).";
     TokenRevoked(name): de "API-Token {name} widerrufen.";
-        MemberExported: de "Personenbezogene Daten eines Kundenkontos heruntergeladen.";
-        MemberDeleted: de "Ein Kundenkonto gelöscht.";
-        CustomerExported(order): de "Personenbezogene Daten der Bestellung {order} heruntergeladen.";
-    CustomerErased(order): de "Kundendaten der Bestellung {order} gelöscht.";
-        ErasedByCustomer(order): de "Die Kundschaft hat ihre Daten zur Bestellung {order} gelöscht.";
+        MemberExported:
+            en "Downloaded the personal data for a customer account.",
+            de "Personenbezogene Daten eines Kundenkontos heruntergeladen.";
+        MemberDeleted: en "Deleted a customer account.", de "Ein Kundenkonto gelöscht.";
+        CustomerExported(order):
+            en "Downloaded the personal data for order {order}.",
+            de "Personenbezogene Daten der Bestellung {order} heruntergeladen.";
+        CustomerErased(order):
+            en "Erased the customer’s details from order {order}.",
+            de "Kundendaten der Bestellung {order} gelöscht.";
+        ErasedByCustomer(order):
+            en "The customer erased their details from order {order}.",
+            de "Kundendaten der Bestellung {order} von der Kundin oder dem Kunden selbst gelöscht.";
         BackupDownloaded(name): de "Sicherung {name} heruntergeladen.";
-        PageChanged(title): de "Seite „{title}“ geändert.";
-        PagePublished(title): de "Seite „{title}“ veröffentlicht.";
-        PageUnpublished(title): de "Seite „{title}“ wieder zum Entwurf gemacht.";
-        PageDeleted(title): de "Seite „{title}“ gelöscht.";
-        PageRestored(title): de "Seite „{title}“ zurückgeholt.";
-        ClockConfirmed: de "Datum nach einem Sprung der Uhr bestätigt.";
+        PageChanged(title): en "Edited the page “{title}”.", de "Seite „{title}“ geändert.";
+        PagePublished(title): en "Published the page “{title}”.", de "Seite „{title}“ veröffentlicht.";
+        PageUnpublished(title): en "Unpublished the page “{title}”.", de "Seite „{title}“ auf Entwurf zurückgesetzt.";
+        PageDeleted(title): en "Deleted the page “{title}”.", de "Seite „{title}“ gelöscht.";
+        PageRestored(title): en "Restored the page “{title}”.", de "Seite „{title}“ wiederhergestellt.";
+        ClockConfirmed:
+            en "Confirmed the date after the server’s clock jumped.",
+            de "Datum nach einem Zeitsprung der Serveruhr bestätigt.";
         RestoreDismissed: de "Hinweis zur Wiederherstellung ausgeblendet.";
         Restored(number):
             de "Die Daten wurden aus einer Sicherung wiederhergestellt. Die Bestellnummern gehen nach {number} weiter.";
         SamplesArchived(n): de "Beispielbücher archiviert: {n}.";
-        SamplesBroughtBack(n): de "Beispielbücher zurückgeholt: {n}.";
+        SamplesBroughtBack(n): en "Sample books unarchived: {n}.", de "Beispielbücher wieder aufgenommen: {n}.";
         Shortage(counted, ordered, missing):
-            de "{counted} gezählt, {ordered} bestellt. Für Bestellungen fehlen: {missing}.";
+            en "{counted} counted, {ordered} ordered by customers: {missing} short.",
+            de "{counted} gezählt, {ordered} bestellt. Fehlmenge für Bestellungen: {missing}.";
         CartAdded(epoch, name):
             en "The server {name} was added for carts and lists.",
-            de "Der Server {name} kam für Warenkörbe und Listen hinzu.";
-        CartGivenUp(epoch, name): en "The server {name} is given up.", de "Der Server {name} wurde aufgegeben.";
+            de "Der Server {name} wurde für Warenkörbe und Listen hinzugefügt.";
+        CartGivenUp(epoch, name):
+            en "The server {name} was removed without its data.",
+            de "Der Server {name} wurde ohne Datenübergabe entfernt.";
         CartLeaving(epoch, name):
-            en "The server {name} hands its carts and lists to the others.",
+            en "The server {name} is handing its carts and lists over to the other servers.",
             de "Der Server {name} gibt seine Warenkörbe und Listen an die anderen ab.";
-        ImportBegan(name, n): de "{name} begonnen. Bücher: {n}.";
-        ImportUndone(name, n): de "{name} zurückgenommen. Bücher mit ihren früheren Werten: {n}.";
-        ImportEnded(name, result): de "{name}: {result}";
-        ImportCancelled(name, result): de "{name} abgebrochen: {result}";
-        ImportStopped(name, result): de "{name} vorzeitig beendet: {result}";
-        FormEntered: de "Ein Buch wurde im Formular erfasst.";
+        ImportBegan(name, n): en "{name} started. Books: {n}.", de "{name} begonnen. Bücher: {n}.";
+        ImportUndone(name, n):
+            en "{name} was undone. Books restored to their previous values: {n}.",
+            de "{name} zurückgenommen. Auf die früheren Werte zurückgesetzte Bücher: {n}.";
+        ImportEnded(name, result): en "{name}: {result}", de "{name}: {result}";
+        ImportCancelled(name, result): en "{name} was cancelled: {result}", de "{name} abgebrochen: {result}";
+        ImportStopped(name, result): en "{name} stopped early: {result}", de "{name} vorzeitig beendet: {result}";
+        FormEntered: en "A book was added by hand.", de "Ein Buch wurde von Hand angelegt.";
         FormSaved: de "Das Formular wurde gespeichert.";
     }
 }
@@ -63,8 +84,10 @@ wording! {
 wording! {
     ImportTotals {
         Complete(added, changed, counted, bad):
+            en "{added} added, {changed} changed, {counted} recounted, {bad} skipped because of errors.",
             de "{added} neu, {changed} geändert, {counted} neu gezählt, {bad} fehlerhafte Zeilen ausgelassen.";
         PartlyCounted(added, changed, counted, failed, bad):
+            en "{added} added, {changed} changed, {counted} recounted, {failed} couldn’t be counted, {bad} skipped because of errors.",
             de "{added} neu, {changed} geändert, {counted} neu gezählt, {failed} nicht zählbar, {bad} fehlerhafte Zeilen ausgelassen.";
     }
 }

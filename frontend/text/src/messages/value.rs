@@ -7,49 +7,102 @@ use domain::message::{CoverError, ValueError};
 wording! {
     ValueError {
         Empty: de "ist leer";
-        ControlCharacter: de "enthält ein Steuerzeichen";
-        Length(n, max): de "hat {n} Zeichen; erlaubt sind {max}";
-        TooLong(n): de "hat mehr als {n} Zeichen";
-        LeftOutAsTooLong(n, max): de "wurde ausgelassen: {n} Zeichen, erlaubt sind {max}";
-        NamesCut(n): de "hat mehr als {n} Zeichen: Die letzten Namen wurden ausgelassen";
-        TextCut(n, max): de "hat {n} Bytes und wurde gekürzt; erlaubt sind {max}";
-        TooManyBytes(n, max): en "is too long: {n} bytes, at most {max}", de "ist zu lang: {n} Bytes, erlaubt sind {max}";
-        Price: de "Ein Preis ist eine Zahl von 0 bis 10000000 mit höchstens zwei Nachkommastellen";
-        ComputedPrice: de "Ein Preis ist eine Zahl von 0 bis 10000000";
+        ControlCharacter: en "contains a control character", de "enthält ein Steuerzeichen";
+        Length(n, max):
+            en "is too long: {n} characters, and the limit is {max}",
+            de "hat {n} Zeichen; erlaubt sind {max}";
+        TooLong(n): en "is longer than {n} characters", de "ist länger als {n} Zeichen";
+        LeftOutAsTooLong(n, max):
+            en "was left out because it’s too long: {n} characters, and the limit is {max}",
+            de "wurde ausgelassen: {n} Zeichen, erlaubt sind {max}";
+        NamesCut(n):
+            en "is longer than {n} characters, so the names at the end were left out",
+            de "ist länger als {n} Zeichen, daher wurden die letzten Namen ausgelassen";
+        TextCut(n, max):
+            en "was shortened because it’s too long: {n} bytes, and the limit is {max}",
+            de "hat {n} Bytes und wurde gekürzt; erlaubt sind {max}";
+        TooManyBytes(n, max):
+            en "is too long: {n} bytes, and the limit is {max}",
+            de "ist zu lang: {n} Bytes, erlaubt sind {max}";
+        Price:
+            en "the price must be a number from 0 to 10000000, with up to two decimal places",
+            de "Der Preis muss eine Zahl von 0 bis 10000000 mit höchstens zwei Nachkommastellen sein";
+        ComputedPrice:
+            en "the price must be a number from 0 to 10000000",
+            de "Der Preis muss eine Zahl von 0 bis 10000000 sein";
         AmbiguousPrice(text, whole, part):
+            en "{text:?} could mean {whole} or {part}. Enter {whole}.00, or use two decimal places",
             de "{text:?} ist nicht eindeutig: Schreiben Sie {whole},00 oder zwei Nachkommastellen";
-        Decimals(price, code): de "{price} hat Nachkommastellen, {code} aber keine: Ein Preis ist eine ganze Zahl";
+        Decimals(price, code):
+            en "{price} has decimal places, but prices in {code} must be whole numbers",
+            de "{price} hat Nachkommastellen, Preise in {code} müssen aber ganze Zahlen sein";
         RoundedPrice(text, price): de "{text} wurde auf {price} gerundet";
-        Units(n): en "copies are a whole number from 0 to {n}", de "Exemplare sind eine ganze Zahl von 0 bis {n}";
-        WholeUnits: en "copies are a whole number", de "Exemplare sind eine ganze Zahl";
-        FractionOfUnits(text): en "{text}: copies are a whole number", de "{text}: Exemplare sind eine ganze Zahl";
-        AmbiguousUnits(text, many, few): de "{text:?} kann {many} oder {few} sein: Schreiben Sie eine dieser Zahlen";
-        GuessedUnits(text, n, few): de "{text:?} wurde als {n} gelesen, nicht als {few}";
-        Isbn: de "Eine ISBN hat 13 Ziffern und beginnt mit 978 oder 979, oder sie hat 10, deren letzte ein X sein darf";
-        CheckDigit: de "Die Prüfziffer dieser ISBN passt nicht: Eine Ziffer ist falsch";
+        Units(n):
+            en "the number of copies must be a whole number from 0 to {n}",
+            de "Die Anzahl der Exemplare muss eine ganze Zahl von 0 bis {n} sein";
+        WholeUnits:
+            en "the number of copies must be a whole number",
+            de "Die Anzahl der Exemplare muss eine ganze Zahl sein";
+        FractionOfUnits(text):
+            en "{text}: the number of copies must be a whole number",
+            de "{text}: Die Anzahl der Exemplare muss eine ganze Zahl sein";
+        AmbiguousUnits(text, many, few):
+            en "{text:?} could mean {many} or {few}. Enter the one you mean",
+            de "{text:?} kann {many} oder {few} bedeuten. Tragen Sie die gemeinte Zahl ein";
+        GuessedUnits(text, n, few):
+            en "{text:?} was read as {n}, not {few}",
+            de "{text:?} wurde als {n} gelesen, nicht als {few}";
+        Isbn:
+            en "an ISBN must have 13 digits and begin with 978 or 979, or have 10 digits, the last of which can be an X",
+            de "Eine ISBN hat entweder 13 Ziffern und beginnt mit 978 oder 979, oder sie hat 10 Stellen, deren letzte ein X sein darf";
+        CheckDigit:
+            en "one of the digits in this ISBN is wrong: the check digit doesn’t match",
+            de "Eine Ziffer dieser ISBN ist falsch: Die Prüfziffer stimmt nicht";
         ShortenedNumber:
             de "Eine Tabellenkalkulation hat diese Nummer gekürzt. Formatieren Sie die Spalte als Text und speichern Sie die Datei noch einmal";
         RoundedNumber:
             de "Eine Tabellenkalkulation hat diese Nummer wohl gerundet. Formatieren Sie die Spalte als Text und geben Sie die ISBN neu ein; stimmt die Nummer, schreiben Sie sie mit Bindestrich";
         Id:
-            en "a book’s number is a whole number from 0 to 4294967295",
-            de "Die Nummer eines Buchs ist eine ganze Zahl von 0 bis 4294967295";
-        Year: de "Ein Jahr ist eine ganze Zahl von -5000 bis 3000";
+            en "the item number must be a whole number from 0 to 4294967295",
+            de "Die Artikelnummer muss eine ganze Zahl von 0 bis 4294967295 sein";
+        Year:
+            en "the year must be a whole number from -5000 to 3000",
+            de "Das Jahr muss eine ganze Zahl von -5000 bis 3000 sein";
         Century(late, early): de "Das Jahrhundert ist unklar; schreiben Sie vier Ziffern, etwa {late} oder {early}";
-        Date: de "Ein Datum ist 2024, 2024-05 oder 2024-05-17";
-        CoarseDate: de "Ein Datum ist ein Jahr, ein Monat oder ein Tag";
-        OtherCalendar: de "Das Datum gehört zu einem anderen Kalender";
-        Format: de "Eine Ausgabe ist etwa gebunden, Taschenbuch, Pappbuch, E-Book, Hörbuch, Karte oder Noten";
-        TaxClass: de "Eine Steuerklasse ist ein Wort aus höchstens 30 Buchstaben, etwa books, standard oder e-books";
-        Language: en "write a known code or name, such as en or English", de "Diese Sprache ist nicht bekannt; möglich ist etwa de oder Deutsch";
-        Availability: de "Diese Lieferbarkeit kennt der Shop nicht; bekannt sind etwa ja, nein und vergriffen";
-        OrderTime: de "Das ist keine Dauer wie 3 Tage oder 2 Wochen, deshalb bekommt der Titel keinen Termin";
+        Date:
+            en "enter the date as 2024, 2024-05 or 2024-05-17",
+            de "Geben Sie das Datum in der Form 2024, 2024-05 oder 2024-05-17 an";
+        CoarseDate:
+            en "the date must be a year, a month or a specific day",
+            de "Das Datum muss ein Jahr, ein Monat oder ein Tag sein";
+        OtherCalendar: en "this date uses a different calendar", de "Das Datum gehört zu einem anderen Kalender";
+        Format:
+            en "the format must be hardback, paperback, board-book, e-book, audio, map, sheet-music or other",
+            de "Mögliche Ausgaben sind etwa gebunden, Taschenbuch, Pappbuch, E-Book, Hörbuch, Karte oder Noten";
+        TaxClass:
+            en "the tax class must be one word of up to 30 letters, such as books, standard or e-books",
+            de "Die Steuerklasse muss ein Wort aus höchstens 30 Buchstaben sein, etwa books, standard oder e-books";
+        Language:
+            en "this language isn’t recognised. Use a code or name such as en or English",
+            de "Diese Sprache ist nicht bekannt; möglich ist etwa de oder Deutsch";
+        Availability:
+            en "this availability isn’t recognised. Use a value such as yes, no or out of print",
+            de "Diese Angabe zur Lieferbarkeit ist unbekannt; möglich ist etwa ja, nein oder vergriffen";
+        OrderTime:
+            en "this isn’t a lead time such as 3 days or 2 weeks, so the title won’t have an expected date",
+            de "Das ist keine Lieferzeit wie 3 Tage oder 2 Wochen, daher erhält der Titel keinen Liefertermin";
         OtherCurrency(theirs, ours):
-            en "it is in {theirs}, and the shop sells in {ours}. To take such numbers as they are, enter that currency under “More options”",
-            de "ist in {theirs}, der Shop verkauft aber in {ours}. Um solche Zahlen unverändert zu übernehmen, tragen Sie die Währung unter „Weitere Optionen“ ein";
-        Topic: de "Jedes Thema eines Pfads hat einen Namen: Belletristik / Krimi";
-        Currency: de "Eine Währung hat drei Großbuchstaben, etwa EUR";
-        Country: de "Ein Land hat zwei Buchstaben, etwa DE oder AT";
+            en "the price is in {theirs}, but your shop sells in {ours}. To use these figures without converting them, enter that currency under “More options”",
+            de "ist in {theirs} angegeben, der Shop verkauft aber in {ours}. Um solche Beträge ohne Umrechnung zu übernehmen, tragen Sie die Währung unter „Weitere Optionen“ ein";
+        Topic:
+            en "each level of the topic needs a name, as in fiction / crime",
+            de "Jede Ebene des Themas braucht einen Namen, etwa Belletristik / Krimi";
+        Currency:
+            en "the currency must be three capital letters, such as EUR",
+            de "Die Währung muss aus drei Großbuchstaben bestehen, etwa EUR";
+        Country:
+            en "the country must be a two-letter code, such as DE or GB",
+            de "Das Land muss ein Code aus zwei Buchstaben sein, etwa DE oder AT";
     }
 }
 
@@ -57,12 +110,14 @@ wording! {
     CoverError {
         Empty: de "Es ist leer";
         TooLarge(n): de "Es ist größer als {n} KiB";
-        OtherKind: de "Es ist weder PNG noch JPEG noch WebP";
+        OtherKind: en "it isn’t a PNG, JPEG or WebP file", de "Es ist keine PNG-, JPEG- oder WebP-Datei";
         NotWhole: de "Es ist beschädigt oder unvollständig";
-        Sides(n): de "Seine Seiten messen nicht 1 bis {n} Pixel";
-        PhotoTooLarge(mib):
-            de "es hat mehr als {mib} MiB";
+        Sides(n):
+            en "its width and height must be between 1 and {n} pixels",
+            de "Breite und Höhe müssen zwischen 1 und {n} Pixeln liegen";
+        PhotoTooLarge(mib): en "it is larger than {mib} MiB", de "Es ist größer als {mib} MiB";
         NotReducible:
-            de "speichern Sie es als JPEG- oder PNG-Datei mit höchstens 12 Megapixeln";
+            en "save it as a JPEG or PNG file of up to 12 megapixels",
+            de "Speichern Sie es als JPEG- oder PNG-Datei mit höchstens 12 Megapixeln";
     }
 }
