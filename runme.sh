@@ -119,7 +119,7 @@ lighthouse() {
     "$BIN_DIR/bookend" catalog generate 5000 >"$stock"
     # A frontend that the script kills has to stay away.
     exec "$BIN_DIR/bookend" sandbox --stock "$stock" --supervise off -- node "$HERE/tools/scripts/lighthouse.mjs" \
-        "$TARGET/lighthouse-$version" "$TARGET/lighthouse" "$HERE/docs/figures.md" "$@"
+        "$TARGET/lighthouse-$version" "$TARGET/lighthouse" "$TARGET/lighthouse.md" "$@"
 }
 
 pictures() {

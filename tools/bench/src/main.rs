@@ -1,7 +1,7 @@
 //! The benchmark: measures the shop and its references in the same run.
 //!
 //! Absolute times on a shared machine vary. So most figures have a reference that is measured in the same rounds, and the
-//! result is the median of the ratios.
+//! result is the median of the ratios. `README.md` beside the manifest has the method of each part.
 
 mod bare;
 mod comparison;
@@ -60,7 +60,7 @@ struct Run {
     /// Length of each measurement in seconds; the rates of checkouts take twice as long
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u64).range(1..))]
     seconds: u64,
-    /// Page that the tables are written to [default: docs/figures.md of the repository]
+    /// Page that the tables are written to [default: target/figures.md of the repository]
     #[arg(long, value_name = "PATH")]
     figures: Option<PathBuf>,
     /// Check that everything works: one round of one second, nothing is written

@@ -85,7 +85,7 @@ pub(crate) enum Name {
     Searches,
     /// A wholesaler's list of a million titles, compared with the baseline, and a file of 1,000 changes to it
     Lists,
-    /// A wholesaler's million titles beside 5,000 on the shelf, and "To order" with ten times the waiting lines
+    /// A wholesaler's million titles beside 5,000 on the shelf, and "Books to buy" with ten times the waiting lines
     SpecialOrders,
     /// Time and memory of the tax adviser's download, compared with a tenth of the documents
     Month,

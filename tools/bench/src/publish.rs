@@ -6,6 +6,7 @@ use crate::parts::Name;
 use crate::table;
 use std::collections::BTreeMap;
 use std::fs;
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 /// The name of the marks around the sentence that states the machine.
@@ -18,13 +19,18 @@ pub(crate) struct Page {
 }
 
 impl Page {
-    /// Opens the page at `path`, which must have the marks for the conditions and for each of `parts`.
+    /// Opens the page at `path`, and adds the marks that it lacks for the conditions and for each of `parts`.
     pub(crate) fn open(path: &Path, parts: &[Name]) -> Result<Self, BenchError> {
-        let text = fs::read_to_string(path)
-            .during(format!("reading {} (--quick measures without writing anything)", path.display()))?;
-        for name in parts.iter().map(Name::to_string).chain([CONDITIONS.to_owned()]) {
+        let mut text = match fs::read_to_string(path) {
+            Err(error) if error.kind() == ErrorKind::NotFound => String::from("# Results of the benchmark\n"),
+            text => text.during(format!("reading {}", path.display()))?,
+        };
+        for name in std::iter::once(CONDITIONS.to_owned()).chain(parts.iter().map(Name::to_string)) {
+            text = table::with_marks(text, &name);
             table::placed(&text, &name, "").during(path.display())?;
         }
+        fs::create_dir_all(path.parent().unwrap_or(path)).during(format!("making the folder of {}", path.display()))?;
+        fs::write(path, text).during(format!("writing {}", path.display()))?;
         Ok(Self { page: path.to_owned(), values: path.with_extension("json") })
     }
 
@@ -68,7 +74,18 @@ mod tests {
         let values: BTreeMap<String, Part> =
             serde_json::from_slice(&fs::read(directory.path().join("figures.json")).expect("reads")).expect("JSON");
         assert_eq!(values.keys().collect::<Vec<_>>(), ["reads", "sale"]);
-        assert!(Page::open(&path, &[Name::Cache]).is_err(), "the page has no marks for the part");
+    }
+
+    #[test]
+    fn a_new_page_gets_one_section_for_each_part() {
+        let directory = tempfile::tempdir().expect("a directory");
+        let path = directory.path().join("figures.md");
+        for parts in [[Name::Reads, Name::Sale], [Name::Sale, Name::Cache]] {
+            Page::open(&path, &parts).expect("the page is written");
+        }
+        let text = fs::read_to_string(&path).expect("reads");
+        let headings: Vec<_> = text.lines().filter_map(|line| line.strip_prefix("## ")).collect();
+        assert_eq!(headings, ["conditions", "reads", "sale", "cache"]);
     }
 
     #[test]

@@ -23,7 +23,7 @@ pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
     let parts = select_parts(&parts, baseline.is_some());
     let repository = repository()?;
     // Checks the page before the measurements, which take minutes.
-    let figures = figures.unwrap_or_else(|| repository.join("docs/figures.md"));
+    let figures = figures.unwrap_or_else(|| repository.join("target/figures.md"));
     let page = if quick { None } else { Some(Page::open(&figures, &parts)?) };
     let scratch = scratch.unwrap_or_else(|| repository.join("target"));
     fs::create_dir_all(&scratch).during(format!("making {}", scratch.display()))?;

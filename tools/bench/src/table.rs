@@ -33,9 +33,19 @@ pub(crate) fn conditions<'a>(parts: impl IntoIterator<Item = &'a Part>) -> Strin
     sentences.collect::<Vec<_>>().join("\n")
 }
 
+fn begin_mark(name: &str) -> String {
+    format!("<!-- figures: {name} -->")
+}
+
+/// Returns `page` with an empty section for `name` at its end, unless it has a mark for that name.
+pub(crate) fn with_marks(page: String, name: &str) -> String {
+    let begin = begin_mark(name);
+    if page.contains(&begin) { page } else { format!("{page}\n## {name}\n\n{begin}\n{END}\n") }
+}
+
 /// Returns `page` with the table of `name` between its marks.
 pub(crate) fn placed(page: &str, name: &str, table: &str) -> Result<String, BenchError> {
-    let begin = format!("<!-- figures: {name} -->");
+    let begin = begin_mark(name);
     let missing = || BenchError::new(format!("the page has no `{begin}` … `{END}`: put them where the table belongs"));
     let (before, rest) = page.split_once(&begin).ok_or_else(missing)?;
     let (inside, after) = rest.split_once(END).ok_or_else(missing)?;

@@ -1,4 +1,4 @@
-//! A small shop beside the same with a wholesaler's list, and "To order" with few and many waiting lines.
+//! A small shop beside the same with a wholesaler's list, and "Books to buy" with few and many waiting lines.
 
 use super::Setting;
 use super::lists::{self, SUPPLIER, SUPPLIER_FLAG};
@@ -65,7 +65,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     small.place_waiting_orders(lines / 10).await?;
     let [many, few] = time_pages(setting, [&large, &small], DESK_PAGES, |_| "/desk/to-order".into()).await?;
     figures.push(Figure::beside(
-        format!("To order with {lines} waiting lines, p50"),
+        format!("Books to buy with {lines} waiting lines, p50"),
         Unit::Milliseconds,
         many,
         "a tenth of them",
