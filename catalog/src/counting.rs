@@ -100,7 +100,7 @@ impl Counting {
                 cents: 0,
             };
             // Only a forced count gets this far without the catalog that sold the order.
-            if let Err(error) = self.seller.serve_at_seller(request).await {
+            if let Err(error) = self.seller.update_at_seller(request).await {
                 tracing::warn!(%item, %error, "an order keeps a copy that a count did not find; count the book again");
             }
         }

@@ -135,7 +135,7 @@ fn sales() -> Vec<Endpoint> {
             .post(sales::read)
             .example(r#"["00000000-0000-4000-8000-000000000001"]"#),
         internal(paths::ADVANCE_SALE).post(sales::advance_order).example(examples::STEP),
-        internal(paths::SERVE_SALE).post(sales::serve_order).example(examples::FILL),
+        internal(paths::WAITING_SALE).post(sales::update_waiting_order).example(examples::FILL),
         internal(paths::TAKE_STOCK)
             .post(items::take_stock_here)
             .example(r#"{"item":4294967000,"count":1,"force":false}"#),

@@ -8,7 +8,7 @@
 
 mod deletions;
 mod file;
-mod fleet;
+mod catalogs;
 mod follow_up;
 mod gaps;
 mod history;

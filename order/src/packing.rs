@@ -33,14 +33,14 @@ impl Coordinator {
     }
 
     /// Like [`Self::advance_order`], for a waiting order. The returned order shows how far the action got.
-    pub(crate) async fn serve_order(
+    pub(crate) async fn update_waiting_order(
         &self,
         stored: StoredOrder,
         action: WaitingAction,
         by: OperatorName,
     ) -> Result<Order, Problem> {
         let Some(request) = waiting::request(&stored, action, by) else { return Ok(stored.order) };
-        let step = async { self.store_step(self.catalogs.advance_order(paths::SERVE_SALE, &request).await?).await };
+        let step = async { self.store_step(self.catalogs.advance_order(paths::WAITING_SALE, &request).await?).await };
         // A release promises copies as a sale does, so evidence has to wait for it too.
         Ok(self.locks.run_locked(request.order, step).await?.order)
     }

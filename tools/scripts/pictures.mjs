@@ -54,7 +54,7 @@ const ORDERS = [
  * @param {Page} page
  * @param {SampleOrder} order
  */
-async function serveOrder(page, { name, items, isDelivery, steps }) {
+async function handleOrder(page, { name, items, isDelivery, steps }) {
   const email = `${name.toLowerCase().replace(' ', '.')}@example.org`;
   const customer = isDelivery ? { name, email, address: ADDRESS, payment: 'invoice' } : { name, email };
   const lines = items.map((item) => ({ item, quantity: 1 }));
@@ -98,7 +98,7 @@ try {
   await takePicture(page, '/', 'storefront.png');
   await signInAtDesk(page, shop);
   await saveSettings(page, shop, SETTINGS);
-  for (const order of ORDERS) await serveOrder(page, order);
+  for (const order of ORDERS) await handleOrder(page, order);
   // Without a mail server the outbox empties within seconds.
   do await page.goto(`${shop}/desk/today`);
   while (await page.$('a[href$="waiting-mail"]'));

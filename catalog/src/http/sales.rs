@@ -107,10 +107,10 @@ pub(super) async fn advance_order(
 }
 
 /// Fills or releases an order, if this replica decides about it.
-pub(super) async fn serve_order(
+pub(super) async fn update_waiting_order(
     _: Insider,
     app: Data<AppState>,
     request: input::Json<WaitingRequest>,
 ) -> Result<Json<RecordedSale>, Refusal> {
-    app.seller.serve_order(request.0).await.map(Json).map_err(Refusal)
+    app.seller.update_waiting_order(request.0).await.map(Json).map_err(Refusal)
 }

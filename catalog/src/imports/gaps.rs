@@ -1,12 +1,12 @@
 //! Asks the shop which rows with an empty title or price are about new books.
 
-use super::fleet::Fleet;
+use super::catalogs::Catalogs;
 use super::matching::FileKeys;
 use super::{BATCH, part};
 use book_files::{FiledBook, Gaps};
 use serve::CallError;
 
-impl Fleet {
+impl Catalogs {
     /// Marks the rows whose books the shop does not have.
     pub(super) async fn mark_new(&self, gaps: &mut Gaps) -> Result<(), CallError> {
         let mut new = Vec::new();

@@ -7,7 +7,7 @@ mod entry;
 mod file;
 
 use super::Ticket;
-use super::fleet::Fleet;
+use super::catalogs::Catalogs;
 use super::follow_up::Tags;
 use super::tally::Tally;
 use book_files::FiledBook;
@@ -45,7 +45,7 @@ pub(crate) struct Stopped(pub(crate) Message);
 
 /// The running shop, with all its catalog replicas. All are needed, because only the home of a new book adds its units.
 pub(crate) struct Importer {
-    pub(super) fleet: Fleet,
+    pub(super) catalogs: Catalogs,
     by: OperatorName,
     /// The key of the file, if it is a stock count.
     count_key: Option<IdempotencyKey>,
@@ -104,7 +104,7 @@ impl Importer {
             ready.map_err(|error| Stopped(ImportError::ReplicaDown(error.to_string()).into()))?;
         }
         Ok(Self {
-            fleet: Fleet { members, caller },
+            catalogs: Catalogs { members, caller },
             by,
             count_key,
             list: None,
@@ -119,7 +119,7 @@ impl Importer {
 
     /// Creates a ticket for the queue of imports. Hold it during the import.
     pub(crate) fn ticket(&self) -> Ticket {
-        Ticket::new(self.fleet.members[0].clone(), self.fleet.caller.clone())
+        Ticket::new(self.catalogs.members[0].clone(), self.catalogs.caller.clone())
     }
 
     /// The results so far.
@@ -137,8 +137,8 @@ impl Importer {
     /// # Errors
     /// If the home does not answer, or rejects the cover.
     pub(crate) async fn cover(&self, item: ItemId, bytes: Vec<u8>) -> Result<(), CallError> {
-        let (home, path) = (self.fleet.home_of(item), paths::item_cover(item));
-        self.fleet.caller.put_bytes::<serde_json::Value>(home, &path, bytes.into(), REQUEST_TIMEOUT).await.map(drop)
+        let (home, path) = (self.catalogs.home_of(item), paths::item_cover(item));
+        self.catalogs.caller.put_bytes::<serde_json::Value>(home, &path, bytes.into(), REQUEST_TIMEOUT).await.map(drop)
     }
 
     /// Waits until all books are imported, and then, for a limited time, until every replica has read and shows them.
@@ -216,8 +216,8 @@ impl Importer {
     }
 
     async fn highest(&self) -> Result<Option<ItemId>, CallError> {
-        let calls = self.fleet.members.iter().map(|member| async move {
-            let last: Result<Option<ItemId>, _> = self.fleet.caller.get(member, paths::LAST_ID, REQUEST_TIMEOUT).await;
+        let calls = self.catalogs.members.iter().map(|member| async move {
+            let last: Result<Option<ItemId>, _> = self.catalogs.caller.get(member, paths::LAST_ID, REQUEST_TIMEOUT).await;
             last
         });
         Ok(try_join_all(calls).await?.into_iter().flatten().max())
@@ -228,11 +228,11 @@ impl Importer {
         let (mut extras, mut batches) = (BTreeMap::new(), BTreeMap::new());
         for (book, of_book) in books {
             extras.extend((of_book != Extras::default()).then_some((book.id, of_book)));
-            let home = self.fleet.home_of(book.id);
+            let home = self.catalogs.home_of(book.id);
             batches.entry(home.name.as_str()).or_insert_with(|| (home.clone(), Vec::new())).1.push(book);
         }
         let path = self.batch_path();
-        let caller = &self.fleet.caller;
+        let caller = &self.catalogs.caller;
         let sent = batches.into_values().map(|(home, batch)| send_to_home(caller.clone(), home, path.clone(), batch));
         let answers = tokio::spawn(join_all(sent.collect::<Vec<_>>()));
         self.in_flight.push_back(Part { extras, answers });
@@ -302,7 +302,7 @@ impl Importer {
                 cause: Cause { by: self.by.clone(), way: ChangeKind::Import },
             };
             let outcomes: Result<BTreeMap<ItemId, CountOutcome>, _> =
-                with_retries(|| self.fleet.caller.post(home, paths::COUNT_SHELF, &request, REQUEST_TIMEOUT)).await;
+                with_retries(|| self.catalogs.caller.post(home, paths::COUNT_SHELF, &request, REQUEST_TIMEOUT)).await;
             let report = &mut self.tally.count;
             match outcomes {
                 Ok(outcomes) => outcomes.iter().for_each(|(item, outcome)| report.add(*item, outcome)),
@@ -317,7 +317,7 @@ impl Importer {
         let began = Instant::now();
         let mut targets: BTreeMap<ActorId, u64> = BTreeMap::new();
         for _ in 0..2 {
-            for member in &self.fleet.members {
+            for member in &self.catalogs.members {
                 while let Ok(report) = self.heads(member).await {
                     let held = |actor| report.held.heads.get(actor).map_or(0, |head| head.seq);
                     if targets.iter().all(|(actor, seq)| held(actor) >= *seq) || began.elapsed() > SYNC_TIMEOUT {
@@ -331,7 +331,7 @@ impl Importer {
     }
 
     async fn heads(&self, of: &Member) -> Result<HeadsReport, CallError> {
-        self.fleet.caller.get(of, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await
+        self.catalogs.caller.get(of, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await
     }
 }
 

@@ -8,7 +8,7 @@ mod rows;
 pub(super) mod titles;
 
 use super::Stopped;
-use super::fleet::Fleet;
+use super::catalogs::Catalogs;
 use actix_web::web::Bytes;
 use cluster::Member;
 use domain::message::{ImportError, Message};
@@ -21,7 +21,7 @@ use wire::supplier_list::SupplierList;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_mins(1);
 
-impl Fleet {
+impl Catalogs {
     /// The newest list that any catalog has under one of a supplier's names; an empty one from the time 0 if there is none.
     pub(super) async fn current_list(&self, names: &[String]) -> Result<SupplierList, Stopped> {
         let mut lists: Vec<(u64, &Member, &String)> = Vec::new();

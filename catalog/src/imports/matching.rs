@@ -1,6 +1,6 @@
 //! Finds which books of a file the shop has: by id, by the shop's own number, or by ISBN.
 
-use super::fleet::Fleet;
+use super::catalogs::Catalogs;
 use book_files::FiledBook;
 use domain::message::{BookKey, Position, RowRemark};
 use domain::{Condition, Isbn, ItemId, ItemState, offers};
@@ -37,7 +37,7 @@ pub(super) struct FileKeys {
     isbns: BTreeMap<Isbn, ItemId>,
     skus: BTreeMap<String, ItemId>,
     /// The only row of each ISBN that may be about its book without a number.
-    claims: BTreeMap<Isbn, Position>,
+    main_rows: BTreeMap<Isbn, Position>,
 }
 
 impl FileKeys {
@@ -46,7 +46,7 @@ impl FileKeys {
     }
 }
 
-impl Fleet {
+impl Catalogs {
     /// Finds the books of these rows.
     pub(super) async fn find_books(&self, books: &[FiledBook]) -> Result<Matches, CallError> {
         let isbns = books.iter().filter_map(|book| book.fields.isbn).collect();
@@ -87,9 +87,9 @@ impl Matches {
 
             match &book.fields.sku {
                 _ if !self.isbns.contains_key(&isbn) => {}
-                None => drop(self.keys.claims.insert(isbn, book.at.clone())),
+                None => drop(self.keys.main_rows.insert(isbn, book.at.clone())),
                 Some(sku) if book.id.is_some() || self.by_sku(sku).is_some() || self.doubt(sku, book).is_some() => {}
-                Some(_) => drop(self.keys.claims.entry(isbn).or_insert_with(|| book.at.clone())),
+                Some(_) => drop(self.keys.main_rows.entry(isbn).or_insert_with(|| book.at.clone())),
             }
         }
         self
@@ -190,7 +190,7 @@ impl Matches {
         if let Some(doubt) = self.doubt(sku, book) {
             return Match::Conflict(doubt);
         }
-        let isbn = book.fields.isbn.filter(|isbn| self.keys.claims.get(isbn) == Some(&book.at));
+        let isbn = book.fields.isbn.filter(|isbn| self.keys.main_rows.get(isbn) == Some(&book.at));
         isbn.and_then(|isbn| self.without_sku(isbn)).map_or(Match::None, |stocked| Match::Known(stocked.id))
     }
 

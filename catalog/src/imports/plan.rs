@@ -1,7 +1,7 @@
 //! Decides for each row of a file which book it is about. The check shows this plan, and the import carries it out, so the two
 //! can't differ. A plan holds a few bytes for each row; the rows themselves are read again.
 
-use super::fleet::Fleet;
+use super::catalogs::Catalogs;
 use super::list::pass::ListPass;
 use super::matching::{FileKeys, Match};
 use super::preview::PreviewBuilder;
@@ -31,7 +31,7 @@ pub(crate) struct Plan {
 struct RowPlan {
     checksum: u64,
     target: Target,
-    correction: Option<Box<Correction>>,
+    resolved: Option<Box<ResolvedFields>>,
 }
 
 #[derive(Clone, Copy)]
@@ -44,7 +44,7 @@ enum Target {
 /// The fields of a row that depend on what the shop has.
 #[derive(PartialEq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is about another field")]
-struct Correction {
+struct ResolvedFields {
     sku: Option<String>,
     condition: Option<Condition>,
     tax_class: Option<TaxClass>,
@@ -59,7 +59,7 @@ struct Correction {
     clears_publisher: bool,
 }
 
-impl Correction {
+impl ResolvedFields {
     fn from_row(book: &FiledBook) -> Self {
         Self {
             sku: book.fields.sku.clone(),
@@ -129,8 +129,8 @@ impl Plan {
                 Target::FreeId => None,
                 Target::None => continue,
             };
-            if let Some(correction) = row.correction {
-                book.fields = correction.apply(book.fields);
+            if let Some(resolved) = row.resolved {
+                book.fields = resolved.apply(book.fields);
             }
             books.push(book);
         }
@@ -140,7 +140,7 @@ impl Plan {
 
 /// One comparison of all rows with the shop.
 struct Pass<'a> {
-    fleet: &'a Fleet,
+    catalogs: &'a Catalogs,
     file: &'a CheckedFile,
     count_key: Option<&'a IdempotencyKey>,
     preview: PreviewBuilder,
@@ -151,7 +151,7 @@ struct Pass<'a> {
     merged: BTreeMap<ItemId, FiledBook>,
 }
 
-impl Fleet {
+impl Catalogs {
     /// Plans an import, and writes the changes of known books to `log`. `goes_on` gets the rows so far, and may cancel.
     pub(super) async fn plan(
         &self,
@@ -174,7 +174,7 @@ impl Fleet {
             };
             let preview = PreviewBuilder::new(file, count_key.is_some());
             let mut pass = Pass {
-                fleet: self,
+                catalogs: self,
                 count_key,
                 file,
                 preview,
@@ -216,8 +216,8 @@ impl Pass<'_> {
         keys: FileKeys,
         repeated: &mut BTreeSet<ItemId>,
     ) -> Result<FileKeys, Stopped> {
-        let originals: Vec<_> = books.iter().map(|book| (checksum(book), Correction::from_row(book))).collect();
-        let matches = self.fleet.find_books(&books).await?;
+        let originals: Vec<_> = books.iter().map(|book| (checksum(book), ResolvedFields::from_row(book))).collect();
+        let matches = self.catalogs.find_books(&books).await?;
         for book in &mut books {
             matches.correct(book, self.file.reading.answers.same_isbn);
         }
@@ -232,7 +232,7 @@ impl Pass<'_> {
             }
         }
         if let Some(list) = &mut self.list {
-            list.restrict(self.fleet, &matches, &mut books, &mut found).await?;
+            list.restrict(self.catalogs, &matches, &mut books, &mut found).await?;
         }
         let counted =
             books.iter().zip(&found).filter_map(|(book, found)| Some((matches.state(found)?.id, book.units?)));
@@ -240,8 +240,8 @@ impl Pass<'_> {
         for ((mut book, found), (checksum, original)) in books.into_iter().zip(found).zip(originals) {
             let stored = matches.state(&found);
             self.keep_tax_class(&mut book, stored);
-            let correction =
-                Some(Correction::from_row(&book)).filter(|correction| *correction != original).map(Box::new);
+            let resolved =
+                Some(ResolvedFields::from_row(&book)).filter(|resolved| *resolved != original).map(Box::new);
             let target = match found {
                 Match::Conflict(reason) => {
                     self.preview.leave_out(&book, reason);
@@ -265,8 +265,8 @@ impl Pass<'_> {
                     self.add(&book, None, None).await?
                 }
             };
-            let correction = correction.filter(|_| !matches!(target, Target::None));
-            self.rows.push_back(RowPlan { checksum, target, correction });
+            let resolved = resolved.filter(|_| !matches!(target, Target::None));
+            self.rows.push_back(RowPlan { checksum, target, resolved });
         }
         Ok(matches.keys)
     }
@@ -274,10 +274,10 @@ impl Pass<'_> {
     /// The copies in unpacked orders, of those books that this file has not counted before.
     async fn ordered_copies(&self, mut counted: BTreeMap<ItemId, u64>) -> Result<BTreeMap<ItemId, u64>, Stopped> {
         if let Some(key) = self.count_key {
-            let booked = self.fleet.booked_counts(key, &counted).await?;
+            let booked = self.catalogs.booked_counts(key, &counted).await?;
             counted.retain(|item, _| !booked.contains(item));
         }
-        let shelves = self.fleet.shelves(&counted.into_keys().collect()).await?;
+        let shelves = self.catalogs.shelves(&counted.into_keys().collect()).await?;
         Ok(shelves.into_iter().map(|(item, shelf)| (item, shelf.ordered)).collect())
     }
 
@@ -320,7 +320,7 @@ impl Pass<'_> {
         let mut merged = Vec::new();
         for batch in Vec::from_iter(std::mem::take(&mut self.merged)).chunks(BATCH) {
             let ids = batch.iter().map(|(id, _)| *id).collect();
-            let states = self.fleet.states(&ids).await?;
+            let states = self.catalogs.states(&ids).await?;
             let ordered =
                 self.ordered_copies(batch.iter().filter_map(|(id, book)| Some((*id, book.units?))).collect()).await?;
             for (id, book) in batch {

@@ -79,12 +79,12 @@ impl Importer {
     pub(super) async fn undo_list(&self, names: &[String], earlier: &Path, digest: &str) -> Result<bool, Stopped> {
         let earlier = SupplierList::from_bytes(tokio::fs::read(earlier).await.map_err(read_error)?);
         let earlier = earlier.ok_or_else(|| read_error("a supplier's earlier list is damaged"))?;
-        let current = self.fleet.current_list(names).await?;
+        let current = self.catalogs.current_list(names).await?;
         if current.digest() != digest {
             // An import that has stopped has stored no list.
             return Ok(current.imported_ms() == earlier.imported_ms());
         }
-        self.fleet.store_list(&names[0], restored(earlier, &current)).await.map(|()| true)
+        self.catalogs.store_list(&names[0], restored(earlier, &current)).await.map(|()| true)
     }
 
     /// Undoes the changes in a log, and reports the results after each batch. They are added to `undo`.
@@ -113,7 +113,7 @@ impl Importer {
             ..FiledBook::default()
         };
         let mut rows: Vec<_> = changes.iter().map(row).collect();
-        let matches = self.fleet.find_books(&rows).await?;
+        let matches = self.catalogs.find_books(&rows).await?;
         for (change, row) in changes.iter().zip(&mut rows) {
             let book = matches.state(&Match::Known(change.item));
             row.fields = book.map(|book| change.restorable(book)).unwrap_or_default();

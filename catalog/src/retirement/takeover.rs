@@ -72,7 +72,7 @@ impl Takeover<'_> {
     }
 
     /// Returns the units of sales that `actor` should have voided or reduced, because their orders were sold twice. Only the writer of a
-    /// sale can void it, so the units are added as a correction, with a reference that is used only once.
+    /// sale can void it, so the units are added as an adjustment, with a reference that is used only once.
     async fn return_units(&self, actor: ActorId, cause: &Cause) -> Result<u64, Problem> {
         let mut sold = 0;
         for lines in self.store.unreturned_units(actor).await? {

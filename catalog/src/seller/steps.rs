@@ -27,10 +27,10 @@ impl Seller {
     }
 
     /// Fills or releases a waiting order. Fetches free copies from the peers that answer.
-    pub(crate) async fn serve_order(&self, request: WaitingRequest) -> Result<RecordedSale, Problem> {
+    pub(crate) async fn update_waiting_order(&self, request: WaitingRequest) -> Result<RecordedSale, Problem> {
         let cause = Cause { by: request.by.clone(), way: ChangeKind::Edit };
         let command =
-            |instead_of, has_all_journals| Command::Serve { request: request.clone(), instead_of, has_all_journals };
+            |instead_of, has_all_journals| Command::UpdateWaiting { request: request.clone(), instead_of, has_all_journals };
         let mut recorded = self.decide(request.order, cause.clone(), command).await?;
         let WaitingAction::Fill { item, total } = request.action else { return Ok(recorded) };
         // The home of a book asks for its last copy back at once, and may get it before the fill. It then pauses.
@@ -52,14 +52,14 @@ impl Seller {
         Ok(recorded)
     }
 
-    /// Like [`Self::serve_order`], at whichever catalog decides about the order. This one has its entries afterwards.
-    pub(crate) async fn serve_at_seller(&self, request: WaitingRequest) -> Result<(), Problem> {
-        let refusal = match self.serve_order(request.clone()).await {
+    /// Like [`Self::update_waiting_order`], at whichever catalog decides about the order. This one has its entries afterwards.
+    pub(crate) async fn update_at_seller(&self, request: WaitingRequest) -> Result<(), Problem> {
+        let refusal = match self.update_waiting_order(request.clone()).await {
             Err(problem) if problem.kind == ProblemKind::DecidedElsewhere => problem,
             result => return result.map(drop),
         };
         for peer in self.peers.fleet.members() {
-            if self.peers.post::<_, RecordedSale>(peer, paths::SERVE_SALE, &request).await.is_ok() {
+            if self.peers.post::<_, RecordedSale>(peer, paths::WAITING_SALE, &request).await.is_ok() {
                 // If this fails, the entries come with the next push.
                 drop(self.peers.links.catch_up_with(peer).await);
                 return Ok(());

@@ -1,72 +1,155 @@
-//! Corrections of an order's customer by staff. Each names a new record of personal data, which replaces the one before.
+//! How staff put right what an order charges: a new invoice, a credited amount, or a cancelled line.
+//!
+//! Reasons come from lists, because a journal can't be erased.
 
 use crate::customer::CustomerId;
+use crate::delay::Reduction;
 use crate::event::EventKind;
 use crate::order::Order;
+use crate::tax::Taxes;
+use crate::{ItemId, Money, Quantity};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
 
-/// A correction of the customer's data.
+/// The replacement of an invoice. One document reverses all earlier ones, and a new invoice follows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Correction {
-    /// Its position among the order's corrections, from 1. The highest one is valid, whatever the clocks of the replicas say.
-    pub number: u32,
-    /// The corrected data.
-    pub customer: CustomerId,
-    /// What has changed.
-    pub parts: BTreeSet<CustomerPart>,
+pub struct Reissue {
+    /// The position of the invoice. Of several events that name it, the first one counts.
+    pub replaces: usize,
+    /// The encrypted recipient of the new invoice.
+    pub address: CustomerId,
+    pub taxes: Taxes,
+    pub reason: ReissueReason,
 }
 
-/// A part of a customer's data that staff can correct.
+/// What was wrong in an invoice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum CustomerPart {
-    Name,
-    /// The e-mail address.
-    Email,
-    Phone,
-    /// The company or its VAT number.
-    Company,
-    /// The address of the delivery.
-    Address,
-    /// The billing address, with its name.
-    BillingAddress,
+pub enum ReissueReason {
+    Recipient,
+    Tax,
+    ShopDetails,
+}
+
+/// An amount off the price of a line or of the delivery.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Credit {
+    /// The number of earlier credits of the same part, undone ones included.
+    pub before: usize,
+    /// The line; `None` for the delivery.
+    pub item: Option<ItemId>,
+    /// With or without tax, like the prices of the order.
+    pub amount: Money,
+    /// The copies that share it; 1 for the delivery.
+    pub copies: Quantity,
+    pub reason: CreditReason,
+}
+
+impl Credit {
+    /// Whether both are one credit, which was sent twice or to two replicas.
+    pub fn is_same(self, other: Self) -> bool {
+        self == Self { reason: self.reason, copies: self.copies, ..other }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CreditReason {
+    Damage,
+    Delay,
+    WrongPrice,
+    Goodwill,
+}
+
+/// Why staff cancel copies of a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum RemovalReason {
+    NotFound,
+    Damaged,
+    CustomerWish,
+}
+
+impl RemovalReason {
+    /// Whether the copies return to no stock.
+    pub const fn writes_off(self) -> bool {
+        match self {
+            Self::NotFound | Self::Damaged => true,
+            Self::CustomerWish => false,
+        }
+    }
 }
 
 impl Order {
-    /// The corrections of the customer, by time.
-    pub fn corrections(&self) -> impl Iterator<Item = &Correction> {
+    /// All requests for a new invoice, also those that came second.
+    pub fn reissues(&self) -> impl Iterator<Item = &Reissue> {
         self.events.iter().filter_map(|event| match &event.kind {
-            EventKind::Corrected(correction) => Some(correction),
+            EventKind::Reissued(reissue) => Some(&**reissue),
             _ => None,
         })
     }
 
-    /// The valid correction. Of two that disconnected replicas gave the same number, it is the later one.
-    fn last_correction(&self) -> Option<&Correction> {
-        self.corrections().max_by_key(|correction| correction.number)
+    /// The replacement of the invoice at this position.
+    pub fn reissue_of(&self, index: usize) -> Option<&Reissue> {
+        self.reissues().find(|reissue| reissue.replaces == index)
     }
 
-    /// The number of the valid correction; 0 if there is none.
-    pub fn correction_number(&self) -> u32 {
-        self.last_correction().map_or(0, |correction| correction.number)
+    /// The replacement whose new invoice is not issued yet.
+    pub fn pending_reissue(&self) -> Option<&Reissue> {
+        self.reissue_of(self.invoice()?.index)
     }
 
-    /// The number of the last correction that changed the e-mail address; 0 if there is none.
-    pub fn email_correction_number(&self) -> u32 {
-        let corrections = self.corrections().filter(|correction| correction.parts.contains(&CustomerPart::Email));
-        corrections.map(|correction| correction.number).max().unwrap_or(0)
+    /// The ids of the encrypted recipients of all documents, also of one that is still due.
+    pub fn invoice_addresses(&self) -> impl Iterator<Item = CustomerId> {
+        self.documents()
+            .filter_map(|(_, document)| document.letterhead.address)
+            .chain(self.reissues().map(|reissue| reissue.address))
     }
 
-    /// The id of the customer's valid data; `None` for an anonymous order.
-    pub fn customer_id(&self) -> Option<CustomerId> {
-        let terms = self.terms.as_ref()?;
-        Some(self.last_correction().map_or(terms.customer, |correction| correction.customer))
+    /// The credits by time, without repetitions. Undone ones are included.
+    pub fn credits(&self) -> Vec<Credit> {
+        let mut credits: Vec<Credit> = Vec::new();
+        for event in &self.events {
+            if let EventKind::Credited(credit) = event.kind
+                && !credits.iter().any(|other| other.is_same(credit))
+            {
+                credits.push(credit);
+            }
+        }
+        credits
     }
 
-    /// The ids of all versions of the customer's data, beginning with what the customer entered.
-    pub fn customer_ids(&self) -> impl Iterator<Item = CustomerId> {
-        let corrected = self.corrections().map(|correction| correction.customer);
-        self.terms.iter().map(|terms| terms.customer).chain(corrected)
+    pub fn is_credit_undone(&self, credit: Credit) -> bool {
+        self.events.iter().any(|event| matches!(event.kind, EventKind::CreditUndone(other) if other.is_same(credit)))
+    }
+
+    /// The share of so many copies in the credits of a line, or of the delivery. It may exceed their price.
+    pub(crate) fn credited_cents(&self, item: Option<ItemId>, copies: Quantity) -> u64 {
+        let valid = self.credits().into_iter().filter(|credit| credit.item == item && !self.is_credit_undone(*credit));
+        let share = |credit: Credit| {
+            let cents = credit.amount.times(copies.min(credit.copies).units()) / u64::from(credit.copies.units());
+            cents - cents % self.taxes().unit()
+        };
+        valid.map(share).sum()
+    }
+
+    /// The copies that staff cancel, by time. Each copy counts once, also if two replicas have recorded it.
+    pub fn removals(&self) -> Vec<(Reduction, RemovalReason)> {
+        let mut removals: Vec<(Reduction, RemovalReason)> = Vec::new();
+        for event in &self.events {
+            let EventKind::Removed(line, reason) = event.kind else { continue };
+            let earlier = removals
+                .iter()
+                .filter(|(other, _)| other.item == line.item)
+                .map(|(other, _)| other.remaining.saturating_sub(line.remaining));
+            if let Ok(copies) = u64::from(earlier.fold(line.copies.units(), u32::min)).try_into() {
+                removals.push((Reduction { copies, ..line }, reason));
+            }
+        }
+        removals
+    }
+
+    /// Those of the [removals](Self::removals) that the catalog has carried out.
+    pub fn completed_removals(&self) -> impl Iterator<Item = (Reduction, RemovalReason)> {
+        self.removals().into_iter().filter(|(line, _)| self.is_reduced(*line))
     }
 }

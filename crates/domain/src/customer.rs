@@ -155,7 +155,7 @@ impl Order {
 
     /// Whether its customer gave an e-mail address, or staff have added one since.
     pub fn has_email_address(&self) -> bool {
-        self.terms.as_ref().is_some_and(|terms| !terms.no_mail || self.email_correction_number() > 0)
+        self.terms.as_ref().is_some_and(|terms| !terms.no_mail || self.email_edit_number() > 0)
     }
 }
 

@@ -3,10 +3,10 @@
 //! Order replicas write them to their journals, so they contain no personal data of customers. Disconnected replicas may record
 //! the same event twice. Each kind is defined so that a repetition changes nothing.
 
-use crate::amendment::{Credit, Reissue, RemovalReason};
+use crate::correction::{Credit, Reissue, RemovalReason};
 use crate::billing::{Document, Hold};
 use crate::booking::Booking;
-use crate::correction::Correction;
+use crate::customer_edit::CustomerEdit;
 use crate::customer::CustomerId;
 use crate::delay::Reduction;
 use crate::follow_up::ShopMail;
@@ -69,8 +69,9 @@ pub enum EventKind {
     FontMissing,
     /// A mail left the outbox.
     Mailed(Mail, MailOutcome, #[serde(default, skip_serializing_if = "MailDetail::is_empty")] MailDetail),
-    /// Staff corrected the customer's data.
-    Corrected(Correction),
+    /// Staff edited the customer's details.
+    #[serde(rename = "corrected")]
+    CustomerEdited(CustomerEdit),
     /// The customer's data were erased, except for the address on the invoice.
     Erased,
     /// The address on the invoice was erased.
@@ -265,7 +266,7 @@ impl Order {
 
     /// Whether this mail has gone only to addresses that staff have corrected since.
     pub fn is_mail_misaddressed(&self, mail: Mail) -> bool {
-        self.mail_result(mail).is_some_and(|(_, detail)| detail.correction < self.email_correction_number())
+        self.mail_result(mail).is_some_and(|(_, detail)| detail.customer_edit < self.email_edit_number())
     }
 
     /// Like [`Self::mail_outcome`], with the details.
@@ -274,6 +275,6 @@ impl Order {
             EventKind::Mailed(sent, outcome, detail) if *sent == mail => Some((*outcome, detail)),
             _ => None,
         });
-        results.min_by_key(|(outcome, detail)| (Reverse(detail.correction), *outcome))
+        results.min_by_key(|(outcome, detail)| (Reverse(detail.customer_edit), *outcome))
     }
 }

@@ -5,7 +5,7 @@
 
 pub mod account;
 pub mod address;
-pub mod amendment;
+pub mod correction;
 pub mod billing;
 mod book_field;
 pub mod booking;
@@ -15,7 +15,7 @@ pub mod change;
 pub mod characters;
 pub mod code;
 mod condition;
-pub mod correction;
+pub mod customer_edit;
 pub mod cover;
 pub mod csv;
 pub mod customer;

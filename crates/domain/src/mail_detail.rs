@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 /// To which address a mail went, and why it was refused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct MailDetail {
-    /// The number of the correction that gave the address; 0 for the one that the customer entered.
-    #[serde(default)]
-    pub correction: u32,
+    /// The number of the edit that gave the address; 0 for the one that the customer entered.
+    #[serde(default, rename = "correction")]
+    pub customer_edit: u32,
     /// The reason of a refusal, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refusal: Option<MailRefusal>,
@@ -17,7 +17,7 @@ pub struct MailDetail {
 impl MailDetail {
     /// Whether it says nothing, as in the events of format 2.
     pub const fn is_empty(&self) -> bool {
-        self.correction == 0 && self.refusal.is_none()
+        self.customer_edit == 0 && self.refusal.is_none()
     }
 }
 

@@ -50,14 +50,14 @@ pub fn rejoin(
 
 /// What one member reports about the asking actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Claim {
+pub struct Sighting {
     /// The last entry that it knows of; 0 if it does not know the actor.
     pub seq: u64,
     /// Whether its hash of that entry is the same as here. `true` for evidence without a hash, such as an order.
     pub agrees: bool,
 }
 
-impl Claim {
+impl Sighting {
     /// Compares a peer's report with this replica's data: `theirs` is how far the peer holds the journal, `mine` is the hash
     /// here at that number, and `ended` is whether the peer knows the actor as frozen or retired.
     pub fn from_heads(theirs: Option<Head>, mine: Option<Hash>, ended: bool) -> Self {
@@ -78,8 +78,8 @@ pub enum Verdict {
 }
 
 /// Decides from the reports. `None` is a member that did not answer; `mine` is how far this replica holds its own journal.
-pub fn judge(mine: Head, answers: &[Option<Claim>]) -> Verdict {
-    let believed = answers.iter().all(|answer| answer.is_some_and(|claim| claim.seq <= mine.seq && claim.agrees));
+pub fn judge(mine: Head, answers: &[Option<Sighting>]) -> Verdict {
+    let believed = answers.iter().all(|answer| answer.is_some_and(|sighting| sighting.seq <= mine.seq && sighting.agrees));
     if believed { Verdict::Same } else { Verdict::New }
 }
 
@@ -125,10 +125,10 @@ mod tests {
 
     #[test]
     fn one_member_that_is_silent_or_knows_more_is_enough_to_be_new() {
-        let claim = |seq| Some(Claim { seq, agrees: true });
-        assert_eq!(judge(head(5), &[claim(5), claim(0)]), Verdict::Same);
-        assert_eq!(judge(head(5), &[claim(5), None]), Verdict::New);
-        assert_eq!(judge(head(5), &[claim(6), claim(5)]), Verdict::New);
-        assert_eq!(judge(head(5), &[Some(Claim { seq: 4, agrees: false })]), Verdict::New);
+        let sighting = |seq| Some(Sighting { seq, agrees: true });
+        assert_eq!(judge(head(5), &[sighting(5), sighting(0)]), Verdict::Same);
+        assert_eq!(judge(head(5), &[sighting(5), None]), Verdict::New);
+        assert_eq!(judge(head(5), &[sighting(6), sighting(5)]), Verdict::New);
+        assert_eq!(judge(head(5), &[Some(Sighting { seq: 4, agrees: false })]), Verdict::New);
     }
 }

@@ -9,7 +9,7 @@ use domain::order::Order;
 /// Delay of a lapse. The catalog stamps the cancellation by its own clock, and [`has_lapsed`] needs that after the deadline.
 pub(crate) const CLOCK_MARGIN_MS: u64 = 60_000;
 /// Time in which staff can record the right amount after they have reversed a wrong one.
-const CORRECTION_MS: u64 = DAY_MS;
+const REVERSAL_GRACE_MS: u64 = DAY_MS;
 
 /// The end of the time for the payment, in Unix milliseconds; `None` unless the order is paid in advance, and has its books.
 pub fn deadline_ms(order: &Order) -> Option<u64> {
@@ -42,12 +42,12 @@ pub fn lapse_ms(order: &Order) -> Option<u64> {
     if is_untold || is_deadline_lifted(order) || !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
         return None;
     }
-    Some(correction_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
+    Some(reversal_grace_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
 }
 
 /// The times until which staff can replace each reversed booking, in Unix milliseconds.
-pub(crate) fn correction_ends_ms(order: &Order) -> impl Iterator<Item = u64> {
-    order.bookings().into_iter().filter_map(|one| one.reversed_ms).map(|ms| ms + CORRECTION_MS)
+pub(crate) fn reversal_grace_ends_ms(order: &Order) -> impl Iterator<Item = u64> {
+    order.bookings().into_iter().filter_map(|one| one.reversed_ms).map(|ms| ms + REVERSAL_GRACE_MS)
 }
 
 /// Whether the order was cancelled after its deadline, with nothing paid until then.

@@ -1,110 +1,155 @@
-//! Decides what staff may correct in the customer of an order.
+//! Decides which of the corrections in [`domain::correction`] an order accepts.
 
-use domain::Fulfilment;
-use domain::correction::{Correction, CustomerPart};
-use domain::event::{EventKind, MailOutcome};
+use crate::delays::open_reductions;
+use crate::online_payment::refund_under_way;
+use domain::correction::{Credit, CreditReason, RemovalReason};
+use domain::billing::Document;
+use domain::delay::Reduction;
+use domain::event::EventKind;
+use domain::fulfilment::Remainder;
 use domain::order::Order;
+use domain::tax::{Exemption, TaxRate, Taxes};
+use domain::{Fulfilment, ItemId, Money, Problem, ProblemKind, Quantity};
 
-/// What staff may correct now.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CorrectionScope {
-    /// The books have not left.
-    Everything,
-    /// The order is shipped or cancelled, and one of its mails was refused.
-    Email,
-    /// The order has no customer, or nothing depends on the data any more.
-    Nothing,
+/// Why an order does not accept a correction. The texts are those of the API.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum CorrectionError {
+    #[error("This order has no invoice yet.")]
+    NoInvoice,
+    #[error("This order is cancelled or returned, or its invoice is past its retention.")]
+    Closed,
+    #[error("The order has changed since it was read: read it again.")]
+    Outdated,
+    #[error("This order has no such line.")]
+    NoSuchLine,
+    #[error(
+        "At most {0} cents can be credited of this part. The amount is above 0, and whole in a currency without decimals."
+    )]
+    Amount(u64),
+    #[error("A line can be cancelled only before the order is packed.")]
+    Packed,
+    #[error("Copies of this line have yet to come, so none can be written off here.")]
+    Awaited,
+    #[error("The recipient has 1 to 12 lines with at most 1,500 characters.")]
+    Recipient,
+    #[error("A VAT number is one line of at most 20 characters, and this exemption may need one.")]
+    VatNumber,
+    #[error("The new invoice would be the same as the old one.")]
+    Unchanged,
 }
 
-impl CorrectionScope {
-    /// Returns the scope for an order as it is now.
-    pub fn from_order(order: &Order) -> Self {
-        if order.terms.is_none() || order.has_event(&EventKind::Erased) {
-            return Self::Nothing;
-        }
-        // Also a refusal that has been made up for, so that a slip in the correction can be corrected.
-        let has_refusal =
-            order.events.iter().any(|event| matches!(event.kind, EventKind::Mailed(_, MailOutcome::Refused, _)));
-        match order.fulfilment() {
-            Fulfilment::Placed | Fulfilment::Packed => Self::Everything,
-            Fulfilment::Shipped | Fulfilment::Cancelled if has_refusal => Self::Email,
-            Fulfilment::Shipped | Fulfilment::Cancelled => Self::Nothing,
-        }
-    }
-
-    /// Whether staff may correct this part.
-    pub fn includes(self, part: CustomerPart) -> bool {
-        match self {
-            Self::Everything => true,
-            Self::Email => part == CustomerPart::Email,
-            Self::Nothing => false,
+impl From<CorrectionError> for Problem {
+    fn from(error: CorrectionError) -> Self {
+        let detail = error.to_string();
+        match error {
+            CorrectionError::Outdated => Self::definite(409, ProblemKind::OrderChanged, detail),
+            CorrectionError::NoSuchLine => Self::invalid("item", detail),
+            CorrectionError::Amount(_) => Self::invalid("amount_cents", detail),
+            CorrectionError::Recipient => Self::invalid("recipient", detail),
+            CorrectionError::VatNumber => Self::invalid("vat_number", detail),
+            CorrectionError::NoInvoice
+            | CorrectionError::Closed
+            | CorrectionError::Packed
+            | CorrectionError::Awaited
+            | CorrectionError::Unchanged => Self::definite(409, ProblemKind::StepNotAllowed, detail),
         }
     }
 }
 
-/// A correction has to follow the last one, so that it never undoes what a colleague has just corrected.
-pub(crate) fn accepts(order: &Order, correction: &Correction) -> bool {
-    let scope = CorrectionScope::from_order(order);
-    order.correction_number().checked_add(1) == Some(correction.number)
-        && !correction.parts.is_empty()
-        && correction.parts.iter().all(|part| scope.includes(*part))
+/// The invoice that can be credited or replaced now.
+pub fn open_invoice(order: &Order) -> Result<&Document, CorrectionError> {
+    let invoice = order.invoice().ok_or(CorrectionError::NoInvoice)?;
+    if order.payable().lines.is_empty() || order.has_event(&EventKind::InvoiceAddressErased) {
+        return Err(CorrectionError::Closed);
+    }
+    Ok(invoice)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::tasks::{ToDo, missed_mails};
-    use crate::tests::{record, shipped};
-    use domain::customer::CustomerId;
-    use domain::event::Mail;
-    use domain::mail_detail::MailDetail;
-
-    fn id(number: u32) -> CustomerId {
-        CustomerId(uuid::Uuid::from_u128(100 + u128::from(number)))
+/// The taxes of an invoice with other rates and another exemption. A line whose rate stays keeps the reason for a rate of zero.
+pub fn corrected_taxes(old: Taxes, rates: &[(ItemId, TaxRate)], exemption: Option<Exemption>) -> Taxes {
+    let mut taxes = Taxes { exemption: None, ..old };
+    for &(item, rate) in rates {
+        taxes.corrected_rates.retain(|(other, _)| *other != item);
+        if taxes.tax(item).is_none_or(|tax| tax.rate != rate) {
+            taxes.corrected_rates.push((item, rate));
+        }
     }
+    taxes.corrected_rates.sort_unstable();
+    Taxes { exemption, ..taxes }
+}
 
-    fn corrected(number: u32, part: CustomerPart) -> EventKind {
-        EventKind::Corrected(Correction { number, customer: id(number), parts: [part].into() })
-    }
+/// The cents that remain of the price of a line, or of the delivery.
+pub fn creditable_cents(order: &Order, item: Option<ItemId>) -> u64 {
+    let payable = order.payable();
+    let Some(item) = item else { return payable.delivery.cents().into() };
+    payable
+        .lines
+        .iter()
+        .find(|line| line.item == item)
+        .map_or(0, |line| line.cost.times(line.quantity.units()) - order.discount_cents(line))
+}
 
-    fn mailed(mail: Mail, outcome: MailOutcome, correction: u32) -> EventKind {
-        EventKind::Mailed(mail, outcome, MailDetail { correction, refusal: None })
+/// The credit of this amount for a line, or for the delivery.
+pub fn credit(
+    order: &Order,
+    item: Option<ItemId>,
+    amount: Money,
+    reason: CreditReason,
+) -> Result<Credit, CorrectionError> {
+    open_invoice(order)?;
+    item.map_or(Ok(()), |item| check_line(order, item))?;
+    let cents = u64::from(amount.cents());
+    let limit = creditable_cents(order, item);
+    if !(1..=limit).contains(&cents) || !cents.is_multiple_of(order.taxes().unit()) {
+        return Err(CorrectionError::Amount(limit));
     }
+    let before = order.credits().iter().filter(|credit| credit.item == item).count();
+    let copies =
+        order.payable().lines.iter().find(|line| Some(line.item) == item).map_or(Quantity::ONE, |line| line.quantity);
+    Ok(Credit { before, item, amount, copies, reason })
+}
 
-    #[test]
-    fn corrections_follow_each_other_until_the_erasure() {
-        let mut order = Order { advances: Vec::new(), ..shipped() };
-        assert!(!record(&mut order, corrected(2, CustomerPart::Name)));
-        assert!(record(&mut order, corrected(1, CustomerPart::Address)));
-        assert!(!record(&mut order, corrected(1, CustomerPart::Name)), "its form showed older data");
-        assert!(record(&mut order, corrected(2, CustomerPart::Name)));
-        order.events.reverse();
-        assert_eq!(order.customer_id(), Some(id(2)), "the clocks of replicas do not decide");
-        assert!(record(&mut order, EventKind::Erased));
-        assert!(!record(&mut order, corrected(3, CustomerPart::Name)));
-    }
+pub fn check_line(order: &Order, item: ItemId) -> Result<(), CorrectionError> {
+    if order.lines.iter().any(|line| line.item == item) { Ok(()) } else { Err(CorrectionError::NoSuchLine) }
+}
 
-    #[test]
-    fn a_shipped_order_takes_only_an_email_address_after_a_refusal() {
-        let mut order = shipped();
-        assert!(!record(&mut order, corrected(1, CustomerPart::Email)));
-        assert!(record(&mut order, mailed(Mail::Received, MailOutcome::Refused, 0)));
-        assert!(!record(&mut order, corrected(1, CustomerPart::Address)));
-        assert!(record(&mut order, corrected(1, CustomerPart::Email)));
-    }
+/// The credits that staff can take back. A refund that ended afterwards would count as the owner's gift, so none may be under way.
+pub fn undoable_credits(order: &Order) -> Vec<Credit> {
+    let is_charged = |item| order.payable().lines.iter().any(|line| line.item == item);
+    let mut credits = order.credits();
+    credits.retain(|credit| {
+        open_invoice(order).is_ok()
+            && refund_under_way(order).is_none()
+            && !order.is_credit_undone(*credit)
+            && credit.item.is_none_or(is_charged)
+    });
+    credits
+}
 
-    #[test]
-    fn a_new_email_address_has_missed_all_earlier_mails() {
-        let mut order = shipped();
-        record(&mut order, mailed(Mail::Received, MailOutcome::Accepted, 0));
-        record(&mut order, mailed(Mail::Sent, MailOutcome::Refused, 0));
-        assert_eq!(missed_mails(&order), [Mail::Sent]);
-        record(&mut order, corrected(1, CustomerPart::Email));
-        assert_eq!(missed_mails(&order), [Mail::Received, Mail::Sent]);
-        record(&mut order, mailed(Mail::Sent, MailOutcome::Accepted, 1));
-        assert!(!ToDo::RefusedMail.applies_to(&order));
-        record(&mut order, mailed(Mail::Received, MailOutcome::Refused, 1));
-        assert!(ToDo::RefusedMail.applies_to(&order), "what the former address accepted does not count");
-        assert_eq!(missed_mails(&order), [Mail::Received]);
+pub fn check_unpacked(order: &Order) -> Result<(), CorrectionError> {
+    match order.fulfilment() {
+        Fulfilment::Placed => Ok(()),
+        Fulfilment::Packed | Fulfilment::Shipped => Err(CorrectionError::Packed),
+        Fulfilment::Cancelled => Err(CorrectionError::Closed),
     }
+}
+
+/// The reduction by which staff leave so many copies of a line.
+pub fn removal(
+    order: &Order,
+    Remainder { item, copies: remaining }: Remainder,
+    reason: RemovalReason,
+) -> Result<Reduction, CorrectionError> {
+    check_line(order, item)?;
+    check_unpacked(order)?;
+    if reason.writes_off() && order.booked_units(item) < order.open_units(item) {
+        return Err(CorrectionError::Awaited);
+    }
+    // A cancellation takes the lost copies first, so the damaged one would stay.
+    if reason == RemovalReason::Damaged && order.lost_units(item) > 0 && remaining > 0 {
+        return Err(CorrectionError::Awaited);
+    }
+    let copies = u64::from(order.open_units(item).saturating_sub(remaining)).try_into().ok();
+    let copies = copies.filter(|_| open_reductions(order).is_empty()).ok_or(CorrectionError::Outdated)?;
+    Ok(Reduction { item, copies, remaining, is_written_off: reason.writes_off(), form: None })
 }

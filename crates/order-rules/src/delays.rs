@@ -18,8 +18,8 @@ use std::collections::BTreeMap;
 const UNDATED_DAYS: i32 = 30;
 /// Minimum time between two mails about new dates.
 const ANNOUNCEMENT_GAP_MS: u64 = 7 * DAY_MS;
-/// Time after such a mail in which another date is the correction of a slip, and is mailed at once.
-const CORRECTION_MS: u64 = DAY_MS / 24;
+/// Time after such a mail in which another date puts a slip right, and is mailed at once.
+const SLIP_MS: u64 = DAY_MS / 24;
 
 /// The last day on which the missing copies of a book are in time; `None` if none are missing.
 pub fn last_day(order: &Order, item: ItemId, zone: &Zone) -> Option<Date> {
@@ -180,7 +180,7 @@ fn last_announcement(order: &Order) -> Option<(u64, usize)> {
 /// Whether the mail about a new date has to wait, because the customer has had one in the last days.
 pub fn is_announcement_held(order: &Order, now_ms: u64) -> bool {
     last_announcement(order)
-        .is_some_and(|(at_ms, _)| (at_ms + CORRECTION_MS..at_ms + ANNOUNCEMENT_GAP_MS).contains(&now_ms))
+        .is_some_and(|(at_ms, _)| (at_ms + SLIP_MS..at_ms + ANNOUNCEMENT_GAP_MS).contains(&now_ms))
 }
 
 /// The task of a waiting order, with the time from which it is due, in Unix milliseconds.

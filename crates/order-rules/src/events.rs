@@ -3,7 +3,7 @@
 use crate::tasks::ToDo;
 use crate::tasks::enclosures::unenclosed;
 use crate::withdrawals::{WithdrawalRequest, undoable};
-use crate::{amendments, conflicts, corrections, delays, online_payment, put_aside, uncollected, unpaid};
+use crate::{corrections, conflicts, customer_edits, delays, online_payment, put_aside, uncollected, unpaid};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction, Method};
 use domain::delay::Reduction;
@@ -112,7 +112,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Mailed(..) | EventKind::Resent(..) | EventKind::Erased | EventKind::InvoiceAddressErased => {
             order.terms.is_some()
         }
-        EventKind::Corrected(correction) => corrections::accepts(order, correction),
+        EventKind::CustomerEdited(edit) => customer_edits::accepts(order, edit),
         EventKind::Withdrawn(_) | EventKind::Issued(_) => false,
         EventKind::DocumentHeld(index, _) => order.document_due().is_some_and(|due| due.index == *index),
         EventKind::FontMissing => order.invoice().is_some(),
@@ -125,15 +125,15 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Unobtainable(line) => delays::accepts_reduction(order, *line),
         EventKind::Split(lines) => delays::accepts_split(order, lines),
         EventKind::Removed(line, reason) => {
-            amendments::removal(order, Remainder { item: line.item, copies: line.remaining }, *reason)
+            corrections::removal(order, Remainder { item: line.item, copies: line.remaining }, *reason)
                 == Ok(Reduction { form: None, ..*line })
         }
         EventKind::Credited(credit) => {
-            amendments::credit(order, credit.item, credit.amount, credit.reason) == Ok(*credit)
+            corrections::credit(order, credit.item, credit.amount, credit.reason) == Ok(*credit)
         }
-        EventKind::CreditUndone(credit) => amendments::undoable_credits(order).contains(credit),
+        EventKind::CreditUndone(credit) => corrections::undoable_credits(order).contains(credit),
         EventKind::Reissued(reissue) => {
-            amendments::open_invoice(order).is_ok_and(|invoice| invoice.index == reissue.replaces)
+            corrections::open_invoice(order).is_ok_and(|invoice| invoice.index == reissue.replaces)
         }
         EventKind::Reminded => uncollected::reminder_ms(order).is_some(),
         EventKind::Kept => order.fulfilment() == Fulfilment::Packed && !order.is_delivery(),

@@ -41,7 +41,7 @@ pub enum Tab {
     /// The orders with this reason for staff to look at them.
     ToDo(ToDo),
     /// Orders that also have former data of their customer, which no search finds.
-    Corrected,
+    CustomerEdited,
 }
 
 impl Tab {
@@ -62,7 +62,7 @@ impl Tab {
             .into_iter()
             .chain(Fulfilment::ALL.map(Self::State))
             .chain(ToDo::ALL.map(Self::ToDo))
-            .chain([Self::Corrected])
+            .chain([Self::CustomerEdited])
     }
 
     /// Its name in addresses and in the tables.
@@ -76,7 +76,7 @@ impl Tab {
             Self::Waiting => "waiting",
             Self::Withdrawals => "withdrawals",
             Self::Closed => "closed",
-            Self::Corrected => "corrected",
+            Self::CustomerEdited => "corrected",
             Self::State(state) => state.as_str(),
             Self::ToDo(to_do) => to_do.queue(),
         }
@@ -90,7 +90,7 @@ impl Tab {
     /// Whether staff work it off. Such a list begins with the oldest order, the others with the latest.
     pub fn is_work_list(self) -> bool {
         match self {
-            Self::All | Self::Closed | Self::Corrected => false,
+            Self::All | Self::Closed | Self::CustomerEdited => false,
             Self::State(state) => !state.next().is_empty(),
             Self::ToPack
             | Self::ToShip
@@ -111,7 +111,7 @@ impl Tab {
             Self::All => true,
             Self::ToPack => state == Fulfilment::Placed && is_wanted() && !Self::Waiting.contains(order),
             Self::Waiting => order.is_waiting() || order.has_lost_copies() && missing_lines(order).next().is_some(),
-            Self::Corrected => order.correction_number() > 0 && !order.has_event(&EventKind::Erased),
+            Self::CustomerEdited => order.customer_edit_number() > 0 && !order.has_event(&EventKind::Erased),
             Self::ToShip => state == Fulfilment::Packed && is_wanted() && order.is_delivery(),
             Self::ToCollect => state == Fulfilment::Packed && is_wanted() && !order.is_delivery(),
             Self::OnHold => advance_payment::is_awaited(order) || online_payment::is_paid_back(order),

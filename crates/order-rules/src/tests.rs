@@ -1,6 +1,6 @@
 //! Events, documents and tasks of one order: amounts, erasure, and replicas that were disconnected.
 
-mod amendments;
+mod corrections;
 mod follow_up;
 mod online_payment;
 mod payments;

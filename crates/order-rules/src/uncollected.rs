@@ -3,7 +3,7 @@
 //! The days are those in the order's terms. A lapse is a cancellation at the catalog that sold the order. That catalog also
 //! decides the handover, so an order never has both.
 
-use crate::advance_payment::{CLOCK_MARGIN_MS, correction_ends_ms, was_unpaid_at};
+use crate::advance_payment::{CLOCK_MARGIN_MS, reversal_grace_ends_ms, was_unpaid_at};
 use crate::tasks::DAY_MS;
 use domain::Fulfilment;
 use domain::event::EventKind;
@@ -39,7 +39,7 @@ pub fn deadline_ms(order: &Order) -> Option<u64> {
 pub fn lapse_ms(order: &Order) -> Option<u64> {
     let is_unpaid = order.paid_cents() <= order.refunded_cents() && order.payment_due_cents() > 0;
     let deadline_ms = deadline_ms(order).filter(|_| order.fulfilment() == Fulfilment::Packed && is_unpaid)?;
-    Some(correction_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
+    Some(reversal_grace_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
 }
 
 /// Whether the order was cancelled after its last day, with nothing paid until then.

@@ -8,7 +8,7 @@ use crate::restore::RestoreWatch;
 use crate::{Database, Journalled, OpenError, SizeLimit, Stored, shared, store, witness::WitnessFile, writer::Writer};
 use cluster::{Member, Paths, StoreAddress};
 use futures::future::join_all;
-use journal::{ActorId, Claim, Rejoin, Tail, Verdict, Witness, judge, rejoin};
+use journal::{ActorId, Sighting, Rejoin, Tail, Verdict, Witness, judge, rejoin};
 use rusqlite::Connection;
 use serve::command_line::ReplicaConfig;
 use serve::{Caller, Readiness, task};
@@ -230,14 +230,14 @@ async fn all_members_agree(
 ) -> bool {
     tracing::warn!(%actor, "there is no witness of this data: asking all members whether it is the latest");
     let mine = snapshot.held.head(actor);
-    let mut answers: BTreeMap<String, Claim> = BTreeMap::new();
+    let mut answers: BTreeMap<String, Sighting> = BTreeMap::new();
     let began = Instant::now();
     let member_count = setup.peers.len() + setup.evidence.len();
     while answers.len() < member_count && began.elapsed() < MAX_WAIT {
         for peer in &setup.peers {
             if let Ok(report) = caller.get::<HeadsReport>(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await {
-                let claim = claim(database, actor, &report);
-                answers.insert(peer.name.to_string(), claim);
+                let sighting = sighting(database, actor, &report);
+                answers.insert(peer.name.to_string(), sighting);
             }
         }
         let silent = setup.evidence.iter().filter(|member| !answers.contains_key(member.name.as_str()));
@@ -247,7 +247,7 @@ async fn all_members_agree(
         };
         for (member, answer) in join_all(silent.map(ask).collect::<Vec<_>>()).await {
             if let Ok(evidence) = answer {
-                answers.insert(member.name.to_string(), Claim { seq: evidence.seq, agrees: true });
+                answers.insert(member.name.to_string(), Sighting { seq: evidence.seq, agrees: true });
             }
         }
         if answers.len() < member_count {
@@ -259,8 +259,8 @@ async fn all_members_agree(
     judge(mine, &answers) == Verdict::Same
 }
 
-fn claim(database: &Connection, actor: ActorId, report: &HeadsReport) -> Claim {
+fn sighting(database: &Connection, actor: ActorId, report: &HeadsReport) -> Sighting {
     let theirs = report.held.heads.get(&actor).copied();
     let mine = theirs.and_then(|theirs| store::hash_at(database, actor, theirs.seq).ok().flatten());
-    Claim::from_heads(theirs, mine, report.held.has_ended(actor))
+    Sighting::from_heads(theirs, mine, report.held.has_ended(actor))
 }

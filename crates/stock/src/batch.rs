@@ -6,7 +6,7 @@ mod import;
 mod waiting;
 
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
-use crate::serve::delivery_reference;
+use crate::waiting_actions::delivery_reference;
 use crate::{
     AdjustError, Adjusted, AdvanceError, Book, ConservationError, Fields, Granted, KnownSale, Missing, Numbers, Op,
     Provenance, Reference, Shelf, Sold,
@@ -313,8 +313,8 @@ impl Machine for Batch {
                 let steps = self.shelf.cancel_lines(order, (from, &lines), instead_of, self.now_ms);
                 Reply::Advanced(self.advance(order, steps, entry_writer))
             }
-            Command::Serve { request, instead_of, has_all_journals } => {
-                Reply::Advanced(self.serve(&request, instead_of, has_all_journals, entry_writer))
+            Command::UpdateWaiting { request, instead_of, has_all_journals } => {
+                Reply::Advanced(self.update_waiting(&request, instead_of, has_all_journals, entry_writer))
             }
             Command::Cover { item, image } => Reply::Adjusted(self.cover(item, image, entry_writer)),
             Command::Keep(image) => {
@@ -377,7 +377,7 @@ impl Touched {
             }
             Command::Set { item, .. } | Command::Cover { item, .. } => drop(self.items.insert(*item)),
             Command::Advance { order, .. } | Command::CancelLines { order, .. } => drop(self.orders.insert(*order)),
-            Command::Serve { request, .. } => {
+            Command::UpdateWaiting { request, .. } => {
                 self.orders.insert(request.order);
                 self.references.extend(delivery_reference(request));
             }

@@ -72,7 +72,7 @@ pub enum Command {
         instead_of: Option<ActorId>,
     },
     /// Fill or release a waiting order.
-    Serve {
+    UpdateWaiting {
         request: WaitingRequest,
         /// The retired actor for which this replica decides, if any.
         instead_of: Option<ActorId>,

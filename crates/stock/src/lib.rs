@@ -19,7 +19,7 @@ mod number;
 pub mod peer_sales;
 mod retire;
 mod sell;
-mod serve;
+mod waiting_actions;
 mod share;
 mod shelf;
 mod shortage;

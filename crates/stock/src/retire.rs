@@ -122,7 +122,7 @@ impl Shelf {
             return Some(self.open_lines(sale).filter_map(missing).collect());
         }
         let valid = self.sale_for_replay(placed.sale.order)?;
-        (!self.corrections(valid, &placed.advances, 0).is_empty()).then(Vec::new)
+        (!self.repair_totals(valid, &placed.advances, 0).is_empty()).then(Vec::new)
     }
 
     /// Fills and releases the [sale that keeps a lost promise](Self::sale_to_complete), with units as in [`Self::adopt`].

@@ -64,7 +64,7 @@ impl Shelf {
     }
 
     /// Writes the true totals again where the order shows those of a lost entry or of another sale.
-    pub(crate) fn corrections(&self, sale: &KnownSale, shown: &[FulfilmentStep], at_ms: u64) -> Vec<Op> {
+    pub(crate) fn repair_totals(&self, sale: &KnownSale, shown: &[FulfilmentStep], at_ms: u64) -> Vec<Op> {
         let order = sale.sale.order;
         let correct = |line: SoldLine| {
             let newest = newest_fill(self.steps(order).chain(shown), line.item);

@@ -93,7 +93,7 @@ pub const READ_SALES: &str = "/internal/sales/read";
 /// Writes a fulfilment step of an order into the catalog's journal.
 pub const ADVANCE_SALE: &str = "/internal/orders/take-on";
 /// Fills or releases a waiting order in the catalog's journal.
-pub const SERVE_SALE: &str = "/internal/orders/serve";
+pub const WAITING_SALE: &str = "/internal/orders/serve";
 /// Gives units to another catalog.
 pub const TRANSFERS: &str = "/internal/transfers";
 /// Lists the replicas that hold units of a book.
@@ -164,7 +164,7 @@ pub const ORDER_STEP: &str = "/internal/orders/{id}/step";
 /// Cancels an order if its payment in advance is overdue.
 pub const ORDER_LAPSE: &str = "/internal/orders/{id}/lapse";
 /// Fills or releases a waiting order.
-pub const ORDER_SERVE: &str = "/internal/orders/{id}/serve";
+pub const ORDER_WAITING: &str = "/internal/orders/{id}/serve";
 /// Adds an event to an order.
 pub const ORDER_EVENT: &str = "/internal/orders/{id}/event";
 /// Adds an event to each of several orders.
@@ -334,9 +334,9 @@ pub fn order_step(number: OrderNumber) -> String {
     fill(ORDER_STEP, number)
 }
 
-/// Returns [`ORDER_SERVE`] with its parameter.
-pub fn order_serve(number: OrderNumber) -> String {
-    fill(ORDER_SERVE, number)
+/// Returns [`ORDER_WAITING`] with its parameter.
+pub fn order_waiting(number: OrderNumber) -> String {
+    fill(ORDER_WAITING, number)
 }
 
 /// Returns [`ORDER_LAPSE`] with its parameter.

@@ -1,6 +1,6 @@
 //! The request and response bodies of `/api/v1/desk`.
 
-use super::amendments::DeskCredit;
+use super::corrections::DeskCredit;
 use domain::billing::{Document, DocumentKind};
 use domain::booking::{Direction, Method, RecordedBooking};
 use domain::event::EventKind;

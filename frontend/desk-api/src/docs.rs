@@ -5,7 +5,7 @@ use super::bodies::{
     ReceivedBook, ReceivedBooks, Shipment,
 };
 use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, list_names};
-use super::{amendments, bodies};
+use super::{corrections, bodies};
 use domain::billing::DocumentKind;
 use domain::booking::{Direction, Method};
 use domain::shortfall::not_enough;
@@ -329,11 +329,11 @@ pub const SCHEMAS: &[fn() -> NamedSchema] = &[
     named_schema::<DeskDocument>,
     named_schema::<DeskOrders>,
     named_schema::<OrderChanges>,
-    named_schema::<amendments::DeskCredit>,
-    named_schema::<amendments::NewCredit>,
-    named_schema::<amendments::NewInvoice>,
-    named_schema::<amendments::NewRate>,
-    named_schema::<amendments::LineCancellation>,
+    named_schema::<corrections::DeskCredit>,
+    named_schema::<corrections::NewCredit>,
+    named_schema::<corrections::NewInvoice>,
+    named_schema::<corrections::NewRate>,
+    named_schema::<corrections::LineCancellation>,
     named_schema::<Packing>,
     named_schema::<Shipment>,
     named_schema::<NewPayment>,

@@ -1,6 +1,6 @@
 //! `/api/v1/desk`: the work of the desk for tills, shipping tools and scripts. Every operation needs a token.
 
-mod amendments;
+mod corrections;
 mod bodies;
 mod counter;
 mod docs;
@@ -39,20 +39,20 @@ pub fn endpoints() -> Vec<Endpoint> {
             .described(docs::pay)
             .example(r#"{"before":0,"amount_cents":1250,"method":"transfer"}"#),
         at("/desk/orders/{number}/reissue")
-            .post(amendments::reissue)
+            .post(corrections::reissue)
             .operator()
-            .described(amendments::describe_reissue)
-            .example(amendments::REISSUE),
+            .described(corrections::describe_reissue)
+            .example(corrections::REISSUE),
         at("/desk/orders/{number}/credits")
-            .post(amendments::credit)
+            .post(corrections::credit)
             .operator()
-            .described(amendments::describe_credit)
-            .example(amendments::CREDIT),
+            .described(corrections::describe_credit)
+            .example(corrections::CREDIT),
         at("/desk/orders/{number}/cancel-line")
-            .post(amendments::cancel_line)
+            .post(corrections::cancel_line)
             .operator()
-            .described(amendments::describe_cancel_line)
-            .example(amendments::CANCEL_LINE),
+            .described(corrections::describe_cancel_line)
+            .example(corrections::CANCEL_LINE),
         at("/desk/counter-sales")
             .body_up_to(LINES_BYTES)
             .post(counter::hand_over)

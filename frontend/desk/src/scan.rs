@@ -3,7 +3,7 @@
 //! The list travels in the form (`list`). A request changes it or books it, and answers with the whole page. The same request
 //! again has no further effect, so nothing here needs a redirect. `static/desk-scan.js` sends the same requests from a queue.
 
-mod claims;
+mod earmarks;
 mod code;
 mod form;
 mod line;

@@ -181,7 +181,7 @@ pub(crate) async fn sign_in(
             refuse(StatusCode::UNAUTHORIZED, FormError::new("token", texts.desk_access().wrong_credentials()))
         }
         Err(DeskSignInError::RateLimited(error)) => {
-            let text = texts.desk_access().rate_limited(error.after_s);
+            let text = texts.desk_access().rate_limited(error.after_s.get().into());
             let mut response = refuse(StatusCode::TOO_MANY_REQUESTS, FormError::new("token", text));
             response.headers_mut().insert(RETRY_AFTER, error.after_s.get().into());
             response

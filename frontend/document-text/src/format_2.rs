@@ -10,7 +10,7 @@ use domain::event::EventKind;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use pdf::{Align, Color, Drawing, Fonts, Metadata, MissingCharacters, Style, Typeface, Typesetter};
-use settings::payment;
+use settings::payment_method;
 
 const WITHOUT_DECIMALS: [&str; 19] = [
     "¥", "₩", "BIF", "CLP", "DJF", "GNF", "ISK", "JPY", "KMF", "KRW", "PYG", "RWF", "UGX", "UYI", "VND", "VUV", "XAF",
@@ -183,7 +183,7 @@ fn invoice_remarks(language: Language, order: &Order, invoice: &Document, issued
         EventKind::Paid(cents) if event.at_ms <= issued_ms => Some(cents),
         _ => None,
     });
-    let is_transferred = order.terms.as_ref().is_some_and(|terms| payment::asks_for_transfer(terms.payment));
+    let is_transferred = order.terms.as_ref().is_some_and(|terms| payment_method::asks_for_transfer(terms.payment));
     let payment = match paid_cents {
         Some(_) if !was_packed => {
             return language.pick("Paid in advance of the supply.", "Vor der Lieferung bezahlt.").into();

@@ -1,6 +1,6 @@
 //! Writes the content of a new invoice or credit note, in the language of its order. This module does no I/O.
 
-mod amendments;
+mod corrections;
 
 use domain::billing::content::{Content, Field, Paper, PaymentBox, Row, TaxTable};
 use domain::billing::{Amounts, DocumentKind, DueDocument, RateAmounts, signed};
@@ -12,7 +12,7 @@ use domain::sale::SoldLine;
 use domain::tax::{Exemption, Tax, Taxes};
 use domain::{Fulfilment, ItemId};
 use order_rules::online_payment::refund_under_way;
-use settings::payment;
+use settings::payment_method;
 use settings::{Setting, ShopSettings};
 use std::collections::{BTreeMap, BTreeSet};
 use text::{Texts, countries};
@@ -45,7 +45,7 @@ pub struct Wording<'a> {
 /// Returns the name of a document.
 pub(super) fn kind(texts: Texts, kind: DocumentKind, amounts: &Amounts) -> &'static str {
     match (kind, amounts.gross()) {
-        (DocumentKind::Reversal, _) => texts.amendments().reversal(),
+        (DocumentKind::Reversal, _) => texts.corrections().reversal(),
         (DocumentKind::Invoice, _) => texts.documents().invoice(),
         (DocumentKind::CreditNote, ..=0) => texts.documents().credit_note(),
         (DocumentKind::CreditNote, 1..) => texts.documents().correction(),
@@ -290,7 +290,7 @@ impl Wording<'_> {
     }
 
     fn is_transferred(&self) -> bool {
-        self.order.terms.as_ref().is_some_and(|terms| payment::asks_for_transfer(terms.payment))
+        self.order.terms.as_ref().is_some_and(|terms| payment_method::asks_for_transfer(terms.payment))
     }
 
     /// The last day for a transfer; `None` if the document asks for none.

@@ -22,6 +22,18 @@ pub enum Duty {
     BuyerAddress,
 }
 
+/// What customers read about withdrawing from a purchase.
+#[derive(Clone, Copy, Debug)]
+pub struct WithdrawalWording {
+    /// The link to the form, and its heading.
+    pub link: &'static str,
+    pub button: &'static str,
+    /// The title of the legal page.
+    pub page_title: &'static str,
+    /// The sentence at the checkout that links to that page.
+    pub checkout_note: [&'static str; 3],
+}
+
 /// The setting with the notice on the legal guarantee in a language.
 pub const fn guarantee_setting(language: Language) -> Setting {
     match language {
@@ -38,6 +50,30 @@ impl ShopSettings {
             }
             Duty::Register | Duty::BuyerAddress => country.as_str() == "DE",
         })
+    }
+
+    /// The words that EU law prescribes, or everyday words for a shop outside the EU.
+    pub fn withdrawal_wording(&self, texts: Texts) -> WithdrawalWording {
+        if self.has_duty(Duty::WithdrawalLink) {
+            WithdrawalWording {
+                link: texts.withdrawal().eu_title(),
+                button: texts.withdrawal().eu_button(),
+                page_title: texts.legal().eu_withdrawal(),
+                checkout_note: texts.checkout().see_eu_withdrawal(),
+            }
+        } else {
+            WithdrawalWording {
+                link: texts.withdrawal().title(),
+                button: texts.withdrawal().button(),
+                page_title: texts.legal().withdrawal(),
+                checkout_note: texts.checkout().see_withdrawal(),
+            }
+        }
+    }
+
+    /// The title of one of the legal pages in this shop's country.
+    pub fn page_title(&self, page: Setting, texts: Texts) -> &'static str {
+        if page == Setting::Withdrawal { self.withdrawal_wording(texts).page_title } else { page.page_label(texts) }
     }
 
     /// The text of a setting; empty if it belongs to a duty that the shop does not have, and so can't be edited.

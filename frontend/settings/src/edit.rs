@@ -5,7 +5,7 @@
 
 use super::cipher::SettingsCipher;
 use super::secret::SECRETS;
-use super::{Setting, SettingTexts, normalise, payments, stripe_key};
+use super::{Setting, SettingTexts, normalise, accepted_payments, stripe_key};
 use crate::rows::suppliers;
 use crate::supplier_records::{names_after_change, with_former_names};
 use std::collections::{BTreeMap, BTreeSet};
@@ -77,7 +77,7 @@ impl Draft {
         let mut texts = stored.clone();
         if stored[&Setting::StripeKey].is_empty() && sent.contains_key(&Setting::StripeKey) {
             // Earlier choices were made while online payment was not to be had. Those of this form stand.
-            payments::add_online(&mut texts);
+            accepted_payments::add_online(&mut texts);
         }
         if let Some(Ok(after)) = sent.get(&Setting::Suppliers).map(|text| suppliers::read(text, ENGLISH)) {
             let before = suppliers::read(&stored[&Setting::Suppliers], ENGLISH).unwrap_or_default();

@@ -2,7 +2,7 @@
 //!
 //! Like those about payments, they are checked when they are saved, and reading never fails.
 
-use crate::payments::{MAX_DAYS, parse_days};
+use crate::accepted_payments::{MAX_DAYS, parse_days};
 use crate::{Setting, SettingError, ShopSettings};
 use text::{Language, Texts};
 
@@ -71,7 +71,7 @@ impl ShopSettings {
             (Setting::IsbnLookup, &[YES]),
             (Setting::SellersAddCopies, &[YES]),
             (Setting::OnlyLanguage, &languages),
-            (Setting::InvoiceFor, &[EVERYONE, crate::payments::STAFF]),
+            (Setting::InvoiceFor, &[EVERYONE, crate::accepted_payments::STAFF]),
             (Setting::OpenPurchases, &[EVERYONE, WITH_TOKEN]),
             (Setting::ShopMails, &[YES]),
             (Setting::Language, &languages),

@@ -1,7 +1,7 @@
 //! The terms under which the shop takes a customer's order: delivery, tax, the way to pay, and deadlines.
 
 use super::ShopSettings;
-use crate::{payment, payments};
+use crate::{payment_method, accepted_payments};
 use domain::billing::{Tariff, goods_cents};
 use domain::customer::{CustomerId, Handover, Payment, Terms};
 use domain::delay::LaterOrder;
@@ -51,10 +51,10 @@ impl ShopSettings {
     pub fn phone_payment_methods(&self, handover: Handover) -> Vec<Payment> {
         let mut methods = self.payment_methods(handover);
         if methods.iter().all(|method| method.is_online()) {
-            methods = payments::methods_in("", handover);
+            methods = accepted_payments::methods_in("", handover);
         }
         methods.retain(|method| !method.is_online());
-        methods.extend(payment::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
+        methods.extend(payment_method::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
         methods.dedup();
         methods
     }
@@ -105,7 +105,7 @@ impl From<RecipientError> for Problem {
         };
         let detail = format!(
             "The shop does not offer the payment “{}” for a {handover}: nothing was bought. GET /api/v1/shop lists the ways to pay.",
-            payment::form_value(payment)
+            payment_method::form_value(payment)
         );
         Self::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment")
     }

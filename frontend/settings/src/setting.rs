@@ -165,8 +165,8 @@ impl Setting {
         Self::ALL.into_iter().find(|setting| setting.name() == name)
     }
 
-    /// Returns the title of the page that shows this setting. Other settings have no page.
-    pub fn page_title(self, texts: Texts) -> &'static str {
+    /// Returns the name of a legal page in any country; empty for other settings. Customers read `ShopSettings::page_title`.
+    pub fn page_label(self, texts: Texts) -> &'static str {
         match self {
             Self::Imprint => texts.legal().imprint(),
             Self::Terms => texts.legal().terms(),

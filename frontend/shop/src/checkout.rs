@@ -71,7 +71,7 @@ impl From<Receipt> for Bought {
     }
 }
 
-/// Sells books. [`OrderService`](crate::orders::OrderService) serves the orders that result.
+/// Sells books. [`OrderService`](crate::orders::OrderService) handles the orders that result.
 pub struct Checkout {
     browse: Browse,
     orders: Arc<Orders>,

@@ -3,10 +3,10 @@
 //! Everything is made of operations that have an idempotency key or can be repeated. So a call that was interrupted is completed
 //! by the same call, and nothing is stored about a list of scanned books.
 
-mod claims;
+mod earmarks;
 mod stock;
 
-pub use claims::{Claim, ClaimOutcome, DeliveredTitle};
+pub use earmarks::{Earmark, EarmarkOutcome, DeliveredTitle};
 pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 
 use crate::browse::Book;

@@ -4,9 +4,9 @@
 
 #[cfg(test)]
 mod agreement;
-pub mod amendments;
-pub mod balance;
 pub mod corrections;
+pub mod balance;
+pub mod customer_edits;
 mod delays;
 mod documents;
 pub mod fakes;

@@ -40,7 +40,7 @@ pub struct Queues {
     settings: Arc<SettingsStore>,
 }
 
-#[expect(clippy::disallowed_methods, reason = "these are the ways that serve the queues")]
+#[expect(clippy::disallowed_methods, reason = "these are the ways that allot copies to waiting orders")]
 impl Queues {
     /// Packs, ships or cancels an order, and returns it.
     pub(crate) async fn advance(
@@ -86,14 +86,14 @@ impl Queues {
         // The catalogs push the new stock too, but this is sooner.
         order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
         let order = self.release(order).await;
-        self.serve_books(order.lines.iter().map(|line| line.item).collect()).await;
+        self.allot_books(order.lines.iter().map(|line| line.item).collect()).await;
         order
     }
 
     /// Gives a new order the free copies of its awaited lines, if it is their turn.
     pub(crate) async fn after_sale(&self, order: &Order) {
         if order.is_waiting() {
-            self.serve_books(order.awaited_lines().iter().map(|line| line.item).collect()).await;
+            self.allot_books(order.awaited_lines().iter().map(|line| line.item).collect()).await;
         }
     }
 
@@ -109,13 +109,13 @@ impl Queues {
         .await;
     }
 
-    /// Serves the queue of a book whose stock has changed. Returns who got copies.
-    pub(crate) async fn serve_book(&self, item: ItemId) -> Vec<Allotment> {
-        within_request_share(self.serve_queue(item)).await
+    /// Allots the free copies of a book whose stock has changed to its queue. Returns who got copies.
+    pub(crate) async fn allot_book(&self, item: ItemId) -> Vec<Allotment> {
+        within_request_share(self.allot_to_queue(item)).await
     }
 
-    /// Like [`Self::serve_book`], for any number of books.
-    pub(crate) async fn serve_books(&self, items: BTreeSet<ItemId>) {
+    /// Like [`Self::allot_book`], for any number of books.
+    pub(crate) async fn allot_books(&self, items: BTreeSet<ItemId>) {
         if items.is_empty() {
             return;
         }
@@ -124,14 +124,14 @@ impl Queues {
             for item in
                 items.into_iter().filter(|item| demand.missing.contains_key(item) || demand.complete.contains(item))
             {
-                self.serve_queue(item).await?;
+                self.allot_to_queue(item).await?;
             }
             Ok(())
         })
         .await;
     }
 
-    async fn serve_queue(&self, item: ItemId) -> Result<Vec<Allotment>, Problem> {
+    async fn allot_to_queue(&self, item: ItemId) -> Result<Vec<Allotment>, Problem> {
         let queue: Vec<Order> = self.reader.queue(Some(item)).await?.into_iter().map(|listed| listed.order).collect();
         if queue.is_empty() {
             return Ok(Vec::new());
@@ -175,8 +175,8 @@ impl Queues {
     }
 
     async fn try_action(&self, order: Order, action: WaitingAction) -> Order {
-        self.orders.serve_order(order.number, action, &OperatorName::default()).await.unwrap_or_else(|error| {
-            tracing::warn!(number = %order.number, %error, "a waiting order can't be served now; it is tried again");
+        self.orders.update_waiting_order(order.number, action, &OperatorName::default()).await.unwrap_or_else(|error| {
+            tracing::warn!(number = %order.number, %error, "a waiting order can't be updated now; it is tried again");
             order
         })
     }

@@ -18,7 +18,7 @@ use crate::lists::{Links, Lists};
 use crate::mails::Mailer;
 use crate::orders::lookups::Lookups;
 use crate::orders::{Documents, OnlinePayments, OrderReader, OrderService, UnfinishedMails};
-use crate::payments::Payments;
+use crate::payment_provider::Payments;
 use crate::publishers::Publishers;
 use crate::purchasing::{OnOrder, Purchasing};
 use crate::queues::Queues;
@@ -186,7 +186,7 @@ impl Shop {
 
     /// Starts the tasks that run as long as the frontend does.
     pub fn spawn_tasks(self: &Arc<Self>) {
-        crate::payments::report_failing(false);
+        crate::payment_provider::report_failing(false);
         let currency = Arc::clone(&self.currency);
         task::spawn(async move { currency.keep_current().await });
         let settings = Arc::clone(&self.settings);

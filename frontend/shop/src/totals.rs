@@ -48,7 +48,7 @@ impl Totals {
         let mut totals = Self::new(texts, currency, &order.ordered_amounts(), delivery);
         if order.credits().into_iter().any(|credit| !order.is_credit_undone(credit)) {
             totals.tax_notes.push(TotalsRow {
-                label: texts.amendments().after_credits().into(),
+                label: texts.corrections().after_credits().into(),
                 amount: texts.money(order.payable_amounts().total_cents(), currency),
             });
         }

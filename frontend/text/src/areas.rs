@@ -3,7 +3,7 @@
 mod accounts;
 mod addresses;
 mod alarms;
-mod amendments;
+mod corrections;
 mod book;
 mod browse;
 mod cart;

@@ -2,7 +2,7 @@
 
 use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};
-use domain::amendment::{CreditReason, ReissueReason, RemovalReason};
+use domain::correction::{CreditReason, ReissueReason, RemovalReason};
 use domain::calendar::Zone;
 use domain::customer::Country;
 use domain::order::Order;
@@ -184,26 +184,26 @@ impl Texts {
 
     pub const fn credit_reason(self, reason: CreditReason) -> &'static str {
         match reason {
-            CreditReason::Damage => self.amendments().damage(),
-            CreditReason::Delay => self.amendments().delay(),
-            CreditReason::WrongPrice => self.amendments().wrong_price(),
-            CreditReason::Goodwill => self.amendments().goodwill(),
+            CreditReason::Damage => self.corrections().damage(),
+            CreditReason::Delay => self.corrections().delay(),
+            CreditReason::WrongPrice => self.corrections().wrong_price(),
+            CreditReason::Goodwill => self.corrections().goodwill(),
         }
     }
 
     pub const fn removal_reason(self, reason: RemovalReason) -> &'static str {
         match reason {
-            RemovalReason::NotFound => self.amendments().not_found(),
-            RemovalReason::Damaged => self.amendments().damaged(),
-            RemovalReason::CustomerWish => self.amendments().customer_wish(),
+            RemovalReason::NotFound => self.corrections().not_found(),
+            RemovalReason::Damaged => self.corrections().damaged(),
+            RemovalReason::CustomerWish => self.corrections().customer_wish(),
         }
     }
 
     pub const fn reissue_reason(self, reason: ReissueReason) -> &'static str {
         match reason {
-            ReissueReason::Recipient => self.amendments().wrong_recipient(),
-            ReissueReason::Tax => self.amendments().wrong_tax(),
-            ReissueReason::ShopDetails => self.amendments().wrong_shop(),
+            ReissueReason::Recipient => self.corrections().wrong_recipient(),
+            ReissueReason::Tax => self.corrections().wrong_tax(),
+            ReissueReason::ShopDetails => self.corrections().wrong_shop(),
         }
     }
 }

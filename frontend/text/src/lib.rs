@@ -41,6 +41,12 @@ pub fn topic_label(texts: Texts, topic: &str) -> &str {
     if shown_topic(topic).is_empty() { texts.browse().other_books() } else { topic }
 }
 
+/// Returns a text with a capital first letter.
+pub fn capitalised(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
 /// All texts and formats in one language.
 #[derive(Clone, Copy, Debug)]
 pub struct Texts {

@@ -142,17 +142,18 @@ mod tests {
         let reason = Message::LeftOut("this file is empty".into(), Box::new(ValueError::Year.into()));
         let message = Message::InField(Position::Line(2), FieldName::in_column("year", 5), Box::new(reason));
         let sent: Message = serde_json::from_value(serde_json::json!(message)).expect("a message");
-        let german = r#"Zeile 2, Spalte 5 (Jahr der Erstausgabe): "this file is empty" wurde ausgelassen: Ein Jahr ist eine ganze Zahl von -5000 bis 3000"#;
+        let german = r#"Zeile 2, Spalte 5 (Jahr der Erstausgabe): "this file is empty" wurde ausgelassen: Das Jahr muss eine ganze Zahl von -5000 bis 3000 sein"#;
         assert_eq!(Language::German.texts().message(&sent), german);
-        assert_eq!(ENGLISH.message(&sent), message.to_string());
+        let english = r#"line 2, column 5 (year): "this file is empty" was left out: the year must be a whole number from -5000 to 3000"#;
+        assert_eq!(ENGLISH.message(&sent), english);
     }
 
     #[test]
     fn the_desk_does_not_speak_of_replicas() {
         let message =
             Message::NotCompared(Box::new(ImportError::ReplicaDown("catalogB does not answer".into()).into()));
-        let expected = "The file was not compared with the shop: A part of the shop does not answer, and an import needs all of them. \
-                        Try again in a moment.";
+        let expected = "The file couldn’t be compared with your catalogue: Part of the shop isn’t responding, and imports need every \
+                        part to be running. Try again in a moment.";
         assert_eq!(ENGLISH.message(&message), expected);
     }
 }

@@ -21,7 +21,7 @@ impl Texts {
         )
     }
 
-    /// Returns `We order it for you` or `Preorder`.
+    /// Returns `Available to order` or `Pre-order`.
     pub const fn wait_label(self, expectation: Expectation) -> &'static str {
         match expectation {
             Expectation::OnSale(_) => self.waiting().preorder(),
@@ -82,6 +82,9 @@ impl Texts {
         let expectation =
             order.expectation(item).filter(|expectation| held < open || matches!(expectation, Expectation::OnSale(_)));
         let mut whereabouts = Whereabouts::new(self, expectation);
+        if let Some(expectation) = expectation.filter(|expectation| !matches!(expectation, Expectation::OnSale(_))) {
+            whereabouts.text = format!("{}. {}", self.waiting().on_order(), self.wait_date(expectation));
+        }
         if (1..open).contains(&held) {
             whereabouts.text = format!("{}. {}", whereabouts.text, self.waiting().partly_here(held, open));
         }

@@ -1,4 +1,4 @@
-//! The fields of a customer, which the checkout and the desk's correction share: contact, company and both addresses.
+//! The fields of a customer, which the checkout and the desk's edit share: contact, company and both addresses.
 
 use crate::address_form::{AddressForm, AddressKind};
 use crate::field::{Choice, Control, Field};
@@ -45,7 +45,7 @@ pub enum EmailRule {
 
 impl EmailRule {
     /// The rule for correcting this customer. Staff can add an address, but not remove one.
-    pub const fn for_correction(customer: &Customer) -> Self {
+    pub const fn for_edit(customer: &Customer) -> Self {
         if customer.email.is_some() { Self::Required } else { Self::OrPhone }
     }
 }

@@ -55,7 +55,7 @@ pub fn links(texts: Texts, order: &Order, base: &str) -> Vec<(String, String)> {
         if let Some(content) = document.content.as_ref().filter(|_| order.valid_document(2).is_some()) {
             title = format!("{title}, {}", content.total.1);
         }
-        let title = if order.reissue_of(document.index).is_some() { texts.amendments().replaced(title) } else { title };
+        let title = if order.reissue_of(document.index).is_some() { texts.corrections().replaced(title) } else { title };
         (format!("{base}/documents/{}", document.number()), title)
     };
     order.valid_documents().map(link).collect()

@@ -89,7 +89,7 @@ fn remark(texts: Texts, currency: &str, order: &Order, line: &SoldLine) -> Strin
     let discount =
         order.payable().lines.iter().find(|open| open.item == line.item).map(|open| order.discount_cents(open));
     let credited =
-        discount.filter(|cents| *cents > 0).map(|cents| texts.amendments().line_credited(texts.money(cents, currency)));
+        discount.filter(|cents| *cents > 0).map(|cents| texts.corrections().line_credited(texts.money(cents, currency)));
     [cancelled, unobtainable, moved, withdrawn, returned, credited]
         .into_iter()
         .flatten()

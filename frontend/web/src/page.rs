@@ -13,6 +13,7 @@ use shop::browse::Book;
 use shop::own_pages::{Page, Site, markdown};
 use shop::session::{Seen, Session};
 use shop::settings::appearance::Rendition;
+use shop::settings::duties::WithdrawalWording;
 use shop::settings::{Setting, ShopSettings};
 use shop::{Shop, cover};
 use std::fmt;
@@ -131,7 +132,11 @@ impl Frame {
             .shop
             .guarantee_notice(self.texts.language)
             .map(|_| ("/shop/guarantee".into(), self.texts.duties().guarantee()));
-        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), page.page_title(self.texts))).chain(guarantee)
+        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), self.shop.page_title(page, self.texts))).chain(guarantee)
+    }
+
+    pub fn withdrawal(&self) -> WithdrawalWording {
+        self.shop.withdrawal_wording(self.texts)
     }
 
     /// Returns the lines of the shop's address, hours, e-mail address and phone number.

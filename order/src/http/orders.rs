@@ -138,14 +138,14 @@ pub(super) async fn advance_order(
     app.coordinator.advance_order(stored, to, by, lines).await.map(Json).map_err(Refusal)
 }
 
-pub(super) async fn serve_order(
+pub(super) async fn update_waiting_order(
     _: Insider,
     app: Data<AppState>,
     name: Path<String>,
     request: input::Json<(WaitingAction, OperatorName)>,
 ) -> Result<Json<Order>, Refusal> {
     let (action, by) = request.into_inner();
-    Ok(Json(app.coordinator.serve_order(find(&app, &name).await?, action, by).await?))
+    Ok(Json(app.coordinator.update_waiting_order(find(&app, &name).await?, action, by).await?))
 }
 
 pub(super) async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Problem> {

@@ -110,7 +110,7 @@ fn only_one_module_decides_by_payment() {
     let mut files = files_with(&product, "Payment::");
     // The tests that both databases have to pass.
     files.retain(|path| !path.ends_with("conformance.rs"));
-    assert_eq!(files, ["frontend/settings/src/payment.rs"]);
+    assert_eq!(files, ["frontend/settings/src/payment_method.rs"]);
 }
 
 #[test]

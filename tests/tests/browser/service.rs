@@ -226,11 +226,11 @@ fn is_swapped() -> bool {
 }
 
 #[tokio::test]
-async fn orders_are_served_with_scripts_with_chromium() {
+async fn orders_are_handled_with_scripts_with_chromium() {
     journey(Way::WithScript, !is_swapped()).await;
 }
 
 #[tokio::test]
-async fn orders_are_served_without_scripts_with_chromium() {
+async fn orders_are_handled_without_scripts_with_chromium() {
     journey(Way::WithoutScript, is_swapped()).await;
 }

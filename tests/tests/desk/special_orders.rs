@@ -6,7 +6,7 @@ use tests::service::Service;
 use tests::special_orders::{BADGER, COMMA, LEDGER, cancels, orders_for, receives};
 
 #[tokio::test]
-async fn a_box_serves_the_oldest_orders_once() {
+async fn a_box_fills_the_oldest_orders_once() {
     let service = Service::start_with_stock(replicated_shop(), STOCK).await;
     let first = orders_for(&service, "elif", &[LEDGER, BADGER], &[]).await;
     let second = orders_for(&service, "tom", &[BADGER, BADGER], &[]).await;
@@ -65,7 +65,7 @@ async fn undoing_a_box_spares_what_was_put_aside() {
     let clerk = Clerk::new(service.desk.clone(), "receive").await;
     // A typed number that gives the order another copy is shown before it is booked.
     let typed = clerk.sends(&list_of(&clerk.scans(&[BADGER]).await), &[("copies-4", "5"), ("do", "book")]).await;
-    assert_page("box-with-claim", &typed.text);
+    assert_page("box-with-earmark", &typed.text);
     let booked = clerk.presses(&typed, "book").await;
     wait_for_stock(&service.shop, &[5, 1, 3, 3]).await;
     assert_eq!(lines_of(&clerk.presses(&booked, "undo-receipt").await), "open 3:0:4");

@@ -49,8 +49,8 @@ async fn prepare(shop: &PayingShop, payment: &str, history: &str) -> PlacedOrder
             "partly-refunded" => assert!(shop.stripe.refund_in_dashboard(&reference, 390).is_some()),
             "disputed" => assert!(shop.stripe.dispute(&reference, "needs_response")),
             "withdrawn" => {
-                let claim = [("number", order.short_number()), ("email", EMAIL), ("name", "Ann Lee")];
-                service.posts_as_guest(200, "/withdraw", &claim).await;
+                let details = [("number", order.short_number()), ("email", EMAIL), ("name", "Ann Lee")];
+                service.posts_as_guest(200, "/withdraw", &details).await;
             }
             state => order.advance(service, state).await,
         }

@@ -181,7 +181,7 @@ async fn exports_books(shop: &Cluster, books: &Value) {
 }
 
 /// An order that waited for its book in the release gets the first copy that arrives.
-async fn serves_waiting_order(shop: &Cluster, waiting: &Value) {
+async fn fills_waiting_order(shop: &Cluster, waiting: &Value) {
     let path = format!("/api/v1/orders/{}", waiting["uuid"].as_str().expect("an id"));
     assert_eq!(shop.customer().get(&path).await.integer("/awaited/0/missing"), 1);
     let clerk = Clerk::at_desk(shop, "receive").await;
@@ -299,7 +299,7 @@ async fn format_4(route: Route<'_>) {
     reads_staff_and_settings(&shop, &expected).await;
     reads_desk_orders_and_reports(&shop, &expected).await;
     exports_books(&shop, &expected["books"]).await;
-    serves_waiting_order(&shop, &expected["waiting"]).await;
+    fills_waiting_order(&shop, &expected["waiting"]).await;
     corrects_invoices(&shop, &expected["customer_orders"]).await;
     sells_and_passes_its_checks(&shop).await;
 }

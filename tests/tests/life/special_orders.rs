@@ -101,7 +101,7 @@ async fn a_restore_keeps_the_queue_and_what_is_on_order() {
 }
 
 #[tokio::test]
-async fn the_queue_is_served_with_postgres() {
+async fn the_queue_is_filled_with_postgres() {
     let service = Service::start_with_stock(Cluster::builder().catalogs(2).in_postgres(), ORDERABLE_STOCK).await;
     let [elif, ..] = form_queue(&service).await;
     service.desk.wait_for_text("/desk/to-order", &["To order 1 On order 0"]).await;

@@ -1,6 +1,6 @@
 //! The parts of the trade that need processes: commands, a stopped replica, another clock, missing fonts.
 
 mod copies;
-mod corrections;
+mod customer_edits;
 mod fonts;
 mod time_zone;

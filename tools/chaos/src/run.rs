@@ -150,7 +150,7 @@ async fn acts(
         people.spawn(shops(run_context.clone(), number, plan.seed, None));
     }
     people.spawn(shops(run_context.clone(), CLERK, plan.seed, Some(service.clerk(shop))));
-    people.spawn(service.clone().serve(run_context.clone(), plan.seed));
+    people.spawn(service.clone().handle_orders(run_context.clone(), plan.seed));
     people.spawn(payers.clone().run(plan.seed));
     let waiters = Waiters::new(run_context.clone(), service.clone());
     people.spawn(waiters.clone().order(plan.seed));

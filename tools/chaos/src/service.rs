@@ -34,7 +34,7 @@ const ERASED_SHARE: u64 = 4;
 
 /// A confirmed order with a customer.
 #[derive(Clone, Debug, Default)]
-pub struct Served {
+pub struct HandledOrder {
     pub id: Uuid,
     /// The customer's address.
     pub email: String,
@@ -55,7 +55,7 @@ pub struct Served {
 /// The state at the end.
 #[derive(Clone, Debug, Default)]
 pub struct ServiceView {
-    pub orders: Vec<Served>,
+    pub orders: Vec<HandledOrder>,
     /// The files in which a customer's name or address can be read.
     pub revealing_files: Vec<String>,
     pub waiting: crate::waiting::WaitingView,
@@ -66,7 +66,7 @@ pub(crate) struct Service {
     http: reqwest::Client,
     desk: DeskSession,
     smtp: SmtpSink,
-    orders: Mutex<Vec<Served>>,
+    orders: Mutex<Vec<HandledOrder>>,
 }
 
 impl Service {
@@ -116,8 +116,8 @@ impl Service {
         self.form(url, fields).timeout(REQUEST_TIMEOUT).send().await.is_ok_and(|answer| answer.status() == 303)
     }
 
-    /// Places and serves orders until the shop closes.
-    pub(crate) async fn serve(self: Arc<Self>, run_context: RunContext, seed: u64) -> Result<(), ChaosError> {
+    /// Places and handles orders until the shop closes.
+    pub(crate) async fn handle_orders(self: Arc<Self>, run_context: RunContext, seed: u64) -> Result<(), ChaosError> {
         let mut asker = Asker::new(run_context.clone(), Who::Customer(CUSTOMERS))?;
         let (item, mut frontend, mut nth) =
             (wares::own(CUSTOMERS).next().unwrap_or_default(), Replica::FRONTENDS[0], 0);
@@ -132,7 +132,7 @@ impl Service {
                 let is_paid = self.pay(url, id, number).await.unwrap_or(false);
                 let erase = format!("{url}/desk/orders/{number}/erase");
                 let is_erased = if nth % ERASED_SHARE == 0 { Some(self.submit(erase, &[]).await) } else { None };
-                self.orders.lock().await.push(Served { id, email, at_ms, is_paid, is_erased, ..Served::default() });
+                self.orders.lock().await.push(HandledOrder { id, email, at_ms, is_paid, is_erased, ..HandledOrder::default() });
                 (nth, at_ms) = (nth + 1, run_context.now_ms());
             }
             frontend = frontend.peer();
@@ -159,21 +159,21 @@ impl Service {
         waiting: crate::waiting::WaitingView,
     ) -> Result<ServiceView, ChaosError> {
         let (mut orders, deadline) = (self.orders.lock().await.clone(), Instant::now() + TIMEOUT);
-        for served in &mut orders {
-            for order in settled(shop, served.id, deadline).await?.iter().zip(Replica::ORDERS) {
-                served.read(shop, order).await;
+        for handled in &mut orders {
+            for order in settled(shop, handled.id, deadline).await?.iter().zip(Replica::ORDERS) {
+                handled.read(shop, order).await;
             }
         }
         let mut mails = BTreeMap::<String, Vec<String>>::new();
         self.smtp.mails().into_iter().for_each(|mail| mails.entry(mail.to).or_default().push(mail.id));
-        for served in &mut orders {
-            served.mails = mails.remove(&served.email).unwrap_or_default();
+        for handled in &mut orders {
+            handled.mails = mails.remove(&handled.email).unwrap_or_default();
         }
         Ok(ServiceView { orders, waiting, revealing_files: revealing_files(shop.directory()) })
     }
 }
 
-impl Served {
+impl HandledOrder {
     async fn read(&mut self, shop: &Shop, (order, replica): (&Order, Replica)) {
         self.invoices.extend(order.documents().map(|(_, document)| (document.series.clone(), document.serial)));
         if let Some(terms) = &order.terms {

@@ -1,6 +1,6 @@
 //! A replica's data in memory, and the commit of a batch to it. It replaces SQLite and the witness file of `crates/replica`.
 //!
-//! The product's crates (`journal`, `stock`, `orders`) make all decisions; this module only stores the result. A disk can be
+//! The product's crates (`journal`, `stock`, `order-rules`) make all decisions; this module only stores the result. A disk can be
 //! copied, restored, lost and full.
 
 use journal::{ActorId, Arrived, Draft, Entry, Hash, Held, Machine, Run, Witness};

@@ -25,8 +25,8 @@ impl Importer {
 
     async fn add_unless_known(&mut self, fields: Fields, units: u64) -> Result<EntryOutcome, Problem> {
         let unwritten = |error| Problem { definite: true, ..to_problem(error) };
-        if let Some(known) = self.fleet.find_by_number(&fields).await.map_err(unwritten)? {
-            let stored = self.fleet.states(&[known].into()).await.map_err(unwritten)?.remove(&known);
+        if let Some(known) = self.catalogs.find_by_number(&fields).await.map_err(unwritten)? {
+            let stored = self.catalogs.states(&[known].into()).await.map_err(unwritten)?.remove(&known);
             return match (fields.sku.clone(), stored) {
                 (Some(sku), Some(book)) if !is_same_book(&fields, &book) => {
                     Err(Problem::invalid_value("sku", RowRemark::KeyTaken(BookKey::Sku(sku), known)))
@@ -39,7 +39,7 @@ impl Importer {
             let book = NewBook { id, fields: fields.clone(), units: Some(units), drawn: true };
             let path = format!("{}&typed=true", self.batch_path());
             let answer =
-                send_to_home(self.fleet.caller.clone(), self.fleet.home_of(id).clone(), path, vec![book]).await;
+                send_to_home(self.catalogs.caller.clone(), self.catalogs.home_of(id).clone(), path, vec![book]).await;
             if answer.shelved.map_err(to_problem)?.taken.is_empty() {
                 self.wait_until_synced().await;
                 return Ok(EntryOutcome::Added(id));

@@ -14,7 +14,7 @@ use wire::supplier_list::SupplierList;
 impl Importer {
     /// Counts the rows of new books without a title or a price as bad.
     pub(crate) async fn check_gaps(&self, file: &mut CheckedFile) -> Result<(), Stopped> {
-        self.fleet.mark_new(&mut file.gaps).await?;
+        self.catalogs.mark_new(&mut file.gaps).await?;
         for row in file.gaps.bad_rows().collect::<Vec<_>>() {
             file.good -= 1;
             file.add_bad(row);
@@ -29,7 +29,7 @@ impl Importer {
         log: Option<&Path>,
         goes_on: impl FnMut(u64) -> bool,
     ) -> Result<Option<Plan>, Stopped> {
-        Box::pin(self.fleet.plan(file, self.count_key.as_ref(), log, goes_on)).await
+        Box::pin(self.catalogs.plan(file, self.count_key.as_ref(), log, goes_on)).await
     }
 
     /// Carries out a plan. `goes_on` gets the rows and the results so far, and may cancel.
@@ -43,7 +43,7 @@ impl Importer {
         self.tally.deletions = plan.preview.deletions.clone();
         self.tally.warnings.clone_from(&plan.preview.warnings);
         self.list = file.supplier.as_ref().map(|supplier| SupplierList::number(supplier.name()));
-        let mut batches = file.batches(BATCH * self.fleet.members.len());
+        let mut batches = file.batches(BATCH * self.catalogs.members.len());
         let mut rows = 0;
         while let Some(batch) = batches.next().await? {
             rows += batch.len() as u64;
@@ -58,7 +58,7 @@ impl Importer {
         }
         self.finish().await?;
         if let Some((supplier, [_, list])) = file.supplier.as_ref().zip(plan.lists) {
-            self.fleet.store_list(supplier.name(), list).await?;
+            self.catalogs.store_list(supplier.name(), list).await?;
             if !supplier.remember_layout().await {
                 self.tally.warnings.push(ListNote::NotRemembered.into());
             }
@@ -83,7 +83,7 @@ impl Importer {
         let mut missing = Vec::new();
         for part in covers.chunks(BATCH) {
             // The books are imported already. If they can't be read now, `has_cover` decides when the covers are fetched.
-            let books = self.fleet.states(&part.iter().map(|(item, _)| *item).collect()).await.unwrap_or_default();
+            let books = self.catalogs.states(&part.iter().map(|(item, _)| *item).collect()).await.unwrap_or_default();
             missing.extend(part.iter().filter_map(|(item, address)| {
                 let title = match books.get(item) {
                     Some(book) if book.cover.value.is_some() => return None,
@@ -97,7 +97,7 @@ impl Importer {
     }
 
     pub(crate) async fn has_cover(&self, item: ItemId) -> Result<bool, Stopped> {
-        let books = self.fleet.states(&[item].into()).await?;
+        let books = self.catalogs.states(&[item].into()).await?;
         Ok(books.get(&item).is_some_and(|book| book.cover.value.is_some()))
     }
 

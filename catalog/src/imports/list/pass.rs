@@ -2,7 +2,7 @@
 
 use super::rows::{ListRow, needs_writers};
 use super::titles::ListUpdate;
-use crate::imports::fleet::Fleet;
+use crate::imports::catalogs::Catalogs;
 use crate::imports::matching::{Match, Matches};
 use crate::imports::settings::ListSupplier;
 use crate::imports::{CheckedFile, Stopped};
@@ -30,7 +30,7 @@ impl<'a> ListPass<'a> {
     /// Takes out of rows what they must not change. A row that must change nothing becomes a conflict.
     pub(in crate::imports) async fn restrict(
         &mut self,
-        fleet: &Fleet,
+        catalogs: &Catalogs,
         matches: &Matches,
         rows: &mut [FiledBook],
         found: &mut [Match],
@@ -38,7 +38,7 @@ impl<'a> ListPass<'a> {
         let disputed = rows.iter().zip(&*found).filter_map(|(row, found)| {
             matches.state(found).filter(|book| needs_writers(&row.fields, book)).map(|book| book.id)
         });
-        let writers = fleet.writers(&disputed.collect()).await?;
+        let writers = catalogs.writers(&disputed.collect()).await?;
         for (row, found) in rows.iter_mut().zip(found) {
             if let Some(book) = matches.state(found) {
                 let writers = writers.get(&book.id).copied().unwrap_or_default();

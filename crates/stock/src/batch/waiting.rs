@@ -1,7 +1,7 @@
 //! Waiting orders in a batch. Each decision here depends on the entries of the one before.
 
 use super::Batch;
-use crate::serve::delivery_reference;
+use crate::waiting_actions::delivery_reference;
 use crate::{AdvanceError, ConservationError, Op};
 use domain::sale::RecordedSale;
 use domain::waiting::WaitingRequest;
@@ -10,7 +10,7 @@ use journal::{ActorId, EntryWriter};
 use std::collections::BTreeSet;
 
 impl Batch {
-    pub(super) fn serve(
+    pub(super) fn update_waiting(
         &mut self,
         request: &WaitingRequest,
         instead_of: Option<ActorId>,
@@ -28,15 +28,15 @@ impl Batch {
         }
         self.write_each(entry_writer, self.shelf.missed_cancellations(&sale, &request.steps));
         self.write_each(entry_writer, self.shelf.missed_losses(&sale, &request.steps, self.now_ms));
-        self.write_each(entry_writer, self.shelf.serve(&sale, request, self.now_ms)?);
-        self.write_steps(request.order, Ok(self.shelf.corrections(&sale, &request.steps, self.now_ms)), entry_writer)
+        self.write_each(entry_writer, self.shelf.waiting_entries(&sale, request, self.now_ms)?);
+        self.write_steps(request.order, Ok(self.shelf.repair_totals(&sale, &request.steps, self.now_ms)), entry_writer)
     }
 
     /// Brings the own sale of an order into line with what other actors have written about it.
     pub(super) fn settle(&mut self, order: OrderId, entry_writer: &mut EntryWriter<Op>) {
         self.write_each(entry_writer, self.shelf.voids([order]));
         if let Some(sale) = self.shelf.live_sale_of(order, self.shelf.me()) {
-            self.write_each(entry_writer, self.shelf.corrections(sale, &[], self.now_ms));
+            self.write_each(entry_writer, self.shelf.repair_totals(sale, &[], self.now_ms));
         }
     }
 
@@ -51,7 +51,7 @@ impl Batch {
         let order = placed.sale.order;
         let Some(sale) = self.shelf.sale_to_complete(placed).cloned() else {
             if let Some(valid) = self.shelf.sale_for_replay(order) {
-                self.write_each(entry_writer, self.shelf.corrections(valid, &placed.advances, self.now_ms));
+                self.write_each(entry_writer, self.shelf.repair_totals(valid, &placed.advances, self.now_ms));
             }
             return Ok(false);
         };

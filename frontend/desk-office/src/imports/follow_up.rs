@@ -95,7 +95,6 @@ fn title(tag: &str) -> String {
     if tag.contains(char::is_uppercase) {
         return tag.into();
     }
-    let words = if tag.contains(' ') { tag.into() } else { tag.replace(['-', '_'], " ") };
-    let mut letters = words.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+    let words: String = if tag.contains(' ') { tag.into() } else { tag.replace(['-', '_'], " ") };
+    text::capitalised(&words)
 }

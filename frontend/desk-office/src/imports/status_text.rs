@@ -43,7 +43,7 @@ pub(super) fn state(texts: Texts, status: &Status) -> String {
         Phase::Done => words.imported(books(status.done)),
         Phase::Cancelled if status.done > 0 => words.cancelled_after(books(status.done)),
         Phase::Cancelled => words.cancelled().into(),
-        Phase::Stopped(reason) => texts.message(reason),
+        Phase::Stopped(reason) => text::capitalised(&texts.message(reason)),
     }
 }
 

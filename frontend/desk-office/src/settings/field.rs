@@ -1,6 +1,6 @@
 //! The field of each setting, with its label and its hint.
 
-use shop::settings::payments::{DEFAULT_ADVANCE_DAYS, DEFAULT_COLLECTION_DAYS};
+use shop::settings::accepted_payments::{DEFAULT_ADVANCE_DAYS, DEFAULT_COLLECTION_DAYS};
 use shop::settings::{DEFAULT_UNPAID_COPIES, Draft, Setting, SettingError};
 use text::Texts;
 use web::field::{Control, Field};
@@ -88,7 +88,7 @@ fn label(texts: Texts, setting: Setting) -> &'static str {
         Setting::Mails => words.mails(),
         Setting::Suppliers | Setting::SupplierNames | Setting::SupplierLayouts => texts.desk_supply().suppliers(),
         Setting::Imprint | Setting::Terms | Setting::Privacy | Setting::Shipping | Setting::Withdrawal => {
-            setting.page_title(texts)
+            setting.page_label(texts)
         }
         Setting::Logo => texts.desk_appearance().logo(),
         Setting::Accent => texts.desk_appearance().accent(),

@@ -38,7 +38,7 @@ pub(super) fn links(settings: &ShopSettings, texts: Texts) -> Vec<LegalLink> {
             (true, true) => (words.only_prices(), "good"),
             (true, false) => (words.not_written(), "wait"),
         };
-        LegalLink { name: setting.name(), title: setting.page_title(texts), state, tone }
+        LegalLink { name: setting.name(), title: settings.page_title(setting, texts), state, tone }
     };
     let (state, tone) = if settings.guarantee_notice(texts.language).is_some() {
         (words.published(), "good")
@@ -71,12 +71,13 @@ impl LegalPage {
     ) -> Self {
         let texts = visitor::texts(request);
         let field = draft_field(texts, setting, draft, errors);
+        let title = shop.settings.current().page_title(setting, texts);
         Self {
-            frame: frame(request, setting.page_title(texts)),
+            frame: frame(request, title),
             desk: DeskFrame::new(shop, session, Section::Settings),
             name: setting.name(),
             baseline: draft.baseline.clone(),
-            field: Field { name: "text".into(), ..field },
+            field: Field { name: "text".into(), label: title.into(), ..field },
             is_published: shop.settings.current().pages().any(|page| page == setting),
             notice: None,
         }

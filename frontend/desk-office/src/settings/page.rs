@@ -19,9 +19,9 @@ use desk::page::{DeskFrame, Notice, Section, frame};
 use shop::Shop;
 use shop::currency_lock::CurrencyLock;
 use shop::desk::OperatorSession;
-use shop::payments::Status;
+use shop::payment_provider::Status;
 use shop::settings::duties::Duty;
-use shop::settings::payments::STAFF;
+use shop::settings::accepted_payments::STAFF;
 use shop::settings::proposals::Proposal;
 use shop::settings::rows::Table;
 use shop::settings::{
@@ -91,8 +91,8 @@ pub(super) struct SettingsPage {
     is_joint: bool,
     sections: Vec<SectionView>,
     legal_texts: Vec<LegalLink>,
-    /// The anchors and labels of the fields that need a correction.
-    corrections: Vec<(String, String)>,
+    /// The anchors and labels of the fields that have an error.
+    invalid_fields: Vec<(String, String)>,
     has_conflicts: bool,
     notice: Option<Notice>,
 }
@@ -126,15 +126,15 @@ impl SettingsPage {
             SettingsSection::ALL.map(|section| SectionView::new(section, shop, entries, lock, &status, texts));
         let sent = entries.submission.section;
         let has_foreign_errors =
-            sections.iter().any(|view| Some(view.section) != sent && !view.corrections().is_empty());
+            sections.iter().any(|view| Some(view.section) != sent && !view.invalid_fields().is_empty());
         let has_entries = !entries.submission.form.texts.is_empty() || !entries.submission.tables.is_empty();
-        let mut corrections: Vec<_> = sections.iter().flat_map(SectionView::corrections).collect();
-        if corrections.is_empty() {
+        let mut invalid_fields: Vec<_> = sections.iter().flat_map(SectionView::invalid_fields).collect();
+        if invalid_fields.is_empty() {
             // A program has sent a setting of another page.
             let settings = entries.errors.iter().map(|error| (error.setting, error.message.as_str()));
             let settings = settings.chain(entries.draft.conflicts.iter().map(|setting| (*setting, "")));
             let line = |(setting, message)| ("main".to_owned(), format!("{}: {message}", field(texts, setting).label));
-            corrections.extend(settings.map(line));
+            invalid_fields.extend(settings.map(line));
         }
         Self {
             frame: frame(request, texts.desk().settings()),
@@ -143,7 +143,7 @@ impl SettingsPage {
             is_joint: has_foreign_errors || entries.submission.is_joint || (sent.is_none() && has_entries),
             sections: sections.into(),
             legal_texts: legal::links(&shop.settings.current(), texts),
-            corrections,
+            invalid_fields,
             has_conflicts: !entries.draft.conflicts.is_empty(),
             notice: None,
         }
@@ -264,7 +264,7 @@ impl SectionView {
     }
 
     /// Returns the anchors and labels of the fields with errors.
-    fn corrections(&self) -> Vec<(String, String)> {
+    fn invalid_fields(&self) -> Vec<(String, String)> {
         let payments = self.payments.iter().flat_map(|view| view.stripe.fields.iter().chain(&view.wholes));
         let wholes = payments.chain(self.table.iter().map(|table| &table.whole));
         let fields = self.fields.iter().chain(wholes).map(|field| (field, field.label.to_owned()));

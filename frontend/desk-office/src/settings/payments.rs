@@ -6,8 +6,8 @@
 use super::page::Entries;
 use super::stripe::StripeView;
 use domain::customer::{Handover, Payment};
-use shop::payment;
-use shop::settings::payments::{HANDOVERS, methods_in, methods_text, setting_for, with_online};
+use shop::payment_method;
+use shop::settings::accepted_payments::{HANDOVERS, methods_in, methods_text, setting_for, with_online};
 use std::collections::BTreeMap;
 use text::Texts;
 use web::field::Field;
@@ -20,7 +20,7 @@ fn shown_name(handover: Handover) -> String {
 }
 
 fn box_name(handover: Handover, method: Payment) -> String {
-    format!("{}.{}", setting_for(handover).name(), payment::form_value(method))
+    format!("{}.{}", setting_for(handover).name(), payment_method::form_value(method))
 }
 
 /// The content of `parts/desk_setting_payments.html`.
@@ -43,7 +43,7 @@ pub(super) struct MethodRow {
 impl PaymentsView {
     pub(super) fn new(entries: &Entries, stripe: StripeView, texts: Texts) -> Self {
         let whole = |handover| Field { name: shown_name(handover), ..entries.field(texts, setting_for(handover)) };
-        let rows = payment::CHOICES.map(|method| MethodRow::new(method, entries, stripe.has_key, texts));
+        let rows = payment_method::CHOICES.map(|method| MethodRow::new(method, entries, stripe.has_key, texts));
         Self { wholes: HANDOVERS.map(whole).into(), rows: rows.into(), stripe }
     }
 }
@@ -51,7 +51,7 @@ impl PaymentsView {
 impl MethodRow {
     fn new(method: Payment, entries: &Entries, has_key: bool, texts: Texts) -> Self {
         let words = texts.desk_stripe();
-        let [title, hint] = payment::owner_wording(method, texts);
+        let [title, hint] = payment_method::owner_wording(method, texts);
         let is_disabled = method.is_online() && !has_key;
         let tick = |handover| {
             let label = match handover {
@@ -61,7 +61,7 @@ impl MethodRow {
             let is_chosen = methods_in(&entries.draft.texts[&setting_for(handover)], handover).contains(&method);
             Field { is_disabled, ..Field::tick(&box_name(handover, method), label, is_chosen && !is_disabled) }
         };
-        let id = format!("method-{}", payment::form_value(method));
+        let id = format!("method-{}", payment_method::form_value(method));
         Self { id, title, hint, is_online: method.is_online(), boxes: HANDOVERS.map(tick).into() }
     }
 }
@@ -84,7 +84,7 @@ pub(super) fn read_ticks(form: &mut BTreeMap<String, String>, key: KeyState) {
     let has_online_boxes = form.remove(ONLINE_TICKS).is_some();
     for handover in HANDOVERS {
         let Some(shown) = form.remove(&shown_name(handover)) else { continue };
-        let mut ticked = Vec::from(payment::CHOICES);
+        let mut ticked = Vec::from(payment_method::CHOICES);
         ticked.retain(|method| form.remove(&box_name(handover, *method)).is_some());
         let mut before = methods_in(&shown, handover);
         let mut adds_online = false;

@@ -7,7 +7,7 @@ use super::submission::CURRENCY_CODE;
 use payments::Failure;
 use payments::stripe::is_test_key;
 use shop::Shop;
-use shop::payments::Status;
+use shop::payment_provider::Status;
 use shop::settings::Setting;
 use shop::settings::stripe_key::{can_mean, is_unclear_currency};
 use text::Texts;

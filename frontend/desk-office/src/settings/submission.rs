@@ -11,7 +11,7 @@ use domain::customer::Country;
 use domain::money::{currency_code, shop_currency};
 use shop::Shop;
 use shop::settings::address::AddressFields;
-use shop::settings::payments::DEFAULT_COLLECTION_DAYS;
+use shop::settings::accepted_payments::DEFAULT_COLLECTION_DAYS;
 use shop::settings::proposals::Proposal;
 use shop::settings::rows::{CellError, Row, Table};
 use shop::settings::stripe_key::{self, is_unclear_currency};

@@ -11,7 +11,7 @@ use order_rules::listing::Tab;
 use order_rules::step_obstacle::{awaits_cancellation, has_test_money};
 use order_rules::{advance_payment, online_payment};
 use serve::clock;
-use shop::payment;
+use shop::payment_method;
 use shop::settings::ShopSettings;
 use text::Texts;
 
@@ -124,8 +124,8 @@ fn open_payment_badge(texts: Texts, order: &Order, today: Date) -> Badge {
         // Staff need not record the payment of an anonymous order.
         None if has_left => return Badge::new(words.not_recorded(), "badge"),
         Some(way) if way.is_online() => words.unpaid(),
-        Some(way) if payment::is_in_advance(way) => words.transfer_due(),
-        Some(way) if payment::asks_for_transfer(way) => words.by_invoice(),
+        Some(way) if payment_method::is_in_advance(way) => words.transfer_due(),
+        Some(way) if payment_method::asks_for_transfer(way) => words.by_invoice(),
         Some(_) if has_left => words.unpaid(),
         Some(_) if order.is_delivery() => words.on_delivery(),
         Some(_) | None => words.on_collection(),

@@ -1,247 +1,201 @@
-//! `/desk/orders/{number}/customer`: staff correct the name, the addresses, the phone number and the e-mail address of an order.
+//! `/desk/orders/{number}/invoice`, `/credit` and `/cancel-line`: a form, its preview, and the correction.
+//!
+//! The form stays beside its preview, and carries a hash of it. So staff confirm only a preview that they have seen.
+
+mod form;
+pub(super) mod preview;
 
 use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
-use super::{href, load, recipient};
-use crate::access::{Seller, SellerForm};
+use super::{href, load};
+use crate::access::{Administrator, AdministratorForm, Seller, SellerForm};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::customer::{Country, Handover};
-use domain::order::Order;
-use domain::{Problem, ProblemKind};
-use order_rules::corrections::CorrectionScope;
-use public_api::customer::Customer;
+use domain::ItemId;
+use form::{CorrectionForm, CorrectionKind};
+use order_rules::corrections::CorrectionError;
+use preview::Preview;
 use serde::Deserialize;
 use shop::Shop;
 use shop::desk::OperatorSession;
-use shop::orders::corrections::CorrectionRequest;
+use shop::orders::corrections::{Plan, PlanError};
+use std::collections::BTreeMap;
 use text::Texts;
-use web::customer_form::{CustomerForm, EmailRule};
 use web::failure::PageRefusal;
 use web::form_error::Error;
-use web::form_fields::{FieldReader, Fields};
+use web::form_fields::Fields;
+use web::order_lines::OrderLine;
 use web::page::{Frame, private_page};
 use web::visitor;
 
+type Values = BTreeMap<String, String>;
+type Response = Result<HttpResponse, PageRefusal>;
+
 #[derive(Template)]
 #[template(path = "pages/desk/correction.html")]
-struct CorrectionPage {
+struct CorrectionPage<'a> {
     frame: Frame,
     desk: DeskFrame,
-    title: String,
+    title: &'static str,
     href: String,
-    /// The order's short number.
     number: String,
-    /// What a correction does not change.
-    notes: Vec<String>,
+    action: &'a str,
+    /// The state of the order that the form was opened for, or the random number of a form that cancels copies.
+    basis: &'a str,
+    fields: Fields,
     errors: Vec<Error>,
-    /// The number of the correction whose data the form has shown first.
-    shown_number: u32,
-    confirmed_email: String,
-    contact: Fields,
-    /// `None` if only the e-mail address can be corrected.
-    addresses: Option<AddressFields>,
-    /// What the customer entered; empty before the first correction.
-    original: Vec<recipient::Fact>,
+    preview: Option<Preview>,
 }
 
-struct AddressFields {
-    company: Fields,
-    /// `None` for a collection.
-    delivery: Option<Fields>,
-    uses_billing: bool,
-    billing: Fields,
-}
-
-/// The fields besides those of the customer.
-#[derive(Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-struct CorrectionForm {
-    correction: u32,
-}
-
-/// An order whose customer can be corrected.
-struct Subject {
-    order: Order,
-    customer: Customer,
-    scope: CorrectionScope,
-    /// The countries to which the delivery can go, beginning with its present one.
-    countries: Vec<Country>,
-}
-
-impl Subject {
-    async fn load(shop: &Shop, texts: Texts, order: Order) -> Result<Self, Rejection> {
-        let scope = CorrectionScope::from_order(&order);
-        if scope == CorrectionScope::Nothing {
-            return Err(Rejection::conflict(texts.desk_customers().too_late()));
-        }
-        let unreadable = || Rejection::Text(StatusCode::SERVICE_UNAVAILABLE, texts.desk_orders().data_missing().into());
-        let customer = shop.order_reader.customer(&order).await.ok_or_else(unreadable)?;
-        let present = customer.address.as_ref().map(|address| address.country);
-        let settings = shop.settings.current();
-        let others = settings.delivery().all().iter().map(|cost| cost.country).filter(|other| Some(*other) != present);
-        Ok(Self { countries: present.into_iter().chain(others).collect(), order, customer, scope })
-    }
-
-    /// Returns the form with the present data. Their e-mail address needs no confirmation.
-    fn form(&self) -> CustomerForm {
-        let form = CustomerForm::from_customer(&self.customer);
-        CustomerForm { confirmed_email: form.email.clone(), ..form }
-    }
-
-    /// Returns the corrected customer. An address that staff have not touched stays as it is, even if a form would refuse it:
-    /// it may come from the API or from an earlier release.
-    fn read(&self, texts: Texts, form: &CustomerForm) -> Result<Customer, Vec<Error>> {
-        let mut reader = FieldReader::new(texts);
-        let current = self.customer.clone();
-        if self.scope == CorrectionScope::Email {
-            return form
-                .read_email(&mut reader)
-                .map(|email| Customer { email: Some(email), ..current })
-                .ok_or(reader.errors);
-        }
-        let shown = self.form();
-        let keeps_delivery =
-            current.address.is_none() || (form.delivery == shown.delivery && form.delivery_name == shown.delivery_name);
-        let keeps_billing = form.uses_billing() == shown.uses_billing()
-            && form.billing_name == shown.billing_name
-            && (!form.uses_billing() || form.billing == shown.billing);
-        if !keeps_delivery && form.delivery.country().is_some_and(|country| !self.countries.contains(&country)) {
-            reader.refuse("country", texts.desk_customers().no_delivery());
-        }
-        let mut form = form.clone();
-        if keeps_billing {
-            form.has_billing.clear();
-        }
-        let handover = if keeps_delivery { Handover::Collection } else { Handover::Delivery };
-        let typed = form.read_with(EmailRule::for_correction(&current), handover, &mut reader);
-        let Some(typed) = typed.filter(|_| reader.errors.is_empty()) else {
-            return Err(reader.errors);
-        };
-        Ok(Customer {
-            address: if keeps_delivery { current.address } else { typed.address },
-            delivery_name: if keeps_delivery { current.delivery_name } else { typed.delivery_name },
-            billing_name: if keeps_billing { current.billing_name } else { typed.billing_name },
-            billing_address: if keeps_billing { current.billing_address } else { typed.billing_address },
-            payment: current.payment,
-            note: current.note,
-            gift_message: current.gift_message,
-            ..typed
-        })
-    }
-
-    fn notes(&self, texts: Texts) -> Vec<String> {
-        let tax_may_change = texts.desk_online().tax_may_change();
-        let texts = texts.desk_customers();
-        if self.scope == CorrectionScope::Email {
-            return vec![texts.only_email().into()];
-        }
-        let invoice = self.order.invoice();
-        let mut notes: Vec<String> = invoice.iter().map(|invoice| texts.invoice_stays(invoice.number())).collect();
-        if self.order.is_delivery() {
-            notes.push(if invoice.is_some() { texts.amounts_stay() } else { texts.tax_follows() }.into());
-            if invoice.is_none() && self.order.is_paid_online() && self.order.taxes().is_added {
-                notes.push(tax_may_change.into());
-            }
-        }
-        notes
-    }
-}
-
-/// Shows the form, or the order with the reason why its customer can't be corrected.
-pub(crate) async fn show(
-    Seller(session): Seller,
+pub(crate) async fn show_reissue(
+    Administrator(session): Administrator,
     shop: Data<Shop>,
-    number: Path<String>,
     request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    let subject = match Subject::load(&shop, visitor::texts(&request), load(&shop, &number).await?).await {
-        Ok(subject) => subject,
-        Err(rejection) => return show_rejection(&shop, &request, &session, &number, rejection).await,
-    };
-    let page = page(&shop, &request, &session, &subject, &subject.form(), Vec::new()).await;
-    Ok(private_page(StatusCode::OK, &page))
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, CorrectionKind::Reissue, None)).await
 }
 
-/// Saves a correction, and redirects to the order.
-pub(crate) async fn save(
+pub(crate) async fn submit_reissue(
     shop: Data<Shop>,
-    number: Path<String>,
     request: HttpRequest,
-    SellerForm(session, pairs): SellerForm<Vec<(String, String)>>,
-) -> Result<HttpResponse, PageRefusal> {
-    let (form, CorrectionForm { correction: shown_number }) = CustomerForm::split(pairs)?;
-    let texts = visitor::texts(&request);
-    let subject = match Subject::load(&shop, texts, load(&shop, &number).await?).await {
-        Ok(subject) => subject,
-        Err(rejection) => return show_rejection(&shop, &request, &session, &number, rejection).await,
-    };
-    // The order was shipped while the whole form was open. Saving the e-mail address alone would drop the rest unnoticed.
-    if subject.scope == CorrectionScope::Email && !form.name.is_empty() {
-        let problem = Problem::definite(409, ProblemKind::OrderChanged, "");
-        return show_rejection(&shop, &request, &session, &number, problem.into()).await;
-    }
-    let corrected = match subject.read(texts, &form) {
-        Ok(corrected) => corrected,
-        Err(errors) => {
-            let page = page(&shop, &request, &session, &subject, &form, errors).await;
-            return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &CorrectionPage { shown_number, ..page }));
-        }
-    };
-    let correction =
-        CorrectionRequest { current: &subject.customer, corrected: &corrected, shown_number, by: session.who() };
-    let result = shop.orders.correct_customer(&subject.order, correction).await;
-    let has_new_total = result.as_ref().is_ok_and(|order| order.total_cents() != subject.order.total_cents());
-    show_result(
-        &shop,
-        &request,
-        &session,
-        &number,
-        result,
-        if has_new_total { Done::NewTotal } else { Done::Corrected },
-    )
-    .await
+    AdministratorForm(session, values): AdministratorForm<Values>,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, CorrectionKind::Reissue, Some(values))).await
 }
 
-async fn page(
+pub(crate) async fn show_credit(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, CorrectionKind::Credit, None)).await
+}
+
+pub(crate) async fn submit_credit(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    AdministratorForm(session, values): AdministratorForm<Values>,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, CorrectionKind::Credit, Some(values))).await
+}
+
+pub(crate) async fn show_removal(Seller(session): Seller, shop: Data<Shop>, request: HttpRequest) -> Response {
+    Box::pin(respond(&shop, &request, &session, CorrectionKind::Removal, None)).await
+}
+
+pub(crate) async fn submit_removal(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    SellerForm(session, values): SellerForm<Values>,
+) -> Response {
+    Box::pin(respond(&shop, &request, &session, CorrectionKind::Removal, Some(values))).await
+}
+
+async fn respond(
     shop: &Shop,
     request: &HttpRequest,
     session: &OperatorSession,
-    subject: &Subject,
-    form: &CustomerForm,
-    errors: Vec<Error>,
-) -> CorrectionPage {
+    kind: CorrectionKind,
+    sent: Option<Values>,
+) -> Response {
+    let number = request.match_info().query("id");
+    let order = &load(shop, number).await?;
     let texts = visitor::texts(request);
-    let order = &subject.order;
-    let title = texts.desk_customers().title(order.number.short());
-    let hint = texts.desk_customers().email_hint();
-    let delivery = || form.delivery_fields(texts, &subject.countries, true, &errors);
-    let addresses = (subject.scope == CorrectionScope::Everything).then(|| AddressFields {
-        company: form.company_fields(texts, &errors).without_autocomplete(),
-        delivery: order.is_delivery().then(|| delivery().without_autocomplete()),
-        uses_billing: form.uses_billing(),
-        billing: form.billing_fields(texts, shop.settings.current().country(), &errors).without_autocomplete(),
-    });
-    let contact = match addresses {
-        Some(_) => form.contact_fields_with(EmailRule::for_correction(&subject.customer), texts, [hint, ""], &errors),
-        None => Fields::new(texts, vec![form.email_field(texts, hint)], &errors),
+    let is_sent = sent.is_some();
+    let mut form = CorrectionForm {
+        shop,
+        texts,
+        kind,
+        order,
+        lines: OrderLine::open(shop, texts, order).await,
+        values: sent.unwrap_or_default(),
     };
-    let original = shop.orders.original_customer(order).await;
-    CorrectionPage {
-        frame: frame(request, &title),
+    let (mut errors, mut preview) = (Vec::new(), None);
+    let result = match is_sent.then(|| form.read()) {
+        None => form.fill().await,
+        Some(Err(invalid)) => {
+            errors.push(invalid);
+            Ok(())
+        }
+        Some(Ok(correction)) => match shop.orders.pla_correction(order, &correction).await {
+            Ok(plan) => {
+                if let Plan::Record(event, recipient) = plan {
+                    preview = Some(Preview::new(&form, &event, recipient.as_ref()));
+                }
+                if preview.as_ref().is_none_or(|preview| preview.fingerprint() == form.value("shown")) {
+                    let result = shop.orders.correct(order, &correction, session.who()).await;
+                    return show_result(shop, request, session, number, result, Done::Corrected).await;
+                }
+                Ok(())
+            }
+            Err(error) => Err(error),
+        },
+    };
+    match result {
+        Ok(()) => (),
+        Err(PlanError::Failed(problem)) => return Err(problem.into()),
+        Err(PlanError::Refused(error)) => match explain(texts, &shop.currency, error) {
+            (Some(field), text) => errors.push(Error::in_field(field, text)),
+            (None, text) => return show_rejection(shop, request, session, number, Rejection::conflict(text)).await,
+        },
+    }
+    let status = if errors.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    let page = CorrectionPage {
+        frame: frame(request, form.title()),
         desk: DeskFrame::new(shop, session, Section::Orders),
-        title,
+        title: form.title(),
         href: href(order),
         number: order.number.short(),
-        notes: subject.notes(texts).into_iter().chain(super::split::other_part_note(texts, order)).collect(),
-        shown_number: order.correction_number(),
-        confirmed_email: form.email_to_confirm(&errors).into(),
-        contact: contact.without_autocomplete(),
-        addresses,
-        original: original.map(|customer| recipient::all_facts(texts, &customer)).unwrap_or_default(),
+        action: request.path(),
+        basis: form.value("basis"),
+        fields: Fields::new(texts, form.fields(), &errors),
         errors,
+        preview,
+    };
+    Ok(private_page(status, &page))
+}
+
+/// Returns the field in which staff can mend a refusal, if there is one, and its text.
+fn explain(texts: Texts, currency: &str, error: CorrectionError) -> (Option<&'static str>, String) {
+    let words = texts.corrections();
+    match error {
+        CorrectionError::NoInvoice => (None, words.no_invoice().into()),
+        CorrectionError::Closed => (None, words.closed().into()),
+        CorrectionError::Packed => (None, words.packed().into()),
+        CorrectionError::Outdated | CorrectionError::NoSuchLine => (None, texts.desk_orders().order_changed().into()),
+        CorrectionError::Amount(cents) => (Some("amount"), words.too_much(texts.money(cents, currency))),
+        CorrectionError::Awaited => (Some("reason"), words.awaited().into()),
+        CorrectionError::Recipient => (Some("recipient"), words.no_recipient().into()),
+        CorrectionError::VatNumber => (Some("vat_number"), words.no_vat_number().into()),
+        CorrectionError::Unchanged => (Some("recipient"), words.unchanged().into()),
     }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct UndoForm {
+    before: usize,
+    cents: u32,
+    item: Option<ItemId>,
+}
+
+pub(crate) async fn undo_credit(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<UndoForm>,
+) -> Response {
+    let order = load(&shop, &number).await?;
+    let result = match order
+        .credits()
+        .into_iter()
+        .find(|credit| (credit.before, credit.amount.cents(), credit.item) == (form.before, form.cents, form.item))
+    {
+        Some(credit) => shop.orders.undo_credit(&order, credit, session.who()).await,
+        None => Err(CorrectionError::Outdated.into()),
+    };
+    show_result(&shop, &request, &session, &number, result, Done::Corrected).await
 }

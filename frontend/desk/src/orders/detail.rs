@@ -1,6 +1,6 @@
 //! `/desk/orders/{number}`: an order with its steps and its next action, its books, customer, payments, documents and history.
 
-use super::amendment::preview::describe_credit;
+use super::correction::preview::describe_credit;
 use super::badges::{Badge, payment_badge, state_badge};
 use super::document_warnings::{self, DocumentWarning};
 use super::exemption::TaxPart;
@@ -27,11 +27,11 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Fulfilment;
-use domain::amendment::Credit;
+use domain::correction::Credit;
 use domain::online_payment::provider::Failure;
 use domain::order::Order;
 use domain::tracking::Tracking;
-use order_rules::{amendments, put_aside, uncollected};
+use order_rules::{corrections, put_aside, uncollected};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::totals::Totals;
@@ -100,12 +100,12 @@ impl OrderPage<'_> {
         self.tracking.as_ref().filter(|_| self.order.fulfilment() == Fulfilment::Shipped)
     }
 
-    fn can_amend(&self) -> bool {
-        self.desk.is_administrator && amendments::open_invoice(self.order).is_ok()
+    fn can_correct(&self) -> bool {
+        self.desk.is_administrator && corrections::open_invoice(self.order).is_ok()
     }
 
     fn can_remove(&self) -> bool {
-        amendments::check_unpacked(self.order).is_ok()
+        corrections::check_unpacked(self.order).is_ok()
     }
 
     fn may_be_fake(&self) -> bool {
@@ -124,7 +124,7 @@ impl OrderPage<'_> {
         self.other_step().is_some()
             || self.late_tracking().is_some()
             || self.can_keep
-            || self.can_amend()
+            || self.can_correct()
             || self.can_remove()
             || self.can_cancel
             || self.can_block_sender
@@ -290,7 +290,7 @@ async fn render(
         next_return,
         returns,
         withdrawals,
-        credits: amendments::undoable_credits(order)
+        credits: corrections::undoable_credits(order)
             .into_iter()
             .map(|credit| (credit, describe_credit(texts, &shop.currency, order, credit)))
             .collect(),

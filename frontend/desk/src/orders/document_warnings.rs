@@ -51,7 +51,7 @@ async fn address_warning(shop: &Shop, texts: Texts, order: &Order) -> Option<&'s
             .then(|| texts.duties().add_address());
     }
     let recipient =
-        shop.documents.recipient(order_rules::amendments::open_invoice(order).ok()?.letterhead.address).await.ok()?;
+        shop.documents.recipient(order_rules::corrections::open_invoice(order).ok()?.letterhead.address).await.ok()?;
     (!recipient.has_postal_address()).then(|| texts.duties().correct_address())
 }
 

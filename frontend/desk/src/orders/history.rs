@@ -1,6 +1,6 @@
 //! The history of an order on its page, the latest entry first.
 
-use super::amendment::preview::describe_credit;
+use super::correction::preview::describe_credit;
 use super::steps::step_name;
 use super::times::Times;
 use super::{online, payments, recipient, withdrawal};
@@ -15,7 +15,7 @@ use order_rules::tasks::is_repeatable;
 use public_api::customer::Customer;
 use shop::mails::{shop_wording, wording};
 use shop::orders::document_text;
-use shop::{Shop, payment};
+use shop::{Shop, payment_method};
 use text::Texts;
 use text::formats::Moment;
 use web::order_lines::OrderLine;
@@ -77,7 +77,7 @@ impl History<'_> {
     fn sale(&self) -> Entry {
         let Self { texts, order, customer, .. } = *self;
         let name = customer.map(|customer| customer.name.as_str().to_owned());
-        let payment = order.terms.as_ref().map(|terms| payment::label(terms.payment, terms.handover, texts).to_owned());
+        let payment = order.terms.as_ref().map(|terms| payment_method::label(terms.payment, terms.handover, texts).to_owned());
         let what = step_name(texts, order, Fulfilment::Placed).into();
         Entry { is_step: true, ..self.entry(order.created_ms, what, name.into_iter().chain(payment)) }
     }
@@ -127,7 +127,7 @@ impl History<'_> {
         };
         let words = self.texts.desk_order_page();
         // Only the present address is known.
-        let is_current = detail.correction == self.order.email_correction_number();
+        let is_current = detail.customer_edit == self.order.email_edit_number();
         let to = self.customer.filter(|_| is_current).map(|customer| words.to(customer.email_text()));
         let documents: Vec<String> = enclosed(self.order, *mail)
             .into_iter()
@@ -187,7 +187,7 @@ impl History<'_> {
             EventKind::Resent(mail, _) => words.sent_again(subject(mail)),
             EventKind::ShopMailed(mail, MailOutcome::Accepted) => words.shop_mail_sent(shop_wording(texts, *mail).0),
             EventKind::ShopMailed(mail, MailOutcome::Refused) => words.shop_mail_refused(shop_wording(texts, *mail).0),
-            EventKind::Corrected(correction) => texts.desk_customers().correction(correction),
+            EventKind::CustomerEdited(edit) => texts.desk_customers().customer_edit(edit),
             EventKind::Erased => texts.desk_orders().erasure().into(),
             EventKind::InvoiceAddressErased => texts.desk_orders().address_erased().into(),
             EventKind::Tracked(_) if order.has_event(&EventKind::Erased) => words.tracking().into(),
@@ -219,7 +219,7 @@ impl History<'_> {
             EventKind::CreditUndone(credit) => {
                 texts.desk_payments().reversal(describe_credit(texts, currency, order, *credit))
             }
-            EventKind::Reissued(reissue) => texts.amendments().reissued(texts.reissue_reason(reissue.reason)),
+            EventKind::Reissued(reissue) => texts.corrections().reissued(texts.reissue_reason(reissue.reason)),
             EventKind::MarkedFake => texts.desk_fakes().marked().into(),
             EventKind::Kept => texts.desk_collections().kept().into(),
             EventKind::Reshelved => texts.desk_collections().reshelved().into(),

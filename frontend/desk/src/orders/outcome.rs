@@ -29,7 +29,7 @@ pub(super) enum Done {
     LookedUp,
     Returned,
     Resent,
-    Corrected,
+    CustomerEdited,
     NewTotal,
     Taxed,
     Withdrawn,
@@ -38,7 +38,7 @@ pub(super) enum Done {
     Kept,
     Reshelved,
     Split,
-    Amended,
+    Corrected,
     Waived,
     PutAside,
     Noted,
@@ -57,7 +57,7 @@ impl Done {
         Self::NoteRemoved,
         Self::ConflictsChecked,
         Self::ErasedOne,
-        Self::Amended,
+        Self::Corrected,
         Self::Split,
         Self::Booked,
         Self::Reversed,
@@ -65,7 +65,7 @@ impl Done {
         Self::LookedUp,
         Self::Returned,
         Self::Resent,
-        Self::Corrected,
+        Self::CustomerEdited,
         Self::NewTotal,
         Self::Taxed,
         Self::Withdrawn,
@@ -86,7 +86,7 @@ impl Done {
             Self::LookedUp => "looked-up",
             Self::Returned => "returned",
             Self::Resent => "resent",
-            Self::Corrected => "corrected",
+            Self::CustomerEdited => "corrected",
             Self::NewTotal => "total",
             Self::Taxed => "taxed",
             Self::Withdrawn => "withdrawn",
@@ -94,7 +94,7 @@ impl Done {
             Self::Tracked => "tracked",
             Self::Kept => "kept",
             Self::Split => "split",
-            Self::Amended => "amended",
+            Self::Corrected => "amended",
             Self::Waived => "waived",
             Self::PutAside => "put-aside",
             Self::Noted => "noted",
@@ -129,7 +129,7 @@ impl Done {
             Self::Booked => {
                 with_balance(&words.booked(payments::describe(texts, &shop.currency, order.bookings().last()?.booking)))
             }
-            Self::Amended => with_balance(texts.amendments().done()),
+            Self::Corrected => with_balance(texts.corrections().done()),
             Self::Reversed => with_balance(words.reversed()),
             Self::RefundRetried if current_obstacle(order).is_some() => {
                 return Some(Notice::refusal(texts.desk_online().stopped_again()));
@@ -138,10 +138,10 @@ impl Done {
             Self::LookedUp => texts.desk_online().looked_up().into(),
             Self::Returned => {
                 let lead = if order.terms.is_none() { words.returned().into() } else { with_balance(words.returned()) };
-                std::iter::once(lead).chain(served_orders(shop, texts, order).await).collect::<Vec<_>>().join(" ")
+                std::iter::once(lead).chain(filled_orders(shop, texts, order).await).collect::<Vec<_>>().join(" ")
             }
             Self::Resent => words.resent(customer?.email_text()),
-            Self::Corrected => words.corrected().into(),
+            Self::CustomerEdited => words.corrected().into(),
             Self::NewTotal => texts.tax().new_total(texts.money(order.total_cents(), &shop.currency)),
             Self::Taxed => match order.taxes().exemption {
                 Some(reason) => words.exempted(texts.exemption(reason)),
@@ -180,7 +180,7 @@ fn waived(texts: Texts, currency: &str, order: &Order) -> Option<Notice> {
 }
 
 /// Names the waiting orders that have got the copies of an order's last return.
-async fn served_orders(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
+async fn filled_orders(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
     let last = order.events.iter().rev().find_map(|event| match event.kind {
         EventKind::Returned(one) => Some((order.clock_ms(event.at_ms), one)),
         _ => None,
@@ -190,8 +190,8 @@ async fn served_orders(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> 
         returned_ms <= step.at_ms && step.added_units(item).is_some_and(|(_, delivery)| delivery.is_none())
     };
     let open = shop.order_reader.whole_list(Tab::State(Fulfilment::Placed), Some(item)).await.unwrap_or_default();
-    let served = open.iter().map(|listed| &listed.order).filter(|other| other.advances.iter().any(is_from_return));
-    served.map(|other| texts.desk_waiting().got_copy(other.number.short(), texts.sold_title(other, item))).collect()
+    let filled = open.iter().map(|listed| &listed.order).filter(|other| other.advances.iter().any(is_from_return));
+    filled.map(|other| texts.desk_waiting().got_copy(other.number.short(), texts.sold_title(other, item))).collect()
 }
 
 fn step(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {

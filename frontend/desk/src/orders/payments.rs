@@ -11,7 +11,7 @@ use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::{advance_payment, online_payment};
 use shop::orders::balance::{Fact, last_day_to_pay};
 use shop::orders::packing::{copies_to_pack, lapses_uncollected, last_day_to_collect};
-use shop::{Shop, payment};
+use shop::{Shop, payment_method};
 use text::Texts;
 use text::formats::Moment;
 
@@ -119,7 +119,7 @@ impl Payments {
             forms.iter().position(|form| next == NextAction::Book(form.direction)).map(|nth| forms.remove(nth));
         Self {
             remark: online::remark(texts, &shop.currency, order).or_else(|| remark(shop, texts, order)),
-            way: order.terms.as_ref().map_or("", |terms| payment::label(terms.payment, terms.handover, texts)),
+            way: order.terms.as_ref().map_or("", |terms| payment_method::label(terms.payment, terms.handover, texts)),
             next_form,
             handover: takes_payment_at_handover(order).then(|| HandoverForm {
                 shown_amount: money(order.payment_due_cents()),
@@ -176,7 +176,7 @@ pub(super) fn takes_payment_at_handover(order: &Order) -> bool {
         && order
             .terms
             .as_ref()
-            .is_none_or(|terms| payment::is_taken_at_handover(terms.payment) || terms.payment.is_online())
+            .is_none_or(|terms| payment_method::is_taken_at_handover(terms.payment) || terms.payment.is_online())
 }
 
 fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
@@ -211,7 +211,7 @@ fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
 
 fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
     let is_transfer = order.is_paid_online() && !order.is_paid_in_shop()
-        || order.terms.as_ref().is_some_and(|terms| payment::asks_for_transfer(terms.payment));
+        || order.terms.as_ref().is_some_and(|terms| payment_method::asks_for_transfer(terms.payment));
     let methods = order.valid_bookings(Direction::Payment).filter_map(|one| one.booking.method);
     let last_method = methods.filter(|method| Method::BY_HAND.contains(method)).last();
     let is_stopped = online_refund::current_obstacle(order).is_some();

@@ -13,7 +13,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::MailDetail;
 use domain::order::Order;
-use order_rules::corrections::CorrectionScope;
+use order_rules::customer_edits::CustomerEditScope;
 use order_rules::tasks::{mails, missed_mails};
 use order_rules::unpaid::is_fake;
 use public_api::customer::Customer;
@@ -135,8 +135,8 @@ pub(super) struct Upkeep {
     pub(super) warnings: Vec<String>,
     /// Whether the order has an address for a label.
     pub(super) has_address: bool,
-    /// The text of the link to the correction.
-    pub(super) correction: Option<&'static str>,
+    /// The text of the link to the form that edits the customer.
+    pub(super) edit_label: Option<&'static str>,
     /// The label and the hint of the button that sends the missed mails.
     pub(super) resend: Option<(&'static str, String)>,
 }
@@ -163,10 +163,10 @@ impl Upkeep {
         Self {
             warnings: refusals.chain(silence.or_else(|| waiting_mail(shop, texts, order))).collect(),
             has_address: order.is_delivery() && !is_erased,
-            correction: match CorrectionScope::from_order(order) {
-                CorrectionScope::Everything => Some(texts.desk_customers().correct()),
-                CorrectionScope::Email => Some(texts.desk_customers().correct_email()),
-                CorrectionScope::Nothing => None,
+            edit_label: match CustomerEditScope::from_order(order) {
+                CustomerEditScope::Everything => Some(texts.desk_customers().correct()),
+                CustomerEditScope::Email => Some(texts.desk_customers().correct_email()),
+                CustomerEditScope::Nothing => None,
             },
             resend: can_resend.then(|| (label, texts.desk_customers().resend_hint(subjects.join("; ")))),
         }

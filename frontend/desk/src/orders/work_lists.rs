@@ -24,7 +24,7 @@ pub(crate) fn heading(texts: Texts, tab: Tab) -> &'static str {
         Tab::ToDo(ToDo::UnevenPayment) => texts.desk_online().uneven(),
         Tab::ToDo(ToDo::Payment) => texts.desk_lists().unpaid(),
         Tab::ToDo(ToDo::AdvancePayment) => texts.desk_lists().awaited_payments(),
-        Tab::Corrected => texts.desk_waiting().corrected_orders(),
+        Tab::CustomerEdited => texts.desk_waiting().corrected_orders(),
         Tab::ToDo(ToDo::PutAside) => texts.desk_waiting().aside_title(),
         Tab::ToDo(ToDo::LongWait) => texts.desk_waiting().long_waits(),
         Tab::ToDo(ToDo::Conflict) => texts.desk_order_page().conflicts(),
@@ -53,7 +53,7 @@ pub(super) fn parameter(tab: Tab) -> Option<(&'static str, &'static str)> {
         | Tab::Waiting
         | Tab::Withdrawals
         | Tab::Closed
-        | Tab::Corrected => "tab",
+        | Tab::CustomerEdited => "tab",
         Tab::State(_) => "state",
         Tab::ToDo(_) => "to_do",
     };

@@ -16,7 +16,7 @@ use order_rules::report::{Period, PlaceOfSupply, Report, Takings, TaxedAmount};
 use serve::input::parse_pairs;
 use shop::browse::Book;
 use shop::orders::document_text;
-use shop::{Shop, payment};
+use shop::{Shop, payment_method};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use web::failure::PageRefusal;
@@ -141,7 +141,7 @@ pub(super) async fn invoices(shop: &Shop, dialect: Dialect, report: &Report) -> 
             listed.replaced_by.as_deref().unwrap_or_default(),
         ];
         let currency = if listed.currency.is_empty() { currency } else { &listed.currency };
-        let payment = listed.payment.map(payment::form_value).unwrap_or_default();
+        let payment = listed.payment.map(payment_method::form_value).unwrap_or_default();
         let reference = listed.payment_reference.as_ref().map_or("", |reference| reference.0.as_str());
         for amount in &listed.amounts {
             let amount = amount_cells(dialect, *amount, currency, &listed.place, payment);

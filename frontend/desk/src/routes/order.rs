@@ -1,7 +1,7 @@
 //! The routes of one order.
 
 use crate::orders;
-use crate::orders::amendment;
+use crate::orders::correction;
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -54,25 +54,25 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .example("token=x&1=1"),
         page_at("/desk/orders/{id}/invoice")
             .body_up_to(32 * 1024)
-            .read(amendment::show_reissue)
-            .post(amendment::submit_reissue)
+            .read(correction::show_reissue)
+            .post(correction::submit_reissue)
             .example("token=x&recipient=Ann&reason=recipient"),
         page_at("/desk/orders/{id}/credit")
-            .read(amendment::show_credit)
-            .post(amendment::submit_credit)
+            .read(correction::show_credit)
+            .post(correction::submit_credit)
             .example("token=x&basis=0&part=delivery&amount=1&reason=delay"),
         page_at("/desk/orders/{id}/credit/undo")
             .read(orders::detail::show)
-            .post(amendment::undo_credit)
+            .post(correction::undo_credit)
             .example("token=x&before=0&cents=100"),
         page_at("/desk/orders/{id}/cancel-line")
-            .read(amendment::show_removal)
-            .post(amendment::submit_removal)
+            .read(correction::show_removal)
+            .post(correction::submit_removal)
             .example("token=x&keep=1%3A0&reason=damaged"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
         page_at("/desk/orders/{id}/customer")
-            .read(orders::correction::show)
-            .post(orders::correction::save)
+            .read(orders::customer_edit::show)
+            .post(orders::customer_edit::save)
             .example("token=x&correction=0&name=Ann&email=ann%40example.org"),
         page_at("/desk/orders/{id}/withdrawal")
             .read(orders::withdrawal::show)

@@ -4,7 +4,7 @@ use super::code::is_keepable;
 use super::list::INVALID;
 use domain::{ItemId, NotValid, OrderNumber};
 use order_rules::waiting::share_out;
-use shop::counter::Claim;
+use shop::counter::Earmark;
 use std::fmt;
 use std::str::FromStr;
 
@@ -47,37 +47,37 @@ pub(super) struct ScanLine {
     /// For a customer's order, whether all copies have to come first.
     pub(super) waits: bool,
     /// For a delivery, the copies that go to orders, the oldest order first.
-    pub(super) claims: Vec<Claim>,
+    pub(super) earmarks: Vec<Earmark>,
 }
 
 impl ScanLine {
     pub(super) const fn new(article: Article, copies: u32, stock: Option<u64>) -> Self {
-        Self { article, copies, stock, waits: false, claims: Vec::new() }
+        Self { article, copies, stock, waits: false, earmarks: Vec::new() }
     }
 
-    pub(super) fn claimed(&self) -> u32 {
-        self.claims.iter().map(|claim| claim.copies).sum()
+    pub(super) fn earmarked(&self) -> u32 {
+        self.earmarks.iter().map(|earmark| earmark.copies).sum()
     }
 
     pub(super) fn for_shelf(&self) -> u32 {
-        self.copies - self.claimed()
+        self.copies - self.earmarked()
     }
 
-    pub(super) fn claimed_by(&self, order: OrderNumber) -> u32 {
-        self.claims.iter().find(|claim| claim.order == order).map_or(0, |claim| claim.copies)
+    pub(super) fn earmarked_for(&self, order: OrderNumber) -> u32 {
+        self.earmarks.iter().find(|earmark| earmark.order == order).map_or(0, |earmark| earmark.copies)
     }
 
-    pub(super) fn add_claim(&mut self, new: Claim) {
-        match self.claims.iter_mut().find(|claim| claim.order == new.order) {
-            Some(claim) => claim.copies += new.copies,
-            None => self.claims.push(new),
+    pub(super) fn add_earmark(&mut self, new: Earmark) {
+        match self.earmarks.iter_mut().find(|earmark| earmark.order == new.order) {
+            Some(earmark) => earmark.copies += new.copies,
+            None => self.earmarks.push(new),
         }
     }
 
     /// Copies are taken from the shelf first, and then from the latest order.
     pub(super) fn set_copies(&mut self, copies: u32) {
-        let claims = share_out(copies.into(), self.claims.iter().map(|claim| (claim.order, claim.copies)));
-        self.claims = claims.map(|(order, copies)| Claim { order, copies }).collect();
+        let earmarks = share_out(copies.into(), self.earmarks.iter().map(|earmark| (earmark.order, earmark.copies)));
+        self.earmarks = earmarks.map(|(order, copies)| Earmark { order, copies }).collect();
         self.copies = copies;
     }
 
@@ -97,12 +97,12 @@ impl ScanLine {
 }
 
 /// Copies, stock and article: `2:5:12`, or `1::?9780306406157`. The stock may be followed by `,waits`, or by
-/// claims such as `,2x27` for two copies of order 27.
+/// earmarks such as `,2x27` for two copies of order 27.
 impl fmt::Display for ScanLine {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         let stock = self.stock.map(|stock| stock.to_string()).unwrap_or_default();
         write!(to, "{}:{stock}{}", self.copies, if self.waits { ",waits" } else { "" })?;
-        self.claims.iter().try_for_each(|claim| write!(to, ",{}x{}", claim.copies, claim.order.0))?;
+        self.earmarks.iter().try_for_each(|earmark| write!(to, ",{}x{}", earmark.copies, earmark.order.0))?;
         write!(to, ":{}", self.article)
     }
 }
@@ -123,7 +123,7 @@ impl FromStr for ScanLine {
             }
             let (copies, order) = part.split_once('x').ok_or(INVALID)?;
             let copies = copies.parse().ok().filter(|copies| (1..=line.for_shelf()).contains(copies)).ok_or(INVALID)?;
-            line.add_claim(Claim { order: order.parse().map_err(|_| INVALID)?, copies });
+            line.add_earmark(Earmark { order: order.parse().map_err(|_| INVALID)?, copies });
         }
         Ok(line)
     }

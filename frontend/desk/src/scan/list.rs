@@ -109,7 +109,7 @@ impl ScanList {
             && lines.iter().all(|line| copies.contains(&line.copies))
             && lines
                 .iter()
-                .all(|line| (!line.waits || mode == Mode::Phone) && (line.claims.is_empty() || mode == Mode::Receive));
+                .all(|line| (!line.waits || mode == Mode::Phone) && (line.earmarks.is_empty() || mode == Mode::Receive));
         if is_valid { Ok(Self { mode, key: key.parse()?, is_sent, lines }) } else { Err(INVALID) }
     }
 
@@ -139,7 +139,7 @@ impl ScanList {
         if let Some(earlier) = position.map(|position| &self.lines[position]) {
             line.copies = line.copies.saturating_add(earlier.copies);
             line.stock = earlier.stock.or(line.stock);
-            line.claims.clone_from(&earlier.claims);
+            line.earmarks.clone_from(&earlier.earmarks);
         }
         self.check_copies(line.copies)?;
         match position {

@@ -80,7 +80,7 @@ impl Visit<'_> {
         }
         let texts = self.texts.desk_scan();
         let Ok(order) = self.shop.order_reader.by_number(number).await else {
-            self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_handed_over(), texts.try_again());
+            self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_collected(), texts.try_again());
             return;
         };
 
@@ -89,16 +89,16 @@ impl Visit<'_> {
             match self.shop.orders.advance_order(step, Fulfilment::Shipped).await {
                 Ok(_) => {
                     self.list.subtract(&order);
-                    Report::success(texts.handed_over(), texts.collected(number.short()))
+                    Report::success(texts.collection_saved(), texts.collected(number.short()))
                 }
                 Err(problem) => {
-                    Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), refusal(self.texts, &problem))
+                    Report::problem(StatusCode::CONFLICT, texts.not_collected(), refusal(self.texts, &problem))
                 }
             }
         } else {
             Report::problem(
                 StatusCode::CONFLICT,
-                texts.not_handed_over(),
+                texts.not_collected(),
                 texts.order_changed(number.short(), state_badge(self.texts, &order).label),
             )
         };

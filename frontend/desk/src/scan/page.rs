@@ -164,7 +164,7 @@ impl Visit<'_> {
         let mode = self.list.mode;
         self.view.is_review &= mode.is_count() && !self.list.is_sent;
         self.assign_new_copies().await;
-        if self.list.lines.iter().any(|line| !line.claims.is_empty()) {
+        if self.list.lines.iter().any(|line| !line.earmarks.is_empty()) {
             self.ordered = self.shop.on_order.order_book().await.unwrap_or_default();
         }
         let shelves = self.read_shelves().await;
@@ -295,9 +295,9 @@ impl Visit<'_> {
         }
         let items = self.texts.checkout().items().format(copies);
         let sets_aside = self.list.lines.iter().any(|line| self.code_to_set_aside(line).is_some());
-        let claimed: u64 = self.list.lines.iter().map(|line| u64::from(line.claimed())).sum();
+        let earmarked: u64 = self.list.lines.iter().map(|line| u64::from(line.earmarked())).sum();
         let lead = match left_out {
-            0 if claimed > 0 => self.texts.desk_waiting().aside_and_shelf(claimed, copies.saturating_sub(claimed)),
+            0 if earmarked > 0 => self.texts.desk_waiting().aside_and_shelf(earmarked, copies.saturating_sub(earmarked)),
             0 => String::new(),
             _ if sets_aside => texts.will_set_aside().into(),
             _ if self.list.mode.is_sale() => texts.refused_left_out(left_out),
@@ -306,7 +306,7 @@ impl Visit<'_> {
         let (hint, button, is_ready) = match self.list.mode {
             Mode::HandOver => (texts.no_money(), book(texts.hand_over_items(items)), copies > 0),
             Mode::Receive if copies == 0 && sets_aside => ("", book(texts.send_aside().into()), true),
-            Mode::Receive if claimed > 0 => {
+            Mode::Receive if earmarked > 0 => {
                 let hint =
                     self.shop.settings.current().sender().map_or("", |_| self.texts.desk_waiting().mail_follows());
                 (hint, book(texts.receive_items(items)), true)

@@ -24,7 +24,7 @@ use shop::desk::OperatorSession;
 use shop::session::Seen;
 use shop::settings::{Recipient, RecipientError, ShopSettings};
 use shop::totals::Totals;
-use shop::{Shop, payment};
+use shop::{Shop, payment_method};
 use std::sync::Arc;
 use text::{Language, Texts};
 use web::customer_form::{CustomerForm, EmailRule};
@@ -208,7 +208,7 @@ impl<'a> PhoneOrder<'a> {
         let customer = self.customer.read_with(EmailRule::OrPhone, self.handover(), &mut reader);
         let note = reader.optional("note", self.texts.checkout().note(), &self.form.note);
         let not_offered = Error::in_field("payment", self.texts.desk_scan().choose_payment());
-        if payment::from_form_value(&self.form.payment) != Some(self.payment()) {
+        if payment_method::from_form_value(&self.form.payment) != Some(self.payment()) {
             reader.refuse(not_offered.field, not_offered.text.clone());
         }
         let Some(customer) = customer.filter(|_| reader.errors.is_empty()) else { return Err(reader.errors) };
@@ -240,7 +240,7 @@ impl<'a> PhoneOrder<'a> {
     /// The way to pay that the page shows as chosen: the form's if the shop offers it, otherwise the first.
     fn payment(&self) -> Payment {
         let offered = self.settings.phone_payment_methods(self.handover());
-        payment::from_form_value(&self.form.payment).filter(|chosen| offered.contains(chosen)).unwrap_or(offered[0])
+        payment_method::from_form_value(&self.form.payment).filter(|chosen| offered.contains(chosen)).unwrap_or(offered[0])
     }
 
     fn language(&self) -> Language {
@@ -296,7 +296,7 @@ impl<'a> PhoneOrder<'a> {
             (amounts.total_cents(), Totals::new(texts, &self.shop.currency, &amounts, delivery))
         };
         let payment_choice =
-            |method| (payment::form_value(method), payment::label(method, handover, texts), method == self.payment());
+            |method| (payment_method::form_value(method), payment_method::label(method, handover, texts), method == self.payment());
         let countries = self.countries();
         let delivery = || customer.delivery_fields(texts, &countries, true, &errors).without_autocomplete();
         let hints = [texts.desk_scan().email_hint(), texts.desk_scan().phone_number_hint()];

@@ -6,7 +6,7 @@ use super::offers::Meaning;
 use super::page::{Button, Link};
 use super::{Visit, encode, fresh_key, href};
 use crate::access::role;
-use crate::scan::claims::ClaimRow;
+use crate::scan::earmarks::EarmarkRow;
 use domain::calendar::Date;
 use domain::code::Code;
 use domain::supply::Supply;
@@ -72,7 +72,7 @@ pub(super) struct Row {
     pub(super) stock: String,
     /// A second line about the stock. With it, the first one stands out.
     pub(super) remark: String,
-    pub(super) claims: Vec<ClaimRow>,
+    pub(super) earmarks: Vec<EarmarkRow>,
     /// Whether staff have to look at it.
     pub(super) is_marked: bool,
     /// Whether it has no field for its copies, because none of them can be booked.
@@ -109,10 +109,10 @@ impl Visit<'_> {
         let is_archived = book.is_some_and(|book| book.state().is_archived());
         let embargo = book.and_then(|book| self.shop.sourcing.embargo(book.state()));
         let row = match (self.list.mode, standing) {
-            _ if is_archived && line.for_shelf() > 0 && !line.claims.is_empty() => {
-                self.claimed_row(item, line, self.archived_row(item, row).await).await
+            _ if is_archived && line.for_shelf() > 0 && !line.earmarks.is_empty() => {
+                self.earmarked_row(item, line, self.archived_row(item, row).await).await
             }
-            _ if !line.claims.is_empty() => self.claimed_row(item, line, row).await,
+            _ if !line.earmarks.is_empty() => self.earmarked_row(item, line, row).await,
             _ if line.waits => self.awaited_row(book, row),
             (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row).await,
             (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, standing, row).await,

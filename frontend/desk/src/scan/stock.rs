@@ -18,7 +18,7 @@ const MAX_NAMED_TITLES: usize = 10;
 impl Visit<'_> {
     pub(super) async fn receive(&mut self) {
         let title = |line: &ScanLine| {
-            Some((line.item()?, DeliveredTitle { for_shelf: line.for_shelf(), claims: line.claims.clone() }))
+            Some((line.item()?, DeliveredTitle { for_shelf: line.for_shelf(), earmarks: line.earmarks.clone() }))
         };
         let lines: BTreeMap<_, _> = self.list.lines.iter().filter_map(title).collect();
         let texts = self.texts.desk_scan();
@@ -34,13 +34,13 @@ impl Visit<'_> {
             Ok(copies) => Some(texts.were_set_aside(copies)),
             Err(_) => Some(texts.not_set_aside().into()),
         };
-        let results = self.shop.counter.receive_with_claims(&self.list.key, &lines, self.session.who()).await;
+        let results = self.shop.counter.receive_with_earmarks(&self.list.key, &lines, self.session.who()).await;
         let (mut booked, mut rejected, mut waiting) = (BTreeSet::new(), Vec::new(), 0);
-        let mut claims = Vec::new();
+        let mut earmarks = Vec::new();
         for (item, result) in results {
             match result {
                 Ok(outcomes) => {
-                    claims.extend(outcomes.into_iter().map(|outcome| (item, outcome)));
+                    earmarks.extend(outcomes.into_iter().map(|outcome| (item, outcome)));
                     booked.insert(item);
                 }
                 // The key was used for another number of copies, or the book is gone. No repetition changes that.
@@ -56,7 +56,7 @@ impl Visit<'_> {
 
         let received = texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64));
         let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();
-        sentences.extend(self.describe_claims(&claims));
+        sentences.extend(self.describe_earmarks(&earmarks));
         if self.shop.on_order.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
             sentences.push(self.texts.desk_waiting().still_on_order().into());
         }
@@ -64,9 +64,9 @@ impl Visit<'_> {
             sentences.push(texts.received_before(self.name_titles(&rejected).await));
         }
         self.report = self.summary(texts.received(), sentences, waiting);
-        self.report.asides = self.asides(&claims).await;
+        self.report.asides = self.asides(&earmarks).await;
         self.report.is_problem |=
-            !rejected.is_empty() || aside.is_err() || claims.iter().any(|(_, outcome)| outcome.surplus > 0);
+            !rejected.is_empty() || aside.is_err() || earmarks.iter().any(|(_, outcome)| outcome.surplus > 0);
         self.report.link = aside.is_ok_and(|copies| copies > 0).then(|| Link {
             href: super::set_aside::PATH.into(),
             label: texts.show_aside().into(),
@@ -92,7 +92,7 @@ impl Visit<'_> {
     /// Takes a delivery back, and puts its books on the list again so that staff can correct it.
     pub(super) async fn undo_receipt(&mut self, mut delivery: ScanList) {
         let texts = self.texts.desk_scan();
-        let has_claims = delivery.lines.iter().any(|line| !line.claims.is_empty());
+        let has_earmarks = delivery.lines.iter().any(|line| !line.earmarks.is_empty());
         delivery.lines.retain(|line| line.for_shelf() > 0);
         let lines = delivery.lines.iter().filter_map(|line| Some((line.item()?, line.for_shelf()))).collect();
         let results = self.shop.counter.undo_receipt(&delivery.key, &lines, self.session.who()).await;
@@ -101,14 +101,14 @@ impl Visit<'_> {
             self.list.key = derived_key(&delivery.key, "again");
         }
         self.report = Report::success(texts.undone(), texts.receipt_undone());
-        if has_claims {
+        if has_earmarks {
             self.report.text = format!("{} {}", self.report.text, self.texts.desk_waiting().undo_spares());
         }
         let has_failed = |line: &ScanLine| line.item().is_some_and(|item| failed.contains(&item));
         let mut kept = BTreeMap::new();
         for line in delivery.lines.iter().rev().filter(|line| !has_failed(line)) {
             self.change(|list| list.add(ScanLine::new(line.article.clone(), line.for_shelf(), line.stock)));
-            kept.extend(line.item().map(|item| (item, line.claimed())));
+            kept.extend(line.item().map(|item| (item, line.earmarked())));
         }
         if let Err(error) = self.shop.on_order.record_receipt(&delivery.key, &kept).await {
             tracing::warn!(%error, "the copies of an undone delivery are not listed as on order again");

@@ -12,7 +12,7 @@ use domain::supply::Availability;
 use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver};
 use shop::Shop;
-use shop::payments::Status;
+use shop::payment_provider::Status;
 use shop::settings::Setting;
 use shop::settings::checklist::{SetupStep, StepState};
 use text::Texts;

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use serve::Insider;
 use serve::endpoint::{Endpoint, internal};
 use serve::input::Json;
-use shop::payments::Status;
+use shop::payment_provider::Status;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Write as _};

@@ -1,7 +1,7 @@
 //! Compares the total that a customer saw with what a purchase would cost now.
 
 use super::Checkout;
-use crate::payments::{Payments, unmet_minimum};
+use crate::payment_provider::{Payments, unmet_minimum};
 use crate::session::Seen;
 use crate::settings::Recipient;
 use domain::billing::{Amounts, goods_cents};

@@ -59,7 +59,7 @@ impl Counter {
         by: &OperatorName,
     ) -> BTreeMap<ItemId, Result<ItemState, Problem>> {
         let receive =
-            async |item, copies| Ok(self.inventory.serve(self.receive_title(key, item, copies, by).await?).await);
+            async |item, copies| Ok(self.inventory.allot(self.receive_title(key, item, copies, by).await?).await);
         let results = self.for_each_title(lines, receive).await;
         let received = lines.iter().filter(|(item, _)| results[*item].is_ok()).map(|(item, copies)| (*item, *copies));
         self.on_order.record_arrival(key, &received.collect()).await;

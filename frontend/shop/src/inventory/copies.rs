@@ -1,6 +1,6 @@
 //! Changes the number of a book's copies. New ones go to waiting orders first, and are no longer on order.
 
-#![expect(clippy::disallowed_methods, reason = "these are the ways that serve the queues")]
+#![expect(clippy::disallowed_methods, reason = "these are the ways that allot copies to waiting orders")]
 
 use super::Inventory;
 use crate::session::Seen;
@@ -21,7 +21,7 @@ impl Inventory {
     ) -> Result<ItemState, Problem> {
         let book = self.book_units(item, units, key, by).await?;
         let Ok(copies @ 1..) = u32::try_from(units) else { return Ok(book) };
-        let book = self.serve(book).await;
+        let book = self.allot(book).await;
         let random_key = || uuid::Uuid::new_v4().to_string().parse().expect("a UUID is short and visible");
         self.on_order.record_arrival(&key.cloned().unwrap_or_else(random_key), &[(item, copies)].into()).await;
         Ok(book)
@@ -36,10 +36,10 @@ impl Inventory {
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
         let book = self.book_units(item, copies.cast_signed(), Some(key), by).await?;
-        Ok(self.serve(book).await)
+        Ok(self.allot(book).await)
     }
 
-    /// Changes the stock, and nothing else. It is for a delivery, which serves the queue after the copies that staff have put aside.
+    /// Changes the stock, and nothing else. It is for a delivery, which allots copies to the queue only after those that staff have put aside.
     pub(crate) async fn book_units(
         &self,
         item: ItemId,
@@ -50,9 +50,9 @@ impl Inventory {
         self.change(self.catalogs.add_units(item, units, key, by)).await
     }
 
-    /// Serves the queue of a book that has got copies, and returns the book as it is then.
-    pub(crate) async fn serve(&self, book: ItemState) -> ItemState {
-        if self.queues.serve_book(book.id).await.is_empty() {
+    /// Allots the new copies of a book to its queue, and returns the book as it is then.
+    pub(crate) async fn allot(&self, book: ItemState) -> ItemState {
+        if self.queues.allot_book(book.id).await.is_empty() {
             return book;
         }
         self.browse.book(book.id, &Seen::default()).await.map_or(book, |found| found.value.state().clone())
@@ -97,7 +97,7 @@ impl Inventory {
                 found.insert(item, copies);
             }
         }
-        self.queues.serve_books(found.keys().copied().collect()).await;
+        self.queues.allot_books(found.keys().copied().collect()).await;
         self.on_order.record_arrival(key, &found).await;
     }
 }

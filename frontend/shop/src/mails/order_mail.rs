@@ -9,7 +9,7 @@ use crate::orders::progress::online;
 use crate::orders::{document_text, progress};
 use crate::settings::{Setting, ShopSettings, legal_text};
 use crate::totals::Totals;
-use domain::amendment::RemovalReason;
+use domain::correction::RemovalReason;
 use domain::billing::Document;
 use domain::booking::Method;
 use domain::calendar::Zone;
@@ -46,7 +46,7 @@ pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &
         Mail::Tracking(_) => ("tracking", texts.mails().tracking_subject(), texts.mails().tracking_text()),
         Mail::Reminder => ("reminder", texts.mails().reminder_subject(), texts.mails().reminder_text()),
         Mail::Uncollected => ("uncollected", texts.mails().uncollected_subject(), texts.mails().uncollected_text()),
-        Mail::Reissue(_) => ("reissue", texts.amendments().reissue_subject(), texts.amendments().reissue_text()),
+        Mail::Reissue(_) => ("reissue", texts.corrections().reissue_subject(), texts.corrections().reissue_text()),
         Mail::Document(0) => ("invoice", texts.mails().invoice_subject(), texts.mails().invoice_text()),
         Mail::Document(_) => ("credit", texts.mails().credit_subject(), texts.mails().credit_text()),
     }
@@ -152,7 +152,7 @@ pub(crate) fn order_mail(
     // The customer gets the terms that were valid at the time, in a form that the shop can't change later.
     let terms =
         settings.pages().filter(|page| mail == Mail::Received && matches!(page, Setting::Terms | Setting::Withdrawal));
-    let appendices = terms.map(|page| (page.page_title(texts), legal_text::paragraphs(settings.text(page)))).collect();
+    let appendices = terms.map(|page| (settings.page_title(page, texts), legal_text::paragraphs(settings.text(page)))).collect();
     let subject = format!("{subject}: {}", order.number.short());
     let draft = Draft::new(settings, texts, &subject, (button, &format!("/orders/{}", order.id)));
     let tracking_link = tracking(order, mail).and_then(Tracking::link);
@@ -306,8 +306,8 @@ fn apologies(texts: Texts, order: &Order) -> String {
     let sentences = order.completed_removals().filter_map(|(line, reason)| {
         let copies = format!("{} × {}", line.copies.units(), one_line(&texts.sold_title(order, line.item)));
         match reason {
-            RemovalReason::NotFound => Some(texts.amendments().not_found_text(copies)),
-            RemovalReason::Damaged => Some(texts.amendments().damaged_text(copies)),
+            RemovalReason::NotFound => Some(texts.corrections().not_found_text(copies)),
+            RemovalReason::Damaged => Some(texts.corrections().damaged_text(copies)),
             RemovalReason::CustomerWish => None,
         }
     });

@@ -5,7 +5,7 @@ use super::order_mail::{book_row, message_id};
 use super::typed_text::without_links;
 use crate::browse::Book;
 use crate::mails::order_mail::title_with_whereabouts;
-use crate::payment;
+use crate::payment_method;
 use crate::settings::{Setting, ShopSettings};
 use domain::ItemId;
 use domain::follow_up::ShopMail;
@@ -62,7 +62,7 @@ pub(crate) fn shop_mail(
         (texts.desk_orders().handover(), Some(handover.into())),
         (
             texts.checkout().payment(),
-            order.terms.as_ref().map(|terms| payment::label(terms.payment, terms.handover, texts).into()),
+            order.terms.as_ref().map(|terms| payment_method::label(terms.payment, terms.handover, texts).into()),
         ),
     ];
     let facts: Vec<String> =

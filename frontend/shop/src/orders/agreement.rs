@@ -3,12 +3,12 @@
 //!
 //! Amounts are read back from the texts that people get, and compared with sums that the test keeps itself.
 
-mod amendments;
+mod corrections;
 
 use super::balance::Balance;
 use super::document_text::wording::Wording;
 use crate::mails::order_mail;
-use crate::payment;
+use crate::payment_method;
 use crate::settings::{Setting, ShopSettings};
 use crate::totals::Totals;
 use domain::billing::content::Content;
@@ -389,7 +389,7 @@ mod slow {
                 trade.await_first_line();
             }
             if is_online {
-                trade.order.terms.as_mut().expect("its terms").payment = payment::from_form_value("online").expect("a way to pay");
+                trade.order.terms.as_mut().expect("its terms").payment = payment_method::from_form_value("online").expect("a way to pay");
             }
             trade.check();
             for action in actions {

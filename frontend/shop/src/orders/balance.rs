@@ -1,7 +1,7 @@
 //! What is paid and open of an order, and how to pay it, as text for pages and mails. This module does no I/O.
 
 use super::progress::online::invites_payment;
-use crate::payment;
+use crate::payment_method;
 use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
 use domain::billing::Document;
@@ -71,13 +71,13 @@ impl PaymentRequest {
                 Fact { label: texts.payments().due(), value: texts.money(order.sold_cents(), currency) },
                 Fact { label: texts.payments().pay_by(), value: texts.deadline(deadline_ms, settings.zone()).shown },
             ];
-            return Some(Self { sentence: payment::instructions(payment, texts), facts });
+            return Some(Self { sentence: payment_method::instructions(payment, texts), facts });
         }
         if payment.is_online() {
             return Some(Self { sentence: texts.payments().settle_rest(), facts });
         }
         let is_transfer_due = is_awaited || order.fulfilment() != Fulfilment::Placed;
-        if payment::asks_for_transfer(payment) && is_transfer_due {
+        if payment_method::asks_for_transfer(payment) && is_transfer_due {
             // A correction upwards asks for the money itself.
             let requests = order
                 .valid_documents()
@@ -97,8 +97,8 @@ impl PaymentRequest {
             facts.extend(given.map(|(label, value)| Fact { label, value }));
         }
         // The instructions for a payment in advance announce the lapse.
-        let sentence = if !payment::is_in_advance(payment) || advance_payment::lapse_ms(order).is_some() {
-            payment::instructions(payment, texts)
+        let sentence = if !payment_method::is_in_advance(payment) || advance_payment::lapse_ms(order).is_some() {
+            payment_method::instructions(payment, texts)
         } else if order.paid_cents() > 0 {
             texts.payments().pay_rest()
         } else {

@@ -1,66 +1,192 @@
-//! Staff correct the customer of an order. `order_rules::corrections` decides what they may change.
-//!
-//! Encrypted data never change, so a correction stores a new record, and an event names it.
+//! Staff correct an invoice, credit an amount, or cancel a line. `order_rules::corrections` decides.
 
 use super::OrderService;
-use domain::correction::{Correction, CustomerPart};
+use document_text::Addressee;
+use domain::correction::{Credit, CreditReason, Reissue, ReissueReason, RemovalReason};
+use domain::customer::{CustomerId, PersonalText};
+use domain::delay::Reduction;
 use domain::event::EventKind;
+use domain::fulfilment::Remainder;
 use domain::order::Order;
-use domain::{OperatorName, Problem, ProblemKind};
-use public_api::customer::Customer;
-use std::collections::BTreeSet;
+use domain::tax::{Exemption, TaxRate};
+use domain::{Fulfilment, ItemId, Money, OperatorName, Problem};
+use order_rules::corrections::{self, CorrectionError};
 
-/// A correction that a member of staff asks for.
-pub struct CorrectionRequest<'a> {
-    /// The order's valid data.
-    pub current: &'a Customer,
-    pub corrected: &'a Customer,
-    /// The [`Order::correction_number`] of the data that the form showed.
-    pub shown_number: u32,
-    /// The member of staff.
-    pub by: &'a OperatorName,
+const MAX_RECIPIENT_CHARS: usize = 1_500;
+const MAX_RECIPIENT_LINES: usize = 12;
+const MAX_VAT_NUMBER_CHARS: usize = 20;
+
+/// A correction that staff ask for.
+#[derive(Clone, Debug)]
+pub enum Correction {
+    Reissue(InvoiceChanges),
+
+    /// `before` is the number of the order's credits that staff have seen.
+    Credit {
+        before: usize,
+        item: Option<ItemId>,
+        amount: Money,
+        reason: CreditReason,
+    },
+    /// `form` is a random number of the form; requests of programs have none.
+    Removal {
+        rest: Remainder,
+        reason: RemovalReason,
+        form: Option<u32>,
+    },
+}
+
+/// How a new invoice differs from the one that it replaces. What is `None` stays.
+#[derive(Clone, Debug)]
+pub struct InvoiceChanges {
+    /// The number of the old invoice.
+    pub replaces: String,
+    pub recipient: Option<String>,
+    pub vat_number: Option<String>,
+    pub rates: Vec<(ItemId, TaxRate)>,
+    pub exemption: Option<Option<Exemption>>,
+    pub reason: ReissueReason,
+}
+
+/// The result of checking a correction.
+#[derive(Debug)]
+pub enum Plan {
+    /// The order has it already.
+    Repetition,
+    /// This event is to be recorded. That of a new invoice gets the id of the recipient once that is stored.
+    Record(EventKind, Option<Addressee>),
+}
+
+#[derive(Debug, thiserror::Error)]
+pub enum PlanError {
+    #[error(transparent)]
+    Refused(#[from] CorrectionError),
+    /// The order tier did not answer. A retry is safe.
+    #[error(transparent)]
+    Failed(#[from] Problem),
+}
+
+impl From<PlanError> for Problem {
+    fn from(error: PlanError) -> Self {
+        match error {
+            PlanError::Refused(error) => error.into(),
+            PlanError::Failed(problem) => problem,
+        }
+    }
 }
 
 impl OrderService {
-    /// Replaces the customer of an order, and returns the order. Its tax follows the new address.
-    pub async fn correct_customer(&self, order: &Order, request: CorrectionRequest<'_>) -> Result<Order, Problem> {
-        let parts = changed_parts(request.current, request.corrected);
-        if parts.is_empty() {
-            // The form may be sent again because this step has failed.
-            return self.documents.assess(order).await;
+    /// Checks a correction, and changes nothing.
+    pub async fn pla_correction(&self, order: &Order, correction: &Correction) -> Result<Plan, PlanError> {
+        match *correction {
+            Correction::Reissue(ref changes) => self.plan_reissue(order, changes).await,
+            Correction::Credit { before, item, amount, reason } => match order.credits().get(before..) {
+                Some([]) => {
+                    Ok(Plan::Record(EventKind::Credited(corrections::credit(order, item, amount, reason)?), None))
+                }
+                Some(later)
+                    if later.iter().any(|credit| {
+                        (credit.item, credit.amount) == (item, amount) && !order.is_credit_undone(*credit)
+                    }) =>
+                {
+                    Ok(Plan::Repetition)
+                }
+                Some(_) | None => Err(CorrectionError::Outdated.into()),
+            },
+            Correction::Removal { rest, reason, form } => Ok(plan_removal(order, rest, reason, form)?),
         }
-        if request.shown_number != order.correction_number() {
-            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
-        }
-        let has_new_email = parts.contains(&CustomerPart::Email);
-        let customer = self.customers.store(request.corrected).await?;
-        let correction = Correction { number: request.shown_number.saturating_add(1), customer, parts };
-        let order = self.orders.add_event(order, EventKind::Corrected(correction), request.by.clone()).await?;
-        if has_new_email {
-            // A mail may be waiting for the former mailbox.
-            self.retry_mails().await;
-        }
-        self.documents.assess(&order).await
     }
 
-    /// Returns the data that the customer entered; `None` unless staff have corrected them.
-    pub async fn original_customer(&self, order: &Order) -> Option<Customer> {
-        let terms = order.terms.as_ref().filter(|_| order.correction_number() > 0)?;
-        self.customers.load(terms.customer).await.ok()?
+    async fn plan_reissue(&self, order: &Order, changes: &InvoiceChanges) -> Result<Plan, PlanError> {
+        order.invoice().ok_or(CorrectionError::NoInvoice)?;
+        let invoice = order
+            .valid_documents()
+            .find(|document| document.is_invoice() && document.number() == changes.replaces)
+            .ok_or(CorrectionError::Outdated)?;
+        changes.rates.iter().try_for_each(|(item, _)| corrections::check_line(order, *item))?;
+        let old_taxes = order.invoice_taxes(invoice);
+        let taxes = corrections::corrected_taxes(
+            old_taxes.clone(),
+            &changes.rates,
+            changes.exemption.unwrap_or(old_taxes.exemption),
+        );
+        let old_recipient = self.documents.recipient(invoice.letterhead.address).await?;
+        let recipient = changes.new_recipient(&old_recipient)?;
+        if let Some(earlier) = order.reissue_of(invoice.index) {
+            let is_same = earlier.taxes == taxes && self.documents.recipient(Some(earlier.address)).await? == recipient;
+            return if is_same { Ok(Plan::Repetition) } else { Err(CorrectionError::Outdated.into()) };
+        }
+        corrections::open_invoice(order)?;
+        if taxes.exemption.is_some_and(Exemption::needs_vat_number) && recipient.vat_number().is_none() {
+            return Err(CorrectionError::VatNumber.into());
+        }
+        if taxes == old_taxes && recipient == old_recipient && changes.reason != ReissueReason::ShopDetails {
+            return Err(CorrectionError::Unchanged.into());
+        }
+        let reissue =
+            Reissue { replaces: invoice.index, address: CustomerId(uuid::Uuid::nil()), taxes, reason: changes.reason };
+        Ok(Plan::Record(EventKind::Reissued(Box::new(reissue)), Some(recipient)))
+    }
+
+    /// Makes a correction, issues its documents, and starts its online refund. The outbox completes what fails after the event.
+    pub async fn correct(&self, order: &Order, correction: &Correction, by: &OperatorName) -> Result<Order, Problem> {
+        let mut order = order.clone();
+        if let Plan::Record(mut event, recipient) = self.pla_correction(&order, correction).await? {
+            if let (EventKind::Reissued(reissue), Some(recipient)) = (&mut event, recipient) {
+                reissue.address = self.customers.store(&recipient).await?;
+            }
+            order = self.orders.add_event(&order, event, by.clone()).await?;
+            // A colleague may have replaced the same invoice a moment earlier.
+            self.pla_correction(&order, correction).await.map_err(after_event)?;
+        }
+        let order = Box::pin(self.reduce(&order)).await.map_err(after_event)?;
+        self.do_visible_tasks(&order).await;
+        let current =
+            self.reader.by_number(order.number).await.ok().filter(|current| current.events.len() > order.events.len());
+        Ok(current.unwrap_or(order))
+    }
+
+    /// Takes a credit back as a slip.
+    pub async fn undo_credit(&self, order: &Order, credit: Credit, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_for_staff(order, EventKind::CreditUndone(credit), by).await
     }
 }
 
-fn changed_parts(old: &Customer, new: &Customer) -> BTreeSet<CustomerPart> {
-    let parts = [
-        (CustomerPart::Name, old.name != new.name),
-        (CustomerPart::Email, old.email != new.email),
-        (CustomerPart::Phone, old.phone != new.phone),
-        (CustomerPart::Company, old.company != new.company || old.vat_number != new.vat_number),
-        (CustomerPart::Address, old.address != new.address || old.delivery_name != new.delivery_name),
-        (
-            CustomerPart::BillingAddress,
-            old.billing_address != new.billing_address || old.billing_name != new.billing_name,
-        ),
-    ];
-    parts.into_iter().filter_map(|(part, has_changed)| has_changed.then_some(part)).collect()
+fn plan_removal(
+    order: &Order,
+    rest: Remainder,
+    reason: RemovalReason,
+    form: Option<u32>,
+) -> Result<Plan, CorrectionError> {
+    let is_same = |(line, other): &(Reduction, RemovalReason)| {
+        let is_other_form = form.is_some() && line.form.is_some() && form != line.form;
+        (line.item, line.remaining, *other) == (rest.item, rest.copies, reason) && !is_other_form
+    };
+    let earlier = order.removals().into_iter().find(is_same);
+    if earlier.is_some_and(|(line, _)| order.is_reduced(line) || order.fulfilment() == Fulfilment::Placed) {
+        return Ok(Plan::Repetition);
+    }
+    let line = Reduction { form, ..corrections::removal(order, rest, reason)? };
+    Ok(Plan::Record(EventKind::Removed(line, reason), None))
+}
+
+/// Once the event is stored, an outage no longer means that nothing has happened.
+fn after_event(error: impl Into<Problem>) -> Problem {
+    let problem = error.into();
+    Problem { definite: problem.status < 500, ..problem }
+}
+
+impl InvoiceChanges {
+    fn new_recipient(&self, old: &Addressee) -> Result<Addressee, CorrectionError> {
+        let typed = PersonalText::<MAX_RECIPIENT_CHARS>::from_input(self.recipient.as_deref().unwrap_or(old.address()));
+        let typed = typed.ok().flatten().ok_or(CorrectionError::Recipient)?;
+        let lines: Vec<&str> = typed.as_str().lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+        if lines.len() > MAX_RECIPIENT_LINES {
+            return Err(CorrectionError::Recipient);
+        }
+        let number = crate::customers::one_line(self.vat_number.as_deref().or(old.vat_number()).unwrap_or_default());
+        let number =
+            PersonalText::<MAX_VAT_NUMBER_CHARS>::from_input(&number).map_err(|_| CorrectionError::VatNumber)?;
+        Ok(Addressee::new(lines.join("\n"), number.map(String::from)))
+    }
 }

@@ -69,7 +69,7 @@ impl OrderService {
             .find(is_open_removal)
             .map_or_else(|| "the shop".parse().expect("it is a short line"), |event| event.by.clone());
         for Reduction { item, remaining, .. } in order.reductions().filter(|line| line.is_written_off) {
-            self.orders.serve_order(order.number, WaitingAction::WriteOff { item, remaining }, &by).await?;
+            self.orders.update_waiting_order(order.number, WaitingAction::WriteOff { item, remaining }, &by).await?;
         }
         self.queues.cancel_lines(order.number, &lines, by).await
     }

@@ -7,7 +7,7 @@ mod session_request;
 
 use super::OrderReader;
 use crate::currency::Currency;
-use crate::payments::{PAGE_TIMEOUT, Payments, timeout};
+use crate::payment_provider::{PAGE_TIMEOUT, Payments, timeout};
 use crate::queues::Queues;
 use crate::settings::{SettingsStore, ShopSettings};
 use domain::online_payment::PaymentEvent;

@@ -95,9 +95,9 @@ impl OrderService {
         }
         let mut letter =
             Letter { pdfs, ..order_mail(&settings, &self.currency, order, &customer, mail, &without_file) };
-        if order.email_correction_number() > 0 {
+        if order.email_edit_number() > 0 {
             // A mail program drops a Message-ID that it has seen, and both addresses may lead to it.
-            letter.id = format!("{}-{}", letter.id, order.email_correction_number());
+            letter.id = format!("{}-{}", letter.id, order.email_edit_number());
         }
         Ok(customer.email.map_or(OrderMail::Unsendable(MailOutcome::Refused), |to| OrderMail::Ready { letter, to }))
     }
@@ -149,5 +149,5 @@ pub(super) fn mail_event(order: &Order, mail: Mail, outcome: MailOutcome, error:
         SendError::Refused(reply) | SendError::Deferred(reply) => reply.try_into().ok().map(MailRefusal::Reply),
         SendError::Server(_) => None,
     });
-    EventKind::Mailed(mail, outcome, MailDetail { correction: order.email_correction_number(), refusal })
+    EventKind::Mailed(mail, outcome, MailDetail { customer_edit: order.email_edit_number(), refusal })
 }

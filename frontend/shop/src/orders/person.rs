@@ -36,7 +36,7 @@ impl OrderReader {
         let key = &self.customers.search_key;
         let mut found = PersonOrders { stale: !self.customers.index_latest().await, ..PersonOrders::default() };
         self.add_orders(&mut found, Search { title_words: Vec::new(), ..key.search(text) }, |_| true).await?;
-        self.add_corrected_orders(&mut found, text).await?;
+        self.add_edited_orders(&mut found, text).await?;
         let customers = || found.orders.values().filter_map(|listed| listed.customer.as_ref());
         let contacts: BTreeSet<String> = customers().map(contact).collect();
         let exact = found.orders.values().filter(|listed| is_named(listed, text));
@@ -74,11 +74,11 @@ impl OrderReader {
 
     /// Adds the orders whose customer had this name, e-mail address or phone number before staff corrected it. They are not certain:
     /// an address is often corrected because it was another person's.
-    async fn add_corrected_orders(&self, found: &mut PersonOrders, text: &str) -> Result<(), Problem> {
+    async fn add_edited_orders(&self, found: &mut PersonOrders, text: &str) -> Result<(), Problem> {
         if text.starts_with('#') {
             return Ok(());
         }
-        let page = self.list(&Tab::Corrected.into(), Page::first(Page::MAX_SIZE)).await?;
+        let page = self.list(&Tab::CustomerEdited.into(), Page::first(Page::MAX_SIZE)).await?;
         found.is_cut |= page.next.is_some();
         let with_former_data = async |listed: ListedOrder| {
             let former = listed.order.customer_ids().filter(|id| Some(*id) != listed.order.customer_id());

@@ -3,7 +3,7 @@
 pub mod online;
 
 use super::packing::{lapses_uncollected, last_day_to_collect};
-use crate::payment;
+use crate::payment_method;
 use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
 use domain::customer::Payment;
@@ -37,7 +37,7 @@ pub fn state(texts: Texts, order: &Order) -> &'static str {
     } else if advance_payment::is_awaited(order) {
         texts.order_page().awaits_payment()
     } else if online_payment::is_paid_back(order) {
-        texts.desk_badges().on_hold()
+        texts.order_page().on_hold()
     } else if order.is_paid_online() && order.fulfilment() == Fulfilment::Placed {
         texts.payments().paid()
     } else {
@@ -155,7 +155,7 @@ fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
 pub fn waiting_terms(settings: &ShopSettings, texts: Texts, method: Payment, gets_mails: bool) -> String {
     let words = texts.waiting();
     let keeping = if gets_mails { words.keeps_and_writes() } else { words.keeps_and_shows() };
-    let then = if payment::is_in_advance(method) {
+    let then = if payment_method::is_in_advance(method) {
         words.then_pay(settings.advance_days().into())
     } else {
         words.can_cancel().into()

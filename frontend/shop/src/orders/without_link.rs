@@ -17,7 +17,7 @@ use serve::clock;
 use text::Texts;
 
 /// What a visitor knows of an order.
-pub struct OrderClaim {
+pub struct GuestDetails {
     pub number: OrderNumber,
     /// The customer's e-mail address.
     pub email: Email,
@@ -56,14 +56,14 @@ impl OrderService {
     }
 
     /// Mails the link of an order, or returns it in a shop without a mail server.
-    pub async fn request_link(&self, claim: &OrderClaim, texts: Texts) -> Result<LinkOutcome, Problem> {
+    pub async fn request_link(&self, details: &GuestDetails, texts: Texts) -> Result<LinkOutcome, Problem> {
         let settings = self.settings.loaded().await?;
-        let found = self.find(claim).await?;
+        let found = self.find(details).await?;
         if settings.sender().is_none() {
-            let named = found.filter(|found| found.has_name(&claim.name));
+            let named = found.filter(|found| found.has_name(&details.name));
             return Ok(named.map_or(LinkOutcome::NotFound, |found| LinkOutcome::Found(found.order.id)));
         }
-        self.mailer.limit_link_mail(&claim.email, claim.from)?;
+        self.mailer.limit_link_mail(&details.email, details.from)?;
         if let Some(found) = found {
             self.mailer.send_link(order_link_mail(
                 &settings,
@@ -77,10 +77,10 @@ impl OrderService {
     }
 
     /// Records the withdrawal from a whole order. It cancels nothing, so a stranger who guesses right does no lasting harm.
-    pub async fn withdraw_without_link(&self, claim: &OrderClaim, texts: Texts) -> Result<WithdrawalOutcome, Problem> {
+    pub async fn withdraw_without_link(&self, details: &GuestDetails, texts: Texts) -> Result<WithdrawalOutcome, Problem> {
         let settings = self.settings.loaded().await?;
-        let found = self.find(claim).await?;
-        let named = found.as_ref().filter(|found| found.has_name(&claim.name));
+        let found = self.find(details).await?;
+        let named = found.as_ref().filter(|found| found.has_name(&details.name));
         let withdrawn_ms = match named {
             Some(found) => self.withdraw_order(&found.order).await?,
             None => None,
@@ -93,7 +93,7 @@ impl OrderService {
             });
         }
         // A customer who has mistyped the name must learn that. The limit of mails never stops a withdrawal.
-        let may_mail = self.mailer.limit_link_mail(&claim.email, claim.from).is_ok();
+        let may_mail = self.mailer.limit_link_mail(&details.email, details.from).is_ok();
         let gets_receipt = |found: &FoundOrder| withdrawn_ms.is_some() && found.order.terms.is_some();
         if let Some(found) = found.filter(|found| may_mail && !gets_receipt(found)) {
             let subject = texts.mails().withdrawal_unconfirmed_subject();
@@ -110,8 +110,8 @@ impl OrderService {
 
     /// Returns the order with this number and e-mail address. Neither its requests nor its errors depend on whether the address
     /// is right.
-    async fn find(&self, claim: &OrderClaim) -> Result<Option<FoundOrder>, Problem> {
-        let OrderClaim { number, email, from, .. } = claim;
+    async fn find(&self, details: &GuestDetails) -> Result<Option<FoundOrder>, Problem> {
+        let GuestDetails { number, email, from, .. } = details;
         self.lookups.guesses.take(&comparison_form(email), *from, clock::steady_ms())?;
         let order = match self.reader.by_number(*number).await {
             Ok(order) => order,
@@ -127,7 +127,7 @@ impl OrderService {
         let mailbox = match customer.as_ref().and_then(|customer| customer.email.as_ref()) {
             Some(stored) if is_meant(stored, email) => stored.as_str().to_owned(),
             // The address from the checkout may be a stranger's, if staff have corrected it.
-            _ if is_kept == Some(true) && order.email_correction_number() == 0 => comparison_form(email),
+            _ if is_kept == Some(true) && order.email_edit_number() == 0 => comparison_form(email),
             _ => return Ok(None),
         };
         Ok(Some(FoundOrder { order, mailbox, customer }))

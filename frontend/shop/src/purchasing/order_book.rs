@@ -1,6 +1,6 @@
 //! What the shop has ordered from its suppliers, and its form in the cart tier. This module does no I/O.
 //!
-//! Lines name titles, not customers, so the copy of a cancelled order serves the next one. Each receipt is a field under the key of
+//! Lines name titles, not customers, so the copy of a cancelled order goes to the next one. Each receipt is a field under the key of
 //! its delivery: a repeated one counts once, and concurrent ones merge.
 
 use crdt::{Line, Lines};

@@ -1,4 +1,4 @@
-//! Serves all queues at intervals: for copies that came in at a catalog, for first days of sale, and for what a request left undone.
+//! Allots copies to all queues at intervals: for copies that came in at a catalog, for first days of sale, and for what a request left undone.
 
 use super::{Allotment, Queues, REQUEST_SHARE};
 use crate::counter::derived_key;
@@ -29,7 +29,7 @@ impl Queues {
         loop {
             tokio::time::sleep(SWEEP_INTERVAL).await;
             if let Err(error) = self.sweep(&on_order, &mut announced).await {
-                tracing::debug!(%error, "can't serve waiting orders; will retry");
+                tracing::debug!(%error, "can't allot copies to waiting orders; will retry");
             }
         }
     }
@@ -48,7 +48,7 @@ impl Queues {
             let can_release = demand.complete.contains(&item) && book.state().embargo(today).is_none();
             if can_fill(book.state()) || can_release {
                 let is_untouched = self.browse.book(item, &Seen::default()).await?.value.state() == book.state();
-                let allotments = Box::pin(self.serve_queue(item)).await?;
+                let allotments = Box::pin(self.allot_to_queue(item)).await?;
                 if let Some(Allotment { order, .. }) = allotments.first().filter(|_| is_untouched) {
                     record_arrival(on_order, book.state(), order).await;
                 }
@@ -79,9 +79,9 @@ impl Queues {
 
 /// Takes the free copies of a book off those on order. An order was waiting for them, and no request has given them out, so they came
 /// by an import or a catalog's API.
-async fn record_arrival(on_order: &OnOrder, book: &ItemState, first_served: &Order) {
-    // Every frontend that serves this order has the same key.
-    let key = first_served.id.without_secret().to_string().parse().expect("a UUID is short and visible");
-    let key = derived_key(&key, &format!("arrival-{}-{}", book.id, first_served.added_units(book.id, None)));
+async fn record_arrival(on_order: &OnOrder, book: &ItemState, first_filled: &Order) {
+    // Every frontend that fills this order has the same key.
+    let key = first_filled.id.without_secret().to_string().parse().expect("a UUID is short and visible");
+    let key = derived_key(&key, &format!("arrival-{}-{}", book.id, first_filled.added_units(book.id, None)));
     on_order.record_arrival(&key, &[(book.id, book.count().try_into().unwrap_or(u32::MAX))].into()).await;
 }

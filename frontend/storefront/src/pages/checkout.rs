@@ -98,7 +98,7 @@ impl CheckoutVisit<'_> {
             (Source::Book(line), Some(quantity)) => *line = Line { quantity, ..*line },
             (Source::Book(_), None) | (Source::Gift(_), _) => return Ok(self.redirect(&self.source.origin())),
         }
-        self.show(Occasion::Correction).await
+        self.show(Occasion::QuantityChange).await
     }
 
     async fn change_cart(&self, item: ItemId, quantity: Option<Quantity>) -> Result<(), PageRefusal> {

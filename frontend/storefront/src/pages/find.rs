@@ -28,7 +28,7 @@ struct FindPage {
     /// Whether the address has a search.
     has_query: bool,
     listing: Listing,
-    /// A correction of the search words.
+    /// Search words that may have been meant.
     meant: Option<Link>,
     /// The page of the series or the author that the search names.
     named: Option<Link>,

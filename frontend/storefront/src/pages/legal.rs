@@ -51,7 +51,7 @@ pub(super) async fn show(
         return Ok(page(StatusCode::OK, &notice));
     }
     let shown = settings.pages().find(|page| page.name() == *name).ok_or_else(none)?;
-    let title = shown.page_title(texts);
+    let title = settings.page_title(shown, texts);
     let is_shipping = matches!(shown, Setting::Shipping);
     let legal = LegalPage {
         frame: Frame::titled(&request, title),

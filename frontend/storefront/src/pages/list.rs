@@ -113,7 +113,7 @@ pub(super) struct Typed {
 /// Why a form was rejected.
 pub(super) enum Notice {
     Words(&'static str),
-    /// A message about a new line, with the typed content for correction.
+    /// A message about a new line, with the typed content to edit.
     NoLine(&'static str, Typed),
     /// The price has changed since the page was opened.
     NewPrice(NewPrice),

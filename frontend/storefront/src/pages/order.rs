@@ -236,7 +236,7 @@ fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, Stri
     }
     for (undo, path) in [(Undo::Cancel, "cancel"), (Undo::Withdraw, "withdraw")] {
         if !undo.books(shop, request, order).is_empty() {
-            links.push((format!("{base}/{path}"), undo.title(texts, order).into()));
+            links.push((format!("{base}/{path}"), undo.title(shop, texts, order).into()));
         }
     }
     links

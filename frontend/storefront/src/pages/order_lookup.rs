@@ -8,7 +8,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
-use shop::orders::without_link::{LinkOutcome, OrderClaim, WithdrawalOutcome};
+use shop::orders::without_link::{LinkOutcome, GuestDetails, WithdrawalOutcome};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::form_error::Error;
@@ -25,7 +25,7 @@ pub(super) struct LookupForm {
 }
 
 impl LookupForm {
-    fn read(&self, request: &HttpRequest, needs_name: bool) -> Result<OrderClaim, Vec<Error>> {
+    fn read(&self, request: &HttpRequest, needs_name: bool) -> Result<GuestDetails, Vec<Error>> {
         let texts = visitor::texts(request);
         let number = self.number.parse().map_err(|_| Error::in_field("number", texts.orders().invalid_number()));
         let email = self.email.parse().map_err(|_| Error::in_field("email", texts.accounts().invalid_email()));
@@ -34,7 +34,7 @@ impl LookupForm {
             lacks_name.then(|| Error::in_field("name", texts.checkout().field_missing(texts.checkout().name())));
         match (number, email, name_error) {
             (Ok(number), Ok(email), None) => {
-                Ok(OrderClaim { number, email, name: self.name.clone(), from: visitor::address(request) })
+                Ok(GuestDetails { number, email, name: self.name.clone(), from: visitor::address(request) })
             }
             (number, email, name_error) => Err([number.err(), email.err(), name_error].into_iter().flatten().collect()),
         }
@@ -49,11 +49,11 @@ pub(super) async fn find(
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
     let texts = visitor::texts(&request);
-    let claim = match form.read(&request, false) {
-        Ok(claim) => claim,
+    let details = match form.read(&request, false) {
+        Ok(details) => details,
         Err(errors) => return render(&shop, &request, StatusCode::UNPROCESSABLE_ENTITY, form, errors).await,
     };
-    match shop.orders.request_link(&claim, texts).await? {
+    match shop.orders.request_link(&details, texts).await? {
         LinkOutcome::Mailed => {
             Ok(notice(&request, texts.orders().check_mail(), texts.orders().lookup_link_sent().into()))
         }
@@ -70,17 +70,17 @@ pub(super) async fn withdraw(
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
     let texts = visitor::texts(&request);
-    let claim = match form.read(&request, true) {
-        Ok(claim) => claim,
+    let details = match form.read(&request, true) {
+        Ok(details) => details,
         Err(errors) => return render(&shop, &request, StatusCode::UNPROCESSABLE_ENTITY, form, errors).await,
     };
-    match shop.orders.withdraw_without_link(&claim, texts).await? {
+    match shop.orders.withdraw_without_link(&details, texts).await? {
         WithdrawalOutcome::Mailed => {
             Ok(notice(&request, texts.orders().check_mail(), texts.withdrawal().submitted().into()))
         }
         WithdrawalOutcome::Recorded(at_ms) => {
             let received = texts.withdrawal().received(texts.moment(at_ms, shop.settings.current().zone()).shown);
-            let receipt = texts.withdrawal().receipt(claim.number.short());
+            let receipt = texts.withdrawal().receipt(details.number.short());
             Ok(notice(&request, texts.mails().withdrawn_subject(), format!("{received} {receipt}")))
         }
         WithdrawalOutcome::NothingLeft => {

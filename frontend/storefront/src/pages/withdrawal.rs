@@ -85,11 +85,11 @@ impl Undo {
     }
 
     /// The heading of its page.
-    pub(super) fn title(self, texts: Texts, order: &Order) -> &'static str {
+    pub(super) fn title(self, shop: &Shop, texts: Texts, order: &Order) -> &'static str {
         match self {
             Self::Cancel if online_payment::is_awaited(order) => texts.payments().cancel_unpaid_title(),
             Self::Cancel => texts.withdrawal().cancel_title(),
-            Self::Withdraw => texts.withdrawal().title(),
+            Self::Withdraw => shop.settings.current().withdrawal_wording(texts).link,
         }
     }
 
@@ -159,10 +159,10 @@ impl Undo {
 
     async fn dialog(self, shop: &Shop, request: &HttpRequest, order: &Order, chosen: &[Remainder]) -> Dialog {
         let (texts, books) = (visitor::texts(request), self.books(shop, request, order));
-        let title = self.title(texts, order);
+        let title = self.title(shop, texts, order);
         let (hint, button) = match self {
             Self::Cancel => (texts.withdrawal().cancel_hint(), texts.withdrawal().cancel_button()),
-            Self::Withdraw => (texts.withdrawal().declaration_for_books(), texts.withdrawal().button()),
+            Self::Withdraw => (texts.withdrawal().declaration_for_books(), shop.settings.current().withdrawal_wording(texts).button),
         };
         let refund = refund_outlook(texts, order).map(String::from);
         let dialog = Dialog::new(request, title, (&format!("/orders/{}", order.id), texts.orders().back_to_order()));

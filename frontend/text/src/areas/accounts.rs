@@ -55,8 +55,14 @@ texts! {
             de "Die E-Mail-Adresse oder das Passwort ist falsch.";
         not_signed_in: en "You’re no longer signed in.", de "Sie sind nicht mehr angemeldet.";
         rate_limited(seconds):
-            en "There have been too many attempts, so this one didn’t go through. Please wait {seconds} sec and try again.",
-            de "Es gab zu viele Versuche, deshalb wurde dieser nicht ausgeführt. Bitte versuchen Sie es in {seconds} Sek. erneut.";
+            en {
+                One: "There have been too many attempts, so this one didn’t go through. Please wait a second and try again.",
+                Other: "There have been too many attempts, so this one didn’t go through. Please wait {seconds} seconds and try again.",
+            },
+            de {
+                One: "Es gab zu viele Versuche, deshalb wurde dieser nicht ausgeführt. Bitte versuchen Sie es in einer Sekunde erneut.",
+                Other: "Es gab zu viele Versuche, deshalb wurde dieser nicht ausgeführt. Bitte versuchen Sie es in {seconds} Sekunden erneut.",
+            };
         busy:
             en "A lot of people are signing in right now, so that didn’t go through. Please try again.",
             de "Gerade melden sich sehr viele Personen an, deshalb hat es nicht geklappt. Bitte versuchen Sie es noch einmal.";

@@ -92,13 +92,18 @@ texts! {
             de "Die Summe ließ sich nicht aktualisieren. Falls sie sich geändert hat, zeigen wir Ihnen das, bevor die Bestellung aufgegeben wird.";
         terms_apply: en ["Our ", "terms", " apply."], de ["Es gelten unsere ", "AGB", "."];
         see_withdrawal:
+            en ["See our ", "returns and cancellations policy", "."],
+            de ["Bitte beachten Sie unsere Hinweise zu ", "Rückgabe und Stornierung", "."];
+        see_eu_withdrawal:
             en ["Please note your ", "right of withdrawal", "."],
             de ["Bitte beachten Sie Ihr ", "Widerrufsrecht", "."];
         see_privacy:
             en ["Our ", "privacy notice", " explains how we use your data."],
             de ["Wie wir Ihre Daten nutzen, steht in der ", "Datenschutzerklärung", "."];
-        place_order(total): en "Order and pay {total}", de "Zahlungspflichtig bestellen: {total}";
-        order_anyway(total): en "Order anyway and pay {total}", de "Trotzdem zahlungspflichtig bestellen: {total}";
+        place_order(total): en "Place order ({total} to pay)", de "Zahlungspflichtig bestellen: {total}";
+        order_anyway(total):
+            en "Place order anyway ({total} to pay)",
+            de "Trotzdem zahlungspflichtig bestellen: {total}";
         show_total: en "Show total", de "Summe anzeigen";
 
         tax_included: en "Prices include VAT.", de "Preise inkl. USt.";

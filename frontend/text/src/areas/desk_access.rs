@@ -50,8 +50,11 @@ texts! {
             de "Der Name darf höchstens {most} Zeichen lang sein und keinen Zeilenumbruch enthalten.";
         wrong_credentials: en "Incorrect name or password.", de "Name oder Passwort ist falsch.";
         rate_limited(seconds):
-            en "Too many attempts. Try again in {seconds} s.",
-            de "Zu viele Versuche. Versuchen Sie es in {seconds} s erneut.";
+            en { One: "Too many attempts. Try again in a second.", Other: "Too many attempts. Try again in {seconds} seconds." },
+            de {
+                One: "Zu viele Versuche. Versuchen Sie es in einer Sekunde erneut.",
+                Other: "Zu viele Versuche. Versuchen Sie es in {seconds} Sekunden erneut.",
+            };
 
         staff_hint:
             en "Each member of staff signs in with their own name and password, so the change log shows who did what.",

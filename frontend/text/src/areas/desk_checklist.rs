@@ -54,11 +54,11 @@ texts! {
             en "Your mail server has accepted a test email to {address}. Check that inbox now.",
             de "Ihr Mailserver hat eine Test-E-Mail an {address} angenommen. Sehen Sie jetzt in diesem Postfach nach.";
         if_it_fails:
-            en "If the email lands in spam or hasn’t arrived after ten minutes, your domain is probably missing its SPF and DKIM records. Ask your email provider for both, add them where you manage your domain, and try again. The steps are on the “Mail” page of the manual.",
-            de "Landet die E-Mail im Spam-Ordner oder ist sie nach zehn Minuten noch nicht da, fehlen Ihrer Domain wahrscheinlich die SPF- und DKIM-Einträge. Fragen Sie Ihren E-Mail-Anbieter nach beiden, tragen Sie sie dort ein, wo Sie Ihre Domain verwalten, und versuchen Sie es erneut. Eine Anleitung finden Sie im Handbuch unter „Mail“.";
+            en "If the email lands in spam or hasn’t arrived after ten minutes, your domain is probably missing its SPF and DKIM records. Ask your email provider for both, add them where you manage your domain, and try again. The steps are on the “Email” page of the manual.",
+            de "Landet die E-Mail im Spam-Ordner oder ist sie nach zehn Minuten noch nicht da, fehlen Ihrer Domain wahrscheinlich die SPF- und DKIM-Einträge. Fragen Sie Ihren E-Mail-Anbieter nach beiden, tragen Sie sie dort ein, wo Sie Ihre Domain verwalten, und versuchen Sie es erneut. Eine Anleitung finden Sie im Handbuch unter „Email“.";
         has_arrived: en "It arrived in my inbox", de "Sie ist im Posteingang angekommen";
         legal:
-            en ["Legal texts", "Legal notice, terms, privacy policy and cancellation rights."],
+            en ["Legal texts", "Legal notice, terms, privacy policy and returns policy."],
             de ["Rechtstexte", "Impressum, AGB, Datenschutz und Widerruf."];
         logo:
             en ["Add your logo", "Shown in the shop, in emails and on invoices."],

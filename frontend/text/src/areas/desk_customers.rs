@@ -1,7 +1,7 @@
 //! The texts of the desk for correcting the customer of an order, and for mails that did not reach the customer.
 
 use crate::macros::texts;
-use domain::correction::{Correction, CustomerPart};
+use domain::customer_edit::{CustomerEdit, CustomerPart};
 use domain::mail_detail::MailRefusal;
 
 texts! {
@@ -57,7 +57,7 @@ texts! {
 
 impl DeskCustomerTexts {
     /// Returns the line of a correction in the history of its order.
-    pub fn correction(self, correction: &Correction) -> String {
+    pub fn customer_edit(self, edit: &CustomerEdit) -> String {
         let name = |part: &CustomerPart| match part {
             CustomerPart::Name => self.name(),
             CustomerPart::Email => self.email(),
@@ -66,7 +66,7 @@ impl DeskCustomerTexts {
             CustomerPart::Address => self.address(),
             CustomerPart::BillingAddress => self.billing_address(),
         };
-        self.corrected(correction.parts.iter().map(name).collect::<Vec<_>>().join(", "))
+        self.corrected(edit.parts.iter().map(name).collect::<Vec<_>>().join(", "))
     }
 
     /// Returns a sentence that says why a mail was refused.

@@ -59,7 +59,7 @@ texts! {
         tax: en "Tax", de "Steuer";
         price: en "Price", de "Preis";
         quantity: en "Quantity", de "Menge";
-        percent(rate): en "{rate}\u{a0}%", de "{rate}\u{a0}%";
+        percent(rate): en "{rate}%", de "{rate}\u{a0}%";
         shelf(name): en "Shelf {name}", de "Regal {name}";
 
         edit: en "Edit", de "Ändern";

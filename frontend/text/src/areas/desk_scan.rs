@@ -170,6 +170,8 @@ texts! {
                 Other: "{copies} nicht verfügbare Exemplare wurden nicht mitgebucht.",
             };
         not_handed_over: en "Nothing was sold.", de "Es wurde nichts verkauft.";
+        collection_saved: en "Saved.", de "Gespeichert.";
+        not_collected: en "Not marked as collected.", de "Nicht als abgeholt markiert.";
         stock_changed:
             en "The stock has changed since you scanned these books. Check the copies marked as unavailable.",
             de "Der Bestand hat sich seit dem Scannen geändert. Prüfen Sie die nicht verfügbaren Exemplare.";

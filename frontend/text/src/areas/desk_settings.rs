@@ -88,7 +88,7 @@ texts! {
         class_new: en "New type…", de "Neue Warenart …";
         class_name: en "Type of goods, such as e-books", de "Warenart, etwa E-Books";
         rate: en "Rate (%)", de "Satz (%)";
-        reason: en "Reason for 0\u{a0}%", de "Grund für 0\u{a0}%";
+        reason: en "Reason for 0%", de "Grund für 0\u{a0}%";
         start: en "Valid from", de "Gültig ab";
         add_rate: en "Add a rate", de "Satz hinzufügen";
         no_rates:
@@ -104,7 +104,7 @@ texts! {
             de "Nicht rechtzeitig abgeholte Bestellungen stornieren";
         lapse_hint:
             en "When the collection period ends, the customer is notified and the books go back on sale. Paid orders aren’t cancelled.",
-            de "Nach Ablauf der Abholfrist wird die Kundschaft per E-Mail benachrichtigt, und die Bücher gehen zurück in den Verkauf. Bezahlte Bestellungen werden nicht storniert.";
+            de "Nach Ablauf der Abholfrist wird der Kunde per E-Mail benachrichtigt, und die Bücher gehen zurück in den Verkauf. Bezahlte Bestellungen werden nicht storniert.";
         shop_mails: en "Email the shop about orders", de "Per E-Mail über Bestellungen informieren";
         shop_mails_hint:
             en "You’ll get an email for every new order, cancellation and return request.",

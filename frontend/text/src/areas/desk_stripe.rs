@@ -9,10 +9,10 @@ texts! {
             de ["Online", "Mit Karte oder Wallet auf der Zahlungsseite von Stripe. Bestellungen, die nach einer Stunde nicht bezahlt sind, werden storniert."];
         on_receipt:
             en ["On collection or delivery", "Cash or card when the customer gets the books."],
-            de ["Bei Abholung oder Lieferung", "Bar oder mit Karte, wenn die Kundschaft die Bücher erhält."];
+            de ["Bei Abholung oder Lieferung", "Bar oder mit Karte, wenn der Kunde die Bücher erhält."];
         invoice:
             en ["By invoice", "The customer gets the books first and pays by bank transfer afterwards."],
-            de ["Auf Rechnung", "Die Kundschaft erhält erst die Bücher und überweist dann."];
+            de ["Auf Rechnung", "Der Kunde erhält erst die Bücher und überweist dann."];
         in_advance:
             en ["Bank transfer in advance", "The order stays in “Awaiting payment” until you record the payment."],
             de ["Vorkasse", "Die Bestellung bleibt unter „Zahlung ausstehend“, bis Sie die Zahlung erfassen."];

@@ -69,7 +69,9 @@ texts! {
         its_journal: en "Journal", de "Journal";
         not_retired: en "not retired", de "nicht stillgelegt";
         no_catalog: en "No catalog is responding at the moment.", de "Im Moment antwortet kein Katalog.";
-        units_stranded(units): en "{units} copies can’t be sold.", de "{units} Exemplare können nicht verkauft werden.";
+        units_stranded(units):
+            en "Copies that can’t be sold: {units}.",
+            de "Exemplare, die nicht verkauft werden können: {units}.";
         of_lost_data:
             en "They were held by a catalog whose data has been lost.",
             de "Sie gehörten zu einem Katalog, dessen Daten verloren gegangen sind.";

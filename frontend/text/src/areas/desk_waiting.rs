@@ -49,7 +49,7 @@ texts! {
             de "Zurückzulegen: {aside}. In den Verkauf: {shelf}.";
         mail_follows:
             en "Customers will be emailed once all their books are here.",
-            de "Die Kundschaft wird per E-Mail benachrichtigt, sobald ihre Bestellung vollständig ist.";
+            de "Die Kunden werden per E-Mail benachrichtigt, sobald ihre Bestellung vollständig ist.";
         were_put_aside(orders): en "Put aside for {orders}.", de "Zurückgelegt für {orders}.";
         went_on_sale(order, copies, title):
             en "Order {order} no longer needs {copies} × {title}. Put this stock on the shelf.",
@@ -101,7 +101,7 @@ texts! {
         replace: en "A copy is damaged or missing", de "Ein Exemplar ist beschädigt oder fehlt";
         replace_hint:
             en "Enter how many copies are affected. They’ll be removed from stock and moved to a second order, which keeps this order’s place in the queue. The customer will be emailed, and any payment for these copies will need to be refunded. You can only do this once per order.",
-            de "Geben Sie an, wie viele Exemplare betroffen sind. Sie werden aus dem Bestand ausgebucht und in eine zweite Bestellung verschoben, die denselben Platz in der Warteschlange erhält. Die Kundschaft wird per E-Mail benachrichtigt. Bereits dafür gezahlte Beträge müssen erstattet werden. Das ist nur einmal pro Bestellung möglich.";
+            de "Geben Sie an, wie viele Exemplare betroffen sind. Sie werden aus dem Bestand ausgebucht und in eine zweite Bestellung verschoben, die denselben Platz in der Warteschlange erhält. Der Kunde wird per E-Mail benachrichtigt. Bereits dafür gezahlte Beträge müssen erstattet werden. Das ist nur einmal pro Bestellung möglich.";
         replace_button: en "Order replacements", de "Ersatz bestellen";
         replace_refused:
             en "Enter at least one copy, and no more than are held for this order.",
@@ -122,10 +122,10 @@ texts! {
             de "Bei einer Zählung fehlte ein Exemplar für diese Bestellung; sie erhält daher das nächste, das eintrifft. Wenn Sie das Exemplar wiederfinden, zählen Sie den Titel neu. Andernfalls wählen Sie unten beim Buch „Termin ändern oder stornieren“. Vorher wird keine E-Mail verschickt.";
         deadline_lifted:
             en "One of the books was missing in a stock count, so this order won’t be cancelled automatically. Arrange payment with the customer, or cancel the order.",
-            de "Eines der Bücher fehlte bei einer Zählung, daher wird die Bestellung nicht automatisch storniert. Klären Sie die Zahlung mit der Kundschaft oder stornieren Sie die Bestellung.";
+            de "Eines der Bücher fehlte bei einer Zählung, daher wird die Bestellung nicht automatisch storniert. Klären Sie die Zahlung mit dem Kunden oder stornieren Sie die Bestellung.";
         not_told:
             en "This order won’t be cancelled automatically until the customer has been emailed that their books are here.",
-            de "Die Bestellung wird nicht automatisch storniert, solange die Kundschaft nicht per E-Mail erfahren hat, dass ihre Bücher da sind.";
+            de "Die Bestellung wird nicht automatisch storniert, solange der Kunde nicht per E-Mail erfahren hat, dass seine Bücher da sind.";
         despite_loss:
             en "Only pack this order if you have all the books in front of you.",
             de "Packen Sie die Bestellung nur, wenn Ihnen alle Bücher vorliegen.";

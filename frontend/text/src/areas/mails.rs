@@ -35,9 +35,9 @@ texts! {
             de "Ihre Bücher sind unterwegs. Wir wünschen Ihnen viel Freude damit.";
         cancelled_subject: en "Order cancelled", de "Bestellung storniert";
         cancelled_text: en "Your order has been cancelled.", de "Ihre Bestellung wurde storniert.";
-        withdrawn_subject: en "Withdrawal received", de "Widerruf eingegangen";
+        withdrawn_subject: en "Return request received", de "Widerruf eingegangen";
         withdrawn_text:
-            en "You have withdrawn from the purchase of these books. If you have them already, please return them within 14 days.",
+            en "You’ve cancelled your purchase of the books below. If you already have them, please return them within 14 days.",
             de "Sie haben den Kauf dieser Bücher widerrufen. Wenn Sie sie schon haben, geben Sie sie bitte binnen 14 Tagen zurück.";
         refunded_subject: en "Your refund", de "Ihre Erstattung";
         refunded_text:

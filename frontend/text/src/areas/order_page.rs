@@ -6,6 +6,7 @@ texts! {
     order_page: OrderPageTexts {
         thanks: en "Thank you for your order.", de "Vielen Dank für Ihre Bestellung.";
         awaits_payment: en "Awaiting payment", de "Zahlung ausstehend";
+        on_hold: en "On hold", de "Pausiert";
         ordered: en "Ordered", de "Bestellt";
         progress: en "Progress", de "Fortschritt";
         next: en "What happens next", de "So geht es weiter";

@@ -42,7 +42,7 @@ texts! {
             en "“{line}”: use four digits for the year, as in 2027-01-01.",
             de "„{line}“: Schreiben Sie das Jahr mit vier Ziffern, etwa 1.1.2027.";
         fraction(line, percent, rate):
-            en "“{line}”: did you mean {percent}\u{a0}%? If so, enter {percent}. If you did mean {rate}\u{a0}%, add the percent sign.",
+            en "“{line}”: did you mean {percent}%? If so, enter {percent}. If you did mean {rate}%, add the percent sign.",
             de "„{line}“: Meinen Sie {percent}\u{a0}%? Dann schreiben Sie {percent}. Wenn {rate}\u{a0}% stimmt, ergänzen Sie das Prozentzeichen.";
         country_missing:
             en "To use tax rates, choose your shop’s country. It determines the tax on orders that are collected.",
@@ -99,7 +99,7 @@ texts! {
             en "Enter the rate as a number from 0 to 100, such as 7 or 5.5.",
             de "Geben Sie den Satz als Zahl von 0 bis 100 ein, etwa 7 oder 5,5.";
         rate_as_fraction(percent, rate):
-            en "Did you mean {percent}\u{a0}%? If so, enter {percent}. If you did mean {rate}\u{a0}%, add the percent sign.",
+            en "Did you mean {percent}%? If so, enter {percent}. If you did mean {rate}%, add the percent sign.",
             de "Meinen Sie {percent}\u{a0}%? Dann geben Sie {percent} ein. Wenn {rate}\u{a0}% stimmt, ergänzen Sie das Prozentzeichen.";
         reason_needs_zero:
             en "You can only give a reason for a rate of 0, and it must be one from the list.",

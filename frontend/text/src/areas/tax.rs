@@ -5,13 +5,13 @@ use crate::macros::texts;
 texts! {
     tax: TaxTexts {
         subtotal: en "Subtotal", de "Zwischensumme";
-        included(rate): en "Includes {rate}\u{a0}% VAT", de "Enthält {rate}\u{a0}% USt.";
+        included(rate): en "Includes {rate}% VAT", de "Enthält {rate}\u{a0}% USt.";
         included_in(rate, amount):
-            en "{rate}\u{a0}% VAT included in {amount}",
+            en "{rate}% VAT included in {amount}",
             de "In {amount} enthalten: {rate}\u{a0}% USt.";
-        added(rate): en "Sales tax {rate}\u{a0}%", de "Verkaufssteuer {rate}\u{a0}%";
+        added(rate): en "Sales tax {rate}%", de "Verkaufssteuer {rate}\u{a0}%";
         added_on(rate, amount):
-            en "Sales tax {rate}\u{a0}% on {amount}",
+            en "Sales tax {rate}% on {amount}",
             de "Verkaufssteuer {rate}\u{a0}% auf {amount}";
         no_tax(reason): en "No tax ({reason})", de "Ohne Steuer ({reason})";
         no_tax_on(amount, reason): en "No tax on {amount} ({reason})", de "Ohne Steuer für {amount} ({reason})";

@@ -5,6 +5,7 @@ use crate::macros::texts;
 texts! {
     waiting: WaitingTexts {
         we_order: en "Available to order", de "Bestellbar";
+        on_order: en "On order", de "Bestellt";
         preorder: en "Pre-order", de "Vorbestellung";
         expected_by(day): en "Expected by {day}", de "Voraussichtlich bis {day}";
         usually_within(days, number):
@@ -84,7 +85,7 @@ texts! {
         order_now: en "Order now", de "Jetzt bestellen";
         order_and_pay_later(total): en "Order now, pay {total} later", de "Zahlungspflichtig bestellen, {total} später zahlen";
         place_two_orders(first, later):
-            en "Order and pay {first} first, {later} later",
+            en "Place orders ({first} to pay first, {later} later)",
             de "Zahlungspflichtig bestellen: zuerst {first}, später {later}";
         when_books_are_here: en "Once your books have arrived", de "Sobald Ihre Bücher da sind";
         waits_now:

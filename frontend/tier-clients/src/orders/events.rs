@@ -59,13 +59,13 @@ impl Orders {
     }
 
     /// Fills or releases a waiting order. The returned order shows how far that got.
-    pub async fn serve_order(
+    pub async fn update_waiting_order(
         &self,
         number: OrderNumber,
         action: WaitingAction,
         by: &OperatorName,
     ) -> Result<Order, Problem> {
-        self.at_first(&paths::order_serve(number), &(action, by), PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_waiting(number), &(action, by), PATIENT_TIMEOUT).await
     }
 
     /// Adds an event to an order.

@@ -2,7 +2,7 @@
 
 use super::{CATALOG, Opened, day, open, sale};
 use domain::calendar::Zone;
-use domain::correction::{Correction, CustomerPart};
+use domain::customer_edit::{CustomerEdit, CustomerPart};
 use domain::customer::{CustomerId, SealedCustomer};
 use domain::event::EventKind;
 use domain::sale::{RecordedSale, SaleRef};
@@ -22,7 +22,7 @@ const NONE: [u64; 0] = [];
 
 on_each_engine! {
     lists_counts_and_sums_follow_the_orders,
-    a_search_follows_corrections_and_erasures,
+    a_search_follows_edits_and_erasures,
     a_search_counts_on_with_each_page,
     changes_are_read_in_parts_without_a_gap,
 }
@@ -156,7 +156,7 @@ async fn lists_counts_and_sums_follow_the_orders(engine: Engine) {
     tier.check_and_stop().await;
 }
 
-async fn a_search_follows_corrections_and_erasures(engine: Engine) {
+async fn a_search_follows_edits_and_erasures(engine: Engine) {
     let directory = tempfile::tempdir().expect("a directory");
     let tier = open(&engine, directory.path());
     for (number, name) in [(1, "Ada Müller"), (2, "Bob Mueller"), (3, "Eve Winter")] {
@@ -175,9 +175,9 @@ async fn a_search_follows_corrections_and_erasures(engine: Engine) {
     tier.issue(order_id(1), Some(customer_id(11))).await;
     assert_eq!(tier.found("a-000001").await, [1]);
 
-    let correction = Correction { number: 1, customer: customer_id(12), parts: [CustomerPart::Name].into() };
+    let edit = CustomerEdit { number: 1, customer: customer_id(12), parts: [CustomerPart::Name].into() };
     tier.keep(12, "Bob Miller").await;
-    tier.record(order_id(2), EventKind::Corrected(correction)).await;
+    tier.record(order_id(2), EventKind::CustomerEdited(edit)).await;
     tier.execute(tier.missing_terms().await).await;
     assert_eq!((tier.found("muller").await, tier.found("miller").await), (vec![1], vec![2]));
 

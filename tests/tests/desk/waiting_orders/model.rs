@@ -168,10 +168,10 @@ impl<'a> Model<'a> {
         }
         let first_in_queue =
             orders().filter(|(order, copies)| *copies < order.wants(book)).map(|(order, _)| order.place).min();
-        let last_served =
+        let last_filled =
             orders().filter(|(order, copies)| *copies > order.has(book)).map(|(order, _)| order.place).max();
-        match first_in_queue.zip(last_served) {
-            Some((first, served)) if first < served => Err(format!("book {book} went to {served} before {first}")),
+        match first_in_queue.zip(last_filled) {
+            Some((first, filled)) if first < filled => Err(format!("book {book} went to {filled} before {first}")),
             _ => Ok(()),
         }
     }

@@ -5,7 +5,7 @@
 
 use super::{Case, Spans, Verdict};
 use crate::fault::Replica;
-use crate::service::{Served, ServiceView};
+use crate::service::{HandledOrder, ServiceView};
 use domain::order::Order;
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     );
     let (mut mails, mut invoices, mut personal, mut lost) = (Vec::new(), numbering(case), Vec::new(), 0);
     for order in orders {
-        let Served { id, at_ms, is_erased, data_copies, .. } = order;
+        let HandledOrder { id, at_ms, is_erased, data_copies, .. } = order;
         let mut missing = |breaches: &mut Vec<String>, what: &str| {
             if losses.meet(*at_ms, at_ms + MAX_ALONE_MS) {
                 lost += 1;
@@ -48,7 +48,7 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
         }
     }
     personal.extend(revealing_files.iter().map(|file| format!("{file} shows a customer")));
-    let total = |of: fn(&Served) -> usize| orders.iter().map(of).sum::<usize>();
+    let total = |of: fn(&HandledOrder) -> usize| orders.iter().map(of).sum::<usize>();
     verdict.check(MAILS, &mails, format!("{} mails", total(|order| order.mails.len())));
     verdict.check(INVOICES, &invoices, format!("{} invoices", total(|order| order.invoices.len())));
     verdict.check(
@@ -97,27 +97,27 @@ mod tests {
 
     #[test]
     fn each_missing_or_repeated_thing_is_found() {
-        let served = |serial| Served {
+        let handled = |serial| HandledOrder {
             is_paid: true,
             data_copies: 2,
             invoices: [("A".into(), serial)].into(),
             mails: vec!["1".into(); 2],
-            ..Served::default()
+            ..HandledOrder::default()
         };
         let with = |second| {
             let mut case = Story::new(10, |story| story.sells(1, 2)).case();
-            case.closing.service.orders = vec![served(1), second];
+            case.closing.service.orders = vec![handled(1), second];
             case
         };
-        holds(&with(served(2)));
+        holds(&with(handled(2)));
         for (second, promise, words) in [
-            (served(1), INVOICES, "1 in place of 2"),
-            (served(3), INVOICES, "3 in place of 2"),
-            (Served { invoices: [].into(), ..served(2) }, INVOICES, "no invoice"),
-            (Served { mails: Vec::new(), ..served(2) }, MAILS, "no mail"),
-            (Served { mails: vec!["1".into(), "2".into()], ..served(2) }, MAILS, "different ids"),
-            (Served { data_copies: 0, ..served(2) }, PERSONAL, "lost its customer"),
-            (Served { is_erased: Some(true), ..served(2) }, PERSONAL, "erased customer"),
+            (handled(1), INVOICES, "1 in place of 2"),
+            (handled(3), INVOICES, "3 in place of 2"),
+            (HandledOrder { invoices: [].into(), ..handled(2) }, INVOICES, "no invoice"),
+            (HandledOrder { mails: Vec::new(), ..handled(2) }, MAILS, "no mail"),
+            (HandledOrder { mails: vec!["1".into(), "2".into()], ..handled(2) }, MAILS, "different ids"),
+            (HandledOrder { data_copies: 0, ..handled(2) }, PERSONAL, "lost its customer"),
+            (HandledOrder { is_erased: Some(true), ..handled(2) }, PERSONAL, "erased customer"),
         ] {
             breaks(&with(second), promise, words);
         }

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 const ADDS_UP: &str = "copies of special orders and free copies add up to those of the boxes";
 const RELEASED: &str = "no special order is packed before its release, or released before its day";
-const SERVED: &str = "every special order exists, and none waits beside a free copy";
+const FILLED: &str = "every special order exists, and none waits beside a free copy";
 const SPLIT: &str = "after a split, each copy is in one order";
 
 pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
@@ -31,7 +31,7 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     };
     let early: Vec<_> = view.orders.iter().filter(is_early).map(|order| format!("order {}", order.id)).collect();
     verdict.check(RELEASED, &early, format!("{} releases", view.orders.iter().filter_map(Order::release).count()));
-    verdict.check(SERVED, &unfinished_work(view), format!("{} orders", view.orders.len()));
+    verdict.check(FILLED, &unfinished_work(view), format!("{} orders", view.orders.len()));
 
     let first_part = |second: &Order| {
         let origin = second.terms.as_ref()?.origin.as_ref()?;

@@ -46,7 +46,7 @@ pub enum Action {
         actor: ActorId,
     },
     /// A replica is asked for a step of a waiting order.
-    Serve {
+    UpdateWaiting {
         at: usize,
         order: usize,
         step: Service,

@@ -7,7 +7,7 @@ use crate::catalog::{Catalog, Fault, awaiting};
 use crate::disk::{Committed, Disk};
 use domain::sale::{Basket, Purchase, RecordedSale};
 use domain::{Buyer, Money, OrderId, Quantity};
-use journal::{ActorId, Claim, Rejoin, Verdict, Witness, judge, rejoin};
+use journal::{ActorId, Sighting, Rejoin, Verdict, Witness, judge, rejoin};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use stock::command::{Command, NewBook, Reply};
@@ -256,8 +256,8 @@ impl Model {
                 let run = world.replicas[from].disk.run_after(actor, held, entries)?;
                 self.commit_with(world, to, &[run], Vec::new(), true);
             }
-            Action::Serve { at, order, step, is_answered } => {
-                self.serve(world, at, order_id(order), step, is_answered)?;
+            Action::UpdateWaiting { at, order, step, is_answered } => {
+                self.update_waiting(world, at, order_id(order), step, is_answered)?;
             }
             Action::Save(at) => world.replicas[at].saved = Some(world.replicas[at].disk.clone()),
             Action::PutBack(at) => {
@@ -342,7 +342,7 @@ fn others_confirm_identity(world: &World, at: usize, actor: ActorId) -> bool {
     let peers = others.map(|(_, other)| {
         let theirs = other.disk.held.heads.get(&actor).copied();
         let mine = theirs.and_then(|theirs| disk.hash_at(actor, theirs.seq));
-        Some(Claim::from_heads(theirs, mine, other.disk.held.has_ended(actor)))
+        Some(Sighting::from_heads(theirs, mine, other.disk.held.has_ended(actor)))
     });
     let sales = world
         .confirmed
@@ -350,9 +350,9 @@ fn others_confirm_identity(world: &World, at: usize, actor: ActorId) -> bool {
         .flat_map(BTreeMap::keys)
         .chain(world.steps.values().flatten().map(|step| &step.at))
         .filter(|sale| sale.actor == actor);
-    let orders = Claim { seq: sales.map(|sale| sale.seq).max().unwrap_or(0), agrees: true };
-    let claims: Vec<_> = peers.chain([Some(orders)]).collect();
-    judge(disk.held.head(actor), &claims) == Verdict::Same
+    let orders = Sighting { seq: sales.map(|sale| sale.seq).max().unwrap_or(0), agrees: true };
+    let sightings: Vec<_> = peers.chain([Some(orders)]).collect();
+    judge(disk.held.head(actor), &sightings) == Verdict::Same
 }
 
 /// Returns what the data and the witness file of a replica say about its identity.

@@ -32,13 +32,13 @@ impl Model {
         ];
         for order in (0..self.waiting).filter(|order| world.confirmed.contains_key(&order_id(*order))) {
             for (step, _) in steps.into_iter().filter(|(_, left)| *left > 0) {
-                actions.extend([true, false].map(|is_answered| Action::Serve { at, order, step, is_answered }));
+                actions.extend([true, false].map(|is_answered| Action::UpdateWaiting { at, order, step, is_answered }));
             }
         }
     }
 
     /// Does what `order/src/packing.rs` and `catalog/src/seller/steps.rs` do. The last replica is the home of all orders.
-    pub(super) fn serve(
+    pub(super) fn update_waiting(
         &self,
         world: &mut World,
         at: usize,
@@ -62,7 +62,7 @@ impl Model {
                 }
             };
             let request = waiting::request(&stored, action, OperatorName::default())?;
-            Some(Command::Serve { request, instead_of, has_all_journals })
+            Some(Command::UpdateWaiting { request, instead_of, has_all_journals })
         };
         let recorded = match self.commit(world, at, vec![command(None, false)?])?.pop()?.advanced() {
             Ok(recorded) => recorded,

@@ -15,8 +15,8 @@ use stateright::Property;
 
 /// The provider takes money at most once.
 pub const ONE_CHARGE: &str = "an order is charged at most once";
-/// An order that was cancelled as overdue, or says so, has no session that is paid or open.
 pub const ONE_PAYABLE: &str = "at most one session is open or paid";
+/// An order that was cancelled as overdue, or says so, has no session that is paid or open.
 pub const LAPSED_UNPAID: &str = "a lapsed order is neither paid nor payable";
 /// The catalog packs and ships only an order that is paid, and the owner has not refunded before.
 pub const PACKED_PAID: &str = "no order is packed unpaid";

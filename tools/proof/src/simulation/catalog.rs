@@ -285,8 +285,8 @@ impl Tier for CatalogNode {
                 Answer::Listed(listed)
             }
             Ask::SalesOf(orders) => Answer::Sales(self.sales(&orders)),
-            Ask::Serve(request) => {
-                self.serve(world, request).await.map_or(Answer::No, |sale| Answer::Sales(vec![sale]))
+            Ask::UpdateWaiting(request) => {
+                self.update_waiting(world, request).await.map_or(Answer::No, |sale| Answer::Sales(vec![sale]))
             }
             Ask::Show(item) => {
                 let disk = self.replica.disk.borrow();

@@ -41,7 +41,7 @@ pub const WORTH_REACHING: [&str; 35] = [
     "a sale was taken back",
     "a third catalog joined",
     "a waiting order was released",
-    "a waiting order was served in place of its retired seller",
+    "a waiting order was filled in place of its retired seller",
     "a witness was lost",
     "after a commit, before its answer",
     "an actor was retired",

@@ -38,7 +38,7 @@ pub(super) enum Ask {
     SalesAfter(ActorId, u64),
     SalesOf(Vec<OrderId>),
     /// Fill or release a waiting order.
-    Serve(WaitingRequest),
+    UpdateWaiting(WaitingRequest),
     /// The sales behind the replica's orders that are after these entries, except those of actors in use.
     SalesBeyond(BTreeMap<ActorId, u64>, BTreeSet<ActorId>),
     /// Buy, if it can be decided quickly.
@@ -77,7 +77,7 @@ pub(super) enum Answer {
     Transferred(Vec<TransferAnswer>),
     /// To [`Ask::SalesAfter`].
     Listed(Vec<ListedSale>),
-    /// To [`Ask::SalesOf`], [`Ask::Serve`] and [`Ask::SalesBeyond`].
+    /// To [`Ask::SalesOf`], [`Ask::UpdateWaiting`] and [`Ask::SalesBeyond`].
     Sales(Vec<RecordedSale>),
     /// To [`Ask::Buy`] and [`Ask::BuyPatiently`].
     Bought(Box<Outcome>),

@@ -95,7 +95,7 @@ impl OrderNode {
         self.unanswered.take();
         self.replica.clone().start(world.clone()).await;
         if world.has_waiting_orders {
-            world.executor.spawn(self.replica.node, self.clone().serve_waiting(world.clone()));
+            world.executor.spawn(self.replica.node, self.clone().fill_waiting_orders(world.clone()));
         }
         let mut comparison = Comparison::from(BTreeMap::new());
         loop {

@@ -5,7 +5,7 @@ use super::network::{Answer, Answers, Ask, Silence};
 use super::world::World;
 use crate::catalog::Fault;
 use crate::disk::{Command, Committed, Disk, Reply, Tables};
-use journal::{ActorId, Claim, Held, Reach, Rejoin, Run, Verdict, Witness, judge, rejoin};
+use journal::{ActorId, Sighting, Held, Reach, Rejoin, Run, Verdict, Witness, judge, rejoin};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::pin::Pin;
@@ -250,26 +250,26 @@ impl<M: Tables + 'static> Replica<M> {
         let began = world.executor.now();
         let peers = world.peers_of(self.node);
         let evidence = world.evidence_for(self.node);
-        let mut claims: BTreeMap<Node, Claim> = BTreeMap::new();
-        while claims.len() < peers.len() + evidence.len() && world.executor.now() < began + IDENTITY_TIMEOUT {
+        let mut sightings: BTreeMap<Node, Sighting> = BTreeMap::new();
+        while sightings.len() < peers.len() + evidence.len() && world.executor.now() < began + IDENTITY_TIMEOUT {
             for peer in &peers {
                 if let Ok(Answer::Heads(_, held)) = world.call(self.node, *peer, Ask::Heads, REQUEST_TIMEOUT).await {
                     let theirs = held.heads.get(&actor).copied();
                     let mine = theirs.and_then(|theirs| self.disk.borrow().hash_at(actor, theirs.seq));
-                    claims.insert(*peer, Claim::from_heads(theirs, mine, held.has_ended(actor)));
+                    sightings.insert(*peer, Sighting::from_heads(theirs, mine, held.has_ended(actor)));
                 }
             }
             for member in &evidence {
                 if let Ok(Answer::Seen(seq)) =
                     world.call(self.node, *member, Ask::Evidence(actor), REQUEST_TIMEOUT).await
                 {
-                    claims.insert(*member, Claim { seq, agrees: true });
+                    sightings.insert(*member, Sighting { seq, agrees: true });
                 }
             }
             world.executor.sleep(PUSH_INTERVAL * 25).await;
         }
-        let claims: Vec<_> = peers.iter().chain(&evidence).map(|member| claims.get(member).copied()).collect();
-        judge(self.disk.borrow().held.head(actor), &claims) == Verdict::Same
+        let sightings: Vec<_> = peers.iter().chain(&evidence).map(|member| sightings.get(member).copied()).collect();
+        judge(self.disk.borrow().held.head(actor), &sightings) == Verdict::Same
     }
 
     fn report(&self, peer: Node, me: Option<ActorId>, held: &Held) {

@@ -36,8 +36,8 @@ pub(super) async fn order_and_wait(world: Rc<World>) {
 }
 
 impl OrderNode {
-    /// Serves the waiting orders, the oldest first, as long as the process runs. Now and then a box with one copy comes for one.
-    pub(super) async fn serve_waiting(self: Rc<Self>, world: Rc<World>) {
+    /// Fills the waiting orders, the oldest first, as long as the process runs. Now and then a box with one copy comes for one.
+    pub(super) async fn fill_waiting_orders(self: Rc<Self>, world: Rc<World>) {
         loop {
             world.executor.sleep(Duration::from_secs(1)).await;
             for stored in self.waiting_orders() {
@@ -49,7 +49,7 @@ impl OrderNode {
                 } else {
                     WaitingAction::Fill { item, total: stored.order.open_units(item) }
                 };
-                self.serve(&world, &stored, action).await;
+                self.update_waiting(&world, &stored, action).await;
             }
         }
     }
@@ -62,13 +62,13 @@ impl OrderNode {
         orders
     }
 
-    async fn serve(&self, world: &Rc<World>, stored: &StoredOrder, action: WaitingAction) -> Option<()> {
+    async fn update_waiting(&self, world: &Rc<World>, stored: &StoredOrder, action: WaitingAction) -> Option<()> {
         let request = waiting::request(stored, action, OperatorName::default())?;
         let orders = self.replica.orders.borrow().clone();
         let _order = orders.take(request.order).await;
         for (catalog, _) in world.catalog_nodes() {
             if let Ok(Answer::Sales(mut sales)) =
-                world.call(self.replica.node, catalog, Ask::Serve(request.clone()), TIMEOUT).await
+                world.call(self.replica.node, catalog, Ask::UpdateWaiting(request.clone()), TIMEOUT).await
             {
                 let order = self.store_sale(world, sales.pop()?, false).await.ok()?.order;
                 if order.release().is_some() {
@@ -84,11 +84,11 @@ impl OrderNode {
 
 impl CatalogNode {
     /// Does what `catalog/src/seller/steps.rs` does. The first catalog is the home of all orders.
-    pub(super) async fn serve(&self, world: &Rc<World>, request: WaitingRequest) -> Option<RecordedSale> {
+    pub(super) async fn update_waiting(&self, world: &Rc<World>, request: WaitingRequest) -> Option<RecordedSale> {
         let command =
-            |instead_of, has_all_journals| Command::Serve { request: request.clone(), instead_of, has_all_journals };
+            |instead_of, has_all_journals| Command::UpdateWaiting { request: request.clone(), instead_of, has_all_journals };
         let instead_of = match self.decide(world, command(None, false)).await.ok()?.advanced() {
-            Ok(_) => return self.gather_and_serve(world, &request, command(None, false)).await,
+            Ok(_) => return self.gather_and_update(world, &request, command(None, false)).await,
             Err(AdvanceError::DecidedBy(seller))
                 if self.replica.node == 0 && self.replica.shown().retired.contains_key(&seller) =>
             {
@@ -101,12 +101,12 @@ impl CatalogNode {
             self.replica.catch_up_with(world, peer).await.ok()?;
         }
         if instead_of.is_some() {
-            world.reach("a waiting order was served in place of its retired seller");
+            world.reach("a waiting order was filled in place of its retired seller");
         }
-        self.gather_and_serve(world, &request, command(instead_of, true)).await
+        self.gather_and_update(world, &request, command(instead_of, true)).await
     }
 
-    async fn gather_and_serve(
+    async fn gather_and_update(
         &self,
         world: &Rc<World>,
         request: &WaitingRequest,
@@ -128,7 +128,7 @@ impl CatalogNode {
     }
 }
 
-/// Checks at the end that no order waits which could be served. One whose seller is gone has to wait for the retirement.
+/// Checks at the end that no order waits which could be filled. One whose seller is gone has to wait for the retirement.
 pub(super) fn check_rest(world: &World) {
     let catalogs = world.catalogs.borrow();
     let living: Vec<ActorId> = catalogs.iter().filter_map(|catalog| catalog.replica.me()).collect();
@@ -136,9 +136,9 @@ pub(super) fn check_rest(world: &World) {
     let has_free_copy =
         disk.fold.books.get(&AWAITED_BOOK).is_some_and(|book| living.iter().any(|actor| book.units_of(*actor) > 0));
     for StoredOrder { order, sales, .. } in world.orders.borrow()[0].waiting_orders() {
-        let can_be_served =
+        let can_be_filled =
             sales.keys().all(|at| living.contains(&at.actor) || disk.held.retired.contains_key(&at.actor));
-        if can_be_served && (has_free_copy || waiting::is_releasable(&order)) {
+        if can_be_filled && (has_free_copy || waiting::is_releasable(&order)) {
             world.breach(format!("order {} waits although its copies are there", order.id));
         }
     }

@@ -5,7 +5,7 @@
 
 use domain::sale::{Basket, Purchase, RecordedSale};
 use domain::{Buyer, ItemId, Money, OrderId, Quantity};
-use journal::{ActorId, Claim, Rejoin, Run, Verdict, Witness, judge, rejoin};
+use journal::{ActorId, Sighting, Rejoin, Run, Verdict, Witness, judge, rejoin};
 use proof::catalog::{Catalog, Fault};
 use proof::disk::{Committed, Disk};
 use std::collections::{BTreeMap, BTreeSet};
@@ -164,17 +164,17 @@ impl Stage {
         let recalled = rejoin(data, replica.witness, at_witness, identity.is_some_and(|actor| held.has_ended(actor)));
         let mut same = recalled == Rejoin::Same;
         if let (Rejoin::Ask, Some((actor, mine))) = (recalled, data) {
-            let claim = |other: &String| {
+            let sighting = |other: &String| {
                 let other = peers.contains(&other.as_str()).then(|| &self.replicas[other].disk)?;
                 let theirs = other.held.heads.get(&actor).copied();
                 let mine = theirs.and_then(|theirs| replica.disk.hash_at(actor, theirs.seq));
-                Some(Claim::from_heads(theirs, mine, other.held.has_ended(actor)))
+                Some(Sighting::from_heads(theirs, mine, other.held.has_ended(actor)))
             };
             let others = self.replicas.keys().filter(|other| *other != name);
             let seen = self.confirmed.iter().filter(|placed| placed.at.actor == actor).map(|placed| placed.at.seq);
-            let orders = Claim { seq: seen.max().unwrap_or(0), agrees: true };
-            let claims: Vec<_> = others.map(claim).chain([Some(orders)]).collect();
-            same = judge(mine, &claims) == Verdict::Same;
+            let orders = Sighting { seq: seen.max().unwrap_or(0), agrees: true };
+            let sightings: Vec<_> = others.map(sighting).chain([Some(orders)]).collect();
+            same = judge(mine, &sightings) == Verdict::Same;
         }
         self.say(&format!("{name} recalls: {recalled:?}"));
         if let (true, Some((actor, head))) = (same, data) {

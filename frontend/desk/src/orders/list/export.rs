@@ -18,7 +18,7 @@ use domain::{Fulfilment, Problem};
 use futures::stream;
 use serve::clock;
 use shop::orders::listing::{HandoverFilter, ListedOrder, Page, PaymentFilter, Tab};
-use shop::{Shop, payment};
+use shop::{Shop, payment_method};
 use std::io;
 use text::formats::Moment;
 use web::failure::PageRefusal;
@@ -101,7 +101,7 @@ fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order,
     let country = order.taxes().country.map(String::from).unwrap_or_default();
     let customer = customer.as_ref().map(row::name).unwrap_or_default();
     let invoice = order.invoice().map(Document::number).unwrap_or_default();
-    let method = order.terms.as_ref().map_or("", |terms| payment::form_value(terms.payment));
+    let method = order.terms.as_ref().map_or("", |terms| payment_method::form_value(terms.payment));
     let reference = order.charges().first().map(|charge| charge.payment.to_string()).unwrap_or_default();
     let row = |line: &SoldLine, title: &str, state: Fulfilment, copies: u32| {
         let is_cancelled = state == Fulfilment::Cancelled;

@@ -3,7 +3,7 @@
 //! A failure here raises no alarm: a key that may not read disputes still takes payments.
 
 use super::{OnlinePayments, own_failure};
-use crate::payments::{PAGE_TIMEOUT, timeout};
+use crate::payment_provider::{PAGE_TIMEOUT, timeout};
 use domain::order::Order;
 use order_rules::online_payment::review;
 use payments::{Failure, Provider};

@@ -3,7 +3,7 @@
 use super::summary::price_or_free;
 use domain::customer::{Handover, Payment};
 use pricing::DeliveryCost;
-use shop::payment;
+use shop::payment_method;
 use shop::settings::ShopSettings;
 use text::{Texts, countries};
 
@@ -92,12 +92,12 @@ pub(super) fn payment_choices(
         let is_possible = delivers || with == Handover::Collection;
         let methods = settings.payment_methods(with);
         let choice = (is_possible && methods.contains(&method)).then(|| PaymentChoice {
-            value: Some(payment::form_value(method)),
-            label: payment::label(method, with, texts),
-            hint: if waits && payment::is_in_advance(method) {
+            value: Some(payment_method::form_value(method)),
+            label: payment_method::label(method, with, texts),
+            hint: if waits && payment_method::is_in_advance(method) {
                 texts.waiting().when_books_are_here().into()
             } else {
-                payment::checkout_hint(method, with, settings, texts)
+                payment_method::checkout_hint(method, with, settings, texts)
             },
             warning: "",
             class: class(with),
@@ -125,7 +125,7 @@ pub(super) fn payment_choices(
         is_chosen: false,
     };
     let mut choices = Vec::new();
-    for method in payment::CHOICES {
+    for method in payment_method::CHOICES {
         match (offer(method, Handover::Collection), offer(method, Handover::Delivery)) {
             (Some(one), Some(other)) if one.label == other.label && one.hint == other.hint => {
                 choices.push(PaymentChoice { class: "", is_chosen: method == payment, ..one });

@@ -7,7 +7,7 @@ use pricing::{DeliveryCost, Destination};
 use public_api::customer::Customer;
 use serde::Deserialize;
 use shop::cart::CartSnapshot;
-use shop::payment;
+use shop::payment_method;
 use shop::settings::ShopSettings;
 use std::collections::BTreeSet;
 use web::customer_form::CustomerForm;
@@ -48,7 +48,7 @@ pub(super) struct CheckoutForm {
     pub(super) gift_message: String,
     /// A book and its new number of copies, such as `18 4`, from a button beside a line with too little stock.
     #[serde(rename = "mend")]
-    pub(super) correction: String,
+    pub(super) quantity_change: String,
     /// Not empty if the form asks for the page that fits its choices, and orders nothing.
     pub(super) update: String,
 }
@@ -87,7 +87,7 @@ impl CheckoutForm {
         let form = Self {
             customer: CustomerForm::from_customer(customer),
             handover: if can_deliver { DELIVERY } else { COLLECTION }.into(),
-            payment: customer.payment.map(payment::form_value).unwrap_or_default().into(),
+            payment: customer.payment.map(payment_method::form_value).unwrap_or_default().into(),
             ..Self::default()
         };
         form.with_company_shown()
@@ -121,7 +121,7 @@ impl CheckoutForm {
             ("payment", self.payment),
             ("note", self.note),
             ("gift_message", self.gift_message),
-            ("mend", self.correction),
+            ("mend", self.quantity_change),
         ];
         own.into_iter().filter(|(_, value)| !value.is_empty()).chain(self.customer.pairs()).collect()
     }
@@ -142,8 +142,8 @@ impl CheckoutForm {
             Some((item.parse().ok()?, quantity))
         };
         let wrong = || Problem::invalid("quantity", "The number of copies is not valid.".to_owned());
-        let change = Some(self.correction.as_str()).filter(|correction| !correction.is_empty());
-        change.map(|correction| correction.split_once(' ').and_then(read).ok_or_else(wrong)).transpose()
+        let change = Some(self.quantity_change.as_str()).filter(|quantity_change| !quantity_change.is_empty());
+        change.map(|quantity_change| quantity_change.split_once(' ').and_then(read).ok_or_else(wrong)).transpose()
     }
 
     pub(super) fn awaited_items(&self) -> BTreeSet<ItemId> {
@@ -204,7 +204,7 @@ impl CheckoutForm {
 
     fn chosen_payment(&self, settings: &ShopSettings) -> Option<Payment> {
         let offered = settings.payment_methods(self.handover(settings));
-        payment::from_form_value(&self.payment).filter(|payment| offered.contains(payment))
+        payment_method::from_form_value(&self.payment).filter(|payment| offered.contains(payment))
     }
 
     /// Selects the first way to pay that works, unless the customer's does. For a page that the customer is about to see.
@@ -212,7 +212,7 @@ impl CheckoutForm {
         let works = |method: &Payment| !(is_provider_failing && method.is_online());
         let offered = settings.payment_methods(self.handover(settings));
         if let Some(method) = self.chosen_payment(settings).into_iter().chain(offered).find(works) {
-            self.payment = payment::form_value(method).into();
+            self.payment = payment_method::form_value(method).into();
         }
     }
 

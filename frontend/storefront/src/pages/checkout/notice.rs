@@ -8,7 +8,7 @@ use crate::pages::line::CartWords;
 use actix_web::http::StatusCode;
 use domain::Shortfall;
 use shop::cart::CartSnapshot;
-use shop::payment;
+use shop::payment_method;
 use shop::settings::ShopSettings;
 use text::Texts;
 use web::form_error::Error;
@@ -21,7 +21,7 @@ pub(super) enum Occasion {
     /// The customer or the script has asked for the page that fits the choices.
     Update,
     /// The customer has changed a line.
-    Correction,
+    QuantityChange,
     /// The order has these validation errors.
     Errors(Vec<Error>),
     /// The order would not be the one that the customer saw.
@@ -33,7 +33,7 @@ pub(super) enum Occasion {
 impl Occasion {
     pub(super) const fn status(&self) -> StatusCode {
         match self {
-            Self::Arrival | Self::Update | Self::Correction => StatusCode::OK,
+            Self::Arrival | Self::Update | Self::QuantityChange => StatusCode::OK,
             Self::Errors(_) => StatusCode::UNPROCESSABLE_ENTITY,
             Self::Review | Self::Shortage(_) => StatusCode::CONFLICT,
         }
@@ -165,7 +165,7 @@ impl Comparison<'_> {
 
     fn new_payment(&self) -> Option<Point> {
         let handover = self.form.handover(self.settings);
-        let label = payment::label(self.form.payment(self.settings), handover, self.texts);
+        let label = payment_method::label(self.form.payment(self.settings), handover, self.texts);
         self.form
             .lacks_offered_payment(self.settings)
             .then(|| Point::new("payment", self.texts.checkout().payment_changed(label)))

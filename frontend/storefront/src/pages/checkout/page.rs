@@ -15,7 +15,7 @@ use public_api::v1::Cart;
 use shop::Shop;
 use shop::cart::CartSnapshot;
 use shop::orders::progress::waiting_terms;
-use shop::payments::{Status, unmet_minimum};
+use shop::payment_provider::{Status, unmet_minimum};
 use shop::settings::{Setting, ShopSettings};
 use text::Texts;
 use uuid::Uuid;
@@ -60,7 +60,7 @@ struct CheckoutPage<'a> {
     /// The addresses of the shop's legal pages, each with the sentence around its link.
     legal: Vec<(String, [&'static str; 3])>,
     /// Whether the total gets the focus, because the button that changed a line is gone.
-    is_corrected: bool,
+    has_new_quantity: bool,
 }
 
 /// The fields about the customer.
@@ -208,7 +208,7 @@ impl CheckoutVisit<'_> {
             snapshot,
             prices: settings.delivery().fingerprint(),
             legal: legal_links(settings, texts),
-            is_corrected: matches!(occasion, Occasion::Correction) || self.request.query_string() == "mended",
+            has_new_quantity: matches!(occasion, Occasion::QuantityChange) || self.request.query_string() == "mended",
         };
         Ok(self.with_session(private_page(occasion.status(), &page)))
     }
@@ -246,7 +246,7 @@ impl CheckoutVisit<'_> {
     fn next_key(&self, occasion: &Occasion) -> String {
         let is_same_purchase = match occasion {
             Occasion::Update | Occasion::Errors(_) | Occasion::Review => self.source.single_line().is_some(),
-            Occasion::Arrival | Occasion::Correction | Occasion::Shortage(_) => false,
+            Occasion::Arrival | Occasion::QuantityChange | Occasion::Shortage(_) => false,
         };
         if is_same_purchase { self.form.key.clone() } else { Uuid::new_v4().to_string() }
     }
@@ -261,7 +261,7 @@ pub(in crate::pages) fn test_mode_note(shop: &Shop, texts: Texts) -> &'static st
 fn legal_links(settings: &ShopSettings, texts: Texts) -> Vec<(String, [&'static str; 3])> {
     let sentences = [
         (Setting::Terms, texts.checkout().terms_apply()),
-        (Setting::Withdrawal, texts.checkout().see_withdrawal()),
+        (Setting::Withdrawal, settings.withdrawal_wording(texts).checkout_note),
         (Setting::Privacy, texts.checkout().see_privacy()),
     ];
     let written = sentences.into_iter().filter(|(page, _)| !settings.text(*page).is_empty());

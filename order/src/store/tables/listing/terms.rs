@@ -1,4 +1,4 @@
-//! The search terms of customers: stores what frontends have computed, and removes it with a correction or an erasure.
+//! The search terms of customers: stores what frontends have computed, and removes it with an edit or an erasure.
 
 use super::{Entries, read_entry};
 use domain::customer::{CustomerId, SealedCustomer};

@@ -3,7 +3,7 @@
 use super::payments::send_all;
 use super::{issue, one_back, record, shipped};
 use crate::step_obstacle::{Prohibition, prohibition};
-use domain::amendment::{Credit, CreditReason, Reissue, ReissueReason, RemovalReason};
+use domain::correction::{Credit, CreditReason, Reissue, ReissueReason, RemovalReason};
 use domain::customer::CustomerId;
 use domain::event::{EventKind, Mail};
 use domain::fulfilment::Remainder;
@@ -81,7 +81,7 @@ fn corrections_of_disconnected_replicas_count_once() {
 fn no_step_overtakes_a_write_off() {
     let mut order = Order { advances: Vec::new(), ..shipped() };
     let rest = Remainder { item: ItemId(1), copies: 2 };
-    let line = crate::amendments::removal(&order, rest, RemovalReason::NotFound).expect("a copy");
+    let line = crate::corrections::removal(&order, rest, RemovalReason::NotFound).expect("a copy");
     assert!(record(&mut order, EventKind::Removed(line, RemovalReason::NotFound)));
     for to in [Fulfilment::Packed, Fulfilment::Cancelled] {
         assert_eq!(

@@ -1,7 +1,7 @@
 //! The corrections and the special orders of the property test.
 
 use super::Trade;
-use domain::amendment::{CreditReason, Reissue, ReissueReason, RemovalReason};
+use domain::correction::{CreditReason, Reissue, ReissueReason, RemovalReason};
 use domain::customer::CustomerId;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
@@ -9,7 +9,7 @@ use domain::sale::SoldLine;
 use domain::tax::Exemption;
 use domain::waiting::{AwaitedLine, Expectation, Fill, Release, WaitingStep};
 use domain::{Fulfilment, ItemId, Money};
-use order_rules::{amendments, delays};
+use order_rules::{corrections, delays};
 
 impl Trade {
     pub(super) fn credit(&mut self, item: Option<ItemId>, units: u64) {
@@ -18,9 +18,9 @@ impl Trade {
             amounts.goods() + amounts.delivery()
         };
         let before = prices(self);
-        let cents = (units * self.unit).min(amendments::creditable_cents(&self.order, item));
+        let cents = (units * self.unit).min(corrections::creditable_cents(&self.order, item));
         if let Ok(credit) =
-            amendments::credit(&self.order, item, Money::from_cents(cents).expect("an amount"), CreditReason::Goodwill)
+            corrections::credit(&self.order, item, Money::from_cents(cents).expect("an amount"), CreditReason::Goodwill)
         {
             assert!(self.record(EventKind::Credited(credit)));
             self.repeat_last_event();
@@ -29,14 +29,14 @@ impl Trade {
     }
 
     pub(super) fn undo_credit(&mut self) {
-        if let Some(credit) = amendments::undoable_credits(&self.order).pop() {
+        if let Some(credit) = corrections::undoable_credits(&self.order).pop() {
             assert!(self.record(EventKind::CreditUndone(credit)));
         }
     }
 
     pub(super) fn reissue(&mut self, item: ItemId, is_exempt: bool) {
-        let Ok(invoice) = amendments::open_invoice(&self.order) else { return };
-        let taxes = amendments::corrected_taxes(
+        let Ok(invoice) = corrections::open_invoice(&self.order) else { return };
+        let taxes = corrections::corrected_taxes(
             self.order.taxes(),
             &[(item, "13".parse().expect("a rate"))],
             is_exempt.then_some(Exemption::Export),
@@ -60,7 +60,7 @@ impl Trade {
 
     pub(super) fn remove_copy(&mut self, line: SoldLine) {
         let rest = Remainder { item: line.item, copies: line.quantity.units() - 1 };
-        if let Ok(reduction) = amendments::removal(&self.order, rest, RemovalReason::NotFound) {
+        if let Ok(reduction) = corrections::removal(&self.order, rest, RemovalReason::NotFound) {
             assert!(self.record(EventKind::Removed(reduction, RemovalReason::NotFound)));
             self.repeat_last_event();
             self.reduce(line, rest.copies);

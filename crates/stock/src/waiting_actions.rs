@@ -27,7 +27,7 @@ fn key_reference(delivery: Uuid) -> String {
 
 impl Shelf {
     /// Returns the entries for a request about the valid sale.
-    pub(crate) fn serve(
+    pub(crate) fn waiting_entries(
         &self,
         sale: &KnownSale,
         request: &WaitingRequest,

@@ -16,13 +16,13 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// All catalog replicas of the shop.
 #[derive(Clone)]
-pub(super) struct Fleet {
+pub(super) struct Catalogs {
     /// In the order of env.cfg.
     pub(super) members: Vec<Member>,
     pub(super) caller: Caller,
 }
 
-impl Fleet {
+impl Catalogs {
     pub(super) fn home_of(&self, item: ItemId) -> &Member {
         let home = home::home_among(&item.key(), &self.members, |member| member.name.as_str());
         home.expect("a shop has a catalog replica")

@@ -3,7 +3,7 @@
 use crate::macros::texts;
 
 texts! {
-    amendments: AmendmentTexts {
+    corrections: CorrectionTexts {
         reversal: en "Cancellation invoice", de "Stornorechnung";
         reverses(number, date):
             en "This cancels invoice {number} of {date}. A new invoice replaces it.",
@@ -126,7 +126,7 @@ texts! {
             de "Der Shop kann diesem Kunden keine E-Mail senden. Bitte geben Sie selbst Bescheid.";
 
         odd_rate(rate):
-            en "Check the tax rate: according to your settings, {rate} % doesn’t apply to this order.",
+            en "Check the tax rate: according to your settings, {rate}% doesn’t apply to this order.",
             de "Prüfen Sie den Steuersatz: Ihre Einstellungen sehen für diese Bestellung keinen Satz von {rate} % vor.";
         short_vat_number:
             en "Check the VAT number: it is unusually short.",

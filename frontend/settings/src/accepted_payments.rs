@@ -4,7 +4,7 @@
 //! merge is not valid.
 
 use super::{Setting, SettingError, SettingTexts, ShopSettings, typed};
-use crate::payment;
+use crate::payment_method;
 use domain::calendar::add_days;
 use domain::customer::{Handover, Payment};
 use domain::online_payment::PAYMENT_WINDOW_MS;
@@ -36,21 +36,21 @@ pub const fn setting_for(handover: Handover) -> Setting {
 /// Returns the ways to pay that a setting's text names; the default ones for an empty text.
 pub fn methods_in(text: &str, handover: Handover) -> Vec<Payment> {
     let is_named = |method: &Payment| match text {
-        "" => payment::is_offered_by_default(*method, handover),
-        _ => names(text).any(|name| name == payment::form_value(*method)),
+        "" => payment_method::is_offered_by_default(*method, handover),
+        _ => names(text).any(|name| name == payment_method::form_value(*method)),
     };
-    payment::CHOICES.into_iter().filter(is_named).collect()
+    payment_method::CHOICES.into_iter().filter(is_named).collect()
 }
 
 /// Returns the setting's text for these ways to pay.
 pub fn methods_text(methods: &[Payment]) -> String {
-    let names: Vec<&str> = methods.iter().map(|method| payment::form_value(*method)).collect();
+    let names: Vec<&str> = methods.iter().map(|method| payment_method::form_value(*method)).collect();
     if names.is_empty() { NO_METHOD.into() } else { names.join(" ") }
 }
 
 /// Returns these ways to pay and online payment, in the order of the checkout.
 pub fn with_online(methods: &[Payment]) -> Vec<Payment> {
-    payment::CHOICES.into_iter().filter(|method| method.is_online() || methods.contains(method)).collect()
+    payment_method::CHOICES.into_iter().filter(|method| method.is_online() || methods.contains(method)).collect()
 }
 
 /// Adds online payment to the choices that lack it. `texts` has every setting.
@@ -79,7 +79,7 @@ impl ShopSettings {
         // The last choice is the one with the least risk. Payment on receipt is always usable.
         lists
             .find(|methods| !methods.is_empty())
-            .unwrap_or_else(|| Vec::from_iter(self.usable(payment::CHOICES.into()).pop()))
+            .unwrap_or_else(|| Vec::from_iter(self.usable(payment_method::CHOICES.into()).pop()))
     }
 
     fn usable(&self, mut methods: Vec<Payment>) -> Vec<Payment> {
@@ -92,13 +92,13 @@ impl ShopSettings {
 
     /// Whether only orders that staff enter can be paid in this way.
     pub(super) fn is_for_staff(&self, method: Payment) -> bool {
-        payment::is_on_credit(method) && self.text(Setting::InvoiceFor) == STAFF
+        payment_method::is_on_credit(method) && self.text(Setting::InvoiceFor) == STAFF
     }
 
     /// Whether every customer can pay by invoice, and the owner has not said so.
     pub(super) fn gives_credit_by_default(&self) -> bool {
         let mut methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
-        self.text(Setting::InvoiceFor).is_empty() && methods.any(payment::is_on_credit)
+        self.text(Setting::InvoiceFor).is_empty() && methods.any(payment_method::is_on_credit)
     }
 
     fn handovers(&self) -> impl Iterator<Item = Handover> {
@@ -135,7 +135,7 @@ impl ShopSettings {
     /// Until the owner chooses, a method that is not offered counts as no choice: the form of format 2 sends that of a
     /// collection also with a delivery.
     pub fn payment_from_form(&self, handover: Handover, value: &str) -> Option<Payment> {
-        let choice = payment::from_form_value(value)?;
+        let choice = payment_method::from_form_value(value)?;
         let is_left_over = self.tolerates(choice) && !self.payment_methods(handover).contains(&choice);
         (!is_left_over).then_some(choice)
     }
@@ -170,14 +170,14 @@ impl ShopSettings {
 
     /// The end of the days for a payment that is asked for today, in Unix milliseconds; `None` unless it comes before packing.
     pub fn advance_deadline_ms(&self, method: Payment) -> Option<u64> {
-        payment::is_in_advance(method).then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
+        payment_method::is_in_advance(method).then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
     }
 
     /// Whether customers are asked for a transfer, but not told to which account.
     pub fn lacks_bank_details(&self) -> bool {
         let methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
-        let mut methods = methods.chain(payment::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
-        self.text(Setting::Bank).is_empty() && methods.any(payment::asks_for_transfer)
+        let mut methods = methods.chain(payment_method::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
+        self.text(Setting::Bank).is_empty() && methods.any(payment_method::asks_for_transfer)
     }
 
     /// Returns why these settings about payments can't be saved.
@@ -204,9 +204,9 @@ impl ShopSettings {
 
     fn methods_error(&self, texts: Texts, handover: Handover) -> Option<String> {
         let text = self.text(setting_for(handover));
-        if let Some(name) = names(text).find(|name| payment::from_form_value(name).is_none()) {
+        if let Some(name) = names(text).find(|name| payment_method::from_form_value(name).is_none()) {
             return Some(
-                texts.desk_payments().unknown_method(name, payment::CHOICES.map(payment::form_value).join(", ")),
+                texts.desk_payments().unknown_method(name, payment_method::CHOICES.map(payment_method::form_value).join(", ")),
             );
         }
         let methods = methods_in(text, handover);
@@ -220,13 +220,13 @@ impl ShopSettings {
     }
 
     fn lacks_bank_for(&self, method: Payment) -> bool {
-        payment::is_in_advance(method) && payment::asks_for_transfer(method) && self.text(Setting::Bank).is_empty()
+        payment_method::is_in_advance(method) && payment_method::asks_for_transfer(method) && self.text(Setting::Bank).is_empty()
     }
 
     /// Until the owner chooses, programs can order a delivery that is paid on receipt, as they always could.
     fn tolerates(&self, method: Payment) -> bool {
         let has_chosen = HANDOVERS.into_iter().any(|handover| !self.text(setting_for(handover)).is_empty());
-        !has_chosen && !payment::is_in_advance(method) && !self.is_for_staff(method)
+        !has_chosen && !payment_method::is_in_advance(method) && !self.is_for_staff(method)
     }
 }
 
@@ -244,8 +244,8 @@ mod tests {
 
     /// Returns the decision about a request of the API, and about a form.
     fn decide(settings: &ShopSettings, handover: Handover, value: &str) -> [Option<&'static str>; 2] {
-        [payment::from_form_value(value), settings.payment_from_form(handover, value)]
-            .map(|choice| settings.decide_payment(choice, handover).ok().map(payment::form_value))
+        [payment_method::from_form_value(value), settings.payment_from_form(handover, value)]
+            .map(|choice| settings.decide_payment(choice, handover).ok().map(payment_method::form_value))
     }
 
     #[test]

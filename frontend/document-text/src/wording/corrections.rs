@@ -16,10 +16,10 @@ impl Wording<'_> {
         Some(match self.due.kind {
             DocumentKind::CreditNote => texts.documents().corrects(invoice.number(), day),
             DocumentKind::Reversal if self.due.index > invoice.index + 1 => {
-                texts.amendments().reverses_all(invoice.number(), day)
+                texts.corrections().reverses_all(invoice.number(), day)
             }
-            DocumentKind::Reversal => texts.amendments().reverses(invoice.number(), day),
-            DocumentKind::Invoice => texts.amendments().replaces(invoice.number(), day),
+            DocumentKind::Reversal => texts.corrections().reverses(invoice.number(), day),
+            DocumentKind::Invoice => texts.corrections().replaces(invoice.number(), day),
         })
     }
 
@@ -28,9 +28,9 @@ impl Wording<'_> {
         let row = |&(item, cents): &(ItemId, i64)| {
             let title = texts.sold_title(self.order, item);
             let (label, detail) = if cents < 0 {
-                (texts.amendments().discount(title), self.credit_reason(Some(item)))
+                (texts.corrections().discount(title), self.credit_reason(Some(item)))
             } else {
-                (texts.amendments().discount_ends(title), "")
+                (texts.corrections().discount_ends(title), "")
             };
             Row {
                 item: label,
@@ -45,7 +45,7 @@ impl Wording<'_> {
     pub(super) fn delivery_detail(&self) -> &'static str {
         match (self.due.kind, self.due.lines.is_empty(), self.due.amounts.delivery() > 0) {
             (DocumentKind::CreditNote, false, true) => self.texts().documents().dearer_delivery(),
-            (DocumentKind::CreditNote, true, true) => self.texts().amendments().credit_undone(),
+            (DocumentKind::CreditNote, true, true) => self.texts().corrections().credit_undone(),
             (DocumentKind::CreditNote, true, false) => self.credit_reason(None),
             _ => "",
         }

@@ -14,12 +14,12 @@ use domain::ItemId;
 use domain::order::Order;
 use order_rules::advance_payment::is_deadline_lifted;
 use order_rules::waiting::{assign, missing_lines};
-use shop::counter::{Claim, ClaimOutcome};
+use shop::counter::{Earmark, EarmarkOutcome};
 use shop::orders::listing::ListedOrder;
 use text::Texts;
 
-pub(super) struct ClaimRow {
-    pub(super) claim: Claim,
+pub(super) struct EarmarkRow {
+    pub(super) earmark: Earmark,
     pub(super) customer: String,
     pub(super) handover: Option<(Icon, &'static str)>,
     /// What the delivery means for the order; `None` if the orders can't be read.
@@ -29,7 +29,7 @@ pub(super) struct ClaimRow {
 impl Visit<'_> {
     /// Gives the copies that this request has added to the oldest orders that lack them. Returns whether an order got any.
     ///
-    /// Without an answer of the order tier they go to the shelf, from which the orders are served later.
+    /// Without an answer of the order tier they go to the shelf, from which the orders get them later.
     pub(super) async fn assign_new_copies(&mut self) -> bool {
         if self.list.mode != Mode::Receive || self.list.is_sent {
             return false;
@@ -43,32 +43,32 @@ impl Visit<'_> {
             }
             let Ok(queue) = self.shop.order_reader.queue(Some(item)).await else { break };
             let orders = queue.iter().map(|listed| &listed.order);
-            let shares = assign(item, new.into(), orders, |order| line.claimed_by(order.number));
+            let shares = assign(item, new.into(), orders, |order| line.earmarked_for(order.number));
             for listed in &queue {
                 let Some(&copies) = shares.get(&listed.order.number) else { continue };
-                line.add_claim(Claim { order: listed.order.number, copies });
+                line.add_earmark(Earmark { order: listed.order.number, copies });
                 self.report.asides.push(aside(self.texts, listed, item, copies));
             }
         }
         !self.report.asides.is_empty()
     }
 
-    pub(super) async fn claimed_row(&self, item: ItemId, line: &ScanLine, row: Row) -> Row {
+    pub(super) async fn earmarked_row(&self, item: ItemId, line: &ScanLine, row: Row) -> Row {
         let words = self.texts.desk_waiting();
         let reader = &self.shop.order_reader;
-        let claim_row = async |claim: &Claim| {
-            let Ok(order) = reader.by_number(claim.order).await else {
-                return ClaimRow { claim: *claim, customer: String::new(), handover: None, badge: None };
+        let earmark_row = async |earmark: &Earmark| {
+            let Ok(order) = reader.by_number(earmark.order).await else {
+                return EarmarkRow { earmark: *earmark, customer: String::new(), handover: None, badge: None };
             };
-            ClaimRow {
-                claim: *claim,
+            EarmarkRow {
+                earmark: *earmark,
                 customer: reader
                     .customer(&order)
                     .await
                     .map(|customer| customer.name.as_str().into())
                     .unwrap_or_default(),
                 handover: Some(handover(self.texts, &order)),
-                badge: Some(self.claim_badge(&order, item)),
+                badge: Some(self.earmark_badge(&order, item)),
             }
         };
         let to_come = self.ordered.on_order(item).saturating_sub(line.copies.into());
@@ -78,19 +78,19 @@ impl Visit<'_> {
             copies => words.for_shelf(copies),
         };
         Row {
-            stock: words.to_put_aside(line.claimed()),
+            stock: words.to_put_aside(line.earmarked()),
             remark,
-            claims: futures::future::join_all(line.claims.iter().map(claim_row)).await,
+            earmarks: futures::future::join_all(line.earmarks.iter().map(earmark_row)).await,
             ..row
         }
     }
 
-    fn claim_badge(&self, order: &Order, item: ItemId) -> Badge {
+    fn earmark_badge(&self, order: &Order, item: ItemId) -> Badge {
         let words = self.texts.desk_waiting();
         if order.missing_units(item) == 0 {
             return Badge::new(words.waits_no_more(), "badge state bad");
         }
-        let on_list = |item| self.list.line(&Article::Book(item)).map_or(0, |line| line.claimed_by(order.number));
+        let on_list = |item| self.list.line(&Article::Book(item)).map_or(0, |line| line.earmarked_for(order.number));
         match missing_lines(order).map(|(item, copies)| copies.saturating_sub(on_list(item))).sum::<u32>() {
             0 => Badge::new(words.completes(), "badge state good full"),
             copies => Badge::new(words.still_waits(copies.into()), "badge state wait half"),
@@ -98,8 +98,8 @@ impl Visit<'_> {
     }
 
     /// Says once more whom each booked copy is for.
-    pub(super) async fn asides(&self, outcomes: &[(ItemId, ClaimOutcome)]) -> Vec<(String, String)> {
-        let describe = async |(item, ClaimOutcome { order, put_aside, .. }): &(ItemId, ClaimOutcome)| {
+    pub(super) async fn asides(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<(String, String)> {
+        let describe = async |(item, EarmarkOutcome { order, put_aside, .. }): &(ItemId, EarmarkOutcome)| {
             aside(
                 self.texts,
                 &ListedOrder { order: order.clone(), customer: self.shop.order_reader.customer(order).await },
@@ -110,18 +110,18 @@ impl Visit<'_> {
         futures::future::join_all(outcomes.iter().filter(|(_, outcome)| outcome.put_aside > 0).map(describe)).await
     }
 
-    /// Returns the sentences about the claims of a booked delivery.
-    pub(super) fn describe_claims(&self, outcomes: &[(ItemId, ClaimOutcome)]) -> Vec<String> {
+    /// Returns the sentences about the earmarks of a booked delivery.
+    pub(super) fn describe_earmarks(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<String> {
         let words = self.texts.desk_waiting();
         let sends_mails = self.shop.settings.current().sender().is_some();
-        let served = || outcomes.iter().filter(|(_, outcome)| outcome.put_aside > 0).map(|(_, outcome)| &outcome.order);
+        let filled = || outcomes.iter().filter(|(_, outcome)| outcome.put_aside > 0).map(|(_, outcome)| &outcome.order);
         // No mail says that a missing copy has been replaced.
         let is_replaced = |order: &Order| is_deadline_lifted(order) && !order.has_lost_copies();
         let gets_no_mail = |order: &Order| order.release().is_some() && !(sends_mails && order.has_email_address());
-        let untold = served().filter(|order| is_replaced(order) || gets_no_mail(order));
-        let mut sentences = Vec::from_iter(order_numbers(served()).map(|numbers| words.were_put_aside(numbers)));
+        let untold = filled().filter(|order| is_replaced(order) || gets_no_mail(order));
+        let mut sentences = Vec::from_iter(order_numbers(filled()).map(|numbers| words.were_put_aside(numbers)));
         sentences.extend(order_numbers(untold).map(|numbers| words.tell_yourself(numbers)));
-        for (item, ClaimOutcome { order, surplus, next_orders, .. }) in
+        for (item, EarmarkOutcome { order, surplus, next_orders, .. }) in
             outcomes.iter().filter(|(_, outcome)| outcome.surplus > 0)
         {
             let (number, title) = (order.number.short(), self.texts.sold_title(order, *item));

@@ -5,7 +5,7 @@ use super::docs::{WRONG_MEDIA_TYPE, changing};
 use super::order::{changed, load};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use domain::amendment::{Credit, CreditReason, ReissueReason, RemovalReason};
+use domain::correction::{Credit, CreditReason, ReissueReason, RemovalReason};
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::{ItemId, Money, NotValid, OperatorName, Problem, ProblemKind};
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use serve::Refusal;
 use serve::input::Json;
 use shop::Shop;
-use shop::orders::amendments::{Amendment, InvoiceChanges};
+use shop::orders::corrections::{Correction, InvoiceChanges};
 use utoipa::ToSchema;
 use web::bearer::{AccountantToken, SellerToken};
 use web::openapi::{Described, json_body_of};
@@ -119,9 +119,9 @@ impl DeskCredit {
     }
 }
 
-async fn amend(shop: &Shop, number: &str, amendment: Amendment, by: &OperatorName) -> Result<HttpResponse, Refusal> {
+async fn correct(shop: &Shop, number: &str, correction: Correction, by: &OperatorName) -> Result<HttpResponse, Refusal> {
     let order = load(shop, number).await?;
-    changed(shop, Box::pin(shop.orders.amend(&order, &amendment, by)).await).await
+    changed(shop, Box::pin(shop.orders.correct(&order, &correction, by)).await).await
 }
 
 pub(super) async fn reissue(
@@ -140,10 +140,10 @@ pub(super) async fn reissue(
         .map(|name| serde_json::from_value((name != "none").then_some(name).into()))
         .transpose()
         .map_err(|error| Problem::invalid("exemption", format!("{error}, or `none`.")))?;
-    amend(
+    correct(
         &shop,
         &number,
-        Amendment::Reissue(InvoiceChanges { replaces, recipient, vat_number, rates, exemption, reason }),
+        Correction::Reissue(InvoiceChanges { replaces, recipient, vat_number, rates, exemption, reason }),
         &by,
     )
     .await
@@ -158,8 +158,8 @@ pub(super) async fn credit(
     let amount = Money::from_cents(body.amount_cents.into())
         .map_err(|_| Problem::invalid("amount_cents", "amount_cents is from 1 to 1000000000."))?;
     let credit =
-        Amendment::Credit { before: body.before as usize, item: body.item.map(ItemId), amount, reason: body.reason };
-    amend(&shop, &number, credit, &by).await
+        Correction::Credit { before: body.before as usize, item: body.item.map(ItemId), amount, reason: body.reason };
+    correct(&shop, &number, credit, &by).await
 }
 
 pub(super) async fn cancel_line(
@@ -169,7 +169,7 @@ pub(super) async fn cancel_line(
     Json(body): Json<LineCancellation>,
 ) -> Result<HttpResponse, Refusal> {
     let rest = Remainder { item: ItemId(body.item), copies: body.remaining };
-    amend(&shop, &number, Amendment::Removal { rest, reason: body.reason, form: None }, &by).await
+    correct(&shop, &number, Correction::Removal { rest, reason: body.reason, form: None }, &by).await
 }
 
 fn describe<T: ToSchema>(id: &str, summary: &str, description: &str, example: &str) -> Described {

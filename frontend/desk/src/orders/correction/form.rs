@@ -3,18 +3,18 @@
 use super::Values;
 use super::preview::part_name;
 use domain::ItemId;
-use domain::amendment::{CreditReason, ReissueReason, RemovalReason};
-use domain::correction::CustomerPart;
+use domain::correction::{CreditReason, ReissueReason, RemovalReason};
+use domain::customer_edit::CustomerPart;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::tax::{Exemption, TaxRate};
-use order_rules::amendments::{self};
+use order_rules::corrections::{self};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::json;
 use shop::Shop;
-use shop::orders::amendments::{Amendment, InvoiceChanges, PlanError};
+use shop::orders::corrections::{Correction, InvoiceChanges, PlanError};
 use text::Texts;
 use text::typed_amounts::parse_amount;
 use web::copies_form::{keep_value, parse_remainders};
@@ -26,32 +26,32 @@ use web::order_lines::OrderLine;
 const DELIVERY: &str = "delivery";
 
 #[derive(Clone, Copy)]
-pub(super) enum AmendmentKind {
+pub(super) enum CorrectionKind {
     Reissue,
     Credit,
     Removal,
 }
 
-pub(super) struct AmendmentForm<'a> {
+pub(super) struct CorrectionForm<'a> {
     pub(super) shop: &'a Shop,
     pub(super) texts: Texts,
-    pub(super) kind: AmendmentKind,
+    pub(super) kind: CorrectionKind,
     pub(super) order: &'a Order,
     pub(super) lines: Vec<OrderLine>,
     pub(super) values: Values,
 }
 
-impl AmendmentForm<'_> {
+impl CorrectionForm<'_> {
     pub(super) fn value(&self, name: &str) -> &str {
         self.values.get(name).map_or("", |value| value.trim())
     }
 
     pub(super) const fn title(&self) -> &'static str {
-        let words = self.texts.amendments();
+        let words = self.texts.corrections();
         match self.kind {
-            AmendmentKind::Reissue => words.reissue(),
-            AmendmentKind::Credit => words.credit(),
-            AmendmentKind::Removal => words.remove(),
+            CorrectionKind::Reissue => words.reissue(),
+            CorrectionKind::Credit => words.credit(),
+            CorrectionKind::Removal => words.remove(),
         }
     }
 
@@ -59,16 +59,16 @@ impl AmendmentForm<'_> {
     pub(super) async fn fill(&mut self) -> Result<(), PlanError> {
         let Self { shop, order, texts, .. } = *self;
         match self.kind {
-            AmendmentKind::Removal => {
-                amendments::check_unpacked(order)?;
+            CorrectionKind::Removal => {
+                corrections::check_unpacked(order)?;
                 self.values.insert("basis".into(), uuid::Uuid::new_v4().as_fields().0.to_string());
             }
-            AmendmentKind::Credit => {
-                amendments::open_invoice(order)?;
+            CorrectionKind::Credit => {
+                corrections::open_invoice(order)?;
                 self.values.insert("basis".into(), order.credits().len().to_string());
             }
-            AmendmentKind::Reissue => {
-                let invoice = amendments::open_invoice(order)?;
+            CorrectionKind::Reissue => {
+                let invoice = corrections::open_invoice(order)?;
                 let recipient = match shop.order_reader.customer(order).await.filter(|_| is_customer_newer(order)) {
                     Some(customer) => shop.documents.recipient_for(order, &customer),
                     None => shop.documents.recipient(invoice.letterhead.address).await?,
@@ -95,10 +95,10 @@ impl AmendmentForm<'_> {
 
     pub(super) fn fields(&self) -> Vec<Field> {
         let Self { order, texts, .. } = *self;
-        let words = texts.amendments();
+        let words = texts.corrections();
         let items = order.payable().lines.into_iter().map(|line| line.item);
         match self.kind {
-            AmendmentKind::Reissue => {
+            CorrectionKind::Reissue => {
                 let exemptions = Exemption::ALL.map(|one| choice(one, texts.exemption(one)));
                 let exemptions =
                     std::iter::once((String::new(), texts.tax().with_tax().into())).chain(exemptions).collect();
@@ -127,11 +127,11 @@ impl AmendmentForm<'_> {
                 }));
                 fields
             }
-            AmendmentKind::Credit => {
+            CorrectionKind::Credit => {
                 let parts =
-                    items.map(Some).chain([None]).filter(|item| amendments::creditable_cents(order, *item) > 0).map(
+                    items.map(Some).chain([None]).filter(|item| corrections::creditable_cents(order, *item) > 0).map(
                         |item| {
-                            let rest = texts.money(amendments::creditable_cents(order, item), &self.shop.currency);
+                            let rest = texts.money(corrections::creditable_cents(order, item), &self.shop.currency);
                             (
                                 item.map_or_else(|| DELIVERY.into(), |item| item.to_string()),
                                 words.part_with_rest(part_name(texts, order, item), rest),
@@ -157,7 +157,7 @@ impl AmendmentForm<'_> {
                     .with_class("half"),
                 ]
             }
-            AmendmentKind::Removal => {
+            CorrectionKind::Removal => {
                 let copies = self.lines.iter().flat_map(|line| {
                     (1..=line.quantity).map(move |count| {
                         let rest = Remainder { item: line.item, copies: line.quantity - count };
@@ -196,9 +196,9 @@ impl AmendmentForm<'_> {
         Field { is_required: true, ..self.field(name, label, Control::from_choices(choices, self.value(name))) }
     }
 
-    pub(super) fn read(&self) -> Result<Amendment, Error> {
+    pub(super) fn read(&self) -> Result<Correction, Error> {
         Ok(match self.kind {
-            AmendmentKind::Reissue => Amendment::Reissue(InvoiceChanges {
+            CorrectionKind::Reissue => Correction::Reissue(InvoiceChanges {
                 reason: self.chosen("reason")?,
                 replaces: self.value("basis").into(),
                 recipient: Some(self.value("recipient").into()),
@@ -206,19 +206,19 @@ impl AmendmentForm<'_> {
                 exemption: Some((!self.value("exemption").is_empty()).then(|| self.chosen("exemption")).transpose()?),
                 rates: self.rates()?,
             }),
-            AmendmentKind::Credit => Amendment::Credit {
+            CorrectionKind::Credit => Correction::Credit {
                 before: self.value("basis").parse().unwrap_or(usize::MAX),
                 item: match self.value("part") {
                     DELIVERY => None,
                     item => Some(item.parse().map_err(|_| self.no_choice("part"))?),
                 },
                 amount: parse_amount(self.value("amount"), &self.shop.currency)
-                    .ok_or_else(|| Error::in_field("amount", self.texts.amendments().no_amount()))?,
+                    .ok_or_else(|| Error::in_field("amount", self.texts.corrections().no_amount()))?,
                 reason: self.chosen("reason")?,
             },
-            AmendmentKind::Removal => {
+            CorrectionKind::Removal => {
                 let rest = parse_remainders(&[("keep".into(), self.value("keep").into())], self.order).pop();
-                Amendment::Removal {
+                Correction::Removal {
                     rest: rest.ok_or_else(|| self.no_choice("keep"))?,
                     reason: self.chosen("reason")?,
                     form: self.value("basis").parse().ok(),
@@ -237,7 +237,7 @@ impl AmendmentForm<'_> {
         typed
             .map(|(line, text)| {
                 let rate = text.trim_end_matches('%').trim().replace(',', ".").parse();
-                Ok((line.item, rate.map_err(|_| Error::in_field("", self.texts.amendments().no_rate(&line.title)))?))
+                Ok((line.item, rate.map_err(|_| Error::in_field("", self.texts.corrections().no_rate(&line.title)))?))
             })
             .collect()
     }
@@ -247,7 +247,7 @@ impl AmendmentForm<'_> {
     }
 
     fn no_choice(&self, name: &'static str) -> Error {
-        Error::in_field(name, self.texts.amendments().choose())
+        Error::in_field(name, self.texts.corrections().choose())
     }
 }
 
@@ -264,7 +264,7 @@ fn rate_name(item: ItemId) -> String {
 fn is_customer_newer(order: &Order) -> bool {
     let latest = order.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::Issued(document) if document.is_invoice() => Some(false),
-        EventKind::Corrected(correction) => correction
+        EventKind::CustomerEdited(edit) => edit
             .parts
             .iter()
             .any(|part| !matches!(part, CustomerPart::Email | CustomerPart::Phone))

@@ -1,10 +1,10 @@
 //! What a correction will do to an order, in words.
 
-use super::form::AmendmentForm;
+use super::form::CorrectionForm;
 use crate::orders::online_refund::{added_refund, with_event};
 use crate::orders::outcome::balance;
 use domain::ItemId;
-use domain::amendment::Credit;
+use domain::correction::Credit;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
@@ -27,9 +27,9 @@ pub(super) struct Preview {
 }
 
 impl Preview {
-    pub(super) fn new(form: &AmendmentForm<'_>, event: &EventKind, recipient: Option<&Addressee>) -> Self {
-        let AmendmentForm { shop, texts, order, .. } = *form;
-        let words = texts.amendments();
+    pub(super) fn new(form: &CorrectionForm<'_>, event: &EventKind, recipient: Option<&Addressee>) -> Self {
+        let CorrectionForm { shop, texts, order, .. } = *form;
+        let words = texts.corrections();
         let currency: &str = &shop.currency;
         let mut changed = with_event(order, event.clone());
         let mut paragraphs = Vec::new();
@@ -76,7 +76,7 @@ impl Preview {
 }
 
 /// Returns what looks like a slip in a new invoice.
-fn doubts(form: &AmendmentForm<'_>, changed: &Order, recipient: &Addressee) -> Vec<String> {
+fn doubts(form: &CorrectionForm<'_>, changed: &Order, recipient: &Addressee) -> Vec<String> {
     let texts = form.texts;
     let settings = form.shop.settings.current();
     let taxes = changed.taxes();
@@ -92,9 +92,9 @@ fn doubts(form: &AmendmentForm<'_>, changed: &Order, recipient: &Addressee) -> V
         .filter(|rate| usual.values().all(|tax| tax.rate != *rate))
         .collect();
     let mut doubts: Vec<String> =
-        odd_rates.into_iter().map(|rate| texts.amendments().odd_rate(texts.percent(rate))).collect();
+        odd_rates.into_iter().map(|rate| texts.corrections().odd_rate(texts.percent(rate))).collect();
     if recipient.vat_number().is_some_and(|number| number.len() < USUAL_VAT_NUMBER_CHARS) {
-        doubts.push(texts.amendments().short_vat_number().into());
+        doubts.push(texts.corrections().short_vat_number().into());
     }
     if settings.needs_buyer_address(changed.payable_amounts().total_cents()) && !recipient.has_postal_address() {
         doubts.push(texts.duties().needs_address().into());
@@ -107,7 +107,7 @@ pub(super) fn part_name(texts: Texts, order: &Order, item: Option<ItemId>) -> St
 }
 
 pub(in crate::orders) fn describe_credit(texts: Texts, currency: &str, order: &Order, credit: Credit) -> String {
-    texts.amendments().credited(
+    texts.corrections().credited(
         texts.money(credit.amount.cents().into(), currency),
         part_name(texts, order, credit.item),
         texts.credit_reason(credit.reason),
