@@ -40,13 +40,13 @@ async fn all_orders_of_a_person_are_found_exported_and_erased() {
     let text =
         service.posts("/desk/customers", &[("order", orders[0].short_number()), ("download", "text")]).await.text;
     tests::assert_has(&text, &["Customer: Ann Lee", "1 × Emma: €10.70"]);
-    service.posts("/desk/customers", &form("ask")).await.has_text(&["Not completed yet", "A. Smith"]);
+    service.posts("/desk/customers", &form("ask")).await.has_text(&["Not yet completed", "A. Smith"]);
     service.posts("/desk/customers", &form("sure")).await.has_text(&[
-        "are erased in",
-        "still have their data",
+        "has been erased from",
+        "still contain customer data",
         "work@example.org",
     ]);
-    service.desk.opens(&format!("/desk/customers?q={EMAIL}")).await.has_text(&["No order has these data"]);
+    service.desk.opens(&format!("/desk/customers?q={EMAIL}")).await.has_text(&["No orders match these details"]);
 }
 
 #[tokio::test]
@@ -71,8 +71,8 @@ async fn a_member_without_orders_is_found_exported_and_deleted() {
     let sends = async |action| service.posts("/desk/customers/account", &[("q", EMAIL), ("do", action)]).await;
     assert_eq!(sends("download").await.string("/account/email"), EMAIL);
     sends("ask").await.has_text(&["Delete this account?"]);
-    sends("delete").await.has_status(200).has_text(&["The account is deleted."]);
-    sends("download").await.has_status(409).has_text(&["This address has no account."]);
+    sends("delete").await.has_status(200).has_text(&["The account has been deleted."]);
+    sends("download").await.has_status(409).has_text(&["There’s no account for this address."]);
     sends_from(&service.shop.customer(), "/sign-in", "/sign-in", &account).await.has_status(401);
     service.desk.wait_for_text("/desk/changes", &["Deleted a customer"]).await;
 }

@@ -17,7 +17,7 @@ async fn a_line_waits_only_on_request_and_only_with_a_supplier() {
     waits_for(&service, "early", 4, "on-receipt", 409).await;
     service.submits("/desk/settings", &[SUPPLIERS]).await;
     for page in ["/books/4", "/find?q=badger", "/topics/novels", "/checkout?book=4&quantity=1"] {
-        visitor.opens(page).await.has_text(&["We order it for you", "Usually within two working days"]);
+        visitor.opens(page).await.has_text(&["Available to order", "Usually within two working days"]);
     }
     assert!(visitor.buys(4, 1).await.is_err());
     waits_for(&service, "noor", 3, "on-receipt", 409).await;
@@ -42,7 +42,7 @@ async fn the_end_of_the_last_round_passes_the_copy_on() {
         PlacedOrder::from_link(service, &format!("/orders/{}", order["uuid"].as_str().expect("an id"))).await
     };
     let (first, second) = (place("elif").await, place("tom").await);
-    assert_has(&paying.page(&first).await, &["Nothing is due yet"]);
+    assert_has(&paying.page(&first).await, &["Nothing to pay yet"]);
     assert!(paying.stripe.sessions().is_empty());
 
     receives(service, &[BADGER]).await;
@@ -51,7 +51,7 @@ async fn the_end_of_the_last_round_passes_the_copy_on() {
     service.submits("/desk/settings", &[("advance_days", "7")]).await;
     paying.stripe.advance_clock(std::time::Duration::from_hours(50));
     paying.wait_for_order(&first, "the order lapses", |order| order["fulfilment"] == "cancelled").await;
-    service.mail("tom@example.org", "All books of your order have reached us").await;
+    service.mail("tom@example.org", "all the books in your order have arrived at the shop").await;
     assert_eq!(paying.money(&first).charged, 0);
     assert_eq!(PlacedOrder::from_link(service, &second.link).await.json.get("awaited"), None);
 }
@@ -68,7 +68,7 @@ async fn after_the_end_of_a_round_the_next_one_is_paid() {
     waits_for(service, "elif", 4, "online", 201).await;
     receives(service, &[BADGER]).await;
     let order =
-        PlacedOrder::from_link(service, &service.link(&service.mail("elif@example.org", "please pay").await)).await;
+        PlacedOrder::from_link(service, &service.link(&service.mail("elif@example.org", "payment is due").await)).await;
     paying.session(&order).await;
     paying.stripe.advance_clock(std::time::Duration::from_hours(40));
     // No session opens in the last half hour of a round.

@@ -79,7 +79,7 @@ async fn exports_are_tax_free_and_distance_sales_are_watched() {
     let stock = "id,title,topic,price,units\n1,Atlas,maps,4280,9\n";
     let service = Service::start_with_settings(small_shop(), stock, &[("delivery", "CH 0\nAT 0\nMC 0")]).await;
     for (code, country) in [("8001", "CH"), ("1010", "AT"), ("98000", "MC")] {
-        assert_lacks_wording(&plain_text(&service.desk.opens("/desk/today").await.text), &["net to consumers"]);
+        assert_lacks_wording(&plain_text(&service.desk.opens("/desk/today").await.text), &["net sales to consumers"]);
         PlacedOrder::place(&service, &[(1, 1)], Some(address(code, country)))
             .await
             .pack_and_read_invoice(&service)
@@ -87,7 +87,7 @@ async fn exports_are_tax_free_and_distance_sales_are_watched() {
     }
     let rows = columns(&service, "/desk/reports/invoices.csv", &["country", "vat", "gross", "exemption"]).await;
     assert_eq!(rows, ["CH|0,00|4280,00|export", "AT|280,00|4280,00|", "MC|280,00|4280,00|"]);
-    service.desk.opens("/desk/today").await.has_text(&["you have sold €8,000.00 net to consumers"]);
+    service.desk.opens("/desk/today").await.has_text(&["Your net sales to consumers", "come to €8,000.00"]);
     service.desk.opens("/desk/reports").await.has_text(&["other EU countries", "€8,000.00"]);
     service.submits("/desk/settings", &[("vat", "DE 7\nDE standard 19\nAT 10")]).await;
     service.desk.opens("/desk/today").await.has_text(&["Austria has a tax rate for books, but not"]);
@@ -98,6 +98,6 @@ async fn an_invoice_waits_for_the_name_of_the_shop() {
     let service = Service::start_with_settings(small_shop(), STOCK, &[("name", "")]).await;
     let order = PlacedOrder::place(&service, &[(1, 1)], None).await;
     order.advance(&service, "packed").await;
-    service.desk.opens(&order.desk).await.has_text(&["wait until the settings have the shop’s name"]);
+    service.desk.opens(&order.desk).await.has_text(&["on hold until the shop’s name is entered in the settings"]);
     assert_eq!(columns(&service, "/desk/reports/invoices.csv", &["number"]).await, [""; 0]);
 }

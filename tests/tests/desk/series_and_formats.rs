@@ -55,7 +55,7 @@ async fn a_book_s_page_leads_to_its_formats_its_series_and_its_authors() {
     ] {
         wait_for_cards(&service, path, books).await;
     }
-    customer.opens("/topics/novels?format=map").await.has_status(200).has_text(&["Remove the filters"]);
+    customer.opens("/topics/novels?format=map").await.has_status(200).has_text(&["Clear filters"]);
     customer.opens("/authors/Di%20Fox").await.has_status(404);
     let found = customer.get("/api/v1/books?series=harbour%20books&format=paperback&sort=volume").await.json();
     let volumes: Vec<&Value> = found["books"].as_array().expect("books").iter().map(|book| &book["volume"]).collect();
@@ -129,6 +129,6 @@ async fn an_import_keeps_stored_texts_and_questions_a_dear_used_copy() {
         .posts("/desk/books/6", &price)
         .await
         .has_status(409)
-        .has_text(&["far more than the new book costs (€8.00)"]);
+        .has_text(&["much more than the book costs new (€8.00)"]);
     service.submits("/desk/books/6", &[&price[..], &[("confirmed", "1500")]].concat()).await;
 }

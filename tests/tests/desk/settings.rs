@@ -54,7 +54,7 @@ async fn rows_keep_their_entries_and_overwrite_no_colleague() {
 
     service.submits("/desk/settings/legal/privacy", &[("text", "# Data\nWe keep <little>.")]).await;
     let list = plain_text(&service.desk.opens(SETTINGS).await.text);
-    assert_eq!(["Published", "Not written"].map(|state| list.matches(state).count()), [2, 2], "{list}");
+    assert_eq!(["Published", "Not written yet"].map(|state| list.matches(state).count()), [2, 2], "{list}");
     assert_has(&service.shop.customer().opens("/shop/privacy").await.text, &["We keep &#60;little&#62;."]);
 }
 
@@ -110,5 +110,5 @@ async fn without_samples_the_currency_can_be_changed_until_the_first_order() {
     shop.customer().buys(1, 1).await.expect("it is sold");
     shop.wait_for_agreement(TASK_TIMEOUT).await;
     let refusal = sends_from(&desk, SETTINGS, SETTINGS, &[("currency", "EUR")]).await;
-    assert_has(&refusal.has_status(422).text, &["has orders, and no sample books"]);
+    assert_has(&refusal.has_status(422).text, &["has taken orders and has no sample books"]);
 }

@@ -1,34 +1,44 @@
 //! Orders that wait for books: staff take them, and receive their copies.
 
 use crate::{page_text::assert_page, replicated_shop, small_shop};
+use regex::Regex;
 use tests::counter::{Clerk, STOCK, lines_of, list_of, wait_for_stock};
 use tests::service::Service;
 use tests::special_orders::{BADGER, COMMA, LEDGER, cancels, orders_for, receives};
+use tests::{Answer, plain_text};
+
+/// Fails unless the text of a page has this pattern. The letter of an order's number depends on the replica.
+#[track_caller]
+fn assert_matches(page: &Answer, pattern: &str) {
+    let text = plain_text(&page.text);
+    assert!(Regex::new(pattern).expect("a valid pattern").is_match(&text), "{pattern:?} is missing in: {text}");
+}
 
 #[tokio::test]
 async fn a_box_fills_the_oldest_orders_once() {
     let service = Service::start_with_stock(replicated_shop(), STOCK).await;
     let first = orders_for(&service, "elif", &[LEDGER, BADGER], &[]).await;
     let second = orders_for(&service, "tom", &[BADGER, BADGER], &[]).await;
-    service.mail("elif@example.org", "We order it for you. No date yet").await;
+    service.mail("elif@example.org", "On order. No date yet").await;
     service.posts(&first, &[("to", "packed")]).await.has_status(409);
     wait_for_stock(&service.shop, &[4, 1, 3, 0]).await;
 
     let clerk = Clerk::new(service.desk.clone(), "receive").await;
     let scanned = clerk.scans(&[BADGER, BADGER, COMMA]).await;
-    scanned.has_text(&["elif: put it aside", "Completes the order", "Still waits for 1 book"]);
+    assert_matches(&scanned, "Put aside for order [A-Z][0-9]+, elif");
+    scanned.has_text(&["Completes the order", "Still waiting for 1 book"]);
     for _ in 0..2 {
         // A reload of the stored list must not give its copies to anybody else.
         let reloaded = clerk.sends(&list_of(&scanned), &[]).await;
-        clerk.books(&list_of(&reloaded)).await.has_text(&["Put aside for"]);
+        assert_matches(&clerk.books(&list_of(&reloaded)).await, "Put aside for [A-Z][0-9]+");
     }
     wait_for_stock(&service.shop, &[4, 2, 3, 0]).await;
-    service.mail("elif@example.org", "All books of your order have reached us").await;
-    service.shows(&second, "1 of 2 are here").await;
+    service.mail("elif@example.org", "all the books in your order have arrived at the shop").await;
+    service.shows(&second, "1 of 2 here so far").await;
     service.submits(&first, &[("to", "packed")]).await;
 
     cancels(&service, &first).await;
-    service.mail("tom@example.org", "All books of your order have reached us").await;
+    service.mail("tom@example.org", "all the books in your order have arrived at the shop").await;
     wait_for_stock(&service.shop, &[5, 2, 3, 0]).await;
 }
 
@@ -36,8 +46,8 @@ async fn a_box_fills_the_oldest_orders_once() {
 async fn a_line_with_too_few_copies_keeps_those_that_are_there() {
     let service = Service::start_with_stock(small_shop(), STOCK).await;
     let order = orders_for(&service, "elif", &[COMMA, COMMA, COMMA, BADGER], &[]).await;
-    service.mail("elif@example.org", "Nothing is due yet").await;
-    service.shows(&order, "1 of 3 are here").await;
+    service.mail("elif@example.org", "Nothing to pay yet").await;
+    service.shows(&order, "1 of 3 here so far").await;
     service.posts(&format!("{order}/record"), &[("what", "paid"), ("cents", "4700")]).await.has_status(409);
     let counter = Clerk::new(service.desk.clone(), "count").await;
     assert_eq!(lines_of(&counter.scans(&[COMMA, BADGER]).await), "open 1:0:4 1:1:2");
@@ -85,11 +95,11 @@ async fn an_unknown_isbn_is_ordered_and_paid_in_advance_when_it_is_here() {
         service.follows("/desk/scan/title", &form("19,90")).await.has_text(&["The Orchard Almanac", "To be ordered"]);
     }
     let order = orders_for(&service, "elif", &[ISBN], &[("payment", "in-advance")]).await;
-    let mail = service.mail("elif@example.org", "You then have 7 days to pay").await;
+    let mail = service.mail("elif@example.org", "You’ll then have 7 days to pay").await;
     assert_page("waiting-order", &service.desk.opens(&service.link(&mail)).await.text);
     receives(&service, &[ISBN]).await;
     service.mail("elif@example.org", "Pay to account 12345").await;
-    assert!(service.subjects("elif@example.org")[1].starts_with("Your books are here, please pay"));
+    assert!(service.subjects("elif@example.org")[1].starts_with("Your books are here and payment is due"));
     service.posts(&order, &[("to", "packed")]).await.has_status(409);
     wait_for_stock(&service.shop, &[5, 1, 3, 0, 0]).await;
 }
@@ -104,7 +114,7 @@ async fn a_copy_that_is_scanned_again_onto_an_earlier_page_goes_to_nobody_else()
     let book = async || clerk.presses(&clerk.sends(&earlier, &[("code", BADGER)]).await, "book").await;
     book().await.has_text(&["Put aside for A1."]);
     book().await;
-    service.desk.wait_for_text("/desk/orders", &["To pack 1", "Waiting 1"]).await;
+    service.desk.wait_for_text("/desk/orders", &["To pack 1", "Awaiting stock 1"]).await;
     cancels(&service, &second).await;
     book().await;
     wait_for_stock(&service.shop, &[5, 2, 3, 0]).await;
@@ -120,5 +130,5 @@ async fn an_erased_delivery_leaves_its_copy_to_the_next_order() {
     let clerk = Clerk::new(service.desk.clone(), "receive").await;
     let scanned = clerk.scans(&[BADGER]).await;
     cancels(&service, &cancelled).await;
-    clerk.presses(&scanned, "book").await.has_text(&["Order A2 no longer needs", "put it aside for A3."]);
+    clerk.presses(&scanned, "book").await.has_text(&["Order A2 no longer needs", "Put this stock aside for A3 instead."]);
 }

@@ -160,18 +160,18 @@ async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() 
     assert_has(&one.text, &["Show all 4 from that address"]);
     let found = service.shows("/desk/orders?q=winner", "Cancel as fake orders").await;
     let link = format!("/desk/orders/fake?{}", between(&found.text, "href=\"/desk/orders/fake?", "\""));
-    let page = service.shows(&link, "Cancel these 4 orders as fakes?").await;
-    assert_has(&page.text, &["1 order is left out because it is paid or packed"]);
+    let page = service.shows(&link, "Cancel these 4 orders as fake?").await;
+    assert_has(&page.text, &["1 order has been left out because it’s already paid or packed"]);
     let mut form: Vec<_> = fakes.iter().chain([&real]).map(|order| ("order", order.short_number())).collect();
     let network = between(&page.text, "name=\"block_network\" value=\"", "\"");
-    let unticked = service.shows("/desk/orders/fake?back=payment%3Dopen", "Which of these orders are fakes?").await;
+    let unticked = service.shows("/desk/orders/fake?back=payment%3Dopen", "Which of these orders are fake?").await;
     assert_lacks(&unticked.text, &[" checked"]);
     service.follows("/desk/orders/fake", &form).await;
-    service.shows(&fakes[0].desk, "Block its network address").await;
+    service.shows(&fakes[0].desk, "Block the sender’s network address").await;
     form.push(("block_network", network));
     for _ in 0..2 {
         let result = service.follows("/desk/orders/fake", &form).await;
-        assert_has(&result.text, &["4 fake orders were cancelled", "1 order was not cancelled", "Unblock"]);
+        assert_has(&result.text, &["4 fake orders were cancelled", "1 order wasn’t cancelled", "Unblock"]);
     }
     service.shop.customer().wait_for_copies(1, 599).await;
     service.shows("/desk/alarms", "All is well").await;
@@ -185,7 +185,7 @@ async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() 
     // Both can be taken back, as far as a cancellation can.
     service.submits("/desk/orders/blocked", &[("order", network)]).await;
     order(&service, BOT, "again", (1, 1)).await.has_status(201);
-    service.shows(&fakes[1].desk, "This order is marked as a fake").await;
+    service.shows(&fakes[1].desk, "This order is marked as fake").await;
     fakes[1].submit(&service, "/record", &[("what", "resend")]).await;
     service.mail("stranger1@example.org", "cancelled").await;
 
@@ -249,7 +249,7 @@ async fn the_checklist_asks_for_a_test_mail_to_an_outside_address() {
     for wrong in ["", "shop@example.org"] {
         service.posts(PAGE, &[("to", wrong)]).await.has_status(422);
     }
-    service.posts(PAGE, &[("to", " owner@mail.example ")]).await.has_text(&["SPF and DKIM", "It arrived in the inbox"]);
+    service.posts(PAGE, &[("to", " owner@mail.example ")]).await.has_text(&["SPF and DKIM", "It arrived in my inbox"]);
     service.mail("owner@mail.example", "Corner Books").await;
     let checklist = service.follows("/desk/settings/checklist", &[("set", "mail-arrived")]).await;
     assert_has(&checklist.text, &["<li class=\"done\" data-step=\"outside-mail\">"]);

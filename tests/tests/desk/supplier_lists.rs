@@ -8,7 +8,7 @@ use tests::{Answer, assert_lacks};
 
 const STOCK: &str = "id,isbn,sku,title,topic,price,units\n1,9780306406157,S-1,Ledger,novels,24,0\n";
 const LIST: [(&str, &str); 2] = [("supplier", "Example Wholesale"), ("what", "import")];
-const QUESTION: &str = "Checked: this file needs your answer";
+const QUESTION: &str = "Checked: please answer the questions below";
 
 async fn start() -> Service {
     Service::start_with_settings(small_shop(), STOCK, &[SUPPLIERS]).await
@@ -37,7 +37,7 @@ async fn a_list_asks_once_and_again_when_its_header_changes() {
     let service = start().await;
     let list = |column, copies| format!("ISBN;Title;Price;RRP;{column}\n{COMMA};Comma;16.00;25.00;{copies}\n");
     let (path, page) = upload(&service, &LIST, &list("Availability", 40), QUESTION).await;
-    page.has_text(&["“RRP”: Comma costs €25.00", "Comma (40): Expected by", "Comma (40): Can’t be had any more"]);
+    page.has_text(&["“RRP”: Comma costs €25.00", "Comma (40): Expected by", "Comma (40): No longer available"]);
     service.shop.customer().opens("/books/2").await.has_status(404);
     answer(&service, &path, &[("answer-0", "price:RRP"), ("availability:Availability", "copies")]).await;
     customers_read(&service, 2, &["€25.00", "Expected by"]).await;
@@ -48,14 +48,14 @@ async fn a_list_asks_once_and_again_when_its_header_changes() {
     upload(&service, &renamed, &list("Availability", 0), "Imported")
         .await
         .1
-        .has_text(&["with the answers that were given"]);
+        .has_text(&["your previous answers were used"]);
     customers_read(&service, 2, &["€25.00", "No date yet"]).await;
     upload(&service, &renamed, &list("Lieferbarkeit", 21), QUESTION).await;
     let (_, page) = upload(&service, &renamed, &format!("ISBN;Title;Price\n{COMMA};Comma;25\n"), QUESTION).await;
-    page.has_text(&["Which column has the price", "1 title that was missing or out of print would be available again"]);
+    page.has_text(&["Which column contains the price", "1 title that was unavailable or out of print would become available again"]);
 
     let own = format!("isbn,title,price,supply\n{BADGER},Badger,5,Example Wholesale\n{LEDGER},,,Nowhere Ltd\n");
-    upload(&service, &[("what", "import")], &own, "Imported").await.1.has_text(&["does not have: Nowhere Ltd."]);
+    upload(&service, &[("what", "import")], &own, "Imported").await.1.has_text(&["you haven’t set up: Nowhere Ltd."]);
     customers_read(&service, 3, &["Usually within two working days"]).await;
 }
 
@@ -68,11 +68,11 @@ async fn changes_keep_the_other_titles_and_each_import_can_be_undone_in_any_orde
     customers_read(&service, 3, &["Expected in June"]).await;
     let change = |price, word| format!("isbn,price,availability\n{COMMA},{price},{word}\n");
     let (older, page) = upload(&service, &LIST, &change(8, "no"), QUESTION).await;
-    page.has_text(&["last list had 2 titles, and this file has only 1"]);
+    page.has_text(&["last list had 2 titles, but this file has only 1"]);
     answer(&service, &older, &[("answer-0", "changes")]).await;
     let (newer, _) =
         upload(&service, &[LIST[0], LIST[1], ("is_changes", "yes")], &change(9, "out of print"), "Imported").await;
-    customers_read(&service, 2, &["€9.00", "Can’t be had any more"]).await;
+    customers_read(&service, 2, &["€9.00", "No longer available"]).await;
     customers_read(&service, 3, &["Expected in June"]).await;
 
     let undo = async |path: &str| {
@@ -94,9 +94,9 @@ async fn a_list_changes_what_it_has_brought_and_not_what_staff_have_corrected() 
         format!("isbn,title,author,topic,price,on_sale\n{}", rows.concat())
     };
     upload(&service, &LIST, &list("First", 24, "2099-06-28"), "Imported").await;
-    customers_read(&service, 3, &["First Lee", "Preorder"]).await;
+    customers_read(&service, 3, &["First Lee", "Pre-order"]).await;
     service.submits("/desk/books/2/edit", &[("title", "Corrected"), ("on_sale", "2099-07-01")]).await;
-    upload(&service, &LIST, &list("Second", 26, ""), "Imported").await.1.has_text(&["that staff gave them: 2."]);
+    upload(&service, &LIST, &list("Second", 26, ""), "Imported").await.1.has_text(&["entered by your staff: 2."]);
     customers_read(&service, 1, &["Ledger", "€26.00", "Expected by"]).await;
     customers_read(&service, 2, &["Corrected", "Second Lee", "€26.00", "1 July"]).await;
     assert_lacks(&customers_read(&service, 3, &["Second Lee", "Expected by"]).await.text, &["First"]);
@@ -105,8 +105,8 @@ async fn a_list_changes_what_it_has_brought_and_not_what_staff_have_corrected() 
     service.submits("/desk/books/1", &[("key", "k"), ("what", "price"), ("value", "20")]).await;
     upload(&service, &LIST, &list("Second", 28, ""), "Imported").await;
     customers_read(&service, 1, &["€20.00", "Sold out"]).await;
-    service.desk.wait_for_text("/desk/today", &["“Ledger” costs €20.00 here, and €28.00 in the list"]).await;
+    service.desk.wait_for_text("/desk/today", &["“Ledger” costs €20.00 in your shop, but €28.00 in the list"]).await;
     service.submits("/desk/books/1", &[("key", "l"), ("what", "price"), ("value", "28")]).await;
     customers_read(&service, 1, &["€28.00", "Expected by"]).await;
-    assert_lacks(&service.desk.opens("/desk/today").await.text, &["in the list of"]);
+    assert_lacks(&service.desk.opens("/desk/today").await.text, &["in the list from"]);
 }

@@ -14,7 +14,7 @@ async fn start() -> Service {
 
 async fn assert_tabs(service: &Service, to_order: u32, on_order: u32) {
     let page = tests::plain_text(&service.desk.opens(PAGE).await.text);
-    assert_has(&page, &[&format!("To order {to_order} On order {on_order} Overdue 0")]);
+    assert_has(&page, &[&format!("Books to buy {to_order} Incoming {on_order} Delayed 0")]);
 }
 
 #[tokio::test]
@@ -28,7 +28,7 @@ async fn an_ordered_title_stays_on_order_until_its_copies_come() {
     let form = |action, copies| {
         [("key", key.as_str()), ("supplier", "Example Wholesale"), ("pick", "4"), ("copies-4", copies), ("do", action)]
     };
-    service.posts(PAGE, &form("mark", "many")).await.has_status(422).has_text(&["Enter 1 to 9999 copies"]);
+    service.posts(PAGE, &form("mark", "many")).await.has_status(422).has_text(&["Enter a quantity from 1 to 9999"]);
     assert_eq!(
         service.posts(PAGE, &form("download", "3")).await.text.trim_start_matches('\u{feff}'),
         "isbn,quantity,reference\r\n9791034304776,3,A1\r\n"
@@ -58,14 +58,14 @@ async fn a_title_that_cannot_be_had_leaves_the_delivery_free() {
     let orders = [("order", number_in(&mixed)), ("order", number_in(&single))];
     service.posts("/desk/to-order/titles/4", &[orders[0], ("day", "2020-01-01")]).await.has_status(422);
     service.posts("/desk/to-order/titles/4", &orders[..1]).await.has_text(&["Saved for A1."]);
-    service.mail("elif@example.org", "The date for your books has changed").await;
+    service.mail("elif@example.org", "The date we’re expecting your books has changed").await;
     service.posts("/desk/to-order/titles/4", &[orders[0], ("day", &tests::special_orders::in_days(400))]).await;
     service.mail("elif@example.org", "Expected in").await;
     service.posts("/desk/to-order/titles/4?what=unobtainable", &orders).await.has_text(&["Saved for A1, A2."]);
-    service.mail("tom@example.org", "Your order is cancelled").await;
-    assert_eq!(service.subjects("tom@example.org"), ["Order received: A2", "A book cannot be had: A2"]);
+    service.mail("tom@example.org", "Your order has been cancelled").await;
+    assert_eq!(service.subjects("tom@example.org"), ["Order received: A2", "A book you ordered is no longer available: A2"]);
     let packed = service.follows(&mixed, &[("to", "packed")]).await;
-    assert_has(&tests::plain_text(&packed.text), &["1 can’t be had", "Total €24.00"]);
+    assert_has(&tests::plain_text(&packed.text), &["1 no longer available", "Total €24.00"]);
     wait_for_stock(&service.shop, &[4, 1, 3, 0]).await;
 }
 
@@ -79,7 +79,7 @@ async fn the_second_part_of_a_split_keeps_its_place_and_costs_no_delivery() {
     service.posts(&split, &[("copies", "2")]).await.has_status(409);
     for _ in 0..2 {
         let page = service.follows(&split, &[("copies", "1")]).await;
-        assert_has(&tests::plain_text(&page.text), &["The second order: A3", "Total €17.90", "To pack"]);
+        assert_has(&tests::plain_text(&page.text), &["Second order: A3", "Total €17.90", "To pack"]);
     }
     let mail = service.mail("elif@example.org", "This is the rest of order A1").await;
     assert_has(&tests::plain_text(&service.desk.opens(&service.link(&mail)).await.text), &["Total €14.00"]);
@@ -111,15 +111,15 @@ async fn a_copy_that_is_not_there_is_ordered_again_and_reaches_nobody_else() {
     let first = orders_for(&service, "elif", &[BADGER], &BY_POST).await;
     let second = orders_for(&service, "tom", &[BADGER; 3], &[]).await;
     receives(&service, &[BADGER; 3]).await;
-    service.desk.opens(&format!("{first}/cancel")).await.has_text(&["Order A2 waits for Badger"]);
+    service.desk.opens(&format!("{first}/cancel")).await.has_text(&["Order A2 is waiting for Badger"]);
     service.posts(&format!("{first}/replace"), &[("4", "2")]).await.has_status(422);
     for order in [&first, &first, &second] {
-        service.follows(&format!("{order}/replace"), &[("4", "1")]).await.has_text(&["The second order: A"]);
+        service.follows(&format!("{order}/replace"), &[("4", "1")]).await.has_text(&["Second order: A"]);
     }
-    let mail = service.mail("elif@example.org", "We order a book again").await;
+    let mail = service.mail("elif@example.org", "We’re reordering a book for you").await;
     service.desk.wait_for_text(&service.link(&mail), &["damaged or missing", "Total €17.90"]).await;
     for to in ["elif@example.org", "tom@example.org"] {
-        service.mail(to, "A book was damaged or missing").await;
+        service.mail(to, "One of your books was damaged or missing").await;
     }
     service.desk.wait_for_text(PAGE, &["1 title, 3 copies"]).await;
     wait_for_stock(&service.shop, &[5, 1, 3, 0]).await;

@@ -8,7 +8,7 @@ use tests::{assert_has, plain_text};
 async fn today_and_the_reports_count_the_work_and_the_sales() {
     let BusyDesk { service, orders, .. } = BusyDesk::start(small_shop()).await;
     let today = service.shows("/desk/today", "1 sold in 7 days").await.text;
-    let tiles = ["To pack 1 Oldest:", "To ship 1 Oldest:", "To collect 1 Oldest:", "On hold 0 Nothing is waiting"];
+    let tiles = ["To pack 1 Oldest:", "To ship 1 Oldest:", "To collect 1 Oldest:", "Awaiting payment 0 Nothing waiting"];
     assert_has(&plain_text(&today), &tiles);
     assert_has(
         &plain_text(&today),
@@ -31,7 +31,7 @@ async fn today_and_the_reports_count_the_work_and_the_sales() {
     assert_has(&plain_text(&service.shows("/desk/today", "Nothing to pack.").await.text), &["Last 7 days €46.70"]);
     let long_ago = service.desk.opens("/desk/reports?from=2001-01-01&to=2001-12-31").await.text;
     assert_has(&plain_text(&long_ago), &["Sales €0.00 Orders 0", "Nothing was sold in this period."]);
-    for (query, reason) in [("from=2027-02-30", "the earlier one first"), ("from=2001-01-01", "at most ten years")] {
+    for (query, reason) in [("from=2027-02-30", "the earlier one first"), ("from=2001-01-01", "up to ten years")] {
         let refused = service.desk.opens(&format!("/desk/reports?{query}")).await;
         refused.has_status(422);
         assert_has(&plain_text(&refused.text), &[reason]);

@@ -116,7 +116,7 @@ async fn libraries_fill_the_form_while_the_owner_allows_it() {
         ],
     );
     service.submits("/desk/settings", &[("shop.ticks", "")]).await;
-    assert_eq!(form(&service, GERMAN, "Switch that on").await, "|||||||||");
+    assert_eq!(form(&service, GERMAN, "Turn this on").await, "|||||||||");
 }
 
 #[tokio::test]
@@ -135,9 +135,9 @@ async fn the_form_stays_empty_if_no_library_helps() {
         none(),
     ];
     let (service, _) = start(replies).await;
-    assert_eq!(form(&service, GERMAN, "do not know this ISBN").await, "|||||||||");
+    assert_eq!(form(&service, GERMAN, "This ISBN wasn’t found").await, "|||||||||");
     for _ in 0..4 {
-        assert_eq!(form(&service, GERMAN, "did not answer").await, "|||||||||");
+        assert_eq!(form(&service, GERMAN, "A library catalogue didn’t respond").await, "|||||||||");
     }
 }
 
@@ -157,16 +157,16 @@ async fn a_sellers_unknown_books_wait_in_the_shop_and_are_received_once() {
     let clerk = Clerk::new(seller, "receive").await;
     let list = list_of(&clerk.scans(&[ENGLISH, ENGLISH, "4006381333931", "4006381333931", "9780804429573"]).await);
     for _ in 0..2 {
-        assert_eq!(lines_of(clerk.books(&list).await.has_text(&["4 delivered copies are set aside"])), "");
-        service.shows("/desk/today", "4 delivered copies are set aside").await;
+        assert_eq!(lines_of(clerk.books(&list).await.has_text(&["4 delivered copies weren’t recognised"])), "");
+        service.shows("/desk/today", "4 delivered copies weren’t recognised").await;
         service
             .submits(
                 "/desk/books/new",
                 &[("isbn", ENGLISH), ("sku", "4006381333931"), ("title", "Emma"), ("price", "9"), ("next", PATH)],
             )
             .await;
-        for result in ["Received", "No delivered book waits"] {
-            let entry = hidden(&service.shows(PATH, "Emma, now").await.text, "entry").expect("an entry");
+        for result in ["Received", "No delivered books are waiting"] {
+            let entry = hidden(&service.shows(PATH, "Emma, currently").await.text, "entry").expect("an entry");
             service.posts(PATH, &[("entry", &entry), ("book", "1")]).await.has_text(&["nothing was received"]);
             service.posts(PATH, &[("entry", &entry), ("book", "2")]).await.has_text(&[result]);
         }

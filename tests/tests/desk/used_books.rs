@@ -35,7 +35,7 @@ async fn a_copy_is_entered_once_and_its_label_sells_it_with_zbar() {
     for _ in 0..2 {
         assert_eq!(enter(&sku, "4").await.has_status(303).header("location"), "/desk/books/new?entered=5");
     }
-    enter("U9", "40").await.has_status(422).has_text(&["far more than the new book costs (€24.00)"]);
+    enter("U9", "40").await.has_status(422).has_text(&["much more than the book costs new (€24.00)"]);
     for taken in [sku.as_str(), "u1", ""] {
         enter(taken, "5").await.has_status(422).has_text(&["Add a used copy"]);
     }
@@ -62,7 +62,7 @@ async fn a_seller_enters_only_used_copies_and_only_if_the_owner_allows_it() {
     };
     send("/desk/books/new", "good").await.has_status(403);
     service.submits("/desk/settings", &[("sellers_add_copies", "yes")]).await;
-    seller.opens("/desk/books").await.has_text(&["Enter a used copy"]);
+    seller.opens("/desk/books").await.has_text(&["Add a used copy"]);
     send("/desk/books/new", "new").await.has_status(403);
     send("/desk/books/1/edit", "good").await.has_status(403);
     send("/desk/books/new", "good").await.has_status(303);
@@ -77,7 +77,7 @@ async fn a_scan_asks_which_copy_and_a_count_brings_no_sold_one_back() {
     question.has_text(&["Which copy?", "Used, good · €9.00 · U1", "New · €24.00"]);
     assert_eq!(lines_of(&clerk.presses(&question, "choose 2 2").await), "open 2:1:2");
     let unfinished = clerk.presses(&clerk.presses(&question, "choose 1").await, "book").await;
-    let chosen = clerk.presses(unfinished.has_text(&["Nothing was booked"]), "choose 2").await;
+    let chosen = clerk.presses(unfinished.has_text(&["Nothing has been saved"]), "choose 2").await;
     assert_eq!(lines_of(&chosen), "open 1:1:2 1:1:1");
     clerk.presses(&chosen, "book").await;
     wait_for_stock(&service.shop, &[0, 0, 1, 0]).await;
@@ -112,11 +112,11 @@ async fn an_import_changes_only_the_offer_that_it_names() {
         (format!("isbn,price\n{ISBN},25\n"), "Books changed 1"),
         (format!("isbn,sku,title,price,Zustand\n{ISBN},007,Worn,4,gut\n"), "Books added 1"),
         ("id,sku,price\n5,7,4\n".into(), "Books changed 0"),
-        (format!("id,isbn,price\n3,,14\n4,{ISBN},20\n"), "is that of book 1"),
+        (format!("id,isbn,price\n3,,14\n4,{ISBN},20\n"), "already belongs to item 1"),
         ("id,sku,price\n4,036000291452,6\n".into(), "Books changed 1"),
         ("sku,title,price\n36000291452,Kim,5\n".into(), "Books changed 1"),
-        ("id,condition\n1,good\n2,good\n".into(), "needs a number"),
-        ("id,sku,price\n3,,14\n2,U1,3\n".into(), "number U1 is that of book 1"),
+        ("id,condition\n1,good\n2,good\n".into(), "needs its own SKU"),
+        ("id,sku,price\n3,,14\n2,U1,3\n".into(), "SKU U1 already belongs to item 1"),
     ] {
         let path = start_import(&service.desk, &[("what", "import")], rows).await;
         wait_for_import(&service.desk, &path, "Imported").await.has_text(&[remark]);

@@ -44,8 +44,8 @@ async fn nothing_is_bought_at_a_total_that_the_button_did_not_name() {
     let typed = [&ANN[..], &TO_VIENNA, &[("note", "Ring twice")]];
     let page = submit(&customer, &page, &typed).await;
     page.has_status(409)
-        .has_text(&["Please check your order once more The total is now €19.60. Nothing has been ordered yet."]);
-    page.has_status(409).has_text(&["Delivery to Austria €8.90 Total €19.60 Includes 10 % VAT €1.78"]);
+        .has_text(&["Please check your order again The total is now €19.60. Nothing has been ordered yet."]);
+    page.has_status(409).has_text(&["Delivery to Austria €8.90 Total €19.60 Includes 10% VAT €1.78"]);
     for kept in ["value=\"Musterweg 1\"", "value=\"AT\" selected", "value=\"delivery\" checked", ">Ring twice<"] {
         assert!(page.text.contains(kept), "{kept}: {page}");
     }
@@ -61,7 +61,7 @@ async fn nothing_is_bought_at_a_total_that_the_button_did_not_name() {
     // A way to pay that the owner does not allow for deliveries.
     service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
     let page = submit(&customer, &page, &[&ANN, &TO_VIENNA, &[("payment", "invoice")]]).await;
-    page.has_status(409).has_text(&["“Bank transfer in advance” is selected instead."]);
+    page.has_status(409).has_text(&["we’ve selected “Bank transfer in advance” instead."]);
     let bought = submit(&customer, &page, &typed).await;
     assert_eq!(total_of(&service, &bought).await, 2060);
     // The same form finds its order, whatever it would cost now.
@@ -76,7 +76,7 @@ async fn added_tax_waits_for_the_state() {
     let settings = [("country", "US"), ("region", "NY"), ("delivery", "US 5"), ("vat", vat), ("tax_mode", "added")];
     service.submits("/desk/settings", &settings).await;
     let (customer, page) = open_checkout(&service).await;
-    customer.opens("/cart").await.has_status(200).has_text(&["Sales tax is added at the checkout where it applies."]);
+    customer.opens("/cart").await.has_status(200).has_text(&["Sales tax is added at checkout, where applicable."]);
     let address = [
         ("handover", "delivery"),
         ("country", "US"),
@@ -88,11 +88,11 @@ async fn added_tax_waits_for_the_state() {
     assert_page("checkout-without-state", &page.has_status(200).text);
     let typed = [&ANN[..], &address, &[("region", "IL")]];
     let page = submit(&customer, &page, &typed).await;
-    page.has_status(409).has_text(&["Sales tax 6.25 % €0.98 Total €16.68"]);
+    page.has_status(409).has_text(&["Sales tax 6.25% €0.98 Total €16.68"]);
     // Another rate.
     service.submits("/desk/settings", &[("vat", "US-NY 8.875\nUS-IL 10")]).await;
     let page = submit(&customer, &page, &typed).await;
-    page.has_status(409).has_text(&["Order and pay €17.27"]);
+    page.has_status(409).has_text(&["Place order (€17.27 to pay)"]);
     assert_eq!(total_of(&service, &submit(&customer, &page, &typed).await).await, 1727);
 }
 
@@ -134,8 +134,8 @@ async fn forms_of_the_second_release_get_the_checks_of_addresses() {
     for (field, error) in [
         ("name=%E2%80%8B", "Full name: please fill this in."),
         ("name=%E3%80%80", "Full name: please fill this in."),
-        ("email=ann..lee@example.org", "Enter an e-mail address"),
-        ("email=mailto:ann@example.org", "Enter an e-mail address"),
+        ("email=ann..lee@example.org", "Enter an email address"),
+        ("email=mailto:ann@example.org", "Enter an email address"),
     ] {
         submit_earlier_form(&service, &format!("handover=collection&{field}")).await.has_status(422).has_text(&[error]);
     }
@@ -143,7 +143,7 @@ async fn forms_of_the_second_release_get_the_checks_of_addresses() {
     let (customer, page) = open_checkout(&service).await;
     let typed = [("handover", "collection"), ("name", "Ann Lee"), ("email", "ann@gmail")];
     let page = submit(&customer, &page, &[&typed]).await;
-    page.has_status(422).has_text(&["Is ann@gmail right?"]);
+    page.has_status(422).has_text(&["Is ann@gmail correct?"]);
     let confirmed = hidden(&page.text, "confirmed_email").expect("a field");
     submit(&customer, &page, &[&typed, &[("confirmed_email", &confirmed)]]).await.has_status(303);
 }
@@ -194,8 +194,8 @@ async fn prices_say_what_they_include_and_link_the_delivery_costs() {
     }
     assert_eq!(
         plain_text(&customer.opens("/shop/shipping").await.text),
-        "Delivery and payment Delivery to Price per order Germany €3.90 €1.90 for orders from €20.00 \
-         Free for orders from €30.00 Austria €8.90 Collection at the shop Free Prices include VAT."
+        "Delivery and payment Delivery to Price per order Germany €3.90 €1.90 on orders of €20.00 or more \
+         Free on orders of €30.00 or more Austria €8.90 Collection from the shop Free Prices include VAT."
     );
     service.submits("/desk/settings", &[("delivery", ""), ("vat", "DE 0")]).await;
     for path in ["/books/1", "/cart"] {

@@ -18,7 +18,7 @@ async fn a_cancellation_that_ends_free_delivery_says_so_first_and_charges_it() {
     service.posts_as_guest(303, &cancel, &[("keep", "1:1")]).await;
     service.posts_as_guest(409, &cancel, &[("item", "1"), ("total", "100")]).await;
     let question = service.posts_as_guest(409, &cancel, &[("item", "1")]).await.text;
-    for words in ["no longer free: it costs €3.90.", "Delivery €3.90 Total €4.90", "pay €4.90 in total"] {
+    for words in ["no longer qualifies for free delivery. Delivery will cost €3.90.", "Delivery €3.90 Total €4.90", "pay €4.90 in total"] {
         assert!(plain_text(&question).contains(words), "{words}: {question}");
     }
     assert_eq!(total().await, 3100);
@@ -51,14 +51,14 @@ async fn staff_record_a_withdrawal_by_letter_and_undo_it() {
     for _ in 0..2 {
         service.submits(&letter, &[("date", today), ("keep", "1:1")]).await;
     }
-    service.mail(EMAIL, "We have received your withdrawal of").await;
+    service.mail(EMAIL, "We’ve received your return request dated").await;
     service.desk.wait_for_text("/desk/orders/pick", &["Copies: 1. Orders: 1."]).await;
-    service.desk.wait_for_text(&format!("{}/slip", order.desk), &["1 Emma (2 withdrawn)"]).await;
+    service.desk.wait_for_text(&format!("{}/slip", order.desk), &["1 Emma (return requested for 2)"]).await;
     let page = service.shows(&order.desk, "Leave them out").await.text;
-    assert_eq!(page.matches("Withdrawal by letter of").count(), 1, "{page}");
+    assert_eq!(page.matches("Return request dated").count(), 1, "{page}");
 
     service.submits(&format!("{letter}/undo"), &[("at_ms", &hidden(&page, "at_ms").expect("a time"))]).await;
     service.desk.wait_for_text("/desk/orders/pick", &["Copies: 3. Orders: 1."]).await;
-    assert_lacks_wording(&service.desk.opens(&order.link).await.text, &["your withdrawal"]);
-    service.counts("Withdrawals", 0).await;
+    assert_lacks_wording(&service.desk.opens(&order.link).await.text, &["your return request"]);
+    service.counts("Return requests", 0).await;
 }

@@ -19,7 +19,7 @@ async fn sell(service: &Service, copies: u32, fields: &[(&str, &str)], sums: &st
     customer.send(request.json(&json!({"item": 1, "quantity": copies}))).await.has_status(200);
     let contact = [("name", "Ann Lee"), ("email", EMAIL)];
     let page = submit(&customer, &customer.opens("/checkout").await, &[&contact, fields, &[("update", "1")]]).await;
-    page.has_text(&[sums, &format!(" pay {total}")]);
+    page.has_text(&[sums, &format!("Place order ({total} to pay)")]);
 
     let redirect = submit(&customer, &page, &[&contact, fields]).await;
     let order = PlacedOrder::from_link(service, redirect.has_status(303).header("location")).await;
@@ -59,7 +59,7 @@ async fn a_library_collects_from_a_british_shop() {
         ("billing_postal_code", "sw1a1aa"),
         ("billing_country", "GB"),
     ];
-    let sums = "3 items £72.00 Collection at the shop Free Total £72.00 No tax (zero-rated) £0.00";
+    let sums = "3 items £72.00 Collection from the shop Free Total £72.00 No tax (zero-rated) £0.00";
     let invoice = sell(&service, 3, &library, sums, "£72.00").await;
     assert_has(&invoice, &["Town Library", "2 Sample Road London SW1A 1AA", "GB000000000", "Pay to account 12345."]);
     assert_reports(&service, &["0,72.00,0.00,72.00,£,GB,"]).await;
@@ -77,8 +77,8 @@ async fn a_us_shop_delivers_to_two_states() {
     ];
     let service = Service::start_with_settings(small_shop().variable("SHOP_CURRENCY", "USD"), STOCK, &settings).await;
     for ([city, state, zip_code], tax, total) in [
-        (["Buffalo", "NY", "14201"], "8.875 % $2.57", "$31.57"),
-        (["Springfield", "IL", "62701"], "6.25 % $1.81", "$30.81"),
+        (["Buffalo", "NY", "14201"], "8.875% $2.57", "$31.57"),
+        (["Springfield", "IL", "62701"], "6.25% $1.81", "$30.81"),
     ] {
         let address = [
             ("handover", "delivery"),

@@ -28,12 +28,12 @@ async fn an_archived_book_counts_in_no_total_and_the_notice_reaches_the_checkout
 #[tokio::test]
 async fn payment_by_invoice_can_be_kept_for_staff() {
     let service = Service::start_with(small_shop()).await;
-    service.desk.opens("/desk/today").await.has_text(&["any stranger can get books first"]);
+    service.desk.opens("/desk/today").await.has_text(&["anyone can get their books first"]);
     service
         .posts("/desk/settings", &[("invoice_for", "staff")])
         .await
         .has_status(422)
-        .has_text(&["no way left to pay"]);
+        .has_text(&["left with no payment method"]);
     service.submits("/desk/settings", &[("invoice_for", "staff"), ("delivery", "")]).await;
     let visitor = service.shop.customer();
     api_order(&visitor, 409, &json!({"name": "Ann", "email": EMAIL, "payment": "invoice"})).await;
@@ -47,7 +47,7 @@ async fn payment_by_invoice_can_be_kept_for_staff() {
 async fn a_country_proposes_its_tax_rates_without_saving_them() {
     let service = Service::start_with_settings(small_shop(), STOCK, &[("vat", "")]).await;
     let page = service.desk.opens("/desk/settings").await;
-    page.has_text(&["These rates are usual in your country, and not saved yet."]);
+    page.has_text(&["These are the usual rates in your country. They haven’t been saved yet"]);
     let value =
         |name: &str| tests::between(tests::between(&page.text, &format!("name=\"{name}\""), ">"), "value=\"", "\"");
     assert_eq!(["vat.shown", "vat.0.rate", "vat.1.rate"].map(value), ["", "7", "19"]);

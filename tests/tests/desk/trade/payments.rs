@@ -57,10 +57,10 @@ async fn the_owner_chooses_the_ways_to_pay() {
 
     // Deliveries are paid by invoice, and the bank details are missing.
     service.submits("/desk/settings", &[("bank", "")]).await;
-    service.shows("/desk/today", "no bank details are set").await;
+    service.shows("/desk/today", "your bank details are missing").await;
 
     let in_advance = [("delivery_payments.shown", ""), ("delivery_payments.in-advance", "yes")];
-    for (fields, cause) in [(&in_advance[..1], "Tick at least one way"), (&in_advance[..], "need your bank details")] {
+    for (fields, cause) in [(&in_advance[..1], "Tick at least one payment method"), (&in_advance[..], "need your bank details")] {
         assert_has(&service.posts("/desk/settings", fields).await.has_status(422).text, &[cause]);
     }
     service.submits("/desk/settings", &[&in_advance[..], &[("bank", "IBAN 1"), ("advance_days", "3")]].concat()).await;
@@ -80,21 +80,21 @@ async fn an_order_in_advance_is_packed_only_when_it_is_paid() {
     let order = place(&service, EMAIL, Some("in-advance")).await;
     let number = order.short_number();
     let (first_mail, _) = mail(&service, EMAIL, "Order received").await;
-    let reference = format!("Still to pay: €14.60\nReference: {number}\nTo reach us by: ");
+    let reference = format!("Amount due: €14.60\nReference: {number}\nTo reach us by: ");
     assert_has(
         &first_mail,
         &[&reference, "Bank details: Pay to account 12345.", "\n\nPrices\n------\nThey include VAT."],
     );
     let page = plain_text(&service.shows(&order.link, "Awaiting payment").await.text);
-    assert_has(&page, &[&format!("Still to pay €14.60 Reference {number} To reach us by"), "12345", EMAIL]);
+    assert_has(&page, &[&format!("Amount due €14.60 Reference {number} To reach us by"), "12345", EMAIL]);
 
-    service.counts("On hold", 1).await;
+    service.counts("Awaiting payment", 1).await;
     service.counts("To pack", 0).await;
     assert_lacks(&service.desk.opens("/desk/orders/pick").await.text, &["Emma"]);
     transfer(&service, &order, "0", "14,59").await.has_status(303);
-    assert_has(&mail(&service, EMAIL, "Payment received").await.0, &["Paid: €14.59", "Still to pay: €0.01"]);
+    assert_has(&mail(&service, EMAIL, "Payment received").await.0, &["Paid: €14.59", "Amount due: €0.01"]);
     let refused = service.posts(&order.desk, &[("to", "packed")]).await;
-    assert_has(&refused.has_status(409).text, &["Record its payment first", "while €0.01 is open"]);
+    assert_has(&refused.has_status(409).text, &["Record the payment first", "while €0.01 is still due"]);
 
     transfer(&service, &order, "1", "0.01").await.has_status(303);
     service.shows("/desk/orders/pick", "Emma").await;
@@ -102,7 +102,7 @@ async fn an_order_in_advance_is_packed_only_when_it_is_paid() {
     order.advance(&service, "shipped").await;
     let (text, attachments) = mail(&service, EMAIL, "Order sent").await;
     assert_has(&text, &["Attached: Invoice ", "Paid: €14.60"]);
-    assert_eq!((attachments, text.contains("Still to pay")), (1, false));
+    assert_eq!((attachments, text.contains("Amount due")), (1, false));
     service.shows(&order.link, "Paid in full").await;
 }
 
@@ -132,9 +132,9 @@ async fn an_unpaid_order_lapses_and_a_late_payment_is_to_be_refunded() {
     transfer(&service, &paid, "0", "14.60").await.has_status(303);
     let unpaid = place_again(&service, &model, lapse_ms).await;
 
-    let (text, _) = mail(&service, EMAIL, "Order cancelled, not paid in time").await;
-    assert_has(&text, &["because no payment reached us in time"]);
-    service.shows(&unpaid.link, "because no payment reached us in time").await;
+    let (text, _) = mail(&service, EMAIL, "Order cancelled (not paid in time)").await;
+    assert_has(&text, &["We didn’t receive your payment in time, so we’ve cancelled your order."]);
+    service.shows(&unpaid.link, "because we didn’t receive your payment in time").await;
     service.shows("/desk/books/1", "<dd>18</dd>").await;
     // A frontend that leased the task before the payment was recorded changes nothing.
     for order in [&paid, &model] {
@@ -147,8 +147,8 @@ async fn an_unpaid_order_lapses_and_a_late_payment_is_to_be_refunded() {
     assert_has(&transfer(&service, &unpaid, "0", "14.60").await.has_status(200).text, &["a refund of €14.60"]);
     let confirmed = [("what", "paid"), ("before", "0"), ("amount", "14.60"), ("method", "transfer"), ("sure", "yes")];
     book(&service, &unpaid, &confirmed).await.has_status(303);
-    service.shows("/desk/today", "Refunds to pay (1)").await;
-    service.shows(&unpaid.link, "We will refund €14.60.").await;
+    service.shows("/desk/today", "Refunds due (1)").await;
+    service.shows(&unpaid.link, "We’ll refund €14.60.").await;
 }
 
 #[tokio::test]
@@ -160,13 +160,13 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
         transfer(&service, &order, "0", "5,00 €").await.has_status(303);
     }
     wait_for_balance(&service, &order, 500, 960).await;
-    assert_has(&plain_text(&service.desk.opens(&order.desk).await.text), &["Paid €5.00 Open €9.60"]);
+    assert_has(&plain_text(&service.desk.opens(&order.desk).await.text), &["Paid €5.00 Amount due €9.60"]);
     transfer(&service, &order, "0", "6").await.has_status(409);
     for amount in ["five", "0", "-5"] {
-        assert_has(&transfer(&service, &order, "1", amount).await.has_status(422).text, &["is no amount"]);
+        assert_has(&transfer(&service, &order, "1", amount).await.has_status(422).text, &["isn’t a valid amount"]);
     }
     let refund = [("what", "refunded"), ("before", "1"), ("amount", "5.01"), ("method", "cash")];
-    assert_has(&book(&service, &order, &refund).await.has_status(422).text, &["exceed the €5.00"]);
+    assert_has(&book(&service, &order, &refund).await.has_status(422).text, &["refund more than the €5.00"]);
     book(&service, &order, &[("what", "reversed"), ("before", "0"), ("cents", "500")]).await.has_status(303);
     wait_for_balance(&service, &order, 0, 1460).await;
 
@@ -183,7 +183,7 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
     service.submits(&order.desk, &[("to", "cancelled"), ("sure", "yes")]).await;
     mark("refunded", "1460").await;
     mark("refunded", "1460").await;
-    assert_has(&plain_text(&service.desk.opens(&order.desk).await.text), &["Paid €14.60 Refunded €14.60 Open €0.00"]);
+    assert_has(&plain_text(&service.desk.opens(&order.desk).await.text), &["Paid €14.60 Refunded €14.60 Amount due €0.00"]);
 
     // One action hands over and takes the payment, also if its first attempt ended after the booking.
     let handover = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "cash")];
@@ -191,7 +191,7 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
         let order = PlacedOrder::place(&service, &[(1, 1)], None).await;
         book(&service, &order, &handover).await.has_status(409);
         order.advance(&service, "packed").await;
-        service.shows(&order.desk, "Hand over and mark as paid").await;
+        service.shows(&order.desk, "Mark as collected and paid").await;
         assert_has(
             &plain_text(&service.shows(&order.link, "collect them by").await.text),
             &["Corner Books Marktplatz 1"],
@@ -214,18 +214,18 @@ async fn the_customer_of_an_unpaid_order_gets_its_credit_note_and_the_reduced_am
     order.advance(&service, "packed").await;
     order.advance(&service, "shipped").await;
     let (text, attachments) = mail(&service, EMAIL, "Order sent").await;
-    assert_has(&text, &["Attached: Invoice ", "Still to pay: €25.30", "To reach us by: ", "Pay to account 12345."]);
+    assert_has(&text, &["Attached: Invoice ", "Amount due: €25.30", "To reach us by: ", "Pay to account 12345."]);
     assert_eq!(attachments, 1);
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
     service.submits(&format!("{}/record", order.desk), &returned).await;
     let (text, attachments) = mail(&service, EMAIL, "Your credit note").await;
-    assert_has(&text, &["Attached: Credit note ", "Credited: €10.70", "Still to pay: €14.60"]);
+    assert_has(&text, &["Attached: Credit note ", "Credited: €10.70", "Amount due: €14.60"]);
     assert_eq!(attachments, 1);
     let page = plain_text(&service.shows(&order.link, "Credited").await.text);
-    assert_has(&page, &["You pay by invoice. Still to pay €14.60", "Total €25.30"]);
+    assert_has(&page, &["You’re paying by invoice. Amount due €14.60", "Total €25.30"]);
     wait_for_balance(&service, &order, 0, 1460).await;
 
     // The mail server refuses a customer's address.
     let refused = place(&service, "unknown@example.org", None).await;
-    service.shows(&refused.link, "We could not deliver an e-mail to unknown@example.org.").await;
+    service.shows(&refused.link, "We couldn’t deliver an email to unknown@example.org.").await;
 }

@@ -19,15 +19,15 @@ async fn start(variables: &[(&str, &str)], settings: &[(&str, &str)]) -> Service
 async fn settings_that_can_not_be_meant_are_refused_with_their_cause() {
     let service = start(&[], &[]).await;
     for (name, value, cause) in [
-        ("country", "", "The tax rates need the shop"),
-        ("country", "UK", "Write GB for United Kingdom"),
-        ("vat", "DE 7\r\nDE 19", "DE has two lines"),
+        ("country", "", "To use tax rates, choose your shop’s country"),
+        ("country", "UK", "Use GB for United Kingdom"),
+        ("vat", "DE 7\r\nDE 19", "DE has two rates"),
         ("vat", "DE 7\r\nDE 9 from 01-01-27", "four digits"),
         ("vat", "DE 7\r\nDE 9 from 27-01-01", "four digits"),
-        ("vat", "DE 7 from 2999-01-01", "no rate for today"),
-        ("vat", "DE 0.07", "Is 7 % meant?"),
-        ("vat", "DE 7\r\nUS-XY 5", "no state or province of United States"),
-        ("time_zone", "Mars", "is no time zone"),
+        ("vat", "DE 7 from 2999-01-01", "no current tax rate"),
+        ("vat", "DE 0.07", "did you mean 7%?"),
+        ("vat", "DE 7\r\nUS-XY 5", "isn’t a recognised state or province for United States"),
+        ("time_zone", "Mars", "isn’t a recognised time zone"),
     ] {
         let refusal = service.posts("/desk/settings", &[(name, value)]).await;
         assert_has(&plain_text(&refusal.has_status(422).text), &[cause]);
@@ -40,10 +40,10 @@ async fn settings_that_can_not_be_meant_are_refused_with_their_cause() {
         let info = service.shop.customer().get("/api/v1/shop").await;
         assert_eq!(info.json()["delivery"][0]["price_cents"], 390, "{pasted}");
     }
-    service.shows("/desk/today", "The shop has no time zone").await;
+    service.shows("/desk/today", "You haven’t set a time zone").await;
     service.submits("/desk/settings", &[("time_zone", "Europe/Berlin")]).await;
     service.shows("/desk/reports", "Time zone: Europe/Berlin").await;
-    assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["has no time zone"]);
+    assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["haven’t set a time zone"]);
 }
 
 #[tokio::test]
@@ -108,7 +108,7 @@ async fn an_order_without_tax_names_the_reason() {
             &order.pack_and_read_invoice(&service).await.to_lowercase(),
             &[&reason.replace('-', " "), "€11.00 €0.00 €11.00"],
         );
-        assert_has(&service.posts(&path, &[("reason", "")]).await.has_status(409).text, &["has its invoice"]);
+        assert_has(&service.posts(&path, &[("reason", "")]).await.has_status(409).text, &["has already been invoiced"]);
     }
     let to_switzerland = PlacedOrder::place(&service, &[(2, 1)], Some(address("8001", "CH"))).await;
     assert_has(&to_switzerland.pack_and_read_invoice(&service).await.to_lowercase(), &["tax-free export"]);
@@ -126,7 +126,7 @@ async fn an_order_without_tax_names_the_reason() {
     service.shows(&with_lamp.desk, "DE standard").await;
     let without_number =
         service.posts(&format!("{}/exemption", with_lamp.desk), &[("reason", "intra-community")]).await;
-    assert_has(&without_number.has_status(409).text, &["An invoice with this reason needs"]);
+    assert_has(&without_number.has_status(409).text, &["This exemption needs the customer’s VAT number"]);
 }
 
 #[tokio::test]
@@ -134,7 +134,7 @@ async fn a_shop_in_japan_has_whole_yen() {
     let service =
         start(&[("SHOP_CURRENCY", "JPY")], &[("country", "JP"), ("vat", "JP 10"), ("delivery", "JP 350")]).await;
     let refusal = service.posts("/desk/settings", &[("delivery", "JP 350.50")]).await;
-    assert_has(&refusal.has_status(422).text, &["this currency has no decimals"]);
+    assert_has(&refusal.has_status(422).text, &["this currency has no decimal places"]);
     let order = PlacedOrder::place(&service, &[(3, 1)], None).await;
     assert_has(&order.pack_and_read_invoice(&service).await, &["¥1,122 ¥112 ¥1,234"]);
     assert_eq!(invoiced(&service).await, ["10,1122,112,1234,JPY,JP,,on-receipt,,,"]);
@@ -144,7 +144,7 @@ async fn a_shop_in_japan_has_whole_yen() {
 async fn a_shop_in_the_united_states_adds_the_tax_of_the_state() {
     let settings = [("country", "US"), ("region", "New York"), ("vat", "US 8.875\nUS OR 0"), ("delivery", "US 4")];
     let service = start(&[("SHOP_CURRENCY", "USD")], &settings).await;
-    service.shows("/desk/today", "usually add it at the checkout").await;
+    service.shows("/desk/today", "usually add it at checkout").await;
     service.submits("/desk/settings", &[("tax_mode", "added")]).await;
     assert_eq!(service.shop.customer().get("/api/v1/shop").await.json()["adds_tax"], true);
     let to = |city, state, zip| json!({"street": "1 Sample Road", "city": city, "region": state, "postal_code": zip, "country": "US"});

@@ -25,12 +25,12 @@ async fn cash_is_taken_only_after_the_payment_page_is_closed() {
     let session = shop.session(&order).await;
 
     shop.stripe.inject(Fault::RateLimit, Operation::ExpireSession, Times::UntilCleared);
-    assert_has(&order.submit(service, "/record", &PAY_IN_SHOP).await, &["Take no money yet"]);
+    assert_has(&order.submit(service, "/record", &PAY_IN_SHOP).await, &["Don’t take any money yet"]);
     takes_cash(service, &order).await.has_status(409);
     shop.stripe.clear_faults();
-    service.desk.wait_for_text(&order.desk, &["The customer pays in the shop"]).await;
+    service.desk.wait_for_text(&order.desk, &["The customer will pay in the shop"]).await;
     assert!(!shop.stripe.pay(&session.id), "the page is closed");
-    assert_has(&shop.page(&order).await, &["You pay for this order in our shop"]);
+    assert_has(&shop.page(&order).await, &["Please pay for this order in our shop"]);
 
     takes_cash(service, &order).await.has_status(303);
     assert_has(&order.pack_and_read_invoice(service).await, &["€10.70", "Paid"]);
@@ -68,7 +68,7 @@ async fn the_picking_list_says_which_copies_were_put_aside() {
     service.desk.opens(PUT_ASIDE).await.has_text(&["There is nothing to put aside."]);
     let picks = service.desk.opens("/desk/orders/pick").await;
     picks.has_text(&["A1 1 The Quiet Comma", "Put aside 2 Badger Learns to Read", "Put aside 2 The Lighthouse Ledger"]);
-    service.desk.opens(&marked).await.has_text(&["All its books are put aside."]);
+    service.desk.opens(&marked).await.has_text(&["All the books for this order have been put aside."]);
     cancels(&service, &marked).await;
     service.desk.wait_for_text("/desk/today", &["To put back on the shelf (1)"]).await;
 }
@@ -81,7 +81,7 @@ async fn a_note_is_for_staff_and_is_erased_with_the_customer() {
     let draft = hidden(&service.desk.opens(&order.desk).await.text, "draft").expect("a form");
     let path = format!("{}/notes", order.desk);
     let long = "x".repeat(1001);
-    service.posts(&path, &[("draft", &draft), ("text", &long)]).await.has_status(422).has_text(&["1 to 1,000", &long]);
+    service.posts(&path, &[("draft", &draft), ("text", &long)]).await.has_status(422).has_text(&["between 1 and 1,000", &long]);
 
     let mistake = order.submit(&service, "/notes", &[("draft", &draft), ("text", "Wrong order")]).await;
     let removed =
@@ -112,7 +112,7 @@ async fn a_box_that_is_sent_again_after_undo_says_that_nothing_was_booked() {
     clerk.presses(&clerk.presses(&scanned, "book").await, "undo-receipt").await;
 
     let again = clerk.presses(&scanned, "book").await;
-    again.has_status(409).has_text(&["This delivery was undone, so nothing was booked."]);
+    again.has_status(409).has_text(&["This delivery was undone earlier, so nothing has been added to stock."]);
     assert_lacks_wording(&plain_text(&again.text), &["Received:"]);
     assert_eq!(lines_of(&again), "open 2:0:4");
     clerk.presses(&again, "book").await.has_text(&["Received: 2 copies"]);

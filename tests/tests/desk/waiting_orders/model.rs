@@ -49,7 +49,7 @@ pub(super) enum ShopStep {
     CustomerCancelsCopy(usize, Book),
     StaffCancelCopy(usize, Book),
     DamagedCopy(usize, Book),
-    /// "Send what is here".
+    /// "Split the order".
     Split(usize),
     HandOver(usize),
     /// A copy of the order that was handed over last comes back.
@@ -153,7 +153,7 @@ impl<'a> Model<'a> {
         // Each line on order has one copy.
         let lines: u32 = self.on_order.values().sum();
         let page = plain_text(&self.service.desk.opens("/desk/to-order").await.text);
-        if page.contains(&format!("On order {lines} ")) {
+        if page.contains(&format!("Incoming {lines} ")) {
             Ok(promised)
         } else {
             Err(format!("{lines} are on order: {page}"))

@@ -51,12 +51,12 @@ async fn books_from_the_shelf_do_not_wait_for_a_preorder() {
     let service = start().await;
     service.submits("/desk/settings", &[("delivery", "DE 3.90; 0.00 from 30.00")]).await;
     let guest = Guest::with_cart(&service, &[(1, 2), (PREORDER, 1)]).await;
-    guest.0.opens("/cart").await.has_text(&["You get two orders.", "Each order has its own delivery price"]);
+    guest.0.opens("/cart").await.has_text(&["We’ll split this into two orders.", "Delivery is charged for each order"]);
     let page = guest.reviews().await;
     page.has_text(&[
-        "You get two orders.",
+        "We’ll split this into two orders.",
         "First order: 2 × The Lighthouse Ledger, for €48.00 with free delivery.",
-        "Later order: 1 × Badger Learns to Read, for €17.90, of which €3.90 is delivery.",
+        "Later order: 1 × Badger Learns to Read, for €17.90 including €3.90 delivery.",
     ]);
     let bought = guest.sends(&page, &[]).await;
     assert_eq!(guest.sends(&page, &[]).await.header("location"), bought.has_status(303).header("location"));
@@ -68,15 +68,15 @@ async fn books_from_the_shelf_do_not_wait_for_a_preorder() {
         .0
         .opens(&first.link)
         .await
-        .has_text(&["To reach us by", "Order A2 has 1 × Badger Learns to Read, for €17.90."]);
-    let mail = service.mail(EMAIL, "This order has your books that come later").await;
+        .has_text(&["To reach us by", "Order A2 contains 1 × Badger Learns to Read, for €17.90."]);
+    let mail = service.mail(EMAIL, "We’ve put the books that are coming later in this separate order").await;
     let later = PlacedOrder::from_link(&service, &service.link(&mail)).await.json;
     assert_eq!((later["total_cents"].as_u64(), later["pay_by_ms"].is_u64()), (Some(1790), false));
 
     first.advance(&service, "cancelled").await;
-    service.mail(EMAIL, "This does not cancel your order of the books that come later").await;
+    service.mail(EMAIL, "This doesn’t cancel your separate order for the books that are coming later").await;
     wait_for_stock(&service.shop, &[2, 0, 0]).await;
-    service.desk.wait_for_text("/desk/orders", &["Waiting 1"]).await;
+    service.desk.wait_for_text("/desk/orders", &["Awaiting stock 1"]).await;
 }
 
 #[tokio::test]
@@ -84,8 +84,8 @@ async fn today_lists_the_mixed_orders_of_staff_and_programs() {
     let service = start().await;
     orders_for(&service, "tom", &[LEDGER, COMMA], &[]).await;
     let mixed = orders_for(&service, "elif", &[LEDGER, BADGER], &[]).await;
-    service.desk.wait_for_text("/desk/today", &["Books held for a long wait (1)"]).await;
-    service.desk.opens(&mixed).await.has_text(&["This order holds books that could be sold"]);
+    service.desk.wait_for_text("/desk/today", &["Stock tied up by long waits (1)"]).await;
+    service.desk.opens(&mixed).await.has_text(&["This order is tying up books that could be sold"]);
 
     let till = ApiClient::new(&service, "Till", "seller").await;
     let order = read(&till, number_in(&mixed)).await;
@@ -96,7 +96,7 @@ async fn today_lists_the_mixed_orders_of_staff_and_programs() {
     let second = read(&till, &first["split_into"][0]).await;
     assert_eq!((&first["is_waiting"], &second["is_waiting"]), (&json!(false), &json!(true)));
     assert_eq!(second["split_from"], first["number"]);
-    assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["Books held for a long wait"]);
+    assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["Stock tied up by long waits"]);
 }
 
 #[tokio::test]
@@ -108,7 +108,7 @@ async fn a_date_that_slips_is_shown_before_ordering() {
     service.submits("/desk/settings", &[("suppliers", "Example Wholesale; orders@example.org; ; 5")]).await;
     let page = guest.sends(&page, &[]).await;
     page.has_status(409)
-        .has_text(&["The date for a book has changed.", "The Quiet Comma : Usually within five working days"]);
+        .has_text(&["The expected date for a book has changed.", "The Quiet Comma : Usually within five working days"]);
     guest.sends(&page, &[]).await.has_status(303);
 }
 
@@ -117,7 +117,7 @@ async fn without_a_list_staff_are_not_told_that_the_supplier_has_a_book() {
     let service = start().await;
     orders_for(&service, "elif", &[COMMA], &[]).await;
     let page = service.desk.opens("/desk/to-order").await;
-    assert_lacks_wording(&plain_text(&page.has_text(&["Not known"]).text), &["Available"]);
+    assert_lacks_wording(&plain_text(&page.has_text(&["Unknown"]).text), &["Available"]);
     service.mail("elif@example.org", "Usually within two working days").await;
 }
 
@@ -128,12 +128,12 @@ async fn the_rest_of_a_split_pays_the_delivery_if_the_first_part_is_cancelled() 
     let first = orders_for(&service, "elif", &[LEDGER, BADGER], &BY_POST).await;
     service.submits(&format!("{first}/split"), &[("copies", "1")]).await;
     assert_eq!(read(&till, "A2").await["total_cents"], 1400);
-    service.desk.opens(&format!("{first}/cancel")).await.has_text(&["the second order costs €3.90 for its delivery"]);
+    service.desk.opens(&format!("{first}/cancel")).await.has_text(&["delivery of the second order will cost €3.90"]);
     service.submits(&format!("{first}/withdrawal"), &[("item", "1"), ("date", &in_days(0))]).await;
     cancels(&service, &first).await;
-    service.mail("elif@example.org", "The delivery is now charged with the second order").await;
+    service.mail("elif@example.org", "The delivery charge now moves to the second order").await;
     let link = service.link(&service.mail("elif@example.org", "This is the rest of order A1").await);
-    service.desk.opens(&link).await.has_text(&["this order now includes the delivery of €3.90"]);
+    service.desk.opens(&link).await.has_text(&["this order now includes the delivery charge of €3.90"]);
     receives(&service, &[BADGER]).await;
     assert_eq!(till.repeats("/orders/A2/pack", &json!({})).await["documents"][0]["gross_cents"], 1790);
 }
@@ -143,7 +143,7 @@ async fn a_replacement_keeps_the_delivery_that_was_no_longer_free() {
     let settings = [SUPPLIERS, ("delivery", "DE 3.90; 0.00 from 30.00")];
     let service = Service::start_with_settings(small_shop(), ORDERABLE_STOCK, &settings).await;
     let order = orders_for(&service, "elif", &[LEDGER, BADGER], &BY_POST).await;
-    let link = service.link(&service.mail("elif@example.org", "We order it for you").await);
+    let link = service.link(&service.mail("elif@example.org", "On order").await);
     service.posts_as_guest(303, &format!("{link}/cancel"), &[("keep", "1:0"), ("total", "1790")]).await;
     receives(&service, &[BADGER]).await;
     service.submits(&format!("{order}/replace"), &[("4", "1")]).await;

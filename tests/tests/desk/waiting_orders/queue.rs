@@ -128,7 +128,7 @@ async fn no_customer_is_asked_to_pay_for_a_copy_that_a_count_did_not_find() {
     let second = orders_for(&service, "tom", &[BADGER], &[("payment", "in-advance")]).await;
     receives(&service, &[BADGER]).await;
     service.submits("/desk/books/4", &[("key", "count"), ("what", "count"), ("value", "0")]).await;
-    service.desk.wait_for_text(&first, &["A count did not find a copy of this order"]).await;
+    service.desk.wait_for_text(&first, &["A copy for this order was missing in a stock count"]).await;
 
     let other_book = service.follows("/desk/books/2", &[("key", "found"), ("what", "count"), ("value", "1")]).await;
     other_book.has_text(&["1 counted, 1 ordered, 0 for sale."]);
@@ -138,7 +138,7 @@ async fn no_customer_is_asked_to_pay_for_a_copy_that_a_count_did_not_find() {
     service.posts(&second, &[("to", "packed")]).await.has_status(409);
     tests::counter::wait_for_stock(&service.shop, &[5, 1, 0, 0]).await;
     for customer in ["elif@example.org", "tom@example.org"] {
-        assert!(service.subjects(customer).iter().all(|subject| !subject.contains("please pay")), "{customer}");
+        assert_lacks_wording(&service.subjects(customer).join("\n"), &["payment is due", "awaiting payment"]);
     }
 }
 
@@ -150,7 +150,7 @@ async fn a_copy_that_comes_in_at_a_catalog_is_kept_for_the_waiting_order() {
     let newcomer = service.shop.customer();
     assert!(newcomer.buys(4, 2).await.is_err());
     newcomer.buys(4, 1).await.expect("one copy is spare");
-    service.mail("elif@example.org", "All books of your order have reached us").await;
+    service.mail("elif@example.org", "all the books in your order have arrived at the shop").await;
 }
 
 #[tokio::test]
@@ -166,13 +166,13 @@ async fn an_order_whose_copy_goes_missing_after_the_request_to_pay_does_not_laps
 
     service.submits("/desk/books/4", &[("key", "count"), ("what", "count"), ("value", "0")]).await;
     let page = shop.page(&order).await;
-    assert_has(&page, &["a book of this order is missing from our shelf"]);
+    assert_has(&page, &["a book in this order is missing from our shelves"]);
     assert_lacks_wording(&page, &["the end of "]);
     shop.stripe.advance_clock(std::time::Duration::from_hours(50));
-    receives(service, &[BADGER]).await.has_text(&["Put aside for A1.", "please ring: A1"]);
+    receives(service, &[BADGER]).await.has_text(&["Put aside for A1.", "for A1, but no email will be sent, so please call instead"]);
     assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["Being paid online"]);
-    service.shop.customer().wait_for_text(&order.link, &["Please contact us to pay."]).await;
-    service.desk.opens(&order.desk).await.has_text(&["it is not cancelled by itself", "Paid in the shop instead"]);
+    service.shop.customer().wait_for_text(&order.link, &["Please contact us to arrange payment."]).await;
+    service.desk.opens(&order.desk).await.has_text(&["this order won’t be cancelled automatically", "Take payment in the shop instead"]);
 }
 
 #[tokio::test]
@@ -183,7 +183,7 @@ async fn staff_postpone_or_give_up_a_copy_that_a_count_did_not_find() {
     let chosen = ("order", order.short_number());
 
     service.posts("/desk/to-order/titles/1", &[chosen, ("day", &in_days(10))]).await.has_text(&["Saved for A1."]);
-    service.mail(EMAIL, "The date for your books has changed").await;
+    service.mail(EMAIL, "The date we’re expecting your books has changed").await;
     service.posts("/desk/to-order/titles/1?what=unobtainable", &[chosen]).await.has_text(&["Saved for A1."]);
     assert_has(&order.pack_and_read_invoice(&service).await, &["Total to pay €24.00"]);
     tests::counter::wait_for_stock(&service.shop, &[0, 0, 0, 0]).await;
