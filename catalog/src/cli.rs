@@ -55,7 +55,7 @@ enum Command {
     ///
     /// A table needs a column isbn, sku or id; a new book also needs a title and a price. If any row is bad, nothing is imported.
     ///
-    /// Example: `bookend catalog import --check books.xlsx`. More: `docs/catalog-commands.md` and `docs/imports.md`.
+    /// Example: `bookend catalog import --check books.xlsx`. More: `docs/imports.md` and `docs/imports.md`.
     Import {
         /// The file.
         file: PathBuf,
@@ -110,7 +110,7 @@ enum Command {
     },
     /// Write a file of invented books for `import`. The same seed gives the same books.
     ///
-    /// More: `docs/catalog-commands.md`.
+    /// More: `docs/imports.md`.
     Generate(generate::Generate),
     /// Write the catalog as CSV, with the columns of `import`. Spreadsheets open the file right.
     ///

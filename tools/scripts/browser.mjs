@@ -71,7 +71,7 @@ export async function saveSettings(page, shop, settings) {
 /**
  * Places an order through the API.
  * @param {string} shop
- * @param {{lines: {item: number, quantity: number}[], customer?: object}} order
+ * @param {{lines: {item: number, quantity: number, wait?: boolean}[], customer?: object}} order
  * @returns {Promise<{number: number, uuid: string}>}
  */
 export async function placeOrder(shop, order) {

@@ -1,5 +1,5 @@
-// Takes the README's pictures of the storefront and the desk. runme.sh runs this in a sandbox, whose address and data directory are
-// in the environment:
+// Takes the pictures of the storefront and the desk for the README and the manual. runme.sh runs this in a sandbox, whose address and
+// data directory are in the environment:
 // pictures.mjs TOOLS PICTURES
 
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -31,8 +31,17 @@ const SETTINGS = {
   delivery: 'DE 3.90; 0 from 30',
   vat: 'DE 7',
   tax_number: 'DE123456789',
+  suppliers: 'Example Wholesale; orders@example.org; 17:00; 2',
 };
 const ADDRESS = { street: 'Lindenweg 4', postal_code: '04109', city: 'Leipzig', country: 'DE' };
+
+/** A bookseller's own file. The last two books have to be ordered. */
+const BOOKS = `isbn,title,authors,topic,price,units,supply
+9780141439587,Emma,Jane Austen,novels,9.00,3,
+9780141441146,Jane Eyre,Charlotte Brontë,novels,8.50,2,
+9780141439549,Middlemarch,George Eliot,novels,11.00,0,Example Wholesale
+9780141439556,Wuthering Heights,Emily Brontë,novels,8.00,0,Example Wholesale
+`;
 
 /**
  * The orders of a morning, oldest first. Items are books of the opening stock.
@@ -68,13 +77,38 @@ async function handleOrder(page, { name, items, isDelivery, steps }) {
 }
 
 /**
- * Saves the visible part of a page.
+ * Uploads `BOOKS`, and waits for the result of the check.
  * @param {Page} page
- * @param {string} path
+ */
+async function checkBooks(page) {
+  const file = join(tools, 'books.csv');
+  await writeFile(file, BOOKS);
+  await page.goto(`${shop}/desk/imports`);
+  await (await page.waitForSelector('input[type=file]'))?.uploadFile(file);
+  await pressed(page, '#upload .primary');
+  await page.waitForSelector('main form .primary');
+}
+
+/**
+ * Orders a book that the shop has to get from its supplier.
+ * @param {string} title
+ * @param {string} name of the customer
+ */
+async function orderMissingBook(title, name) {
+  const find = async () => (await (await fetch(`${shop}/api/v1/books?q=${encodeURIComponent(title)}`)).json()).items[0];
+  let book;
+  do book = await find();
+  while (book?.title !== title);
+  await placeOrder(shop, { lines: [{ item: book.id, quantity: 1, wait: true }], customer: { name, email: 'customer@example.org' } });
+}
+
+/**
+ * Saves the visible part of the open page.
+ * @param {Page} page
  * @param {string} name
  */
-async function takePicture(page, path, name) {
-  await page.goto(shop + path, { waitUntil: 'networkidle2' });
+async function takePicture(page, name) {
+  await page.waitForNetworkIdle({ concurrency: 2 });
   // Covers are loaded lazily, so the page is ready before they are.
   await page.$$eval('img', (images) => {
     const visible = images.filter((image) => image.getBoundingClientRect().top < window.innerHeight);
@@ -95,14 +129,28 @@ try {
     { name: 'prefers-color-scheme', value: 'light' },
     { name: 'prefers-reduced-motion', value: 'reduce' },
   ]);
-  await takePicture(page, '/', 'storefront.png');
+  await page.goto(shop);
+  await takePicture(page, 'storefront.png');
   await signInAtDesk(page, shop);
   await saveSettings(page, shop, SETTINGS);
   for (const order of ORDERS) await handleOrder(page, order);
   // Without a mail server the outbox empties within seconds.
   do await page.goto(`${shop}/desk/today`);
   while (await page.$('a[href$="waiting-mail"]'));
-  await takePicture(page, '/desk/today', 'desk.png');
+  await takePicture(page, 'desk.png');
+
+  await page.setViewport({ ...VIEWPORT, height: 640 });
+  await checkBooks(page);
+  await takePicture(page, 'import.png');
+  await pressed(page, 'main form .primary');
+  await orderMissingBook('Middlemarch', 'Ada Brandt');
+  await orderMissingBook('Wuthering Heights', 'Paul Moreau');
+  await page.goto(`${shop}/desk/to-order`);
+  await takePicture(page, 'purchasing.png');
+  await page.goto(`${shop}/desk/scan`);
+  for (const isbn of ['9780141439587', '9780141441146']) await page.type('#code', `${isbn}\n`);
+  await page.waitForSelector('.scan-lines li:nth-child(2)');
+  await takePicture(page, 'scan.png');
 } finally {
   await browser.close();
 }

@@ -176,7 +176,7 @@ fn describe_vocabularies(column: &str, samples: &[Sample]) -> String {
             let promise = match promises[place] {
                 Promise::Soon => "expected with the next delivery",
                 Promise::NoDate => "no date yet",
-                Promise::Never => "can't be had any more",
+                Promise::Never => "no longer available",
             };
             format!("    {title:?} ({cell:?}): {promise}")
         }));
