@@ -35,7 +35,7 @@ async fn a_new_member_has_an_account_page_and_can_sign_out_and_in_again() {
     let member = browser.cookie.clone();
     let out = browser.posts("/sign-out", &account, &[]).await;
     let page = browser.follows(&out).await;
-    assert!(page.body.contains("You are signed out") && page.body.contains("autocomplete=\"current-password\""));
+    assert!(page.body.contains("You’ve been signed out") && page.body.contains("autocomplete=\"current-password\""));
     assert!(browser.cookie != member && browser.cookie != guest, "each sign-in or sign-out starts a new session");
     let signed_in = browser.enters("/sign-in", &GOOD).await;
     assert_eq!((signed_in.status, signed_in.header("location")), (303, "/account"));
@@ -77,23 +77,23 @@ async fn a_guests_cart_is_merged_into_the_members_and_the_page_says_so() {
     guest.puts_in(1, 1).await;
     guest.puts_in(3, 1).await;
     let page = guest.opens("/sign-in?next=/checkout").await;
-    assert!(page.body.contains("Your cart comes along"), "{}", page.body);
+    assert!(page.body.contains("We’ll keep what’s in your cart"), "{}", page.body);
     let fields = [GOOD[0], GOOD[1], ("next", "/checkout")];
     let signed_in = guest.posts("/sign-in", &page, &fields).await;
     assert_eq!(signed_in.header("location"), "/checkout?joined=1-1-2");
     let checkout = guest.follows(&signed_in).await;
     assert!(checkout.body.contains("are now in your account’s cart") && checkout.body.contains("5 items"));
-    let merge_notice = "You had 1 here and 2 in your account: 3 now.";
+    let merge_notice = "You added 1 as a guest and had 2 in your account, so you now have 3.";
     assert!(
         checkout.body.contains(merge_notice) && checkout.body.contains("href=\"/cart#quantity-1\""),
         "{}",
         checkout.body
     );
     let cart = guest.opens("/cart?joined=1-1-2.3-1-1.nonsense").await;
-    assert!(!cart.body.contains(" in your account: "), "a malformed query shows no merge notice");
+    assert!(!cart.body.contains(" in your account, so "), "a malformed query shows no merge notice");
     let cart = guest.opens("/cart?joined=1-1-2.3-1-1").await;
     assert!(cart.body.contains(merge_notice) && cart.body.contains("href=\"#quantity-1\""), "{}", cart.body);
-    assert_eq!(cart.body.matches(" in your account: ").count(), 1, "only notices that match the cart are shown");
+    assert_eq!(cart.body.matches(" in your account, so ").count(), 1, "only notices that match the cart are shown");
     assert_eq!(quantities(&guest.opens("/cart").await), [(1, 3), (2, 1), (3, 1)]);
     assert_eq!(quantities(&home.opens("/cart").await), [(1, 3), (2, 1), (3, 1)]);
     let fields = [("key", checkout.field("key")), ("total", checkout.field("total"))];
@@ -118,10 +118,14 @@ async fn a_member_with_a_book_in_both_carts_is_shown_the_sum_until_they_change_i
     let signed_in = guest.enters("/sign-in", &GOOD).await;
     assert_eq!(signed_in.header("location"), "/cart?joined=1-2-3");
     let cart = guest.follows(&signed_in).await;
-    assert!(cart.body.contains("You had 2 here and 3 in your account: 5 now."), "{}", cart.body);
+    assert!(
+        cart.body.contains("You added 2 as a guest and had 3 in your account, so you now have 5."),
+        "{}",
+        cart.body
+    );
     guest.posts("/cart/items/1", &cart, &[("quantity", "3")]).await;
     let cart = guest.opens("/cart?joined=1-2-3").await;
-    assert!(!cart.body.contains("You had 2 here"), "{}", cart.body);
+    assert!(!cart.body.contains("You added 2 as a guest"), "{}", cart.body);
 }
 
 #[actix_web::test]
@@ -154,32 +158,40 @@ async fn errors_are_in_a_focused_summary_with_links_to_the_fields() {
     Browser::new(&stage).enters("/sign-up", &GOOD).await;
     let mut browser = Browser::new(&stage);
     for (path, fields, status, words) in [
-        ("/sign-in", [("email", "ada"), ("password", "short")], 422, "href=\"#password\">A password has at least 8"),
-        ("/sign-in", [("email", "ada"), ("password", "correct horse")], 422, "href=\"#email\">Enter an e-mail address"),
+        (
+            "/sign-in",
+            [("email", "ada"), ("password", "short")],
+            422,
+            "href=\"#password\">Your password must be between 8",
+        ),
+        ("/sign-in", [("email", "ada"), ("password", "correct horse")], 422, "href=\"#email\">Enter an email address"),
         (
             "/sign-in",
             [GOOD[0], ("password", "battery staple")],
             401,
-            "href=\"#email\">The e-mail address or the password is wrong",
+            "href=\"#email\">The email address or password is incorrect",
         ),
         (
             "/sign-in",
             [("email", "bob@example.org"), GOOD[1]],
             401,
-            "href=\"#email\">The e-mail address or the password is wrong",
+            "href=\"#email\">The email address or password is incorrect",
         ),
         (
             "/sign-up",
             [GOOD[0], ("password", "battery staple")],
             409,
-            "href=\"#email\">This e-mail address already has an account",
+            "href=\"#email\">There’s already an account with this email address",
         ),
-        ("/sign-up", [("email", ""), ("password", "")], 422, "href=\"#email\">Enter an e-mail address"),
+        ("/sign-up", [("email", ""), ("password", "")], 422, "href=\"#email\">Enter an email address"),
     ] {
         let answer = browser.enters(path, &fields).await;
         assert_eq!(answer.status, status, "{path} {fields:?}");
         assert!(answer.body.contains(words), "{path} {fields:?}: {}", answer.body);
-        assert!(answer.body.contains("<title>Please look again") && answer.body.contains("tabindex=\"-1\" autofocus"));
+        assert!(
+            answer.body.contains("<title>Please check the details")
+                && answer.body.contains("tabindex=\"-1\" autofocus")
+        );
         assert!(!answer.body.contains(fields[1].1) || fields[1].1.is_empty(), "a password is never shown again");
         assert_eq!(answer.cookie(), "", "no session was started");
     }
@@ -195,7 +207,7 @@ async fn after_too_many_guesses_the_page_asks_the_visitor_to_wait() {
         assert_eq!(browser.posts("/sign-in", &page, &[GOOD[0], ("password", "battery staple")]).await.status, 401);
     }
     let slow = browser.posts("/sign-in", &page, &GOOD).await;
-    assert_eq!((slow.status, slow.body.contains("Too many attempts")), (429, true), "{slow:?}");
+    assert_eq!((slow.status, slow.body.contains("There have been too many attempts")), (429, true), "{slow:?}");
     assert!(slow.header("retry-after").parse::<u64>().is_ok_and(|seconds| seconds >= 1), "{slow:?}");
 }
 
@@ -206,12 +218,8 @@ async fn another_password_ends_other_sessions_and_a_wrong_one_changes_nothing() 
     let made = browser.enters("/sign-up", &GOOD).await;
     let page = browser.follows(&made).await;
     for (fields, status, words) in [
-        (
-            [("old", "battery staple"), ("new", "battery staple")],
-            401,
-            "href=\"#old\">That is not your current password",
-        ),
-        ([("old", "correct horse"), ("new", "short")], 422, "href=\"#new\">A password has at least 8"),
+        ([("old", "battery staple"), ("new", "battery staple")], 401, "href=\"#old\">That isn’t your current password"),
+        ([("old", "correct horse"), ("new", "short")], 422, "href=\"#new\">Your password must be between 8"),
         ([("old", ""), ("new", "battery staple")], 401, "href=\"#old\""),
     ] {
         let answer = browser.posts("/account/password", &page, &fields).await;
@@ -220,7 +228,7 @@ async fn another_password_ends_other_sessions_and_a_wrong_one_changes_nothing() 
     let before = browser.cookie.clone();
     let fields = [("old", "correct horse"), ("new", "battery staple")];
     let changed = browser.posts("/account/password", &page, &fields).await;
-    assert!(browser.follows(&changed).await.body.contains("Your password was changed"));
+    assert!(browser.follows(&changed).await.body.contains("Your password has been changed"));
     let old = Browser::with_cookie(&stage, &before).opens("/account").await;
     assert_eq!(old.header("location"), "/sign-in?next=%2Faccount", "the session from before is over");
     assert_eq!(Browser::new(&stage).enters("/sign-in", &GOOD).await.status, 401);

@@ -32,7 +32,7 @@ async fn buy_now_orders_that_book_for_a_customer_and_leaves_the_cart_alone() {
         browser.posts("/books/1/checkout", &book, &[("key", "k"), ("price", "1000"), ("quantity", "2")]).await;
     assert_eq!((pressed.header("location"), stage.world.orders()), (TWO_COPIES, 0));
     let page = browser.follows(&pressed).await;
-    assert!(page.body.contains("Order and pay €20.00"), "{}", page.body);
+    assert!(page.body.contains("Place order (€20.00 to pay)"), "{}", page.body);
     let bought = orders(&mut browser, TWO_COPIES, &page, &[]).await;
     assert!(browser.follows(&bought).await.body.contains("Ann Lee"));
     assert_eq!(orders(&mut browser, TWO_COPIES, &page, &[]).await.header("location"), bought.header("location"));
@@ -50,7 +50,8 @@ async fn a_new_price_is_shown_first_but_a_retry_finds_its_order() {
     set_price(&stage, 1100).await;
     let refused = orders(&mut browser, TWO_COPIES, &page, &[]).await;
     assert_eq!((refused.status, stage.world.orders(), refused.field("key")), (409, 0, page.field("key")));
-    for words in ["cost €10.00</a> when you last looked, and costs €11.00 now.", "Order and pay €22.00", "Ann Lee"]
+    for words in
+        ["cost €10.00</a> when you last looked, but now costs €11.00.", "Place order (€22.00 to pay)", "Ann Lee"]
     {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }
@@ -83,7 +84,7 @@ async fn fewer_copies_can_be_taken_at_the_checkout() {
     assert!(refused.status == 409 && refused.body.contains("Only 1 left."), "{refused:?}");
     stage.world.refusals.lock().expect("no panic").clear();
     let one = orders(&mut browser, TWO_COPIES, &refused, &[("mend", "1 1")]).await;
-    for words in ["action=\"/checkout?book=1&#38;quantity=1\"", "Order and pay €10.00", "Ann Lee"] {
+    for words in ["action=\"/checkout?book=1&#38;quantity=1\"", "Place order (€10.00 to pay)", "Ann Lee"] {
         assert!(one.body.contains(words), "{words}: {}", one.body);
     }
     assert_eq!(orders(&mut browser, "/checkout?book=1&quantity=1", &one, &[]).await.status, 303);
@@ -101,7 +102,7 @@ async fn a_gift_has_a_customer_and_is_given_when_its_order_exists() {
     let pressed = first.posts(&list, &page, &[("do", "review"), ("item", "1")]).await;
     let checkout = pressed.header("location");
     let (early, late) = (first.opens(checkout).await, second.opens(checkout).await);
-    assert!(!second.opens(&list).await.body.contains("Given already"), "the checkout takes nothing");
+    assert!(!second.opens(&list).await.body.contains("Already taken"), "the checkout takes nothing");
     set_price(&stage, 1100).await;
     let dearer = orders(&mut first, checkout, &early, &[]).await;
     assert_eq!((dearer.status, stage.world.orders()), (409, 0), "{dearer:?}");
@@ -112,7 +113,7 @@ async fn a_gift_has_a_customer_and_is_given_when_its_order_exists() {
     assert!(given.header("location").starts_with(first.follows(&pressed).await.header("location")));
     let late = orders(&mut second, checkout, &late, &[]).await;
     for refused in [orders(&mut second, checkout, &late, &[]).await, second.opens(checkout).await] {
-        assert!(refused.status == 409 && refused.body.contains("This has already been given"), "{refused:?}");
+        assert!(refused.status == 409 && refused.body.contains("Someone is already giving this book"), "{refused:?}");
     }
     assert_eq!(second.opens(&checkout.replace("book=1", "book=3")).await.status, 422, "it is not on the list");
     assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 1));

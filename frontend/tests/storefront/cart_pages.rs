@@ -63,7 +63,7 @@ async fn changed_quantities_are_saved_by_the_checkout_and_every_other_button() {
     let gone_on = browser.posts("/cart", &cart, &with(("next", "/checkout"))).await;
     assert_eq!(gone_on.header("location"), "/checkout");
     let checkout = browser.follows(&gone_on).await;
-    for words in ["5 items", "Order and pay €50.00"] {
+    for words in ["5 items", "Place order (€50.00 to pay)"] {
         assert!(checkout.body.contains(words), "{words}: {}", checkout.body);
     }
     let typed = [("was-1", "4"), ("quantity-1", "5"), ("was-3", "1"), ("quantity-3", "2")];
@@ -147,14 +147,14 @@ async fn missing_stock_and_changed_prices_are_shown_before_the_customer_pays() {
     let mut browser = Browser::new(&stage);
     browser.puts_in(1, 1).await;
     let cart = browser.puts_in(4, 1).await;
-    let notice = "Changed since you added these books:";
+    let notice = "Something has changed since you added these books:";
     assert!(!cart.body.contains(notice), "{}", cart.body);
     let mut dearer = book(1, "How to get a good grade in 677 in 20 minutes a day.", "distributed systems", 1100, 15);
     dearer.cost.stamp.0 = 2;
     stage.push(&[dearer]).await;
     let changed = browser.posts("/cart/items/4", &cart, &[("quantity", "3")]).await;
     let cart = browser.follows(&changed).await;
-    for words in [notice, "€10.00 when you added it", "€11.00 each", "Only 1 left, and 3 are in your cart"] {
+    for words in [notice, "Was €10.00 when you added it", "€11.00 each", "Only 1 left, but you’ve chosen 3"] {
         assert!(cart.body.contains(words), "{words}: {}", cart.body);
     }
     // A customer who sets the quantity has seen the current price.
@@ -170,16 +170,16 @@ async fn a_change_that_cannot_be_made_says_why_above_the_cart() {
     for (path, fields, status, words) in [
         ("/cart/items/1", [("quantity", "0")], 422, "from 1 to 100"),
         ("/cart/items/1", [("quantity", "x")], 422, "from 1 to 100"),
-        ("/cart/items/2", [("quantity", "1")], 404, "not in your cart any more"),
-        ("/cart/items/2/remove", [("was", "1")], 404, "not in your cart any more"),
-        ("/cart/items", [("item", "5")], 409, "The last copy was just sold"),
+        ("/cart/items/2", [("quantity", "1")], 404, "no longer in your cart"),
+        ("/cart/items/2/remove", [("was", "1")], 404, "no longer in your cart"),
+        ("/cart/items", [("item", "5")], 409, "Sorry, the last copy has just been sold"),
         ("/cart/items", [("item", "999")], 404, "Page not found"),
     ] {
         let answer = browser.posts(path, &cart, &fields).await;
         assert_eq!((answer.status, answer.body.contains(words)), (status, true), "{path} {fields:?}: {answer:?}");
     }
     let most = browser.posts("/cart/items", &cart, &[("item", "1"), ("quantity", "100")]).await;
-    assert_eq!((most.status, most.body.contains("at most 100 of one book")), (409, true), "{most:?}");
+    assert_eq!((most.status, most.body.contains("up to 100 copies of each")), (409, true), "{most:?}");
     assert_eq!(quantities(&browser.opens("/cart").await), [(1, 1)]);
 }
 
@@ -227,7 +227,7 @@ async fn without_the_cart_tier_all_other_pages_work_and_the_cart_explains() {
     let cart = browser.opens("/cart").await;
     assert_eq!((cart.status, cart.header("retry-after")), (503, "1"));
     assert!(
-        cart.body.contains("Carts are unavailable right now") && cart.body.contains("href=\"/cart\">Try again"),
+        cart.body.contains("Your cart is unavailable right now") && cart.body.contains("href=\"/cart\">Try again"),
         "{cart:?}"
     );
     let added = browser.posts("/cart/items", &page, &[("item", "2")]).await;

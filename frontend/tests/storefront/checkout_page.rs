@@ -26,7 +26,7 @@ async fn a_guest_without_javascript_buys_a_book_and_finds_the_receipt_again() {
     let cart = guest.puts_in(3, 2).await;
     assert!(cart.body.contains("name=\"next\" value=\"/checkout\""));
     let checkout = guest.opens("/checkout").await;
-    for words in ["Order and pay €30.00", "No account needed", "sign-in?next=%2Fcheckout"] {
+    for words in ["Place order (€30.00 to pay)", "No account needed", "sign-in?next=%2Fcheckout"] {
         assert!(checkout.body.contains(words), "{words}: {}", checkout.body);
     }
     let bought = presses(&mut guest, &checkout).await;
@@ -51,22 +51,18 @@ async fn a_guest_who_leaves_an_address_finds_the_order_by_its_number_in_any_brow
     let (key, total) = (page.field("key"), page.field("total"));
     let with = |email| [("key", key.as_str()), ("total", total.as_str()), ("email", email)];
     let wrong = guest.posts("/checkout", &page, &with("ada")).await;
-    assert_eq!(
-        (wrong.status, wrong.body.contains("href=\"#email\">Enter an e-mail address")),
-        (422, true),
-        "{wrong:?}"
-    );
+    assert_eq!((wrong.status, wrong.body.contains("href=\"#email\">Enter an email address")), (422, true), "{wrong:?}");
     assert!(wrong.body.contains("value=\"ada\"") && stage.world.orders() == 0);
     let bought = guest.posts("/checkout", &page, &with(" Ada@Example.org ")).await;
     let receipt = guest.follows(&bought).await;
-    assert!(receipt.body.contains("with its number and your e-mail address"), "{}", receipt.body);
+    assert!(receipt.body.contains("using the order number and your email address"), "{}", receipt.body);
     let order = bought.header("location").split('?').next().expect("a path");
     let mut other = Browser::new(&stage);
     for (number, email, status, words) in [
-        ("196", "eve@example.org", 404, "no order with this number and e-mail address"),
-        ("197", "ada@example.org", 404, "no order with this number and e-mail address"),
-        ("mine", "ada@example.org", 422, "looks like B17"),
-        ("196", "ada", 422, "Enter an e-mail address"),
+        ("196", "eve@example.org", 404, "couldn’t find an order with that number and email address"),
+        ("197", "ada@example.org", 404, "couldn’t find an order with that number and email address"),
+        ("mine", "ada@example.org", 422, "order number, such as B17"),
+        ("196", "ada", 422, "Enter an email address"),
     ] {
         let answer = other.posts_as_it_is("/orders", &[("number", number), ("email", email)]).await;
         assert_eq!((answer.status, answer.body.contains(words)), (status, true), "{number} {email}: {answer:?}");
@@ -116,18 +112,18 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
         browser.puts_in(item, 3).await;
     }
     let page = browser.opens("/checkout").await;
-    assert!(!page.body.contains("Not enough copies"));
+    assert!(!page.body.contains("We don’t have enough copies"));
     let three: Quantity = "3".parse().expect("a quantity");
     let short = |item, left| Shortfall { item: ItemId(item), requested: three, left, on_sale: None };
     stage.world.refuse(Refused::Short { lines: vec![short(1, Some(2)), short(3, Some(0))] });
     let refused = presses(&mut browser, &page).await;
     assert_eq!(refused.status, 409, "{refused:?}");
     for words in [
-        "<title>Please look again",
-        "Not enough copies of 2 books: nothing was bought",
+        "<title>Please check the details",
+        "We don’t have enough copies of 2 books, so we haven’t placed your order",
         "tabindex=\"-1\" autofocus aria-labelledby=\"trouble\"",
         "href=\"#mend-1\"",
-        "Only 2 left, and 3 are in your cart",
+        "Only 2 left, but you’ve chosen 3",
         "id=\"mend-1\" formnovalidate name=\"mend\" value=\"1 2\"",
         "href=\"#mend-3\"",
         "Sold out",
@@ -170,7 +166,8 @@ async fn a_price_that_changed_since_the_page_was_seen_is_shown_before_it_is_paid
     becomes_dearer(&stage).await;
     let refused = presses(&mut browser, &page).await;
     assert_eq!((refused.status, stage.world.orders()), (409, 0), "{refused:?}");
-    for words in ["The price has changed: nothing was bought", "Your cart cost €20.00", "costs €22.00 now"] {
+    for words in ["The price has changed, so we haven’t placed your order", "Your cart cost €20.00", "now costs €22.00"]
+    {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }
     assert_eq!(presses(&mut browser, &refused).await.status, 303);
@@ -187,7 +184,11 @@ async fn a_second_tab_learns_that_the_cart_was_ordered() {
     presses(&mut browser, &first).await;
     let refused = presses(&mut browser, &second).await;
     let cart = browser.follows(&refused).await;
-    assert!(cart.body.contains("No new order was placed: your cart was already ordered"), "{}", cart.body);
+    assert!(
+        cart.body.contains("We haven’t placed a new order, because your cart had already been ordered"),
+        "{}",
+        cart.body
+    );
     assert_eq!(stage.world.orders(), 1);
 }
 
@@ -201,7 +202,10 @@ async fn cart_changed_in_another_tab_is_shown_before_purchase() {
     browser.posts("/cart/items/1/remove", &cart, &[]).await;
     let refused = presses(&mut browser, &page).await;
     assert_eq!((refused.status, refused.field("total"), stage.world.orders()), (409, page.field("total"), 0));
-    for words in ["Your cart has changed: nothing was bought", "href=\"#in-cart\">Books were added or removed"] {
+    for words in [
+        "Your cart has changed, so we haven’t placed your order",
+        "href=\"#in-cart\">Since you opened this page, books have been added, removed",
+    ] {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }
     assert_eq!(presses(&mut browser, &refused).await.status, 303);
@@ -219,7 +223,7 @@ async fn retry_finds_the_order_even_after_a_price_change() {
     }
     let lost = presses(&mut browser, &page).await;
     assert_eq!((lost.status, lost.header("retry-after")), (503, "1"), "{lost:?}");
-    assert!(lost.body.contains("you will not buy twice"), "{}", lost.body);
+    assert!(lost.body.contains("your order won’t be placed twice"), "{}", lost.body);
     assert_eq!((lost.field("key"), lost.field("token")), (page.field("key"), page.field("token")));
     for name in ["orderA", "orderB"] {
         stage.world.set_mood(name, ReplicaBehaviour::Well);
@@ -243,7 +247,7 @@ async fn while_no_order_replica_answers_checkout_is_paused_and_the_cart_is_kept(
     }
     let mut browser = Browser::with_cookie(&stage, &cookie);
     let paused = presses(&mut browser, &page).await;
-    assert_eq!((paused.status, paused.body.contains("Checkout is paused")), (503, true), "{paused:?}");
+    assert_eq!((paused.status, paused.body.contains("Checkout is temporarily unavailable")), (503, true), "{paused:?}");
     assert!(paused.body.contains("<a href=\"/lists\">lists</a> still work"), "{}", paused.body);
     // A repeated attempt can't pay a price that was not shown.
     assert_eq!(paused.field("total"), page.field("total"));

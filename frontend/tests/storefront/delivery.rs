@@ -41,9 +41,9 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     let saved = sets(&mut operator, &stage, &settings).await;
     assert_eq!((saved.status, saved.header("location")), (303, "/desk/settings?saved"), "{saved:?}");
     let cart = guest.puts_in(1, 2).await;
-    assert!(cart.body.contains("Delivery to Germany: €3.90, free from €30.00."), "{}", cart.body);
+    assert!(cart.body.contains("Delivery to Germany: €3.90, or free on orders of €30.00 or more."), "{}", cart.body);
     let page = guest.opens("/checkout").await;
-    for words in ["Free from €30.00 (Germany).", "Total to pay</dt> <dd>€20.00"] {
+    for words in ["Free on orders of €30.00 or more (Germany).", "Total to pay</dt> <dd>€20.00"] {
         assert!(page.body.contains(words), "{words}: {}", page.body);
     }
     let incomplete = orders(&mut guest, &page, &[("handover", "delivery"), ("name", "Ada"), ("country", "DE")]).await;
@@ -53,7 +53,7 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     }
     let bought = orders(&mut guest, &incomplete, &ADA).await;
     let receipt = guest.follows(&bought).await;
-    for words in ["Kurfürstendamm 1<br/>10719 Berlin", "€3.90", "€23.90", "Includes 7\u{a0}% VAT", "€1.56"] {
+    for words in ["Kurfürstendamm 1<br/>10719 Berlin", "€3.90", "€23.90", "Includes 7% VAT", "€1.56"] {
         assert!(receipt.body.contains(words), "{words}: {}", receipt.body);
     }
     let id = bought.header("location").trim_start_matches("/orders/").split('?').next().expect("an id").to_owned();
@@ -76,10 +76,10 @@ async fn a_delivery_cost_that_the_page_did_not_show_is_not_charged() {
     let page = guest.opens("/checkout").await;
     sets(&mut operator, &stage, &[("delivery", "DE 4.90")]).await;
     let refused = orders(&mut guest, &page, &ADA).await;
-    assert!(refused.body.contains("The price of a delivery has changed: nothing was bought"), "{refused:?}");
+    assert!(refused.body.contains("The delivery charge has changed, so we haven’t placed your order"), "{refused:?}");
     let france = ADA.map(|(name, value)| (name, if name == "country" { "FR" } else { value }));
     let nowhere = orders(&mut guest, &refused, &france).await;
-    assert!(nowhere.body.contains("We do not deliver to this country"), "{nowhere:?}");
+    assert!(nowhere.body.contains("Sorry, we don’t deliver to this country"), "{nowhere:?}");
     assert_eq!(stage.world.orders(), 0);
     assert_eq!(orders(&mut guest, &refused, &ADA).await.status, 303);
 }
@@ -150,7 +150,8 @@ async fn the_shop_has_its_own_name_address_and_pages() {
     let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
     let wrong = sets(&mut operator, &stage, &[("country", "Germany"), ("vat", "DE x"), ("name", "Lantern")]).await;
     assert_eq!(wrong.status, 422, "{wrong:?}");
-    for expected in ["“Germany” is no country", "“DE x” is no tax rate", "value=\"Lantern\""] {
+    for expected in ["“Germany” isn’t a country code", "“DE x” isn’t a valid tax rate", "value=\"Lantern\""]
+    {
         assert!(wrong.body.contains(expected), "{expected}: {}", wrong.body);
     }
     assert_eq!(guest.opens("/shop/imprint").await.status, 404);
@@ -158,7 +159,8 @@ async fn the_shop_has_its_own_name_address_and_pages() {
     sets(&mut operator, &stage, &[("name", "Lantern & Quay"), ("address", "Main St 1\nBerlin"), ("imprint", imprint)])
         .await;
     let home = guest.opens("/").await;
-    for words in ["<span>Lantern &#38; Quay</span>", "Main St 1<br/>Berlin", "href=\"/shop/imprint\">Imprint</a>"] {
+    for words in ["<span>Lantern &#38; Quay</span>", "Main St 1<br/>Berlin", "href=\"/shop/imprint\">Legal notice</a>"]
+    {
         assert!(home.body.contains(words), "{words}: {}", home.body);
     }
     let page = guest.opens("/shop/imprint").await;

@@ -181,9 +181,12 @@ async fn both_catalogs_down_is_503_within_a_second_but_known_books_are_shown_as_
         assert_eq!((answer.status, answer.body), (200, before.body), "{path}");
     }
     let page = Browser::new(&stage).opens("/books/1").await;
-    assert!(page.status == 200 && page.body.contains("does not answer right now"), "{page:?}");
+    assert!(
+        page.status == 200 && page.body.contains("We can’t check the latest price and stock right now"),
+        "{page:?}"
+    );
     let page = Browser::new(&stage).opens("/books/3").await;
-    assert!(page.status == 503 && page.body.contains("unavailable right now"), "{page:?}");
+    assert!(page.status == 503 && page.body.contains("We can’t show our books right now"), "{page:?}");
     stage.restart("catalogA");
     stage.until("catalogA", "ready").await;
     let back = stage.get("/lookup?id=3").await;
@@ -205,7 +208,9 @@ async fn a_browser_that_could_not_buy_gets_a_form_with_the_same_key() {
         browser.buys(1, &page).await
     };
     assert_eq!((paused.status, paused.header("retry-after")), (503, "1"));
-    assert!(paused.body.contains("Checkout is paused") && paused.body.contains("Browsing still works"));
+    assert!(
+        paused.body.contains("Checkout is temporarily unavailable") && paused.body.contains("You can keep browsing")
+    );
     assert_eq!(paused.field("key"), page.field("key"));
     stage.restart("orderA");
     stage.until("orderA", "ready").await;
@@ -219,7 +224,7 @@ async fn a_browser_that_could_not_buy_gets_a_form_with_the_same_key() {
 async fn page_promises_no_quick_return_of_stranded_units() {
     let stage = Stage::open().await;
     for (holder, heading) in [
-        ("catalogB", "This copy is unavailable right now"),
+        ("catalogB", "This copy is temporarily unavailable"),
         ("the lost data of catalogB", "Not for sale at the moment"),
     ] {
         stage.world.refuse(Refused::HeldElsewhere { item: ItemId(2), holder: holder.into() });

@@ -145,7 +145,7 @@ async fn no_german_page_contains_an_english_sentence() {
     let page = browser.opens("/sign-up").await;
     let short = browser.posts("/sign-up", &page, &[("email", "x"), ("password", "x")]).await;
     speaks_german("a form with mistakes", &short);
-    assert!(short.body.contains("Bitte sehen Sie noch einmal nach"));
+    assert!(short.body.contains("Bitte prüfen Sie Ihre Angaben"));
     assert_eq!(browser.posts("/sign-up", &page, &signs).await.status, 303);
     for path in ["/account", "/account?changed=1", "/orders"] {
         speaks_german(path, &browser.opens(path).await);

@@ -79,12 +79,12 @@ async fn an_invalid_change_is_explained_on_the_page_and_changes_nothing() {
     let long = "x".repeat(400);
     let wrong: [(&[(&str, &str)], &str); 7] = [
         (&[("do", "count"), ("item", "4"), ("count", "101")], "Enter the number of copies"),
-        (&[("do", "count"), ("item", "2"), ("count", "1")], "It is no longer on the list"),
-        (&[("do", "add"), ("what", "99")], "There is no book with this number."),
-        (&[("do", "add"), ("what", "@list")], "the title or the number of a book, or a few words"),
-        (&[("do", "note"), ("item", "4"), ("note", &long)], "at most 300 characters"),
-        (&[("do", "add"), ("what", "4"), ("by", &long[..41])], "at most 40 characters"),
-        (&[("do", "sell")], "The form is incomplete"),
+        (&[("do", "count"), ("item", "2"), ("count", "1")], "This is no longer on the list"),
+        (&[("do", "add"), ("what", "99")], "We couldn’t find a book with this item number."),
+        (&[("do", "add"), ("what", "@list")], "a book’s title or item number, or a few words"),
+        (&[("do", "note"), ("item", "4"), ("note", &long)], "up to 300 characters"),
+        (&[("do", "add"), ("what", "4"), ("by", &long[..41])], "up to 40 characters"),
+        (&[("do", "sell")], "The form was incomplete"),
     ];
     for (form, expected) in wrong {
         let answer = sends(&stage, &mut browser, &path, &page, form).await;
@@ -134,12 +134,12 @@ async fn a_read_only_link_shows_the_list_but_can_not_change_it_or_reveal_its_add
     let refused =
         sends(&stage, &mut browser, "/lists", &lists, &[("do", "open"), ("list", &to_read), ("what", "2")]).await;
     assert!(
-        refused.status == 422 && refused.body.contains("you can read the list, but not change it"),
+        refused.status == 422 && refused.body.contains("lets you view the list, but not change it"),
         "{}",
         refused.body
     );
     let refused = sends(&stage, &mut browser, "/lists", &lists, &[("do", "open"), ("list", "no link")]).await;
-    assert!(refused.status == 422 && refused.body.contains("check that you copied all of it"), "{}", refused.body);
+    assert!(refused.status == 422 && refused.body.contains("check that you’ve copied all of it"), "{}", refused.body);
     assert!(refused.body.contains("value=\"no link\""), "{}", refused.body);
 }
 
@@ -156,12 +156,12 @@ async fn a_form_of_another_session_changes_nothing_and_the_address_is_not_leaked
     other.opens("/lists").await;
     let answer = sends(&stage, &mut other, &path, &page, &[("do", "add"), ("what", "4")]).await;
     assert_eq!(answer.status, 403);
-    assert!(answer.body.contains("Please start from the list"), "{}", answer.body);
+    assert!(answer.body.contains("Please open the list first"), "{}", answer.body);
     let foreign = stage.request(Method::POST, &path).header("Cookie", &browser.cookie);
     let foreign =
         foreign.header("Sec-Fetch-Site", "cross-site").form(&[("token", page.field("token").as_str()), ("do", "add")]);
     assert_eq!(Stage::send(foreign).await.status, 403);
-    assert!(browser.opens(&path).await.body.contains("Nothing is on this list yet."));
+    assert!(browser.opens(&path).await.body.contains("There’s nothing on this list yet."));
     let unknown = browser.opens("/lists/00000000-0000-4000-8000-000000000001").await;
     assert!(unknown.status == 404 && unknown.body.contains("List not found"), "{}", unknown.body);
 }

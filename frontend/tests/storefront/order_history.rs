@@ -81,7 +81,11 @@ async fn no_visitor_sees_the_orders_of_another_guest_or_member() {
     assert_eq!(member.numbers("").await.0, [198]);
     stranger.calls(Method::POST, "/api/v1/accounts", Some(who("eve"))).await;
     let page = stranger.opens("/orders").await;
-    assert!(page.body.contains("not bought anything") && !page.body.contains(&guests) && !page.body.contains(&members));
+    assert!(
+        page.body.contains("haven’t placed any orders")
+            && !page.body.contains(&guests)
+            && !page.body.contains(&members)
+    );
     // A changed cookie has no session, so no orders.
     let forged = format!("{}x", &guest.cookie[..guest.cookie.len() - 1]);
     assert_eq!(Browser::with_cookie(&stage, &forged).numbers("").await.0, [] as [u64; 0]);
@@ -178,7 +182,7 @@ async fn order_list_warns_of_gaps_while_a_replica_is_down() {
         (part.status, part.header("x-stale"), part.json()["orders"][0]["number"].clone()),
         (200, "1", json!(196))
     );
-    assert!(browser.opens("/orders").await.body.contains("Your latest orders may be missing"));
+    assert!(browser.opens("/orders").await.body.contains("Your latest orders may take a moment to appear"));
     stage.world.set_mood("orderB", ReplicaBehaviour::Silent);
     let none = browser.calls(Method::GET, ORDERS, None).await;
     assert_eq!((none.status, none.json()["type"].clone()), (503, json!("order-out-of-reach")));

@@ -165,7 +165,11 @@ async fn second_buyer_of_the_last_copy_sees_sold_out() {
     assert_eq!(quick.buys(4, &first).await.status, 303);
     let late = slow.buys(4, &second).await;
     assert_eq!(late.status, 409);
-    assert!(late.body.contains("The last copy was just sold") && late.body.contains("Sold out"), "{}", late.body);
+    assert!(
+        late.body.contains("Sorry, the last copy has just been sold") && late.body.contains("Sold out"),
+        "{}",
+        late.body
+    );
     assert!(late.body.contains("role=\"alert\""));
 }
 
@@ -236,8 +240,8 @@ async fn errors_under_page_addresses_are_pages_that_help() {
         (Method::GET, "/books/abc", 404, "Page not found"),
         (Method::GET, "/topics/none", 404, "Page not found"),
         (Method::GET, "/orders/5", 404, "Order not found"),
-        (Method::DELETE, "/books/1", 405, "That does not work here"),
-        (Method::POST, "/about", 405, "That does not work here"),
+        (Method::DELETE, "/books/1", 405, "That doesn’t work here"),
+        (Method::POST, "/about", 405, "That doesn’t work here"),
         (Method::GET, "/static/none.css", 404, "Page not found"),
     ] {
         let answer = Stage::send(stage.request(method, path)).await;
@@ -293,7 +297,7 @@ async fn the_about_page_shows_every_replica_and_who_is_down() {
         assert!(page.contains(name), "{name}");
     }
     assert_eq!((page.matches("class=\"replica up\"").count(), page.matches("class=\"replica down\"").count()), (6, 1));
-    assert!(page.contains("answered last"), "{page}");
+    assert!(page.contains("most recent to respond"), "{page}");
 }
 
 #[actix_web::test]

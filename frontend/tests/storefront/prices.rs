@@ -32,10 +32,10 @@ async fn a_book_that_has_become_dearer_is_bought_once_its_buyer_has_seen_the_new
     let refused = buys_two(&mut browser, &page).await;
     assert_eq!((refused.status, stage.world.orders()), (409, 0), "{refused:?}");
     for words in [
-        "<title>Please look again",
-        "The price has changed: nothing was bought",
+        "<title>Please check the details",
+        "The price has changed, so we haven’t placed your order",
         "<a href=\"#buy\">“How to get a good grade in 677 in 20 minutes a day.” cost €10.00</a> when you last looked",
-        "and costs €11.00 now.",
+        "but now costs €11.00.",
         "value=\"2\"",
     ] {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
@@ -67,8 +67,12 @@ async fn giver_sees_the_price_and_its_changes() {
     };
     let refused = gives(&mut giver, &page).await;
     assert_eq!((refused.status, stage.world.orders()), (409, 0), "{refused:?}");
-    for words in ["The price has changed: nothing was bought", "<a href=\"#give-1\">", "id=\"give-1\"", "€11.00 now"]
-    {
+    for words in [
+        "The price has changed, so we haven’t placed your order",
+        "<a href=\"#give-1\">",
+        "id=\"give-1\"",
+        "now costs €11.00",
+    ] {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }
     let given = gives(&mut giver, &refused).await;

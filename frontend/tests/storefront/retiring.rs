@@ -32,18 +32,18 @@ async fn a_retirement_that_one_form_does_not_finish_goes_on_with_the_next_and_ad
     let signed_in = browser.posts_as_it_is("/desk/sign-in", &[("name", "Ann"), ("token", &token)]).await;
     assert_eq!(signed_in.status, 303, "{signed_in:?}");
     let plan = browser.opens(LEAVE).await;
-    assert!(plan.body.contains("catalogA would take over 12 units of 1 title"), "{}", plan.body);
+    assert!(plan.body.contains("catalogA would take over 12 copies of 1 title"), "{}", plan.body);
     let mut page = sends(&mut browser, &plan, Some("catalogB")).await;
     for so_far in [5, 10] {
-        let words = format!("So far catalogA took over {so_far} units");
+        let words = format!("So far, catalogA has taken over {so_far} copies");
         assert!(page.status == 200 && page.body.contains(&words), "{words}: {}", page.body);
         assert!(
-            page.body.contains("data-goes-on") && page.body.contains(">Go on<"),
+            page.body.contains("data-goes-on") && page.body.contains(">Continue<"),
             "a script or the button continues"
         );
         page = sends(&mut browser, &page, None).await;
     }
-    assert!(page.body.contains("Done: catalogA took over 12 units"), "{}", page.body);
-    assert!(page.body.contains("Count these books: 2, 7."), "{}", page.body);
+    assert!(page.body.contains("Done: catalogA has taken over 12 copies"), "{}", page.body);
+    assert!(page.body.contains("Count the books with these item numbers: 2, 7."), "{}", page.body);
     assert!(!page.body.contains("data-goes-on") && page.body.contains("bookend down catalogB"), "{}", page.body);
 }

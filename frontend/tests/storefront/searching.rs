@@ -129,13 +129,13 @@ async fn the_page_has_links_to_filter_sort_and_continue_and_helps_if_nothing_is_
     assert!(browser.opens("/find?q=war&topic=novels").await.body.contains("1 title<"), "one is left");
     let meant = browser.opens("/find?q=pease").await.body;
     assert!(meant.contains("Did you mean <a href=\"/find?q=peace\"") && meant.contains("War and Peace"), "{meant}");
-    for (words, finds) in [("xyzzyx", "No results for"), ("war+xyzzyx", "These books have some of them.")] {
+    for (words, finds) in [("xyzzyx", "No results for"), ("war+xyzzyx", "but these match some of them.")] {
         let page = browser.opens(&format!("/find?q={words}")).await.body;
-        assert!(page.contains("We have no book with “<span dir=\"auto\">xyzzyx</span>”"), "{page}");
+        assert!(page.contains("We couldn’t find any books matching “<span dir=\"auto\">xyzzyx</span>”"), "{page}");
         assert!(page.contains(finds) && page.contains("War and Peace") == words.contains("war"), "{page}");
     }
     let filtered = browser.opens("/find?q=karenina&topic=strategy").await.body;
-    assert!(filtered.contains("<a href=\"/find?q=karenina\">Remove the filters</a>"), "{filtered}");
+    assert!(filtered.contains("<a href=\"/find?q=karenina\">Clear filters</a>"), "{filtered}");
     assert!(browser.opens("/find?topic=novels").await.body.contains("2 titles"), "filters alone");
 }
 
@@ -185,7 +185,7 @@ async fn while_a_catalog_builds_its_index_another_one_searches() {
     assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "{answer:?}");
     assert!(answer.body.contains("search-building"), "{answer:?}");
     let page = Browser::new(&stage).opens("/find?q=peace").await;
-    assert!(page.status == 503 && page.body.contains("The search is being set up"), "{page:?}");
+    assert!(page.status == 503 && page.body.contains("Search isn’t ready yet"), "{page:?}");
     assert_eq!(stage.get("/lookup?id=1").await.status, 200, "lookups still work");
 }
 

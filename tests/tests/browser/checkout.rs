@@ -50,7 +50,7 @@ async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromiu
     browser.cdp("Network.enable", json!({})).await;
     browser.cdp("Network.setBlockedURLs", json!({"urls": ["*/checkout?*"]})).await;
     browser.clicks("#country [value=DE]").await;
-    let failure = "We could not update the total. If it has changed, you will see it before anything is ordered.";
+    let failure = "We couldn’t update your total. If it has changed, we’ll show you before your order is placed.";
     browser.says("#news.warning", failure).await;
     browser.says("#to-pay dd", "€30.70").await;
     browser.cdp("Network.setBlockedURLs", json!({"urls": []})).await;
@@ -76,11 +76,11 @@ async fn no_state_of_the_checkout_breaks_a_rule_of_accessibility_with_chromium()
     for selector in ["#handover [value=delivery]", "#billing", "summary", "#country [value=US]"] {
         browser.clicks(selector).await;
     }
-    browser.says("#order", "Show the total").await;
+    browser.says("#order", "Show total").await;
     browser.assert_accessible("checkout-without-state").await;
 
     browser.clicks("#order").await;
-    browser.says("#trouble", "Please look again").await;
+    browser.says("#trouble", "Please check the details").await;
     browser.assert_error_summary().await;
     browser.assert_accessible("checkout-errors").await;
 
@@ -93,7 +93,7 @@ async fn no_state_of_the_checkout_breaks_a_rule_of_accessibility_with_chromium()
     browser.says("#to-pay dd", "€21.99").await;
     service.submits("/desk/settings", &[("delivery", "US 12")]).await;
     browser.clicks("#order").await;
-    browser.says("#trouble", "Please check your order once more").await;
+    browser.says("#trouble", "Please check your order again").await;
     browser.assert_error_summary().await;
     browser.assert_accessible("checkout-new-total").await;
 }

@@ -24,14 +24,14 @@ async fn a_gift_from_elsewhere_is_marked_and_taken_back_by_who_has_it_and_the_ow
         let before = visible_to_owner(&owner, &path).await;
         let other = driver.browser().await;
         other.opens(&format!("{}{to_give}", shop.url("frontend"))).await;
-        other.says(".mark button", "I have it from elsewhere: Dubliners").await;
+        other.says(".mark button", "I bought it elsewhere: Dubliners").await;
         giver.opens(&format!("{}{to_give}", shop.url("frontendB"))).await;
         giver.clicks(".mark button").await;
-        giver.says(".given", "You are giving this, from elsewhere").await;
+        giver.says(".given", "You’re giving this (bought elsewhere)").await;
         giver.keeps_picture(&format!("gift-marked-{}", way.name())).await;
         other.clicks(".mark button").await;
-        other.says(".notice", "Someone is already giving this. Nothing was marked.").await;
-        other.says(".given", "Given already").await;
+        other.says(".notice", "Someone else is already giving this, so we haven’t marked it as your gift.").await;
+        other.says(".given", "Already taken").await;
         assert_eq!(other.texts(".line button").await, [""; 0], "nothing is left to give");
         opens_again(&owner, &shop, &path).await;
         assert_eq!(visible_to_owner(&owner, &path).await, before, "the owner's browser is told of it");
@@ -68,12 +68,12 @@ async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(en
     fills_in(&giver).await;
     set_price(&shop, 9.5, "9.50").await;
     giver.clicks("#order").await;
-    giver.says("#trouble", "The price has changed: nothing was bought").await;
+    giver.says("#trouble", "The price has changed, so we haven’t placed your order").await;
     giver.assert_error_summary().await;
     giver.assert_accessible("gift-new-price").await;
     giver.clicks(".top nav a").await;
     giver.clicks(".mark button").await;
-    giver.says(".given", "You are giving this, from elsewhere").await;
+    giver.says(".given", "You’re giving this (bought elsewhere)").await;
     giver.assert_accessible("gift-marked").await;
     // A page that was opened before an update of the shop still buys at once, and may send an old price.
     let reader = driver.browser().await;
@@ -85,7 +85,7 @@ async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(en
         form.action = '/books/11/buy';
         form.submit();";
     reader.runs_sync(is_old, &[]).await;
-    reader.says("#new-price", "The price has changed: nothing was bought").await;
+    reader.says("#new-price", "The price has changed, so we haven’t placed your order").await;
     reader.assert_error_summary().await;
     reader.assert_accessible("book-new-price").await;
 }

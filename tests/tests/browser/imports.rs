@@ -25,7 +25,7 @@ async fn a_file_is_sent_and_its_page_says_by_itself_that_it_is_in_or_what_is_wro
         goes_to_the_desk(&browser, &shop).await;
         let mut paths = BTreeSet::from(["/desk/imports".to_owned(), "/desk/changes".to_owned()]);
         for (file, what, expected) in [
-            (&bad, "check", "Checked: 3,000 good rows and 2 bad ones; nothing was imported"),
+            (&bad, "check", "Checked: 3,000 valid rows and 2 with errors. Nothing has been imported"),
             (&good, "import", "Imported 3,000 books"),
         ] {
             browser.opens(&imports).await;

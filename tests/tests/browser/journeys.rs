@@ -207,7 +207,7 @@ async fn late_buyer_sees_sold_out_without_javascript(engine: Engine) {
     fills_in(&browser).await;
     shop.customer_at("frontendB").buys(6, 1).await.expect("the checkout reserves nothing");
     browser.clicks("#order").await;
-    browser.says("#trouble", "Not enough copies of one book: nothing was bought").await;
+    browser.says("#trouble", "We don’t have enough copies of one book, so we haven’t placed your order").await;
     browser.says(".remedy p", "Sold out.").await;
     browser.keeps_picture("journey-last-copy-gone").await;
     browser.opens(&page).await;
@@ -230,8 +230,8 @@ async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_
         first.clicks(".give button").await;
         orders(&first).await;
         second.clicks("#order").await;
-        second.says(".notice", "This has already been given. Nothing was bought.").await;
-        second.says(".given", "Given already").await;
+        second.says(".notice", "Someone is already giving this book. Nothing has been ordered.").await;
+        second.says(".given", "Already taken").await;
         second.keeps_picture(&format!("journey-gift-{}", way.name())).await;
         opens_again(&owner, &shop, &path).await;
         assert_eq!(owner.texts(".given").await, [""; 0], "the owner sees nothing of it");

@@ -100,14 +100,14 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
         fill_field(&browser, "#name", "A Guest").await;
         fill_field(&browser, "#email", "guest@example.org").await;
         follow_link(&browser, "#order").await;
-        browser.says("#trouble", "Not enough copies of one book: nothing was bought").await;
+        browser.says("#trouble", "We don’t have enough copies of one book, so we haven’t placed your order").await;
         browser.wait_for_focus(".errors").await;
         browser.keeps_picture(&format!("keyboard-errors-{}", way.name())).await;
         browser.walks_to(".errors a").await;
         browser.presses(Key::Enter).await;
         browser.wait_for_focus("#mend-18").await;
         browser.sends(Key::Space).await;
-        browser.says("#order", "Order and pay €75.60").await;
+        browser.says("#order", "Place order (€75.60 to pay)").await;
         browser.wait_for_focus(".total").await;
         browser.walks_to("#order").await;
         browser.sends(Key::Space).await;
@@ -230,7 +230,7 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
     browser.opens(&format!("{}/books/2", shop.url("frontend"))).await;
     browser.walks_to(".buy .quiet").await;
     browser.presses(Key::Enter).await;
-    browser.says(".top .count", "1 in it").await;
+    browser.says(".top .count", "1 in your cart").await;
     let shop_pages =
         ["/books/4", "/find?q=melville", "/cart", "/checkout", "/orders", "/lists", &list, "/sign-in", "/sign-up"];
     let desk_pages = ["/desk/books/11", "/desk/alarms", "/desk/replicas", "/desk/replicas/catalogA/leave"];

@@ -31,7 +31,7 @@ async fn no_page_in_german_breaks_a_rule_of_accessibility_with_chromium() {
     let order = browser.address().await.replace(&shop.url("frontend"), "");
     browser.opens(&format!("{}/books/4", shop.url("frontend"))).await;
     browser.clicks(".buy .quiet").await;
-    browser.says(".toast p", "Cooking for the Impatient Graduate Student.: In Ihren Warenkorb gelegt.").await;
+    browser.says(".toast p", "Cooking for the Impatient Graduate Student.: In den Warenkorb gelegt.").await;
     let list = makes_list(&browser, &shop, "Zum Geburtstag").await;
     puts(&browser, "4").await;
     browser.says("#status", "Alle Änderungen gespeichert").await;
@@ -101,5 +101,5 @@ async fn what_a_browser_has_at_hand_offline_is_in_the_language_that_was_chosen(e
     browser.says(".trail a", "Listen").await;
     browser.keeps_picture("de-list-offline").await;
     browser.opens(&format!("{url}/books/3")).await;
-    browser.says("h1", "Der Laden ist nicht zu erreichen").await;
+    browser.says("h1", "Der Shop ist nicht erreichbar").await;
 }

@@ -126,7 +126,7 @@ async fn without_a_script_a_list_is_made_edited_and_passed_on_by_forms(engine: E
     browser.clicks("[data-item=\"Anything else\"] .remove button").await;
     browser.shows("#lines .title", &[&title]).await;
     puts(&browser, "4294967000").await;
-    browser.says("[role=alert]", "There is no book with this number.").await;
+    browser.says("[role=alert]", "We couldn’t find a book with this item number.").await;
     browser.keeps_picture("list-without-script").await;
     browser.clicks("section:has(#share) a").await;
     browser.says(".times", "× 3").await;
@@ -339,7 +339,7 @@ async fn a_members_lists_are_on_each_device_until_they_sign_out_there(engine: En
     phone.says("#status", SAVED).await;
     phone.opens(&format!("{url}/account")).await;
     phone.clicks("form[action='/sign-out'] button").await;
-    phone.says(".notice[role=status]", "You are signed out.").await;
+    phone.says(".notice[role=status]", "You’ve been signed out.").await;
     let copies = "
         const { allKept } = await import(document.querySelector('script[src*=\"/store.\"]').src);
         return (await allKept()).length;";

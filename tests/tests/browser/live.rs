@@ -40,7 +40,7 @@ async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_
     goes_to_the_desk(&browser, &shop).await;
     browser.opens(&format!("{desk}/replicas/catalogB")).await;
     browser.says("#live", "Live.").await;
-    browser.says("#picture h2", "It takes part").await;
+    browser.says("#picture h2", "In service").await;
     shop.kill("catalogB").await;
     browser.says("#picture h2", "Progress").await;
     browser.opens(&format!("{desk}/replicas/catalogB/leave")).await;
@@ -48,7 +48,7 @@ async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_
     browser.clicks(".system-form button").await;
     wait_until(Duration::from_secs(20), "it is retired", async || {
         let notices = browser.texts("#why").await;
-        if notices.first().is_some_and(|notice| notice.starts_with("Done: catalogA took over")) {
+        if notices.first().is_some_and(|notice| notice.starts_with("Done: catalogA has taken over")) {
             Ok(())
         } else {
             Err(format!("{notices:?}"))
@@ -72,12 +72,12 @@ async fn the_desk_draws_by_itself_who_lacks_what_was_written_and_that_they_have_
     let soon = Duration::from_secs(20);
     shop.kill("catalogB").await;
     shop.operator().puts("catalogA", 4, &json!({"cost": 3.5})).await.has_status(201);
-    wait_until(soon, "catalogB lacks it", async || lines(" s ago: not at catalogB").await).await;
+    wait_until(soon, "catalogB lacks it", async || lines(" s ago: missing on catalogB").await).await;
     shop.restart("catalogB").await;
-    wait_until(soon, "catalogB has it", async || lines(": everywhere after ").await).await;
+    wait_until(soon, "catalogB has it", async || lines(": synced after ").await).await;
     shop.kill("catalogB").await;
     shop.operator().puts("catalogA", 4, &json!({"cost": 4.5})).await.has_status(201);
-    wait_until(soon, "catalogB lacks the next", async || lines(" s ago: not at catalogB").await).await;
+    wait_until(soon, "catalogB lacks the next", async || lines(" s ago: missing on catalogB").await).await;
     browser.runs("document.querySelector('.spread').scrollIntoView({block: 'center'}); return 1", &[]).await;
     browser.keeps_picture("desk-spread").await;
     assert_eq!(browser.errors().await, [""; 0]);

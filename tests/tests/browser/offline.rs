@@ -27,12 +27,12 @@ async fn pages_that_were_seen_open_without_the_shop_and_others_say_what_can_be_d
     browser.reloads().await;
     browser.says("h1", &title).await;
     browser.opens(&format!("{url}/books/3")).await;
-    browser.says("h1", "The shop can’t be reached").await;
+    browser.says("h1", "We can’t connect to the shop").await;
     browser.clicks("main a[href=\"/lists\"]").await;
     browser.says("h1", "Lists").await;
     shop.restart("frontend").await;
     browser.opens(&format!("{url}/books/3")).await;
-    assert_ne!(browser.texts("h1").await, ["The shop can’t be reached"]);
+    assert_ne!(browser.texts("h1").await, ["We can’t connect to the shop"]);
 }
 
 async fn links_to_private_pages_say_that_the_shop_is_offline(engine: Engine) {
@@ -46,12 +46,12 @@ async fn links_to_private_pages_say_that_the_shop_is_offline(engine: Engine) {
     // Opening these pages must not store them.
     for path in paths {
         browser.opens(&format!("{url}{path}")).await;
-        assert_ne!(browser.texts("h1").await, ["The shop can’t be reached"], "{path}");
+        assert_ne!(browser.texts("h1").await, ["We can’t connect to the shop"], "{path}");
     }
     shop.kill("frontend").await;
     for path in paths {
         browser.opens(&format!("{url}{path}")).await;
-        browser.says("h1", "The shop can’t be reached").await;
+        browser.says("h1", "We can’t connect to the shop").await;
     }
     shop.restart("frontend").await;
     browser.opens(&format!("{url}/cart")).await;

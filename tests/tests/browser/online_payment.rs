@@ -68,7 +68,7 @@ impl<'a> Visitor<'a> {
         self.browser.clicks("[name=payment][value=online]").await;
         self.browser.says("#to-pay dd", &format!("€{amount}")).await;
         self.browser.clicks("#order").await;
-        self.check("One step left").await;
+        self.check("Just one more step").await;
         let link = self.browser.address().await.replace(&self.origin(), "");
         self.go_to_provider(amount).await;
         PlacedOrder::from_link(&self.shop.service, &link).await
@@ -102,12 +102,12 @@ async fn pay_at_the_second_attempt(customer: &Visitor<'_>) -> PlacedOrder {
     browser.clicks("[value=decline]").await;
     customer.check("The card was declined.").await;
     browser.clicks("#back").await;
-    customer.check("You came back without paying.").await;
+    customer.check("You left the payment page without paying, but there’s still time to pay.").await;
     assert_eq!(shop.money(&order), Money::default());
 
     customer.go_to_provider("32.10").await;
     customer.pay().await;
-    shop.service.mail("payer@example.org", "your payment has reached us").await;
+    shop.service.mail("payer@example.org", "we’ve received your payment").await;
     // An old tab or the browser's history leads to the provider again.
     browser.opens(&shop.session(&order).await.url).await;
     customer.check("Already paid").await;
@@ -120,12 +120,12 @@ async fn cancel_one_copy(customer: &Visitor<'_>, order: &PlacedOrder) {
     let Visitor { shop, browser, .. } = customer;
     customer.open(&order.link).await;
     browser.clicks("main a[href$='/cancel']").await;
-    customer.check("The money goes back to the card").await;
+    customer.check("Your refund will go to the card").await;
     browser.clicks("#keep-1 [value='1:2']").await;
     browser.clicks(".ask button").await;
     shop.wait_for_money(order, Money { charged: 3210, refunded: 1070 }).await;
-    customer.reload_until("We have refunded €10.70").await;
-    shop.service.mail("payer@example.org", "We have refunded €10.70").await;
+    customer.reload_until("We’ve refunded €10.70").await;
+    shop.service.mail("payer@example.org", "We’ve refunded €10.70").await;
     wait_for_stock(shop, [18, 20]).await;
 }
 
@@ -134,7 +134,7 @@ async fn hand_over_and_take_one_copy_back(bookseller: &Visitor<'_>, order: &Plac
     goes_to_the_desk(browser, &shop.service.shop).await;
     bookseller.open(&order.desk).await;
     bookseller.read(&shop.session(order).await.payment.expect("a payment").id).await;
-    for (step, result) in [("packed", "is packed"), ("shipped", "is handed over")] {
+    for (step, result) in [("packed", "has been marked as packed"), ("shipped", "has been marked as collected")] {
         browser.clicks(&format!("form:has([value={step}]) button")).await;
         bookseller.read(result).await;
     }
@@ -142,7 +142,7 @@ async fn hand_over_and_take_one_copy_back(bookseller: &Visitor<'_>, order: &Plac
 
     bookseller.reload_until("Record the return").await;
     browser.clicks("details:has([value=returned]) > summary").await;
-    bookseller.check("A credited price goes back to the customer’s card by itself").await;
+    bookseller.check("If you credit the price, it will be refunded to the customer’s card automatically").await;
     browser.types("form:has([value=returned]) [name=quantity]", "1").await;
     browser.clicks("form:has([value=returned]) button").await;
     shop.wait_for_money(order, Money { charged: 3210, refunded: 2140 }).await;
@@ -170,9 +170,9 @@ async fn abandon_and_order_again(customer: &Visitor<'_>) -> [PlacedOrder; 2] {
     let mail = shop.service.mail("leaver@example.org", "not paid in time").await;
     wait_for_stock(shop, [19, 20]).await;
     customer.open(&shop.service.link(&mail)).await;
-    customer.check("Nothing was charged.").await;
+    customer.check("You haven’t been charged.").await;
     browser.clicks("#refill").await;
-    customer.check("are in your cart again").await;
+    customer.check("are back in your cart").await;
     browser.clicks("main [name=next]").await;
     let second = customer.order("leaver@example.org", "21.40").await;
     customer.pay().await;
@@ -196,10 +196,10 @@ async fn pay_in_the_last_second(punctual: &Visitor<'_>, late: &Visitor<'_>) -> [
     late.browser.clicks("[value=pay]").await;
     late.read("The time to pay is over").await;
     late.browser.clicks("#back").await;
-    late.reload_until("not paid in time").await;
+    late.reload_until("wasn’t paid for in time").await;
 
     // The customer has not returned to the order's page, so the outbox has to find the payment.
-    let mail = shop.service.mail("punctual@example.org", "your payment has reached us").await;
+    let mail = shop.service.mail("punctual@example.org", "we’ve received your payment").await;
     punctual.open(&shop.service.link(&mail)).await;
     punctual.read("Paid in full. Thank you.").await;
     wait_for_stock(shop, [17, 19]).await;

@@ -11,7 +11,7 @@ use tests::{Answer, Cluster, Engine, wait_until};
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The heading of the page for a visitor with too many requests.
-const SLOWER: &str = "A little slower, please";
+const SLOWER: &str = "Please wait a moment";
 
 #[tokio::test]
 async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
@@ -23,7 +23,7 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
     browser.says("#offer .stock", "Sold out").await;
     // The event has disabled the button.
     browser.runs("document.querySelector('form.buy').submit()", &[]).await;
-    browser.says("#trouble", "Not enough copies of one book").await;
+    browser.says("#trouble", "We don’t have enough copies of one book").await;
     browser.assert_accessible("checkout-too-late").await;
     browser.opens(&format!("{url}/books/6")).await;
     browser.says("#offer .stock", "Sold out").await;
@@ -33,7 +33,7 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
     browser.types("input[name=name]", "Ann").await;
     browser.types("input[name=token]", "a guess").await;
     browser.clicks("main button").await;
-    let refused = "The name or the password is wrong.";
+    let refused = "Incorrect name or password.";
     browser.says("#why", refused).await;
     browser.assert_accessible("desk-not-let-in").await;
 
@@ -79,7 +79,7 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
         shop.kill(catalog).await;
     }
     browser.opens(&format!("{url}/find?q=love")).await;
-    browser.says("h1", "Books are unavailable right now").await;
+    browser.says("h1", "We can’t show our books right now").await;
     browser.assert_accessible("no-catalog").await;
     browser.opens(&format!("{url}{list}")).await;
     browser.wait_for_script().await;

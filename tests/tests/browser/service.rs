@@ -112,16 +112,16 @@ impl Journey<'_> {
 
     async fn staff_pack_hand_over_and_take_the_money(&self) {
         self.opens_first_work(["To pack", "Zu packen"]).await;
-        self.submits("packed", ["is packed", "ist gepackt"]).await;
-        self.submits("shipped", ["is shipped", "ist versandt"]).await;
+        self.submits("packed", ["has been marked as packed", "wurde als gepackt markiert"]).await;
+        self.submits("shipped", ["has been marked as shipped", "wurde als versandt markiert"]).await;
         self.submits("paid", ["Payment, Transfer: ", "Zahlung, Überweisung: "]).await;
     }
 
     async fn staff_hand_over_against_payment(&self) {
         self.opens_first_work(["To pack", "Zu packen"]).await;
-        self.submits("packed", ["is packed", "ist gepackt"]).await;
-        self.checks_width(["Hand over and mark as paid", "Aushändigen und als bezahlt markieren"]).await;
-        self.submits("handed-over", ["is handed over", "ist ausgehändigt"]).await;
+        self.submits("packed", ["has been marked as packed", "wurde als gepackt markiert"]).await;
+        self.checks_width(["Mark as collected and paid", "Als abgeholt und bezahlt markieren"]).await;
+        self.submits("handed-over", ["has been marked as collected", "wurde als abgeholt markiert"]).await;
         self.checks_width(["Payment, Card: ", "Zahlung, Karte: "]).await;
     }
 
@@ -131,25 +131,25 @@ impl Journey<'_> {
         self.browser.clicks("a[href*='/documents/']").await;
         self.checks(["All prices include VAT.", "Alle Preise enthalten die Umsatzsteuer."]).await;
         self.browser.clicks("footer a[href='/withdraw']").await;
-        self.checks(["all books in this order", "aller Bücher dieser Bestellung"]).await;
+        self.checks(["all the books in this order", "aller Bücher dieser Bestellung"]).await;
         self.browser.clicks("main a[href='/orders#find-order']").await;
-        self.checks(["link to that address", "Link zur Bestellung an diese Adresse"]).await;
+        self.checks(["link to the order to that address", "Link zur Bestellung an diese Adresse"]).await;
         self.browser.types("#number", heading.split(' ').next_back().expect("a number")).await;
         self.browser.types("#email", "Guest@example.org").await;
         self.browser.clicks(".fields button").await;
-        self.checks(["Please check your mail", "Bitte sehen Sie in Ihr Postfach"]).await;
+        self.checks(["Please check your email", "Bitte sehen Sie in Ihr Postfach"]).await;
         let subject = ["Link to your order", "Link zu Ihrer Bestellung"][self.language];
         self.opens(&self.service.link(&self.service.mail("guest@example.org", subject).await)).await;
         self.browser.clicks("main a[href$='/withdraw']").await;
         self.checks(["Confirm withdrawal", "Widerruf bestätigen"]).await;
         self.browser.clicks(".ask button").await;
-        self.reads(["(withdrawn)", "(widerrufen)"]).await;
-        self.opens_first_work(["Withdrawals", "Widerrufe"]).await;
+        self.reads(["(return requested)", "(widerrufen)"]).await;
+        self.opens_first_work(["Return requests", "Widerrufe"]).await;
         self.checks(["Record the return", "Rückgabe speichern"]).await;
         self.submits("returned", ["To be refunded", "Noch zu erstatten"]).await;
         self.submits("refunded", ["Refund, Transfer: ", "Erstattung, Überweisung: "]).await;
         for text in [
-            ["We received your withdrawal", "Ihr Widerruf ist am"],
+            ["We received your return request", "Ihr Widerruf ist am"],
             ["Refunded in total: €14.60", "Insgesamt erstattet: 14,60"],
         ] {
             self.service.mail("guest@example.org", text[self.language]).await;
@@ -179,10 +179,10 @@ impl Journey<'_> {
         })
         .await;
         self.browser.clicks("a[href='/account/delete']").await;
-        self.checks(["for good", "endgültig"]).await;
+        self.checks(["Permanently delete", "endgültig"]).await;
         self.browser.types("#password", "correct horse").await;
         self.browser.clicks(".ask button").await;
-        self.reads(["Your account is deleted.", "Ihr Konto ist gelöscht."]).await;
+        self.reads(["Your account has been deleted.", "Ihr Konto wurde gelöscht."]).await;
     }
 }
 
@@ -214,7 +214,7 @@ async fn journey(way: Way, is_german: bool) {
         journey.opens(path).await;
         journey.checks_width(text).await;
     }
-    for (path, text) in [("/shop/terms", ["They include VAT."; 2]), ("/password", ["Send the link", "Link senden"])] {
+    for (path, text) in [("/shop/terms", ["They include VAT."; 2]), ("/password", ["Send link", "Link senden"])] {
         journey.opens(path).await;
         journey.checks(text).await;
     }

@@ -69,9 +69,9 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
     browser.opens(&format!("{url}/books/1")).await;
     browser.types("input[name=quantity]", "2").await;
     browser.clicks(".buy .quiet").await;
-    browser.says(".top .count", "3 in it").await;
+    browser.says(".top .count", "3 in your cart").await;
     browser.clicks(".row:first-child .quiet").await;
-    browser.says(".top .count", "1 in it").await;
+    browser.says(".top .count", "1 in your cart").await;
     assert!(browser.has_focus(".notice").await, "the focus is on the message about the change");
     browser.clicks(".notice button").await;
     browser.says(".total span", "Total for 3 copies").await;
@@ -110,17 +110,17 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
     browser.opens(&format!("{url}/checkout")).await;
     fills_in(&browser).await;
     browser.clicks("#order").await;
-    browser.says("#trouble", "Not enough copies of one book: nothing was bought").await;
+    browser.says("#trouble", "We don’t have enough copies of one book, so we haven’t placed your order").await;
     browser.assert_error_summary().await;
     browser.assert_accessible("checkout-short").await;
     browser.clicks("#mend-1").await;
-    browser.says("#order", "Order and pay €200.00").await;
+    browser.says("#order", "Place order (€200.00 to pay)").await;
     browser.assert_accessible("checkout").await;
     browser.clicks("main a[href^='/sign-in']").await;
     browser.types("#email", "ada@example.org").await;
     browser.types("#password", "battery staple").await;
     browser.clicks(".ask button").await;
-    browser.says("#errors", "Please look again").await;
+    browser.says("#errors", "Please check the details").await;
     browser.assert_error_summary().await;
     browser.assert_accessible("sign-in-wrong").await;
     browser.clicks(".slip a[href^='/sign-up']").await;
@@ -143,7 +143,7 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
     browser.types("#old", "wrong horse").await;
     browser.types("#new", "battery staple").await;
     browser.clicks(".ask button").await;
-    browser.says("#errors", "Please look again").await;
+    browser.says("#errors", "Please check the details").await;
     browser.assert_error_summary().await;
     browser.assert_accessible("account-wrong").await;
 }
@@ -173,7 +173,7 @@ async fn a_title_in_two_merged_carts_is_explained_without_a_script(engine: Engin
     start("/sign-in").await;
     browser.says("h1", "Your cart").await;
     let title = "How to get a good grade in 677 in 20 minutes a day.";
-    let merge_notice = format!("{title}: You had 2 here and 3 in your account: 5 now.");
+    let merge_notice = format!("{title}: You added 2 as a guest and had 3 in your account, so you now have 5.");
     browser.says(".notice li", &merge_notice).await;
     browser.keeps_picture("cart-met").await;
     assert_message_not_repeated(&browser, &url).await;

@@ -63,7 +63,7 @@ async fn an_open_desk_asks_to_sign_in_again_after_a_sign_out_elsewhere(engine: E
     browser.clicks(".bar button").await;
     browser.says("h1", "Sign in to the desk").await;
     browser.goes_to(&desk).await;
-    browser.says("#live", "What is shown is old: you are not signed in any more. Sign in again").await;
+    browser.says("#live", "This page is out of date because you’ve been signed out. Sign in again").await;
     browser.clicks("#live a").await;
     browser.says("h1", "Sign in to the desk").await;
 }

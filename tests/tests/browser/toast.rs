@@ -23,7 +23,7 @@ async fn a_book_is_put_into_the_cart_and_taken_out_again_on_the_page_that_it_was
     browser.opens(&page).await;
     browser.clicks(".card .add").await;
     browser.says(".toast p", "Dubliners: Added to your cart.").await;
-    browser.says(".top .count", "1 in it").await;
+    browser.says(".top .count", "1 in your cart").await;
     browser.keeps_picture("toast").await;
     browser.walks_to(".toast button").await;
     browser.presses(Key::Enter).await;
@@ -31,15 +31,15 @@ async fn a_book_is_put_into_the_cart_and_taken_out_again_on_the_page_that_it_was
     browser.wait_for_focus(".toast a").await;
     browser.shows(".top .count", &[]).await;
     browser.clicks(".toast button").await;
-    browser.says(".top .count", "1 in it").await;
+    browser.says(".top .count", "1 in your cart").await;
     assert_eq!(browser.address().await, page);
     browser.opens(&format!("{url}/books/11")).await;
     browser.types("[name=quantity]", "2").await;
     browser.clicks(".buy .quiet").await;
-    browser.says(".top .count", "3 in it").await;
+    browser.says(".top .count", "3 in your cart").await;
     browser.clicks(".toast button").await;
-    browser.says(".toast p", "Dubliners: The quantity was changed.").await;
-    browser.says(".top .count", "1 in it").await;
+    browser.says(".toast p", "Dubliners: Quantity updated.").await;
+    browser.says(".top .count", "1 in your cart").await;
     browser.clicks(".toast a").await;
     browser.says(".total span", "Total for 1 copy").await;
     assert_eq!(browser.errors().await, [""; 0]);
@@ -73,7 +73,7 @@ async fn a_book_that_cannot_be_put_into_the_cart_from_its_page_opens_the_cart_wh
     browser.clicks(".add[value='6']").await;
     browser.says("h1", "Your cart").await;
     let notice = browser.texts(".notice").await.concat();
-    assert!(notice.ends_with("The last copy was just sold."), "{notice}");
+    assert!(notice.ends_with("Sorry, the last copy has just been sold."), "{notice}");
 }
 
 async fn what_was_done_although_its_answer_got_lost_is_not_done_again(engine: Engine) {
@@ -94,7 +94,7 @@ async fn toasts_and_suggestions_break_no_rule_of_accessibility_with_chromium() {
     shop.wait_for_search_index(TIMEOUT).await;
     browser.opens(&url).await;
     browser.clicks(".card .add").await;
-    browser.says(".top .count", "1 in it").await;
+    browser.says(".top .count", "1 in your cart").await;
     browser.assert_accessible("toast-shown").await;
     browser.types("#q", "Moby").await;
     browser.says("#suggestions li .title", "Moby-Dick; or, The Whale").await;

@@ -53,8 +53,8 @@ async fn sell_to_austria(way: Way, builder: Builder) {
         "2 items €38.90",
         "Delivery to Austria €8.90",
         "Total €47.80",
-        "Includes 10 % VAT in €29.49 €2.68",
-        "Includes 20 % VAT in €18.31 €3.05",
+        "10% VAT included in €29.49 €2.68",
+        "20% VAT included in €18.31 €3.05",
     ];
     assert_eq!(browser.texts("#sums .sums div").await, sums);
     browser.assert_fits(&format!("trade-{}", way.name())).await;

@@ -34,17 +34,17 @@ async fn the_owner_opens_the_link_and_admits_a_seller_and_a_till(engine: Engine)
     browser.clicks("#account .primary").await;
     browser.shows(".holders b", &["Ann", "Bo"]).await;
     browser.clicks(".holders li:last-child a").await;
-    browser.says("#account h2", "The account of Bo").await;
+    browser.says("#account h2", "Bo’s account").await;
     browser.assert_accessible("desk-staff-change").await;
 
     browser.opens(&format!("{url}/desk/tokens")).await;
     browser.types("#name", "Till").await;
     browser.clicks("main .primary").await;
-    browser.says(".secret h2", "The token for Till").await;
+    browser.says(".secret h2", "Token for Till").await;
     browser.clicks(".holders summary").await;
     browser.assert_accessible("desk-token-created").await;
     browser.clicks(".holders .danger").await;
-    browser.says(".notice", "The token is revoked.").await;
+    browser.says(".notice", "The token has been revoked.").await;
 
     browser.clicks("[action='/desk/sign-out'] button").await;
     browser.says("h1", "Sign in to the desk").await;
@@ -52,6 +52,6 @@ async fn the_owner_opens_the_link_and_admits_a_seller_and_a_till(engine: Engine)
     browser.types("#name", "Bo").await;
     browser.types("#password", "battery staple").await;
     browser.clicks("main button").await;
-    browser.says("h1", "This needs an administrator").await;
+    browser.says("h1", "Only an administrator can do this").await;
     browser.assert_accessible("desk-needs-administrator").await;
 }

@@ -27,7 +27,7 @@ async fn the_page_follows_a_backup_to_its_end_with_chromium() {
     fs::write(release, "").expect("the file can be written");
     browser.says("#picture .primary", "Back up now").await;
     let fault = browser.texts("#fault strong").await.concat();
-    assert!(fault.starts_with("The copy elsewhere failed on"), "{fault}");
+    assert!(fault.starts_with("Copying the backup to another location failed on"), "{fault}");
     assert_eq!(browser.texts(".backup-files a").await.len(), 1);
     assert_pages_accessible(&browser, &shop, &[PAGE.to_owned()].into()).await;
 }

@@ -12,13 +12,13 @@ async fn a_logo_and_a_pale_accent_keep_pages_readable_with_chromium() {
     browser.opens(&format!("{url}/desk/settings/appearance")).await;
     browser.chooses("#logo-file", &repository().join("tests/data/logo-wide.png")).await;
     browser.clicks("#logo footer .push").await;
-    browser.says("#logo .notice", "Saved. See it in the shop").await;
+    browser.says("#logo .notice", "Saved. View in the shop").await;
     browser.runs("document.querySelector('#accent').value = '#ffe14d'", &[]).await;
     browser.clicks("#colour footer .push").await;
-    browser.says("#colour .notice", "Saved. See it in the shop").await;
+    browser.says("#colour .notice", "Saved. View in the shop").await;
     browser.chooses("#photo-file", &repository().join("tests/data/logo-square.jpg")).await;
     browser.clicks("#photo footer .push").await;
-    browser.says("#photo .notice", "Saved. See it in the shop").await;
+    browser.says("#photo .notice", "Saved. View in the shop").await;
     browser.opens(&format!("{url}/desk/pages/picks")).await;
     browser.types("#text", "What we **loved** this year.").await;
     browser.types("#book-query", "the").await;

@@ -91,11 +91,11 @@ async fn receive_box(way: Way) {
     let browser = &clerk.browser;
     let books: Vec<u32> = (1..=TITLES).chain([101]).chain(1..=TITLES).chain([102]).collect();
     clerk.scans(&books).await;
-    browser.says("#tally", "18 items, and 2 unknown").await;
+    browser.says("#tally", "18 items, plus 2 unrecognised").await;
     browser.wait_for_focus("#code").await;
     browser.assert_usable("scan-receive").await;
 
-    for (item, tally) in [(101, "19 items, and 1 unknown"), (102, "20 items")] {
+    for (item, tally) in [(101, "19 items, plus 1 unrecognised"), (102, "20 items")] {
         browser.walks_to(&format!("a[href*='new?isbn={}']", isbn(item))).await;
         browser.sends(Key::Enter).await;
         clerk.fills("[name=title]", &format!("New {item}")).await;
@@ -128,21 +128,21 @@ async fn two_copies_are_sold_and_scans_outlast_a_dead_frontend_with_chromium() {
     let clerk = Clerk::start(&driver, Way::WithScript, shop, "hand-over").await;
     let browser = &clerk.browser;
     clerk.scans(&[1, 3]).await;
-    browser.says("#last", "Last scan refused: Title 3. You can keep scanning.").await;
+    browser.says("#last", "Not available: Title 3. You can keep scanning.").await;
     // The scanner types while the focus is on a button, and then in a field for copies.
     clerk.presses("#more-1").await;
-    browser.says("#tally", "2 items, and 1 refused").await;
+    browser.says("#tally", "2 items, plus 1 unavailable").await;
     clerk.scans(&[1]).await;
-    browser.says("#tally", "3 items, and 1 refused").await;
+    browser.says("#tally", "3 items, plus 1 unavailable").await;
     browser.walks_to("#copies-1").await;
     clerk.scans(&[2]).await;
-    browser.says("#tally", "4 items, and 1 refused").await;
+    browser.says("#tally", "4 items, plus 1 unavailable").await;
     clerk.presses("#fewer-2").await;
-    browser.says("#tally", "3 items, and 1 refused").await;
+    browser.says("#tally", "3 items, plus 1 unavailable").await;
     clerk.fills("#copies-1", &format!("2{ENTER}")).await;
-    browser.says("#tally", "2 items, and 1 refused").await;
+    browser.says("#tally", "2 items, plus 1 unavailable").await;
     browser.reloads().await;
-    browser.says("#finish", "Hand over 2 items").await;
+    browser.says("#finish", "Sell 2 items").await;
     browser.assert_usable("scan-hand-over").await;
 
     shop.kill("frontend").await;
@@ -173,14 +173,14 @@ async fn a_shelf_with_ordered_copies_is_counted_with_chromium() {
     clerk.scans(&[1, 1, 2, 1, 2]).await;
     browser.says("#tally", "5 items").await;
     clerk.presses("#finish").await;
-    browser.shows(".scan-lines .stock", &["1 missing · 3 expected, 1 of them ordered"]).await;
+    browser.shows(".scan-lines .stock", &["1 missing · 3 expected, including 1 for orders"]).await;
     browser.shows("#unscanned .title", &["Title 3"]).await;
     browser.assert_usable("scan-count").await;
 
     clerk.presses("#unscanned li button").await;
-    browser.says("#finish", "Book the count of 3 titles").await;
+    browser.says("#finish", "Save the count (3 titles)").await;
     clerk.presses("#finish").await;
-    browser.says("#last", "Count booked: 3 titles, with 2 differences.").await;
+    browser.says("#last", "Count saved: 3 titles, with 2 differences.").await;
     wait_for_stock(&service.shop, &[("Title 1", 1), ("Title 2", 1), ("Title 3", 0), ("Title 4", 3)]).await;
 }
 
@@ -210,7 +210,7 @@ async fn an_order_is_taken_by_phone_with_chromium() {
     browser.assert_usable("scan-phone").await;
     browser.walks_to("#place").await;
     browser.sends(Key::Enter).await;
-    browser.says("#last b", "The order is placed.").await;
+    browser.says("#last b", "The order has been placed.").await;
     wait_for_stock(&service.shop, &[("Title 7", 2)]).await;
     browser.wait_for_script().await;
     clerk.scans(&[8]).await;

@@ -50,7 +50,7 @@ async fn an_order_is_found_by_part_of_a_name_and_handed_over_with_its_payment_wi
         follow(&browser, ".order-number a").await;
         browser.walks_to("main [name=method]:checked").await;
         follow(&browser, "main .primary").await;
-        browser.shows("h1 ~ .badge", &["Paid", "Handed over"]).await;
+        browser.shows("h1 ~ .badge", &["Paid", "Collected"]).await;
         service.shows(&format!("/api/v1{}", order.link), "\"paid_cents\":2400,\"due_cents\":0,").await;
     })
     .await;

@@ -24,7 +24,7 @@ async fn a_scanner_ships_a_parcel_on_a_phone_without_scripts_with_chromium() {
 
     browser.walks_to(".next-action .primary").await;
     browser.sends(Key::Enter).await;
-    browser.says("#why", "The order is packed.").await;
+    browser.says("#why", "The order has been marked as packed.").await;
     assert_eq!(browser.runs_sync(FITS, &[]).await, json!(true));
     browser.keeps_picture("desk-order-to-ship").await;
 
@@ -33,6 +33,6 @@ async fn a_scanner_ships_a_parcel_on_a_phone_without_scripts_with_chromium() {
     browser.walks_to("[name=tracking]").await;
     browser.writes("00340434161094042557").await;
     browser.sends(Key::Enter).await;
-    browser.says("#why", "The order is shipped. The customer is told by e-mail.").await;
+    browser.says("#why", "The order has been marked as shipped. The customer will be notified by email.").await;
     service.mail(EMAIL, "Tracking number: DHL 00340434161094042557").await;
 }

@@ -8,8 +8,8 @@ use tests::{Browser, Cluster, Driver, Engine};
 /// The Enter key, as the driver types it.
 const ENTER: &str = "\u{e007}";
 /// The notice after the shop has filled in what a script would have shown.
-const PROPOSED: &str = "Saved. What is usual in your country was filled in. Please check the time zone, the currency, and \
-    the section on tax.";
+const PROPOSED: &str = "Saved. The usual settings for your country have been filled in. Please check the time zone, \
+    the currency and the Tax section.";
 
 async fn value_of(browser: &Browser<'_>, selector: &str) -> Value {
     browser.runs_sync("return document.querySelector(arguments[0]).value", &[json!(selector)]).await
@@ -101,11 +101,13 @@ async fn the_owner_tests_and_saves_a_key_with_chromium() {
     browser.wait_for_script().await;
     browser.types("#stripe_key", stripe_double::KEY).await;
     browser.clicks("#stripe [name=test]").await;
-    browser.says("#payment .notice", "The test key ending in nKey works. The test has saved nothing.").await;
+    browser
+        .says("#payment .notice", "The test key ending in nKey works. This was only a test, so nothing was saved.")
+        .await;
 
     shop.stripe.revoke_key(stripe_double::KEY);
     browser.wait_for_script().await;
     browser.types("#advance_days", &format!("5{ENTER}")).await;
-    browser.shows("#payment .badge", &["Test mode", "Key refused"]).await;
+    browser.shows("#payment .badge", &["Test mode", "Key rejected"]).await;
     browser.assert_accessible("settings-payment").await;
 }

@@ -11,7 +11,7 @@ use tests::trade::PlacedOrder;
 use tests::{Browser, Driver, Engine};
 use tests::{Cluster, ShiftedClock};
 
-const ARRIVED: &str = "All books of your order have reached us";
+const ARRIVED: &str = "all the books in your order have arrived at the shop";
 
 async fn receives_box(browser: &Browser<'_>, origin: &str, names: &[&str]) {
     scans(browser, &format!("{origin}/desk/scan?mode=receive"), &vec![BADGER; names.len()]).await;
@@ -20,7 +20,7 @@ async fn receives_box(browser: &Browser<'_>, origin: &str, names: &[&str]) {
     }
     browser.assert_usable("a box for waiting orders").await;
     browser.clicks("#finish").await;
-    browser.wait_for_text("Put aside for").await;
+    browser.wait_for_text("of 1 title. Put aside for").await;
 }
 
 #[tokio::test]
@@ -34,7 +34,7 @@ async fn on_a_phone_a_mixed_order_waits_and_is_paid_online_with_chromium() {
     let (service, driver) = (&paying.service, Driver::new(Engine::Chromium));
     let (browser, origin) = (driver.browser().await, service.shop.url("frontend"));
     browser.resize(360, 800).await;
-    for (book, copies) in [(1, "1 in it"), (4, "2 in it")] {
+    for (book, copies) in [(1, "1 in your cart"), (4, "2 in your cart")] {
         browser.opens(&format!("{origin}/books/{book}")).await;
         browser.clicks(".buy .quiet").await;
         browser.says(".top .count", copies).await;
@@ -47,7 +47,7 @@ async fn on_a_phone_a_mixed_order_waits_and_is_paid_online_with_chromium() {
     browser.says("#to-pay dd", "€38.00").await;
     browser.assert_usable("a checkout that waits").await;
     browser.clicks("#order").await;
-    browser.says(".stamp", "Waiting for books").await;
+    browser.says(".stamp", "Awaiting stock").await;
     browser.assert_usable("a waiting order").await;
 
     goes_to_the_desk(&browser, &service.shop).await;
@@ -82,25 +82,25 @@ async fn five_preorders_get_three_copies_on_their_day_and_then_two_with_chromium
     let (browser, origin) = (driver.browser().await, service.shop.url("frontend"));
     browser.opens(&format!("{origin}/books/1")).await;
     buys_now(&browser).await;
-    browser.says(".stamp", "Waiting for books").await;
-    browser.wait_for_text("Preorder. On sale from").await;
+    browser.says(".stamp", "Awaiting stock").await;
+    browser.wait_for_text("Pre-order. On sale from").await;
     for name in ["elif", "tomas", "noor", "piet"] {
         waits_for(&service, name, 1, "on-receipt", 201).await;
     }
     goes_to_the_desk(&browser, &service.shop).await;
     receives_box(&browser, &origin, &["Ada Lovelace", "elif", "tomas"]).await;
-    service.desk.wait_for_text("/desk/orders", &["To pack 0", "Waiting 5"]).await;
+    service.desk.wait_for_text("/desk/orders", &["To pack 0", "Awaiting stock 5"]).await;
     scans(&browser, &format!("{origin}/desk/scan"), &[BADGER]).await;
-    browser.wait_for_text("must not be sold yet").await;
+    browser.wait_for_text("can’t be sold before its on-sale date").await;
 
     service.reopens_after(&clock, 3).await;
     for name in ["ada", "elif", "tomas"] {
         service.mail(&format!("{name}@example.org"), ARRIVED).await;
     }
-    service.desk.wait_for_text("/desk/orders", &["To pack 3", "Waiting 2"]).await;
+    service.desk.wait_for_text("/desk/orders", &["To pack 3", "Awaiting stock 2"]).await;
     goes_to_the_desk(&browser, &service.shop).await;
     receives_box(&browser, &origin, &["noor", "piet"]).await;
-    service.desk.wait_for_text("/desk/orders", &["To pack 5", "Waiting 0"]).await;
+    service.desk.wait_for_text("/desk/orders", &["To pack 5", "Awaiting stock 0"]).await;
     wait_for_stock(&service.shop, &[0]).await;
 }
 
@@ -119,15 +119,15 @@ async fn without_an_unobtainable_title_the_rest_is_sent_at_the_same_price_with_c
     browser.opens(&format!("{origin}/desk/to-order")).await;
     browser.clicks("a[href='/desk/to-order/titles/4']").await;
     browser.clicks("a[href='?what=unobtainable']").await;
-    browser.wait_for_text("The storefront stops offering").await;
+    browser.wait_for_text("Your shop will stop offering").await;
     browser.assert_usable("a title that can't be had").await;
     browser.clicks(".order-question .primary").await;
-    let link = service.link(&service.mail("elif@example.org", "A book cannot be had").await);
+    let link = service.link(&service.mail("elif@example.org", "A book you ordered is no longer available").await);
     browser.opens(&format!("{origin}{order}")).await;
     for step in ["packed", "shipped"] {
         browser.clicks(&format!(".next-action:has([value={step}]) .primary")).await;
     }
     service.desk.wait_for_text("/desk/orders", &["Shipped or closed 1"]).await;
     assert_eq!(PlacedOrder::from_link(&service, &link).await.json["total_cents"], 2400);
-    service.shop.customer().wait_for_text("/books/4", &["Can’t be had any more"]).await;
+    service.shop.customer().wait_for_text("/books/4", &["No longer available"]).await;
 }

@@ -51,9 +51,9 @@ async fn copies_are_entered_labelled_sold_and_counted_with_zbar_with_chromium() 
     assert_eq!(labels.len(), 3);
 
     scans(&browser, &url("/desk/scan"), &[&labels[0]]).await;
-    browser.says("#finish", "Hand over 1 item").await;
+    browser.says("#finish", "Sell 1 item").await;
     browser.clicks("#finish").await;
-    browser.wait_for_text("Handed over").await;
+    browser.wait_for_text("Sold:").await;
 
     browser.opens(&url("/books/1")).await;
     browser.assert_accessible("the offers of a title").await;
@@ -71,7 +71,7 @@ async fn copies_are_entered_labelled_sold_and_counted_with_zbar_with_chromium() 
     browser.clicks("#finish").await;
     browser.says("#tally", "3 titles match").await;
     browser.clicks("#finish").await;
-    browser.wait_for_text("Count booked").await;
+    browser.wait_for_text("Count saved").await;
     wait_for_stock(&service.shop, &[1, 0, 0, 1]).await;
 
     browser.opens(&url(&start_import(&service.desk, &[], format!("isbn,sku,price\n{ISBN},A1,2400\n")).await)).await;
