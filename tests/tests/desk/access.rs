@@ -21,7 +21,7 @@ async fn staff_return_to_their_page_and_read_refusals_in_their_language() {
     };
     let bo = [("name", "Bo"), ("password", PASSWORD), ("role", "seller"), ("new", "true")];
     until_status(303, async || saves(&operator, &bo).await).await;
-    assert_has(&saves(&operator, &bo).await.has_status(409).text, &["is in use already"]);
+    assert_has(&saves(&operator, &bo).await.has_status(409).text, &["is already taken"]);
 
     let seller = shop.customer();
     let sign_in = seller.opens("/desk/orders?q=emma").await;
@@ -35,7 +35,7 @@ async fn staff_return_to_their_page_and_read_refusals_in_their_language() {
         seller.opens(path).await.has_status(200);
     }
     for path in ["/desk/reports", "/desk/tokens", "/desk/orders/A1/erase"] {
-        assert_eq!(seller.opens(path).await.status_and_heading(), (403, "This needs an administrator"), "{path}");
+        assert_eq!(seller.opens(path).await.status_and_heading(), (403, "Only an administrator can do this"), "{path}");
     }
 
     seller.chooses_language("de");
@@ -144,7 +144,7 @@ async fn a_seller_packs_orders_but_administers_nothing_and_is_signed_out_when_re
 async fn the_last_administrator_stays_and_changes_of_access_are_listed() {
     let service = Service::start_with(small_shop()).await;
     let account = |name, password| [("name", name), ("password", password), ("role", "administrator")];
-    service.posts("/desk/staff", &account("Bo", "12345678")).await.has_status(422).has_text(&["a stranger would try"]);
+    service.posts("/desk/staff", &account("Bo", "12345678")).await.has_status(422).has_text(&["too easy to guess"]);
     service.submits("/desk/staff", &account("Bo", PASSWORD)).await;
     for change in [("remove", "true"), ("role", "seller")] {
         service

@@ -11,7 +11,7 @@ async fn a_book_is_entered_once_found_by_its_isbn_and_a_tenfold_price_is_confirm
     let service = Service::start_with(small_shop()).await;
     let book = |isbn| [("isbn", isbn), ("title", "=Momo, \"neu\""), ("price", "19,90"), ("units", "2")];
     let refused = service.posts("/desk/books/new", &book("978-3-16-148410-1")).await;
-    assert_has(&refused.has_status(422).text, &["This is not an ISBN", "19,90"]);
+    assert_has(&refused.has_status(422).text, &["This isn’t a valid ISBN", "19,90"]);
     let saved = service.submits("/desk/books/new", &book("978-3-16-148410-0")).await;
     let page = saved.header("location").strip_suffix("?done=saved").expect("the book's page");
     service.shows(page, "<h1>=Momo, &#34;neu&#34;</h1>").await;
@@ -63,7 +63,7 @@ async fn an_empty_field_is_cleared_and_one_that_is_not_sent_stays() {
         assert_has(&answer.has_status(422).text, &[&format!(r#"<p class="error" id="about-{name}">"#)]);
     }
     for number in &details[..2] {
-        service.posts("/desk/books/2/edit", &[*number]).await.has_status(422).has_text(&["is that of book 1"]);
+        service.posts("/desk/books/2/edit", &[*number]).await.has_status(422).has_text(&["already belongs to item 1"]);
     }
     service.posts("/desk/books/9/edit", &[("title", "New")]).await.has_status(404);
     let stored = ["9783161484100", "U-1", "Null", "B2", "&#60;b&#62;Dent&#60;/b&#62;", "98", "de", "One\nTwo", "a / b"];
@@ -86,8 +86,8 @@ async fn entering_a_book_changes_no_other() {
     assert_eq!(form_of(&service, 1, ["title", "sku"]).await, ["Emma", ""]);
     let other = [copy[1], ("title", "Odyssey"), copy[3], copy[4]];
     let refusal = service.posts("/desk/books/new", &other).await;
-    assert_has(&refusal.has_status(422).text, &["is that of book 3", r#"value="Odyssey""#]);
-    service.posts("/desk/books/3/edit", &[("sku", "")]).await.has_status(422).has_text(&["is that of book 1"]);
+    assert_has(&refusal.has_status(422).text, &["already belongs to item 3", r#"value="Odyssey""#]);
+    service.posts("/desk/books/3/edit", &[("sku", "")]).await.has_status(422).has_text(&["already belongs to item 1"]);
 }
 
 #[tokio::test]
@@ -108,7 +108,7 @@ async fn an_operator_changes_price_and_stock_and_a_form_sent_twice_adds_once() {
     }
     assert_eq!(count().await, before + 5);
     let page = browser.opens("/desk/books/1?done=difference").await;
-    assert_has(&page.text, &["The stock is changed."]);
+    assert_has(&page.text, &["The stock has been adjusted."]);
     sends_form(&browser, &page, "/desk/books/1", &[("what", "count"), ("value", "3")]).await.has_status(303);
     assert_eq!(count().await, 3);
     sends_form(&browser, &page, "/desk/books/1", &[("what", "price"), ("value", "12.50")]).await.has_status(303);
@@ -132,7 +132,7 @@ async fn pages_of_the_record_lead_on_and_the_file_has_all_of_it() {
     assert_eq!(first.matches("<tr>").count(), 51, "{first}");
     let next = first.split("rel=\"next\" href=\"").nth(1).and_then(|rest| rest.split('"').next()).expect("a next page");
     let second = ann.opens(&next.replace("&amp;", "&").replace("&#38;", "&")).await.text;
-    assert!(second.matches("<tr>").count() == 11 && second.contains("The latest"), "{second}");
+    assert!(second.matches("<tr>").count() == 11 && second.contains("Latest changes"), "{second}");
     assert_eq!(ann.opens("/desk/changes.csv").await.text.lines().count(), 61);
     for (wrong, status) in [("book=x", 422), ("cursor=x", 422), ("book=99999999999", 422)] {
         assert_eq!(ann.opens(&format!("/desk/changes?{wrong}")).await.status, status, "{wrong}");

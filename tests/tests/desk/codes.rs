@@ -43,7 +43,7 @@ async fn every_way_in_reads_a_code_alike() {
     let garbled = "çè_à\"à-'à-&(è";
     let search = async |page| service.desk.opens(&format!("/desk/{page}?q={}", garbled.replace('&', "%26"))).await;
     for page in [clerk.scans(&[garbled]).await, enter(garbled).await, search("books").await, search("orders").await] {
-        page.has_text(&["another keyboard layout"]);
+        page.has_text(&["a different keyboard layout"]);
     }
 }
 

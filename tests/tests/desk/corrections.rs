@@ -58,14 +58,19 @@ async fn a_second_form_for_the_same_copy_is_refused_and_not_taken_for_a_repetiti
 async fn the_month_has_each_document_and_the_invoice_of_each_payment() {
     let service = Service::start_with(small_shop()).await;
     let order = PlacedOrder::place(&service, &[(1, 2), (2, 1)], Some(address("10115", "DE"))).await;
-    service.desk.opens(&format!("{}/credit", order.desk)).await.has_status(409).has_text(&["no invoice yet"]);
+    service
+        .desk
+        .opens(&format!("{}/credit", order.desk))
+        .await
+        .has_status(409)
+        .has_text(&["doesn’t have an invoice yet"]);
     order.mark_paid(&service).await;
     confirms(&service, &order, "credit", &[("part", "delivery"), ("amount", "3.90"), ("reason", "delay")]).await;
     order.submit(&service, "/credit/undo", &[("before", "0"), ("cents", "390")]).await;
     let changes = [("reason", "tax"), ("recipient", "=Lee Ltd\r\n\r\nWeg 2\r\n10115 Berlin"), ("rate-2", "19 %")];
     confirms(&service, &order, "invoice", &changes).await.has_text(&[
-        "Nothing is saved yet",
-        "your settings have no 19",
+        "Nothing has been saved yet",
+        "according to your settings, 19% doesn’t apply",
         "=Lee Ltd",
     ]);
     order.document(&service, 3).await.has_text(&["Cancellation invoice", "Ann Lee", "-€36.00"]);

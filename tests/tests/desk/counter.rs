@@ -28,10 +28,10 @@ async fn a_seller_hands_over_once_is_warned_of_ordered_copies_and_undoes_a_slip(
     scanned.has_status(200).has_text(&[&format!("order {} for Ann Lee", online.short_number())]);
     assert_eq!(button_value(&scanned, "found"), None);
     let forced = clerk.sends(&list_of(&scanned), &[("do", "found 2 k")]).await;
-    forced.has_status(409).has_text(&["Nothing was handed over."]);
+    forced.has_status(409).has_text(&["Nothing was sold."]);
 
     let sold = clerk.presses(&scanned, "book").await;
-    sold.has_status(200).has_text(&["Handed over: 3 items, as order"]);
+    sold.has_status(200).has_text(&["Sold: 3 items, as order"]);
     assert_eq!(list_of(&sold), "");
     assert_eq!(button_value(&clerk.presses(&scanned, "book").await, "undo-sale"), button_value(&sold, "undo-sale"));
     wait_for_stock(shop, &[3, 0, 2, 0]).await;
@@ -39,22 +39,22 @@ async fn a_seller_hands_over_once_is_warned_of_ordered_copies_and_undoes_a_slip(
     // An old copy of the page gets another book, and is sent under the same key.
     let changed = clerk.sends(&list_of(&scanned), &[("do", "more 3")]).await;
     let rest = clerk.presses(&changed, "book").await;
-    rest.has_status(409).has_text(&["An earlier version of this list was handed over"]);
+    rest.has_status(409).has_text(&["An earlier version of this list was already sold"]);
     assert_eq!(lines_of(&rest), "open 1:0:2 1:2:3");
 
     for _ in 0..2 {
-        clerk.presses(&sold, "undo-sale").await.has_status(200).has_text(&["are for sale again."]);
+        clerk.presses(&sold, "undo-sale").await.has_status(200).has_text(&["are back on sale."]);
     }
     wait_for_stock(shop, &[5, 0, 3, 0]).await;
     let not_at_counter = format!("undo-sale {}", online.json["number"]);
-    clerk.sends("", &[("do", &not_at_counter)]).await.has_status(409).has_text(&["Not undone."]);
+    clerk.sends("", &[("do", &not_at_counter)]).await.has_status(409).has_text(&["That couldn’t be undone."]);
 
     shop.wait_for_search_index(TIMEOUT).await;
     let choices = clerk.scans(&["badger read"]).await;
     let refused = clerk.presses(&choices, "add 4").await;
-    refused.has_status(200).has_text(&["No unpacked order has this title."]);
+    refused.has_status(200).has_text(&["This title isn’t in any order waiting to be packed."]);
     for _ in 0..2 {
-        clerk.presses(&refused, "found 4").await.has_status(200).has_text(&["Handed over: 1 item"]);
+        clerk.presses(&refused, "found 4").await.has_status(200).has_text(&["Sold: 1 item"]);
     }
     wait_for_stock(shop, &[5, 0, 3, 0]).await;
     assert_eq!(shop.sold().await.get(&4), Some(&1));
@@ -96,7 +96,7 @@ async fn a_caller_without_an_email_address_orders_at_the_total_that_was_shown() 
     let redirect = places("030 1234", "5190").await;
     let location = redirect.has_status(303).header("location");
     assert_eq!(places("030 1234", "5190").await.header("location"), location);
-    clerk.browser.opens(location).await.has_status(200).has_text(&["The order is placed."]);
+    clerk.browser.opens(location).await.has_status(200).has_text(&["The order has been placed."]);
     wait_for_stock(&service.shop, &[3, 1, 3, 0]).await;
 
     let order = format!("/desk/orders/{}", location.rsplit('=').next().expect("a number"));
@@ -107,7 +107,7 @@ async fn a_caller_without_an_email_address_orders_at_the_total_that_was_shown() 
     service.mail(tests::trade::EMAIL, "Marginalia Calendar").await;
     let mails = service.smtp.mails();
     assert!(mails.iter().all(|mail| mail.to == "shop@example.org" || !mail.text.contains("Felix Fiction")));
-    assert!(!plain_text(&service.desk.opens(&order).await.text).contains("refused"));
+    assert!(!plain_text(&service.desk.opens(&order).await.text).contains("rejected"));
 }
 
 #[tokio::test]
@@ -122,7 +122,7 @@ async fn an_archived_title_is_not_sold_until_a_delivery_brings_it_back() {
 
     let clerk = Clerk { mode: "receive", ..clerk };
     let scanned = clerk.scans(&["9780306406157"]).await;
-    scanned.has_status(200).has_text(&["Receiving it puts the book on sale again"]);
+    scanned.has_status(200).has_text(&["Receiving this book will put it back on sale"]);
     clerk.presses(&scanned, "book").await.has_status(200);
     wait_for_stock(&shop, &[6, 1, 3, 0]).await;
     shop.customer().buys(1, 1).await.expect("it is on sale");
@@ -148,7 +148,9 @@ async fn a_count_expects_ordered_copies_and_lists_what_its_shelf_lacks() {
 
     let complete = clerk.presses(&review, "missing 0:1:2").await;
     let booked = clerk.books(&list_of(&complete)).await;
-    booked.has_status(200).has_text(&["2 titles, with 2 differences. Ordered copies are missing of: The Quiet Comma."]);
+    booked.has_status(200).has_text(&[
+        "2 titles, with 2 differences. Copies of these titles are missing for customers’ orders: The Quiet Comma.",
+    ]);
     assert_eq!(lines_of(&booked), "open 1:0:4");
     wait_for_stock(&shop, &[1, 0, 3, 2]).await;
     // The repetition must not bring back a copy that has left since.
@@ -163,23 +165,23 @@ async fn a_packed_copy_goes_to_its_order_and_is_not_sold_again() {
     let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
     let order = PlacedOrder::place(&service, &[(1, 1), (2, 1)], None).await;
     order.advance(&service, "packed").await;
-    let hint = format!("This title waits for order {}", order.short_number());
+    let hint = format!("This title has been packed for order {}", order.short_number());
 
     let free = clerk.scans(&["9780306406157"]).await;
     free.has_text(&[&hint, "Total €24.00"]);
     let sold = clerk.presses(&free, "book").await;
-    assert_eq!(lines_of(&clerk.presses(sold.has_text(&["Handed over: 1 item"]), "undo-sale").await), lines_of(&free));
+    assert_eq!(lines_of(&clerk.presses(sold.has_text(&["Sold: 1 item"]), "undo-sale").await), lines_of(&free));
 
     let last = clerk.scans(&["9780804429573"]).await;
     assert_eq!(button_value(last.has_text(&[&hint]), "found"), None);
     clerk.sends(&list_of(&last), &[("do", "found 2 k")]).await.has_status(409);
-    last.has_text(&["(Ann Lee, 2 items, €35.00 to pay)"]);
+    last.has_text(&["(Ann Lee, 2 items, €35.00 due)"]);
     order.mark_paid(&service).await;
     let last = clerk.presses(&clerk.scans(&["9780804429573", "X-007"]).await, "book").await;
     for _ in 0..2 {
-        assert_eq!(list_of(clerk.presses(&last, "collect").await.has_text(&["is collected."])), "");
+        assert_eq!(list_of(clerk.presses(&last, "collect").await.has_text(&["has been collected."])), "");
     }
     let kept = clerk.sends(&list_of(&last), &[("do", "found 2 k")]).await;
-    kept.has_status(409).has_text(&["was just handed over with this title."]);
+    kept.has_status(409).has_text(&["which includes this title, has just been collected."]);
     wait_for_stock(&service.shop, &[4, 0, 2, 0]).await;
 }

@@ -11,7 +11,7 @@ const STOCK: &str = "id,title,topic,price,units,publisher,manufacturer_contact\n
 #[tokio::test]
 async fn notices_appear_only_in_the_countries_that_ask_for_them() {
     let service = Service::start_with_stock(small_shop(), STOCK).await;
-    let steps = ["how long a delivery takes", "register and managers", "legal guarantee", "publishers’ addresses"];
+    let steps = ["your delivery times", "your company details", "legal guarantee", "publishers’ addresses"];
     service.desk.opens("/desk/settings/checklist").await.has_text(&steps);
     service.desk.opens("/desk/publishers").await.has_text(&["Co. 1 title Address missing"]);
     service.submits("/desk/settings", &[("delivery_days", "2-4"), ("register", "HRB 12345")]).await;
@@ -21,7 +21,7 @@ async fn notices_appear_only_in_the_countries_that_ask_for_them() {
             &[("publisher", "HOLT co"), ("address", "Holt\r\nKai 1"), ("email", "a@holt.example")],
         )
         .await
-        .has_text(&["All books"]);
+        .has_text(&["Every book you’ve stocked"]);
     let token = hidden(&service.desk.opens("/desk/staff").await.text, "token").expect("a token");
     let picture = brand::Picture::from_fn((600, 850), |_, _| [0, 50, 150, 255]).encode();
     let form = with_file(&[("token", token.as_bytes()), ("file", &picture)], "file", "notice.png");
@@ -67,5 +67,5 @@ async fn an_invoice_above_250_euros_needs_an_address() {
     service.shows("/desk/orders", "Address missing").await;
     service.shows(&order.desk, "Add a billing address").await;
     order.advance(&service, "packed").await;
-    service.shows(&order.desk, "lacks the buyer’s address").await;
+    service.shows(&order.desk, "doesn’t show the buyer’s address").await;
 }

@@ -34,27 +34,27 @@ async fn questions_stop_an_import_until_they_are_answered() {
     for (file, question, answer, effect) in [
         (
             "isbn,sku,title,price\n9780306406157,U5,Worn,4\n",
-            "U5 has the ISBN of",
+            "U5 has the same ISBN as",
             ("answer-0", "used"),
             "Worn Price €4.00 Copies 0 Condition Used",
         ),
         (
             "sku,title,price,Aktiv\nA,On,4,ja\nB,Off,4,nein\n",
-            "“Aktiv” says “nein”",
+            "“nein” in the “Aktiv” column",
             ("answer-0", "skip"),
-            "Stays off sale 1 book.",
+            "Not going on sale 1 book.",
         ),
         (
             "sku,title,price,VAT\nC,Mug,4,20%\n",
-            "have “20%” under “VAT”",
+            "with “20%” under “VAT”",
             ("tax:20%", "standard"),
             "Tax class Other goods",
         ),
         (
             "sku,title,price,Qty Avail\nD,Pen,4,2\n",
-            "“Qty Avail” says “2”",
+            "“Qty Avail” column, which contains values such as “2”",
             ("answer-0", "drop:Qty Avail"),
-            "Copies in all: 0",
+            "Total copies: 0",
         ),
         (
             "sku,title,price,Steuerklasse\nF,Map,4,ermäßigt\n",
@@ -68,7 +68,7 @@ async fn questions_stop_an_import_until_they_are_answered() {
             ("tax:taxable / full", "standard"),
             "Tax class Other goods",
         ),
-        ("sku,title\nE,Free\n", "no book of this file would come in", ("price", "5"), "Free Price €5.00"),
+        ("sku,title\nE,Free\n", "none of the books in this file can be imported", ("price", "5"), "Free Price €5.00"),
     ] {
         let before = export(&service).await;
         let path = start_import(&service.desk, &[("what", "import")], file).await;
@@ -105,17 +105,21 @@ async fn a_tenfold_price_comes_first_and_only_the_shown_effect_is_confirmed() {
     let service = start().await;
     let (path, page) = check(&service, "id,price\n2,11\n1,1400\n").await;
     page.has_text(&[
-        "Emma Price €14.00 → €1,400.00 A factor of ten or more. Is a decimal sign missing? Kim Price €10.00 → €11.00",
+        "Emma Price €14.00 → €1,400.00 This price changes by a factor of ten or more. Is a decimal point missing? \
+         Kim Price €10.00 → €11.00",
     ]);
-    again(&service, &path, &[("what", "import")], "Checked: this file needs your answer").await;
+    again(&service, &path, &[("what", "import")], "Checked: please answer the questions below").await;
     service.submits("/desk/books/2", &[("key", "k"), ("what", "price"), ("value", "12")]).await;
     let confirm = async |page: &Answer, state| {
         let digest = hidden(&page.text, "digest").expect("a digest");
         again(&service, &path, &[("what", "import"), ("allow_tenfold", "yes"), ("digest", &digest)], state).await
     };
     let page = confirm(&page, "Checked").await;
-    confirm(page.has_text(&["This is the new check", "€12.00 → €11.00", "I have checked it below"]), "Imported 2")
-        .await;
+    confirm(
+        page.has_text(&["Here are the results of a new check", "€12.00 → €11.00", "I’ve checked it below"]),
+        "Imported 2",
+    )
+    .await;
 }
 
 #[tokio::test]
@@ -133,7 +137,9 @@ async fn an_undo_survives_a_restart_and_spares_later_changes() {
     service.shop.restart("catalogA").await;
     for _ in 0..2 {
         service.submits(&format!("{path}/undo"), &[]).await;
-        wait_for_import(&service.desk, &path, "Undone").await.has_text(&["back for 2 books", "Title Kimm → Kimberley"]);
+        wait_for_import(&service.desk, &path, "Undone")
+            .await
+            .has_text(&["restored for 2 books", "Title Kimm → Kimberley"]);
     }
     service.shows("/desk/changes", "Import of spring.csv was undone").await;
     assert_eq!(export(&service).await, before.replace("Kim", "Kimberley"));
@@ -161,7 +167,7 @@ async fn an_archive_brings_its_covers() {
         archive.write_all(bytes).expect("written");
     }
     let (path, page) = check(&service, archive.finish().expect("an archive").into_inner()).await;
-    page.has_text(&["Covers 3", "belong to no row: 1", "the archive has no picture"]);
+    page.has_text(&["Covers 3", "don’t match any row: 1", "the archive doesn’t contain a picture"]);
     again(&service, &path, &[("what", "import")], "Imported")
         .await
         .has_text(&["Covers imported: 2. Not imported: 1.", "shop/b.jpg"]);

@@ -15,13 +15,13 @@ async fn columns_with_unknown_names_are_chosen_at_the_desk_after_the_upload() {
     let browser = at_desk(&shop, "Ann").await;
     let file = "EAN;Titel;\"Preis, netto\";Farbe\n9780306406157;Über allen Gipfeln;9,50;blau\n";
     let path = start_import(&browser, &[("what", "check")], file).await;
-    let page = wait_for_import(&browser, &path, "Choose the columns").await;
+    let page = wait_for_import(&browser, &path, "Match the columns").await;
     assert_page("import-columns", &page.text);
     let chosen = [("column-0", "isbn"), ("column-1", "title"), ("column-2", "price"), ("column-3", "")];
     sends_from(&browser, &path, &format!("{path}/again"), &[&chosen[..], &[("what", "check")]].concat())
         .await
         .has_status(303);
-    let page = wait_for_import(&browser, &path, "Checked: the row is good").await;
+    let page = wait_for_import(&browser, &path, "Checked: the row is valid").await;
     assert_has(&page.text, &["<dt>New books</dt><dd>1</dd>"]);
     // The checked file is imported without sending it again.
     sends_from(&browser, &path, &format!("{path}/again"), &[("what", "import")]).await.has_status(303);
@@ -35,7 +35,7 @@ async fn bad_optional_field_is_left_out_and_reported() {
     let browser = at_desk(&shop, "Ann").await;
     let file = "title,isbn,topic,price,year\nOdd,9780306406157,poems,12,17x\nEven,9780140449136,poems,12,1799\n";
     let path = start_import(&browser, &[("what", "check")], file).await;
-    let page = wait_for_import(&browser, &path, "Checked: all 2 rows are good").await;
+    let page = wait_for_import(&browser, &path, "Checked: all 2 rows are valid").await;
     assert_page("import-checked", &page.text);
 }
 
@@ -48,8 +48,10 @@ async fn more_bad_rows_than_a_page_shows_are_counted_and_in_the_file() {
         writeln!(file, "Row {row},1,poems,1").expect("written");
     }
     let path = start_import(&browser, &[], &file).await;
-    let page = wait_for_import(&browser, &path, "Checked: 0 good rows and 10,100 bad ones; nothing was imported").await;
-    assert_has(&page.text, &["The file has the first 10,000 of 10,100 bad rows."]);
+    let page =
+        wait_for_import(&browser, &path, "Checked: 0 valid rows and 10,100 with errors. Nothing has been imported")
+            .await;
+    assert_has(&page.text, &["The download contains the first 10,000 of 10,100 rows with errors."]);
     assert_eq!(page.text.matches("<tr><td>").count(), 50);
     let table = browser.opens(&format!("{path}/bad.csv")).await;
     assert_eq!(table.has_status(200).text.lines().count(), 10_001);
@@ -89,7 +91,7 @@ async fn an_import_needs_a_desk_session_and_a_valid_form() {
         browser.request(Method::POST, "/desk/imports").header("content-type", "multipart/form-data; boundary=edge");
     let huge = browser.send(huge.header("content-length", 400_u64 << 20).body(file(&token))).await;
     huge.has_status(413);
-    assert!(browser.opens("/desk/imports").await.text.contains("No file was sent"), "nothing was begun");
+    assert!(browser.opens("/desk/imports").await.text.contains("No files have been uploaded"), "nothing was begun");
     for path in ["/desk/imports", "/desk/imports/catalogA/x", "/desk/imports/catalogA/x/bad.csv"] {
         let response = stranger.opens(path).await;
         assert!(response.has_status(303).header("location").starts_with("/desk/sign-in"), "{response}");
@@ -118,15 +120,15 @@ async fn the_example_is_imported_as_it_is_and_mistakes_are_explained_in_german()
 
     let file = "ISBN;Titel;Preis;Farbe\n9780140449137;Kim;12;rot\n9780141439518;Emma;teuer;blau\n";
     let path = start_import(&desk, &[], file).await;
-    let page = wait_for_import(&desk, &path, "Geprüft: 0 gute Zeilen und 2 fehlerhafte").await;
+    let page = wait_for_import(&desk, &path, "Geprüft: 0 gültige Zeilen und 2 fehlerhafte").await;
     for words in [
         "<td>Zeile 2</td><td>Spalte 1 (ISBN)</td>",
-        "Die Prüfziffer dieser ISBN passt nicht",
-        "Ein Preis ist eine Zahl von 0 bis 10000000",
+        "Eine Ziffer dieser ISBN ist falsch: Die Prüfziffer stimmt nicht",
+        "Der Preis muss eine Zahl von 0 bis 10000000",
         "Nicht importierte Spalten: Farbe",
     ] {
         assert!(page.text.contains(words), "{words}: {page}");
     }
     let path = start_import(&desk, &[], "%PDF-1.7\n").await;
-    wait_for_import(&desk, &path, "Aus einem PDF lassen sich keine Bücher lesen").await;
+    wait_for_import(&desk, &path, "Aus einem PDF lassen sich keine Bücher importieren").await;
 }

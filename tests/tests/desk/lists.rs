@@ -69,7 +69,7 @@ async fn acts(service: &Service, fields: &[(&str, &str)], orders: &[&PlacedOrder
     wait_until(TASK_TIMEOUT, "all orders are read", async || {
         let page = service.desk.opens(location).await;
         let text = plain_text(&page.text);
-        if page.status == 503 || text.contains("did not answer") { Err(text) } else { Ok(page) }
+        if page.status == 503 || text.contains("didn’t respond") { Err(text) } else { Ok(page) }
     })
     .await
 }
@@ -100,8 +100,8 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
     lists(&service, "/desk/orders?tab=to-pack&days=7&handover=delivery&payment=", &[&abroad]).await;
     lists(&service, "/desk/orders?payment=paid", &[&collected]).await;
     lists(&service, "/desk/orders?book=2", &[&on_hold, &abroad]).await;
-    lists(&service, "/desk/orders?tab=to-collect", &[]).await.has_text(&["Nothing waits for collection"]);
-    lists(&service, "/desk/orders?handover=counter", &[]).await.has_text(&["No order matches these filters"]);
+    lists(&service, "/desk/orders?tab=to-collect", &[]).await.has_text(&["Nothing awaiting collection"]);
+    lists(&service, "/desk/orders?handover=counter", &[]).await.has_text(&["No orders match these filters"]);
 
     // The addresses of earlier releases.
     lists(&service, "/desk/orders?state=placed", &[&abroad, &on_hold, &anonymous]).await;
@@ -129,15 +129,15 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
     );
 
     let german = service.desk.request(Method::GET, "/desk/orders?tab=closed").header("accept-language", "de");
-    service.desk.send(german).await.has_text(&["Abholung Bezahlt Ausgehändigt"]);
+    service.desk.send(german).await.has_text(&["Abholung Bezahlt Abgeholt"]);
 
     let scan = async |mode| {
         let page = service.posts("/desk/scan", &[("mode", mode), ("list", ""), ("code", "9780306406157")]).await;
         hidden(&page.text, "list").expect("a list")
     };
     service.posts("/desk/scan", &[("mode", "hand-over"), ("list", &scan("hand-over").await), ("do", "book")]).await;
-    let counter = service.shows("/desk/orders?handover=counter", "Handed over").await;
-    counter.has_text(&["Walk-in customer Emma Counter At the till Handed over €10.00"]);
+    let counter = service.shows("/desk/orders?handover=counter", "Collected").await;
+    counter.has_text(&["Walk-in customer Emma Counter At the till Collected €10.00"]);
     let list = scan("phone").await;
     let caller = [("name", "Felix Fiction"), ("email", ""), ("phone", "030 1234"), ("handover", "collection")];
     service
@@ -161,14 +161,14 @@ async fn a_delivery_with_an_erased_address_is_not_picked_labelled_or_packed() {
     let erased = PlacedOrder::place(&service, &[(1, 1)], Some(address("10115", "DE"))).await;
     let other = PlacedOrder::place(&service, &[(3, 1)], Some(address("10115", "DE"))).await;
     service.submits(&format!("{}/erase", erased.desk), &[]).await;
-    let reason = "This order can’t be delivered, because its address is erased.";
+    let reason = "This order can’t be delivered because the address has been erased.";
     let left_out = format!("{} {reason}", erased.short_number());
 
     let page = service.shows(&erased.desk, reason).await;
     assert_page("order-without-address", &page.text);
     service.shows(&erased.link, "We can’t deliver this order").await;
     assert_eq!(service.desk.opens(&format!("{}/slip", erased.desk)).await.header("location"), erased.desk);
-    service.shows("/desk/orders?tab=to-pack", "No address: cancel it").await;
+    service.shows("/desk/orders?tab=to-pack", "No address: cancel the order").await;
     lists(&service, "/desk/orders?tab=to-pack", &[&erased, &other]).await;
     let picking_list = service.shows("/desk/orders/pick", reason).await;
     picking_list.has_text(&[&left_out]);
@@ -200,7 +200,7 @@ async fn the_search_box_finds_orders_and_books() {
     service.shows("/desk/orders?q=978-0-306-40615-7", "href=\"/desk/books/1\"").await;
     service.shows("/desk/orders?q=9783161484100", "/desk/books/new?isbn=9783161484100").await;
     let nothing = lists(&service, "/desk/orders?q=%3Cb%3Exylophone", &[]).await;
-    nothing.has_text(&["Results for “&#60;b&#62;xylophone”", "No order found", "No book found"]);
+    nothing.has_text(&["Results for “&#60;b&#62;xylophone”", "No orders found", "No books found"]);
 
     let numbers =
         [ann.short_number().to_lowercase(), format!("%23{}", ann.short_number()), invoice.to_lowercase(), invoice];
@@ -211,7 +211,7 @@ async fn the_search_box_finds_orders_and_books() {
         leads_to(&service, &format!("/desk/orders?number={text}"), &ann).await;
     }
     lists(&service, "/desk/orders?number=lee", &[&bob, &ann]).await;
-    service.desk.opens("/desk/orders?number=xylophone").await.has_status(404).has_text(&["No order found"]);
+    service.desk.opens("/desk/orders?number=xylophone").await.has_status(404).has_text(&["No orders found"]);
 }
 
 #[tokio::test]
@@ -241,19 +241,19 @@ async fn a_bulk_action_names_what_it_left_out_and_can_be_repeated() {
     assert!(packed.text.contains(&format!("/desk/orders/labels?orders={first},{second}")), "{packed}");
     lists(&service, "/desk/orders?tab=to-pack", &[&changed]).await;
     let again = acts(&service, &pack, &ticked).await;
-    again.has_text(&["0 orders were marked as packed.", &format!("{first} It is packed already.")]);
-    acts(&service, &[("do", "pack")], &[]).await.has_text(&["No order was selected."]);
+    again.has_text(&["0 orders were marked as packed.", &format!("{first} Already packed.")]);
+    acts(&service, &[("do", "pack")], &[]).await.has_text(&["No orders were selected."]);
 
     plain.advance(&service, "shipped").await;
     let question = acts(&service, &[("do", "cancel")], &ticked).await;
-    let has_left = format!("{second} It is shipped or handed over already.");
+    let has_left = format!("{second} Already shipped or collected.");
     assert_page("bulk-cancel", &question.text);
     lists(&service, "/desk/orders?state=cancelled", &[]).await;
     let cancel = [("do", "cancel"), ("sure", "yes")];
     acts(&service, &cancel, &ticked).await.has_text(&["2 orders were cancelled.", &has_left]);
     acts(&service, &cancel, &ticked).await.has_text(&["0 orders were cancelled."]);
     service.shows("/api/v1/books/2", "\"available\":200").await;
-    acts(&service, &[("do", "labels")], &ticked).await.has_text(&["2 orders are left out:", "Tom Template"]);
+    acts(&service, &[("do", "labels")], &ticked).await.has_text(&["2 orders have been left out:", "Tom Template"]);
 
     let forged = service.desk.request(Method::POST, "/desk/orders/bulk");
     service

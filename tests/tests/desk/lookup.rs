@@ -44,16 +44,16 @@ async fn a_customer_withdraws_without_the_link() {
     let (number, id) = order(&service).await;
     let wrong = post(&service, 200, "/withdraw", [&number, "eve@example.org", "Ada Lovelace"]).await;
     let misnamed = post(&service, 200, "/withdraw", [&number, ADA, "Eve"]).await;
-    service.mail(ADA, "Subject: Withdrawal not confirmed").await;
-    assert_lacks(&service.shows(&format!("/orders/{id}"), "Emma").await.text, &["withdrawn"]);
+    service.mail(ADA, "Subject: Return request not confirmed").await;
+    assert_lacks(&service.shows(&format!("/orders/{id}"), "Emma").await.text, &["return requested"]);
     let right = post(&service, 200, "/withdraw", [&number, ADA, "ada lovelace"]).await;
     assert_eq!([&wrong.text, &misnamed.text], [&right.text; 2]);
-    service.mail(ADA, "Subject: Withdrawal received").await;
-    service.counts("Withdrawals", 1).await;
+    service.mail(ADA, "Subject: Return request received").await;
+    service.counts("Return requests", 1).await;
     service.counts("To pack", 0).await;
-    let page = service.shows(&format!("/desk/orders/{number}"), "has withdrawn from all books").await.text;
+    let page = service.shows(&format!("/desk/orders/{number}"), "no longer wants any of the books").await.text;
     assert_page("order-withdrawn", &page);
-    let picking_list = service.shows("/desk/orders/pick", "have withdrawn are left out").await;
+    let picking_list = service.shows("/desk/orders/pick", "no longer want have been left off this list").await;
     assert_page("picking-list-withdrawn", &picking_list.text);
 }
 
@@ -68,6 +68,6 @@ async fn without_a_mail_server_the_name_has_to_match_too() {
     let found = post(&service, 303, "/orders", [&number, ADA, "Ada Lovelace"]).await;
     assert_eq!(found.header("location"), format!("/orders/{id}"));
     let receipt = post(&service, 200, "/withdraw", [&number, ADA, "Ada Lovelace"]).await.text;
-    assert!(receipt.contains("We received your withdrawal on"), "{receipt}");
+    assert!(receipt.contains("We received your return request on"), "{receipt}");
     assert!([id.as_str(), "Emma", "Rechenweg"].iter().all(|private| !receipt.contains(private)), "{receipt}");
 }

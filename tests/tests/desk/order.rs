@@ -20,7 +20,7 @@ async fn a_delivery_has_one_next_action_at_a_time_and_its_tracking_reaches_the_c
     assert_has(&page, &[&format!("href=\"{}\"", earlier.desk)]);
     assert_eq!(next_action(&page), Some("Mark as packed"));
     let early = service.posts(&order.desk, &[("to", "shipped"), ("tracking", "1")]).await;
-    assert_has(&early.has_status(409).text, &["does not allow this in its present state"]);
+    assert_has(&early.has_status(409).text, &["current status doesn’t allow this"]);
 
     let page = order.submit(&service, "", &[("to", "packed"), ("copies", "2")]).await;
     assert_page("order-to-ship", &page);
@@ -29,7 +29,7 @@ async fn a_delivery_has_one_next_action_at_a_time_and_its_tracking_reaches_the_c
     let refused = service.posts(&order.desk, &[("to", "shipped"), ("carrier", "UPS"), ("tracking", "1Z?")]).await;
     assert_has(
         &refused.has_status(422).text,
-        &["Eine Sendungsnummer hat höchstens", "value=\"1Z?\"", "Als versandt markieren"],
+        &["Eine Sendungsnummer darf aus höchstens", "value=\"1Z?\"", "Als versandt markieren"],
     );
     service.desk.chooses_language("en");
 
@@ -46,15 +46,15 @@ async fn a_delivery_has_one_next_action_at_a_time_and_its_tracking_reaches_the_c
 
     let pasted = "https://parcels.example/7";
     let page = order.submit(&service, "/tracking", &[("carrier", "Bike post"), ("tracking", pasted)]).await;
-    assert_has(&page, &["The tracking is saved: Bike post."]);
-    assert_has(&service.mail(EMAIL, "Subject: Tracking of your parcel").await.text, &[pasted]);
+    assert_has(&page, &["Tracking details saved: Bike post."]);
+    assert_has(&service.mail(EMAIL, "Subject: Tracking details for your parcel").await.text, &[pasted]);
 
     // The latest mail comes first in the history. Its form is sent twice.
-    let page = service.shows(&order.desk, "Mail sent: Tracking of your parcel").await.text;
+    let page = service.shows(&order.desk, "Email sent: Tracking details for your parcel").await.text;
     let mail = hidden(&page, "mail").expect("a mail to send again");
     for _ in 0..2 {
         let page = order.submit(&service, "/record", &[("what", "repeat"), ("mail", &mail), ("before", "0")]).await;
-        assert_has(&page, &["Sent to ann@example.org.", "Mail sent again: Tracking of your parcel"]);
+        assert_has(&page, &["Sent to ann@example.org.", "Email resent: Tracking details for your parcel"]);
     }
     let mails = service.smtp.mails();
     let ids: Vec<&str> = mails.iter().filter(|mail| mail.text.contains(pasted)).map(|mail| mail.id.as_str()).collect();
@@ -65,7 +65,7 @@ async fn a_delivery_has_one_next_action_at_a_time_and_its_tracking_reaches_the_c
     assert_page("order-paid", &page);
     assert_eq!(next_action(&page), None);
     service.posts_as_guest(303, &format!("{}/withdraw", order.link), &[("keep", "1:1")]).await;
-    assert_eq!(next_action(&service.shows(&order.desk, "has withdrawn from").await.text), Some("Record the return"));
+    assert_eq!(next_action(&service.shows(&order.desk, "wants to return").await.text), Some("Record the return"));
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
     let page = order.submit(&service, "/record", &returned).await;
     assert_page("order-to-refund", &page);
@@ -81,7 +81,7 @@ async fn a_delivery_has_one_next_action_at_a_time_and_its_tracking_reaches_the_c
     second.submit(&service, "", &[("to", "shipped"), ("carrier", "GLS"), ("tracking", "7")]).await;
     assert_has(&third.submit(&service, "", &[("to", "packed")]).await, &["name=\"carrier\" value=\"GLS\""]);
     let page = earlier.submit(&service, "", &[("to", "packed")]).await;
-    assert_eq!(next_action(&page), Some("Hand over and mark as paid"));
+    assert_eq!(next_action(&page), Some("Mark as collected and paid"));
     let handover = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "cash")];
     service.shows(&earlier.desk, "2 other orders").await;
     let page = earlier.submit(&service, "/bookings", &handover).await;
@@ -115,7 +115,7 @@ async fn the_shop_is_told_once_of_what_customers_do_after_the_owner_asks_for_it(
     for _ in 0..2 {
         service.posts_as_guest(303, &format!("{}/withdraw", old.link), &[("item", "1")]).await;
     }
-    assert_has(&expect("New withdrawal", &old).await, &["1 × Emma"]);
+    assert_has(&expect("New return request", &old).await, &["1 × Emma"]);
 
     // What staff do themselves is no news.
     service.submits(&old.desk, &[("to", "cancelled"), ("sure", "yes")]).await;
@@ -123,7 +123,7 @@ async fn the_shop_is_told_once_of_what_customers_do_after_the_owner_asks_for_it(
     service.submits("/desk/settings", &[("language", "de")]).await;
     let anonymous = PlacedOrder::place_for(&service, &[(1, 1)], None).await;
     assert_has(&expect("Neue Bestellung", &anonymous).await, &["1 × Emma"]);
-    service.shows(&anonymous.desk, "Mail to the shop: New order").await;
+    service.shows(&anonymous.desk, "Email sent to the shop: New order").await;
     assert_eq!(service.subjects(SHOP), expected);
 }
 

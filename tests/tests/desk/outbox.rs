@@ -16,14 +16,14 @@ async fn mails_wait_for_a_refused_login_until_the_settings_are_saved() {
     for email in &emails {
         number = orders(&service.shop.customer(), email).await.integer("/number");
     }
-    service.shows("/desk/today", "does not accept the user and password (550). Mails wait").await;
-    service.shows(&format!("/desk/orders/{number}"), "until the mail server works: Order received").await;
+    service.shows("/desk/today", "rejected the username or password (550). Emails are waiting").await;
+    service.shows(&format!("/desk/orders/{number}"), "until the mail server is working: Order received").await;
     assert!(service.smtp.count("AUTH") < emails.len(), "each mail has tried the password");
 
     service.smtp.stop_refusing();
     service.smtp.refuse("RCPT", "550 5.4.5 enough for today");
     service.submits("/desk/settings", &[]).await;
-    service.shows("/desk/today", "a limit of the account at the mail server is reached (550 5.4.5)").await;
+    service.shows("/desk/today", "your email account has reached one of its limits (550 5.4.5)").await;
 
     service.smtp.stop_refusing();
     service.submits("/desk/settings", &[]).await;
@@ -39,8 +39,8 @@ async fn deferred_and_slow_mails_hold_up_neither_other_mails_nor_invoices() {
     service.smtp.refuse("RCPT TO:<ada@gmail>", "504 5.5.2 need a fully-qualified address");
     let deferred = orders(&service.shop.customer(), "full@example.org").await;
     orders(&service.shop.customer(), "ada@gmail").await;
-    service.shows("/desk/today", "the mail server does not take it now (452 4.2.2)").await;
-    service.shows("/desk/today", "Orders with an undelivered mail").await;
+    service.shows("/desk/today", "the mail server isn’t accepting the message at the moment (452 4.2.2)").await;
+    service.shows("/desk/today", "Orders with an undelivered email").await;
 
     service.smtp.hold_answers(true);
     let emails = ["a@example.org", "b@example.org", "c@example.org"];
@@ -73,7 +73,7 @@ async fn mails_over_the_limit_of_a_recipient_wait_and_are_listed() {
         let request = || visitor.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", nth).json(&body);
         until_status(201, async || visitor.send(request()).await).await;
     }
-    service.shows("/desk/today", "the address has got many mails in a short time").await;
+    service.shows("/desk/today", "too many emails have been sent to this address in a short time").await;
     orders(&visitor, "bob@example.org").await;
     service.mail("bob@example.org", "Order received").await;
     let first = service.mail("ada+0@example.org", "Hello").await;

@@ -47,7 +47,7 @@ async fn a_page_is_drafted_published_moved_deleted_and_brought_back() {
     assert_has(&shown.text, &["This is a preview", "<strong>ghosts</strong>", "href=\"https://www.example.org"]);
     assert_lacks(&shown.text, &["<b>", "<reading>", "href=\"javascript"]);
     visitor.opens(&format!("{}0", &preview[..preview.len() - 2])).await.has_status(404);
-    desk.opens(&editor).await.has_text(&["Customers won’t get these links", "not published: evnts."]);
+    desk.opens(&editor).await.has_text(&["Customers won’t see these links", "aren’t published: evnts."]);
 
     // A scanner ends its code with Enter, which presses no named button.
     edit(desk, &editor, &[("q", "978-0-306-40615-7")]).await.has_status(303);
@@ -72,7 +72,7 @@ async fn a_page_is_drafted_published_moved_deleted_and_brought_back() {
     assert_eq!(linked_books(&page.has_text(&["Funnier"]).text), ["1", "3"]);
 
     let other = create(&service, "Events", "").await;
-    edit(desk, &other, &[("address", "ghosts-fog")]).await.has_status(422).has_text(&["has this address"]);
+    edit(desk, &other, &[("address", "ghosts-fog")]).await.has_status(422).has_text(&["already uses this address"]);
     let long = edit(desk, &other, &[("text", &"word ".repeat(5000))]).await;
     long.has_status(422).has_text(&["Shorten it to 20,000", "word word word"]);
 

@@ -43,7 +43,7 @@ async fn a_customer_pays_and_gets_a_cancelled_copy_refunded() {
     let buy_now = "/checkout?book=1&quantity=2";
     let checkout = customer.opens(buy_now).await;
     assert_has(&checkout.text, &["id=\"payment-1\" name=\"payment\" value=\"online\" checked"]);
-    checkout.has_text(&["Pay online", "a simulation, and no real money", "Total to pay €21.40"]);
+    checkout.has_text(&["Pay online", "is simulated, and no real money", "Total to pay €21.40"]);
 
     let order = check_out(&shop, &customer, buy_now, Some("online")).await;
     let session = shop.session(&order).await;
@@ -52,14 +52,14 @@ async fn a_customer_pays_and_gets_a_cancelled_copy_refunded() {
     assert_eq!(page.header("cache-control"), "private, no-store");
     assert!(page.header("refresh").parse::<u64>().is_ok_and(|seconds| (3_000..=3_602).contains(&seconds)), "{page}");
     customer.opens("/orders").await.has_text(&["Awaiting payment · Pay now"]);
-    let mail = shop.service.mail(EMAIL, "One step is left").await;
-    assert!(
-        mail.text.contains("Pay now:") && mail.text.contains("Still to pay: €21.40\r\nPlease pay by: "),
-        "{mail:?}"
-    );
+    let mail = shop.service.mail(EMAIL, "All that’s left is to pay").await;
+    assert!(mail.text.contains("Pay now:") && mail.text.contains("Amount due: €21.40\r\nPlease pay by: "), "{mail:?}");
     assert_eq!(shop.service.link(&mail), order.link);
 
-    customer.opens(&format!("{}?unpaid", order.link)).await.has_text(&["came back without paying", "Pay €21.40"]);
+    customer
+        .opens(&format!("{}?unpaid", order.link))
+        .await
+        .has_text(&["left the payment page without paying", "Pay €21.40"]);
     let back = format!("{}?paid", order.link);
     let page = customer.opens(&back).await;
     assert_page("online-customer-checking", &page.text);
@@ -72,15 +72,15 @@ async fn a_customer_pays_and_gets_a_cancelled_copy_refunded() {
     let page = customer.wait_for_page(&back, "Paid in full. Thank you.").await;
     page.has_text(&["Paid Thank you for your order."]);
     assert_lacks_wording(&page.text, &[PAY_LINK, "checking"]);
-    shop.service.mail(EMAIL, "your payment has reached us").await;
+    shop.service.mail(EMAIL, "we’ve received your payment").await;
 
-    customer.opens(&cancel).await.has_text(&["The money goes back to the card", "Cancel the chosen books"]);
+    customer.opens(&cancel).await.has_text(&["Your refund will go to the card", "Cancel the selected books"]);
     shop.stripe.inject(Fault::RateLimit, Operation::CreateRefund, Times::UntilCleared);
     post(&customer, &cancel, &[("keep", "1:1")]).await;
-    customer.opens(&order.link).await.has_text(&["We are refunding €10.70 to the card", "some days"]);
+    customer.opens(&order.link).await.has_text(&["We’re refunding €10.70 to the card", "a few days"]);
     shop.stripe.clear_faults();
-    customer.wait_for_page(&order.link, "We have refunded €10.70 to the card").await;
-    shop.service.mail(EMAIL, "We have refunded €10.70 to the card").await;
+    customer.wait_for_page(&order.link, "We’ve refunded €10.70 to the card").await;
+    shop.service.mail(EMAIL, "We’ve refunded €10.70 to the card").await;
     for mail in shop.service.smtp.mails().iter().filter(|mail| mail.to == EMAIL) {
         assert!(mail.text.contains("no real money"), "{mail:?}");
         assert_lacks(&mail.text, &["transfer", "12345", shop.stripe.url()]);
@@ -93,7 +93,10 @@ async fn a_lapsed_order_refills_the_cart_with_what_is_left() {
     let order = shop.order(&[(1, 2), (2, 1), (3, 3)]).await;
     shop.lapse(&order).await;
     let mail = shop.service.mail(EMAIL, "not paid in time").await;
-    assert!(mail.text.contains("Order the books again:") && mail.text.contains("Nothing was charged."), "{mail:?}");
+    assert!(
+        mail.text.contains("Order the books again:") && mail.text.contains("You haven’t been charged."),
+        "{mail:?}"
+    );
 
     // The link of the mail works in a browser without a session.
     let customer = shop.service.shop.customer();
@@ -123,7 +126,7 @@ async fn other_ways_to_pay_go_on_while_the_provider_refuses() {
     assert_page("online-customer-provider-down", &page.text);
 
     let response = post(&customer, &format!("{}/cart", order.link), &[("cancel", "yes")]).await;
-    customer.opens(response.header("location")).await.has_text(&["are in your cart again", "Total for 1 copy"]);
+    customer.opens(response.header("location")).await.has_text(&["are back in your cart", "Total for 1 copy"]);
     let checkout = customer.opens("/checkout").await;
     checkout.has_text(&["Pay online Not available at the moment."]);
     assert_has(&checkout.text, &["value=\"on-receipt\" checked"]);
@@ -160,7 +163,7 @@ async fn money_for_cancelled_books_comes_back() {
     let customer = shop.service.shop.customer();
     let reduced = shop.order(&[(1, 2)]).await;
     post(&customer, &format!("{}/cancel", reduced.link), &[("keep", "1:1")]).await;
-    customer.opens(&reduced.link).await.has_text(&["Pay €21.40", "We refund the difference of €10.70"]);
+    customer.opens(&reduced.link).await.has_text(&["Pay €21.40", "We’ll refund the difference of €10.70"]);
     shop.pay(&reduced).await;
     shop.wait_for_money(&reduced, Money { charged: 2140, refunded: 1070 }).await;
     // A form from before the payment cancels nothing.
@@ -172,12 +175,12 @@ async fn money_for_cancelled_books_comes_back() {
     let session = shop.session(&cancelled).await;
     shop.stripe.inject(Fault::RateLimit, None, Times::UntilCleared);
     post(&customer, &format!("{}/cancel", cancelled.link), &[("item", "1")]).await;
-    customer.opens(&cancelled.link).await.has_text(&["If one still arrives, we refund it."]);
+    customer.opens(&cancelled.link).await.has_text(&["If one does come through, we’ll refund it."]);
     assert!(shop.stripe.pay(&session.id));
     shop.stripe.clear_faults();
-    let page = customer.wait_for_page(&cancelled.link, "We have refunded €10.70").await;
-    page.has_text(&["This order is cancelled.", "You get your whole payment back."]);
-    assert_lacks_wording(&page.text, &["id=\"refill\"", "Nothing was charged"]);
+    let page = customer.wait_for_page(&cancelled.link, "We’ve refunded €10.70").await;
+    page.has_text(&["This order has been cancelled.", "You’ll get all your money back."]);
+    assert_lacks_wording(&page.text, &["id=\"refill\"", "You haven’t been charged"]);
 }
 
 #[tokio::test]
@@ -224,11 +227,11 @@ async fn an_unpaid_gift_is_ordered_from_its_list_again() {
     let first = check_out(&shop, &giver, &checkout, Some("online")).await;
     let response = post(&giver, &format!("{}/cart", first.link), &[("cancel", "yes")]).await;
     assert_eq!(response.header("location"), first.link);
-    let page = giver.wait_for_page(&first.link, "order it from the gift list again").await;
+    let page = giver.wait_for_page(&first.link, "order it again from the gift list").await;
     assert_lacks_wording(&page.text, &["id=\"refill\""]);
 
     let second = check_out(&shop, &giver, &checkout, Some("online")).await;
     shop.pay(&second).await;
     assert_ne!(first.link, second.link);
-    shop.service.shop.customer().wait_for_page(&list, "Given already").await;
+    shop.service.shop.customer().wait_for_page(&list, "Already taken").await;
 }

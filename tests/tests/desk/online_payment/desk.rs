@@ -35,22 +35,22 @@ async fn an_awaited_order_is_no_work_and_takes_no_other_payment() {
     let shop = PayingShop::start_with(small_shop()).await;
     let service = &shop.service;
     let order = shop.order(&[(1, 1)]).await;
-    let page = service.desk.wait_for_text(&order.desk, &["Payment page opened at Stripe"]).await;
+    let page = service.desk.wait_for_text(&order.desk, &["Stripe payment page created"]).await;
     assert_page("online-order-awaited", &page.text);
-    service.desk.wait_for_text("/desk/today", &["To pack 0", "On hold 1 Being paid online"]).await;
+    service.desk.wait_for_text("/desk/today", &["To pack 0", "Awaiting payment 1 Being paid online"]).await;
     service.shows("/desk/books", "Payments: simulated").await;
 
     service
         .posts(&order.desk, &[("to", "packed")])
         .await
         .has_status(409)
-        .has_text(&["its online payment has not arrived"]);
-    books(service, &order, "paid", "0", "cash").await.has_status(409).has_text(&["only Stripe can report"]);
+        .has_text(&["its online payment hasn’t arrived"]);
+    books(service, &order, "paid", "0", "cash").await.has_status(409).has_text(&["only Stripe can confirm"]);
     let marked = service.posts(&format!("{}/record", order.desk), &[("what", "paid"), ("cents", "1070")]).await;
-    marked.has_status(409).has_text(&["only Stripe can report"]);
+    marked.has_status(409).has_text(&["only Stripe can confirm"]);
     let number = order.json["number"].to_string();
     let packed = service.follows("/desk/orders/bulk", &[("do", "pack"), ("order", &number)]).await;
-    packed.has_status(200).has_text(&["It waits for its online payment."]);
+    packed.has_status(200).has_text(&["Still awaiting online payment."]);
 
     let program = ApiClient::new(service, "Till", "seller").await;
     let online = json!({"is_awaited": true, "is_test": true, "refunding_cents": 0, "obstacles": []});
@@ -62,9 +62,9 @@ async fn an_awaited_order_is_no_work_and_takes_no_other_payment() {
     assert_eq!(read_by_api(&program, &other).await["payments"], json!([]));
 
     // The customer has come with cash.
-    service.desk.wait_for_text(&format!("{}/cancel", order.desk), &["The payment page is closed."]).await;
+    service.desk.wait_for_text(&format!("{}/cancel", order.desk), &["Cancelling closes the payment page."]).await;
     cancel(service, &order).await;
-    service.desk.wait_for_text(&order.desk, &["Payment page closed without a payment", "Nothing is left to do."]).await;
+    service.desk.wait_for_text(&order.desk, &["Payment page closed without a payment", "Nothing left to do."]).await;
     let abandoned = shop.order(&[(2, 1)]).await;
     shop.lapse(&abandoned).await;
     service
@@ -94,27 +94,39 @@ async fn a_test_payment_is_marked_from_packing_to_the_reports_and_a_return_names
     }
     service
         .desk
-        .wait_for_text("/desk/orders/pick", &["only a test payment are left out", "No books have to be picked."])
+        .wait_for_text(
+            "/desk/orders/pick",
+            &["only a test payment have been left off this list", "There are no books to pick."],
+        )
         .await;
     for sheet in ["slip", "label"] {
-        service.desk.wait_for_text(&format!("{}/{sheet}", order.desk), &["Hand out no books for it."]).await;
+        service
+            .desk
+            .wait_for_text(&format!("{}/{sheet}", order.desk), &["Don’t hand over any books for this order."])
+            .await;
     }
     let number = order.json["number"].to_string();
     let packed = service.follows("/desk/orders/bulk", &[("do", "pack"), ("order", &number)]).await;
-    packed.has_status(200).has_text(&["It has only a test payment"]);
+    packed.has_status(200).has_text(&["This order only has a test payment"]);
     assert_page("online-invoice", &order.document(service, 0).await.text);
 
     service
         .desk
-        .wait_for_text(&format!("{}/cancel", order.desk), &["€25.30 then goes back to the customer’s card"])
+        .wait_for_text(
+            &format!("{}/cancel", order.desk),
+            &["€25.30 will be refunded to the customer’s card automatically. This refund can’t be undone."],
+        )
         .await;
-    service.desk.wait_for_text(&format!("/desk/orders/bulk?orders={number}"), &["by itself: €25.30 in all."]).await;
+    service
+        .desk
+        .wait_for_text(&format!("/desk/orders/bulk?orders={number}"), &["automatically: €25.30 in total."])
+        .await;
     order.advance(service, "packed").await;
     order.advance(service, "shipped").await;
-    service.desk.wait_for_text(&order.desk, &["card by itself: €10.70 for 1 copy, €25.30 for 2 copies."]).await;
+    service.desk.wait_for_text(&order.desk, &["card automatically: €10.70 for 1 copy, €25.30 for 2 copies."]).await;
     let copy = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
     let returned = service.follows(&format!("{}/record", order.desk), &copy).await;
-    returned.has_status(200).has_text(&["The return is recorded. Refunded to the card in all: €10.70."]);
+    returned.has_status(200).has_text(&["The return has been recorded. Total refunded to the card: €10.70."]);
     assert_eq!(shop.money(&order), Money { charged: 2530, refunded: 1070 });
     let refund = shop.stripe.refunds().remove(0).id;
     service.desk.wait_for_text(&order.desk, &["Partly refunded", &refund, "€14.60 for 1 copy."]).await;
@@ -136,7 +148,7 @@ async fn a_stopped_refund_says_why_and_is_tried_again_or_made_another_way() {
     let [failed, disputed, doubtful] =
         [shop.order(&[(1, 1)]).await, shop.order(&[(1, 1)]).await, shop.order(&[(1, 1)]).await];
     for (order, fault, reason) in [
-        (&failed, Fault::FailedRefund, "did not reach the customer’s card"),
+        (&failed, Fault::FailedRefund, "didn’t reach the customer’s card"),
         (&disputed, Fault::RefusedRefund, "has disputed the payment"),
         (&doubtful, Fault::ErrorBeforeWork, "may still make this refund"),
     ] {
@@ -145,14 +157,15 @@ async fn a_stopped_refund_says_why_and_is_tried_again_or_made_another_way() {
         cancel(service, order).await;
         service
             .desk
-            .wait_for_text(&order.desk, &["Refund stopped €10.70", reason, "Try again", "pay no real money back"])
+            .wait_for_text(&order.desk, &["Refund stopped €10.70", reason, "Try again", "don’t refund any real money"])
             .await;
     }
-    let today = service.desk.wait_for_text("/desk/today", &["Online payments to settle (3) 3 need you"]).await;
-    assert_lacks_wording(&plain_text(&today.text), &["Refunds to pay"]);
+    let today =
+        service.desk.wait_for_text("/desk/today", &["Online payments to settle (3) 3 need your attention"]).await;
+    assert_lacks_wording(&plain_text(&today.text), &["Refunds due"]);
     service.desk.wait_for_text("/desk/orders", &["Online payments to settle 3"]).await;
     assert_eq!(
-        service.desk.wait_for_text(UNEVEN, &["Refund stopped"]).await.text.matches("€10.70 to pay back").count(),
+        service.desk.wait_for_text(UNEVEN, &["Refund stopped"]).await.text.matches("€10.70 to refund").count(),
         3
     );
     let obstacles = json!([{"kind": "refused", "reference": null, "code": "charge_disputed"}]);
@@ -165,24 +178,24 @@ async fn a_stopped_refund_says_why_and_is_tried_again_or_made_another_way() {
     let retry = format!("{}/retry-refund", failed.desk);
     shop.stripe.inject(Fault::FailedRefund, Operation::CreateRefund, Times::Next(1));
     service.follows(&retry, &[("stops", "1")]).await.has_status(200).has_text(&["The refund has stopped again."]);
-    service.posts(&retry, &[("stops", "1")]).await.has_status(409).has_text(&["has changed meanwhile"]);
+    service.posts(&retry, &[("stops", "1")]).await.has_status(409).has_text(&["has changed in the meantime"]);
     let retried = service.follows(&retry, &[("stops", "2")]).await;
-    retried.has_status(200).has_text(&["Refunded to the card in all: €10.70."]);
-    retried.has_status(200).has_text(&["Refund tried again Ann"]);
+    retried.has_status(200).has_text(&["Total refunded to the card: €10.70."]);
+    retried.has_status(200).has_text(&["Refund retried Ann"]);
     assert_eq!(shop.money(&failed), Money { charged: 1070, refunded: 1070 });
 
     service.desk.wait_for_text(&disputed.desk, &["Record a refund made another way"]).await;
     books(service, &disputed, "refunded", "1", "transfer").await.has_status(303);
     assert_lacks_wording(
-        &plain_text(&service.desk.wait_for_text(&disputed.desk, &["Nothing is left to do."]).await.text),
+        &plain_text(&service.desk.wait_for_text(&disputed.desk, &["Nothing left to do."]).await.text),
         &["Try again"],
     );
     assert_eq!(shop.money(&disputed), Money { charged: 1070, refunded: 0 });
 
     let payment = shop.session(&doubtful).await.payment.expect("a payment").id;
     let refund = shop.stripe.refund_in_dashboard(&payment, 1070).expect("a refund").id;
-    service.desk.wait_for_text(&doubtful.desk, &["Nothing is left to do.", &refund]).await;
-    service.desk.wait_for_text(UNEVEN, &["All online payments are even"]).await;
+    service.desk.wait_for_text(&doubtful.desk, &["Nothing left to do.", &refund]).await;
+    service.desk.wait_for_text(UNEVEN, &["All online payments are settled"]).await;
 }
 
 #[tokio::test]
@@ -194,10 +207,13 @@ async fn a_total_that_changes_after_the_order_is_evened_by_a_refund_or_by_staff(
     shop.save_key(KEY).await;
 
     let exempt = shop.order_delivery(&[(1, 2)], EMAIL).await;
-    service.desk.wait_for_text(&exempt.desk, &["After an exemption, €3.80 goes back to their card by itself"]).await;
     service
         .desk
-        .wait_for_text(&format!("{}/customer", exempt.desk), &["The amount of the online payment stays."])
+        .wait_for_text(&exempt.desk, &["If you sell without tax, €3.80 will be refunded to their card automatically"])
+        .await;
+    service
+        .desk
+        .wait_for_text(&format!("{}/customer", exempt.desk), &["The amount of the online payment won’t change."])
         .await;
     service.submits(&format!("{}/exemption", exempt.desk), &[("reason", "export")]).await;
     shop.pay(&exempt).await;
@@ -209,19 +225,23 @@ async fn a_total_that_changes_after_the_order_is_evened_by_a_refund_or_by_staff(
     let customer = service.shop.customer();
     let cancellation = customer.request(Method::POST, &format!("{}/cancel", order.link));
     customer.send(cancellation.form(&[("item", "2"), ("total", "2530")])).await.has_status(303);
-    service.desk.wait_for_text(&order.desk, &["The online payment leaves €3.30 open.", "Record a payment"]).await;
+    service
+        .desk
+        .wait_for_text(&order.desk, &["€3.30 is still due after the online payment.", "Record a payment"])
+        .await;
     order.advance(service, "packed").await;
     order.advance(service, "shipped").await;
-    service.desk.wait_for_text(UNEVEN, &["Partly paid Test payment €3.30 to collect"]).await;
-    let today = service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) 1 needs you"]).await;
+    service.desk.wait_for_text(UNEVEN, &["Partly paid Test payment €3.30 due"]).await;
+    let today =
+        service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) 1 needs your attention"]).await;
     assert_lacks_wording(&plain_text(&today.text), &["Unpaid orders"]);
 
     books(service, &order, "paid", "1", "transfer")
         .await
         .has_status(200)
-        .has_text(&["€7.40 then goes back to the customer’s card"]);
+        .has_text(&["€7.40 will be refunded to the customer’s card automatically. This refund can’t be undone."]);
     let rest = [("what", "paid"), ("before", "1"), ("amount", "3.30"), ("method", "transfer")];
-    service.follows(&format!("{}/bookings", order.desk), &rest).await.has_status(200).has_text(&["Nothing is open."]);
+    service.follows(&format!("{}/bookings", order.desk), &rest).await.has_status(200).has_text(&["Nothing is due."]);
     assert_eq!(shop.money(&order), Money { charged: 2200, refunded: 0 });
 }
 
@@ -233,32 +253,35 @@ async fn today_raises_an_alarm_while_the_provider_or_the_key_fails() {
     shop.pay(&order).await;
     assert_lacks_wording(
         &plain_text(&service.desk.wait_for_text("/desk/today", &["To pack 1"]).await.text),
-        &["Stripe does not"],
+        &["Stripe isn’t", "Stripe doesn’t"],
     );
 
     shop.stripe.revoke_key(KEY);
-    service.desk.wait_for_text("/desk/today", &["Stripe does not accept the shop’s key.", "Check the key"]).await;
+    service.desk.wait_for_text("/desk/today", &["Stripe isn’t accepting the shop’s key.", "Check the key"]).await;
     cancel(service, &order).await;
     let page =
-        service.desk.wait_for_text(&order.desk, &["Refund under way €10.70", "does not accept the shop’s key"]).await;
+        service.desk.wait_for_text(&order.desk, &["Refund under way €10.70", "isn’t accepting the shop’s key"]).await;
     assert_lacks_wording(&plain_text(&page.text), &["Record a refund"]);
-    books(service, &order, "refunded", "1", "cash")
-        .await
-        .has_status(409)
-        .has_text(&["Do not pay it back a second time."]);
-    service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) The refunds go by themselves"]).await;
+    books(service, &order, "refunded", "1", "cash").await.has_status(409).has_text(&["Don’t refund it a second time."]);
+    service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) Being refunded automatically"]).await;
 
     shop.stripe.inject(Fault::Silence, None, Times::UntilCleared);
     shop.stripe.restore_key(KEY);
-    service.desk.wait_for_text("/desk/today", &["Stripe does not answer. The other ways to pay go on."]).await;
+    service
+        .desk
+        .wait_for_text("/desk/today", &["Stripe isn’t responding. Your other payment methods still work."])
+        .await;
     shop.stripe.clear_faults();
-    service.desk.wait_for_text(&order.desk, &["Nothing is left to do."]).await;
+    service.desk.wait_for_text(&order.desk, &["Nothing left to do."]).await;
 
     let open = shop.order(&[(1, 1)]).await;
-    service.desk.wait_for_text(&open.desk, &["Payment page opened"]).await;
+    service.desk.wait_for_text(&open.desk, &["Stripe payment page created"]).await;
     shop.save_key(OTHER_ACCOUNT_KEY).await;
-    service.desk.wait_for_text(&open.desk, &["Put the former key back."]).await;
-    service.desk.wait_for_text("/desk/today", &["Stripe does not know the payment of order", "Open the order"]).await;
+    service.desk.wait_for_text(&open.desk, &["Enter the previous key again."]).await;
+    service
+        .desk
+        .wait_for_text("/desk/today", &["Stripe doesn’t recognise the payment for order", "Open the order"])
+        .await;
 }
 
 #[tokio::test]
@@ -296,9 +319,12 @@ async fn real_money_in_a_former_account_is_listed_until_staff_have_looked() {
         let request = service.shop.operator().as_replica(Method::POST, "orderA", &path);
         Answer::to(request.json(&json!({"record": [{"online": event}, ""]}))).await.has_status(200);
     }
-    service.desk.wait_for_text(&order.desk, &["Look for this payment page in the former account", "cs_live_1"]).await;
-    service.desk.wait_for_text(UNEVEN, &["To look up at Stripe"]).await;
+    service
+        .desk
+        .wait_for_text(&order.desk, &["Find this payment page in the previous Stripe account", "cs_live_1"])
+        .await;
+    service.desk.wait_for_text(UNEVEN, &["Check in Stripe"]).await;
     let page = service.follows(&format!("{}/record", order.desk), &[("what", "looked-up")]).await;
-    page.has_status(200).has_text(&["Payment looked up in the former account."]);
-    service.desk.wait_for_text(UNEVEN, &["All online payments are even"]).await;
+    page.has_status(200).has_text(&["Payment checked in the previous Stripe account."]);
+    service.desk.wait_for_text(UNEVEN, &["All online payments are settled"]).await;
 }

@@ -32,7 +32,7 @@ async fn order_without_a_session_lapses_by_the_clock_of_the_provider() {
     let waiting = shop.wait_for_order(&order, "it can be read", |_| true).await;
     assert_eq!((&waiting["fulfilment"], &waiting["payment_url"]), (&"placed".into(), &serde_json::Value::Null));
     let page = shop.page(&order).await;
-    assert!(page.contains("order again with another way to pay"), "{page}");
+    assert!(page.contains("order again with another payment method"), "{page}");
     shop.stripe.advance_clock(Duration::from_mins(6));
     shop.wait_for_order(&order, "it lapses", |json| json["fulfilment"] == "cancelled").await;
     assert_eq!(shop.sessions(&order), []);
@@ -66,7 +66,7 @@ async fn silent_provider_stops_no_sale_and_releases_no_copy() {
     shop.pay_and_leave(&paid).await;
     shop.stripe.advance_clock(Duration::from_hours(2));
     let page = shop.page(&paid).await;
-    assert!(page.contains("If you have paid already, you need do nothing"), "{page}");
+    assert!(page.contains("If you’ve already paid, there’s nothing you need to do"), "{page}");
     let waiting = shop.order(&[(1, 1)]).await;
     assert_eq!(waiting.json["fulfilment"], "placed");
     assert_eq!(shop.service.posts(&waiting.desk, &[("to", "packed")]).await.status, 409);

@@ -28,17 +28,17 @@ async fn a_pending_refund_is_under_way_and_a_failed_one_is_owed_again() {
     let (order, _) = paid_order(&shop).await;
     shop.stripe.inject(Fault::PendingRefund, Operation::CreateRefund, Times::Next(1));
     shop.cancel(&order, "1:1").await;
-    service.desk.wait_for_text(&order.desk, &["Stripe has not paid this refund yet"]).await;
-    service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) 1 needs you"]).await;
+    service.desk.wait_for_text(&order.desk, &["Stripe hasn’t paid this refund yet"]).await;
+    service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) 1 needs your attention"]).await;
     assert_eq!(balance(&shop, &api, &order).await, [0, 1070]);
     let by_hand = [("what", "refunded"), ("before", "1"), ("amount", "10.70"), ("method", "cash")];
     service.posts(&format!("{}/bookings", order.desk), &by_hand).await.has_status(409);
 
     // No page is opened: the outbox finds the result.
     let refund = shop.stripe.refunds().remove(0).id;
-    assert!(!service.subjects(EMAIL).contains(&order.subject("Money refunded")));
+    assert!(!service.subjects(EMAIL).contains(&order.subject("Your refund")));
     assert!(shop.stripe.complete_refund(&refund));
-    service.mail(EMAIL, "Money refunded").await;
+    service.mail(EMAIL, "Subject: Your refund").await;
     assert_eq!(balance(&shop, &api, &order).await, [1070, 0]);
 
     assert!(shop.stripe.fail_refund(&refund));
@@ -58,7 +58,10 @@ async fn packing_books_refunds_and_disputes_and_goes_on_without_an_answer() {
     let (refunded, payment) = paid_order(&shop).await;
     shop.stripe.refund_in_dashboard(&payment, 2140).expect("a refund");
     pack(&refunded).await.has_status(409).has_text(&["refunded or disputed"]);
-    service.desk.wait_for_text("/desk/today", &["To pack 0", "On hold 1", "Online payments to settle (1)"]).await;
+    service
+        .desk
+        .wait_for_text("/desk/today", &["To pack 0", "Awaiting payment 1", "Online payments to settle (1)"])
+        .await;
     assert_eq!(service.shop.customer().get(&format!("/api/v1{}", refunded.link)).await.integer("/due_cents"), 0);
     refunded.advance(service, "cancelled").await;
     assert_eq!(balance(&shop, &api, &refunded).await, [2140, 0]);
@@ -66,7 +69,7 @@ async fn packing_books_refunds_and_disputes_and_goes_on_without_an_answer() {
     let (disputed, payment) = paid_order(&shop).await;
     assert!(shop.stripe.dispute(&payment, "needs_response"));
     let page = service.posts(&disputed.desk, &[("to", "packed")]).await;
-    page.has_status(409).has_text(&["Stripe reports a refund or a dispute.", "Taken back by the bank: €21.40"]);
+    page.has_status(409).has_text(&["Stripe has reported a refund or a dispute.", "Charged back by the bank: €21.40"]);
     assert!(shop.stripe.dispute(&payment, "won"));
     assert_eq!(balance(&shop, &api, &disputed).await, [0, 0]);
     pack(&disputed).await.has_status(200);
@@ -75,7 +78,7 @@ async fn packing_books_refunds_and_disputes_and_goes_on_without_an_answer() {
         let (order, _) = paid_order(&shop).await;
         shop.stripe.inject(fault, Operation::ListDisputes, Times::UntilCleared);
         assert_eq!(pack(&order).await.has_status(200).json()["online_payment"]["is_unchecked"], true);
-        service.desk.wait_for_text(&order.desk, &["Stripe could not be asked for refunds and disputes"]).await;
+        service.desk.wait_for_text(&order.desk, &["The shop couldn’t check Stripe for refunds and disputes"]).await;
         shop.stripe.clear_faults();
     }
 }
@@ -90,7 +93,7 @@ async fn an_account_that_refuses_raises_an_alarm_until_a_session_opens() {
 
     shop.stripe.inject(Fault::RefusingAccount, None, Times::UntilCleared);
     shop.page(&shop.order(&[(1, 1)]).await).await;
-    service.desk.wait_for_text("/desk/today", &["Stripe takes no payments for your account"]).await;
+    service.desk.wait_for_text("/desk/today", &["Stripe isn’t accepting payments for your account"]).await;
     let customer = service.shop.customer();
     customer.opens("/checkout?book=1").await.has_text(&["Not available at the moment."]);
     api_order(&customer, 409, &json!({"name": "Ann", "email": EMAIL, "payment": "online"})).await;
@@ -111,7 +114,7 @@ async fn the_shops_address_is_sent_in_ascii_and_too_small_an_order_is_not_placed
         .await
         .has_status(409)
         .has_text(&["at least 50 cents"]);
-    visitor.opens("/checkout?book=1").await.has_text(&["needs a total of at least €0.50"]);
+    visitor.opens("/checkout?book=1").await.has_text(&["your total must be at least €0.50"]);
     let session = shop.session(&shop.order(&[(1, 5)]).await).await;
     assert!(session.success_url.starts_with("https://xn--bcherstube-9db.example/orders/"), "{}", session.success_url);
 }
@@ -124,7 +127,7 @@ async fn a_prevented_dispute_is_a_refund_if_it_has_taken_the_money() {
     assert!(shop.stripe.dispute(&first_payment, "prevented") && shop.stripe.prevent_dispute_by_refund(&second_payment));
 
     blocked.advance(&shop.service, "packed").await;
-    shop.service.desk.wait_for_text(&blocked.desk, &["Dispute ended without a chargeback"]).await;
+    shop.service.desk.wait_for_text(&blocked.desk, &["Dispute closed without a chargeback"]).await;
     let page = shop.service.posts(&refunded.desk, &[("to", "packed")]).await;
     page.has_status(409).has_text(&["Refunded to prevent a dispute: €21.40"]);
     refunded.advance(&shop.service, "cancelled").await;

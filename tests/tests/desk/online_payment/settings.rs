@@ -62,14 +62,14 @@ async fn a_pasted_key_is_tested_saved_and_removed_and_never_shown() {
     let page = service.desk.opens(SETTINGS).await;
     assert_text_without_key(
         &page,
-        &["Online Not set up", "Not offered without a Stripe key", "Open an account at stripe.com"],
+        &["Online Not set up", "You need a Stripe key to offer this", "Open an account at stripe.com"],
     );
     assert_text_without_key(&send(&service, &page, &usual, &[TEST]).await, &["Paste a key first."]);
     for (text, error) in [
         ("pk_test_BookendSimulation", "This is the publishable key."),
-        ("whsec_BookendSimulation", "This is the secret of a webhook"),
-        ("my BookendSimulation password", "This is not a whole key."),
-        (LIVE_KEY, "it takes no live key"),
+        ("whsec_BookendSimulation", "This is a webhook secret"),
+        ("my BookendSimulation password", "This isn’t a complete key."),
+        (LIVE_KEY, "it can’t use a live key"),
     ] {
         assert_text_without_key(send(&service, &page, &usual, &[("stripe_key", text)]).await.has_status(422), &[error]);
         assert_text_without_key(&send(&service, &page, &usual, &[("stripe_key", text), TEST]).await, &[error]);
@@ -77,7 +77,7 @@ async fn a_pasted_key_is_tested_saved_and_removed_and_never_shown() {
     assert_eq!(stripe.requests().len(), 0);
 
     let weak = send(&service, &page, &usual, &[("stripe_key", READ_ONLY_KEY), TEST]).await;
-    assert_text_without_key(&weak, &["did not pass the test", "Stripe refuses the key"]);
+    assert_text_without_key(&weak, &["did not pass the test", "Stripe rejected the key"]);
     assert_eq!(hidden(&weak.text, "stripe_key.unsaved"), None);
     let pasted = format!(" \u{200b}“{}\r\n{}”\n", &KEY[..12], &KEY[12..]);
     let tested = send(&service, &page, &usual, &[("stripe_key", &pasted), TEST]).await;
@@ -90,7 +90,7 @@ async fn a_pasted_key_is_tested_saved_and_removed_and_never_shown() {
     assert_eq!((offers(&service).await, is_payment_step_open(&service).await), (with_online.clone(), true));
     let saved = service.desk.opens(SETTINGS).await;
     let state =
-        ["Online Test mode Simulation", "with a test card", "ending in nKey is saved", "the same Stripe account"];
+        ["Online Test mode Simulation", "with a test card", "ending in nKey has been saved", "the same Stripe account"];
     assert_text_without_key(&saved, &state);
     service.submits(SETTINGS, &[("stripe_key", ""), ("hours", "9 to 5")]).await;
     assert_eq!(offers(&service).await, with_online);
@@ -98,17 +98,17 @@ async fn a_pasted_key_is_tested_saved_and_removed_and_never_shown() {
     let slip = service.posts(SETTINGS, &[("stripe_key", "sk_test_OfNobody")]).await;
     assert_text_without_key(
         slip.has_status(422),
-        &["The saved key stays. Stripe refuses the key", "ending in nKey is saved"],
+        &["Your saved key hasn’t been changed. Stripe rejected the key", "ending in nKey has been saved"],
     );
 
     // A colleague saves another key meanwhile.
     service.submits(SETTINGS, &[("stripe_key", SPARE_KEY)]).await;
     let conflict = send(&service, &saved, &usual, &[("remove_stripe_key", "yes")]).await;
-    assert_text_without_key(conflict.has_status(409), &["Somebody else has changed the key."]);
+    assert_text_without_key(conflict.has_status(409), &["Another administrator has changed the key."]);
     service.submits(SETTINGS, &[("remove_stripe_key", "yes")]).await;
     assert_eq!(offers(&service).await, without_online);
     assert_text_without_key(&service.shows("/desk/changes.csv", "setting stripe_key,(set),,").await, &["(set),(new)"]);
-    assert_text_without_key(&service.desk.opens("/desk/changes").await, &["Secret key from Stripe"]);
+    assert_text_without_key(&service.desk.opens("/desk/changes").await, &["Stripe secret key"]);
 }
 
 #[tokio::test]
@@ -120,13 +120,13 @@ async fn the_first_key_offers_online_payment_and_later_ticks_count() {
     let chosen = ["collection_payments.on-receipt", "delivery_payments.in-advance"];
     submit(&chosen, &[("stripe_key", "")]).await.has_status(303);
     let only_online = service.posts(SETTINGS, &[("delivery_payments", "online")]).await;
-    assert_text_without_key(only_online.has_status(422), &["Online payment needs a Stripe key."]);
+    assert_text_without_key(only_online.has_status(422), &["You need a Stripe key to take online payments."]);
 
     // The same form drops the only way to pay for a delivery.
     submit(&chosen[..1], &[("stripe_key", KEY)]).await.has_status(303);
     assert_eq!(offers(&service).await, json!([["on-receipt", "online"], ["online"]]));
     let removal = service.posts(SETTINGS, &[("remove_stripe_key", "yes")]).await;
-    assert_text_without_key(removal.has_status(422), &["Online payment needs a Stripe key."]);
+    assert_text_without_key(removal.has_status(422), &["You need a Stripe key to take online payments."]);
 
     let ticks = ["collection_payments.on-receipt", "delivery_payments.online", "delivery_payments.invoice"];
     submit(&ticks, &[("stripe_key", SPARE_KEY)]).await.has_status(303);
@@ -143,21 +143,24 @@ async fn a_failing_key_can_be_saved_and_the_page_says_what_is_wrong() {
     let PayingShop { service, stripe } = PayingShop::start_without_key(small_shop()).await;
     stripe.revoke_key(KEY);
     service.submits(SETTINGS, &[("stripe_key", KEY)]).await;
-    assert_text_without_key(&service.desk.opens(SETTINGS).await, &["Key refused", "The other ways to pay go on."]);
+    assert_text_without_key(
+        &service.desk.opens(SETTINGS).await,
+        &["Key rejected", "Your other payment methods still work."],
+    );
     assert_text_without_key(
         &service.posts(SETTINGS, &[TEST]).await,
-        &["did not pass the test. Stripe refuses the key"],
+        &["did not pass the test. Stripe rejected the key"],
     );
 
     stripe.inject(Fault::Silence, None, Times::UntilCleared);
     service.submits(SETTINGS, &[("stripe_key", SPARE_KEY)]).await;
-    assert_text_without_key(&service.desk.opens(SETTINGS).await, &["Stripe not reachable"]);
+    assert_text_without_key(&service.desk.opens(SETTINGS).await, &["Can’t reach Stripe"]);
 
     stripe.clear_faults();
     stripe.inject(Fault::RateLimit, None, Times::UntilCleared);
     assert_text_without_key(
         &service.posts(SETTINGS, &[TEST]).await,
-        &["did not pass the test. Stripe does not answer just now"],
+        &["did not pass the test. Stripe isn’t responding right now"],
     );
     stripe.clear_faults();
     assert_text_without_key(&service.posts(SETTINGS, &[TEST]).await, &["works.", "Online Test mode Simulation"]);
@@ -169,11 +172,11 @@ async fn a_shop_that_has_sold_in_a_sign_names_its_currency() {
     let shop = PayingShop::start_with_settings(builder, STOCK, &[]).await;
     let service = &shop.service;
     PlacedOrder::place(service, &[(1, 1)], None).await.advance(service, "packed").await;
-    service.shows(SETTINGS, "has issued an invoice").await;
+    service.shows(SETTINGS, "has already issued an invoice").await;
     let refused = service.posts(SETTINGS, &[("stripe_key", SPARE_KEY)]).await;
     assert_text_without_key(
         refused.has_status(422),
-        &["until you choose which currency “$” is", "but not saved yet", "(CAD)"],
+        &["until you choose which currency “$” stands for", "but not saved yet", "(CAD)"],
     );
     service.posts(SETTINGS, &[("stripe_key", KEY), ("currency.code", "EUR")]).await.has_status(422);
 
@@ -192,7 +195,7 @@ async fn a_live_key_stays_while_an_order_waits_for_its_payment() {
     let service = &shop.service;
     store_key(service, LIVE_KEY).await;
     assert!(!is_payment_step_open(service).await);
-    let today = service.shows("/desk/today", "does not use its live key").await;
+    let today = service.shows("/desk/today", "isn’t using its live key").await;
     assert_has(&today.text, &["Payments: simulated"]);
     let without_url = service.posts(SETTINGS, &[("smtp", ""), ("url", "")]).await;
     assert_text_without_key(without_url.has_status(422), &["Stripe sends customers back to your shop"]);
@@ -201,7 +204,10 @@ async fn a_live_key_stays_while_an_order_waits_for_its_payment() {
     let number = order.json["number"].to_string().replace('"', "");
     service.shop.wait_for_agreement(TASK_TIMEOUT).await;
     let refused = service.posts(SETTINGS, &[("remove_stripe_key", "yes")]).await;
-    assert_text_without_key(refused.has_status(422), &[&format!("order {number} is still open"), "wait an hour"]);
+    assert_text_without_key(
+        refused.has_status(422),
+        &[&format!("order {number} is still in progress"), "wait an hour"],
+    );
     service.submits(SETTINGS, &[("collection_payments", "invoice"), ("stripe_key", "")]).await;
     assert_eq!(shop.stripe.requests().len(), 0);
 }
