@@ -31,8 +31,14 @@ async fn a_restore_keeps_settings_is_shown_on_today_and_refuses_older_data() {
     shop.wipe("catalogB");
     shop.opens().await;
     service.desk = at_desk(shop, "Ann").await;
-    service.desk.wait_for_text("/desk/today", &["The shop went back to", "Count the shelf"]).await;
-    assert_lacks_wording(&service.follows("/desk/restore/dismiss", &[]).await.text, &["The shop went back to"]);
+    service
+        .desk
+        .wait_for_text("/desk/today", &["The shop has been restored to how it was on", "then count your stock"])
+        .await;
+    assert_lacks_wording(
+        &service.follows("/desk/restore/dismiss", &[]).await.text,
+        &["The shop has been restored to how it was on"],
+    );
 }
 
 /// The folder of a rehearsal, and the address at which it could reach the payment provider.
@@ -109,7 +115,7 @@ async fn overdue_orders_of_a_backup_wait_until_the_notice_is_dismissed() {
     );
     service.desk = at_desk(shop, "Ann").await;
     service.submits("/desk/restore/dismiss", &[]).await;
-    service.mail(EMAIL, &old.subject("not paid in time")).await;
+    service.mail(EMAIL, &old.subject("Order cancelled (not paid in time)")).await;
 }
 
 #[tokio::test]

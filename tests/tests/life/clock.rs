@@ -58,7 +58,7 @@ async fn a_jump_holds_what_cannot_be_undone_until_it_is_confirmed() {
     let completed = PlacedOrder::place_for(service, &[(2, 1)], Some(customer)).await;
     completed.advance(service, "cancelled").await;
     // The retention begins with the last event.
-    service.desk.wait_for_text(&completed.desk, &["Mail sent: Order cancelled"]).await;
+    service.desk.wait_for_text(&completed.desk, &["Email sent: Order cancelled"]).await;
     add_to_env_cfg(&service.shop, "backup_keep=1\n");
     succeeds(&service.shop, &["backup"]).await;
 
@@ -104,7 +104,7 @@ async fn the_desk_warns_of_an_incomplete_backup_and_of_an_old_download() {
     clock.set(YEAR_S / 4);
     service.shop.opens().await;
     service.desk = at_desk(&service.shop, "Ann").await;
-    let reminder = "Your newest backup away from";
+    let reminder = "the latest backup you’ve stored anywhere other than its own disk";
     assert_lacks_wording(&service.shows("/desk/today", reminder).await.text, &["has jumped from"]);
     download(&service).await;
     assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &[reminder]);

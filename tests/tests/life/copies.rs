@@ -136,7 +136,8 @@ async fn backup_and_orders_restore_lost_catalogs_without_overselling() {
     let desk = at_desk(&shop, "Ann").await;
     wait_until(AGREEMENT, "the desk shows the alarm", async || {
         let page = desk.opens("/desk").await.text;
-        let shown = page.contains("52 units can’t be sold") && page.contains("catalog retire catalogA catalogB");
+        let shown =
+            page.contains("Copies that can’t be sold: 52.") && page.contains("catalog retire catalogA catalogB");
         if shown { Ok(()) } else { Err(page) }
     })
     .await;

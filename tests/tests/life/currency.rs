@@ -52,7 +52,7 @@ async fn a_currency_is_kept_without_the_setting_and_fixed_by_a_sale() {
     let upload = sends_file(&desk, "/desk/imports", form).await;
     wait_until(AGREEMENT, "the desk finds no prices in pounds", async || {
         let page = desk.opens(upload.has_status(303).header("location")).await;
-        if page.text.contains("none in GBP") { Ok(()) } else { Err(page.to_string()) }
+        if page.text.contains("no price in GBP") { Ok(()) } else { Err(page.to_string()) }
     })
     .await;
 

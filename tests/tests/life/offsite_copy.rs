@@ -99,7 +99,7 @@ async fn a_shop_is_set_up_at_the_desk_and_restored_from_its_recovery_file_with_m
         sends_form(desk, page, SETUP, &fields).await
     };
     let page = test(&desk.opens(SETUP).await, BUCKET, "wrong").await;
-    page.has_status(422).has_text(&["does not accept the access key"]);
+    page.has_status(422).has_text(&["rejected the access key"]);
     let page = test(&page, "other-books", SECRET).await;
     page.has_status(422).has_text(&["has no bucket with this name"]);
     assert_lacks(&page.text, &["sesame"]);
@@ -113,10 +113,10 @@ async fn a_shop_is_set_up_at_the_desk_and_restored_from_its_recovery_file_with_m
     let reloaded = test(&form, BUCKET, "").await;
     let fields = [("entry", &*hidden(&reloaded.text, "entry").expect("the entry")), ("do", "download")];
     assert_eq!(sends_form(desk, &reloaded, SETUP, &fields).await.text, recovery, "a reload keeps the key");
-    press("start", "1").await.has_status(422).has_text(&["This code is not the one in the file."]);
+    press("start", "1").await.has_status(422).has_text(&["That code doesn’t match."]);
     assert_eq!(keys(&minio, shop).await, [""; 0]);
     press("start", between(&recovery, "Code: ", "\n")).await.has_status(303);
-    desk.at(shop.url("frontendB")).wait_for_text(BACKUPS, &["is stored off this server"]).await;
+    desk.at(shop.url("frontendB")).wait_for_text(BACKUPS, &["has been copied off-site"]).await;
     assert_has(&succeeds(shop, &["status"]).await, &["The off-site copy has everything up to"]);
 
     let order = paying.order(&[(1, 2)]).await;
@@ -136,7 +136,7 @@ async fn a_shop_is_set_up_at_the_desk_and_restored_from_its_recovery_file_with_m
     paying.service.desk = at_desk(&paying.service.shop, "Ann").await;
     assert_restored(&paying.service, &[(order, invoice)]).await;
     let Service { shop, desk, .. } = &paying.service;
-    desk.wait_for_text(BACKUPS, &["is stored off this server"]).await;
+    desk.wait_for_text(BACKUPS, &["has been copied off-site"]).await;
     let newest = keys(&minio, shop).await.pop().expect("a file");
     assert!(!newest.contains("Z_0_"), "the restored shop has begun a chain of its own: {newest}");
     paying.service.submits(SETUP, &[("do", "stop"), ("sure", "yes")]).await;

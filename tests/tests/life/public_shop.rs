@@ -37,7 +37,7 @@ async fn a_stored_address_is_in_links_and_keeps_strangers_out() {
     assert_eq!(shop.get("frontend", "/readyz").await.has_status(200).text, r#"{"ready":true}"#);
     shop.get("frontend", "/metrics").await.has_status(401);
     Answer::to(shop.operator().request(Method::GET, "frontend", "/metrics")).await.has_status(200);
-    service.desk.wait_for_text("/desk/today", &["lead to another web address"]).await;
+    service.desk.wait_for_text("/desk/today", &["links in emails go to a different address"]).await;
     service.submits("/desk/settings", &[("url", "")]).await;
     waits_for(&service, "elif", 1, "on-receipt", 201).await;
     service.mail("elif@example.org", &format!("{URL}/orders/")).await;

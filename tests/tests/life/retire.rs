@@ -85,7 +85,7 @@ async fn sales_from_lost_deliveries_are_kept_and_flagged_for_recount() {
     shop.restart("catalogB").await;
 
     let page = at_desk(&shop, "Ann").await.opens("/desk/replicas/catalogA/leave").await.text;
-    assert!(page.contains("Count these books: 1."), "{page}");
+    assert!(page.contains("Count the books with these item numbers: 1."), "{page}");
     let output = done(&shop, "catalog", &["retire", "catalogA"]).await;
     assert!(
         output.contains("and 2 sales that only orders knew") && output.contains("Count these books: 1."),

@@ -7,9 +7,9 @@ use tests::service::Service;
 use tests::special_orders::{
     BADGER, COMMA, LEDGER, ORDERABLE_STOCK, SUPPLIERS, import, orders_for, receives, waits_for,
 };
-use tests::{Cluster, ShiftedClock, assert_has, hidden};
+use tests::{Cluster, ShiftedClock, assert_has, between, hidden};
 
-const ARRIVED: &str = "All books of your order have reached us";
+const ARRIVED: &str = "all the books in your order have arrived at the shop";
 
 /// Elif has her copy, Tom has one of two, and Noor has none.
 async fn form_queue(service: &Service) -> [String; 3] {
@@ -27,7 +27,9 @@ async fn assert_queue(service: &Service, first: &str, names: &[&str]) {
     service.submits(first, &[("to", "packed")]).await;
     let clerk = Clerk::new(service.desk.clone(), "receive").await;
     for name in names {
-        clerk.books(&list_of(clerk.scans(&[BADGER]).await.has_text(&[&format!("{name}: put it aside")]))).await;
+        let scanned = clerk.scans(&[BADGER]).await;
+        assert!(between(&scanned.text, "<b>Put aside for order ", "</b>").ends_with(&format!(", {name}")), "{scanned}");
+        clerk.books(&list_of(&scanned)).await;
     }
     for name in names {
         service.mail(&format!("{name}@example.org"), ARRIVED).await;
@@ -50,7 +52,7 @@ async fn a_retirement_keeps_releases_and_the_queue() {
     // Tom's copy was no promise, and is lost with its box.
     tests::wait_until(tests::service::TASK_TIMEOUT, "the line waits again", async || {
         let page = service.desk.opens(&tom).await;
-        if page.status == 200 && !page.text.contains("1 of 2 are here") { Ok(()) } else { Err(page.to_string()) }
+        if page.status == 200 && !page.text.contains("1 of 2 here so far") { Ok(()) } else { Err(page.to_string()) }
     })
     .await;
     assert_queue(&service, &elif, &["tom", "tom", "noor"]).await;
@@ -64,7 +66,7 @@ async fn a_copy_whose_fill_was_lost_is_put_aside_again() {
     wait_for_stock(shop, &[1]).await;
     shop.kill("catalogB").await;
     let tom = orders_for(&service, "tom", &[BADGER; 2], &[]).await;
-    service.desk.wait_for_text(&tom, &["1 of 2 are here"]).await;
+    service.desk.wait_for_text(&tom, &["1 of 2 here so far"]).await;
     // The frontend's cache has the fill now, and no other catalog ever will.
     shop.customer().wait_for_text("/books/1", &["Sold out"]).await;
     shop.kill("catalogA").await;
@@ -96,7 +98,7 @@ async fn a_restore_keeps_the_queue_and_what_is_on_order() {
     restore(shop, &[&file]).await;
     shop.opens().await;
     service.desk = at_desk(shop, "Ann").await;
-    service.desk.wait_for_text("/desk/to-order", &["To order 0 On order 1"]).await;
+    service.desk.wait_for_text("/desk/to-order", &["Books to buy 0 Incoming 1"]).await;
     assert_queue(&service, &elif, &["tom", "noor"]).await;
 }
 
@@ -104,7 +106,7 @@ async fn a_restore_keeps_the_queue_and_what_is_on_order() {
 async fn the_queue_is_filled_with_postgres() {
     let service = Service::start_with_stock(Cluster::builder().catalogs(2).in_postgres(), ORDERABLE_STOCK).await;
     let [elif, ..] = form_queue(&service).await;
-    service.desk.wait_for_text("/desk/to-order", &["To order 1 On order 0"]).await;
+    service.desk.wait_for_text("/desk/to-order", &["Books to buy 1 Incoming 0"]).await;
     assert_queue(&service, &elif, &["tom", "noor"]).await;
 }
 
@@ -150,7 +152,7 @@ async fn a_wholesaler_s_list_is_in_no_journal_and_counts_for_a_week() {
         &output_text(&import(&service, &list("vergriffen"), FLAGS).await),
         &["1 as missing for now, and 1 as discontinued"],
     );
-    visitor.wait_for_text("/books/5", &["Can’t be had any more"]).await;
+    visitor.wait_for_text("/books/5", &["No longer available"]).await;
     visitor.wait_for_text("/books/6", &["No date yet"]).await;
     wait_for_stock(&service.shop, &[5, 0, 0, 0, 0, 0]).await;
     let found = visitor.wait_for_text("/find?q=lighthouse", &["Lighthouse Days"]).await.text;
@@ -167,12 +169,15 @@ async fn a_wholesaler_s_list_is_in_no_journal_and_counts_for_a_week() {
     waits_for(&service, "elif", 5, "on-receipt", 201).await;
 
     import(&service, &list("vergriffen"), FLAGS).await;
-    service.desk.wait_for_text("/desk/to-order", &["Overdue 1", "Can’t be had any more:"]).await;
+    service.desk.wait_for_text("/desk/to-order", &["Delayed 1", "No longer available:"]).await;
     service.reopens_after(&clock, 8).await;
-    service.desk.wait_for_text("/desk/today", &["The last list of Example Wholesale"]).await;
+    service.desk.wait_for_text("/desk/today", &["The latest list from Example Wholesale"]).await;
     visitor.wait_for_text("/books/6", &["Sold out"]).await;
-    visitor.wait_for_text("/books/5", &["Can’t be had any more"]).await;
-    service.desk.wait_for_text("/desk/to-order?tab=overdue", &["Overdue 1", "Lighthouse Days", "Other supplier"]).await;
+    visitor.wait_for_text("/books/5", &["No longer available"]).await;
+    service
+        .desk
+        .wait_for_text("/desk/to-order?tab=overdue", &["Delayed 1", "Lighthouse Days", "Change supplier"])
+        .await;
 }
 
 #[tokio::test]
@@ -210,5 +215,5 @@ async fn the_command_asks_about_a_list_once_and_takes_files_of_changes() {
     visitor.wait_for_text("/books/6", &["Nights", "Expected by"]).await;
     import(change, &["--allow-shrink"], 0, &["Titles that have left the list"]).await;
     visitor.wait_for_text("/books/6", &["Sold out"]).await;
-    visitor.wait_for_text("/books/2", &["Can’t be had any more"]).await;
+    visitor.wait_for_text("/books/2", &["No longer available"]).await;
 }

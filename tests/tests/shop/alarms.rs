@@ -127,7 +127,7 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
         mail.starts_with("Alarm: Outage of cartC, orderB - Corner Books\nThe shop is open and selling.\n"),
         "{mail}"
     );
-    assert_has(&mail, &["cartC, orderB do not answer.", "bookend up\n", "/desk/alarms"]);
+    assert_has(&mail, &["cartC, orderB aren’t responding.", "bookend up\n", "/desk/alarms"]);
     owner.is_told("replica_down orderB", &["begins"]).await;
     owner.sees(&["Outage of orderB", "Outage of cartC"]).await;
     assert_has(&shop.get("frontendB", "/metrics").await.text, &["kind=\"replica_down\"} 2", "kind=\"disk\"} 0"]);
@@ -139,7 +139,10 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
     // The first frontend is lost with its disk, and the second one takes over.
     shop.kill("frontend").await;
     shop.wipe("frontend");
-    assert_has(&owner.reads("Outage of frontend\n").await, &["These alarms continue: Outage of cartC, orderB."]);
+    assert_has(
+        &owner.reads("Outage of frontend\n").await,
+        &["These alarms are still active: Outage of cartC, orderB."],
+    );
     owner.is_told("replica_down frontend", &["begins"]).await;
     // The second one restarts alone, so it has only its file.
     shop.stop("frontendB").await;
@@ -152,8 +155,8 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
     owner.receiver.inbox().refusal = Some(500);
     tokio::join!(shop.restart("orderB"), shop.restart("cartC"));
     owner.hears_heartbeat().await;
-    service.mail(OWNER, "No other alarm remains.").await;
-    service.shows("/desk/alarms", "The service answers with the error 500.").await;
+    service.mail(OWNER, "There are no other alarms.").await;
+    service.shows("/desk/alarms", "The service returned error 500.").await;
     owner.receiver.inbox().refusal = None;
     for name in ["orderB", "cartC"] {
         owner.is_told(&format!("replica_down {name}"), &ONCE).await;
@@ -183,11 +186,11 @@ async fn faults_of_stock_disk_certificate_payment_and_mail_are_announced_once() 
     shop.wipe("catalogB");
     shop.launch("catalogB");
     shop.launch_with("orderB", &["--most-data-mib", "0.01"]);
-    service.shows("/desk/today", "Stripe does not accept").await;
+    service.shows("/desk/today", "Stripe isn’t accepting the shop’s key").await;
     let alarms = [
         ("stranded_units", "Copies that can’t be sold", "bookend catalog retire catalogB"),
         ("disk orderB", "Data at its size limit", "Raise or remove MOST_DATA_MIB"),
-        ("certificate", "Certificate running out", "Renew the certificate"),
+        ("certificate", "Certificate expiring", "Renew the certificate"),
         ("payment", "Online payment failing", "/desk/settings#stripe_key"),
     ];
     for (_, title, remedy) in alarms {
@@ -211,12 +214,12 @@ async fn faults_of_stock_disk_certificate_payment_and_mail_are_announced_once() 
     service.smtp.refuse("MAIL", "550 5.7.1 Sender refused");
     orders(&shop.customer(), "ada@example.org").await;
     owner.is_told("mail", &["begins"]).await;
-    owner.sees(&["Mails not being sent"]).await;
+    owner.sees(&["Emails not being sent"]).await;
     service.smtp.stop_refusing();
     // A change of the settings ends the pause of the mail server.
     service.submits("/desk/settings", &[("name", "Corner Bookshop")]).await;
     owner.is_told("mail", &ONCE).await;
-    owner.reads("Alarm over: Mails not being sent").await;
+    owner.reads("Alarm over: Emails not being sent").await;
     owner.sees(&[]).await;
 }
 
@@ -232,7 +235,7 @@ async fn a_failed_and_an_overdue_backup_are_announced_once() {
 
     drop(lock);
     let mail = owner.reads("Backup failed").await;
-    assert_has(&mail, &["the command that copies it elsewhere has failed", "Cause: ", "/desk/settings/backups"]);
+    assert_has(&mail, &["the command that copies it to another location failed", "Cause: ", "/desk/settings/backups"]);
     owner.sees(&["Backup failed"]).await;
 
     owner.configure("backup_every=2s\nbackup_command=true");
@@ -246,23 +249,27 @@ async fn the_desk_shows_where_alarms_go_and_sends_a_test() {
     // The frontend learns a moment after the test that all replicas are ready.
     service.shows("/desk/alarms", "All is well").await;
     let send_test = async || plain_text(&service.posts("/desk/alarms", &[]).await.has_status(200).text);
-    assert_has(&send_test().await, &["Nothing was sent", "All is well", "E-mail Not set up", "Heartbeat Not set up"]);
+    assert_has(&send_test().await, &["Nothing was sent", "All is well", "Email Not set up", "Heartbeat Not set up"]);
 
     // A shop without a mail server has no alarm, so it has a heartbeat.
     let owner = Owner::watch(&service).await;
     service.submits("/desk/settings", &[("smtp", &service.smtp.address()), ("language", "de")]).await;
     let page = send_test().await;
-    assert_has(&page, &["has taken the test alarm for shop@example.org", "alarm_url has taken", "Heartbeat Set up"]);
+    assert_has(&page, &["accepted the test alarm for shop@example.org", "alarm_url accepted", "Heartbeat Set up"]);
     assert!(!page.contains(SECRET), "{page}");
-    let sentence = "Ann hat diese Probe aus der Verwaltung gesendet. Echte Alarme erreichen Sie auf demselben Weg.";
+    let sentence =
+        "Ann hat diesen Probealarm aus der Verwaltung gesendet. Echte Alarme erreichen Sie auf demselben Weg.";
     assert_has(&owner.mails().concat(), &[&format!("Probealarm - Corner Books\n{sentence}")]);
     let post = owner.receiver.inbox().posts.iter().find(|post| post["status"] == "test").cloned().expect("a test");
     assert_eq!(post["text"], format!("Corner Books · Probealarm\n{sentence}"));
 
     owner.receiver.inbox().refusal = Some(307);
     service.smtp.refuse("RCPT", "550 5.1.1 No such mailbox");
-    assert_has(&send_test().await, &["refuses the recipient (550 5.1.1)", "points to another address (307)"]);
+    assert_has(
+        &send_test().await,
+        &["rejected the recipient’s address (550 5.1.1)", "redirects to another address (307)"],
+    );
 
     service.shop.kill("orderB").await;
-    service.shows("/desk/alarms", "refuses the recipient (550 5.1.1)").await;
+    service.shows("/desk/alarms", "rejected the recipient’s address (550 5.1.1)").await;
 }

@@ -192,7 +192,7 @@ async fn forged_or_cross_site_form_buys_nothing() {
     for (cookie, token) in &forged {
         let answer = send_form(&shop, cookie, token, &key, &[]).await;
         assert_eq!(answer.status, 403, "{cookie} {token}: {answer}");
-        assert!(answer.text.contains("nothing was bought"), "a page that says so: {answer}");
+        assert!(answer.text.contains("Nothing has been ordered or changed"), "a page that says so: {answer}");
     }
     // The form is valid, but the headers show that another site sent it.
     for more in [

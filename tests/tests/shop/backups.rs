@@ -83,7 +83,7 @@ async fn move_second_frontend(shop: &Cluster) -> PathBuf {
 async fn two_frontends_make_one_series_and_keep_the_newest() {
     let shop = shop_with_few_books().frontends(2).start().await;
     let desk = at_desk(&shop, "Ann").await.at(shop.url("frontendB"));
-    desk.wait_for_text(PAGE, &["Last backup None yet", "put the line backup_every=1d into"]).await;
+    desk.wait_for_text(PAGE, &["Last backup None yet", "add the line backup_every=1d to"]).await;
     assert!(is_step_open(&desk).await);
 
     let copies = folder(&shop).join("far-away");
@@ -91,8 +91,9 @@ async fn two_frontends_make_one_series_and_keep_the_newest() {
     let command = format!("backup_command='cp \"$1\" {}'", copies.display());
     configure(&shop, &["backup_every=2s", "backup_keep=2", &command]);
     wait_for("three backups are copied", || backups_in(&copies).len() >= 3).await;
-    let page =
-        desk.wait_for_text(PAGE, &["Every 2 seconds", "After each backup Last sent on", "The newest 2 are kept"]).await;
+    let page = desk
+        .wait_for_text(PAGE, &["Every 2 seconds", "After each backup Last sent on", "The latest 2 backups are kept"])
+        .await;
     assert!(!page.text.contains("far-away"), "the page shows the command: {page}");
     wait_for_finished_step(&desk).await;
     let count_backups = |name| shop.log_of(name).matches("backup finished").count();
@@ -101,7 +102,7 @@ async fn two_frontends_make_one_series_and_keep_the_newest() {
     shop.kill("frontend").await;
     wait_for("the second frontend takes over", || count_backups("frontendB") >= 2).await;
     configure(&shop, &["backup_every=off", "backup_keep=2", &command]);
-    let page = desk.wait_for_text(PAGE, &["The shop makes no backups by itself.", "Back up now"]).await;
+    let page = desk.wait_for_text(PAGE, &["The shop isn’t backed up automatically.", "Back up now"]).await;
     let kept = backups_in(&shop.paths().backups());
     assert_eq!(kept, backups_in(&copies)[..2]);
     assert_eq!(downloads(&page), kept);
@@ -121,7 +122,7 @@ async fn only_administrators_download_a_backup_at_any_frontend() {
     let form = ["token", "key"].map(|name| (name, hidden(&page.text, name).expect("a field of the form")));
     for browser in [&desk, &other_desk] {
         let answer = browser.send(browser.request(Method::POST, PAGE).form(&form)).await;
-        let words = ["is ready.", "Not encrypted", "holds the whole shop with its secrets"];
+        let words = ["is ready.", "Not encrypted", "contains your whole shop, including its secret keys"];
         browser.wait_for_text(answer.has_status(303).header("location"), &words).await;
     }
     assert_eq!(shop.log_of("frontend").matches("backup finished").count(), 1);
@@ -185,7 +186,7 @@ async fn a_failure_is_shown_at_all_frontends_until_a_backup_succeeds() {
     let fail_with = async |keep: u32, line: &str| {
         configure(&shop, &[&format!("backup_keep={keep}"), line]);
         for browser in [&desk, &other_desk] {
-            browser.wait_for_text(PAGE, &[&format!("The newest {keep} are kept")]).await;
+            browser.wait_for_text(PAGE, &[&format!("The latest {keep} backups are kept")]).await;
         }
         back_up(&desk).await;
     };
@@ -193,7 +194,9 @@ async fn a_failure_is_shown_at_all_frontends_until_a_backup_succeeds() {
     fail_with(5, "backup_dir=env.cfg/backups\nbackup_every=off").await;
     other_desk.wait_for_text(PAGE, &["The backup failed on", "env.cfg/backups", "Back up now"]).await;
     fail_with(6, "backup_command='kill -9 $PPID'").await;
-    other_desk.wait_for_text(PAGE, &["The copy elsewhere failed on", "SIGKILL", "Back up now"]).await;
+    other_desk
+        .wait_for_text(PAGE, &["Copying the backup to another location failed on", "SIGKILL", "Back up now"])
+        .await;
 
     let pid_file = folder(&shop).join("pid");
     fail_with(7, &format!("backup_command='echo $$ > {}; exec sleep 100'", pid_file.display())).await;
@@ -209,7 +212,7 @@ async fn a_failure_is_shown_at_all_frontends_until_a_backup_succeeds() {
     shop.restart("frontend").await;
     let desk = at_desk(&shop, "Ann").await;
     configure(&shop, &["backup_every=2s", "backup_command=false"]);
-    desk.wait_for_text(PAGE, &["The copy elsewhere failed on", "Next attempt"]).await;
+    desk.wait_for_text(PAGE, &["Copying the backup to another location failed on", "Next attempt"]).await;
     configure(&shop, &["backup_every=2s", "backup_command=true"]);
     for browser in [desk.at(shop.url("frontendB")), desk] {
         let page = browser.wait_for_text(PAGE, &["Last sent on", "Next backup"]).await;

@@ -319,7 +319,7 @@ async fn the_desk_fetches_the_covers_of_an_export_from_public_addresses_with_cur
          c,C,C,9,https://{PUBLIC}/gone\nd,D,D,9,https://{PUBLIC}/inside\ne,E,E,9,https://127.0.0.1:{port}/secret\n"
     );
     let path = start_import(&desk, &[("what", "import")], file).await;
-    wait_for_import(&desk, &path, "Imported").await.has_text(&["the covers of 5 books"]);
+    wait_for_import(&desk, &path, "Imported").await.has_text(&["links to covers for 5 books"]);
     assert!(requests.lock().expect("no panic").is_empty());
     sends_from(&desk, &path, &format!("{path}/covers"), &[]).await.has_status(303);
     let result = desk.wait_for_page(&path, "Covers fetched: 1 of 5").await;

@@ -50,7 +50,7 @@ async fn the_desk_finds_books_and_tells_which_catalog_holds_how_many() {
     assert_has(&picture.has_status(200).text, &["data-events=\"/desk/events?book=1\""]);
     wait_until(KNOWN, "the map shows that the catalogs are in step", async || {
         let picture = browser.opens("/desk?book=1").await.text;
-        if picture.contains("class=\"map shares\"") && picture.contains("in step") { Ok(()) } else { Err(picture) }
+        if picture.contains("class=\"map shares\"") && picture.contains("in sync") { Ok(()) } else { Err(picture) }
     })
     .await;
     assert_eq!(browser.opens("/desk?book=one").await.status, 422);
@@ -58,7 +58,7 @@ async fn the_desk_finds_books_and_tells_which_catalog_holds_how_many() {
     shop.kill("catalogB").await;
     wait_until(KNOWN, "the frontend knows", async || {
         let book = browser.opens("/desk/books/1").await;
-        if book.has_status(200).text.contains("does not answer") { Ok(()) } else { Err(book.text) }
+        if book.has_status(200).text.contains("not responding") { Ok(()) } else { Err(book.text) }
     })
     .await;
 }
@@ -99,15 +99,13 @@ async fn the_picture_shows_when_each_catalog_had_what_one_of_them_wrote() {
         if words.contains(expected) { Ok(()) } else { Err(format!("{expected}: {words}")) }
     };
     shop.operator().puts("catalogA", 4, &serde_json::json!({"cost": 3.5})).await.has_status(201);
-    wait_until(KNOWN, "the write is at all catalogs", async || {
-        tells("catalogA, ").await.and(tells(": everywhere ").await)
-    })
-    .await;
+    wait_until(KNOWN, "the write is at all catalogs", async || tells("catalogA, ").await.and(tells(": synced ").await))
+        .await;
     shop.kill("catalogC").await;
     shop.operator().puts("catalogA", 4, &serde_json::json!({"cost": 4.5})).await.has_status(201);
-    wait_until(KNOWN, "the write is missing at catalogC", async || tells(" s ago: not at catalogC").await).await;
+    wait_until(KNOWN, "the write is missing at catalogC", async || tells(" s ago: missing on catalogC").await).await;
     shop.restart("catalogC").await;
-    wait_until(KNOWN, "the write reaches catalogC", async || tells(": everywhere after ").await).await;
+    wait_until(KNOWN, "the write reaches catalogC", async || tells(": synced after ").await).await;
 }
 
 /// Whether a frontend accepts this value of the desk's cookie.

@@ -19,7 +19,7 @@ async fn change_book(browser: &Customer, item: u32, what: &str, value: &str) {
 async fn change_log_is_newest_first_and_outlives_its_catalog() {
     let shop = Cluster::pairs().start().await;
     let (ann, bob) = (at_desk(&shop, "Ann <b>O’Neill</b>").await, at_desk(&shop, "Bob").await);
-    assert_has(&ann.opens("/desk/changes").await.text, &["No changes are recorded"]);
+    assert_has(&ann.opens("/desk/changes").await.text, &["No changes have been recorded"]);
     change_book(&ann, 1, "price", "12.50").await;
     change_book(&bob, 1, "count", "3").await;
     change_book(&ann, 2, "difference", "4").await;
@@ -34,7 +34,7 @@ async fn change_log_is_newest_first_and_outlives_its_catalog() {
     assert!(rows[2].contains("<del>") && rows[2].contains("12.50"), "{}", rows[2]);
     assert!(place(r#"action="/desk/changes.csv""#) > 0);
     let one = ann.opens("/desk/changes?book=2").await.text;
-    assert!(one.contains("Changes of book 2") && one.matches("<tr>").count() == 2, "{one}");
+    assert!(one.contains("Change log for item 2") && one.matches("<tr>").count() == 2, "{one}");
     // Both catalogs have all changes, regardless of which one wrote them.
     for gone in ["catalogA", "catalogB"] {
         shop.wait_for_agreement(KNOWN).await;
@@ -136,7 +136,7 @@ async fn a_plain_mail_password_leaves_the_files_and_can_be_removed() {
     let ann = at_desk(&shop, "Ann").await;
     let has_password_after = async |fields: &[(&str, &str)]| {
         sends_from(&ann, SETTINGS, SETTINGS, fields).await.has_status(303);
-        ann.opens(SETTINGS).await.text.contains("A password is saved.")
+        ann.opens(SETTINGS).await.text.contains("A password has been saved.")
     };
     assert!(has_password_after(&[("smtp", "127.0.0.1:1"), ("smtp_password", "")]).await);
     assert!(!has_password_after(&[("smtp", "127.0.0.1:2"), ("smtp_password", "")]).await);

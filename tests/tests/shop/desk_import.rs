@@ -32,7 +32,7 @@ async fn import_only_checks_by_default_and_records_its_author() {
     let map = ("map", "title=Titel");
     let books = books_of(&shop, "catalogA").await;
     let path = start_import(&browser, &[map, ("what", "check")], GOOD).await;
-    wait_for_import(&browser, &path, "Checked: all 2 rows are good, and nothing was imported").await;
+    wait_for_import(&browser, &path, "Checked: all 2 rows are valid. Nothing has been imported").await;
     assert_eq!(books_of(&shop, "catalogA").await, books);
     let path = start_import(&browser, &[map, ("what", "import")], GOOD).await;
     let page = wait_for_import(&browser, &path, "Imported 2 books").await;
@@ -42,7 +42,7 @@ async fn import_only_checks_by_default_and_records_its_author() {
     browser
         .wait_for_page(
             "/desk/changes",
-            "Import of spring.csv: 2 books added, 0 changed, 0 counted anew, 0 bad rows left out.",
+            "Import of spring.csv: 2 added, 0 changed, 0 recounted, 0 skipped because of errors.",
         )
         .await;
     // A repeated import changes nothing.
@@ -58,7 +58,7 @@ async fn bad_rows_are_listed_and_block_the_import_unless_skipped() {
     let browser = at_desk(&shop, "Ann").await;
     let books = books_of(&shop, "catalogA").await;
     let path = start_import(&browser, &[("what", "import")], BAD).await;
-    let page = wait_for_import(&browser, &path, "It has bad rows, and nothing of it was imported").await;
+    let page = wait_for_import(&browser, &path, "Some rows have errors, so nothing was imported").await;
     assert_eq!(books_of(&shop, "catalogA").await, books);
     for expected in [
         "<td>line 3</td><td>column 2 (isbn)</td>",
@@ -93,7 +93,7 @@ async fn an_import_can_be_stopped_and_what_is_in_stays_in() {
     wait_for_import(&browser, &path, "Importing: ").await;
     sends_from(&browser, &path, &path, &[]).await.has_status(303);
     let page = wait_for_import(&browser, &path, "Cancelled").await;
-    assert!(!page.text.contains("Cancel it"), "there is nothing more to stop: {page}");
+    assert!(!page.text.contains("Cancel and keep"), "there is nothing more to stop: {page}");
     if import_state(&page).starts_with("Cancelled after") {
         browser.wait_for_page("/desk/changes", "Import of spring.csv was cancelled").await;
     }
@@ -112,14 +112,14 @@ async fn an_import_needs_every_catalog_and_ends_with_the_one_that_has_its_file()
     shop.kill("catalogB").await;
     let path = start_import(&browser, &[("map", "title=Titel"), ("what", "import")], GOOD).await;
     assert!(path.starts_with("/desk/imports/catalogA/"), "{path}");
-    wait_for_import(&browser, &path, "A part of the shop does not answer").await;
+    wait_for_import(&browser, &path, "Part of the shop isn’t responding").await;
     assert_eq!(books_of(&shop, "catalogA").await, books);
     let changes = browser.opens("/desk/changes").await;
     assert!(!changes.text.contains("Import of"), "an import that never began is not recorded: {changes}");
     shop.restart("catalogB").await;
     shop.kill("catalogA").await;
     let response = browser.opens(&path).await;
-    assert!(response.status == 503 && response.text.contains("does not answer"), "{response}");
+    assert!(response.status == 503 && response.text.contains("isn’t responding"), "{response}");
     shop.restart("catalogA").await;
     browser.opens(&path).await.has_status(404);
     let left = shop.data_of("catalogA").join("imports");
@@ -173,9 +173,9 @@ async fn import_waits_for_another_and_can_be_cancelled() {
     let map = ("map", "title=Titel");
     send_import_turn(&shop, Method::PUT).await.is(200, "true");
     let path = start_import(&browser, &[map, ("what", "import")], GOOD).await;
-    wait_for_import(&browser, &path, "Waiting until another import is done").await;
+    wait_for_import(&browser, &path, "Waiting for another import to finish").await;
     let checked = start_import(&browser, &[map, ("what", "check")], GOOD).await;
-    wait_for_import(&browser, &checked, "Checked: all 2 rows are good").await;
+    wait_for_import(&browser, &checked, "Checked: all 2 rows are valid").await;
     sends_from(&browser, &path, &path, &[]).await.has_status(303);
     wait_for_import(&browser, &path, "Cancelled: nothing was imported").await;
 

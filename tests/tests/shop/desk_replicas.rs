@@ -38,13 +38,13 @@ async fn every_replica_is_listed_with_its_data_and_links_to_its_page() {
     let shop = Cluster::pairs().carts(1).start().await;
     let ann = at_desk(&shop, "Ann").await;
     wait_for_page(&ann, "/desk/replicas", "layout 1").await;
-    let page = wait_for_page(&ann, "/desk/replicas", "may sell").await.text;
+    let page = wait_for_page(&ann, "/desk/replicas", "copies on its own").await.text;
     for name in ["catalogA", "catalogB", "orderA", "orderB", "cartA"] {
         assert!(page.contains(&format!("<a href=\"/desk/replicas/{name}\">{name}</a>")), "{name}: {page}");
         let one = ann.opens(&format!("/desk/replicas/{name}")).await;
-        assert_has(&one.has_status(200).text, &["It answers, and is of this cluster"]);
+        assert_has(&one.has_status(200).text, &["Responding, and part of this cluster"]);
     }
-    for words in ["in step with its peers", "0 orders", "/desk/replicas/catalogC", "/desk/replicas/cartB"] {
+    for words in ["in sync with the others", "0 orders", "/desk/replicas/catalogC", "/desk/replicas/cartB"] {
         assert!(page.contains(words), "{words}: {page}");
     }
     assert!(ann.opens("/desk").await.text.contains("href=\"/desk/replicas/orderB\""), "the map links to the replica");
@@ -70,8 +70,12 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
     shop.wipe("catalogB");
 
     let plan = wait_for_page(&ann, leave, "name=\"confirm\"").await.text;
-    for words in ["catalogA would take over", "would end at entry", "may be sold a second time", "One catalog is left"]
-    {
+    for words in [
+        "catalogA would take over",
+        "would end at entry",
+        "may be sold a second time",
+        "Only one catalog would be left",
+    ] {
         assert!(plan.contains(words), "{words}: {plan}");
     }
     let stolen = hidden(&bob.opens(leave).await.text, "token").expect("a token");
@@ -81,7 +85,7 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
     let stranger = shop.customer();
     assert_eq!(stranger.opens(leave).await.header("location"), format!("/desk/sign-in?next={leave}"));
     let mistyped = confirm_action(&ann, leave, "retire", "catalogA").await;
-    assert_has(&mistyped.has_status(422).text, &["type catalogB"]);
+    assert_has(&mistyped.has_status(422).text, &["Nothing was done. Type catalogB to confirm."]);
     assert_eq!(
         confirm_action(&ann, leave, "give-up", "catalogB").await.status,
         409,
@@ -91,10 +95,10 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
     assert_has(&wait_for_page(&ann, "/desk/replicas", "not retired").await.text, &["Stranded copies"]);
 
     let done = confirm_action(&ann, leave, "retire", "catalogB").await;
-    assert_has(&done.has_status(200).text, &["Done: catalogA took over"]);
-    assert_has(&done.text, &["What is left to do"]);
+    assert_has(&done.has_status(200).text, &["Done: catalogA has taken over"]);
+    assert_has(&done.text, &["Remaining steps"]);
     assert_lacks(&done.text, &["name=\"confirm\""]);
-    let again = wait_for_page(&ann, leave, "no stranded units").await;
+    let again = wait_for_page(&ann, leave, "no stranded copies").await;
     assert_lacks(&again.text, &["name=\"confirm\""]);
     let record = wait_for_page(&ann, "/desk/changes", "Retired").await.text;
     assert!(record.contains("Ann") && record.contains("catalogB"), "{record}");
@@ -120,7 +124,7 @@ async fn the_desk_refuses_a_retirement_while_a_replica_that_may_know_more_is_dow
     shop.kill("catalogA").await;
     let away = wait_for_page(&ann, leave, "runs retirements, and does not answer").await;
     assert_lacks(&away.text, &["name=\"confirm\""]);
-    assert_has(&wait_for_page(&ann, "/desk/replicas", "No catalog answers").await.text, &["Down"]);
+    assert_has(&wait_for_page(&ann, "/desk/replicas", "No catalog is responding").await.text, &["Down"]);
 }
 
 #[tokio::test]
@@ -143,16 +147,16 @@ async fn a_catalog_and_an_order_replica_are_followed_on_their_way_into_the_shop(
         assert!(joined.status.success(), "{joined:?}");
     }
     shop.restart("catalogB").await;
-    wait_for_page(&ann, "/desk/replicas/catalogB", "read an older env.cfg").await;
+    wait_for_page(&ann, "/desk/replicas/catalogB", "is still using an older env.cfg").await;
     for name in ["catalogA", "orderA", "orderB", "frontend"] {
         if name != "orderB" {
             shop.stop(name).await;
         }
         shop.restart(name).await;
     }
-    wait_for_page(&ann, "/desk/replicas/catalogB", "It takes part").await;
-    wait_for_page(&ann, "/desk/replicas/catalogB", "It was given its share: it may sell").await;
-    wait_for_page(&ann, "/desk/replicas/orderB", "<h2>It takes part</h2>").await;
+    wait_for_page(&ann, "/desk/replicas/catalogB", "In service").await;
+    wait_for_page(&ann, "/desk/replicas/catalogB", "Has a share of the stock").await;
+    wait_for_page(&ann, "/desk/replicas/orderB", "<h2>In service</h2>").await;
     let leave = wait_for_page(&ann, "/desk/replicas/orderB/leave", "bookend down orderB").await;
     assert_has(&leave.text, &["orderA has every order that orderB took"]);
 }
@@ -168,16 +172,16 @@ async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk
         shop.restart(name).await;
     }
     shop.restart("cartD").await;
-    let page = wait_for_page(&ann, "/desk/replicas/cartD", "is not in layout").await;
+    let page = wait_for_page(&ann, "/desk/replicas/cartD", "isn’t in layout").await;
     assert_has(&page.text, &["/desk/replicas/cartD/join"]);
     let join = wait_for_page(&ann, "/desk/replicas/cartD/join", "name=\"confirm\"").await;
-    assert_has(&join.text, &["copies of buckets would be moved"]);
+    assert_has(&join.text, &["bucket copies (", "%) would be moved"]);
     let added = confirm_action(&ann, "/desk/replicas/cartD/join", "add", "cartD").await;
     assert_eq!((added.status, added.header("location")), (303, "/desk/replicas/cartD?done=add"), "{added}");
-    wait_for_page(&ann, "/desk/replicas/cartD", "It has its part of layout 2").await;
+    wait_for_page(&ann, "/desk/replicas/cartD", "Has its share of the data in layout 2").await;
     let removed = confirm_action(&ann, "/desk/replicas/cartB/leave", "remove", "cartB").await;
     assert_eq!(removed.status, 303, "{removed}");
-    let left = wait_for_page(&ann, "/desk/replicas/cartB/leave", "holds nothing under layout 3").await;
+    let left = wait_for_page(&ann, "/desk/replicas/cartB/leave", "stores nothing in layout 3").await;
     assert_has(&left.text, &["bookend down cartB"]);
     for name in ["cartA", "cartC", "cartD"] {
         assert!(layouts(&shop, name).await.next().is_none(), "{name} knows that the change has ended");
@@ -186,10 +190,10 @@ async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk
     shop.get("frontend", &format!("/api/v1/lists/{list}")).await.has_status(200);
     // A replica that does not answer can only be given up, and the page says so.
     shop.kill("cartC").await;
-    let away = wait_for_page(&ann, "/desk/replicas/cartC/leave", "gives up all data").await;
-    assert_has(&away.text, &["on 2 replicas only"]);
+    let away = wait_for_page(&ann, "/desk/replicas/cartC/leave", "discards any data").await;
+    assert_has(&away.text, &["on only 2 replicas"]);
     assert_eq!(confirm_action(&ann, "/desk/replicas/cartC/leave", "give-up", "cartC").await.status, 303);
-    wait_for_page(&ann, "/desk/replicas/cartC/leave", "holds nothing under layout 4").await;
-    let record = wait_for_page(&ann, "/desk/changes", "cartC is given up").await.text;
-    assert!(record.contains("cartD was added") && record.contains("cartB hands its carts"), "{record}");
+    wait_for_page(&ann, "/desk/replicas/cartC/leave", "stores nothing in layout 4").await;
+    let record = wait_for_page(&ann, "/desk/changes", "cartC was removed without its data").await.text;
+    assert!(record.contains("cartD was added") && record.contains("cartB is handing its carts"), "{record}");
 }

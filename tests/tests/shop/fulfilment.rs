@@ -60,7 +60,7 @@ async fn orders_are_shipped_and_cancelling_restocks_once() {
     let response = advance_order(&desk, cancelled.number, "cancelled").await;
     assert_eq!((response.status, response.header("location")), (303, ask.as_str()), "{response}");
     let question = desk.opens(&ask).await;
-    assert_has(&question.has_status(200).text, &["go back on the shelf at once: 2."]);
+    assert_has(&question.has_status(200).text, &["going straight back into stock: 2."]);
     assert_eq!(count(&shop).await, before - 3, "nothing is cancelled yet");
     let order = format!("/desk/orders/{}", cancelled.number);
     for _ in 0..2 {
@@ -68,7 +68,7 @@ async fn orders_are_shipped_and_cancelling_restocks_once() {
         sends_from(&desk, &order, &order, &sure).await.has_status(303);
     }
     let too_late = desk.opens(&format!("/desk/orders/{}/cancel", kept.number)).await;
-    assert_has(&too_late.has_status(409).text, &["An order that is handed over"]);
+    assert_has(&too_late.has_status(409).text, &["This order can’t be cancelled. Current status: collected."]);
     assert!(shop.customer().opens(&ask).await.header("location").starts_with("/desk/sign-in"));
     wait_for_state(&shop, &kept, "shipped").await;
     wait_for_state(&shop, &cancelled, "cancelled").await;
@@ -83,7 +83,7 @@ async fn orders_are_shipped_and_cancelling_restocks_once() {
     let order = customer.get(&format!("/api/v1/orders/{}", kept.uuid)).await;
     assert_has(&order.has_status(200).text, &["\"fulfilment\":\"shipped\""]);
     // The record names the operator and the order's number.
-    let expected = format!("Order {} is cancelled.", domain::OrderNumber(cancelled.number).short());
+    let expected = format!("Order {} was cancelled.", domain::OrderNumber(cancelled.number).short());
     let record = wait_until(KNOWN, "it is on record", async || {
         let record = desk.opens("/desk/changes").await;
         if record.text.contains(&expected) && record.text.contains("Ann") { Ok(record) } else { Err(record.text) }
@@ -91,7 +91,7 @@ async fn orders_are_shipped_and_cancelling_restocks_once() {
     .await;
     assert!(!record.text.contains(&cancelled.uuid.to_string()), "{record}");
     let packed = desk.opens("/desk/orders?state=packed").await;
-    assert_has(&packed.text, &["There are no such orders."]);
+    assert_has(&packed.text, &["No orders in this list"]);
     for name in ["catalogA", "catalogB", "orderA", "orderB"] {
         shop.stop(name).await;
         let tier = if name.starts_with("catalog") { "catalog" } else { "order" };

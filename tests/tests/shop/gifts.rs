@@ -62,7 +62,7 @@ async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_n
     let given: Vec<usize> = (0..10).filter(|at| answers[*at].status == 303).collect();
     assert_eq!(given.len(), 1, "{answers:?}");
     for answer in answers.iter().filter(|answer| answer.status != 303) {
-        assert!(answer.status == 409 && answer.text.contains("This has already been given"), "{answer}");
+        assert!(answer.status == 409 && answer.text.contains("Someone is already giving this book"), "{answer}");
     }
     // A repeated request returns the same order.
     let again = give_item(&givers[given[0]], &to_give, &pages[given[0]], "4").await;
@@ -72,7 +72,7 @@ async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_n
     assert_has(&givers[given[0]].opens(order).await.has_status(200).text, &["Cooking for the Impatient"]);
     let left = shop.customer().looks_up(4).await.expect("a book").count;
     assert_eq!(left, stock - 1, "one copy is sold");
-    assert_has(&shop.customer().opens(&to_give).await.text, &["Given already"]);
+    assert_has(&shop.customer().opens(&to_give).await.text, &["Already taken"]);
     assert_eq!(visible_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
 }
 
@@ -90,12 +90,12 @@ async fn concurrent_givers_have_one_winner_hidden_from_the_owner() {
     let given: Vec<usize> = (0..8).filter(|at| answers[*at].status == 303).collect();
     assert_eq!(given.len(), 1, "{answers:?}");
     for answer in answers.iter().filter(|answer| answer.status != 303) {
-        assert!(answer.status == 409 && answer.text.contains("Someone is already giving this"), "{answer}");
+        assert!(answer.status == 409 && answer.text.contains("Someone else is already giving this"), "{answer}");
     }
     let (first, first_page) = (&givers[given[0]], &pages[given[0]]);
     let seen = [first.opens(&to_give).await, shop.customer_at("frontendB").opens(&to_give).await];
     assert!(
-        seen[0].text.contains("You are giving this, from elsewhere") && seen[1].text.contains("Given already"),
+        seen[0].text.contains("You’re giving this (bought elsewhere)") && seen[1].text.contains("Already taken"),
         "{seen:?}"
     );
     assert_eq!(visible_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
@@ -120,21 +120,21 @@ async fn a_book_is_either_bought_or_marked_and_never_given_twice() {
     let pages = [ada.opens(&to_give).await, ben.opens(&to_give).await];
     mark_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     let late = give_item(&ben, &to_give, &pages[1], "4").await;
-    assert!(late.status == 409 && late.text.contains("This has already been given"), "{late}");
+    assert!(late.status == 409 && late.text.contains("Someone is already giving this book"), "{late}");
     assert_eq!(shop.customer().looks_up(4).await.expect("a book").count, stock, "nothing is sold");
     unmark_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     give_item(&ben, &to_give, &pages[1], "4").await.has_status(303);
     let late = mark_item(&ada, &to_give, &pages[0], "4").await;
-    assert!(late.status == 409 && late.text.contains("Someone is already giving this"), "{late}");
-    assert!(!late.text.contains("You are giving this"), "a refused mark must not be shown as accepted: {late}");
+    assert!(late.status == 409 && late.text.contains("Someone else is already giving this"), "{late}");
+    assert!(!late.text.contains("You’re giving this"), "a refused mark must not be shown as accepted: {late}");
     // With two copies wanted, one is left for the next giver.
     let page = owner.opens(&own).await;
     send_form(&owner, &own, &page, &[("do", "count"), ("item", "4"), ("count", "2")]).await.has_status(303);
     let eve = shop.customer();
     let page = eve.opens(&to_give).await;
-    assert_has(&page.text, &["1 of 2 given"]);
+    assert_has(&page.text, &["1 of 2 taken"]);
     mark_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
-    assert_has(&eve.opens(&to_give).await.text, &["Given already"]);
+    assert_has(&eve.opens(&to_give).await.text, &["Already taken"]);
     mark_item(&eve, &to_give, &page, "4").await.has_status(409);
     give_item(&eve, &to_give, &page, "4").await.has_status(409);
 }
@@ -157,7 +157,7 @@ async fn no_gift_is_confirmed_while_two_cart_replicas_are_down() {
         if answer.status == 303 { Ok(()) } else { Err(answer.to_string()) }
     })
     .await;
-    assert_has(&ada.opens(&to_give).await.text, &["You are giving this, from elsewhere"]);
+    assert_has(&ada.opens(&to_give).await.text, &["You’re giving this (bought elsewhere)"]);
 }
 
 #[tokio::test]
@@ -171,7 +171,7 @@ async fn of_two_copies_that_are_wanted_two_can_be_given_and_nothing_else_on_the_
     let pages = [ada.opens(&to_give).await, eve.opens(&to_give).await];
     give_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     let ben_sees = ben.opens(&to_give).await;
-    assert_has(&ben_sees.text, &["1 of 2 given"]);
+    assert_has(&ben_sees.text, &["1 of 2 taken"]);
     // Repeated requests buy only one copy.
     give_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     give_item(&ben, &to_give, &ben_sees, "4").await.has_status(303);
@@ -200,8 +200,8 @@ async fn a_gift_whose_order_was_cancelled_can_be_given_again() {
         shop.operator().as_replica(Method::POST, "orderA", &step).json(&serde_json::json!({"to": "cancelled"}));
     Answer::to(cancel).await.has_status(200);
     let page = ben.opens(&to_give).await;
-    assert_lacks_wording(&page.text, &["Given already"]);
+    assert_lacks_wording(&page.text, &["Already taken"]);
     let second = give_item(&ben, &to_give, &page, "4").await.has_status(303).header("location").to_owned();
     assert_ne!(first, second);
-    assert_has(&ada.opens(&to_give).await.text, &["Given already"]);
+    assert_has(&ada.opens(&to_give).await.text, &["Already taken"]);
 }

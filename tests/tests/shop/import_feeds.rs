@@ -71,7 +71,7 @@ async fn the_encoding_can_be_named_and_ignored_columns_chosen() {
     let options = [("what", "check"), ("encoding", "macintosh")];
     let path = start_import(&browser, &options, b"sku,title,price,Lager\nB,Th\x8e,9,3\n").await;
     let page = wait_for_import(&browser, &path, "Checked").await;
-    assert_has(&page.text, &["Columns not imported: Lager", "The column “Lager” says “3”"]);
+    assert_has(&page.text, &["Columns not imported: Lager", "The “Lager” column, which contains values such as “3”"]);
     assert_has(&page.text, &["No column was recognised as the number of copies."]);
     let form =
         [("what", "import"), ("column-0", "sku"), ("column-1", "title"), ("column-2", "price"), ("column-3", "units")];

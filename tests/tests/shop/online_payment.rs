@@ -58,7 +58,7 @@ async fn orders_are_paid_refunded_and_lapse_with_postgres() {
     shop.wait_for_money(&order, Money { charged: 3210, refunded: 2140 }).await;
 
     service.mail("leaver@example.org", "not paid in time").await;
-    service.mail("payer@example.org", "your payment has reached us").await;
+    service.mail("payer@example.org", "we’ve received your payment").await;
     assert_eq!(
         [shop.money(&abandoned), shop.money(&unnoticed)],
         [Money::default(), Money { charged: 1460, refunded: 0 }]

@@ -34,7 +34,7 @@ async fn a_shop_without_carts_offers_none_and_sells_as_ever() {
     }
     for path in ["/cart", "/checkout", "/sign-in", "/sign-up"] {
         let page = customer.opens(path).await;
-        assert!(page.has_status(404).text.contains("Not in this shop"), "{path}: {page}");
+        assert!(page.has_status(404).text.contains("Not available in this shop"), "{path}: {page}");
     }
     let book = customer.opens("/books/1").await;
     let checkout = send_form(&customer, &book, "/books/1/checkout", &[("quantity", "2")]).await;

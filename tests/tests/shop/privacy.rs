@@ -157,7 +157,7 @@ async fn desk_shows_only_shipping_data_of_members() {
     sends_from(&ann, "/desk/books/1", "/desk/books/1", &[("what", "price"), ("value", "9.50")]).await.has_status(303);
     wait_until(KNOWN, "the order is in the record", async || {
         let record = ann.opens("/desk/changes").await;
-        if record.text.contains(&format!("Order {} is packed", domain::OrderNumber(number).short())) {
+        if record.text.contains(&format!("Order {} was packed", domain::OrderNumber(number).short())) {
             Ok(())
         } else {
             Err(record.text)

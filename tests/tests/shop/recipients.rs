@@ -46,7 +46,7 @@ async fn every_order_replica_has_the_customer_until_the_desk_erases_the_data() {
     let erase = format!("{path}/erase");
     sends_from(&desk, &erase, &erase, &[]).await.has_status(303);
     let shown = desk.opens(&path).await;
-    assert_has(&shown.has_status(200).text, &["The data are erased"]);
+    assert_has(&shown.has_status(200).text, &["The customer’s data has been erased"]);
     assert_lacks(&shown.text, &["Lovelace"]);
     assert_has(&shown.text, &["can’t be delivered"]);
     assert_lacks_wording(&shown.text, &["Address label"]);

@@ -62,11 +62,11 @@ async fn each_order_replica_is_killed_at_every_step_and_no_mail_or_number_is_mis
         order_with_crashes(&service, victim, Duration::from_millis(*ms), email).await;
     }
     for (.., email) in &rounds {
-        for subject in ["Order received", "Order changed", "Order sent", "Withdrawal received", "Money refunded"] {
+        for subject in ["Order received", "Order changed", "Order sent", "Return request received", "Your refund"] {
             let mail = service.mail(email, &format!("Subject: {subject}")).await;
             assert_eq!(
                 mail.text.contains("application/pdf"),
-                ["Order sent", "Money refunded"].contains(&subject),
+                ["Order sent", "Your refund"].contains(&subject),
                 "{subject}"
             );
         }
@@ -101,12 +101,12 @@ async fn unconfirmed_mail_is_resent_and_refused_mail_is_listed() {
     orders(&service.shop.customer(), "ada@example.org").await;
     let first = service.mail("ada@example.org", "Total: €36.00").await;
     assert_has(&first.text, &["Kim &#38; Co", "They include VAT."]);
-    service.shows("/desk/today", "The last mail was not sent").await;
+    service.shows("/desk/today", "The last email couldn’t be sent").await;
     service.shop.kill_all().await;
     service.smtp.drop_answers(false);
     service.shop.opens().await;
     orders(&service.shop.customer(), "unknown@example.org").await;
-    service.shows("/desk/today", "Orders with an undelivered mail").await;
+    service.shows("/desk/today", "Orders with an undelivered email").await;
     let repeated = wait_until(TASK_TIMEOUT, "the repetition", async || {
         service.smtp.mails().get(1).cloned().ok_or_else(String::new)
     })
@@ -137,11 +137,11 @@ async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() 
     service.submits(&desk, &[("to", "packed")]).await;
     service.submits(&desk, &[("to", "shipped")]).await;
     service.submits(&format!("{desk}/record"), &[("what", "paid"), ("cents", "3600")]).await;
-    service.shows(&desk, "Mail sent: Order sent").await;
+    service.shows(&desk, "Email sent: Order sent").await;
     let export = until_status(200, async || member.get("/account/export").await).await.json();
     assert_eq!((export["email"].as_str(), &export["orders"][0]["customer"]), (Some(EMAIL), &ada(EMAIL)));
     until_status(303, async || posts("/account/delete", "password", "correct horse").await).await;
-    assert_lacks(&service.shows(&desk, "The data are erased").await.text, &["Lovelace"]);
+    assert_lacks(&service.shows(&desk, "The customer’s data has been erased").await.text, &["Lovelace"]);
 
     let root = shop.paths().root();
     let traces = || {

@@ -50,15 +50,15 @@ async fn count_at_the_desk_subtracts_unpacked_orders_and_is_booked_once() {
     // The last copy is sold and leaves the shelf. Then the same form is sent again, and one with another number.
     let last = customer.buys(1, 1).await.expect("sold");
     packs(&shop, &desk, &last).await;
-    assert_has(&counts(&desk, &page, "3").await.text, &["This count was saved before."]);
-    assert_has(&counts(&desk, &page, "4").await.has_status(409).text, &["after you opened this page"]);
+    assert_has(&counts(&desk, &page, "3").await.text, &["This count had already been saved"]);
+    assert_has(&counts(&desk, &page, "4").await.has_status(409).text, &["since you opened this page"]);
     assert_eq!(for_sale(&shop).await, [0]);
 
     let page = desk.opens("/desk/books/1").await;
     let page = counts(&desk, &page, "1").await;
-    assert_has(&page.text, &["1 counted, 2 ordered, 0 for sale. Missing for orders: 1."]);
+    assert_has(&page.text, &["1 counted, 2 ordered, 0 for sale. Copies missing for customers’ orders: 1."]);
     packs(&shop, &desk, &first).await;
-    assert_has(&desk.opens("/desk/changes?book=1").await.text, &["1 counted, 2 ordered. Missing for orders: 1."]);
+    assert_has(&desk.opens("/desk/changes?book=1").await.text, &["1 counted, 2 ordered by customers: 1 short."]);
     let page = desk.opens("/desk/books/1").await;
     assert_has(&counts(&desk, &page, "4").await.text, &["4 counted, 0 ordered, 4 for sale."]);
     assert_eq!(for_sale(&shop).await, [4]);

@@ -44,10 +44,10 @@ async fn all_links_together_admit_one_administrator() {
     let second_link = invitation(&shop).await.expect("each `bookend up` prints one");
     let forged = format!("{}{}", &link[..link.len() - 1], if link.ends_with('0') { '1' } else { '0' });
     for wrong in [&forged, &link[..link.len() - 1], "/desk/welcome?code="] {
-        assert_eq!(visitor.opens(wrong).await.status_and_heading(), (404, "This link does not work"), "{wrong}");
+        assert_eq!(visitor.opens(wrong).await.status_and_heading(), (404, "This link doesn’t work"), "{wrong}");
         accepts(&visitor, wrong, "Eve", PASSWORD).await.has_status(404);
     }
-    assert_has(&accepts(&visitor, &link, "Ann", "a slip").await.has_status(422).text, &["passwords differ"]);
+    assert_has(&accepts(&visitor, &link, "Ann", "a slip").await.has_status(422).text, &["passwords don’t match"]);
 
     let frontends = shop.names(cluster::Tier::Frontend);
     let names = ["Ann", "Bo", "Cy", "Di"];
@@ -69,6 +69,6 @@ async fn all_links_together_admit_one_administrator() {
     let staff = browsers[winner].opens("/desk/staff").await;
     assert_eq!(staff.has_status(200).text.matches("/desk/staff?name=").count(), 1, "{staff}");
     accepts(&shop.customer(), &link, names[winner], PASSWORD).await.has_status(303);
-    assert_eq!(visitor.opens(&link).await.status_and_heading(), (410, "This link is used up"));
+    assert_eq!(visitor.opens(&link).await.status_and_heading(), (410, "This link has already been used"));
     assert_eq!(invitation(&shop).await, None);
 }

@@ -88,13 +88,13 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
 
     let delivery = [("what", "difference"), ("value", "2")];
     let received = sends_from(desk, "/desk/books/1", "/desk/books/1", &delivery).await;
-    let page = desk.wait_for_page(received.has_status(303).header("location"), "so it is on sale again").await;
+    let page = desk.wait_for_page(received.has_status(303).header("location"), "it’s back on sale").await;
     assert_has(&page.text, &["<dt>For sale</dt><dd>20</dd>"]);
     for (path, words) in places {
         customer.wait_for_page(path, words).await;
     }
     shop.customer().buys(1, 1).await.expect("it is back");
-    let changes = desk.wait_for_page("/desk/changes?book=1", "Brought back from the archive.").await;
+    let changes = desk.wait_for_page("/desk/changes?book=1", "Unarchived.").await;
     assert_has(&changes.text, &["<ins>Archived.</ins>"]);
     sends_from(desk, LIST, "/desk/books/archive", &[("what", "archive")]).await.has_status(422);
 }
@@ -134,7 +134,7 @@ async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_o
 
     let file = "id,isbn,title,price,units\n6,,,,2\n7,,,5,\n,9780306406157,New,9,0\n";
     let page = import(file, "3 books").await;
-    assert_has(&page.text, &["1 archived book comes back", "1 book stays archived"]);
+    assert_has(&page.text, &["1 archived book goes back into the catalogue", "1 book stays archived"]);
     let list = desk.opens(LIST).await.text;
     assert!(list.contains("1–3 of 3 books") && list.contains("/desk/books/406"), "{list}");
     let sold_out = desk.wait_for_page("/desk/books?show=sold-out", "/desk/books/406").await;
@@ -163,9 +163,9 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
         desk.wait_for_page(&format!("/find?q={words}"), "Das Parfum").await;
         desk.wait_for_page(&format!("{LIST}?q={words}"), "Krimi 2").await;
     }
-    let changes = desk.wait_for_page("/desk/changes", "A new book.").await;
+    let changes = desk.wait_for_page("/desk/changes", "Book added.").await;
     assert_lacks_wording(&changes.text, &["Import of"]);
-    desk.wait_for_page("/desk/imports", "No file was sent").await;
+    desk.wait_for_page("/desk/imports", "No files have been uploaded").await;
 
     submit(&desk, "/desk/books/406/edit", &[("title", "Parfum")]).await;
     let exported = export(&shop).await;

@@ -13,7 +13,7 @@ async fn a_delivery_is_received_once_keeps_unknown_books_and_can_be_undone() {
     scanned.has_status(200).has_text(&["One digit of this ISBN is wrong."]);
     let scanned = clerk.sends(&list_of(&scanned), &[("copies-1", "10"), ("do", "remove ?9780306406158")]).await;
     let stray = clerk.sends(&list_of(&scanned), &[("copies-1", "9780306406157"), ("do", "book")]).await;
-    stray.has_status(422).has_text(&["The list is unchanged."]);
+    stray.has_status(422).has_text(&["The list hasn’t been changed."]);
     let cleared = clerk.presses(&scanned, "clear").await;
     assert_eq!(list_of(&clerk.presses(&cleared, "restore").await), list_of(&scanned));
 
@@ -33,8 +33,12 @@ async fn a_delivery_is_received_once_keeps_unknown_books_and_can_be_undone() {
 
     shop.kill("catalogB").await;
     let partly = clerk.sends("box open 1::1 1::2 1::3 1::4", &[("do", "book")]).await;
-    partly.has_status(503).has_text(&["could not be booked right now"]);
-    clerk.sends(&list_of(&partly), &[("code", "X-007")]).await.has_status(422).has_text(&["It may already be booked."]);
+    partly.has_status(503).has_text(&["couldn’t be saved just now"]);
+    clerk
+        .sends(&list_of(&partly), &[("code", "X-007")])
+        .await
+        .has_status(422)
+        .has_text(&["It may already have been saved"]);
     shop.restart("catalogB").await;
     clerk.books(&list_of(&partly)).await;
     wait_for_stock(&shop, &[6, 2, 4, 1]).await;

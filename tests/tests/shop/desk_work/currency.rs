@@ -31,15 +31,18 @@ async fn the_currency_of_the_desk_survives_a_restart_and_is_fixed_by_an_invoice(
 
     // The page that was opened before still shows pounds, and changes nothing.
     send_section(&service, &page, &["currency.shown"], &[("currency", "GBP")]).await.has_status(303);
-    assert_has(&service.posts(SETTINGS, &[("currency", "KWD")]).await.has_status(422).text, &["is no currency"]);
+    assert_has(
+        &service.posts(SETTINGS, &[("currency", "KWD")]).await.has_status(422).text,
+        &["isn’t a supported currency"],
+    );
     service.shop.closes().await;
     service.shop.opens().await;
     wait_for_currency(&service.shop, "USD").await;
 
     let service = Service { desk: at_desk(&service.shop, "Ann").await, ..service };
-    service.shows(SETTINGS, "nothing is converted").await;
+    service.shows(SETTINGS, "doesn’t convert anything").await;
     trial.advance(&service, "packed").await;
-    service.shows(SETTINGS, "has issued an invoice").await;
+    service.shows(SETTINGS, "has already issued an invoice").await;
     service.posts(SETTINGS, &[("currency", "CAD"), ("name", "Other")]).await.has_status(422);
     assert_has(&service.desk.opens(SETTINGS).await.text, &["value=\"USD\" selected", "value=\"Corner Books\""]);
 }

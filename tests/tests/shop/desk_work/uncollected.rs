@@ -29,16 +29,19 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
     for order in [&old, &left, &paid, &kept, &collected] {
         order.advance(&service, "packed").await;
         let mail = service.mail(EMAIL, &order.subject("Ready for collection")).await;
-        assert_eq!(mail.text.contains("After that day we cancel"), order.link != old.link, "{}", mail.text);
-        service.shows(&order.desk, "Customer told").await;
+        assert_eq!(mail.text.contains("After that, we’ll cancel"), order.link != old.link, "{}", mail.text);
+        service.shows(&order.desk, "Customer notified").await;
     }
     paid.submit(&service, "/record", &[("what", "paid"), ("cents", "1070")]).await;
-    assert_has(&kept.submit(&service, "/record", &[("what", "keep")]).await, &["Kept until the customer comes."]);
+    assert_has(
+        &kept.submit(&service, "/record", &[("what", "keep")]).await,
+        &["The books will be kept until they’re collected."],
+    );
 
     restart_later(&mut service, 3 * 24 + 1).await;
     for order in [&left, &paid, &collected] {
         let mail = service.mail(EMAIL, &order.subject("Your books are waiting")).await;
-        assert_eq!(mail.text.contains("After that day we cancel"), order.link != paid.link, "{}", mail.text);
+        assert_eq!(mail.text.contains("After that, we’ll cancel"), order.link != paid.link, "{}", mail.text);
         service.shows(&order.desk, "Customer reminded").await;
     }
     collected.advance(&service, "shipped").await;
@@ -46,9 +49,9 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
     spared.advance(&service, "packed").await;
 
     restart_later(&mut service, 8 * 24 + 1).await;
-    let mail = service.mail(EMAIL, &left.subject("Order cancelled, not collected")).await;
+    let mail = service.mail(EMAIL, &left.subject("Order cancelled (not collected)")).await;
     assert_has(&mail.text, &["Attached: Credit note "]);
-    service.shows(&left.link, "because it was not collected in time").await;
+    service.shows(&left.link, "because it wasn’t collected in time").await;
     let restocked = async || match service.shop.customer().looks_up(1).await {
         Ok(book) if book.count == 16 => Ok(()),
         other => Err(format!("{other:?}")),
@@ -79,5 +82,5 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
     // The owner no longer wants any lapse.
     service.submits("/desk/settings", &[("reminder_days", ""), ("lapse_days", "")]).await;
     restart_later(&mut service, 12 * 24).await;
-    service.shows(&spared.link, "we keep them until you come").await;
+    service.shows(&spared.link, "we’ll hold them until you come in").await;
 }

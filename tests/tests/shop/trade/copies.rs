@@ -85,7 +85,7 @@ async fn a_shop_with_yen_refuses_new_prices_with_decimals() {
     for refusal in
         [service.posts("/desk/books/1", &price("1234.56")).await, service.posts("/desk/books/new", &book).await]
     {
-        assert_has(&refusal.has_status(422).text, &["currency has no decimals"]);
+        assert_has(&refusal.has_status(422).text, &["currency has no decimal places"]);
     }
     put(shop, 1, json!({"cost": 1234.56, "delta": 1})).await.fails(422, REASON);
     let product = json!({"name": "Kokoro", "quantity": 1, "id": 9, "price": 1234.56, "category": "novels"});
@@ -148,21 +148,21 @@ async fn a_customer_withdraws_from_one_of_three_copies() {
     for _ in 0..2 {
         service.posts_as_guest(303, &withdraw, &[("keep", "1:2")]).await;
     }
-    let page = service.desk.wait_for_text(&order.link, &["Emma (1 withdrawn)"]).await;
-    assert_eq!(page.text.matches("We received your withdrawal").count(), 1, "{page}");
-    let receipt = service.mail(EMAIL, "Subject: Withdrawal received").await.text;
+    let page = service.desk.wait_for_text(&order.link, &["Emma (return requested for 1)"]).await;
+    assert_eq!(page.text.matches("We received your return request").count(), 1, "{page}");
+    let receipt = service.mail(EMAIL, "Subject: Return request received").await.text;
     assert!(receipt.contains("10.70") && !receipt.contains("32.10"), "{receipt}");
-    service.counts("Withdrawals", 1).await;
-    let page = service.shows(&order.desk, "Withdrawal by the customer: 1 × Emma").await.text;
+    service.counts("Return requests", 1).await;
+    let page = service.shows(&order.desk, "Return requested by the customer: 1 × Emma").await.text;
     assert!(page.contains(r#"max="3" value="1""#) && !page.contains("possibly late"), "{page}");
 
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
     service.submits(&format!("{}/record", order.desk), &returned).await;
-    service.counts("Withdrawals", 0).await;
+    service.counts("Return requests", 0).await;
     service.shows(&withdraw, r#"<option value="1:0" selected>2 of 2</option>"#).await;
     // The form without the link takes the rest.
     let number = order.short_number();
     service.posts_as_guest(200, "/withdraw", &[("number", number), ("email", EMAIL), ("name", "Ann Lee")]).await;
-    service.desk.wait_for_text(&order.link, &["Emma (2 withdrawn, 1 returned)"]).await;
+    service.desk.wait_for_text(&order.link, &["Emma (return requested for 2, 1 returned)"]).await;
     passes_checks(&service.shop).await;
 }

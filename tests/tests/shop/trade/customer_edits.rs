@@ -40,7 +40,7 @@ async fn staff_correct_a_customer_until_the_order_is_shipped() {
         json!({"name": "Ann Leee", "email": "anne@example.org", "address": address("10115", "DE"), "note": "Ring"});
     let bought = api_order(&member, 201, &typed).await;
     let order = PlacedOrder::from_link(&service, &format!("/orders/{}", bought.string("/uuid"))).await;
-    service.shows(&order.desk, "Mail sent: Order received").await;
+    service.shows(&order.desk, "Email sent: Order received").await;
     service.shows(&format!("{}/customer", order.desk), "value=\"Ann Leee\"").await;
 
     // Typing errors in name, e-mail address and address, corrected while a replica is away.
@@ -50,13 +50,13 @@ async fn staff_correct_a_customer_until_the_order_is_shipped() {
         [&contact[..], &[("street", "Ring 2"), ("postal_code", "A-1010"), ("city", "Wien"), ("country", "AT")]]
             .concat();
     let wrong = correct(&service, 422, &order, "0", &[&vienna[..], &[("postal_code", "10115")]].concat()).await;
-    assert_has(&wrong.text, &["In this country it looks like 1010."]);
+    assert_has(&wrong.text, &["For this country, it should look like 1010."]);
     correct(&service, 303, &order, "0", &vienna).await;
     // The same form again changes nothing, and an outdated one is refused.
     correct(&service, 303, &order, "0", &vienna).await;
     correct(&service, 409, &order, "0", &[&contact[..], &BERLIN].concat()).await;
-    let page = service.shows(&order.desk, "Send the mails to the corrected address").await.text;
-    assert_eq!(plain_text(&page).matches("Corrected: name, e-mail address, delivery address Ann").count(), 1, "{page}");
+    let page = service.shows(&order.desk, "Resend emails to the corrected address").await.text;
+    assert_eq!(plain_text(&page).matches("Corrected: name, email address, delivery address Ann").count(), 1, "{page}");
     service.shows(&format!("{}/customer", order.desk), "Ann Leee").await;
     service.shop.restart("orderB").await;
     service.shop.wait_for_agreement(TASK_TIMEOUT).await;
@@ -76,7 +76,8 @@ async fn staff_correct_a_customer_until_the_order_is_shipped() {
     order.advance(&service, "packed").await;
     let invoice = plain_text(&order.document(&service, 0).await.text);
     assert!(invoice.contains("1010 Wien") && invoice.contains("1.33"), "{invoice}");
-    service.shows(&format!("{}/customer", order.desk), "keeps its name and address").await;
+    let hint = ["The name and address on invoice", "won’t change until"];
+    service.desk.wait_for_text(&format!("{}/customer", order.desk), &hint).await;
     correct(&service, 303, &order, "1", &[&vienna[..], &[("street", "Ring 3")]].concat()).await;
     assert_eq!(plain_text(&order.document(&service, 0).await.text), invoice);
     order.advance(&service, "shipped").await;
@@ -114,7 +115,7 @@ async fn staff_correct_a_refused_email_address_after_shipping() {
     correct(&service, 303, &order, "0", &[&unchanged[..], &[("phone", "0123")]].concat()).await;
     order.advance(&service, "packed").await;
     order.advance(&service, "shipped").await;
-    service.shows(&order.desk, "Mail refused: Order sent. There is no such mailbox (550 5.1.1).").await;
+    service.shows(&order.desk, "Email rejected: Order sent. This mailbox doesn’t exist (550 5.1.1).").await;
     assert!(files_with(service.shop.paths().root(), "nn@example").is_empty(), "a journal has the address");
 
     correct(&service, 409, &order, "1", &unchanged).await;

@@ -65,7 +65,7 @@ async fn no_order_or_invoice_number_is_given_twice_after_a_restore() {
     // The frontend learns of each replica's alarm by its next probe.
     wait_until(Duration::from_secs(30), "Today shows the alarm instead of the work", async || {
         let page = service.desk.opens("/desk/today").await;
-        if page.text.contains(COMMAND) && !page.text.contains("Nothing is waiting") {
+        if page.text.contains(COMMAND) && !page.text.contains("Nothing waiting") {
             Ok(())
         } else {
             Err(page.to_string())

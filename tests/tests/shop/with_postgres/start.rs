@@ -96,7 +96,10 @@ async fn a_failing_database_is_an_alarm_and_an_emptied_one_gets_no_new_shop() {
     let address = |name: &str| format!("postgres://postgres@{}/{name}", database.hosts());
     let service = Service::start_with(Cluster::builder().store(address("postgres"))).await;
     database.stop(Server::First);
-    service.desk.wait_for_text("/desk/alarms", &["can’t sell at the moment", "PostgreSQL does not answer"]).await;
+    service
+        .desk
+        .wait_for_text("/desk/alarms", &["can’t make any sales at the moment", "PostgreSQL does not answer"])
+        .await;
     database.launch(Server::First).expect("it starts");
     service.shows("/desk/alarms", "All is well").await;
 
@@ -104,7 +107,7 @@ async fn a_failing_database_is_an_alarm_and_an_emptied_one_gets_no_new_shop() {
         create trigger refuse before insert on bookend_catalog.journal for each row execute function refuse()";
     database.sql(refuse).await.expect("created");
     until_status(507, async || service.shop.customer().get("/buy?id=1").await).await;
-    service.desk.wait_for_text("/desk/alarms", &["can’t sell at the moment"]).await;
+    service.desk.wait_for_text("/desk/alarms", &["can’t make any sales at the moment"]).await;
     database.sql("drop function refuse cascade").await.expect("dropped");
     service.shows("/desk/alarms", "All is well").await;
 

@@ -49,7 +49,7 @@ async fn a_logo_shows_everywhere_and_issued_documents_keep_theirs() {
         (b"<svg/>", 422, "SVG files can’t be used."),
         (&WIDE[..200], 422, "This picture can’t be read."),
         (b"", 422, "Choose a picture first."),
-        (&large, 413, "more than 25 MB"),
+        (&large, 413, "larger than 25 MB"),
     ];
     for (file, status, words) in refusals {
         assert!(uploads(desk, file).await.has_status(status).text.contains(words), "{words}");
@@ -83,7 +83,7 @@ async fn a_logo_shows_everywhere_and_issued_documents_keep_theirs() {
     let replaced = uploads(desk, SQUARE).await.has_status(303).clone();
     assert_ne!(logo_on(visitor, "/").await, wide);
     let page = desk.opens(replaced.header("location")).await.text;
-    let button = page.lines().find(|line| line.contains("Bring back the previous logo")).expect("a button");
+    let button = page.lines().find(|line| line.contains("Restore previous logo")).expect("a button");
     sends_from(desk, PAGE, PAGE, &[("logo", between(button, "value=\"", "\""))]).await.has_status(303);
     assert_eq!(logo_on(visitor, "/").await, wide);
     sends_from(desk, PAGE, PAGE, &[("logo", ""), ("accent", "")]).await.has_status(303);

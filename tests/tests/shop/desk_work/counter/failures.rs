@@ -85,12 +85,12 @@ async fn an_interrupted_count_of_2000_titles_is_booked_once() {
     let scanned = clerk.sends(&uniform_list("count", "1:2", TITLES - 1), &[("do", &format!("add {TITLES}"))]).await;
     scanned.has_status(200).has_text(&["1–50 of 2,000"]);
     let review = clerk.presses(&scanned, "review").await;
-    review.has_status(200).has_text(&["Book the count of 2,000 titles"]);
-    review.has_status(200).has_text(&["Mark these 100 as not there"]);
-    clerk.presses(&review, "review 2100").await.has_status(200).has_text(&["Mark these 50 as not there"]);
+    review.has_status(200).has_text(&["Save the count (2,000 titles)"]);
+    review.has_status(200).has_text(&["Mark these 100 as missing"]);
+    clerk.presses(&review, "review 2100").await.has_status(200).has_text(&["Mark these 50 as missing"]);
 
     let list = list_of(&review);
     let clerk = interrupt(&shop, clerk, &list).await;
-    clerk.books(&list).await.has_status(200).has_text(&["Count booked: 2,000 titles, with 2000 differences."]);
+    clerk.books(&list).await.has_status(200).has_text(&["Count saved: 2,000 titles, with 2000 differences."]);
     wait_for_stock(&shop, &[vec![1; TITLES as usize], vec![2; 150]].concat()).await;
 }
