@@ -119,7 +119,12 @@ impl DeskCredit {
     }
 }
 
-async fn correct(shop: &Shop, number: &str, correction: Correction, by: &OperatorName) -> Result<HttpResponse, Refusal> {
+async fn correct(
+    shop: &Shop,
+    number: &str,
+    correction: Correction,
+    by: &OperatorName,
+) -> Result<HttpResponse, Refusal> {
     let order = load(shop, number).await?;
     changed(shop, Box::pin(shop.orders.correct(&order, &correction, by)).await).await
 }

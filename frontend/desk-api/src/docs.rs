@@ -5,7 +5,7 @@ use super::bodies::{
     ReceivedBook, ReceivedBooks, Shipment,
 };
 use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, list_names};
-use super::{corrections, bodies};
+use super::{bodies, corrections};
 use domain::billing::DocumentKind;
 use domain::booking::{Direction, Method};
 use domain::shortfall::not_enough;

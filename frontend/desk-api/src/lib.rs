@@ -1,7 +1,7 @@
 //! `/api/v1/desk`: the work of the desk for tills, shipping tools and scripts. Every operation needs a token.
 
-mod corrections;
 mod bodies;
+mod corrections;
 mod counter;
 mod docs;
 mod lists;

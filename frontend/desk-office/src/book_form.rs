@@ -29,10 +29,10 @@ use shop::desk::OperatorSession;
 use shop::session::Seen;
 use shop::settings::duties::Duty;
 use std::collections::BTreeMap;
-use text::Texts;
+use text::{Link, Texts};
 use used_copy::StockedIsbn;
 use web::failure::PageRefusal;
-use web::field::{Control, Field};
+use web::field::{Choice, Control, Field};
 use web::form_error::Error;
 use web::form_fields::Fields;
 use web::page::{Frame, parse_book_id, private_page, see_other, status_of};
@@ -160,11 +160,11 @@ impl<'a> BookForm<'a> {
         parse_ids(self.text("entered"))
     }
 
-    /// The address and the text of the link to their labels.
-    fn labels_link(&self) -> Option<(String, String)> {
+    /// The link to their labels.
+    fn labels_link(&self) -> Option<Link> {
         let entered = self.entered();
         let text = self.texts.used_books().print().format(entered.len() as u64);
-        (!entered.is_empty()).then(|| (format!("/desk/books/labels?books={}", format_ids(entered)), text))
+        (!entered.is_empty()).then(|| Link::new(format!("/desk/books/labels?books={}", format_ids(entered)), text))
     }
 
     /// The scanning page from which staff came. Its list books the copies.
@@ -204,8 +204,8 @@ impl<'a> BookForm<'a> {
             BookField::Volume => ("half", words.volume_hint(), Control::Line),
             BookField::Published => ("half", words.published_hint(), Control::Line),
             BookField::Format => {
-                let formats = Format::ALL.map(|format| (format.to_string(), self.texts.format_name(format).into()));
-                let choices = std::iter::once((String::new(), "–".into())).chain(formats).collect();
+                let formats = Format::ALL.map(|format| Choice::new(format.to_string(), self.texts.format_name(format)));
+                let choices = std::iter::once(Choice::new("", "–")).chain(formats).collect();
                 ("", "", Control::from_choices(choices, value))
             }
             BookField::Authors => ("", words.authors_hint(), Control::Line),
@@ -218,7 +218,7 @@ impl<'a> BookForm<'a> {
             BookField::Language => ("half", words.language_hint(), Control::Line),
             BookField::Condition => {
                 let grades = Condition::ALL.into_iter().filter(|grade| !(self.is_of_seller && grade.is_new()));
-                let grades = grades.map(|grade| (grade.to_string(), self.texts.condition(grade).into()));
+                let grades = grades.map(|grade| Choice::new(grade.to_string(), self.texts.condition(grade)));
                 ("half", self.texts.used_books().condition_hint(), Control::from_choices(grades.collect(), value))
             }
             BookField::Supply => {
@@ -231,8 +231,8 @@ impl<'a> BookForm<'a> {
                     Some(value).filter(|value| !value.is_empty() && renamed.is_none() && !names.contains(value)),
                 );
                 let choice = |name| if Some(name) == renamed { value } else { name };
-                let labelled = names.into_iter().map(|name| (choice(name).to_owned(), supply_name(self.texts, name)));
-                let choices = std::iter::once((String::new(), "–".into())).chain(labelled).collect();
+                let labelled = names.into_iter().map(|name| Choice::new(choice(name), supply_name(self.texts, name)));
+                let choices = std::iter::once(Choice::new("", "–")).chain(labelled).collect();
                 ("", self.texts.desk_supply().supply_hint(), Control::from_choices(choices, value))
             }
             BookField::Expected => ("half", self.texts.desk_supply().expected_hint(), Control::Day),
@@ -316,14 +316,14 @@ fn is_scanning_page(href: &str) -> bool {
 }
 
 /// Returns the classes of the shop, the default first, and the book's own if the settings do not have it.
-fn tax_class_options(shop: &Shop, texts: Texts, current: &str) -> Vec<(String, String)> {
+fn tax_class_options(shop: &Shop, texts: Texts, current: &str) -> Vec<Choice> {
     let mut classes = vec![TaxClass::default()];
     for class in shop.settings.current().tax_classes().into_iter().chain(current.parse().ok()) {
         if !classes.contains(&class) {
             classes.push(class);
         }
     }
-    classes.iter().map(|class| (class.to_string(), tax_class_name(texts, class))).collect()
+    classes.iter().map(|class| Choice::new(class.to_string(), tax_class_name(texts, class))).collect()
 }
 
 fn values_of(book: ItemState) -> Values {

@@ -18,13 +18,14 @@ use shop::desk::OperatorSession;
 use shop::session::Seen;
 use text::Texts;
 use web::failure::PageRefusal;
+use web::field::Choice;
 use web::page::{Frame, cover_href, private_page, see_other};
 use web::visitor;
 use wire::item::{BookFilter, BookListPage, BookListRequest, BookSort};
 
 /// Books per page.
 const PAGE: u32 = 50;
-/// The orders of the list with their names in addresses, in the sequence of their labels.
+/// The orders of the list with their names in addresses.
 const SORTS: [(BookSort, &str); 7] = [
     (BookSort::Latest, "latest"),
     (BookSort::Title, "title"),
@@ -141,13 +142,11 @@ impl ListView {
         format!("q={words}&show={}&page={}{choices}", self.filter_name(), self.number())
     }
 
-    /// Returns the name and the label of each order, and whether it is chosen.
-    fn sorts(&self, frame: &Frame) -> Vec<(&'static str, &'static str, bool)> {
-        SORTS
-            .into_iter()
-            .zip(frame.texts.desk_books().sorts())
-            .map(|((sort, name), label)| (name, label, sort == self.sort))
-            .collect()
+    fn sorts(&self, frame: &Frame) -> Vec<Choice> {
+        let choice = |(sort, name): (BookSort, &str)| {
+            Choice::new(name, sort_label(frame.texts, sort)).selected_if(sort == self.sort)
+        };
+        SORTS.map(choice).into()
     }
 
     /// Returns its address.
@@ -194,6 +193,19 @@ impl ListView {
             previous: (number > 1).then(|| href(number - 1)),
             next: (number < pages).then(|| href(number + 1)),
         }
+    }
+}
+
+const fn sort_label(texts: Texts, sort: BookSort) -> &'static str {
+    let words = texts.desk_books();
+    match sort {
+        BookSort::Latest => words.sort_latest(),
+        BookSort::Title => words.sort_title(),
+        BookSort::Shelf => words.sort_shelf(),
+        BookSort::Cheapest => words.sort_cheapest(),
+        BookSort::Dearest => words.sort_dearest(),
+        BookSort::FewestCopies => words.sort_fewest_copies(),
+        BookSort::MostCopies => words.sort_most_copies(),
     }
 }
 

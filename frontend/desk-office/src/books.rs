@@ -24,7 +24,7 @@ use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::inventory::{HolderState, Holding};
 use shop::session::Seen;
-use text::Texts;
+use text::{Fact, Texts};
 use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::page::{Frame, cover_href, parse_book_id, private_page, see_other, status_of};
@@ -44,8 +44,8 @@ struct BookPage {
     isbn: Option<domain::Isbn>,
     authors: String,
     is_archived: bool,
-    /// The labels and values of its other fields.
-    details: Vec<(&'static str, String)>,
+    /// Its other fields.
+    details: Vec<Fact>,
     price: String,
     tax_class: String,
     /// The content of the fields: the current price, such as `12.50`, or what a rejected form contained.
@@ -62,8 +62,7 @@ struct BookPage {
     cover: String,
     /// Whether the cover is an uploaded picture.
     has_cover: bool,
-    /// Each holder of copies, with their number and its state in words.
-    holdings: Vec<(String, String)>,
+    holdings: Vec<HoldingRow>,
     /// Whether a count may have to be forced, because a catalog does not answer.
     may_force: bool,
     key: String,
@@ -346,14 +345,20 @@ async fn render(
     ))
 }
 
-fn describe_holding(texts: Texts, Holding { holder, units, state }: Holding) -> (String, String) {
+struct HoldingRow {
+    holder: String,
+    /// The number of its copies, and the holder's state in words.
+    copies: String,
+}
+
+fn describe_holding(texts: Texts, Holding { holder, units, state }: Holding) -> HoldingRow {
     let units = units.map_or_else(|| "?".to_owned(), |units| texts.number(units));
     let words = match state {
         HolderState::Up => units,
         HolderState::Down => format!("{units} ({})", texts.desk_books().holder_down()),
         HolderState::Stranded => format!("{units} ({})", texts.desk_books().holder_stranded()),
     };
-    (holder, words)
+    HoldingRow { holder, copies: words }
 }
 
 #[cfg(test)]

@@ -22,6 +22,7 @@ use desk::access::{Administrator, AdministratorEvents, AdministratorForm, Admini
 use desk::csv;
 use desk::page::{DeskFrame, Notice, Section, frame};
 use domain::{Problem, ProblemKind};
+use example::Example;
 use futures::stream;
 use progress::{Progress, translate_row};
 use shop::Shop;
@@ -33,6 +34,7 @@ use text::formats::Moment;
 use uuid::Uuid;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
+use web::field::Choice;
 use web::page::{Frame, private_page, see_other, status_of};
 use web::visitor;
 use wire::import::{FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Status};
@@ -43,14 +45,13 @@ struct ImportsPage {
     frame: Frame,
     desk: DeskFrame,
     notice: Option<Notice>,
-    /// The rows of the example, its header first.
-    example: [[String; 7]; 3],
+    example: Example,
     /// The content of the form.
     options: ImportOptions,
     /// Whether any option has been changed.
     has_options: bool,
-    /// The encodings that can be chosen, with their names.
-    encodings: Vec<(&'static str, String)>,
+    /// The encodings that can be chosen.
+    encodings: Vec<Choice>,
     suppliers: Vec<String>,
     most_mib: u64,
     imports: Vec<Listed>,
@@ -136,7 +137,7 @@ async fn page(
         frame: frame(request, texts.desk_imports().title()),
         desk: DeskFrame::new(shop, session, Section::Books),
         notice: refused.as_ref().map(|problem| Notice::refusal(refusal(texts, problem))),
-        example: example::rows(texts, &shop.currency),
+        example: Example::new(texts, &shop.currency),
         has_options: options
             != ImportOptions {
                 name: options.name.clone(),
@@ -334,7 +335,7 @@ pub(super) async fn bad_rows(
     let dialect = csv::dialect(&request)?;
     let mut text = dialect.row(["place", "field", "why"]);
     let rows = rows.iter().map(|row| translate_row(visitor::texts(&request), row));
-    text.extend(rows.map(|row| dialect.row(row)));
+    text.extend(rows.map(|row| dialect.row([row.place, row.field, row.reason])));
     Ok(csv::file("bad-rows.csv", stream::once(std::future::ready(Ok(Bytes::from(text))))))
 }
 

@@ -19,7 +19,7 @@ use serve::input::parse_pairs;
 use serve::{Fleet, clock};
 use shop::about::{MachineText, Replica, describe_machines, for_operators};
 use shop::desk::ReplicaStatus;
-use text::Texts;
+use text::{Link, Texts};
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
@@ -61,8 +61,8 @@ struct ReplicaPage {
     notice: Option<&'static str>,
     /// The commands that add the replica to the shop, if it is missing.
     steps: Vec<OperatorStep>,
-    /// Possible changes: address and label.
-    links: Vec<(String, &'static str)>,
+    /// The links to possible changes.
+    links: Vec<Link>,
 }
 
 /// The part of the page that is updated.
@@ -180,10 +180,10 @@ pub(crate) async fn show(
     let (is_there, is_in) = (status.is_some(), status.is_some_and(|status| status.in_fleet && status.written));
     let mut links = Vec::new();
     if layouts.as_ref().is_some_and(|layouts| is_there && !layouts.latest().holders.contains_key(name.as_str())) {
-        links.push((format!("/desk/replicas/{name}/join"), texts.desk_system().join_link()));
+        links.push(Link::new(format!("/desk/replicas/{name}/join"), texts.desk_system().join_link()));
     }
     if is_there || name.tier() == Tier::Catalog {
-        links.push((format!("/desk/replicas/{name}/leave"), texts.desk_system().leave_link()));
+        links.push(Link::new(format!("/desk/replicas/{name}/leave"), texts.desk_system().leave_link()));
     }
     let page = ReplicaPage {
         frame: frame(&request, &name),

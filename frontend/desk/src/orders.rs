@@ -4,12 +4,12 @@
 //! buyer is not shown either: it is a secret of guests.
 
 pub(super) mod account;
-pub(super) mod correction;
 pub(crate) mod badges;
 pub(crate) mod blocked_senders;
 pub(super) mod bookings;
 pub(super) mod bulk;
 pub(super) mod cancel;
+pub(super) mod correction;
 pub(super) mod customer_edit;
 pub(super) mod detail;
 pub(crate) mod document_warnings;

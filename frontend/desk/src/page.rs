@@ -48,18 +48,19 @@ impl Section {
     fn link(self, texts: Texts, current: Self) -> MenuLink {
         let (supply, pages) = (texts.desk_supply(), texts.desk_pages());
         let texts = texts.desk();
+        let badge = |name, meaning| Some(MenuBadge { name, meaning });
         let (href, name, icon, badge) = match self {
             Self::Today => ("/desk/today", texts.today(), Icon::Today, None),
-            Self::Orders => ("/desk/orders", texts.orders(), Icon::Orders, Some(("orders", texts.orders_badge()))),
+            Self::Orders => ("/desk/orders", texts.orders(), Icon::Orders, badge("orders", texts.orders_badge())),
             Self::ToOrder => {
-                (crate::to_order::PATH, supply.to_order(), Icon::Parcel, Some(("to_order", supply.badge())))
+                (crate::to_order::PATH, supply.to_order(), Icon::Parcel, badge("to_order", supply.badge()))
             }
             Self::Scan => ("/desk/scan", texts.scan(), Icon::Scan, None),
             Self::Books => ("/desk/books", texts.books(), Icon::Book, None),
             Self::Pages => ("/desk/pages", pages.title(), Icon::Document, None),
             Self::Reports => ("/desk/reports", texts.reports(), Icon::Chart, None),
             Self::Settings => ("/desk/settings", texts.settings(), Icon::Sliders, None),
-            Self::System => ("/desk", texts.system(), Icon::Pulse, Some(("system", texts.system_badge()))),
+            Self::System => ("/desk", texts.system(), Icon::Pulse, badge("system", texts.system_badge())),
         };
         MenuLink { href, name, icon, badge, is_current: self == current }
     }
@@ -72,10 +73,25 @@ struct MenuLink {
     name: &'static str,
     /// The icon before the text.
     icon: Icon,
-    /// The name of its number in `/desk/badges`, and what that number counts.
-    badge: Option<(&'static str, &'static str)>,
+    badge: Option<MenuBadge>,
     /// Whether the page belongs to its section.
     is_current: bool,
+}
+
+/// The number beside a link of the menu.
+#[derive(Debug)]
+struct MenuBadge {
+    /// Its name in `/desk/badges`.
+    name: &'static str,
+    /// What it counts.
+    meaning: &'static str,
+}
+
+/// A button with a sentence on what it does.
+#[derive(Debug)]
+pub struct HintedButton {
+    pub label: &'static str,
+    pub hint: String,
 }
 
 /// Content that all pages of the desk share.

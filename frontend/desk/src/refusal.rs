@@ -14,7 +14,7 @@ use domain::{Problem, ProblemKind};
 use serve::origin::path_in_shop;
 use serve::request_id;
 use shop::Shop;
-use text::{FailureText, Language, Texts};
+use text::{Language, Link, Texts, TitledText};
 use web::failure::{PageRefusal, Retry, with_page_by};
 use web::page::{Frame, private_page, status_of};
 use web::paths::is_under;
@@ -25,11 +25,10 @@ const TECHNICAL_FIELDS: [&str; 10] = ["after", "cursor", "do", "key", "page", "s
 
 /// What an error page says.
 struct Failure<'a> {
-    text: FailureText,
+    text: TitledText,
     detail: Option<&'a str>,
     retry: Option<&'a Retry>,
-    /// The address and the label of each link.
-    links: Vec<(String, &'static str)>,
+    links: Vec<Link>,
     request_id: Option<String>,
 }
 
@@ -93,10 +92,10 @@ fn page(shop: &Shop, refusal: &PageRefusal, request: &HttpRequest) -> HttpRespon
     }
 }
 
-fn links(texts: Texts, refusal: &PageRefusal, request: &HttpRequest) -> Vec<(String, &'static str)> {
+fn links(texts: Texts, refusal: &PageRefusal, request: &HttpRequest) -> Vec<Link> {
     let previous = previous_page(request);
     if refusal.problem().kind == ProblemKind::NotSignedIn {
-        return vec![(sign_in::href(previous), texts.layout().sign_in())];
+        return vec![Link::new(sign_in::href(previous), texts.layout().sign_in())];
     }
     let reload = own_address(request).filter(|_| refusal.problem().status == 503);
     let links = [
@@ -104,7 +103,7 @@ fn links(texts: Texts, refusal: &PageRefusal, request: &HttpRequest) -> Vec<(Str
         (refusal.way_back().or(previous), texts.failures().back()),
         (Some(sign_in::HOME), texts.desk_failures().to_desk()),
     ];
-    links.into_iter().filter_map(|(href, label)| Some((href?.to_owned(), label))).collect()
+    links.into_iter().filter_map(|(href, label)| Some(Link::new(href?, label))).collect()
 }
 
 fn section(path: &str) -> Section {
@@ -120,7 +119,7 @@ fn section(path: &str) -> Section {
 }
 
 /// Returns what happened, and what staff can do now.
-pub fn failure_text(texts: Texts, problem: &Problem) -> FailureText {
+pub fn failure_text(texts: Texts, problem: &Problem) -> TitledText {
     match (problem.status, &problem.kind) {
         (_, ProblemKind::NotSignedIn) => texts.desk_failures().signed_out(),
         (_, ProblemKind::WrongRole) => texts.desk_failures().needs_administrator(),

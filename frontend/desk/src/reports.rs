@@ -25,8 +25,9 @@ use shop::Shop;
 use shop::orders::listing::DaySales;
 use std::collections::BTreeMap;
 use std::iter::successors;
-use text::Texts;
+use text::{Fact, Texts};
 use web::failure::PageRefusal;
+use web::field::Choice;
 use web::page::{Frame, private_page};
 use web::visitor;
 
@@ -40,10 +41,10 @@ const MAX_DAYS: i32 = 3_653;
 struct ReportsPage {
     frame: Frame,
     desk: DeskFrame,
-    /// The name and the address of each usual period, and whether it is shown.
-    presets: Vec<(String, String, bool)>,
-    /// The value and the name of each month for the tax adviser, this one first.
-    months: Vec<(String, String)>,
+    /// The usual periods.
+    presets: Vec<PeriodLink>,
+    /// The months for the tax adviser, this one first.
+    months: Vec<Choice>,
     /// The days in the form.
     from: String,
     to: String,
@@ -52,15 +53,20 @@ struct ReportsPage {
     figures: Option<Figures>,
 }
 
+struct PeriodLink {
+    href: String,
+    label: String,
+    is_current: bool,
+}
+
 /// The figures of a period, as text.
 struct Figures {
-    /// The name and the value of each sum.
-    sums: [(&'static str, String); 4],
+    sums: [Fact; 4],
     chart: Chart,
-    /// The days with sales or takings: day, orders, sales and takings.
-    days: Vec<[String; 4]>,
+    /// The days with sales or takings.
+    days: Vec<DayRow>,
     /// The takings by the way in which they were paid.
-    methods: Vec<(&'static str, String)>,
+    methods: Vec<Fact>,
     takings: String,
     best_sellers: Vec<SoldTitle>,
     /// The number of titles that were sold.
@@ -68,6 +74,13 @@ struct Figures {
     zone: String,
     /// The sales to consumers in other countries of the EU, for each year that has any.
     distance_sales: Vec<(i16, String)>,
+}
+
+struct DayRow {
+    day: String,
+    orders: String,
+    sales: String,
+    takings: String,
 }
 
 impl Figures {
@@ -90,24 +103,25 @@ impl Figures {
             let name = takings.method.map_or(words.unknown_method(), |method| method_name(texts, method));
             *methods.entry(name).or_default() += takings.amount.gross;
         }
-        let row = |(date, day): (&Date, &Day)| {
-            [
-                texts.day(*date),
-                texts.number(day.orders),
-                texts.money(day.sales_cents, currency),
-                texts.signed_money(takings(day), currency),
-            ]
+        let row = |(date, day): (&Date, &Day)| DayRow {
+            day: texts.day(*date),
+            orders: texts.number(day.orders),
+            sales: texts.money(day.sales_cents, currency),
+            takings: texts.signed_money(takings(day), currency),
         };
         Self {
             sums: [
-                (words.sales(), texts.money(sales, currency)),
-                (texts.desk().orders(), texts.number(orders)),
-                (words.copies(), texts.number(report.sold.values().sum())),
-                (words.average(), texts.money(average_cents(sales, orders, currency), currency)),
+                Fact { label: words.sales(), value: texts.money(sales, currency) },
+                Fact { label: texts.desk().orders(), value: texts.number(orders) },
+                Fact { label: words.copies(), value: texts.number(report.sold.values().sum()) },
+                Fact { label: words.average(), value: texts.money(average_cents(sales, orders, currency), currency) },
             ],
             chart: Chart::from_days(texts, currency, &every_day(report, period), Some(today)),
             days: report.days.iter().map(row).collect(),
-            methods: methods.into_iter().map(|(name, cents)| (name, texts.signed_money(cents, currency))).collect(),
+            methods: methods
+                .into_iter()
+                .map(|(label, cents)| Fact { label, value: texts.signed_money(cents, currency) })
+                .collect(),
             takings: texts.signed_money(report.days.values().map(takings).sum(), currency),
             best_sellers,
             titles: report.sold.len(),
@@ -156,7 +170,7 @@ pub(super) async fn show(
     let preset = |(name, first, last): (String, Date, Date)| {
         let is_current = !has_current && first.to_string() == from && last.to_string() == to;
         has_current |= is_current;
-        (name, format!("/desk/reports?from={first}&to={last}"), is_current)
+        PeriodLink { href: format!("/desk/reports?from={first}&to={last}"), label: name, is_current }
     };
     let page = ReportsPage {
         frame: frame(&request, texts.desk().reports()),

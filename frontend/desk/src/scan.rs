@@ -3,8 +3,8 @@
 //! The list travels in the form (`list`). A request changes it or books it, and answers with the whole page. The same request
 //! again has no further effect, so nothing here needs a redirect. `static/desk-scan.js` sends the same requests from a queue.
 
-mod earmarks;
 mod code;
+mod earmarks;
 mod form;
 mod line;
 mod list;
@@ -27,7 +27,7 @@ use domain::{IdempotencyKey, ItemId, Problem};
 use form::{Action, ScanForm, View};
 use line::{Article, ScanLine};
 use list::{ListError, Mode, ScanList};
-use page::{Button, Link, Report};
+use page::{Button, ButtonLink, Report};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::input::parse_pairs;
 use shop::Shop;
@@ -70,7 +70,7 @@ pub(crate) async fn show(
     visit.identify_unknown_codes().await;
     if let Some(number) = form.placed {
         let texts = visit.texts.desk_scan();
-        let link = Link::to_order(visit.texts, number);
+        let link = ButtonLink::to_order(visit.texts, number);
         let report = Report::success(texts.placed(), texts.placed_hint(number.short()));
         visit.report = Report { link: Some(link), ends_list: true, ..report };
     }

@@ -18,6 +18,7 @@ use operations::Operations;
 use shop::Shop;
 use shop::orders::listing::DaySales;
 use shop::restore_notice::RestoreNotice;
+use shop::totals::TotalsRow;
 use sold_out::SoldOut;
 use text::Texts;
 use web::failure::PageRefusal;
@@ -45,8 +46,8 @@ struct TodayPage {
 
 /// The sales of the last days.
 struct Sales {
-    /// The name of each period, and its sum.
-    sums: [(String, String); 3],
+    /// The sum of each period.
+    sums: [TotalsRow; 3],
     chart: Chart,
 }
 
@@ -55,9 +56,9 @@ impl Sales {
     fn new(texts: Texts, currency: &str, days: &[DaySales]) -> Self {
         let sum = |count| texts.money(days.iter().rev().take(count).map(|day| day.gross_cents).sum(), currency);
         let sums = [
-            (texts.desk_today().so_far().to_owned(), sum(1)),
-            (texts.desk_reports().last_days(7), sum(7)),
-            (texts.desk_reports().last_days(days.len()), sum(days.len())),
+            TotalsRow { label: texts.desk_today().so_far().to_owned(), amount: sum(1) },
+            TotalsRow { label: texts.desk_reports().last_days(7), amount: sum(7) },
+            TotalsRow { label: texts.desk_reports().last_days(days.len()), amount: sum(days.len()) },
         ];
         Self { sums, chart: Chart::from_days(texts, currency, days, days.last().map(|last| last.day)) }
     }

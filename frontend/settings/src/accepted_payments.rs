@@ -170,13 +170,15 @@ impl ShopSettings {
 
     /// The end of the days for a payment that is asked for today, in Unix milliseconds; `None` unless it comes before packing.
     pub fn advance_deadline_ms(&self, method: Payment) -> Option<u64> {
-        payment_method::is_in_advance(method).then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
+        payment_method::is_in_advance(method)
+            .then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
     }
 
     /// Whether customers are asked for a transfer, but not told to which account.
     pub fn lacks_bank_details(&self) -> bool {
         let methods = self.handovers().flat_map(|handover| self.payment_methods(handover));
-        let mut methods = methods.chain(payment_method::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
+        let mut methods =
+            methods.chain(payment_method::CHOICES.into_iter().filter(|method| self.is_for_staff(*method)));
         self.text(Setting::Bank).is_empty() && methods.any(payment_method::asks_for_transfer)
     }
 
@@ -206,7 +208,9 @@ impl ShopSettings {
         let text = self.text(setting_for(handover));
         if let Some(name) = names(text).find(|name| payment_method::from_form_value(name).is_none()) {
             return Some(
-                texts.desk_payments().unknown_method(name, payment_method::CHOICES.map(payment_method::form_value).join(", ")),
+                texts
+                    .desk_payments()
+                    .unknown_method(name, payment_method::CHOICES.map(payment_method::form_value).join(", ")),
             );
         }
         let methods = methods_in(text, handover);
@@ -220,7 +224,9 @@ impl ShopSettings {
     }
 
     fn lacks_bank_for(&self, method: Payment) -> bool {
-        payment_method::is_in_advance(method) && payment_method::asks_for_transfer(method) && self.text(Setting::Bank).is_empty()
+        payment_method::is_in_advance(method)
+            && payment_method::asks_for_transfer(method)
+            && self.text(Setting::Bank).is_empty()
     }
 
     /// Until the owner chooses, programs can order a delivery that is paid on receipt, as they always could.

@@ -5,7 +5,7 @@
 use crate::duties::Duty;
 use crate::{Setting, ShopSettings};
 use std::collections::BTreeSet;
-use text::Texts;
+use text::{Texts, TitledText};
 
 /// A step of the checklist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -150,7 +150,7 @@ impl SetupStep {
     }
 
     /// Its title, and why it matters.
-    pub const fn wording(self, texts: Texts) -> [&'static str; 2] {
+    pub const fn wording(self, texts: Texts) -> TitledText {
         let texts = texts.desk_checklist();
         match self {
             Self::Name => texts.name(),

@@ -6,7 +6,7 @@ use brand::Logo;
 use domain::customer::Country;
 use pricing::is_in_eu;
 use public_api::customer::Customer;
-use text::{Language, Texts};
+use text::{Language, MarkedText, Texts};
 
 /// The largest German invoice that needs no address of the buyer.
 const SMALL_INVOICE_CENTS: u64 = 25_000;
@@ -31,7 +31,7 @@ pub struct WithdrawalWording {
     /// The title of the legal page.
     pub page_title: &'static str,
     /// The sentence at the checkout that links to that page.
-    pub checkout_note: [&'static str; 3],
+    pub checkout_note: MarkedText,
 }
 
 /// The setting with the notice on the legal guarantee in a language.

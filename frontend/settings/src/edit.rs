@@ -5,7 +5,7 @@
 
 use super::cipher::SettingsCipher;
 use super::secret::SECRETS;
-use super::{Setting, SettingTexts, normalise, accepted_payments, stripe_key};
+use super::{Setting, SettingTexts, accepted_payments, normalise, stripe_key};
 use crate::rows::suppliers;
 use crate::supplier_records::{names_after_change, with_former_names};
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,6 +3,7 @@
 //! They are one object in the cart tier. Each frontend reads it every few seconds and keeps the last state, so no page waits for
 //! it. A shop without carts has no settings.
 
+pub mod accepted_payments;
 pub mod address;
 pub mod appearance;
 pub mod blocked_senders;
@@ -18,7 +19,6 @@ mod mail_texts;
 mod mistakes;
 mod orders;
 pub mod payment_method;
-pub mod accepted_payments;
 pub mod proposals;
 mod reader;
 mod recipient;
@@ -40,10 +40,11 @@ use pricing::{DeliveryCosts, Pricing};
 use serve::clock;
 use std::collections::BTreeMap;
 use std::fmt;
+use text::Link;
 
 pub use edit::{Draft, SettingsForm};
 pub use history::change_note;
-pub use mail_texts::MailTexts;
+pub use mail_texts::{EditableMail, MailTexts};
 pub use orders::{DEFAULT_UNPAID_COPIES, EVERYONE, WITH_TOKEN, YES};
 pub use recipient::{Recipient, RecipientError};
 pub use setting::Setting;
@@ -167,14 +168,14 @@ impl ShopSettings {
         }
     }
 
-    /// The link to the shop's phone number and to its e-mail address, each with its text.
-    pub fn contact_links(&self) -> Vec<(String, &str)> {
+    /// The links to the shop's phone number and to its e-mail address.
+    pub fn contact_links(&self) -> Vec<Link> {
         let phone = self.text(Setting::Phone);
         let digits: String =
             phone.replace("(0)", "").chars().filter(|sign| *sign == '+' || sign.is_ascii_digit()).collect();
         let email = self.text(Setting::Email);
-        let links = [(format!("tel:{digits}"), phone), (format!("mailto:{email}"), email)];
-        links.into_iter().filter(|(_, text)| !text.is_empty()).collect()
+        let links = [Link::new(format!("tel:{digits}"), phone), Link::new(format!("mailto:{email}"), email)];
+        links.into_iter().filter(|link| !link.label.is_empty()).collect()
     }
 
     /// The link to a page of the shop, for a mail.

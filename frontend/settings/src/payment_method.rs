@@ -6,7 +6,7 @@
 
 use crate::ShopSettings;
 use domain::customer::{Handover, Payment};
-use text::Texts;
+use text::{Texts, TitledText};
 
 /// The ways to pay, in the order of the checkout. The match stops the compilation until a new one has its place.
 pub const CHOICES: [Payment; 4] = match Payment::OnReceipt {
@@ -80,7 +80,7 @@ pub const fn label(payment: Payment, handover: Handover, texts: Texts) -> &'stat
 }
 
 /// Returns its title in the settings, and what it means for the owner.
-pub const fn owner_wording(payment: Payment, texts: Texts) -> [&'static str; 2] {
+pub const fn owner_wording(payment: Payment, texts: Texts) -> TitledText {
     match payment {
         Payment::Online => texts.desk_stripe().online(),
         Payment::OnReceipt => texts.desk_stripe().on_receipt(),

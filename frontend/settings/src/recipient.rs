@@ -1,7 +1,7 @@
 //! The terms under which the shop takes a customer's order: delivery, tax, the way to pay, and deadlines.
 
 use super::ShopSettings;
-use crate::{payment_method, accepted_payments};
+use crate::{accepted_payments, payment_method};
 use domain::billing::{Tariff, goods_cents};
 use domain::customer::{CustomerId, Handover, Payment, Terms};
 use domain::delay::LaterOrder;

@@ -6,7 +6,7 @@
 mod earmarks;
 mod stock;
 
-pub use earmarks::{Earmark, EarmarkOutcome, DeliveredTitle};
+pub use earmarks::{DeliveredTitle, Earmark, EarmarkOutcome};
 pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 
 use crate::browse::Book;

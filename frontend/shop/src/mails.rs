@@ -15,16 +15,14 @@ pub(crate) use limits::mailbox;
 pub(crate) use mailer::ConnectionPermit;
 pub use mailer::{MailStatus, Mailer};
 pub(crate) use order_mail::order_mail;
-pub use order_mail::wording;
 pub(crate) use shop_mail::shop_mail;
-pub use shop_mail::shop_wording;
 
 use crate::orders::lookups::FoundOrder;
 use crate::settings::ShopSettings;
 use crate::settings::appearance::{Accent, Logo};
 use crate::settings::legal_text::Paragraph;
 use mail::Letter;
-use text::{Language, Texts};
+use text::{Language, Link, Texts};
 use uuid::Uuid;
 
 /// The content of a mail. `layout.rs` arranges it, and describes the headings and tables that paragraphs can have.
@@ -34,10 +32,9 @@ struct Draft {
     /// The subject without the shop's name.
     heading: String,
     paragraphs: Vec<String>,
-    /// The label and the address of its link.
-    link: (&'static str, String),
-    /// The label and the address of a less important link, such as that to track a parcel.
-    second_link: Option<(String, String)>,
+    link: Link,
+    /// A less important link, such as that to track a parcel.
+    second_link: Option<Link>,
     /// The title and the content of each legal text at its end.
     appendices: Vec<(&'static str, Vec<Paragraph>)>,
     signature: String,
@@ -50,7 +47,8 @@ struct Draft {
 }
 
 impl Draft {
-    fn new(settings: &ShopSettings, texts: Texts, subject: &str, (label, path): (&'static str, &str)) -> Self {
+    /// `link` has a path in the shop.
+    fn new(settings: &ShopSettings, texts: Texts, subject: &str, link: Link) -> Self {
         let signature: Vec<&str> =
             std::iter::once(settings.name()).chain(settings.contact()).chain(settings.register()).collect();
         Self {
@@ -58,7 +56,7 @@ impl Draft {
             subject: settings.mail_subject(subject),
             heading: subject.into(),
             paragraphs: Vec::new(),
-            link: (label, settings.link(path)),
+            link: Link { href: settings.link(&link.href), label: link.label },
             second_link: None,
             appendices: Vec::new(),
             signature: signature.join("\n"),
@@ -86,18 +84,15 @@ impl Draft {
 
 /// Returns a mail that tests the settings.
 fn test_mail(settings: &ShopSettings, texts: Texts, to: &str) -> Letter {
-    Draft::new(settings, texts, texts.mails().test_subject(), (texts.layout().shop(), "/")).letter(to)
+    Draft::new(settings, texts, texts.mails().test_subject(), Link::new("/", texts.layout().shop())).letter(to)
 }
 
 /// Returns the mail with the link for a new password.
 fn password_mail(settings: &ShopSettings, texts: Texts, to: &str, path: &str) -> Letter {
     let paragraphs =
         vec![settings.mails().get("password", texts.language).unwrap_or(texts.mails().password_reset_text()).into()];
-    Draft {
-        paragraphs,
-        ..Draft::new(settings, texts, texts.accounts().reset_password(), (texts.accounts().reset_password(), path))
-    }
-    .letter(to)
+    let title = texts.accounts().reset_password();
+    Draft { paragraphs, ..Draft::new(settings, texts, title, Link::new(path, title)) }.letter(to)
 }
 
 /// Returns the mail with the link of an order that a visitor has looked up.
@@ -109,7 +104,7 @@ pub(crate) fn order_link_mail(
     paragraph: &str,
 ) -> Letter {
     let subject = format!("{subject}: {}", found.order.number.short());
-    let draft =
-        Draft::new(settings, texts, &subject, (texts.mails().order_link(), &format!("/orders/{}", found.order.id)));
+    let link = Link::new(format!("/orders/{}", found.order.id), texts.mails().order_link());
+    let draft = Draft::new(settings, texts, &subject, link);
     Draft { paragraphs: vec![paragraph.into()], ..draft }.letter(&found.mailbox)
 }

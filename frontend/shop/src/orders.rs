@@ -4,8 +4,8 @@
 
 #[cfg(test)]
 mod agreement;
-pub mod corrections;
 pub mod balance;
+pub mod corrections;
 pub mod customer_edits;
 mod delays;
 mod documents;

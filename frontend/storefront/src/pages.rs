@@ -185,12 +185,6 @@ fn series_href(name: &str) -> String {
 }
 
 #[derive(Clone, Debug)]
-struct Link {
-    href: String,
-    text: String,
-}
-
-#[derive(Clone, Debug)]
 struct TopicLink {
     href: String,
     /// The name without the parent topics.

@@ -3,11 +3,11 @@
 mod accounts;
 mod addresses;
 mod alarms;
-mod corrections;
 mod book;
 mod browse;
 mod cart;
 mod checkout;
+mod corrections;
 mod desk;
 mod desk_access;
 mod desk_appearance;

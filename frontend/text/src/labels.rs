@@ -2,8 +2,8 @@
 
 use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};
-use domain::correction::{CreditReason, ReissueReason, RemovalReason};
 use domain::calendar::Zone;
+use domain::correction::{CreditReason, ReissueReason, RemovalReason};
 use domain::customer::Country;
 use domain::order::Order;
 use domain::tax::Exemption;

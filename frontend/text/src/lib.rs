@@ -13,14 +13,18 @@ pub mod formats;
 mod labels;
 mod language;
 mod macros;
+mod mail_wording;
 mod messages;
 mod names;
+mod parts;
 mod plural;
 mod stock;
 pub mod typed_amounts;
 mod waiting;
 
 pub use language::Language;
+pub use mail_wording::MailWording;
+pub use parts::{Fact, Link, MarkedText, SurroundingText, TitledText};
 pub use plural::{Plural, PluralCategory};
 pub use stock::StockWords;
 pub use waiting::Whereabouts;
@@ -51,14 +55,6 @@ pub fn capitalised(text: &str) -> String {
 #[derive(Clone, Copy, Debug)]
 pub struct Texts {
     pub language: Language,
-}
-
-/// The text of an error page.
-#[derive(Clone, Copy, Debug)]
-pub struct FailureText {
-    pub title: &'static str,
-    /// What the customer can do now.
-    pub help: &'static str,
 }
 
 #[cfg(test)]

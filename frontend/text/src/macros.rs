@@ -10,8 +10,10 @@
 ///     orders: OrderTexts {
 ///         total: en "Total", de "Summe";                                         // &'static str
 ///         paid(amount): en "Paid: {amount}.", de "Bezahlt: {amount}.";           // String
-///         lists: en ["Your ", "lists", "."], de ["Ihre ", "Listen", "."];        // the parts around a link
-///         gone: en ("Gone", "Go back."), de ("Weg", "Gehen Sie zurück.");        // FailureText
+///         lists: en { before: "Your ", marked: "lists", after: "." }, de { … };  // MarkedText
+///         results: en { before: "Results for “", after: "”" }, de { … };         // SurroundingText
+///         gone: en ("Gone", "Go back."), de ("Weg", "Gehen Sie zurück.");        // TitledText
+///         months: en ["January", "February", …], de ["Januar", "Februar", …];    // an array, only for like things
 ///         days: en { One: "{n} day", Other: "{n} days" }, de { … };              // Plural
 ///         late(days, name): en { One: "{name} is a day late", … }, de { … };     // String; the first parameter counts
 ///     }
@@ -68,8 +70,24 @@ macro_rules! texts {
     };
     (@text #[$doc:meta] $name:ident () $($tag:ident ($title:literal, $help:literal $(,)?)),+) => {
         #[$doc]
-        pub const fn $name(self) -> $crate::FailureText {
-            texts!(@select $name self.0, $($tag $crate::FailureText { title: $title, help: $help }),+)
+        pub const fn $name(self) -> $crate::TitledText {
+            texts!(@select $name self.0, $($tag $crate::TitledText { title: $title, help: $help }),+)
+        }
+    };
+    // The next two rules must come before that of plurals, which would take the names of the parts for categories.
+    (@text #[$doc:meta] $name:ident ()
+        $($tag:ident { before: $before:literal, marked: $marked:literal, after: $after:literal $(,)? }),+
+    ) => {
+        #[$doc]
+        pub const fn $name(self) -> $crate::MarkedText {
+            texts!(@select $name self.0,
+                $($tag $crate::MarkedText { before: $before, marked: $marked, after: $after }),+)
+        }
+    };
+    (@text #[$doc:meta] $name:ident () $($tag:ident { before: $before:literal, after: $after:literal $(,)? }),+) => {
+        #[$doc]
+        pub const fn $name(self) -> $crate::SurroundingText {
+            texts!(@select $name self.0, $($tag $crate::SurroundingText { before: $before, after: $after }),+)
         }
     };
     (@text #[$doc:meta] $name:ident () $($tag:ident { $($category:ident: $form:literal),+ $(,)? }),+) => {

@@ -65,7 +65,9 @@ fn parse_area(source: &str) -> Vec<Form> {
             code = rest;
         }
         let mut words = code.split(|letter| !is_in_name(letter)).filter(|word| !word.is_empty());
-        let category = if code.contains(':') { words.next_back().map(str::to_owned) } else { None };
+        let part_name = if code.contains(':') { words.next_back() } else { None };
+        // Plural categories start with a capital letter, unlike `before`, `marked` and `after`.
+        let category = part_name.filter(|word| word.starts_with(char::is_uppercase)).map(str::to_owned);
         if let Some(tag) = words.next() {
             let language = tag.parse().expect("a language");
             forms.push(Form {

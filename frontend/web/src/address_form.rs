@@ -1,6 +1,6 @@
 //! The part of a form for one postal address. Its fields, their order and their labels follow the chosen country.
 
-use crate::field::{Control, Field};
+use crate::field::{Choice, Control, Field};
 use crate::form_fields::FieldReader;
 use domain::address::{AddressFormat, AddressPart, has_regions, region_code, regions, split_region};
 use domain::customer::{Country, PersonalText};
@@ -162,7 +162,7 @@ impl AddressForm {
     pub(crate) fn field_list(&self, kind: AddressKind, texts: Texts, offered: &[Country]) -> Vec<Field> {
         let country = self.country().filter(|country| offered.contains(country)).or(offered.first().copied());
         let format = country.map_or(AddressFormat::FREE, AddressFormat::from_country);
-        let choice = |country: &Country| (country.to_string(), countries::name(*country, texts.language));
+        let choice = |country: &Country| Choice::new(country.to_string(), countries::name(*country, texts.language));
         let mut fields = vec![Field {
             autocomplete: kind.autocomplete("country"),
             control: Control::from_choices(
@@ -236,10 +236,10 @@ fn city_and_region<'a>(country: Option<Country>, city: &'a str, region: &'a str)
     }
 }
 
-fn region_choices(texts: Texts, country: Option<Country>) -> Vec<(String, String)> {
+fn region_choices(texts: Texts, country: Option<Country>) -> Vec<Choice> {
     let regions = country.map(regions).unwrap_or_default();
     let nothing = (!regions.is_empty()).then_some(("", texts.addresses().choose()));
-    nothing.iter().chain(regions).map(|(code, name)| ((*code).to_owned(), (*name).to_owned())).collect()
+    nothing.iter().chain(regions).map(|(code, name)| Choice::new(*code, *name)).collect()
 }
 
 #[cfg(test)]

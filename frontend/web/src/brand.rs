@@ -11,6 +11,13 @@ use domain::{Problem, ProblemKind};
 use shop::Shop;
 use shop::settings::appearance::{Accent, Logo, LogoHash, Rendition, Rgb};
 
+/// The addresses of the logo as the icon of a browser's tab, and of a phone's home screen.
+#[derive(Debug)]
+pub struct LogoIcons {
+    pub tab: String,
+    pub home_screen: String,
+}
+
 /// A logo as a page shows it.
 pub struct LogoImage {
     /// The address of its picture.

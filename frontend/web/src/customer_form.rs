@@ -35,6 +35,13 @@ pub struct CustomerForm {
     pub billing: AddressForm,
 }
 
+/// The hints below the fields for the e-mail address and the phone number.
+#[derive(Clone, Copy, Debug)]
+pub struct ContactHints {
+    pub email: &'static str,
+    pub phone: &'static str,
+}
+
 /// Whether a form insists on an e-mail address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EmailRule {
@@ -192,29 +199,22 @@ impl CustomerForm {
     }
 
     /// Returns the fields for name, e-mail address and phone, with these hints below the last two.
-    pub fn contact_fields(&self, texts: Texts, hints: [&'static str; 2], errors: &[Error]) -> Fields {
+    pub fn contact_fields(&self, texts: Texts, hints: ContactHints, errors: &[Error]) -> Fields {
         self.contact_fields_with(EmailRule::Required, texts, hints, errors)
     }
 
     /// Like [`Self::contact_fields`], with this rule for the e-mail address.
-    pub fn contact_fields_with(
-        &self,
-        rule: EmailRule,
-        texts: Texts,
-        hints: [&'static str; 2],
-        errors: &[Error],
-    ) -> Fields {
+    pub fn contact_fields_with(&self, rule: EmailRule, texts: Texts, hints: ContactHints, errors: &[Error]) -> Fields {
         let labels = texts.addresses();
         let needs_email = rule == EmailRule::Required;
-        let [email_hint, phone_hint] = hints;
         let fields = vec![
             Field { is_required: true, ..text_field("name", labels.name(), &self.name, "name") },
-            Field { is_required: needs_email, is_optional: !needs_email, ..self.email_field(texts, email_hint) },
+            Field { is_required: needs_email, is_optional: !needs_email, ..self.email_field(texts, hints.email) },
             Field {
                 control: Control::Input("tel"),
                 max: 50,
                 is_optional: needs_email,
-                hint: phone_hint.into(),
+                hint: hints.phone.into(),
                 ..half_field("phone", labels.phone(), &self.phone, "tel")
             },
         ];

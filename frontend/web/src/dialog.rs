@@ -1,6 +1,7 @@
 //! A page with one question: a few sentences, a small form, and a way back.
 
 use crate::copies_form::CopiesField;
+use crate::field::Choice;
 use crate::form_error::Error;
 use crate::page::{Frame, private_page};
 use actix_web::http::StatusCode;
@@ -8,6 +9,8 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use shop::Shop;
 use shop::session::Session;
+use shop::totals::TotalsRow;
+use text::Link;
 
 /// A page with one question.
 #[derive(Template)]
@@ -17,8 +20,8 @@ pub struct Dialog {
     pub title: String,
     /// The sentences above the form.
     pub paragraphs: Vec<String>,
-    /// The names and amounts of a table below them. The last row is the total.
-    pub amounts: Vec<(String, String)>,
+    /// The rows of a table below them. The last row is the total.
+    pub amounts: Vec<TotalsRow>,
     /// Why the form was refused.
     pub errors: Vec<Error>,
     /// The address of the form.
@@ -33,8 +36,7 @@ pub struct Dialog {
     pub copies: Vec<CopiesField>,
     /// The label of the button. Without one, the page has no form.
     pub button: String,
-    /// The address and the label of the link back.
-    pub back: (String, &'static str),
+    pub back: Link,
 }
 
 /// A text field.
@@ -50,15 +52,14 @@ pub struct Input {
 /// Checkboxes, all with the name `item`.
 pub struct Choices {
     pub legend: &'static str,
-    /// The value and the label of each.
-    pub options: Vec<(String, String)>,
+    pub options: Vec<Choice>,
     /// Whether all are checked at first.
     pub are_checked: bool,
 }
 
 impl Dialog {
     /// An empty page whose form goes to its own address.
-    pub fn new(request: &HttpRequest, title: &str, (href, label): (&str, &'static str)) -> Self {
+    pub fn new(request: &HttpRequest, title: &str, back: Link) -> Self {
         Self {
             frame: Frame::titled(request, title).unlisted(),
             title: title.into(),
@@ -71,7 +72,7 @@ impl Dialog {
             choices: None,
             copies: Vec::new(),
             button: String::new(),
-            back: (href.into(), label),
+            back,
         }
     }
 

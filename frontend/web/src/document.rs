@@ -14,7 +14,7 @@ use domain::order::Order;
 use shop::Shop;
 use shop::orders::document_text::{self, DocumentText, PlainDocument, Sheet};
 use shop::settings::appearance::Rendition;
-use text::Texts;
+use text::{Link, Texts};
 
 #[derive(Template)]
 #[template(path = "pages/document.html")]
@@ -47,16 +47,17 @@ struct PlainDocumentPage<'a> {
     order: &'a str,
 }
 
-/// Returns the address and the title of each valid document, below the order's page at `base`.
-pub fn links(texts: Texts, order: &Order, base: &str) -> Vec<(String, String)> {
+/// Returns a link to each valid document, below the order's page at `base`.
+pub fn links(texts: Texts, order: &Order, base: &str) -> Vec<Link> {
     let link = |document: &Document| {
         let mut title = document_text::title(texts, document);
         // Amounts tell several credit notes apart.
         if let Some(content) = document.content.as_ref().filter(|_| order.valid_document(2).is_some()) {
             title = format!("{title}, {}", content.total.1);
         }
-        let title = if order.reissue_of(document.index).is_some() { texts.corrections().replaced(title) } else { title };
-        (format!("{base}/documents/{}", document.number()), title)
+        let title =
+            if order.reissue_of(document.index).is_some() { texts.corrections().replaced(title) } else { title };
+        Link::new(format!("{base}/documents/{}", document.number()), title)
     };
     order.valid_documents().map(link).collect()
 }

@@ -16,7 +16,7 @@ use serve::{reply, request_id};
 use shop::Shop;
 use shop::checkout::PurchaseError;
 use std::num::NonZeroU16;
-use text::{FailureText, Texts};
+use text::{Link, Texts, TitledText};
 
 /// An error that is shown as a page.
 #[derive(Debug, thiserror::Error)]
@@ -131,7 +131,7 @@ impl PageRefusal {
     /// Renders the page for this request.
     fn page(&self, request: &HttpRequest) -> HttpResponse<BoxBody> {
         let (texts, status) = (visitor::texts(request), self.status_code());
-        let FailureText { title, help } = failure_text(texts, status, &self.problem.kind);
+        let TitledText { title, help } = failure_text(texts, status, &self.problem.kind);
         page(
             status,
             &FailurePage {
@@ -156,7 +156,7 @@ impl PageRefusal {
                         Back::List => texts.failures().back_to_list(),
                         Back::Lists => texts.failures().back_to_lists(),
                     };
-                    (way.href.as_str(), words)
+                    Link::new(&way.href, words)
                 }),
                 request_id: request_id::current().filter(|_| status.is_server_error()).map(|id| id.to_string()),
             },
@@ -181,7 +181,7 @@ impl PageRefusal {
     fn limit(&self, request: &HttpRequest, texts: Texts) -> Option<Limit> {
         let shop = request.app_data::<Data<Shop>>().filter(|_| self.problem.kind == ProblemKind::OrderLimit)?;
         let settings = shop.settings.current();
-        let links = settings.contact_links().into_iter().map(|(href, text)| (href, text.to_owned())).collect();
+        let links = settings.contact_links();
         Some(Limit { rule: texts.failures().order_limit_rule(settings.max_unpaid_copies()), links })
     }
 
@@ -193,8 +193,8 @@ impl PageRefusal {
 
 struct Limit {
     rule: String,
-    /// The address and the text of the shop's phone number and e-mail address.
-    links: Vec<(String, String)>,
+    /// The links to the shop's phone number and e-mail address.
+    links: Vec<Link>,
 }
 
 #[derive(Template)]
@@ -211,8 +211,7 @@ struct FailurePage<'a> {
     /// Whether to suggest lists, which work while nothing can be bought.
     lists: bool,
     reload: Option<&'static str>,
-    /// The address and the label of the link.
-    way_back: Option<(&'a str, &'static str)>,
+    way_back: Option<Link>,
     request_id: Option<String>,
 }
 
@@ -227,7 +226,7 @@ pub fn of_purchase(error: &PurchaseError) -> Problem {
 }
 
 /// Returns the text for a status: what happened, and what the visitor can do now.
-fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> FailureText {
+fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> TitledText {
     let failures = texts.failures();
     match (status.as_u16(), kind) {
         (400, _) => failures.bad_request(),

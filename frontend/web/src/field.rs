@@ -20,11 +20,12 @@ pub enum Control {
 }
 
 impl Control {
-    /// A list of values with their labels, or a line if there are none.
-    pub fn from_choices(choices: Vec<(String, String)>, selected: &str) -> Self {
-        let choice =
-            |(value, label): (String, String)| Choice { is_selected: value == selected, ..Choice::new(value, label) };
-        if choices.is_empty() { Self::Line } else { Self::Choice(ungrouped(choices.into_iter().map(choice))) }
+    /// A list in which the choice with this value is selected, or a line if there are no choices.
+    pub fn from_choices(mut choices: Vec<Choice>, selected: &str) -> Self {
+        for choice in &mut choices {
+            choice.is_selected = choice.value == selected;
+        }
+        if choices.is_empty() { Self::Line } else { Self::Choice(ungrouped(choices)) }
     }
 }
 
@@ -91,6 +92,11 @@ pub struct Choice {
 impl Choice {
     pub fn new(value: impl Into<String>, label: impl Into<String>) -> Self {
         Self { value: value.into(), label: label.into(), data: Vec::new(), is_selected: false }
+    }
+
+    #[must_use]
+    pub fn selected_if(self, is_selected: bool) -> Self {
+        Self { is_selected, ..self }
     }
 }
 

@@ -88,8 +88,9 @@ fn remark(texts: Texts, currency: &str, order: &Order, line: &SoldLine) -> Strin
         .map(|one| texts.waiting().copies_follow(one.copies.units()));
     let discount =
         order.payable().lines.iter().find(|open| open.item == line.item).map(|open| order.discount_cents(open));
-    let credited =
-        discount.filter(|cents| *cents > 0).map(|cents| texts.corrections().line_credited(texts.money(cents, currency)));
+    let credited = discount
+        .filter(|cents| *cents > 0)
+        .map(|cents| texts.corrections().line_credited(texts.money(cents, currency)));
     [cancelled, unobtainable, moved, withdrawn, returned, credited]
         .into_iter()
         .flatten()

@@ -1,6 +1,6 @@
 //! The frame of every page, and the responses that pages are sent in.
 
-use crate::brand::{LogoImage, accent_href, logo_href};
+use crate::brand::{LogoIcons, LogoImage, accent_href, logo_href};
 use crate::static_files::{ICON_HREF, SCRIPT_HREF, SEARCH_HREF, STYLE_HREF, TOAST_HREF};
 use crate::visitor;
 use actix_web::http::StatusCode;
@@ -18,7 +18,7 @@ use shop::settings::{Setting, ShopSettings};
 use shop::{Shop, cover};
 use std::fmt;
 use std::sync::Arc;
-use text::{ENGLISH, Language, Texts};
+use text::{ENGLISH, Language, Link, Texts};
 
 /// Content that all pages share, such as the header.
 pub struct Frame {
@@ -126,13 +126,14 @@ impl Frame {
         Language::ALL.into_iter().filter(is_other).filter(|_| !self.here.is_empty())
     }
 
-    /// Returns the addresses and names of the legal pages.
-    pub fn pages(&self) -> impl Iterator<Item = (String, &'static str)> {
+    /// Returns the links to the legal pages.
+    pub fn pages(&self) -> impl Iterator<Item = Link> {
         let guarantee = self
             .shop
             .guarantee_notice(self.texts.language)
-            .map(|_| ("/shop/guarantee".into(), self.texts.duties().guarantee()));
-        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), self.shop.page_title(page, self.texts))).chain(guarantee)
+            .map(|_| Link::new("/shop/guarantee", self.texts.duties().guarantee()));
+        let link = |page: Setting| Link::new(format!("/shop/{}", page.name()), self.shop.page_title(page, self.texts));
+        self.shop.pages().map(link).chain(guarantee)
     }
 
     pub fn withdrawal(&self) -> WithdrawalWording {
@@ -165,9 +166,11 @@ impl Frame {
         self.shop.logo().map(|logo| LogoImage::new(logo, Rendition::Page))
     }
 
-    /// Returns the addresses of the logo as the icon of a tab, and of a phone's home screen.
-    pub fn logo_icons(&self) -> Option<(String, String)> {
-        self.shop.logo().map(|logo| (logo_href(logo, Rendition::Favicon), logo_href(logo, Rendition::Icon)))
+    pub fn logo_icons(&self) -> Option<LogoIcons> {
+        self.shop.logo().map(|logo| LogoIcons {
+            tab: logo_href(logo, Rendition::Favicon),
+            home_screen: logo_href(logo, Rendition::Icon),
+        })
     }
 
     /// Returns the address of the style sheet with the shop's accent colour.

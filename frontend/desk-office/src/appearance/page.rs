@@ -9,6 +9,7 @@ use shop::settings::appearance::{Accent, Logo, Photo, PublicStatus};
 use shop::settings::{Draft, Setting, SettingsForm};
 use text::Language;
 use text::areas::DeskAppearanceTexts;
+use web::field::Choice;
 use web::page::{Frame, private_page};
 
 /// A section of the page.
@@ -117,22 +118,23 @@ impl AppearancePage {
         self.frame.texts.desk_pages().picture_hint(super::logo::MAX_MEGABYTES)
     }
 
-    /// Returns the value and the label of each choice about the languages.
-    fn language_choices(&self) -> impl Iterator<Item = (&'static str, String)> {
+    /// Returns the choices about the languages.
+    fn language_choices(&self) -> impl Iterator<Item = Choice> {
         let all = Language::ALL.map(Language::name).join(" / ");
-        let single = Language::ALL.map(|language| (language.tag(), self.words.only_language(language.name())));
-        std::iter::once(("", self.words.any_language(all))).chain(single)
+        let single =
+            Language::ALL.map(|language| Choice::new(language.tag(), self.words.only_language(language.name())));
+        std::iter::once(Choice::new("", self.words.any_language(all))).chain(single)
     }
 
-    /// Returns the value and the label of each choice about the status, and whether it is chosen.
-    fn status_choices(&self) -> [(&'static str, &'static str, bool); 3] {
+    /// Returns the choices about the status.
+    fn status_choices(&self) -> [Choice; 3] {
         PublicStatus::ALL.map(|choice| {
             let label = match choice {
                 PublicStatus::WithSamples => self.words.status_with_samples(),
                 PublicStatus::Always => self.words.status_always(),
                 PublicStatus::Never => self.words.status_never(),
             };
-            (choice.value(), label, choice.value() == self.draft.texts[&Setting::PublicStatus])
+            Choice::new(choice.value(), label).selected_if(choice.value() == self.draft.texts[&Setting::PublicStatus])
         })
     }
 }

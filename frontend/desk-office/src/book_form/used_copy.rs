@@ -11,6 +11,7 @@ use shop::browse::Book;
 use shop::desk::OperatorSession;
 use shop::labels::Barcode;
 use std::sync::Arc;
+use text::Texts;
 use web::field::Field;
 use web::form_error::Error;
 use web::form_fields::Fields;
@@ -20,8 +21,28 @@ use wire::book::BookEntry;
 /// The fields below the grades.
 pub(super) const FIELDS: [BookField; 4] =
     [BookField::ConditionNote, BookField::Price, BookField::Shelf, BookField::Sku];
-const GRADES: [Condition; 5] =
-    [Condition::LikeNew, Condition::VeryGood, Condition::Good, Condition::Acceptable, Condition::Damaged];
+
+/// A condition that staff can choose for a used copy.
+struct Grade {
+    condition: Condition,
+    label: &'static str,
+    hint: &'static str,
+}
+
+const fn grades(texts: Texts) -> [Grade; 5] {
+    let words = texts.used_books();
+    [
+        Grade { condition: Condition::LikeNew, label: words.grade_like_new(), hint: words.grade_like_new_hint() },
+        Grade { condition: Condition::VeryGood, label: words.grade_very_good(), hint: words.grade_very_good_hint() },
+        Grade { condition: Condition::Good, label: words.grade_good(), hint: words.grade_good_hint() },
+        Grade {
+            condition: Condition::Acceptable,
+            label: words.grade_acceptable(),
+            hint: words.grade_acceptable_hint(),
+        },
+        Grade { condition: Condition::Damaged, label: words.grade_damaged(), hint: words.grade_damaged_hint() },
+    ]
+}
 
 /// An ISBN with at least one book.
 pub(super) struct StockedIsbn {
@@ -40,6 +61,7 @@ struct UsedCopyPage<'a> {
     offers: Vec<&'a Book>,
     original: &'a ItemState,
     has_new_book: bool,
+    grades: [Grade; 5],
     chosen: Condition,
     fields: Fields,
     barcode: Barcode,
@@ -79,6 +101,8 @@ impl StockedIsbn {
             ..form.field(name)
         };
         let is_listed = |book: &&Book| book.id() == original.id || book.state().count() > 0;
+        let grades = grades(form.texts);
+        let chosen = form.condition().filter(|condition| grades.iter().any(|grade| grade.condition == *condition));
         let page = UsedCopyPage {
             frame: frame(request, form.texts.desk_books().new_book()),
             desk: DeskFrame::new(form.shop, session, Section::Books),
@@ -88,7 +112,8 @@ impl StockedIsbn {
             offers: self.offers.iter().map(Arc::as_ref).filter(is_listed).collect(),
             original,
             has_new_book: self.new_book().is_some(),
-            chosen: form.condition().filter(|grade| GRADES.contains(grade)).unwrap_or(Condition::Good),
+            grades,
+            chosen: chosen.unwrap_or(Condition::Good),
             fields: Fields::new(form.texts, FIELDS.map(field).into(), errors),
             barcode: Barcode::new(form.text("sku")).unwrap_or_default(),
         };
@@ -97,6 +122,11 @@ impl StockedIsbn {
 }
 
 impl UsedCopyPage<'_> {
+    /// Returns the name that customers read: `Used, very good`.
+    fn full_name(&self, grade: &Grade) -> &'static str {
+        self.frame.texts.condition(grade.condition)
+    }
+
     fn price(&self, book: &Book) -> String {
         self.form.texts.money(book.state().cost.value.cents().into(), &self.form.shop.currency)
     }

@@ -1,7 +1,7 @@
 //! The names of a book's fields for staff, and their values.
 
 use domain::{BookField, ItemState};
-use text::Texts;
+use text::{Fact, Texts};
 
 /// The fields of files, in the order in which staff choose among them.
 pub(crate) const FIELDS: [BookField; 26] = [
@@ -33,8 +33,8 @@ pub(crate) const FIELDS: [BookField; 26] = [
     BookField::Cover,
 ];
 
-/// Returns the labels and values of what is known about the edition.
-pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, String)> {
+/// Returns what is known about the edition.
+pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<Fact> {
     let details = [
         (BookField::Subtitle, Some(book.subtitle.value.clone())),
         (BookField::Series, Some(book.series.value.clone())),
@@ -56,8 +56,9 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, Stri
         (BookField::Language, Some(texts.language_name(&book.language.value))),
         (BookField::Id, Some(book.id.to_string())),
     ];
-    let known = details.into_iter().filter_map(|(field, value)| Some((texts.book_field(field), value?)));
-    known.filter(|(_, value)| !value.is_empty()).collect()
+    let known =
+        details.into_iter().filter_map(|(field, value)| Some(Fact { label: texts.book_field(field), value: value? }));
+    known.filter(|fact| !fact.value.is_empty()).collect()
 }
 
 pub(crate) fn supply_name(texts: Texts, supply: &str) -> String {

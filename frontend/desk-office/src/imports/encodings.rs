@@ -1,9 +1,9 @@
 //! The common encodings of text files, with the names that spreadsheets have for them.
 
 use text::Texts;
+use web::field::Choice;
 
-/// Returns the value and the label of each encoding.
-pub(super) fn choices(texts: Texts) -> Vec<(&'static str, String)> {
+pub(super) fn choices(texts: Texts) -> Vec<Choice> {
     let texts = texts.desk_imports();
     let encodings = [
         ("utf-8", "Unicode", "UTF-8"),
@@ -26,5 +26,5 @@ pub(super) fn choices(texts: Texts) -> Vec<(&'static str, String)> {
         ("shift_jis", texts.japanese(), "Shift JIS"),
         ("euc-kr", texts.korean(), "EUC-KR"),
     ];
-    encodings.map(|(value, script, name)| (value, format!("{script} ({name})"))).into()
+    encodings.map(|(value, script, name)| Choice::new(value, format!("{script} ({name})"))).into()
 }

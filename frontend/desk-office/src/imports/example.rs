@@ -13,25 +13,58 @@ use shop::Shop;
 use text::Texts;
 use web::visitor;
 
-/// Returns the names of the columns, and two invented books. No country has the ISBNs that begin with 979-9, and the hyphen
-/// keeps a spreadsheet from shortening them.
-pub(super) fn rows(texts: Texts, currency: &str) -> [[String; 7]; 3] {
-    let factor = if has_decimals(currency) { 1 } else { 100 };
-    let book = |isbn, [title, author, topic]: [&str; 3], cents: u64, copies, shelf| {
-        let price = format_price(texts, currency, Money::from_cents(cents * factor).unwrap_or_default());
-        [isbn, title, author, price.as_str(), copies, topic, shelf].map(str::to_owned)
-    };
-    [
-        texts.desk_imports().example_columns().map(str::to_owned),
-        book("979-9000000011", texts.desk_imports().first_example(), 1890, "3", "A1"),
-        book("979-9000000028", texts.desk_imports().second_example(), 2400, "1", "C4"),
-    ]
+/// The rows of the example.
+pub(super) struct Example {
+    pub(super) header: [&'static str; 7],
+    pub(super) books: [[String; 7]; 2],
+}
+
+impl Example {
+    /// Two invented books. No country has the ISBNs that begin with 979-9, and the hyphen keeps a spreadsheet from
+    /// shortening them.
+    pub(super) fn new(texts: Texts, currency: &str) -> Self {
+        let words = texts.desk_imports();
+        let factor = if has_decimals(currency) { 1 } else { 100 };
+        let price = |cents: u64| format_price(texts, currency, Money::from_cents(cents * factor).unwrap_or_default());
+        let header = [
+            words.example_isbn_column(),
+            words.example_title_column(),
+            words.example_author_column(),
+            words.example_price_column(),
+            words.example_copies_column(),
+            words.example_topic_column(),
+            words.example_shelf_column(),
+        ];
+        let first = [
+            "979-9000000011",
+            words.first_example_title(),
+            words.first_example_author(),
+            price(1890).as_str(),
+            "3",
+            words.first_example_topic(),
+            "A1",
+        ]
+        .map(str::to_owned);
+        let second = [
+            "979-9000000028",
+            words.second_example_title(),
+            words.second_example_author(),
+            price(2400).as_str(),
+            "1",
+            words.second_example_topic(),
+            "C4",
+        ]
+        .map(str::to_owned);
+        Self { header, books: [first, second] }
+    }
 }
 
 pub(crate) async fn download(_: Administrator, shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
     let texts = visitor::texts(&request);
     // Spreadsheets expect semicolons where numbers have a decimal comma.
     let dialect = if texts.formats().decimal_separator() == "," { Dialect::Semicolon } else { Dialect::Comma };
-    let file = rows(texts, &shop.currency).map(|cells| dialect.row(cells)).concat();
+    let Example { header, books } = Example::new(texts, &shop.currency);
+    let mut file = dialect.row(header);
+    file.extend(books.map(|cells| dialect.row(cells)));
     csv::file("example.csv", stream::once(std::future::ready(Ok(Bytes::from(file)))))
 }

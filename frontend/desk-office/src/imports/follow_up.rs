@@ -45,12 +45,17 @@ impl CoverState {
     }
 }
 
-/// Returns the name of a tag and the number of its books in words.
-pub(super) fn describe_tag(texts: Texts, tag: Tag) -> (String, String) {
+pub(super) struct TagRow {
+    pub(super) name: String,
+    /// The number of its books, in words.
+    pub(super) books: String,
+}
+
+pub(super) fn describe_tag(texts: Texts, tag: Tag) -> TagRow {
     let (words, kept) = (texts.desk_imports(), tag.books.len() as u64);
     let books =
         if kept < tag.number { words.first_tagged(kept, texts.number(tag.number)) } else { words.books().format(kept) };
-    (tag.name, books)
+    TagRow { name: tag.name, books }
 }
 
 pub(crate) async fn fetch_covers(

@@ -1,18 +1,20 @@
 //! The progress and the result of an import, which the open page updates.
 
 use super::effect::{BookTable, tables};
-use super::follow_up::{CoverState, describe_tag};
+use super::follow_up::{CoverState, TagRow, describe_tag};
 use super::href;
-use super::questions::{Choice, choices};
+use super::questions::{RadioGroup, choices};
 use super::status_text::{Findings, findings, more, percent, remarks, state};
 use crate::books::fields::FIELDS;
 use askama::Template;
+use desk::page::HintedButton;
 use domain::message::ListNote;
 use domain::{BookField, Problem};
 use shop::Shop;
 use shop::desk::OperatorSession;
-use text::Texts;
+use text::{Fact, Texts};
 use uuid::Uuid;
+use web::field::Choice;
 use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Question, Status, UndoPhase};
 
 /// Maximum bad rows on a page. The CSV file has more.
@@ -32,12 +34,12 @@ pub(super) struct Progress {
     failed: bool,
     /// Per cent; `None` if the progress can't be measured.
     percent: Option<u64>,
-    figures: Vec<(&'static str, String)>,
+    figures: Vec<Fact>,
     remarks: Vec<String>,
     /// The columns of the file, if the operator has to choose them, or may.
     columns: Vec<FileColumn>,
-    /// The fields that a column can have, with their labels.
-    fields: Vec<(&'static str, &'static str)>,
+    /// The fields that a column can have.
+    fields: Vec<Choice>,
     options: ImportOptions,
     /// Whether a checked file can be imported without sending it again.
     can_import: bool,
@@ -49,22 +51,22 @@ pub(super) struct Progress {
     /// Whether the shop still offers samples.
     has_samples: bool,
     pub(super) is_over: bool,
-    /// The label and the hint of the button that undoes the import.
-    undo: Option<[&'static str; 2]>,
+    /// The button that undoes the import.
+    undo: Option<HintedButton>,
     /// Whether the check rests on answers, which can be given anew.
     has_answers: bool,
-    choices: Vec<Choice>,
+    choices: Vec<RadioGroup>,
     /// The number of prices that need a tick.
     tenfold: Option<u64>,
     brings_nothing: bool,
     digest: String,
     covers: Option<CoverState>,
     /// The most common tags with the numbers of their books, and the number of all.
-    tags: Vec<(String, String)>,
+    tags: Vec<TagRow>,
     all_tags: u64,
     tables: Vec<BookTable>,
     findings: Vec<Findings>,
-    rows: Vec<[String; 3]>,
+    rows: Vec<BadRowText>,
     /// Text about the bad rows that are not shown.
     more: String,
 }
@@ -97,7 +99,7 @@ impl Progress {
         let brings_nothing = questions.contains(&Question::NoBooks);
         let is_list = !status.options.supplier.is_empty();
         let has_layout = preview.is_some_and(|preview| preview.warnings.contains(&ListNote::Recalled.into()));
-        let availability = is_list.then(|| (AVAILABILITY, texts.supplier_lists().availability()));
+        let availability = is_list.then(|| Choice::new(AVAILABILITY, texts.supplier_lists().availability()));
         let progress = Self {
             texts,
             token: shop.desk.gate.form_token(session),
@@ -110,7 +112,7 @@ impl Progress {
             lacks_copies: !is_list && !is_export && lacks_copies(&status, &columns),
             columns,
             fields: FIELDS
-                .map(|field| (field.name(), texts.book_field(field)))
+                .map(|field| Choice::new(field.name(), texts.book_field(field)))
                 .into_iter()
                 .chain(availability)
                 .collect(),
@@ -143,14 +145,15 @@ impl Progress {
     }
 }
 
-fn undo_button(texts: Texts, status: &Status) -> Option<[&'static str; 2]> {
+fn undo_button(texts: Texts, status: &Status) -> Option<HintedButton> {
     let undo = status.undo.as_ref().filter(|undo| status.phase.is_over() && undo.is_possible())?;
     let (words, lists) = (texts.desk_imports(), texts.supplier_lists());
-    Some(match undo.phase {
-        UndoPhase::Done => [lists.undo_again(), lists.undo_again_hint()],
-        _ if status.options.supplier.is_empty() => [words.undo(), words.undo_hint()],
-        _ => [words.undo(), lists.undo_hint()],
-    })
+    let (label, hint) = match undo.phase {
+        UndoPhase::Done => (lists.undo_again(), lists.undo_again_hint()),
+        _ if status.options.supplier.is_empty() => (words.undo(), words.undo_hint()),
+        _ => (words.undo(), lists.undo_hint()),
+    };
+    Some(HintedButton { label, hint: hint.into() })
 }
 
 /// Returns the columns with the fields that the operator has chosen in `map`, or else with those of their usual names.
@@ -184,7 +187,7 @@ fn lacks_copies(status: &Status, columns: &[FileColumn]) -> bool {
 }
 
 /// Returns the numbers that matter in this phase, with their labels.
-fn figures(texts: Texts, status: &Status) -> Vec<(&'static str, String)> {
+fn figures(texts: Texts, status: &Status) -> Vec<Fact> {
     let labels = texts.desk_imports();
     let mut figures = vec![(labels.good_rows(), status.good), (labels.bad_rows(), status.bad)];
     match &status.preview {
@@ -204,12 +207,22 @@ fn figures(texts: Texts, status: &Status) -> Vec<(&'static str, String)> {
             figures.extend(status.options.is_count.then_some((labels.recounted(), status.recounted)));
         }
     }
-    figures.into_iter().map(|(label, number)| (label, texts.number(number))).collect()
+    figures.into_iter().map(|(label, number)| Fact { label, value: texts.number(number) }).collect()
 }
 
-/// Returns the place, the field and the reason of a bad row in the operator's language.
-pub(super) fn translate_row(texts: Texts, row: &BadRow) -> [String; 3] {
-    [&row.place, &row.field, &row.reason].map(|text| texts.message(text))
+/// A bad row in the operator's language.
+pub(super) struct BadRowText {
+    pub(super) place: String,
+    pub(super) field: String,
+    pub(super) reason: String,
+}
+
+pub(super) fn translate_row(texts: Texts, row: &BadRow) -> BadRowText {
+    BadRowText {
+        place: texts.message(&row.place),
+        field: texts.message(&row.field),
+        reason: texts.message(&row.reason),
+    }
 }
 
 #[cfg(test)]

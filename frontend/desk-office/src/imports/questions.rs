@@ -26,7 +26,7 @@ const USED: &str = "used";
 const SAME: &str = "same";
 
 /// A group of radio buttons.
-pub(super) struct Choice {
+pub(super) struct RadioGroup {
     pub(super) name: String,
     pub(super) question: String,
     pub(super) details: Vec<String>,
@@ -47,12 +47,12 @@ impl Answer {
 }
 
 /// `supplier` is the one whose list the file is.
-pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplier: &str) -> Vec<Choice> {
+pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplier: &str) -> Vec<RadioGroup> {
     let (words, lists) = (texts.desk_imports(), texts.supplier_lists());
     let classes = shop.settings.current().tax_classes();
     let mut choices = Vec::new();
     for (place, question) in questions.iter().enumerate() {
-        let choice = |question, details, options: &[(&str, &str)]| Choice {
+        let choice = |question, details, options: &[(&str, &str)]| RadioGroup {
             name: format!("answer-{place}"),
             question,
             details,
@@ -85,7 +85,7 @@ pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplie
                     &[(USED, words.used_copies()), (SAME, words.same_books())],
                 ));
             }
-            Question::TaxValues { columns, values } => choices.extend(values.iter().map(|(value, title)| Choice {
+            Question::TaxValues { columns, values } => choices.extend(values.iter().map(|(value, title)| RadioGroup {
                 name: format!("{TAX}{value}"),
                 question: if value.is_empty() { words.empty_tax(columns) } else { words.tax_value(columns, value) },
                 details: vec![words.for_example(title)],
@@ -98,7 +98,7 @@ pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplie
                     Answer::new(format!("{PRICE}{name}"), lists.price_answer(name, title, price))
                 };
                 let options = columns.iter().map(answer).collect();
-                choices.push(Choice { options, ..choice(lists.price_question().into(), Vec::new(), &[]) });
+                choices.push(RadioGroup { options, ..choice(lists.price_question().into(), Vec::new(), &[]) });
             }
             Question::Vocabulary { column, samples } => {
                 choices.push(vocabulary_choice(shop, texts, supplier, column, samples));
@@ -124,11 +124,11 @@ pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplie
     choices
 }
 
-fn author_choice(texts: Texts, columns: &[(String, Vec<String>)]) -> Choice {
+fn author_choice(texts: Texts, columns: &[(String, Vec<String>)]) -> RadioGroup {
     let words = texts.desk_imports();
     let answer =
         |(name, values): &(String, Vec<String>)| Answer { examples: values.clone(), ..Answer::new(name, name) };
-    Choice {
+    RadioGroup {
         name: AUTHOR_COLUMN.into(),
         question: words.author_question().into(),
         details: Vec::new(),
@@ -136,7 +136,7 @@ fn author_choice(texts: Texts, columns: &[(String, Vec<String>)]) -> Choice {
     }
 }
 
-fn vocabulary_choice(shop: &Shop, texts: Texts, supplier: &str, column: &str, samples: &[Sample]) -> Choice {
+fn vocabulary_choice(shop: &Shop, texts: Texts, supplier: &str, column: &str, samples: &[Sample]) -> RadioGroup {
     let (words, settings) = (texts.supplier_lists(), shop.settings.current());
     let soon = settings.supplier(supplier).map(|supplier| Expectation::By(supplier.delivery_day(&settings.now())));
     let promise = |promise| match promise {
@@ -149,14 +149,25 @@ fn vocabulary_choice(shop: &Shop, texts: Texts, supplier: &str, column: &str, sa
             |Sample { title, cell, promises }: &Sample| format!("{title} ({cell}): {}", promise(promises[place]));
         Answer {
             examples: samples.iter().map(example).collect(),
-            ..Answer::new(vocabulary.name(), words.vocabularies()[place])
+            ..Answer::new(vocabulary.name(), vocabulary_label(texts, vocabulary))
         }
     };
-    Choice {
+    RadioGroup {
         name: format!("{VOCABULARY}{column}"),
         question: words.vocabulary_question(column),
         details: vec![words.vocabulary_hint().into()],
         options: Vocabulary::ALL.into_iter().enumerate().map(answer).collect(),
+    }
+}
+
+const fn vocabulary_label(texts: Texts, vocabulary: Vocabulary) -> &'static str {
+    let words = texts.supplier_lists();
+    match vocabulary {
+        Vocabulary::Words => words.vocabulary_words(),
+        Vocabulary::Copies => words.vocabulary_copies(),
+        Vocabulary::Onix => words.vocabulary_onix(),
+        Vocabulary::German => words.vocabulary_german(),
+        Vocabulary::Ignored => words.vocabulary_ignored(),
     }
 }
 

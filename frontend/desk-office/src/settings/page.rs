@@ -20,8 +20,8 @@ use shop::Shop;
 use shop::currency_lock::CurrencyLock;
 use shop::desk::OperatorSession;
 use shop::payment_provider::Status;
-use shop::settings::duties::Duty;
 use shop::settings::accepted_payments::STAFF;
+use shop::settings::duties::Duty;
 use shop::settings::proposals::Proposal;
 use shop::settings::rows::Table;
 use shop::settings::{
@@ -29,7 +29,7 @@ use shop::settings::{
 };
 use std::num::NonZeroU16;
 use std::time::Duration;
-use text::{Language, Texts};
+use text::{Language, Link, Texts};
 use web::field::{ChoiceGroup, Control, Field};
 use web::page::{Frame, private_page};
 use web::visitor;
@@ -91,8 +91,8 @@ pub(super) struct SettingsPage {
     is_joint: bool,
     sections: Vec<SectionView>,
     legal_texts: Vec<LegalLink>,
-    /// The anchors and labels of the fields that have an error.
-    invalid_fields: Vec<(String, String)>,
+    /// The links to the fields that have an error.
+    invalid_fields: Vec<Link>,
     has_conflicts: bool,
     notice: Option<Notice>,
 }
@@ -133,7 +133,7 @@ impl SettingsPage {
             // A program has sent a setting of another page.
             let settings = entries.errors.iter().map(|error| (error.setting, error.message.as_str()));
             let settings = settings.chain(entries.draft.conflicts.iter().map(|setting| (*setting, "")));
-            let line = |(setting, message)| ("main".to_owned(), format!("{}: {message}", field(texts, setting).label));
+            let line = |(setting, message)| Link::new("#main", format!("{}: {message}", field(texts, setting).label));
             invalid_fields.extend(settings.map(line));
         }
         Self {
@@ -172,14 +172,13 @@ impl SectionView {
         status: &Status,
         texts: Texts,
     ) -> Self {
-        let [about, save_label] = section.wording(texts);
         let is_only_test = entries.submission.action == Action::TestKey && entries.draft.changed().next().is_none();
         let mut view = Self {
             section,
             name: section.name(),
             title: section.title(texts),
-            about,
-            save_label,
+            about: section.intro(texts),
+            save_label: section.save_label(texts),
             hidden: Vec::new(),
             payments: None,
             fields: Vec::new(),
@@ -213,8 +212,12 @@ impl SectionView {
                 let stripe = StripeView::new(shop, entries, status, texts);
                 view.hidden.extend(stripe.has_key.then(|| (ONLINE_TICKS.to_owned(), String::new())));
                 view.payments = Some(PaymentsView::new(entries, stripe, texts));
-                let credit =
-                    choices::pairs(["", EVERYONE, STAFF].into_iter().zip(texts.desk_settings().invoice_choices()));
+                let words = texts.desk_settings();
+                let credit = choices::pairs([
+                    ("", words.invoice_not_set()),
+                    (EVERYONE, words.invoice_for_everyone()),
+                    (STAFF, words.invoice_for_staff()),
+                ]);
                 view.fields = vec![
                     entries.choice(texts, Setting::InvoiceFor, credit),
                     entries.field(texts, Setting::Bank),
@@ -263,15 +266,15 @@ impl SectionView {
         self.section == SettingsSection::Shop
     }
 
-    /// Returns the anchors and labels of the fields with errors.
-    fn invalid_fields(&self) -> Vec<(String, String)> {
+    /// Returns the links to the fields with errors.
+    fn invalid_fields(&self) -> Vec<Link> {
         let payments = self.payments.iter().flat_map(|view| view.stripe.fields.iter().chain(&view.wholes));
         let wholes = payments.chain(self.table.iter().map(|table| &table.whole));
         let fields = self.fields.iter().chain(wholes).map(|field| (field, field.label.to_owned()));
         let rows = self.table.iter().flat_map(|table| &table.rows);
         let cells = rows.flat_map(|row| row.cells.iter().map(|cell| (cell, format!("{}, {}", cell.label, row.title))));
         let wrong = fields.chain(cells).filter(|(field, _)| !field.error.is_empty());
-        wrong.map(|(field, label)| (field.id.clone(), label)).collect()
+        wrong.map(|(field, label)| Link::new(format!("#{}", field.id), label)).collect()
     }
 }
 

@@ -9,7 +9,7 @@ use domain::customer::{Handover, Payment};
 use shop::payment_method;
 use shop::settings::accepted_payments::{HANDOVERS, methods_in, methods_text, setting_for, with_online};
 use std::collections::BTreeMap;
-use text::Texts;
+use text::{Texts, TitledText};
 use web::field::Field;
 
 /// The hidden field of a page on which online payment could be unticked.
@@ -51,7 +51,7 @@ impl PaymentsView {
 impl MethodRow {
     fn new(method: Payment, entries: &Entries, has_key: bool, texts: Texts) -> Self {
         let words = texts.desk_stripe();
-        let [title, hint] = payment_method::owner_wording(method, texts);
+        let TitledText { title, help: hint } = payment_method::owner_wording(method, texts);
         let is_disabled = method.is_online() && !has_key;
         let tick = |handover| {
             let label = match handover {

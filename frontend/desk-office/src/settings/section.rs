@@ -49,19 +49,34 @@ impl SettingsSection {
         }
     }
 
-    /// What it decides, and the label of its button.
-    pub(super) const fn wording(self, texts: Texts) -> [&'static str; 2] {
+    /// The sentences that say what it decides.
+    pub(super) const fn intro(self, texts: Texts) -> &'static str {
         let supply = texts.desk_supply();
         let texts = texts.desk_settings();
         match self {
-            Self::Shop => texts.shop_section(),
-            Self::Delivery => texts.delivery_section(),
-            Self::Tax => texts.tax_section(),
-            Self::Payment => texts.payment_section(),
-            Self::Orders => texts.orders_section(),
-            Self::Suppliers => supply.section(),
-            Self::Mail => texts.mail_section(),
-            Self::Legal => texts.legal_section(),
+            Self::Shop => texts.shop_intro(),
+            Self::Delivery => texts.delivery_intro(),
+            Self::Tax => texts.tax_intro(),
+            Self::Payment => texts.payment_intro(),
+            Self::Orders => texts.orders_intro(),
+            Self::Suppliers => supply.suppliers_intro(),
+            Self::Mail => texts.mail_intro(),
+            Self::Legal => texts.legal_intro(),
+        }
+    }
+
+    pub(super) const fn save_label(self, texts: Texts) -> &'static str {
+        let supply = texts.desk_supply();
+        let texts = texts.desk_settings();
+        match self {
+            Self::Shop => texts.save_shop(),
+            Self::Delivery => texts.save_delivery(),
+            Self::Tax => texts.save_tax(),
+            Self::Payment => texts.save_payment(),
+            Self::Orders => texts.save_orders(),
+            Self::Suppliers => supply.save_suppliers(),
+            Self::Mail => texts.save_mail(),
+            Self::Legal => texts.save_legal(),
         }
     }
 }

@@ -15,8 +15,8 @@ use web::field::{Control, Field};
 
 /// The content of `parts/desk_setting_stripe.html`.
 pub(super) struct StripeView {
-    /// The labels and tones of the badges beside the row.
-    pub(super) badges: Vec<(&'static str, &'static str)>,
+    /// The badges beside the row.
+    pub(super) badges: Vec<StripeBadge>,
     /// Why the saved key does not work.
     pub(super) alarm: Option<String>,
     /// That payments are not real.
@@ -25,6 +25,12 @@ pub(super) struct StripeView {
     pub(super) fields: Vec<Field>,
     /// The name and value of the hidden field with a key that is entered, but not saved.
     pub(super) unsaved_key: Option<(&'static str, String)>,
+}
+
+pub(super) struct StripeBadge {
+    pub(super) label: &'static str,
+    /// The class that gives it its colour.
+    pub(super) tone: &'static str,
 }
 
 impl StripeView {
@@ -51,19 +57,24 @@ impl StripeView {
         let is_test = saved.is_some_and(is_test_key);
         let is_simulated = shop.payments.is_simulated();
         let (state, alarm) = match status {
-            Status::Off => ((words.not_set_up(), ""), None),
-            Status::Ready if currency.is_some() => {
-                ((words.unclear_currency(), "bad"), Some(words.needs_currency(&**shop.currency)))
-            }
-            Status::Ready if is_simulated => ((words.simulation(), "wait"), None),
-            Status::Ready => ((words.connected(), "good"), None),
+            Status::Off => (StripeBadge { label: words.not_set_up(), tone: "" }, None),
+            Status::Ready if currency.is_some() => (
+                StripeBadge { label: words.unclear_currency(), tone: "bad" },
+                Some(words.needs_currency(&**shop.currency)),
+            ),
+            Status::Ready if is_simulated => (StripeBadge { label: words.simulation(), tone: "wait" }, None),
+            Status::Ready => (StripeBadge { label: words.connected(), tone: "good" }, None),
             Status::Failing(failure) => {
                 let alarm = format!("{} {}", stripe_key::explain(failure, texts), words.interruption());
-                ((failure_label(failure, texts), "bad"), Some(alarm))
+                (StripeBadge { label: failure_label(failure, texts), tone: "bad" }, Some(alarm))
             }
         };
         Self {
-            badges: is_test.then_some((words.test_mode(), "wait")).into_iter().chain([state]).collect(),
+            badges: is_test
+                .then_some(StripeBadge { label: words.test_mode(), tone: "wait" })
+                .into_iter()
+                .chain([state])
+                .collect(),
             alarm,
             warning: is_test.then_some(if is_simulated { words.simulation_warning() } else { words.test_warning() }),
             has_key: saved.is_some(),

@@ -20,7 +20,7 @@ const NUMBER_PLACEHOLDER: &str = "ROW";
 pub(super) struct TableView {
     /// The setting as a whole: its name, label, error and conflict. Its value is the text that the rows were made from.
     pub(super) whole: Field,
-    pub(super) headings: Vec<(&'static str, String)>,
+    pub(super) headings: Vec<ColumnHeading>,
     pub(super) rows: Vec<RowView>,
     /// The pattern of a new row.
     pub(super) blank: RowView,
@@ -29,6 +29,12 @@ pub(super) struct TableView {
     pub(super) add_label: &'static str,
     /// Whether a row was removed by a request. The button that adds one has the focus then.
     pub(super) has_lost_row: bool,
+}
+
+pub(super) struct ColumnHeading {
+    /// The name of the column in forms.
+    pub(super) name: &'static str,
+    pub(super) label: String,
 }
 
 pub(super) struct RowView {
@@ -69,11 +75,14 @@ impl TableView {
         if let Some(new) = views.last_mut().filter(|_| entries.submission.action == Action::AddRow(table)) {
             new.cells[0].has_focus = true;
         }
-        let heading = |column: &Column| match column {
-            Column::Price | Column::Minimum | Column::FreeFrom => {
-                (column.name(), format!("{} ({})", label(*column, texts), currency_sign(currency)))
-            }
-            _ => (column.name(), label(*column, texts).to_owned()),
+        let heading = |column: &Column| ColumnHeading {
+            name: column.name(),
+            label: match column {
+                Column::Price | Column::Minimum | Column::FreeFrom => {
+                    format!("{} ({})", label(*column, texts), currency_sign(currency))
+                }
+                _ => label(*column, texts).to_owned(),
+            },
         };
         let words = texts.desk_settings();
         let (empty, add_label) = match table {
@@ -184,7 +193,7 @@ fn list(column: Column, rows: &[Row], settings: &ShopSettings, texts: Texts) -> 
             choices::pairs(std::iter::once(("", "–")).chain(reasons))
         }
         Column::Mail => {
-            let mails = MailTexts::NAMES.into_iter().zip(words.mail_names());
+            let mails = MailTexts::mails(texts).map(|mail| (mail.name, mail.label));
             choices::pairs(std::iter::once(("", texts.addresses().choose())).chain(mails))
         }
         Column::Language => {
@@ -236,6 +245,3 @@ const fn placeholder(column: Column, texts: Texts) -> &'static str {
         _ => "",
     }
 }
-
-/// Every mail has its label. They are in the same order.
-const _: () = assert!(text::ENGLISH.desk_settings().mail_names().len() == MailTexts::NAMES.len());

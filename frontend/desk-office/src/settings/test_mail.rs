@@ -41,7 +41,7 @@ impl TestMailPage {
     fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession) -> Self {
         let words = visitor::texts(request).desk_checklist();
         Self {
-            frame: frame(request, words.outside_mail()[0]),
+            frame: frame(request, words.outside_mail().title),
             desk: DeskFrame::new(shop, session, Section::Settings),
             field: Field::new("to", words.outside_address()).with_control(Control::Keyboard("email")),
             notice: None,

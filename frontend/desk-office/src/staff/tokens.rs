@@ -25,10 +25,15 @@ struct TokensPage<'a> {
     desk: DeskFrame,
     tokens: Vec<ApiToken>,
     form: &'a TokenForm,
-    /// The name and the secret of the token that this request has created.
-    created: Option<(&'a str, String)>,
+    /// The token that this request has created.
+    created: Option<CreatedToken<'a>>,
     done: Option<&'static str>,
     error: FormError,
+}
+
+struct CreatedToken<'a> {
+    name: &'a str,
+    secret: String,
 }
 
 impl<'a> TokensPage<'a> {
@@ -91,7 +96,7 @@ pub(crate) async fn change(
     Ok(match create(&shop, visitor::texts(&request), &session, &form).await {
         Ok(secret) => {
             tracing::info!(operator = session.name(), who = %session.who(), name = form.name, "an API token was created");
-            let created = Some((form.name.trim(), secret));
+            let created = Some(CreatedToken { name: form.name.trim(), secret });
             let empty = TokenForm::default();
             private_page(StatusCode::OK, &TokensPage { created, ..TokensPage::new(&shop, &request, &session, &empty) })
         }

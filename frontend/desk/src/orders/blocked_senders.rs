@@ -30,10 +30,18 @@ struct BlockedSendersPage {
     frame: Frame,
     desk: DeskFrame,
     notice: Option<Notice>,
-    /// The fake order that stands for each sender, the name in it, and the day on which the block ends; `None` in a shop that is
-    /// not public.
-    senders: Option<Vec<(OrderNumber, String, String)>>,
+    /// `None` in a shop that is not public.
+    senders: Option<Vec<BlockedSender>>,
     back: ListQuery,
+}
+
+struct BlockedSender {
+    /// The fake order that stands for the sender.
+    order: OrderNumber,
+    /// The name in that order.
+    name: String,
+    /// The day on which the block ends.
+    until: String,
 }
 
 /// What a form of fake orders has done.
@@ -96,12 +104,10 @@ pub(crate) async fn show(
     let mut blocks = settings.blocked_senders(clock::now_ms());
     let mut listed = BTreeSet::new();
     blocks.retain(|block| listed.insert(block.order));
-    let sender = async |block: &Block| {
-        (
-            block.order,
-            name_in(&shop, block.order).await.unwrap_or_default(),
-            texts.day(settings.zone().day(block.until_ms)),
-        )
+    let sender = async |block: &Block| BlockedSender {
+        order: block.order,
+        name: name_in(&shop, block.order).await.unwrap_or_default(),
+        until: texts.day(settings.zone().day(block.until_ms)),
     };
     let senders: Vec<_> = stream::iter(blocks.iter().rev()).map(sender).buffered(CONCURRENCY).collect().await;
     let tally = cancelled.map(|cancelled| Tally { cancelled, kept, has_blocked: blocked }.notice(texts));

@@ -15,8 +15,8 @@ use serde::Deserialize;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::packing::StaffStep;
-use text::Texts;
 use text::typed_amounts::parse_amount;
+use text::{Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::visitor;
@@ -176,7 +176,7 @@ fn question(
     };
     let refund = online_refund::after_event(order, EventKind::Booked(booking));
     let refund = refund.map(|cents| texts.desk_online().will_refund(texts.money(cents, &shop.currency)));
-    let back = (href(order), texts.orders().back_to_order());
+    let back = Link::new(href(order), texts.orders().back_to_order());
     Dialog {
         paragraphs: std::iter::once(warning).chain(refund).collect(),
         hidden: vec![
@@ -191,6 +191,6 @@ fn question(
         .chain(booking.form.map(|number| ("form", number.to_string())))
         .collect(),
         button: texts.desk_payments().excess_yes(&amount),
-        ..Dialog::new(request, &texts.desk_payments().excess_title(&amount), (&back.0, back.1))
+        ..Dialog::new(request, &texts.desk_payments().excess_title(&amount), back)
     }
 }

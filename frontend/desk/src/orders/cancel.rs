@@ -15,7 +15,7 @@ use order_rules::delays::delivery_for_rest;
 use order_rules::online_payment;
 use order_rules::step_obstacle::prohibition;
 use shop::Shop;
-use text::Texts;
+use text::{Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
@@ -66,7 +66,7 @@ pub(crate) async fn confirm(
         ..Dialog::new(
             &request,
             &texts.desk_orders().cancel_title(order.number.short()),
-            (&href(&order), texts.desk_orders().cancel_no()),
+            Link::new(href(&order), texts.desk_orders().cancel_no()),
         )
     };
     Ok(ask(&shop, &request, &session, &order, dialog))

@@ -19,7 +19,7 @@ use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::customer_edits::CustomerEditRequest;
 use text::Texts;
-use web::customer_form::{CustomerForm, EmailRule};
+use web::customer_form::{ContactHints, CustomerForm, EmailRule};
 use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::form_fields::{FieldReader, Fields};
@@ -192,8 +192,7 @@ pub(crate) async fn save(
             return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &CustomerEditPage { shown_number, ..page }));
         }
     };
-    let edit =
-        CustomerEditRequest { current: &subject.customer, edited: &edited, shown_number, by: session.who() };
+    let edit = CustomerEditRequest { current: &subject.customer, edited: &edited, shown_number, by: session.who() };
     let result = shop.orders.edit_customer(&subject.order, edit).await;
     let has_new_total = result.as_ref().is_ok_and(|order| order.total_cents() != subject.order.total_cents());
     show_result(
@@ -226,8 +225,9 @@ async fn page(
         uses_billing: form.uses_billing(),
         billing: form.billing_fields(texts, shop.settings.current().country(), &errors).without_autocomplete(),
     });
+    let hints = ContactHints { email: hint, phone: "" };
     let contact = match addresses {
-        Some(_) => form.contact_fields_with(EmailRule::for_edit(&subject.customer), texts, [hint, ""], &errors),
+        Some(_) => form.contact_fields_with(EmailRule::for_edit(&subject.customer), texts, hints, &errors),
         None => Fields::new(texts, vec![form.email_field(texts, hint)], &errors),
     };
     let original = shop.orders.original_customer(order).await;

@@ -1,7 +1,7 @@
 //! `/desk/orders/{number}`: an order with its steps and its next action, its books, customer, payments, documents and history.
 
-use super::correction::preview::describe_credit;
 use super::badges::{Badge, payment_badge, state_badge};
+use super::correction::preview::describe_credit;
 use super::document_warnings::{self, DocumentWarning};
 use super::exemption::TaxPart;
 use super::history::{Entry, History};
@@ -35,6 +35,7 @@ use order_rules::{corrections, put_aside, uncollected};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::totals::Totals;
+use text::Link;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
 use web::page::{Frame, private_page, see_other};
@@ -83,8 +84,7 @@ struct OrderPage<'a> {
     withdrawals: WithdrawalSection,
     /// The credits that can be taken back, with their descriptions.
     credits: Vec<(Credit, String)>,
-    /// The address and the title of each document.
-    documents: Vec<(String, String)>,
+    documents: Vec<Link>,
     history: Vec<Entry>,
     zone: String,
 }

@@ -15,12 +15,13 @@ use shop::Shop;
 use shop::settings::Setting;
 use text::Texts;
 use web::failure::PageRefusal;
+use web::field::Choice;
 use web::visitor;
 
 /// The part of an order's page about its tax.
 pub(super) struct TaxPart {
-    /// The value, the label and the state of each choice; none if the tax can't be changed any more.
-    pub(super) choices: Vec<(&'static str, &'static str, bool)>,
+    /// Empty if the tax can't be changed any more.
+    pub(super) choices: Vec<Choice>,
     /// What an exemption does to the total.
     pub(super) hint: &'static str,
     /// How much an exemption sends back to the customer's card.
@@ -36,7 +37,7 @@ impl TaxPart {
             order.invoice().is_none() && order.fulfilment() != Fulfilment::Cancelled && !order.is_counter_sale();
         let choice = |reason: Option<Exemption>| {
             let label = reason.map_or(texts.tax().with_tax(), |reason| texts.exemption(reason));
-            (reason.map_or("", Exemption::as_str), label, reason == taxes.exemption)
+            Choice::new(reason.map_or("", Exemption::as_str), label).selected_if(reason == taxes.exemption)
         };
         let reasons = [None].into_iter().chain(reasons(taxes.is_added).iter().copied().map(Some));
         let has_tax = !taxes.rates.is_empty() || !shop.settings.current().text(Setting::Vat).is_empty();

@@ -23,7 +23,7 @@ use shop::orders::fakes::{block_email, block_networks, common_email};
 use shop::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
 use shop::settings::blocked_senders::BLOCK_DAYS;
 use std::collections::{BTreeMap, BTreeSet};
-use text::Texts;
+use text::{Link, Texts};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
@@ -49,8 +49,8 @@ struct FakeOrdersPage {
     tick_all: Option<String>,
     /// What the tables leave out.
     remarks: Vec<String>,
-    /// The address and the text of the link to all open orders of the first order's sender.
-    same_sender: Option<(String, String)>,
+    /// The link to all open orders of the first order's sender.
+    same_sender: Option<Link>,
     /// Whether the shop has limits for visitors, and can block them.
     can_block: bool,
     /// The label of the box that blocks the e-mail address of all orders.
@@ -170,7 +170,7 @@ pub(crate) async fn confirm(
         senders,
         tick_all: (!are_ticked).then(|| format!("{}&all=true", href(&back))),
         remarks: remarks.into_iter().flatten().collect(),
-        same_sender: same_sender.map(|(list, count)| (href(&list), words.same_sender(count))),
+        same_sender: same_sender.map(|(list, count)| Link::new(href(&list), words.same_sender(count))),
         can_block: can_block(&shop),
         block_email: common_email(&matches.orders).map(|email| words.block_email(email.as_str(), BLOCK_DAYS)),
         back,

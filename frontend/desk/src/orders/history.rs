@@ -13,7 +13,6 @@ use order_rules::conflicts::{conflicts, has_unchecked_conflicts};
 use order_rules::tasks::enclosures::enclosed;
 use order_rules::tasks::is_repeatable;
 use public_api::customer::Customer;
-use shop::mails::{shop_wording, wording};
 use shop::orders::document_text;
 use shop::{Shop, payment_method};
 use text::Texts;
@@ -77,7 +76,8 @@ impl History<'_> {
     fn sale(&self) -> Entry {
         let Self { texts, order, customer, .. } = *self;
         let name = customer.map(|customer| customer.name.as_str().to_owned());
-        let payment = order.terms.as_ref().map(|terms| payment_method::label(terms.payment, terms.handover, texts).to_owned());
+        let payment =
+            order.terms.as_ref().map(|terms| payment_method::label(terms.payment, terms.handover, texts).to_owned());
         let what = step_name(texts, order, Fulfilment::Placed).into();
         Entry { is_step: true, ..self.entry(order.created_ms, what, name.into_iter().chain(payment)) }
     }
@@ -118,7 +118,8 @@ impl History<'_> {
 
     fn event(&self, event: &Event) -> Option<Entry> {
         if let EventKind::Online(payment_event) = &event.kind {
-            let (what, reference) = online::describe(self.texts, &self.shop.currency, payment_event)?;
+            let online::EventLine { what, reference } =
+                online::describe(self.texts, &self.shop.currency, payment_event)?;
             return Some(self.entry(event.at_ms, what, [reference, event.by.to_string()]));
         }
         let what = self.describe(&event.kind)?;
@@ -147,7 +148,7 @@ impl History<'_> {
         let Self { texts, order, .. } = *self;
         let currency: &str = &self.shop.currency;
         let words = texts.desk_order_page();
-        let subject = |mail: &Mail| wording(texts, *mail).1;
+        let subject = |mail: &Mail| texts.mail_wording(*mail).subject;
         Some(match event {
             EventKind::Paid(cents) => texts.orders().paid(texts.money(*cents, currency)),
             EventKind::Refunded(cents) => texts.orders().refunded(texts.money(*cents, currency)),
@@ -185,8 +186,12 @@ impl History<'_> {
             EventKind::Mailed(mail, MailOutcome::Refused, detail) => recipient::refused_mail(texts, *mail, detail),
             EventKind::Mailed(mail, MailOutcome::NoServer, _) => texts.desk_orders().mail_skipped(subject(mail)),
             EventKind::Resent(mail, _) => words.sent_again(subject(mail)),
-            EventKind::ShopMailed(mail, MailOutcome::Accepted) => words.shop_mail_sent(shop_wording(texts, *mail).0),
-            EventKind::ShopMailed(mail, MailOutcome::Refused) => words.shop_mail_refused(shop_wording(texts, *mail).0),
+            EventKind::ShopMailed(mail, MailOutcome::Accepted) => {
+                words.shop_mail_sent(texts.shop_mail_wording(*mail).subject)
+            }
+            EventKind::ShopMailed(mail, MailOutcome::Refused) => {
+                words.shop_mail_refused(texts.shop_mail_wording(*mail).subject)
+            }
             EventKind::CustomerEdited(edit) => texts.desk_customers().customer_edit(edit),
             EventKind::Erased => texts.desk_orders().erasure().into(),
             EventKind::InvoiceAddressErased => texts.desk_orders().address_erased().into(),

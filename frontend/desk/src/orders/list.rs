@@ -26,8 +26,9 @@ use serve::input::parse_pairs;
 use shop::Shop;
 use shop::orders::listing::{Counts, HandoverFilter, PaymentFilter, Tab};
 use table::{OrderTable, read_page};
-use text::{FailureText, Texts};
+use text::{Texts, TitledText};
 use web::failure::PageRefusal;
+use web::field::Choice;
 use web::page::{Frame, private_page, title_of};
 use web::visitor;
 
@@ -49,7 +50,7 @@ struct OrdersPage {
     sequence: String,
     table: OrderTable,
     /// What the page says if it has no orders.
-    empty: FailureText,
+    empty: TitledText,
     outcome: Option<Outcome>,
     /// The hidden fields of the form that downloads the list.
     export: Vec<(&'static str, String)>,
@@ -73,8 +74,7 @@ struct Filter {
     label: &'static str,
     /// The name of the choice that selects all orders.
     any: &'static str,
-    /// The value and the name of each choice, and whether it is selected.
-    choices: Vec<(String, String, bool)>,
+    choices: Vec<Choice>,
 }
 
 /// The field that earlier releases had in place of the search box.
@@ -159,7 +159,7 @@ fn filters(texts: Texts, query: &ListQuery) -> [Filter; 3] {
     let words = texts.desk_lists();
     let period = |days: u16| {
         let name = if days == 1 { words.today().to_owned() } else { words.last_days(days) };
-        (days.to_string(), name, query.days == Some(days))
+        Choice::new(days.to_string(), name).selected_if(query.days == Some(days))
     };
     let handover = |handover: HandoverFilter| {
         let name = match handover {
@@ -167,7 +167,7 @@ fn filters(texts: Texts, query: &ListQuery) -> [Filter; 3] {
             HandoverFilter::Delivery => texts.desk_badges().delivery(),
             HandoverFilter::Counter => texts.desk_badges().counter(),
         };
-        (handover_value(handover).to_owned(), name.to_owned(), query.handover == Some(handover))
+        Choice::new(handover_value(handover), name).selected_if(query.handover == Some(handover))
     };
     let payment = |payment: PaymentFilter| {
         let name = match payment {
@@ -176,7 +176,7 @@ fn filters(texts: Texts, query: &ListQuery) -> [Filter; 3] {
             PaymentFilter::RefundDue => texts.desk_badges().refund_due(),
             PaymentFilter::Refunded => texts.desk_badges().refunded(),
         };
-        (payment_value(payment).to_owned(), name.to_owned(), query.payment == Some(payment))
+        Choice::new(payment_value(payment), name).selected_if(query.payment == Some(payment))
     };
     [
         Filter { name: "days", label: words.placed(), any: words.any_time(), choices: PERIODS.map(period).into() },
@@ -198,7 +198,7 @@ fn sequence(texts: Texts, sequence: Sequence, zone: &Zone) -> String {
     }
 }
 
-const fn empty_text(texts: Texts, query: &ListQuery) -> FailureText {
+const fn empty_text(texts: Texts, query: &ListQuery) -> TitledText {
     let words = texts.desk_lists();
     match query.tab {
         _ if query.has_filters() => words.none_match(),

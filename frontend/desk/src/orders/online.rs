@@ -19,8 +19,8 @@ const UNSAFE_IN_PATH: &AsciiSet = &NON_ALPHANUMERIC.remove(b'_');
 
 /// The online payment on the page of an order.
 pub(super) struct OnlinePart {
-    /// The amount on the payment page, and what happens next; `None` unless the order waits for it.
-    pub(super) awaited: Option<(String, String)>,
+    /// `None` unless the order waits for its payment.
+    pub(super) awaited: Option<AwaitedPayment>,
     pub(super) refund: Option<RefundState>,
     /// The session that staff have to look up in a former account.
     pub(super) lost_session: Option<String>,
@@ -32,9 +32,19 @@ pub(super) struct OnlinePart {
     pub(super) trouble: Option<String>,
 }
 
+pub(super) struct AwaitedPayment {
+    /// The amount on the payment page.
+    pub(super) amount: String,
+    /// What happens next.
+    pub(super) outlook: String,
+}
+
 impl OnlinePart {
     pub(super) fn new(shop: &Shop, texts: Texts, order: &Order, failure: Option<&Failure>, is_reviewed: bool) -> Self {
-        let awaited = || (texts.money(order.sold_cents(), &shop.currency), outlook(shop, texts, order));
+        let awaited = || AwaitedPayment {
+            amount: texts.money(order.sold_cents(), &shop.currency),
+            outlook: outlook(shop, texts, order),
+        };
         Self {
             awaited: online_payment::is_awaited(order).then(awaited),
             refund: RefundState::new(texts, &shop.currency, order),
@@ -139,8 +149,15 @@ pub(super) fn check_booking(texts: Texts, order: &Order, direction: Direction) -
     }))
 }
 
-/// Returns the line of an event in the history, and the provider's id or code that belongs to it.
-pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Option<(String, String)> {
+/// An event of the payment as the history shows it.
+pub(super) struct EventLine {
+    pub(super) what: String,
+    /// The provider's id or code; empty if there is none.
+    pub(super) reference: String,
+}
+
+/// Returns the line of an event; `None` if the history omits it.
+pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Option<EventLine> {
     let words = texts.desk_online();
     let money = |direction, cents| {
         payments::describe(
@@ -149,7 +166,7 @@ pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Op
             Booking { before: 0, direction, cents, method: Some(Method::Online), form: None },
         )
     };
-    Some(match event {
+    let (what, reference) = match event {
         PaymentEvent::Opened(page) if page.round_ms.is_some() => return None,
         PaymentEvent::Opened(_) => (words.page_opened().into(), String::new()),
         PaymentEvent::Charged(charge) if charge.is_test => {
@@ -191,7 +208,8 @@ pub(super) fn describe(texts: Texts, currency: &str, event: &PaymentEvent) -> Op
         }
         PaymentEvent::NotReviewed(_) => (words.not_reviewed().into(), String::new()),
         PaymentEvent::Reviewed(_) | PaymentEvent::RoundEnded(_) => return None,
-    })
+    };
+    Some(EventLine { what, reference })
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ use order_rules::online_payment::{automatic_refund, obstacles, pending_cents, re
 use order_rules::tasks::last_activity_ms;
 use serde::Deserialize;
 use shop::Shop;
-use text::{FailureText, Texts};
+use text::{Texts, TitledText};
 use web::failure::PageRefusal;
 
 /// A refund that is under way, or has stopped.
@@ -24,7 +24,7 @@ pub(super) struct RefundState {
     /// What happens next while it is under way.
     pub(super) outlook: &'static str,
     /// What has happened and what to do; `None` while it is under way.
-    pub(super) obstacle: Option<FailureText>,
+    pub(super) obstacle: Option<TitledText>,
     /// The provider's code of a refusal that the text does not explain.
     pub(super) code: Option<String>,
     /// How often refunds have stopped. The form sends it back, so that staff clear no obstacle that they have not seen.
@@ -65,7 +65,7 @@ fn stop_count(order: &Order) -> usize {
 }
 
 /// Says what has stopped a refund, and what to do.
-pub(super) fn explain(texts: Texts, obstacle: &Obstacle) -> FailureText {
+pub(super) fn explain(texts: Texts, obstacle: &Obstacle) -> TitledText {
     let words = texts.desk_online();
     match obstacle {
         Obstacle::Failure(_) => words.refund_failed(),
@@ -74,7 +74,7 @@ pub(super) fn explain(texts: Texts, obstacle: &Obstacle) -> FailureText {
     }
 }
 
-fn known_refusal(texts: Texts, code: &str) -> Option<FailureText> {
+fn known_refusal(texts: Texts, code: &str) -> Option<TitledText> {
     let words = texts.desk_online();
     match code {
         "balance_insufficient" | "insufficient_funds" => Some(words.refund_lacks_balance()),

@@ -9,11 +9,11 @@ use domain::event::EventKind;
 use domain::order::Order;
 use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::{advance_payment, online_payment};
-use shop::orders::balance::{Fact, last_day_to_pay};
+use shop::orders::balance::last_day_to_pay;
 use shop::orders::packing::{copies_to_pack, lapses_uncollected, last_day_to_collect};
 use shop::{Shop, payment_method};
-use text::Texts;
 use text::formats::Moment;
+use text::{Fact, Texts};
 
 /// The content of `parts/desk_order_payments.html`, and the payments in `parts/desk_order_next.html`.
 pub(super) struct Payments {
@@ -66,8 +66,8 @@ pub(super) struct AmountForm {
     pub(super) legend: &'static str,
     pub(super) button: &'static str,
     pub(super) hint: &'static str,
-    /// The name and the figure of the amount that is due.
-    pub(super) due: (&'static str, String),
+    /// The amount that is due, with its label.
+    pub(super) due: Fact,
     /// The amount that is due, as staff would type it; empty if there is none.
     pub(super) amount: String,
     pub(super) methods: Vec<MethodChoice>,
@@ -220,7 +220,10 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
     let payment = AmountForm {
         direction: Direction::Payment,
         what: "paid",
-        due: (texts.desk_order_page().open_amount(), texts.money(order.payment_due_cents(), currency)),
+        due: Fact {
+            label: texts.desk_order_page().open_amount(),
+            value: texts.money(order.payment_due_cents(), currency),
+        },
         title: texts.desk_payments().record_payment(),
         legend: texts.desk_payments().paid_by(),
         button: texts.desk_payments().save_payment(),
@@ -231,7 +234,10 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
     let refund = (order.paid_cents() > order.refunded_cents()).then(|| AmountForm {
         direction: Direction::Refund,
         what: "refunded",
-        due: (texts.payments().refund_due(), texts.money(online_payment::staff_refund_cents(order), currency)),
+        due: Fact {
+            label: texts.payments().refund_due(),
+            value: texts.money(online_payment::staff_refund_cents(order), currency),
+        },
         title: if is_stopped {
             texts.desk_online().record_other_refund()
         } else {

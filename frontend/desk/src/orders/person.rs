@@ -176,7 +176,9 @@ async fn download(shop: &Shop, orders: &[Order], by: &OperatorName, is_text: boo
     let data = json!({"shop": settings.name(), "day": settings.today(), "orders": records});
     let (name, media, body) = if is_text {
         let parts: Vec<String> = stream::iter(orders).then(|order| describe(shop, order)).try_collect().await?;
-        let [title, record] = Texts::for_order(&orders[0]).desk_person().file_headings();
+        let file_words = Texts::for_order(&orders[0]).desk_person();
+        let title = file_words.file_title();
+        let record = file_words.file_record_heading();
         (
             "personal-data.txt",
             "text/plain; charset=utf-8",

@@ -8,6 +8,7 @@ use super::question::ask;
 use super::{href, load};
 use crate::access::{Administrator, AdministratorForm, NoFields};
 use crate::icons::Icon;
+use crate::page::HintedButton;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::event::{EventKind, Mail, MailOutcome};
@@ -18,9 +19,8 @@ use order_rules::tasks::{mails, missed_mails};
 use order_rules::unpaid::is_fake;
 use public_api::customer::Customer;
 use shop::Shop;
-use shop::mails::wording;
 use shop::orders::listing::ListedOrder;
-use text::Texts;
+use text::{Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::visitor;
@@ -64,7 +64,8 @@ fn given<const N: usize>(facts: [(&'static str, Option<String>); N]) -> impl Ite
 pub(super) struct CustomerCard {
     /// The customer, or a sentence that says why there is none.
     pub(super) contact: Result<Contact, String>,
-    pub(super) handover: (Icon, &'static str),
+    pub(super) handover_icon: Icon,
+    pub(super) handover_label: &'static str,
     pub(super) facts: Vec<Fact>,
     /// The sentence about a customer who has to be rung.
     pub(super) ring: Option<String>,
@@ -119,9 +120,11 @@ impl CustomerCard {
         };
         let has_to_ring = !order.has_email_address() && !order.is_delivery() && !order.fulfilment().next().is_empty();
         let phone = customer.and_then(|customer| customer.phone.as_ref()).filter(|_| has_to_ring);
+        let (handover_icon, handover_label) = handover(texts, order);
         Self {
             contact,
-            handover: handover(texts, order),
+            handover_icon,
+            handover_label,
             facts: customer.into_iter().flat_map(|customer| facts(texts, customer)).collect(),
             ring: phone.map(|phone| words.ring(phone.as_str())),
             is_erasable: order.terms.is_some() && !is_erased,
@@ -137,8 +140,8 @@ pub(super) struct Upkeep {
     pub(super) has_address: bool,
     /// The text of the link to the form that edits the customer.
     pub(super) edit_label: Option<&'static str>,
-    /// The label and the hint of the button that sends the missed mails.
-    pub(super) resend: Option<(&'static str, String)>,
+    /// The button that sends the missed mails.
+    pub(super) resend: Option<HintedButton>,
 }
 
 impl Upkeep {
@@ -155,7 +158,7 @@ impl Upkeep {
         } else {
             texts.desk_orders().resend()
         };
-        let subjects: Vec<&str> = missed.iter().map(|mail| wording(texts, *mail).1).collect();
+        let subjects: Vec<&str> = missed.iter().map(|mail| texts.mail_wording(*mail).subject).collect();
         let can_resend = shop.settings.current().sender().is_some() && !missed.is_empty();
         let is_erased = order.has_event(&EventKind::Erased);
         let refusals = missed.iter().filter_map(refusal);
@@ -168,7 +171,8 @@ impl Upkeep {
                 CustomerEditScope::Email => Some(texts.desk_customers().correct_email()),
                 CustomerEditScope::Nothing => None,
             },
-            resend: can_resend.then(|| (label, texts.desk_customers().resend_hint(subjects.join("; ")))),
+            resend: can_resend
+                .then(|| HintedButton { label, hint: texts.desk_customers().resend_hint(subjects.join("; ")) }),
         }
     }
 }
@@ -177,12 +181,12 @@ impl Upkeep {
 fn waiting_mail(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
     shop.mailer.status().failure?;
     let mail = mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none())?;
-    Some(texts.desk_orders().mail_waiting(wording(texts, mail).1))
+    Some(texts.desk_orders().mail_waiting(texts.mail_wording(mail).subject))
 }
 
 /// Says that a mail was refused, and why if that is known.
 pub(super) fn refused_mail(texts: Texts, mail: Mail, detail: &MailDetail) -> String {
-    let text = texts.desk_orders().mail_refused(wording(texts, mail).1);
+    let text = texts.desk_orders().mail_refused(texts.mail_wording(mail).subject);
     match &detail.refusal {
         Some(refusal) => format!("{text}. {}", texts.desk_customers().refusal(refusal)),
         None => text,
@@ -210,7 +214,7 @@ pub(crate) async fn confirm(
         ..Dialog::new(
             &request,
             &texts.desk_orders().erase_title(order.number.short()),
-            (&href(&order), texts.desk_orders().erase_no()),
+            Link::new(href(&order), texts.desk_orders().erase_no()),
         )
     };
     Ok(ask(&shop, &request, &session, &order, dialog))

@@ -67,7 +67,7 @@ impl OrderRow {
     async fn new(shop: &Shop, texts: Texts, ListedOrder { order, customer }: &ListedOrder) -> Self {
         let settings = shop.settings.current();
         let customer = customer.as_ref();
-        let (first_title, other_titles) = titles(shop, texts, order).await;
+        let Titles { first: first_title, others: other_titles } = titles(shop, texts, order).await;
         let (handover_icon, way) = handover(texts, order);
         let country = customer.and_then(|customer| customer.address.as_ref()).map(|address| address.country);
         let abroad = country.filter(|country| settings.country().is_some_and(|home| home != *country));
@@ -169,8 +169,13 @@ fn remark(texts: Texts, settings: &ShopSettings, order: &Order, customer: Option
     }
 }
 
+struct Titles {
+    first: String,
+    others: String,
+}
+
 /// Returns the two lines of text about the books. An order that is still in the shop shows what belongs into its parcel.
-async fn titles(shop: &Shop, texts: Texts, order: &Order) -> (String, String) {
+async fn titles(shop: &Shop, texts: Texts, order: &Order) -> Titles {
     let is_being_packed = !order.fulfilment().next().is_empty() && !awaits_cancellation(order);
     let copies =
         |line: &SoldLine| if is_being_packed { order.wanted_units(line.item) } else { order.open_units(line.item) };
@@ -186,7 +191,7 @@ async fn titles(shop: &Shop, texts: Texts, order: &Order) -> (String, String) {
     let mut names = names.into_iter();
     let first = names.next().unwrap_or_default();
     let second = names.next().unwrap_or_default();
-    (first, with_further_lines(second, lines.len().saturating_sub(NAMED_LINES)))
+    Titles { first, others: with_further_lines(second, lines.len().saturating_sub(NAMED_LINES)) }
 }
 
 fn with_further_lines(name: String, count: usize) -> String {

@@ -16,7 +16,7 @@ use shop::browse::Book;
 use shop::desk::OperatorSession;
 use shop::orders::listing::OrderPage;
 use shop::session::Seen;
-use text::Texts;
+use text::{Link, Texts};
 use web::page::{Frame, cover_href, private_page, see_other};
 use web::visitor;
 use wire::search::SearchRequest;
@@ -33,8 +33,8 @@ struct SearchPage {
     query: ListQuery,
     table: OrderTable,
     outcome: Option<Outcome>,
-    /// The address of the order whose number the text may be, and a sentence about it.
-    numbered: Option<(String, String)>,
+    /// The link to the order whose number the text may be.
+    numbered: Option<Link>,
     /// `None` if books can't be searched now.
     books: Option<BookResults>,
     /// The address of the form for a new book, if the text is an ISBN.
@@ -44,8 +44,8 @@ struct SearchPage {
 #[derive(Default)]
 struct BookResults {
     rows: Vec<BookRow>,
-    /// The address and the text of the link to all results, if there are more.
-    more: Option<(String, String)>,
+    /// The link to all results, if there are more.
+    more: Option<Link>,
 }
 
 struct BookRow {
@@ -85,7 +85,7 @@ pub(super) async fn show(
     if let Some(order) = with_document(&part, &text).or(numbered.as_ref().filter(is_alone)) {
         return Ok(see_other(&href(order)));
     }
-    let link = |order: Order| (href(&order), texts.desk_lists().numbered(order.number.short(), &text));
+    let link = |order: Order| Link::new(href(&order), texts.desk_lists().numbered(order.number.short(), &text));
     let page = SearchPage {
         outcome,
         numbered: numbered.map(link),
@@ -169,7 +169,7 @@ async fn find_books(shop: &Shop, texts: Texts, text: &str) -> Option<BookResults
             results.rows.extend(others.map(|book| book_row(shop, texts, book)));
             let all = address("/desk/books", &encode_pairs(&[("q", text.to_owned())]));
             let label = texts.desk_lists().all_books(texts.number(found.value.total));
-            results.more = found.value.next.is_some().then_some((all, label));
+            results.more = found.value.next.is_some().then(|| Link::new(all, label));
         }
         Err(problem) if problem.status >= 500 && named.is_none() => return None,
         // A text that is no valid query matches no book.

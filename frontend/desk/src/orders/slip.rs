@@ -20,7 +20,7 @@ use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::listing::ListedOrder;
 use shop::settings::ShopSettings;
-use text::{Language, Texts, countries};
+use text::{Language, Link, Texts, countries};
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
 use web::page::{Frame, private_page, see_other};
@@ -41,8 +41,7 @@ struct SheetsPage {
     frame: Frame,
     desk: DeskFrame,
     title: &'static str,
-    /// The address and the text of the link back.
-    back: (String, &'static str),
+    back: Link,
     are_labels: bool,
     parcels: Vec<Parcel>,
     omissions: Vec<Omission>,
@@ -136,7 +135,7 @@ async fn show_one(
         frame: frame(request, format!("{title} · {}", texts.order_name(&order))),
         desk: DeskFrame::new(shop, session, Section::Orders),
         title,
-        back: (href(&order), texts.orders().back_to_order()),
+        back: Link::new(href(&order), texts.orders().back_to_order()),
         are_labels: matches!(sheet, Sheet::Label),
         parcels: vec![
             Parcel::new(shop, texts, ListedOrder { customer: shop.order_reader.customer(&order).await, order }).await,
@@ -164,7 +163,7 @@ async fn show_several(
         frame: frame(request, title),
         desk: DeskFrame::new(shop, session, Section::Orders),
         title,
-        back: (back.href(), texts.desk_bulk().back()),
+        back: Link::new(back.href(), texts.desk_bulk().back()),
         are_labels: matches!(sheet, Sheet::Label),
         parcels: join_all(orders.into_iter().map(|listed| Parcel::new(shop, texts, listed))).await,
         omissions,

@@ -15,7 +15,7 @@ use order_rules::delays::replacement;
 use serde::Deserialize;
 use shop::Shop;
 use std::collections::BTreeMap;
-use text::Texts;
+use text::{Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::page::see_other;
@@ -76,7 +76,7 @@ pub(crate) async fn confirm(
         action: format!("{}/split", href(&order)),
         hidden: vec![("token", shop.desk.gate.form_token(&session)), ("copies", copies(&lines).to_string())],
         button: words.send_ahead().into(),
-        ..Dialog::new(&request, words.send_ahead(), (&href(&order), words.keep_together()))
+        ..Dialog::new(&request, words.send_ahead(), Link::new(href(&order), words.keep_together()))
     };
     Ok(ask(&shop, &request, &session, &order, dialog))
 }

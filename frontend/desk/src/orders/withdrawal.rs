@@ -18,7 +18,7 @@ use serde::Deserialize;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::packing::copies_to_pack;
-use text::Texts;
+use text::{Link, Texts};
 use web::copies_form::{CopiesField, parse_remainders, value};
 use web::dialog::{Dialog, Input};
 use web::failure::PageRefusal;
@@ -156,7 +156,7 @@ async fn dialog(
 ) -> Dialog {
     let texts = visitor::texts(request);
     let words = texts.desk_withdrawals();
-    let dialog = Dialog::new(request, words.record_letter(), (&href(order), texts.orders().back_to_order()));
+    let dialog = Dialog::new(request, words.record_letter(), Link::new(href(order), texts.orders().back_to_order()));
     if !can_record(order) {
         return Dialog { paragraphs: vec![words.nothing_left().into()], ..dialog };
     }

@@ -5,6 +5,7 @@ use order_rules::report::Period;
 use serde::Deserialize;
 use shop::settings::ShopSettings;
 use text::Texts;
+use web::field::Choice;
 
 /// Days of a report without dates.
 const DEFAULT_DAYS: i32 = 30;
@@ -54,11 +55,11 @@ pub(super) fn presets(texts: Texts, today: Date) -> [(String, Date, Date); 7] {
     ]
 }
 
-/// Returns this month and those of the two years before it: value and name.
-pub(super) fn months(texts: Texts, today: Date) -> Vec<(String, String)> {
+/// Returns this month and those of the two years before it.
+pub(super) fn months(texts: Texts, today: Date) -> Vec<Choice> {
     let days = std::iter::successors(Some(today), |day| day.first_of_month().yesterday().ok()).take(25);
     days.map(|day| day.strftime("%Y-%m").to_string())
-        .filter_map(|month| Some((month.clone(), texts.date(month.parse().ok()?))))
+        .filter_map(|month| Some(Choice::new(&month, texts.date(month.parse().ok()?))))
         .collect()
 }
 

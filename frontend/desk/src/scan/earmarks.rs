@@ -6,6 +6,7 @@
 use super::Visit;
 use super::line::{Article, ScanLine};
 use super::list::Mode;
+use super::page::AsideInstruction;
 use super::row::Row;
 use crate::icons::Icon;
 use crate::orders::badges::{Badge, handover};
@@ -98,7 +99,7 @@ impl Visit<'_> {
     }
 
     /// Says once more whom each booked copy is for.
-    pub(super) async fn asides(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<(String, String)> {
+    pub(super) async fn asides(&self, outcomes: &[(ItemId, EarmarkOutcome)]) -> Vec<AsideInstruction> {
         let describe = async |(item, EarmarkOutcome { order, put_aside, .. }): &(ItemId, EarmarkOutcome)| {
             aside(
                 self.texts,
@@ -135,12 +136,11 @@ impl Visit<'_> {
     }
 }
 
-/// Returns the instruction to put copies aside, and their title.
-fn aside(texts: Texts, listed: &ListedOrder, item: ItemId, copies: u32) -> (String, String) {
+fn aside(texts: Texts, listed: &ListedOrder, item: ItemId, copies: u32) -> AsideInstruction {
     let name: Vec<String> =
         [listed.order.number.short(), listed.name().into()].into_iter().filter(|part| !part.is_empty()).collect();
-    (
-        texts.desk_waiting().put_aside_for(name.join(", ")),
-        format!("{copies} × {}", texts.sold_title(&listed.order, item)),
-    )
+    AsideInstruction {
+        text: texts.desk_waiting().put_aside_for(name.join(", ")),
+        copies: format!("{copies} × {}", texts.sold_title(&listed.order, item)),
+    }
 }

@@ -107,9 +107,9 @@ impl ScanList {
         let is_valid = articles.len() == lines.len()
             && (1..=mode.max_lines()).contains(&lines.len())
             && lines.iter().all(|line| copies.contains(&line.copies))
-            && lines
-                .iter()
-                .all(|line| (!line.waits || mode == Mode::Phone) && (line.earmarks.is_empty() || mode == Mode::Receive));
+            && lines.iter().all(|line| {
+                (!line.waits || mode == Mode::Phone) && (line.earmarks.is_empty() || mode == Mode::Receive)
+            });
         if is_valid { Ok(Self { mode, key: key.parse()?, is_sent, lines }) } else { Err(INVALID) }
     }
 

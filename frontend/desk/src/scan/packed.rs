@@ -3,7 +3,7 @@
 use super::Visit;
 use super::line::ScanLine;
 use super::list::ListError;
-use super::page::{Button, Link, Report};
+use super::page::{Button, ButtonLink, Report};
 use super::row::{Advice, MAX_NAMED_ORDERS};
 use crate::orders::badges::state_badge;
 use crate::orders::next_action::NextAction;
@@ -25,20 +25,20 @@ impl Visit<'_> {
         let mut numbers = Vec::new();
         for listed in packed.iter().take(MAX_NAMED_ORDERS as usize) {
             let order = &listed.order;
-            let link = Link { new_tab: true, ..Link::to_order(self.texts, order.number) };
+            let link = ButtonLink { new_tab: true, ..ButtonLink::to_order(self.texts, order.number) };
             numbers.push(order.number.short());
             if !self.list.mode.is_sale() || !Tab::ToCollect.contains(order) {
                 advice.links.push(link);
             } else if is_ready(order) {
                 advice.buttons.push(collect_button(order, self.handover_label(listed)));
             } else {
-                advice.links.push(Link { label: self.handover_label(listed), ..link });
+                advice.links.push(ButtonLink { label: self.handover_label(listed), ..link });
             }
         }
         let mut sentences = Vec::from_iter((!packed.is_empty()).then(|| texts.waits_for(numbers.join(", "))));
         if packed.len() > numbers.len() {
             let href = format!("/desk/orders?state=packed&book={item}");
-            advice.links.push(Link { href, label: texts.all_waiting().into(), new_tab: true });
+            advice.links.push(ButtonLink { href, label: texts.all_waiting().into(), new_tab: true });
         }
         let last = collected.iter().map(|listed| &listed.order).max_by_key(|order| order.reached_ms());
         if let Some(order) = last.filter(|_| self.list.mode.is_sale()) {
@@ -102,7 +102,7 @@ impl Visit<'_> {
                 texts.order_changed(number.short(), state_badge(self.texts, &order).label),
             )
         };
-        self.report = Report { link: Some(Link::to_order(self.texts, number)), ..report };
+        self.report = Report { link: Some(ButtonLink::to_order(self.texts, number)), ..report };
     }
 }
 

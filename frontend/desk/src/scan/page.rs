@@ -33,17 +33,24 @@ pub(super) struct Button {
 }
 
 /// A link that looks like a button.
-pub(super) struct Link {
+pub(super) struct ButtonLink {
     pub(super) href: String,
     pub(super) label: String,
     pub(super) new_tab: bool,
 }
 
-impl Link {
+impl ButtonLink {
     pub(super) fn to_order(texts: Texts, number: OrderNumber) -> Self {
         let label = texts.desk_scan().open_order(number.short());
         Self { href: format!("/desk/orders/{number}"), label, new_tab: false }
     }
+}
+
+/// The instruction to put copies aside for an order.
+pub(super) struct AsideInstruction {
+    pub(super) text: String,
+    /// The number of the copies, and their title.
+    pub(super) copies: String,
 }
 
 /// A book that matches typed words.
@@ -66,11 +73,11 @@ pub(super) struct Report {
     /// Its first words, in bold.
     pub(super) lead: &'static str,
     pub(super) text: String,
-    pub(super) link: Option<Link>,
+    pub(super) link: Option<ButtonLink>,
     pub(super) button: Option<Button>,
     pub(super) choices: Vec<Choice>,
-    /// For each copy that has just been given to an order: what to do with it, and its title.
-    pub(super) asides: Vec<(String, String)>,
+    /// What to do with the copies that have just been given to orders.
+    pub(super) asides: Vec<AsideInstruction>,
     /// The lines that the catalog has just refused.
     pub(super) shortfalls: Vec<Shortfall>,
     /// A scan that stays in the field.
@@ -116,15 +123,22 @@ struct ScanPage {
     unscanned: Option<UnscannedPart>,
 }
 
+/// A link to a mode of the page.
+struct ModeCard {
+    mode: Mode,
+    name: &'static str,
+    hint: &'static str,
+}
+
 impl ScanPage {
-    /// Returns each mode that the operator may use, with its name and its hint.
-    fn modes(&self) -> Vec<(Mode, &'static str, &'static str)> {
+    /// Returns the modes that the operator may use.
+    fn modes(&self) -> Vec<ModeCard> {
         let texts = self.frame.texts.desk_scan();
         let describe = |mode| match mode {
-            Mode::HandOver => (mode, texts.hand_over(), texts.hand_over_hint()),
-            Mode::Receive => (mode, texts.receive(), texts.receive_hint()),
-            Mode::Count => (mode, texts.count(), texts.count_hint()),
-            Mode::Phone => (mode, texts.phone(), texts.phone_hint()),
+            Mode::HandOver => ModeCard { mode, name: texts.hand_over(), hint: texts.hand_over_hint() },
+            Mode::Receive => ModeCard { mode, name: texts.receive(), hint: texts.receive_hint() },
+            Mode::Count => ModeCard { mode, name: texts.count(), hint: texts.count_hint() },
+            Mode::Phone => ModeCard { mode, name: texts.phone(), hint: texts.phone_hint() },
         };
         Mode::ALL.into_iter().filter(|mode| self.desk.is_administrator || !mode.is_count()).map(describe).collect()
     }
@@ -179,7 +193,8 @@ impl Visit<'_> {
             self.row(line, book.as_deref(), line.item().and_then(|item| shelves.get(&item).copied())).await
         };
         let rows = join_all(listed.iter().skip(from).take(PAGE_SIZE).map(row)).await;
-        let (heading, empty) = self.heading();
+        let heading = self.heading();
+        let empty = self.empty_text();
         let page = ScanPage {
             frame: frame(self.request, self.texts.desk().scan()),
             desk: DeskFrame::new(self.shop, &self.session, Section::Scan),
@@ -250,15 +265,27 @@ impl Visit<'_> {
         }
     }
 
-    /// Returns the heading of the list, and the text for one without rows.
-    fn heading(&self) -> (&'static str, &'static str) {
+    /// Returns the heading of the list.
+    fn heading(&self) -> &'static str {
         let texts = self.texts.desk_scan();
         match self.list.mode {
-            Mode::HandOver => (texts.to_hand_over(), texts.empty_hand_over()),
-            Mode::Receive => (texts.to_receive(), texts.empty_receive()),
-            Mode::Count if self.view.is_review => (texts.differences(), texts.no_differences()),
-            Mode::Count => (texts.counted(), texts.empty_count()),
-            Mode::Phone => (texts.to_order(), texts.empty_phone()),
+            Mode::HandOver => texts.to_hand_over(),
+            Mode::Receive => texts.to_receive(),
+            Mode::Count if self.view.is_review => texts.differences(),
+            Mode::Count => texts.counted(),
+            Mode::Phone => texts.to_order(),
+        }
+    }
+
+    /// Returns the text for a list without rows.
+    fn empty_text(&self) -> &'static str {
+        let texts = self.texts.desk_scan();
+        match self.list.mode {
+            Mode::HandOver => texts.empty_hand_over(),
+            Mode::Receive => texts.empty_receive(),
+            Mode::Count if self.view.is_review => texts.no_differences(),
+            Mode::Count => texts.empty_count(),
+            Mode::Phone => texts.empty_phone(),
         }
     }
 
@@ -297,7 +324,9 @@ impl Visit<'_> {
         let sets_aside = self.list.lines.iter().any(|line| self.code_to_set_aside(line).is_some());
         let earmarked: u64 = self.list.lines.iter().map(|line| u64::from(line.earmarked())).sum();
         let lead = match left_out {
-            0 if earmarked > 0 => self.texts.desk_waiting().aside_and_shelf(earmarked, copies.saturating_sub(earmarked)),
+            0 if earmarked > 0 => {
+                self.texts.desk_waiting().aside_and_shelf(earmarked, copies.saturating_sub(earmarked))
+            }
             0 => String::new(),
             _ if sets_aside => texts.will_set_aside().into(),
             _ if self.list.mode.is_sale() => texts.refused_left_out(left_out),

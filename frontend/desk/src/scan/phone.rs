@@ -27,9 +27,9 @@ use shop::totals::Totals;
 use shop::{Shop, payment_method};
 use std::sync::Arc;
 use text::{Language, Texts};
-use web::customer_form::{CustomerForm, EmailRule};
+use web::customer_form::{ContactHints, CustomerForm, EmailRule};
 use web::failure::PageRefusal;
-use web::field::{Control, Field};
+use web::field::{Choice, Control, Field};
 use web::form_error::Error;
 use web::form_fields::{FieldReader, Fields};
 use web::page::{Frame, private_page, see_other, title_of};
@@ -55,8 +55,7 @@ struct PhonePage {
     delivery_country: String,
     billing_country: String,
     company: Fields,
-    /// The value and the name of each way to pay, and whether it is chosen.
-    payments: Vec<(&'static str, &'static str, bool)>,
+    payments: Vec<Choice>,
     extras: Fields,
 
     lines: Vec<SummaryLine>,
@@ -240,7 +239,9 @@ impl<'a> PhoneOrder<'a> {
     /// The way to pay that the page shows as chosen: the form's if the shop offers it, otherwise the first.
     fn payment(&self) -> Payment {
         let offered = self.settings.phone_payment_methods(self.handover());
-        payment_method::from_form_value(&self.form.payment).filter(|chosen| offered.contains(chosen)).unwrap_or(offered[0])
+        payment_method::from_form_value(&self.form.payment)
+            .filter(|chosen| offered.contains(chosen))
+            .unwrap_or(offered[0])
     }
 
     fn language(&self) -> Language {
@@ -272,7 +273,7 @@ impl<'a> PhoneOrder<'a> {
     fn extra_fields(&self, errors: &[Error]) -> Fields {
         let language = Field {
             control: Control::from_choices(
-                Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into(),
+                Language::ALL.map(|language| Choice::new(language.tag(), language.name())).into(),
                 self.language().tag(),
             ),
             class: "half",
@@ -295,11 +296,14 @@ impl<'a> PhoneOrder<'a> {
             let delivery = is_delivery.then(|| texts.orders().delivery().to_owned());
             (amounts.total_cents(), Totals::new(texts, &self.shop.currency, &amounts, delivery))
         };
-        let payment_choice =
-            |method| (payment_method::form_value(method), payment_method::label(method, handover, texts), method == self.payment());
+        let payment_choice = |method| {
+            let label = payment_method::label(method, handover, texts);
+            Choice::new(payment_method::form_value(method), label).selected_if(method == self.payment())
+        };
         let countries = self.countries();
         let delivery = || customer.delivery_fields(texts, &countries, true, &errors).without_autocomplete();
-        let hints = [texts.desk_scan().email_hint(), texts.desk_scan().phone_number_hint()];
+        let hints =
+            ContactHints { email: texts.desk_scan().email_hint(), phone: texts.desk_scan().phone_number_hint() };
         let page = PhonePage {
             frame: frame(self.request, texts.desk_scan().phone()),
             desk: DeskFrame::new(self.shop, session, Section::Scan),

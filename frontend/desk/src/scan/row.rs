@@ -3,7 +3,7 @@
 use super::line::{Article, ScanLine};
 use super::list::Mode;
 use super::offers::Meaning;
-use super::page::{Button, Link};
+use super::page::{Button, ButtonLink};
 use super::{Visit, encode, fresh_key, href};
 use crate::access::role;
 use crate::scan::earmarks::EarmarkRow;
@@ -87,7 +87,7 @@ pub(super) struct Row {
 pub(super) struct Advice {
     pub(super) lead: &'static str,
     pub(super) text: String,
-    pub(super) links: Vec<Link>,
+    pub(super) links: Vec<ButtonLink>,
     pub(super) buttons: Vec<Button>,
 }
 
@@ -180,7 +180,7 @@ impl Visit<'_> {
         } else if self.list.mode == Mode::Phone && is_isbn {
             advice.text = self.texts.desk_waiting().enter_hint().into();
             let label = self.texts.desk_waiting().enter_title().into();
-            advice.links.push(Link { href: super::new_title::href(code, &self.list), label, new_tab: false });
+            advice.links.push(ButtonLink { href: super::new_title::href(code, &self.list), label, new_tab: false });
         } else if may_enter {
             advice.text = texts.enter_hint().into();
             advice.links.push(self.link_to_new_book(if is_isbn { "isbn" } else { "sku" }, code));
@@ -202,17 +202,17 @@ impl Visit<'_> {
     }
 
     /// Without the script only the address keeps the list. If it is too long for that, this page has to stay open.
-    fn link_to_new_book(&self, field: &str, code: &str) -> Link {
+    fn link_to_new_book(&self, field: &str, code: &str) -> ButtonLink {
         let with_list = format!("{}&shelf={}", href(&self.list), encode(&self.view.shelf));
         let new_tab = with_list.len() > MAX_RETURN_LENGTH;
         let next = if new_tab { format!("/desk/scan?mode={}", self.list.mode.name()) } else { with_list };
         let href = format!("{NEW_BOOK}?{field}={}&units=0&next={}", encode(code), encode(&next));
-        Link { href, label: self.texts.desk_scan().enter_book().into(), new_tab }
+        ButtonLink { href, label: self.texts.desk_scan().enter_book().into(), new_tab }
     }
 
     async fn archived_row(&self, item: ItemId, row: Row) -> Row {
         let (texts, is_sale) = (self.texts.desk_scan(), self.list.mode.is_sale());
-        let link = Link { href: format!("/desk/books/{item}"), label: texts.open_book().into(), new_tab: true };
+        let link = ButtonLink { href: format!("/desk/books/{item}"), label: texts.open_book().into(), new_tab: true };
         let text = if is_sale { texts.archived_sale() } else { texts.archived_delivery() };
         let advice = Advice { text: text.into(), links: vec![link], ..Advice::default() };
         let orders =
@@ -268,7 +268,10 @@ impl Visit<'_> {
             more => texts.orders_wait(texts.and_more(orders, more)),
         };
         // Without the script, leaving this page would lose the list.
-        let link = |listed: &ListedOrder| Link { new_tab: true, ..Link::to_order(self.texts, listed.order.number) };
+        let link = |listed: &ListedOrder| ButtonLink {
+            new_tab: true,
+            ..ButtonLink::to_order(self.texts, listed.order.number)
+        };
         Advice {
             lead: texts.may_be_ordered(),
             text,

@@ -2,7 +2,7 @@
 
 use super::Visit;
 use super::line::{Article, ScanLine};
-use super::page::{Button, Link, Report};
+use super::page::{Button, ButtonLink, Report};
 use actix_web::http::StatusCode;
 use domain::order::Order;
 use domain::sale::{Line, Refused, SoldLine};
@@ -42,7 +42,7 @@ impl Visit<'_> {
         let (texts, number) = (self.texts.desk_scan(), order.number.short());
         let is_taken_back = order.fulfilment() == Fulfilment::Cancelled
             || order.lines.iter().any(|line| order.returned_units(line.item) > 0);
-        let link = Some(Link::to_order(self.texts, order.number));
+        let link = Some(ButtonLink::to_order(self.texts, order.number));
         if is_taken_back {
             let report = Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), texts.was_taken_back(number));
             self.report = Report { link, ..report };
@@ -92,7 +92,7 @@ impl Visit<'_> {
         let texts = self.texts.desk_scan();
         let report =
             Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), texts.sold_before(order.number.short()));
-        self.report = Report { link: Some(Link::to_order(self.texts, order.number)), ..report };
+        self.report = Report { link: Some(ButtonLink::to_order(self.texts, order.number)), ..report };
     }
 
     /// Reports a failure after which this request has certainly sold nothing.
@@ -133,7 +133,7 @@ impl Visit<'_> {
                 ..Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_undone(), texts.try_again())
             },
         };
-        self.report = Report { link: Some(Link::to_order(self.texts, number)), ..report };
+        self.report = Report { link: Some(ButtonLink::to_order(self.texts, number)), ..report };
     }
 
     /// Sets the copies for sale of each line to what the page is about to show. A refusal is newer than what was read.

@@ -3,7 +3,7 @@
 use super::Visit;
 use super::line::ScanLine;
 use super::list::ScanList;
-use super::page::{Button, Link, Report};
+use super::page::{Button, ButtonLink, Report};
 use actix_web::http::StatusCode;
 use domain::ItemId;
 use futures::future::join_all;
@@ -67,7 +67,7 @@ impl Visit<'_> {
         self.report.asides = self.asides(&earmarks).await;
         self.report.is_problem |=
             !rejected.is_empty() || aside.is_err() || earmarks.iter().any(|(_, outcome)| outcome.surplus > 0);
-        self.report.link = aside.is_ok_and(|copies| copies > 0).then(|| Link {
+        self.report.link = aside.is_ok_and(|copies| copies > 0).then(|| ButtonLink {
             href: super::set_aside::PATH.into(),
             label: texts.show_aside().into(),
             new_tab: false,
@@ -158,7 +158,7 @@ impl Visit<'_> {
         } else {
             ("/desk/orders?tab=waiting", texts.show_waiting())
         };
-        self.report.link = Some(Link { href: href.into(), label: label.into(), new_tab: false });
+        self.report.link = Some(ButtonLink { href: href.into(), label: label.into(), new_tab: false });
     }
 
     /// Removes the finished titles. A title that is `waiting` may have been booked, so the list then keeps its key and its

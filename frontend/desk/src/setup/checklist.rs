@@ -2,7 +2,7 @@
 
 use shop::Shop;
 use shop::settings::checklist::{Mark, SetupStep, StepState, TitleCounts};
-use text::Texts;
+use text::{Texts, TitledText};
 
 /// The steps of the set-up.
 pub struct Checklist {
@@ -30,7 +30,7 @@ impl Checklist {
         let titles = all.zip(samples.ok()).map(|(all, samples)| TitleCounts { all, samples });
         let settings = shop.settings.current();
         let item = |step: SetupStep| {
-            let [title, hint] = step.wording(texts);
+            let TitledText { title, help: hint } = step.wording(texts);
             ChecklistItem { step, state: step.state(&settings, titles), title, hint }
         };
         let is_hidden = settings.checklist_marks().has(Mark::Hidden);

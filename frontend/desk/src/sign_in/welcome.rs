@@ -15,7 +15,7 @@ use serve::input::{Form, Query};
 use shop::Shop;
 use shop::accounts::invitation::{Invitation, InvitationError};
 use shop::desk::OperatorSession;
-use text::{FailureText, Texts};
+use text::{Texts, TitledText};
 use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
@@ -33,7 +33,7 @@ struct WelcomePage<'a> {
 #[template(path = "pages/desk/welcome_refused.html")]
 struct RefusedPage {
     frame: Frame,
-    text: FailureText,
+    text: TitledText,
 }
 
 #[derive(Default, Deserialize)]

@@ -41,6 +41,13 @@ pub(super) enum Remedy {
     Cancel,
 }
 
+pub(super) struct RemedyWording {
+    pub(super) label: &'static str,
+    /// The sentence on what the remedy does.
+    pub(super) effect: &'static str,
+    pub(super) button: &'static str,
+}
+
 impl Remedy {
     const ALL: [Self; 4] = [Self::Date, Self::Supplier, Self::Unobtainable, Self::Cancel];
     pub(super) const FOR_OVERDUE: [Self; 3] = [Self::Date, Self::Supplier, Self::Unobtainable];
@@ -54,14 +61,27 @@ impl Remedy {
         }
     }
 
-    /// Its label, its effect, and its button.
-    pub(super) const fn wording(self, frame: &Frame) -> [&'static str; 3] {
+    pub(super) const fn wording(self, frame: &Frame) -> RemedyWording {
         let words = frame.texts.desk_supply();
         match self {
-            Self::Date => [words.new_date(), words.date_hint(), words.save_date()],
-            Self::Supplier => [words.other_supplier(), words.supplier_hint(), words.move_title()],
-            Self::Unobtainable => [words.unobtainable(), words.unobtainable_hint(), words.cancel_copies()],
-            Self::Cancel => [words.customer_cancels(), words.cancel_hint(), words.cancel_copies()],
+            Self::Date => {
+                RemedyWording { label: words.new_date(), effect: words.date_hint(), button: words.save_date() }
+            }
+            Self::Supplier => RemedyWording {
+                label: words.other_supplier(),
+                effect: words.supplier_hint(),
+                button: words.move_title(),
+            },
+            Self::Unobtainable => RemedyWording {
+                label: words.unobtainable(),
+                effect: words.unobtainable_hint(),
+                button: words.cancel_copies(),
+            },
+            Self::Cancel => RemedyWording {
+                label: words.customer_cancels(),
+                effect: words.cancel_hint(),
+                button: words.cancel_copies(),
+            },
         }
     }
 }

@@ -15,7 +15,7 @@ use shop::Shop;
 use shop::payment_provider::Status;
 use shop::settings::Setting;
 use shop::settings::checklist::{SetupStep, StepState};
-use text::Texts;
+use text::{Link, Texts};
 
 /// The yearly distance sales from which Today warns, in cents of a euro.
 const DISTANCE_WARNING_CENTS: u64 = 800_000;
@@ -28,8 +28,7 @@ const MAX_COMPARED: usize = 500;
 /// An alarm at the top of the page.
 pub(super) struct Alarm {
     pub(super) text: String,
-    /// The address and the text of a link.
-    pub(super) link: Option<(String, &'static str)>,
+    pub(super) link: Option<Link>,
 }
 
 impl Alarm {
@@ -39,11 +38,13 @@ impl Alarm {
 
     /// Whether sellers may follow its link.
     pub(super) fn is_link_for_sellers(&self) -> bool {
-        self.link.as_ref().is_some_and(|(href, _)| href.starts_with("/desk/orders") || href.starts_with("/desk/scan"))
+        self.link
+            .as_ref()
+            .is_some_and(|Link { href, .. }| href.starts_with("/desk/orders") || href.starts_with("/desk/scan"))
     }
 
     fn with_link(text: String, href: String, label: &'static str) -> Self {
-        Self { text, link: Some((href, label)) }
+        Self { text, link: Some(Link::new(href, label)) }
     }
 }
 
@@ -63,8 +64,8 @@ pub(super) async fn alarms(
         // Which replicas are silent means nothing to sellers.
         let text = if fault.is_outage { format!("{}. {sales}", fault.title) } else { fault.text };
         let text = [Some(text), fault.remark].into_iter().flatten().collect::<Vec<_>>().join(" ");
-        let (href, label) = fault.link.unwrap_or_else(|| (PAGE.into(), words.check_system()));
-        Alarm::with_link(text, href, label)
+        let link = fault.link.unwrap_or_else(|| Link::new(PAGE, words.check_system()));
+        Alarm { text, link: Some(link) }
     };
     let mut alarms: Vec<Alarm> = faults.into_iter().map(from_fault).collect();
     // The checklist asks a new shop for its mail server. It is an alarm only once a mail waits for it.

@@ -27,8 +27,9 @@ pub(super) struct Work {
     /// The lists without a tile that have orders.
     pub(super) others: Vec<WorkList>,
     pub(super) oldest: Vec<WaitingOrder>,
-    /// The address of the list of all orders to pack, and their number.
-    pub(super) to_pack: (String, String),
+    /// The address of the list of all orders to pack.
+    pub(super) to_pack_href: String,
+    pub(super) to_pack_count: String,
     pub(super) has_waiting_mails: bool,
     pub(super) lacks_fonts: bool,
     pub(super) all_orders: u64,
@@ -85,7 +86,8 @@ impl Work {
                 .chain(supply)
                 .collect(),
             oldest: waiting.collect(),
-            to_pack: (work_lists::href(Tab::ToPack), texts.number(oldest.total)),
+            to_pack_href: work_lists::href(Tab::ToPack),
+            to_pack_count: texts.number(oldest.total),
             has_waiting_mails: has_orders(ToDo::WaitingMail),
             all_orders: counts.get(Tab::All).orders,
             lacks_fonts: has_orders(ToDo::MissingFont),

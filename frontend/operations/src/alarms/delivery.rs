@@ -15,7 +15,7 @@ use serve::clock;
 use shop::settings::Setting;
 use std::sync::Arc;
 use std::time::Duration;
-use text::Texts;
+use text::{Link, Texts};
 use tokio::time::{Instant, sleep};
 use uuid::Uuid;
 
@@ -192,7 +192,7 @@ impl Alarms {
 
     async fn mail(&self, id: &str, message: &Message) -> Result<(), mail::SendError> {
         let label = self.shop.settings.current().language().texts().alarms().show();
-        self.shop.mailer.send_to_shop(id, &message.subject, message.paragraphs.clone(), (label, PAGE)).await
+        self.shop.mailer.send_to_shop(id, &message.subject, message.paragraphs.clone(), Link::new(PAGE, label)).await
     }
 
     async fn post(&self, url: &Confidential, id: &str, notice: &Notice, message: &Message) -> bool {

@@ -8,7 +8,7 @@ use crate::offsite_copy::{OffsiteFault, explain};
 use serve::clock::ClockJump;
 use shop::settings::{Setting, ShopSettings};
 use std::collections::BTreeSet;
-use text::{ENGLISH, Texts};
+use text::{ENGLISH, Link, Texts};
 
 /// The desk's page of alarms.
 pub const PAGE: &str = "/desk/alarms";
@@ -29,8 +29,8 @@ pub struct Description {
     pub action: String,
     /// The commands that the action speaks of.
     pub commands: Vec<String>,
-    /// The path and the label of the page where it is put right; `None` if the desk can't do that.
-    pub link: Option<(String, &'static str)>,
+    /// The page where it is put right; `None` if the desk can't do that.
+    pub link: Option<Link>,
     /// When it began.
     pub since_ms: u64,
     until_ms: Option<u64>,
@@ -264,18 +264,18 @@ impl Writer<'_> {
         }
     }
 
-    fn link(self, fault: &Fault) -> Option<(String, &'static str)> {
+    fn link(self, fault: &Fault) -> Option<Link> {
         let setting = |setting: Setting| format!("/desk/settings#{}", setting.name());
         match fault {
-            Fault::Stranded { .. } => Some(("/desk/replicas".into(), self.texts.alarms().show_stranded())),
-            Fault::Mail(_) => Some((setting(Setting::Smtp), self.texts.desk_today().check_mail())),
+            Fault::Stranded { .. } => Some(Link::new("/desk/replicas", self.texts.alarms().show_stranded())),
+            Fault::Mail(_) => Some(Link::new(setting(Setting::Smtp), self.texts.desk_today().check_mail())),
             Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } | Fault::Offsite(_) => {
-                Some((BACKUP_PAGE.into(), self.texts.alarms().check_backups()))
+                Some(Link::new(BACKUP_PAGE, self.texts.alarms().check_backups()))
             }
             Fault::Payment(PaymentFault::BadKey | PaymentFault::AccountRefuses) => {
-                Some((setting(Setting::StripeKey), self.texts.desk_online().check_key()))
+                Some(Link::new(setting(Setting::StripeKey), self.texts.desk_online().check_key()))
             }
-            Fault::UnpaidOrders { .. } => Some((UNPAID_ORDERS_PAGE.into(), self.texts.alarms().show_unpaid_orders())),
+            Fault::UnpaidOrders { .. } => Some(Link::new(UNPAID_ORDERS_PAGE, self.texts.alarms().show_unpaid_orders())),
             Fault::Replica { .. }
             | Fault::SharedAddress(_)
             | Fault::Connections { .. }
@@ -351,7 +351,7 @@ impl Writer<'_> {
         paragraphs.extend(detail.clone());
         paragraphs.push(format!("{} {action}", words.what_to_do()));
         paragraphs.extend((!commands.is_empty()).then(|| commands.join("\n")));
-        paragraphs.extend(link.iter().map(|(path, label)| format!("{label}: {}", self.settings.link(path))));
+        paragraphs.extend(link.iter().map(|link| format!("{}: {}", link.label, self.settings.link(&link.href))));
         paragraphs
     }
 

@@ -18,7 +18,7 @@ pub(super) fn to_lines(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellEr
     let mut seen = BTreeSet::new();
     let mut lines = Vec::new();
     for &(index, row) in rows {
-        let name = MailTexts::NAMES.into_iter().find(|name| *name == row.get(Column::Mail));
+        let name = MailTexts::parse_name(row.get(Column::Mail));
         let name = errors.require(name, index, Column::Mail, words.choose_from_list());
         let language = row.get(Column::Language).parse().ok().map(Language::tag);
         let language = errors.require(language, index, Column::Language, words.choose_from_list());

@@ -69,8 +69,11 @@ impl Counter {
         delivery: Uuid,
         by: &OperatorName,
     ) -> Result<EarmarkOutcome, Problem> {
-        let order =
-            self.orders.orders.update_waiting_order(order, WaitingAction::Receive { item, copies, delivery }, by).await?;
+        let order = self
+            .orders
+            .orders
+            .update_waiting_order(order, WaitingAction::Receive { item, copies, delivery }, by)
+            .await?;
         let delivered = order.added_units(item, Some(delivery));
         // The order may have got a free copy since the scan. That one can stay on the shelf, as the scanned one is put aside already.
         let from_shelf = units_on_shelf(&order, item).min(order.added_units(item, None));
@@ -83,7 +86,12 @@ impl Counter {
                 "These copies were booked before, for somebody else.",
             ));
         }
-        Ok(EarmarkOutcome { order: self.orders.queues.release(order).await, put_aside, surplus, next_orders: Vec::new() })
+        Ok(EarmarkOutcome {
+            order: self.orders.queues.release(order).await,
+            put_aside,
+            surplus,
+            next_orders: Vec::new(),
+        })
     }
 }
 

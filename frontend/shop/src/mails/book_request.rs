@@ -9,6 +9,7 @@ use domain::account::Email;
 use mail::Letter;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::clock;
+use text::Link;
 
 #[derive(Debug)]
 pub struct BookRequest {
@@ -50,8 +51,8 @@ impl BookRequest {
         let [mailbox, domain] = [mailbox, domain].map(|part| utf8_percent_encode(part, NON_ALPHANUMERIC));
         let draft = Draft {
             paragraphs: vec![words.book_request_text().into(), facts.join("\n")],
-            link: (words.reply(), format!("mailto:{mailbox}@{domain}").replace("%2E", ".")),
-            ..Draft::new(settings, texts, &words.book_request_subject(format!("{book:.80}")), ("", "/"))
+            link: Link::new(format!("mailto:{mailbox}@{domain}").replace("%2E", "."), words.reply()),
+            ..Draft::new(settings, texts, &words.book_request_subject(format!("{book:.80}")), Link::new("/", ""))
         };
         // Mail programs drop the second mail of a form that was sent twice, because it has the same id.
         let id = blake3::hash(format!("{} {facts:?}", settings.today()).as_bytes()).to_hex()[..32].to_owned();

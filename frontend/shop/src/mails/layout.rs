@@ -6,6 +6,7 @@
 use super::Draft;
 use crate::settings::appearance::{Logo, Rgb};
 use askama::Template;
+use text::Link;
 
 /// A part of a mail.
 #[derive(Debug, PartialEq, Eq)]
@@ -16,9 +17,8 @@ enum Block<'a> {
     /// Lines, each with the link into the shop at its end; that is empty if it has none.
     Text(Vec<(&'a str, &'a str)>),
     Table(Vec<(&'a str, &'a str)>),
-    /// A label and an address.
-    Button(&'a str, &'a str),
-    Link(&'a str, &'a str),
+    Button(&'a Link),
+    Link(&'a Link),
 }
 
 #[derive(Template)]
@@ -59,7 +59,7 @@ impl Draft {
                 Block::Heading(heading) => underlined(heading, "-"),
                 Block::Text(pairs) => lines(pairs, ""),
                 Block::Table(rows) => lines(rows, ": "),
-                Block::Button(label, href) | Block::Link(label, href) => format!("{label}:\n{href}"),
+                Block::Button(link) | Block::Link(link) => format!("{}:\n{}", link.label, link.href),
             };
             text += &content;
             text += if matches!(block, Block::Heading(_)) { "\n" } else { "\n\n" };
@@ -71,8 +71,8 @@ impl Draft {
         let has_greeting = self.paragraphs.first().is_some_and(|first| first.ends_with(','));
         let (opening, rest) = self.paragraphs.split_at(self.paragraphs.len().min(1 + usize::from(has_greeting)));
         let mut blocks: Vec<Block<'_>> = opening.iter().flat_map(|paragraph| parse(paragraph, &self.home)).collect();
-        blocks.push(Block::Button(self.link.0, &self.link.1));
-        blocks.extend(self.second_link.iter().map(|(label, href)| Block::Link(label, href)));
+        blocks.push(Block::Button(&self.link));
+        blocks.extend(self.second_link.iter().map(Block::Link));
         blocks.extend(rest.iter().flat_map(|paragraph| parse(paragraph, &self.home)));
         for (title, paragraphs) in &self.appendices {
             blocks.push(Block::Title(title));
@@ -139,7 +139,7 @@ mod tests {
         let draft = Draft {
             paragraphs: ["Dear <Ada>,", "Thank you.", "# Books\n1 × Emma\t€9"].map(String::from).into(),
             appendices: vec![("Terms", legal_text::paragraphs("## Prices\nThey include tax."))],
-            ..Draft::new(&ShopSettings::default(), text::ENGLISH, "Order", ("Your order", "/orders/1"))
+            ..Draft::new(&ShopSettings::default(), text::ENGLISH, "Order", Link::new("/orders/1", "Your order"))
         };
         let expected = "Dear <Ada>,\n\nThank you.\n\nYour order:\n/orders/1\n\nBooks\n-----\n1 × Emma: €9\n\n\
             Terms\n=====\n\nPrices\n------\nThey include tax.\n\n-- \nBookend\n";

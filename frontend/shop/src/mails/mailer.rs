@@ -13,7 +13,7 @@ use mail::{Cause, Connection, Letter, SendError, ServerError, Stage};
 use serve::clock;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-use text::Texts;
+use text::{Link, Texts};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -77,7 +77,7 @@ impl Mailer {
         self.send(test_mail(&self.settings.current(), texts, to)).await
     }
 
-    /// Sends a mail to the shop itself, in its language and without a rate limit. `link` is a label and a path.
+    /// Sends a mail to the shop itself, in its language and without a rate limit. `link` has a path in the shop.
     ///
     /// # Errors
     /// Why the server did not accept it. A retry with the same `id` is the same mail.
@@ -86,7 +86,7 @@ impl Mailer {
         id: &str,
         subject: &str,
         paragraphs: Vec<String>,
-        link: (&'static str, &str),
+        link: Link,
     ) -> Result<(), SendError> {
         let settings = self.settings.current();
         let draft = Draft { paragraphs, ..Draft::new(&settings, settings.language().texts(), subject, link) };

@@ -3,16 +3,16 @@
 use super::Draft;
 use super::typed_text::{has_link, without_links};
 use crate::customers::one_line;
-use crate::orders::balance::{Balance, Fact, PaymentRequest};
+use crate::orders::balance::{Balance, PaymentRequest};
 use crate::orders::packing::{lapses_uncollected, last_day_to_collect};
 use crate::orders::progress::online;
 use crate::orders::{document_text, progress};
 use crate::settings::{Setting, ShopSettings, legal_text};
 use crate::totals::Totals;
-use domain::correction::RemovalReason;
 use domain::billing::Document;
 use domain::booking::Method;
 use domain::calendar::Zone;
+use domain::correction::RemovalReason;
 use domain::event::Mail;
 use domain::order::Order;
 use domain::sale::SoldLine;
@@ -21,34 +21,30 @@ use domain::{Fulfilment, ItemId};
 use mail::Letter;
 use order_rules::tasks::enclosures::enclosed;
 use public_api::customer::Customer;
-use text::Texts;
+use text::{Fact, Link, MailWording, Texts};
 
-/// Returns the name of a mail in the settings, its subject, and its default text.
-pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &'static str) {
+/// Returns the name of a mail in the settings.
+const fn name_in_settings(mail: Mail) -> &'static str {
     match mail {
-        Mail::Received => ("received", texts.mails().received_subject(), texts.mails().received_text()),
-        Mail::Changed(_) | Mail::Removed(_) => {
-            ("changed", texts.mails().changed_subject(), texts.mails().changed_text())
-        }
-        Mail::Arrived => ("arrived", texts.waiting().arrived_subject(), texts.waiting().arrived_text()),
-        Mail::Postponed(_) => ("postponed", texts.waiting().postponed_subject(), texts.waiting().postponed_text()),
-        Mail::Unobtainable(_) => {
-            ("unobtainable", texts.waiting().unobtainable_subject(), texts.waiting().unobtainable_text())
-        }
-        Mail::Ready => ("ready", texts.mails().ready_subject(), texts.mails().ready_text()),
-        Mail::Sent => ("sent", texts.mails().sent_subject(), texts.mails().sent_text()),
-        Mail::Cancelled => ("cancelled", texts.mails().cancelled_subject(), texts.mails().cancelled_text()),
-        Mail::Withdrawn(_) => ("withdrawn", texts.mails().withdrawn_subject(), texts.mails().withdrawn_text()),
-        Mail::Refunded(_) => ("refunded", texts.mails().refunded_subject(), texts.mails().refunded_text()),
-        Mail::Paid(_) => ("paid", texts.mails().paid_subject(), texts.mails().paid_text()),
-        Mail::Reversed(_) => ("reversed", texts.mails().reversed_subject(), texts.mails().reversed_text()),
-        Mail::Lapsed => ("lapsed", texts.mails().lapsed_subject(), texts.mails().lapsed_text()),
-        Mail::Tracking(_) => ("tracking", texts.mails().tracking_subject(), texts.mails().tracking_text()),
-        Mail::Reminder => ("reminder", texts.mails().reminder_subject(), texts.mails().reminder_text()),
-        Mail::Uncollected => ("uncollected", texts.mails().uncollected_subject(), texts.mails().uncollected_text()),
-        Mail::Reissue(_) => ("reissue", texts.corrections().reissue_subject(), texts.corrections().reissue_text()),
-        Mail::Document(0) => ("invoice", texts.mails().invoice_subject(), texts.mails().invoice_text()),
-        Mail::Document(_) => ("credit", texts.mails().credit_subject(), texts.mails().credit_text()),
+        Mail::Received => "received",
+        Mail::Changed(_) | Mail::Removed(_) => "changed",
+        Mail::Arrived => "arrived",
+        Mail::Postponed(_) => "postponed",
+        Mail::Unobtainable(_) => "unobtainable",
+        Mail::Ready => "ready",
+        Mail::Sent => "sent",
+        Mail::Cancelled => "cancelled",
+        Mail::Withdrawn(_) => "withdrawn",
+        Mail::Refunded(_) => "refunded",
+        Mail::Paid(_) => "paid",
+        Mail::Reversed(_) => "reversed",
+        Mail::Lapsed => "lapsed",
+        Mail::Tracking(_) => "tracking",
+        Mail::Reminder => "reminder",
+        Mail::Uncollected => "uncollected",
+        Mail::Reissue(_) => "reissue",
+        Mail::Document(0) => "invoice",
+        Mail::Document(_) => "credit",
     }
 }
 
@@ -62,7 +58,8 @@ struct Opening<'a> {
 impl<'a> Opening<'a> {
     /// The owner's or the usual wording, unless an online payment makes that untrue: an unpaid order is not confirmed.
     fn new(settings: &'a ShopSettings, texts: Texts, order: &Order, mail: Mail) -> Self {
-        let (name, subject, default) = wording(texts, mail);
+        let name = name_in_settings(mail);
+        let MailWording { subject, text: default } = texts.mail_wording(mail);
         let words = texts.payments();
         let subject = if mail == Mail::Arrived && progress::awaits_payment(order) {
             texts.waiting().pay_subject()
@@ -152,11 +149,12 @@ pub(crate) fn order_mail(
     // The customer gets the terms that were valid at the time, in a form that the shop can't change later.
     let terms =
         settings.pages().filter(|page| mail == Mail::Received && matches!(page, Setting::Terms | Setting::Withdrawal));
-    let appendices = terms.map(|page| (settings.page_title(page, texts), legal_text::paragraphs(settings.text(page)))).collect();
+    let appendices =
+        terms.map(|page| (settings.page_title(page, texts), legal_text::paragraphs(settings.text(page)))).collect();
     let subject = format!("{subject}: {}", order.number.short());
-    let draft = Draft::new(settings, texts, &subject, (button, &format!("/orders/{}", order.id)));
+    let draft = Draft::new(settings, texts, &subject, Link::new(format!("/orders/{}", order.id), button));
     let tracking_link = tracking(order, mail).and_then(Tracking::link);
-    let second_link = tracking_link.map(|link| (texts.order_page().follow_parcel().to_owned(), link));
+    let second_link = tracking_link.map(|href| Link::new(href, texts.order_page().follow_parcel()));
     let id = message_id(&serde_json::json!([order.id, mail]));
     Letter { id, ..Draft { paragraphs, second_link, appendices, ..draft }.letter(customer.email_text()) }
 }

@@ -14,18 +14,7 @@ use mail::Letter;
 use order_rules::tasks::shop_mails::withdrawal;
 use public_api::customer::Customer;
 use std::sync::Arc;
-use text::Texts;
-
-/// Returns the subject of a mail to the shop, and its first sentence.
-pub const fn shop_wording(texts: Texts, mail: ShopMail) -> (&'static str, &'static str) {
-    let words = texts.shop_mails();
-    match mail {
-        ShopMail::Placed => (words.placed_subject(), words.placed_text()),
-        ShopMail::Cancelled(0) => (words.cancelled_subject(), words.cancelled_text()),
-        ShopMail::Cancelled(_) => (words.changed_subject(), words.changed_text()),
-        ShopMail::Withdrawn(_) => (words.withdrawn_subject(), words.withdrawn_text()),
-    }
-}
+use text::{Link, MailWording};
 
 /// Returns a mail to the shop. `books` has the book of each line, for the titles of an anonymous order.
 pub(crate) fn shop_mail(
@@ -37,7 +26,7 @@ pub(crate) fn shop_mail(
     mail: ShopMail,
 ) -> Letter {
     let texts = settings.language().texts();
-    let (subject, sentence) = shop_wording(texts, mail);
+    let MailWording { subject, text: sentence } = texts.shop_mail_wording(mail);
     let title = |item: ItemId| {
         let current =
             order.lines.iter().zip(books).find(|(line, _)| line.item == item).and_then(|(_, book)| book.as_ref());
@@ -70,7 +59,7 @@ pub(crate) fn shop_mail(
 
     let subject = format!("{subject}: {}", order.number.short());
     let path = format!("/desk/orders/{}", order.number);
-    let draft = Draft::new(settings, texts, &subject, (texts.shop_mails().desk_link(), &path));
+    let draft = Draft::new(settings, texts, &subject, Link::new(path, texts.shop_mails().desk_link()));
     let paragraphs = vec![sentence.into(), rows.join("\n"), facts.join("\n")];
     let id = message_id(&serde_json::json!([order.id, "shop", mail]));
     Letter { id, ..Draft { paragraphs, ..draft }.letter(settings.text(Setting::Email)) }

@@ -8,14 +8,7 @@ use domain::billing::Document;
 use domain::calendar::Date;
 use domain::order::Order;
 use order_rules::advance_payment;
-use text::Texts;
-
-/// A value with its label. The value may contain line breaks.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fact {
-    pub label: &'static str,
-    pub value: String,
-}
+use text::{Fact, Texts};
 
 /// The way from an order's total to what is open. Amounts of zero are omitted.
 pub struct Balance {

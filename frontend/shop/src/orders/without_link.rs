@@ -77,7 +77,11 @@ impl OrderService {
     }
 
     /// Records the withdrawal from a whole order. It cancels nothing, so a stranger who guesses right does no lasting harm.
-    pub async fn withdraw_without_link(&self, details: &GuestDetails, texts: Texts) -> Result<WithdrawalOutcome, Problem> {
+    pub async fn withdraw_without_link(
+        &self,
+        details: &GuestDetails,
+        texts: Texts,
+    ) -> Result<WithdrawalOutcome, Problem> {
         let settings = self.settings.loaded().await?;
         let found = self.find(details).await?;
         let named = found.as_ref().filter(|found| found.has_name(&details.name));

@@ -12,8 +12,10 @@ use shop::Shop;
 use shop::accounts::AccountError;
 use shop::privacy::{Deletion, delete_account, export_account};
 use shop::session::Session;
+use text::Link;
 use web::dialog::{Choices, Dialog, Input};
 use web::failure::PageRefusal;
+use web::field::Choice;
 use web::form_error::Error;
 use web::page::{no_store, see_other, status_of};
 use web::visitor;
@@ -57,11 +59,11 @@ fn delete_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog 
         }),
         choices: Some(Choices {
             legend: texts.layout().lists(),
-            options: vec![("lists".into(), texts.accounts().delete_lists().into())],
+            options: vec![Choice::new("lists", texts.accounts().delete_lists())],
             are_checked: false,
         }),
         button: texts.accounts().delete_button().into(),
-        ..Dialog::new(request, texts.accounts().delete(), ("/account", texts.accounts().title()))
+        ..Dialog::new(request, texts.accounts().delete(), Link::new("/account", texts.accounts().title()))
             .with_session(shop, session)
     }
 }

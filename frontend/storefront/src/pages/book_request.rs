@@ -12,7 +12,7 @@ use serve::input::{Form, parse_pairs};
 use shop::Shop;
 use shop::mails::{BookRequest, BookRequestError};
 use shop::session::Session;
-use text::Texts;
+use text::{Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::form_error::Error;
@@ -116,7 +116,8 @@ pub(super) async fn send(
         Err(error) => (StatusCode::UNPROCESSABLE_ENTITY, error),
         Ok(book_request) => match shop.mailer.send_book_request(&book_request, &page.frame.shop, from).await {
             Ok(()) => {
-                let dialog = Dialog::new(&request, texts.search().request_sent(), ("/", texts.layout().home()));
+                let dialog =
+                    Dialog::new(&request, texts.search().request_sent(), Link::new("/", texts.layout().home()));
                 let paragraphs =
                     vec![texts.search().request_sent_text(&book_request.book, book_request.email.as_str())];
                 return Ok(Dialog { paragraphs, ..dialog.with_session(&shop, &session) }.show());

@@ -57,8 +57,14 @@ pub(super) struct Notice {
     from: Option<LocalPath>,
     /// The titles that were in both merged carts, as the address names them.
     joined: String,
-    /// The titles that a refilled cart lacks, each with the reason.
-    missing: Vec<(String, String)>,
+    /// The titles that a refilled cart lacks.
+    missing: Vec<MissingBook>,
+}
+
+#[derive(Debug)]
+struct MissingBook {
+    title: String,
+    reason: String,
 }
 
 /// The undo button: a form that restores the former number of copies.
@@ -391,7 +397,7 @@ async fn refill_notice(shop: &Shop, texts: Texts, cart: &Cart, short: &str) -> N
             None | Some(0) => texts.payments().no_longer_available().to_owned(),
             Some(left) => texts.checkout().only_left(left),
         };
-        (title_of(shop, texts, item).await, reason)
+        MissingBook { title: title_of(shop, texts, item).await, reason }
     };
     let items = short.split('.').filter_map(|item| item.parse::<ItemId>().ok()).take(Basket::MAX_LINES);
     let missing = join_all(items.map(describe)).await;

@@ -3,7 +3,7 @@
 use super::book_request::RequestForm;
 use super::form::Visit;
 use super::listing::{Chosen, Listing, ListingPage};
-use super::{Link, author_href, series_href};
+use super::{author_href, series_href};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -12,7 +12,7 @@ use domain::work::{author_key, name_words, title_key, without_volume};
 use domain::{ItemState, Problem};
 use shop::Shop;
 use shop::mails::BookRequest;
-use text::Texts;
+use text::{Link, Texts};
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::visitor;
@@ -70,7 +70,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         found.named = titles.first().and_then(|best| named_page(texts, words, best.book.state()));
         found.request_form = (!query.is_empty() && BookRequest::is_offered(&found.frame.shop))
             .then(|| RequestForm::new(&shop, &visit.session, query));
-        found.meant = results.meant.map(|words| Link { href: chosen.asking(&words).href(), text: words });
+        found.meant = results.meant.map(|words| Link { href: chosen.asking(&words).href(), label: words });
         (found.partial, found.unknown) = (results.partial, results.unknown);
     }
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &found)))
@@ -84,11 +84,11 @@ fn named_page(texts: Texts, words: &str, best: &ItemState) -> Option<Link> {
     }
     let typed = title_key(words);
     if [&typed, without_volume(&typed)].contains(&title_key(series).as_str()) {
-        return Some(Link { href: series_href(series), text: texts.book().whole_series(series) });
+        return Some(Link { href: series_href(series), label: texts.book().whole_series(series) });
     }
     let is_named = |name: &&str| {
         let parts = name_words(name);
         (0..parts.len()).any(|first| parts[first..].concat() == person)
     };
-    best.author_names().find(is_named).map(|name| Link { href: author_href(name), text: texts.book().all_by(name) })
+    best.author_names().find(is_named).map(|name| Link { href: author_href(name), label: texts.book().all_by(name) })
 }

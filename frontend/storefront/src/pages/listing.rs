@@ -6,12 +6,12 @@ mod choices;
 
 pub(super) use choices::{Chosen, ListingPage, PAGE};
 
-use super::Link;
 use super::card::Card;
 use askama::Template;
 use choices::{Facet, Sorting};
 use shop::Shop;
 use shop::browse::{Results, Title};
+use text::Link;
 use web::page::Frame;
 
 #[derive(Default)]
@@ -41,7 +41,7 @@ impl Listing {
     pub(super) fn new(shop: &Shop, frame: &Frame, chosen: &Chosen, results: &Results, titles: &[Title]) -> Self {
         let texts = frame.texts;
         let unfiltered = (results.total == 0 && results.unfiltered > 0 && chosen.first_page() != chosen.unfiltered())
-            .then(|| Link { href: chosen.unfiltered().href(), text: texts.search().clear_filters().into() });
+            .then(|| Link { href: chosen.unfiltered().href(), label: texts.search().clear_filters().into() });
         Self {
             total: texts.titles(results.total),
             facets: choices::facets(texts, chosen, &results.facets, &shop.currency),

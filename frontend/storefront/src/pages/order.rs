@@ -21,13 +21,13 @@ use online::{Arrival, PaymentStage};
 use order_rules::{advance_payment, online_payment};
 use public_api::customer::Customer;
 use shop::Shop;
-use shop::orders::balance::{Balance, Fact, PaymentRequest};
+use shop::orders::balance::{Balance, PaymentRequest};
 use shop::orders::progress::online::{is_abandoned, is_test, money_notes};
 use shop::orders::progress::{self, Milestone};
 use shop::settings::{Setting, ShopSettings};
 use shop::totals::Totals;
-use text::Texts;
 use text::formats::Moment;
+use text::{Fact, Link, Texts};
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
 use web::page::{Frame, cover_href, private_page};
@@ -90,8 +90,8 @@ struct OrderPage {
     has_later_order: bool,
     /// Where the books and the mails go.
     details: Vec<Fact>,
-    /// The addresses and labels of the documents, and of what the customer can do.
-    links: Vec<(String, String)>,
+    /// The links to the documents, and to what the customer can do.
+    links: Vec<Link>,
 }
 
 pub(super) async fn order(
@@ -227,16 +227,16 @@ fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Optio
     facts
 }
 
-fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, String)> {
+fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<Link> {
     let (texts, base) = (visitor::texts(request), format!("/orders/{}", order.id));
     let mut links = document::links(texts, order, &base);
     for id in order.second_orders().filter(|_| !order.has_event(&EventKind::Erased)) {
         let label = if id == order.later_id() { texts.waiting().later_link() } else { texts.waiting().second_order() };
-        links.push((format!("/orders/{id}"), label.into()));
+        links.push(Link::new(format!("/orders/{id}"), label));
     }
     for (undo, path) in [(Undo::Cancel, "cancel"), (Undo::Withdraw, "withdraw")] {
         if !undo.books(shop, request, order).is_empty() {
-            links.push((format!("{base}/{path}"), undo.title(shop, texts, order).into()));
+            links.push(Link::new(format!("{base}/{path}"), undo.title(shop, texts, order)));
         }
     }
     links

@@ -8,7 +8,8 @@ use actix_web::{HttpRequest, HttpResponse};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
-use shop::orders::without_link::{LinkOutcome, GuestDetails, WithdrawalOutcome};
+use shop::orders::without_link::{GuestDetails, LinkOutcome, WithdrawalOutcome};
+use text::Link;
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::form_error::Error;
@@ -105,6 +106,6 @@ async fn not_found(shop: &Data<Shop>, request: &HttpRequest, form: LookupForm) -
 }
 
 fn notice(request: &HttpRequest, title: &str, text: String) -> HttpResponse {
-    let back = ("/orders", visitor::texts(request).layout().your_orders());
+    let back = Link::new("/orders", visitor::texts(request).layout().your_orders());
     Dialog { paragraphs: vec![text], ..Dialog::new(request, title, back) }.show()
 }

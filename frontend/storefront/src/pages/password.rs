@@ -11,6 +11,7 @@ use serve::input::Form;
 use shop::Shop;
 use shop::accounts::AccountError;
 use shop::session::Session;
+use text::Link;
 use web::dialog::{Dialog, Input};
 use web::failure::PageRefusal;
 use web::form_error::Error;
@@ -29,7 +30,7 @@ fn notice(shop: &Shop, request: &HttpRequest, session: &Session, text: &str) -> 
     let texts = visitor::texts(request);
     Dialog {
         paragraphs: vec![text.into()],
-        ..Dialog::new(request, texts.accounts().forgot_password(), ("/sign-in", texts.layout().sign_in()))
+        ..Dialog::new(request, texts.accounts().forgot_password(), Link::new("/sign-in", texts.layout().sign_in()))
             .with_session(shop, session)
     }
 }
@@ -102,8 +103,12 @@ fn reset_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog {
             value: String::new(),
         }),
         button: texts.accounts().change_password_button().into(),
-        ..Dialog::new(request, texts.accounts().reset_password(), ("/password", texts.accounts().forgot_password()))
-            .with_session(shop, session)
+        ..Dialog::new(
+            request,
+            texts.accounts().reset_password(),
+            Link::new("/password", texts.accounts().forgot_password()),
+        )
+        .with_session(shop, session)
     }
 }
 

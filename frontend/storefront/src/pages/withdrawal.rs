@@ -15,8 +15,8 @@ use shop::orders::progress::online::refund_outlook;
 use shop::orders::withdrawals::{
     cancellable_copies, is_past_cancelling, with_other_delivery_price, withdrawable_copies,
 };
-use shop::totals::Totals;
-use text::Texts;
+use shop::totals::{Totals, TotalsRow};
+use text::{Link, Texts};
 use web::copies_form::{CopiesField, keep_value, parse_remainders, value};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
@@ -162,10 +162,13 @@ impl Undo {
         let title = self.title(shop, texts, order);
         let (hint, button) = match self {
             Self::Cancel => (texts.withdrawal().cancel_hint(), texts.withdrawal().cancel_button()),
-            Self::Withdraw => (texts.withdrawal().declaration_for_books(), shop.settings.current().withdrawal_wording(texts).button),
+            Self::Withdraw => {
+                (texts.withdrawal().declaration_for_books(), shop.settings.current().withdrawal_wording(texts).button)
+            }
         };
         let refund = refund_outlook(texts, order).map(String::from);
-        let dialog = Dialog::new(request, title, (&format!("/orders/{}", order.id), texts.orders().back_to_order()));
+        let dialog =
+            Dialog::new(request, title, Link::new(format!("/orders/{}", order.id), texts.orders().back_to_order()));
         if books.is_empty() {
             return Dialog { paragraphs: vec![self.refusal(request).into()], ..dialog };
         }
@@ -221,9 +224,10 @@ async fn ask_about_delivery(
         texts.withdrawal().delivery_changes(&new_price, money(old_price.cents().into()))
     };
     let lines = OrderLine::open(shop, texts, changed).await;
-    let mut amounts: Vec<_> = lines.into_iter().map(|line| (line.counted(), line.sum)).collect();
+    let mut amounts: Vec<_> =
+        lines.into_iter().map(|line| TotalsRow { label: line.counted(), amount: line.sum }).collect();
     let totals = Totals::from_order(texts, &shop.currency, changed);
-    amounts.extend(totals.parts.into_iter().chain([totals.total]).map(|row| (row.label, row.amount)));
+    amounts.extend(totals.parts.into_iter().chain([totals.total]));
     let fields = chosen.iter().map(|remainder| ("keep", keep_value(*remainder)));
     let back = format!("/orders/{}", order.id);
     let dialog = Dialog {
@@ -231,7 +235,7 @@ async fn ask_about_delivery(
         amounts,
         hidden: fields.chain([("total", changed.total_cents().to_string())]).collect(),
         button: texts.withdrawal().cancel_for_total(money(changed.total_cents())),
-        ..Dialog::new(request, texts.withdrawal().delivery_title(), (&back, texts.withdrawal().keep_order()))
+        ..Dialog::new(request, texts.withdrawal().delivery_title(), Link::new(back, texts.withdrawal().keep_order()))
     };
     private_page(StatusCode::CONFLICT, &dialog)
 }

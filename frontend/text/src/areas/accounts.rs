@@ -23,7 +23,9 @@ texts! {
         no_account: en "No account yet?", de "Noch kein Konto?";
         signed_out: en "You’ve been signed out.", de "Sie wurden abgemeldet.";
         title: en "Your account", de "Ihr Konto";
-        signed_in_as: en ["You’re signed in as ", "."], de ["Sie sind angemeldet als ", "."];
+        signed_in_as:
+            en { before: "You’re signed in as ", after: "." },
+            de { before: "Sie sind angemeldet als ", after: "." };
         sign_out: en "Sign out", de "Abmelden";
         change_password_title: en "Change password", de "Passwort ändern";
         current_password: en "Current password", de "Aktuelles Passwort";

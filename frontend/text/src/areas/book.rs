@@ -22,7 +22,9 @@ texts! {
             en "We can’t confirm our stock of this book right now. You can still try to buy it, or come back in a moment.",
             de "Wir können den Bestand dieses Buches gerade nicht bestätigen. Sie können den Kauf trotzdem versuchen oder gleich noch einmal vorbeischauen.";
         all_sold: en "We’ve sold all our copies.", de "Alle Exemplare sind verkauft.";
-        more_in_topic: en ["See more books in ", "."], de ["Weitere Bücher gibt es unter ", "."];
+        more_in_topic:
+            en { before: "See more books in ", after: "." },
+            de { before: "Weitere Bücher gibt es unter ", after: "." };
         add_to_list: en "Add to a list", de "Auf eine Liste setzen";
         related: en "You may also like", de "Das könnte Ihnen auch gefallen";
         volume(number): en "Book {number}", de "Band {number}";

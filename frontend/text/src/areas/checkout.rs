@@ -90,16 +90,18 @@ texts! {
         update_failed:
             en "We couldn’t update your total. If it has changed, we’ll show you before your order is placed.",
             de "Die Summe ließ sich nicht aktualisieren. Falls sie sich geändert hat, zeigen wir Ihnen das, bevor die Bestellung aufgegeben wird.";
-        terms_apply: en ["Our ", "terms", " apply."], de ["Es gelten unsere ", "AGB", "."];
+        terms_apply:
+            en { before: "Our ", marked: "terms", after: " apply." },
+            de { before: "Es gelten unsere ", marked: "AGB", after: "." };
         see_withdrawal:
-            en ["See our ", "returns and cancellations policy", "."],
-            de ["Bitte beachten Sie unsere Hinweise zu ", "Rückgabe und Stornierung", "."];
+            en { before: "See our ", marked: "returns and cancellations policy", after: "." },
+            de { before: "Bitte beachten Sie unsere Hinweise zu ", marked: "Rückgabe und Stornierung", after: "." };
         see_eu_withdrawal:
-            en ["Please note your ", "right of withdrawal", "."],
-            de ["Bitte beachten Sie Ihr ", "Widerrufsrecht", "."];
+            en { before: "Please note your ", marked: "right of withdrawal", after: "." },
+            de { before: "Bitte beachten Sie Ihr ", marked: "Widerrufsrecht", after: "." };
         see_privacy:
-            en ["Our ", "privacy notice", " explains how we use your data."],
-            de ["Wie wir Ihre Daten nutzen, steht in der ", "Datenschutzerklärung", "."];
+            en { before: "Our ", marked: "privacy notice", after: " explains how we use your data." },
+            de { before: "Wie wir Ihre Daten nutzen, steht in der ", marked: "Datenschutzerklärung", after: "." };
         place_order(total): en "Place order ({total} to pay)", de "Zahlungspflichtig bestellen: {total}";
         order_anyway(total):
             en "Place order anyway ({total} to pay)",
@@ -111,8 +113,8 @@ texts! {
             en "Sales tax is added at checkout, where applicable.",
             de "Falls Verkaufssteuer anfällt, kommt sie an der Kasse hinzu.";
         plus_delivery:
-            en ["Plus ", "delivery costs", " unless you collect."],
-            de ["Bei Lieferung zzgl. ", "Versandkosten", "."];
+            en { before: "Plus ", marked: "delivery costs", after: " unless you collect." },
+            de { before: "Bei Lieferung zzgl. ", marked: "Versandkosten", after: "." };
         destination: en "Delivery to", de "Lieferung nach";
         price_per_order: en "Price per order", de "Preis je Bestellung";
         price_from(price, total): en "{price} on orders of {total} or more", de "{price} ab {total} Warenwert";

@@ -79,8 +79,16 @@ texts! {
         picks: en "Staff picks", de "Empfehlungen";
         about: en "About page", de "Seite „Über uns“";
         pages_hint:
-            en ["You’ll find staff picks, the About page and the other sections of the home page under ", "Pages", "."],
-            de ["Die Empfehlungen, die Seite „Über uns“ und die weiteren Bereiche der Startseite finden Sie unter ", "Seiten", "."];
+            en {
+                before: "You’ll find staff picks, the About page and the other sections of the home page under ",
+                marked: "Pages",
+                after: ".",
+            },
+            de {
+                before: "Die Empfehlungen, die Seite „Über uns“ und die weiteren Bereiche der Startseite finden Sie unter ",
+                marked: "Seiten",
+                after: ".",
+            };
 
         photo: en "Photo", de "Foto";
         photo_help:

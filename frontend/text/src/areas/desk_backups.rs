@@ -32,11 +32,11 @@ texts! {
             en "None. The shop isn’t backed up automatically.",
             de "Keiner. Der Shop wird nicht automatisch gesichert.";
         schedule_hint:
-            en ["For a daily backup, add the line ", " to the env.cfg file on the shop’s server."],
-            de [
-                "Für eine tägliche Sicherung tragen Sie die Zeile ",
-                " in die Datei env.cfg auf dem Server des Shops ein.",
-            ];
+            en { before: "For a daily backup, add the line ", after: " to the env.cfg file on the shop’s server." },
+            de {
+                before: "Für eine tägliche Sicherung tragen Sie die Zeile ",
+                after: " in die Datei env.cfg auf dem Server des Shops ein.",
+            };
         next: en "Next backup", de "Nächste Sicherung";
         next_attempt: en "Next attempt", de "Nächster Versuch";
         shortly: en "In a moment", de "In Kürze";
@@ -53,11 +53,11 @@ texts! {
             de "Bewahren Sie den geheimen Schlüssel nicht auf dem Server des Shops auf. Ohne ihn lassen sich diese Sicherungen nicht wiederherstellen.";
         no_encryption: en "Off", de "Aus";
         encryption_hint:
-            en ["To encrypt new backups, set ", " in env.cfg to your public key."],
-            de [
-                "Um neue Sicherungen zu verschlüsseln, tragen Sie Ihren öffentlichen Schlüssel als ",
-                " in env.cfg ein.",
-            ];
+            en { before: "To encrypt new backups, set ", after: " in env.cfg to your public key." },
+            de {
+                before: "Um neue Sicherungen zu verschlüsseln, tragen Sie Ihren öffentlichen Schlüssel als ",
+                after: " in env.cfg ein.",
+            };
 
         stays_open: en "The shop stays open during a backup.", de "Der Shop bleibt während der Sicherung geöffnet.";
         back_up_now: en "Back up now", de "Jetzt sichern";
@@ -95,14 +95,14 @@ texts! {
                 Other: "Die neuesten {files} Sicherungen bleiben erhalten. Im Änderungsprotokoll steht, wer sie heruntergeladen hat.",
             };
         secrets_warning:
-            en [
+            en (
                 "An unencrypted file contains your whole shop, including its secret keys.",
                 "Anyone who has the file can read your customers’ data, use your email and payment accounts, and sign in as an administrator. Keep it somewhere secure, and never send it by email.",
-            ],
-            de [
+            ),
+            de (
                 "Eine unverschlüsselte Datei enthält den ganzen Shop samt allen Zugangsdaten.",
                 "Wer sie hat, kann Ihre Kundendaten lesen, Ihre Zugänge für E-Mail und Zahlung nutzen und sich als Administrator anmelden. Halten Sie sie unter Verschluss, und versenden Sie sie nie per E-Mail.",
-            ];
+            );
         incomplete:
             en "Some backups may be missing from this list. One of the shop’s servers isn’t responding, or its backup folder can’t be read.",
             de "In dieser Liste fehlen möglicherweise Sicherungen: Ein Server des Shops antwortet nicht, oder sein Sicherungsordner ist nicht lesbar.";
@@ -122,14 +122,14 @@ texts! {
         restore_commands: en "Run these commands in that folder:", de "Führen Sie dort diese Befehle aus:";
         file_placeholder: en "FILE", de "DATEI";
         restore_manual:
-            en [
-                "If the backup file’s name ends in .age, add ",
-                ", where key.txt is the file with your secret key. For details, see docs/backups.md in the manual.",
-            ],
-            de [
-                "Bei einer Sicherungsdatei mit der Endung .age ergänzen Sie ",
-                ", wobei key.txt die Datei mit Ihrem geheimen Schlüssel ist. Einzelheiten stehen im Handbuch unter docs/backups.md.",
-            ];
+            en {
+                before: "If the backup file’s name ends in .age, add ",
+                after: ", where key.txt is the file with your secret key. For details, see docs/backups.md in the manual.",
+            },
+            de {
+                before: "Bei einer Sicherungsdatei mit der Endung .age ergänzen Sie ",
+                after: ", wobei key.txt die Datei mit Ihrem geheimen Schlüssel ist. Einzelheiten stehen im Handbuch unter docs/backups.md.",
+            };
 
         confirm_hint:
             en "This step is ticked off when the off-site copy is running or you download a backup. If you back up some other way, confirm that here.",

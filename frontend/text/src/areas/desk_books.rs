@@ -236,9 +236,13 @@ texts! {
         required: en "Please fill this in.", de "Bitte ausfüllen.";
 
         sort: en "Sort by", de "Sortierung";
-        sorts:
-            en ["Latest first", "Title", "Shelf", "Lowest price", "Highest price", "Fewest copies", "Most copies"],
-            de ["Neueste zuerst", "Titel", "Regal", "Niedrigster Preis", "Höchster Preis", "Kleinster Bestand", "Größter Bestand"];
+        sort_latest: en "Latest first", de "Neueste zuerst";
+        sort_title: en "Title", de "Titel";
+        sort_shelf: en "Shelf", de "Regal";
+        sort_cheapest: en "Lowest price", de "Niedrigster Preis";
+        sort_dearest: en "Highest price", de "Höchster Preis";
+        sort_fewest_copies: en "Fewest copies", de "Kleinster Bestand";
+        sort_most_copies: en "Most copies", de "Größter Bestand";
         too_many_to_sort:
             en "A list this long can only be sorted by title or price. To sort it another way, narrow it down by search or shelf first.",
             de "Eine so lange Liste lässt sich nur nach Titel oder Preis sortieren. Für eine andere Sortierung grenzen Sie sie zuerst mit Suchbegriffen oder einem Regal ein.";

@@ -17,29 +17,41 @@ texts! {
         where_hidden: en "You can still find it under Settings.", de "Sie finden sie weiterhin in den Einstellungen.";
 
         name:
-            en ["Name and address", "Shown on your pages, emails and invoices."],
-            de ["Name und Anschrift", "Für Seiten, E-Mails und Rechnungen."];
+            en ("Name and address", "Shown on your pages, emails and invoices."),
+            de ("Name und Anschrift", "Für Seiten, E-Mails und Rechnungen.");
         country:
-            en ["Country, currency and time zone", "Choose them before your first order."],
-            de ["Land, Währung und Zeitzone", "Wählen Sie sie vor der ersten Bestellung."];
+            en ("Country, currency and time zone", "Choose them before your first order."),
+            de ("Land, Währung und Zeitzone", "Wählen Sie sie vor der ersten Bestellung.");
         samples:
-            en ["Remove the sample books", "Customers can still see them."],
-            de ["Beispielbücher entfernen", "Die Kundschaft sieht sie noch."];
+            en ("Remove the sample books", "Customers can still see them."),
+            de ("Beispielbücher entfernen", "Die Kundschaft sieht sie noch.");
         books:
-            en ["Add your books", "Import a file, or enter them one by one."],
-            de ["Eigene Bücher anlegen", "Importieren Sie eine Datei oder erfassen Sie die Bücher einzeln."];
+            en ("Add your books", "Import a file, or enter them one by one."),
+            de ("Eigene Bücher anlegen", "Importieren Sie eine Datei oder erfassen Sie die Bücher einzeln.");
         tax:
-            en ["Delivery and tax", "Your tax rates and tax number are needed for invoices."],
-            de ["Versand und Steuer", "Steuersätze und Steuernummer gehören auf jede Rechnung."];
+            en ("Delivery and tax", "Your tax rates and tax number are needed for invoices."),
+            de ("Versand und Steuer", "Steuersätze und Steuernummer gehören auf jede Rechnung.");
         payment:
-            en ["Payment methods", "Add your bank details for invoices. For online payments you need a live Stripe key; a test key doesn’t count."],
-            de ["Zahlungsarten", "Für Rechnungen brauchen Sie Ihre Bankverbindung, für Online-Zahlungen den Live-Schlüssel von Stripe. Ein Testschlüssel genügt nicht."];
+            en (
+                "Payment methods",
+                "Add your bank details for invoices. For online payments you need a live Stripe key; a test key doesn’t count.",
+            ),
+            de (
+                "Zahlungsarten",
+                "Für Rechnungen brauchen Sie Ihre Bankverbindung, für Online-Zahlungen den Live-Schlüssel von Stripe. Ein Testschlüssel genügt nicht.",
+            );
         mail:
-            en ["Email", "Without a mail server, customers won’t get order confirmations."],
-            de ["E-Mail", "Ohne Mailserver werden keine Bestellbestätigungen verschickt."];
+            en ("Email", "Without a mail server, customers won’t get order confirmations."),
+            de ("E-Mail", "Ohne Mailserver werden keine Bestellbestätigungen verschickt.");
         outside_mail:
-            en ["Send a test email to an outside address", "Gmail and other providers may reject your emails or mark them as spam."],
-            de ["Test-E-Mail an eine externe Adresse senden", "Gmail und andere Anbieter können Ihre E-Mails ablehnen oder als Spam einstufen."];
+            en (
+                "Send a test email to an outside address",
+                "Gmail and other providers may reject your emails or mark them as spam.",
+            ),
+            de (
+                "Test-E-Mail an eine externe Adresse senden",
+                "Gmail und andere Anbieter können Ihre E-Mails ablehnen oder als Spam einstufen.",
+            );
         outside_reason:
             en "Large providers such as Gmail and Outlook only accept emails from senders they can verify. Send a test email to an address you have with one of them to see what your customers will get.",
             de "Große Anbieter nehmen nur E-Mails an, deren Absender sie prüfen können. Senden Sie eine an ein eigenes Postfach bei einem solchen Anbieter, etwa Gmail oder GMX, um zu sehen, was bei Ihrer Kundschaft ankommt.";
@@ -58,33 +70,54 @@ texts! {
             de "Landet die E-Mail im Spam-Ordner oder ist sie nach zehn Minuten noch nicht da, fehlen Ihrer Domain wahrscheinlich die SPF- und DKIM-Einträge. Fragen Sie Ihren E-Mail-Anbieter nach beiden, tragen Sie sie dort ein, wo Sie Ihre Domain verwalten, und versuchen Sie es erneut. Eine Anleitung finden Sie im Handbuch unter „Email“.";
         has_arrived: en "It arrived in my inbox", de "Sie ist im Posteingang angekommen";
         legal:
-            en ["Legal texts", "Legal notice, terms, privacy policy and returns policy."],
-            de ["Rechtstexte", "Impressum, AGB, Datenschutz und Widerruf."];
+            en ("Legal texts", "Legal notice, terms, privacy policy and returns policy."),
+            de ("Rechtstexte", "Impressum, AGB, Datenschutz und Widerruf.");
         logo:
-            en ["Add your logo", "Shown in the shop, in emails and on invoices."],
-            de ["Logo hochladen", "Für Shop, E-Mails und Rechnungen."];
+            en ("Add your logo", "Shown in the shop, in emails and on invoices."),
+            de ("Logo hochladen", "Für Shop, E-Mails und Rechnungen.");
         purchases:
-            en ["Turn off anonymous API orders", "At the moment, any program can reserve books without giving a customer’s name."],
-            de ["Anonyme API-Bestellungen sperren", "Derzeit kann jedes Programm Bücher reservieren, ohne einen Kundennamen anzugeben."];
+            en (
+                "Turn off anonymous API orders",
+                "At the moment, any program can reserve books without giving a customer’s name.",
+            ),
+            de (
+                "Anonyme API-Bestellungen sperren",
+                "Derzeit kann jedes Programm Bücher reservieren, ohne einen Kundennamen anzugeben.",
+            );
         backups:
-            en ["Set up backups", "Without an off-site copy, losing the server means losing the shop."],
-            de ["Datensicherung einrichten", "Ohne externe Sicherung geht mit dem Server auch der Shop verloren."];
+            en ("Set up backups", "Without an off-site copy, losing the server means losing the shop."),
+            de ("Datensicherung einrichten", "Ohne externe Sicherung geht mit dem Server auch der Shop verloren.");
 
         invoice:
-            en ["Choose who can pay by invoice", "At the moment, anyone can get their books first and pay later. You can limit this to orders entered by staff."],
-            de ["Wer darf auf Rechnung kaufen?", "Bisher bekommen auch Fremde erst die Bücher und zahlen später. Sie können das auf Bestellungen beschränken, die Ihr Team erfasst."];
+            en (
+                "Choose who can pay by invoice",
+                "At the moment, anyone can get their books first and pay later. You can limit this to orders entered by staff.",
+            ),
+            de (
+                "Wer darf auf Rechnung kaufen?",
+                "Bisher bekommen auch Fremde erst die Bücher und zahlen später. Sie können das auf Bestellungen beschränken, die Ihr Team erfasst.",
+            );
 
         delivery_time:
-            en ["Set your delivery times", "Customers must be told before they order, including those abroad."],
-            de ["Lieferzeit angeben", "Ihre Kundschaft muss sie vor der Bestellung erfahren, auch bei Lieferungen ins Ausland."];
+            en ("Set your delivery times", "Customers must be told before they order, including those abroad."),
+            de (
+                "Lieferzeit angeben",
+                "Ihre Kundschaft muss sie vor der Bestellung erfahren, auch bei Lieferungen ins Ausland.",
+            );
         register:
-            en ["Add your company details", "Your registration and directors must appear on invoices and emails. Skip this if you aren’t in a commercial register."],
-            de ["Register und Geschäftsführung angeben", "Diese Angaben gehören auf Rechnungen und in E-Mails. Ohne Eintrag im Handelsregister können Sie den Schritt überspringen."];
+            en (
+                "Add your company details",
+                "Your registration and directors must appear on invoices and emails. Skip this if you aren’t in a commercial register.",
+            ),
+            de (
+                "Register und Geschäftsführung angeben",
+                "Diese Angaben gehören auf Rechnungen und in E-Mails. Ohne Eintrag im Handelsregister können Sie den Schritt überspringen.",
+            );
         guarantee:
-            en ["Upload the legal guarantee notice", "Every shop in the EU must display the official notice."],
-            de ["Mitteilung zur Gewährleistung hochladen", "Jeder Shop in der EU muss die amtliche Mitteilung zeigen."];
+            en ("Upload the legal guarantee notice", "Every shop in the EU must display the official notice."),
+            de ("Mitteilung zur Gewährleistung hochladen", "Jeder Shop in der EU muss die amtliche Mitteilung zeigen.");
         manufacturer:
-            en ["Add publishers’ addresses", "Each book’s page must show its manufacturer."],
-            de ["Anschriften der Verlage eintragen", "Bei jedem Buch muss der Hersteller angegeben sein."];
+            en ("Add publishers’ addresses", "Each book’s page must show its manufacturer."),
+            de ("Anschriften der Verlage eintragen", "Bei jedem Buch muss der Hersteller angegeben sein.");
     }
 }

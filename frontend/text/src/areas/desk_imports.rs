@@ -14,15 +14,19 @@ texts! {
         other_systems:
             en "Exports from Shopify, WooCommerce, Square, AbeBooks and others work as they are, and so do ONIX 3 files.",
             de "Exporte aus Shopify, WooCommerce, Square, AbeBooks und anderen Systemen können Sie unverändert hochladen, ebenso ONIX-3-Dateien.";
-        example_columns:
-            en ["ISBN", "Title", "Author", "Price", "Copies", "Topic", "Shelf"],
-            de ["ISBN", "Titel", "Autor", "Preis", "Bestand", "Thema", "Regal"];
-        first_example:
-            en ["The Lighthouse Ledger", "Erika Example", "fiction / crime"],
-            de ["Das Buch des Leuchtturmwärters", "Erika Beispiel", "Belletristik / Krimi"];
-        second_example:
-            en ["Soup for Astronomers", "Sam Sample", "cooking"],
-            de ["Suppe für Sterngucker", "Max Muster", "Kochen"];
+        example_isbn_column: en "ISBN", de "ISBN";
+        example_title_column: en "Title", de "Titel";
+        example_author_column: en "Author", de "Autor";
+        example_price_column: en "Price", de "Preis";
+        example_copies_column: en "Copies", de "Bestand";
+        example_topic_column: en "Topic", de "Thema";
+        example_shelf_column: en "Shelf", de "Regal";
+        first_example_title: en "The Lighthouse Ledger", de "Das Buch des Leuchtturmwärters";
+        first_example_author: en "Erika Example", de "Erika Beispiel";
+        first_example_topic: en "fiction / crime", de "Belletristik / Krimi";
+        second_example_title: en "Soup for Astronomers", de "Suppe für Sterngucker";
+        second_example_author: en "Sam Sample", de "Max Muster";
+        second_example_topic: en "cooking", de "Kochen";
         upload: en "Upload the file", de "Laden Sie die Datei hoch";
         upload_hint:
             en "The file is checked first, so you can see what would change before you confirm the import.",

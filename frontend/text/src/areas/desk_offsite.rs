@@ -41,14 +41,14 @@ texts! {
             en "The bucket is set in the env.cfg file on the shop’s server.",
             de "Der Bucket ist in der Datei env.cfg auf dem Server des Shops eingetragen.";
         lacks_key:
-            en [
-                "A bucket is set in the env.cfg file, but nothing is being copied yet. To start copying, run ",
-                " on the shop’s server.",
-            ],
-            de [
-                "In der Datei env.cfg ist ein Bucket eingetragen, aber es wird noch nichts gesichert. Um die Sicherung zu starten, führen Sie ",
-                " auf dem Server des Shops aus.",
-            ];
+            en {
+                before: "A bucket is set in the env.cfg file, but nothing is being copied yet. To start copying, run ",
+                after: " on the shop’s server.",
+            },
+            de {
+                before: "In der Datei env.cfg ist ein Bucket eingetragen, aber es wird noch nichts gesichert. Um die Sicherung zu starten, führen Sie ",
+                after: " auf dem Server des Shops aus.",
+            };
         only_in_env_cfg:
             en "This shop’s backups are encrypted with a key that belongs to the person who runs your server. Ask them to set up the off-site copy in the env.cfg file.",
             de "Die Sicherungen dieses Shops sind mit einem Schlüssel Ihrer Serverbetreuung verschlüsselt. Bitten Sie sie, die externe Sicherung in der Datei env.cfg einzurichten.";

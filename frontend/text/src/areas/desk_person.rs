@@ -47,9 +47,10 @@ texts! {
             de "Ob diese Person weitere Bestellungen hat, lässt sich gerade nicht prüfen.";
 
         as_json: en "As JSON", de "Als JSON";
-        file_headings:
-            en ["the data we hold about your orders", "The complete record, in machine-readable form:"],
-            de ["die Daten, die wir zu Ihren Bestellungen speichern", "Der vollständige Datensatz in maschinenlesbarer Form:"];
+        file_title: en "the data we hold about your orders", de "die Daten, die wir zu Ihren Bestellungen speichern";
+        file_record_heading:
+            en "The complete record, in machine-readable form:",
+            de "Der vollständige Datensatz in maschinenlesbarer Form:";
 
         has_account(email):
             en "{email} has an account in your shop, with a cart, lists and orders.",

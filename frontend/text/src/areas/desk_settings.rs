@@ -15,27 +15,34 @@ texts! {
         tokens_title: en "API tokens", de "API-Tokens";
         checklist_title: en "Checklist", de "Checkliste";
 
-        shop_section:
-            en ["These details appear on the shop’s pages, in emails and on invoices. Customers collect their books from this address.", "Save shop details"],
-            de ["Diese Angaben erscheinen im Shop, in E-Mails und auf Rechnungen. An dieser Anschrift holt Ihre Kundschaft die Bücher ab.", "Angaben speichern"];
-        delivery_section:
-            en ["Add a row for each country you deliver to, and an extra row if you charge a different price for larger orders. Collection from the shop is always free.", "Save delivery settings"],
-            de ["Legen Sie für jedes Land, in das Sie liefern, eine Zeile an, und eine weitere, wenn für größere Bestellungen andere Versandkosten gelten. Die Abholung ist immer kostenlos.", "Versandangaben speichern"];
-        tax_section:
-            en ["Delivery is taxed in proportion to the goods. If your prices include tax, your own country’s rates apply to any country that isn’t listed. When a rate changes, add a row with its start date.", "Save tax settings"],
-            de ["Der Versand wird anteilig wie die Waren besteuert. Bei Bruttopreisen gelten für nicht aufgeführte Länder die Sätze Ihres Landes. Ändert sich ein Satz, ergänzen Sie eine Zeile mit dem Stichtag.", "Steuerangaben speichern"];
-        payment_section:
-            en ["The payment methods you offer. Customers see your bank details when they need to pay by bank transfer.", "Save payment settings"],
-            de ["Die Zahlungsarten, die Sie anbieten. Wer per Überweisung zahlt, sieht Ihre Bankverbindung.", "Zahlungsarten speichern"];
-        orders_section:
-            en ["How long you hold packed orders, which notifications you get, and who can order. Reminder and cancellation settings apply to new orders.", "Save order settings"],
-            de ["Wie lange Sie gepackte Bücher zurücklegen, worüber Sie benachrichtigt werden und wer bestellen darf. Erinnerung und Stornierung gelten für neue Bestellungen.", "Einstellungen speichern"];
-        mail_section:
-            en ["The mail server that sends confirmations and invoices. Your email provider can give you the details. If you add your own text, it replaces the first paragraph of that email.", "Save email settings"],
-            de ["Der Mailserver, der Bestätigungen und Rechnungen versendet. Die Zugangsdaten erhalten Sie von Ihrem E-Mail-Anbieter. Ein eigener Text ersetzt den ersten Absatz der jeweiligen E-Mail.", "E-Mail-Einstellungen speichern"];
-        legal_section:
-            en ["Each text gets its own page and a link in the footer. Ask your legal adviser to check them.", "Save legal texts"],
-            de ["Jeder Text erhält eine eigene Seite und einen Link in der Fußzeile. Lassen Sie die Texte rechtlich prüfen.", "Rechtstexte speichern"];
+        shop_intro:
+            en "These details appear on the shop’s pages, in emails and on invoices. Customers collect their books from this address.",
+            de "Diese Angaben erscheinen im Shop, in E-Mails und auf Rechnungen. An dieser Anschrift holt Ihre Kundschaft die Bücher ab.";
+        save_shop: en "Save shop details", de "Angaben speichern";
+        delivery_intro:
+            en "Add a row for each country you deliver to, and an extra row if you charge a different price for larger orders. Collection from the shop is always free.",
+            de "Legen Sie für jedes Land, in das Sie liefern, eine Zeile an, und eine weitere, wenn für größere Bestellungen andere Versandkosten gelten. Die Abholung ist immer kostenlos.";
+        save_delivery: en "Save delivery settings", de "Versandangaben speichern";
+        tax_intro:
+            en "Delivery is taxed in proportion to the goods. If your prices include tax, your own country’s rates apply to any country that isn’t listed. When a rate changes, add a row with its start date.",
+            de "Der Versand wird anteilig wie die Waren besteuert. Bei Bruttopreisen gelten für nicht aufgeführte Länder die Sätze Ihres Landes. Ändert sich ein Satz, ergänzen Sie eine Zeile mit dem Stichtag.";
+        save_tax: en "Save tax settings", de "Steuerangaben speichern";
+        payment_intro:
+            en "The payment methods you offer. Customers see your bank details when they need to pay by bank transfer.",
+            de "Die Zahlungsarten, die Sie anbieten. Wer per Überweisung zahlt, sieht Ihre Bankverbindung.";
+        save_payment: en "Save payment settings", de "Zahlungsarten speichern";
+        orders_intro:
+            en "How long you hold packed orders, which notifications you get, and who can order. Reminder and cancellation settings apply to new orders.",
+            de "Wie lange Sie gepackte Bücher zurücklegen, worüber Sie benachrichtigt werden und wer bestellen darf. Erinnerung und Stornierung gelten für neue Bestellungen.";
+        save_orders: en "Save order settings", de "Einstellungen speichern";
+        mail_intro:
+            en "The mail server that sends confirmations and invoices. Your email provider can give you the details. If you add your own text, it replaces the first paragraph of that email.",
+            de "Der Mailserver, der Bestätigungen und Rechnungen versendet. Die Zugangsdaten erhalten Sie von Ihrem E-Mail-Anbieter. Ein eigener Text ersetzt den ersten Absatz der jeweiligen E-Mail.";
+        save_mail: en "Save email settings", de "E-Mail-Einstellungen speichern";
+        legal_intro:
+            en "Each text gets its own page and a link in the footer. Ask your legal adviser to check them.",
+            de "Jeder Text erhält eine eigene Seite und einen Link in der Fußzeile. Lassen Sie die Texte rechtlich prüfen.";
+        save_legal: en "Save legal texts", de "Rechtstexte speichern";
         save_all: en "Save all sections", de "Alle Abschnitte speichern";
         to_appearance: en "Logo and home page", de "Logo und Startseite";
 
@@ -128,21 +135,25 @@ texts! {
         mail_text: en "Your text", de "Ihr Text";
         add_mail_text: en "Add your own text", de "Eigenen Text hinzufügen";
         no_mail_texts: en "All emails use the default text.", de "Alle E-Mails verwenden den Standardtext.";
-        mail_names:
-            en [
-                "Order received", "Books have arrived", "New date", "No longer available",
-                "Payment received", "Payment reversed", "Order changed", "Ready to collect",
-                "Collection reminder", "Cancelled: not collected", "Order sent", "Tracking number", "Order cancelled",
-                "Cancelled: not paid", "Return request received", "Refund issued", "Invoice", "Credit note",
-                "New password",
-            ],
-            de [
-                "Bestellung eingegangen", "Bücher sind da", "Neuer Termin", "Nicht mehr lieferbar",
-                "Zahlung eingegangen", "Zahlung zurückgenommen", "Bestellung geändert", "Abholbereit",
-                "Erinnerung an die Abholung", "Storniert: nicht abgeholt", "Bestellung versandt", "Sendungsnummer",
-                "Bestellung storniert", "Storniert: nicht bezahlt", "Widerruf eingegangen", "Erstattung erfolgt", "Rechnung",
-                "Rechnungskorrektur", "Neues Passwort",
-            ];
+        received_mail: en "Order received", de "Bestellung eingegangen";
+        arrived_mail: en "Books have arrived", de "Bücher sind da";
+        postponed_mail: en "New date", de "Neuer Termin";
+        unobtainable_mail: en "No longer available", de "Nicht mehr lieferbar";
+        paid_mail: en "Payment received", de "Zahlung eingegangen";
+        reversed_mail: en "Payment reversed", de "Zahlung zurückgenommen";
+        changed_mail: en "Order changed", de "Bestellung geändert";
+        ready_mail: en "Ready to collect", de "Abholbereit";
+        reminder_mail: en "Collection reminder", de "Erinnerung an die Abholung";
+        uncollected_mail: en "Cancelled: not collected", de "Storniert: nicht abgeholt";
+        sent_mail: en "Order sent", de "Bestellung versandt";
+        tracking_mail: en "Tracking number", de "Sendungsnummer";
+        cancelled_mail: en "Order cancelled", de "Bestellung storniert";
+        lapsed_mail: en "Cancelled: not paid", de "Storniert: nicht bezahlt";
+        withdrawn_mail: en "Return request received", de "Widerruf eingegangen";
+        refunded_mail: en "Refund issued", de "Erstattung erfolgt";
+        invoice_mail: en "Invoice", de "Rechnung";
+        credit_mail: en "Credit note", de "Rechnungskorrektur";
+        password_mail: en "New password", de "Neues Passwort";
 
         published: en "Published", de "Veröffentlicht";
         only_prices: en "Shows your prices", de "Zeigt Ihre Preise";
@@ -191,9 +202,9 @@ texts! {
             de "Gespeichert. Der Mailserver hat eine Test-E-Mail an die Adresse des Shops angenommen.";
 
         invoice_for: en "Payment by invoice", de "Kauf auf Rechnung";
-        invoice_choices:
-            en ["Not set (available to all customers)", "For all customers", "Only for orders entered by staff"],
-            de ["Nicht festgelegt (für alle möglich)", "Für alle", "Nur für Bestellungen, die das Team erfasst"];
+        invoice_not_set: en "Not set (available to all customers)", de "Nicht festgelegt (für alle möglich)";
+        invoice_for_everyone: en "For all customers", de "Für alle";
+        invoice_for_staff: en "Only for orders entered by staff", de "Nur für Bestellungen, die das Team erfasst";
         notice: en "Notice for customers", de "Hinweis für die Kundschaft";
         notice_hint:
             en "For holiday closures, for example. It appears on every page of the shop, including the checkout, until you clear this field.",

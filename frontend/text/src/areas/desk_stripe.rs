@@ -5,17 +5,23 @@ use crate::macros::texts;
 texts! {
     desk_stripe: DeskStripeTexts {
         online:
-            en ["Online", "By card or digital wallet, on Stripe’s payment page. Orders that aren’t paid within an hour are cancelled."],
-            de ["Online", "Mit Karte oder Wallet auf der Zahlungsseite von Stripe. Bestellungen, die nach einer Stunde nicht bezahlt sind, werden storniert."];
+            en (
+                "Online",
+                "By card or digital wallet, on Stripe’s payment page. Orders that aren’t paid within an hour are cancelled.",
+            ),
+            de (
+                "Online",
+                "Mit Karte oder Wallet auf der Zahlungsseite von Stripe. Bestellungen, die nach einer Stunde nicht bezahlt sind, werden storniert.",
+            );
         on_receipt:
-            en ["On collection or delivery", "Cash or card when the customer gets the books."],
-            de ["Bei Abholung oder Lieferung", "Bar oder mit Karte, wenn der Kunde die Bücher erhält."];
+            en ("On collection or delivery", "Cash or card when the customer gets the books."),
+            de ("Bei Abholung oder Lieferung", "Bar oder mit Karte, wenn der Kunde die Bücher erhält.");
         invoice:
-            en ["By invoice", "The customer gets the books first and pays by bank transfer afterwards."],
-            de ["Auf Rechnung", "Der Kunde erhält erst die Bücher und überweist dann."];
+            en ("By invoice", "The customer gets the books first and pays by bank transfer afterwards."),
+            de ("Auf Rechnung", "Der Kunde erhält erst die Bücher und überweist dann.");
         in_advance:
-            en ["Bank transfer in advance", "The order stays in “Awaiting payment” until you record the payment."],
-            de ["Vorkasse", "Die Bestellung bleibt unter „Zahlung ausstehend“, bis Sie die Zahlung erfassen."];
+            en ("Bank transfer in advance", "The order stays in “Awaiting payment” until you record the payment."),
+            de ("Vorkasse", "Die Bestellung bleibt unter „Zahlung ausstehend“, bis Sie die Zahlung erfassen.");
         collection: en "Collection", de "Abholung";
         delivery: en "Delivery", de "Lieferung";
         ticks_need_key:

@@ -5,9 +5,10 @@ use crate::macros::texts;
 texts! {
     desk_supply: DeskSupplyTexts {
         suppliers: en "Suppliers", de "Lieferanten";
-        section:
-            en ["The suppliers you order books from. The first is your main supplier. The dates customers see are based on these times.", "Save suppliers"],
-            de ["Bei diesen Lieferanten bestellen Sie Bücher. Der erste ist Ihr Hauptlieferant. Aus diesen Zeiten ergeben sich die Liefertermine für Ihre Kundschaft.", "Lieferanten speichern"];
+        suppliers_intro:
+            en "The suppliers you order books from. The first is your main supplier. The dates customers see are based on these times.",
+            de "Bei diesen Lieferanten bestellen Sie Bücher. Der erste ist Ihr Hauptlieferant. Aus diesen Zeiten ergeben sich die Liefertermine für Ihre Kundschaft.";
+        save_suppliers: en "Save suppliers", de "Lieferanten speichern";
         no_suppliers:
             en "No suppliers yet. Customers can only order books you have in stock.",
             de "Keine Lieferanten. Die Kundschaft kann nur vorrätige Bücher bestellen.";

@@ -82,8 +82,8 @@ texts! {
             en "To put them back on sale, run",
             de "Um sie wieder zum Verkauf freizugeben, verwenden Sie den Befehl";
         retire_here:
-            en [", or ", "retire the catalog’s lost data here", "."],
-            de [", oder ", "legen Sie die verlorenen Daten hier still", "."];
+            en { before: ", or ", marked: "retire the catalog’s lost data here", after: "." },
+            de { before: ", oder ", marked: "legen Sie die verlorenen Daten hier still", after: "." };
         purchases: en "orders in the last second", de "Bestellungen in der letzten Sekunde";
         purchases_hint(most):
             en "through this frontend; the peak in the last minute was {most}",

@@ -251,7 +251,9 @@ texts! {
                 "Da ist leider etwas schiefgegangen",
                 "Der Fehler liegt bei uns und wurde protokolliert. Vielleicht klappt es beim nächsten Versuch.",
             );
-        lists_still_work: en ["Your ", "lists", " still work."], de ["Ihre ", "Listen", " funktionieren weiterhin."];
+        lists_still_work:
+            en { before: "Your ", marked: "lists", after: " still work." },
+            de { before: "Ihre ", marked: "Listen", after: " funktionieren weiterhin." };
         retry_is_safe:
             en "It’s safe to try again: your order won’t be placed twice.",
             de "Sie können es unbesorgt noch einmal versuchen: Es wird nichts doppelt bestellt.";
@@ -260,8 +262,8 @@ texts! {
         back_to_list: en "Back to the list", de "Zurück zur Liste";
         back_to_lists: en "Back to your lists", de "Zurück zu den Listen";
         report_hint:
-            en ["If you report this problem, please quote ", "."],
-            de ["Wenn Sie den Fehler melden, geben Sie bitte diese Kennung an: ", "."];
+            en { before: "If you report this problem, please quote ", after: "." },
+            de { before: "Wenn Sie den Fehler melden, geben Sie bitte diese Kennung an: ", after: "." };
 
         resend_form:
             en "Our shop didn’t respond. Please submit the form again. Nothing will be done twice.",

@@ -37,25 +37,27 @@ texts! {
         save: en "Save", de "Speichern";
         share: en "Share this list", de "Diese Liste teilen";
         edit_link_hint:
-            en [
-                "The address of this page is the link to your list, and ",
-                "anyone who has it can edit the list",
-                ". Bookmark it so that you can find it again.",
-            ],
-            de [
-                "Die Adresse dieser Seite ist der Link zu Ihrer Liste: ",
-                "Wer den Link hat, kann diese Liste bearbeiten",
-                ". Speichern Sie ihn als Lesezeichen.",
-            ];
+            en {
+                before: "The address of this page is the link to your list, and ",
+                marked: "anyone who has it can edit the list",
+                after: ". Bookmark it so that you can find it again.",
+            },
+            de {
+                before: "Die Adresse dieser Seite ist der Link zu Ihrer Liste: ",
+                marked: "Wer den Link hat, kann diese Liste bearbeiten",
+                after: ". Speichern Sie ihn als Lesezeichen.",
+            };
         read_link_hint:
-            en [
-                "The read-only link",
-                " is safe to share, as it doesn’t lead to this page. If this is a gift list, people can use that link to buy from it and see what others are giving, so don’t open it if you’d like a surprise.",
-            ],
-            de [
-                "Den Leselink",
-                " können Sie unbesorgt weitergeben, denn er führt nicht zu dieser Seite. Bei einer Geschenkliste kann man darüber Bücher kaufen und sieht, was andere schenken. Öffnen Sie ihn also nicht, wenn Sie sich überraschen lassen möchten.",
-            ];
+            en {
+                before: "",
+                marked: "The read-only link",
+                after: " is safe to share, as it doesn’t lead to this page. If this is a gift list, people can use that link to buy from it and see what others are giving, so don’t open it if you’d like a surprise.",
+            },
+            de {
+                before: "",
+                marked: "Den Leselink",
+                after: " können Sie unbesorgt weitergeben, denn er führt nicht zu dieser Seite. Bei einer Geschenkliste kann man darüber Bücher kaufen und sieht, was andere schenken. Öffnen Sie ihn also nicht, wenn Sie sich überraschen lassen möchten.",
+            };
         qr_code: en "Show this link as a QR code", de "Link als QR-Code anzeigen";
         qr_code_label: en "QR code for this link", de "QR-Code dieses Links";
         update: en "Update", de "Ändern";

@@ -37,12 +37,16 @@ texts! {
             en "Orders you placed before signing in are listed in the browser you used at the time. You can also open them with their links.",
             de "Bestellungen, die Sie vor der Anmeldung aufgegeben haben, finden Sie in dem damals verwendeten Browser oder über den jeweiligen Link.";
         browser_hint:
-            en ["These are the orders placed in this browser. ", "Sign in", " to see the orders in your account."],
-            de [
-                "Hier stehen die Bestellungen aus diesem Browser. ",
-                "Melden Sie sich an",
-                ", um die Bestellungen in Ihrem Konto zu sehen.",
-            ];
+            en {
+                before: "These are the orders placed in this browser. ",
+                marked: "Sign in",
+                after: " to see the orders in your account.",
+            },
+            de {
+                before: "Hier stehen die Bestellungen aus diesem Browser. ",
+                marked: "Melden Sie sich an",
+                after: ", um die Bestellungen in Ihrem Konto zu sehen.",
+            };
         link_access_hint:
             en "Anyone with the link to an order can open it, but the order number alone isn’t enough.",
             de "Wer den Link zu einer Bestellung hat, kann sie öffnen. Die Bestellnummer allein genügt dafür nicht.";

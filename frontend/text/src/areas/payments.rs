@@ -71,11 +71,14 @@ texts! {
         pay(amount): en "Pay {amount}", de "{amount} bezahlen";
         pay_now: en "Pay now", de "Jetzt bezahlen";
         kept_until:
-            en ["We’ll hold your books until ", ". If you haven’t paid by then, your order will be cancelled."],
-            de [
-                "Wir reservieren Ihre Bücher bis ",
-                ". Geht bis dahin keine Zahlung ein, wird die Bestellung storniert.",
-            ];
+            en {
+                before: "We’ll hold your books until ",
+                after: ". If you haven’t paid by then, your order will be cancelled.",
+            },
+            de {
+                before: "Wir reservieren Ihre Bücher bis ",
+                after: ". Geht bis dahin keine Zahlung ein, wird die Bestellung storniert.",
+            };
         unchecked:
             en "We can’t check your payment just now. If you’ve already paid, there’s nothing you need to do, and you won’t be charged twice.",
             de "Wir können Ihre Zahlung gerade nicht prüfen. Falls Sie schon bezahlt haben, müssen Sie nichts tun. Es wird nichts doppelt abgebucht.";

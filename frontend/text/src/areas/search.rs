@@ -12,26 +12,27 @@ texts! {
         typo_hint:
             en "You don’t need to finish the last word, and a single typo won’t matter.",
             de "Das letzte Wort müssen Sie nicht ausschreiben, und ein Tippfehler macht nichts.";
-        syntax_hint:
-            en ["\"in quotes\"", " finds that exact phrase, and ", "-word", " leaves out books with that word."],
-            de [
-                "\"in Anführungszeichen\"",
-                " findet genau diesen Wortlaut, ",
-                "-Wort",
-                " schließt Bücher mit diesem Wort aus.",
-            ];
+        phrase_example: en "\"in quotes\"", de "\"in Anführungszeichen\"";
+        phrase_hint: en " finds that exact phrase, and ", de " findet genau diesen Wortlaut, ";
+        exclusion_example: en "-word", de "-Wort";
+        exclusion_hint: en " leaves out books with that word.", de " schließt Bücher mit diesem Wort aus.";
         no_results: en "Nothing found", de "Nichts gefunden";
-        no_results_for: en ["No results for “", "”"], de ["Keine Ergebnisse für „", "“"];
-        results_for: en ["Results for “", "”"], de ["Ergebnisse für „", "“"];
+        no_results_for:
+            en { before: "No results for “", after: "”" },
+            de { before: "Keine Ergebnisse für „", after: "“" };
+        results_for: en { before: "Results for “", after: "”" }, de { before: "Ergebnisse für „", after: "“" };
         no_filtered_results: en "No books match these filters.", de "Kein Buch passt zu diesen Filtern.";
         clear_filters: en "Clear filters", de "Filter entfernen";
         unknown_words:
-            en ["We couldn’t find any books matching ", ". Check the spelling, leave it out or try another word."],
-            de [
-                "Wir haben kein Buch zu ",
-                " gefunden. Prüfen Sie die Schreibweise, lassen Sie das Wort weg oder versuchen Sie ein anderes.",
-            ];
-        quotation_marks: en ["“", "”"], de ["„", "“"];
+            en {
+                before: "We couldn’t find any books matching ",
+                after: ". Check the spelling, leave it out or try another word.",
+            },
+            de {
+                before: "Wir haben kein Buch zu ",
+                after: " gefunden. Prüfen Sie die Schreibweise, lassen Sie das Wort weg oder versuchen Sie ein anderes.",
+            };
+        quotation_marks: en { before: "“", after: "”" }, de { before: "„", after: "“" };
         word_separator: en " or ", de " oder ";
         no_full_match:
             en "No books match all these words. Try using fewer words.",
@@ -40,11 +41,14 @@ texts! {
             en "No books match all these words, but these match some of them.",
             de "Kein Buch passt zu allen Suchbegriffen. Diese Bücher passen zu einigen davon.";
         browse_topics:
-            en ["You can also ", "browse by topic", "."],
-            de ["Sie können auch ", "in den Themen stöbern", "."];
+            en { before: "You can also ", marked: "browse by topic", after: "." },
+            de { before: "Sie können auch ", marked: "in den Themen stöbern", after: "." };
         did_you_mean:
-            en ["We couldn’t find an exact match. Did you mean ", "? Here are some similar books."],
-            de ["Wir haben keinen genauen Treffer gefunden. Meinten Sie ", "? Hier sind ähnliche Bücher."];
+            en { before: "We couldn’t find an exact match. Did you mean ", after: "? Here are some similar books." },
+            de {
+                before: "Wir haben keinen genauen Treffer gefunden. Meinten Sie ",
+                after: "? Hier sind ähnliche Bücher.",
+            };
         filter: en "Filter:", de "Filter:";
         sort_by: en "Sort by", de "Sortieren nach";
         no_more_results: en "There are no more books here.", de "Hier gibt es keine weiteren Bücher.";

@@ -34,21 +34,13 @@ texts! {
         vocabulary_hint:
             en "Each option shows what your customers would see. If you’re not sure, ask the supplier. Your answer is remembered until the columns change.",
             de "Jede Antwort zeigt, was Ihre Kundschaft lesen würde. Fragen Sie im Zweifel den Lieferanten. Der Shop merkt sich Ihre Antwort, bis sich die Spalten ändern.";
-        vocabularies:
-            en [
-                "Words, such as “yes” or “out of print”",
-                "The number of copies the supplier has in stock",
-                "ONIX availability codes (list 65)",
-                "German book trade report codes (Meldenummern)",
-                "It doesn’t: ignore this column",
-            ],
-            de [
-                "Wörter wie „ja“ oder „vergriffen“",
-                "Bestand beim Lieferanten",
-                "Codes der ONIX-Liste 65",
-                "Meldenummern des deutschen Buchhandels",
-                "Gar nicht: diese Spalte ignorieren",
-            ];
+        vocabulary_words: en "Words, such as “yes” or “out of print”", de "Wörter wie „ja“ oder „vergriffen“";
+        vocabulary_copies: en "The number of copies the supplier has in stock", de "Bestand beim Lieferanten";
+        vocabulary_onix: en "ONIX availability codes (list 65)", de "Codes der ONIX-Liste 65";
+        vocabulary_german:
+            en "German book trade report codes (Meldenummern)",
+            de "Meldenummern des deutschen Buchhandels";
+        vocabulary_ignored: en "It doesn’t: ignore this column", de "Gar nicht: diese Spalte ignorieren";
         silent_question(titles):
             en {
                 One: "This file doesn’t include availability. 1 title that was unavailable or out of print would become available again.",

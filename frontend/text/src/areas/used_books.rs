@@ -29,12 +29,16 @@ texts! {
         add_copy_hint:
             en "The title and cover will be copied over. The books above won’t change.",
             de "Titel und Cover werden übernommen. Die Bücher oben bleiben unverändert.";
-        grades:
-            en ["Like new", "Very good", "Good", "Acceptable", "Damaged"],
-            de ["Wie neu", "Sehr gut", "Gut", "Akzeptabel", "Mängelexemplar"];
-        grade_hints:
-            en ["No defects", "Light wear", "Average wear", "Heavy wear", "New, flawed"],
-            de ["Ohne Mängel", "Leichte Spuren", "Übliche Spuren", "Starke Spuren", "Neu, beschädigt"];
+        grade_like_new: en "Like new", de "Wie neu";
+        grade_very_good: en "Very good", de "Sehr gut";
+        grade_good: en "Good", de "Gut";
+        grade_acceptable: en "Acceptable", de "Akzeptabel";
+        grade_damaged: en "Damaged", de "Mängelexemplar";
+        grade_like_new_hint: en "No defects", de "Ohne Mängel";
+        grade_very_good_hint: en "Light wear", de "Leichte Spuren";
+        grade_good_hint: en "Average wear", de "Übliche Spuren";
+        grade_acceptable_hint: en "Heavy wear", de "Starke Spuren";
+        grade_damaged_hint: en "New, flawed", de "Neu, beschädigt";
         add_and_scan: en "Add and scan the next", de "Anlegen und nächstes scannen";
         entered: en "Just added:", de "Gerade angelegt:";
 

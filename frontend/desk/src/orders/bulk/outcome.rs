@@ -5,7 +5,7 @@ use crate::orders::list::query::{ListQuery, address, optional};
 use domain::{Fulfilment, OrderNumber, Problem};
 use serde::Deserialize;
 use serve::input::parse_pairs;
-use text::Texts;
+use text::{Link, Texts};
 use web::page::Frame;
 
 /// A change of several orders.
@@ -87,14 +87,14 @@ impl Outcome {
         }
     }
 
-    /// Returns the address and the name of the sheets for the packed orders, which have left their list by now.
-    pub(crate) fn sheets(&self, frame: &Frame, list: &ListQuery) -> Vec<(String, &'static str)> {
+    /// Returns the links to the sheets for the packed orders, which have left their list by now.
+    pub(crate) fn sheets(&self, frame: &Frame, list: &ListQuery) -> Vec<Link> {
         let texts = frame.texts;
         let selection = SelectionQuery { numbers: self.done.clone(), back: list.clone() };
         match self.change {
             Change::Pack if !self.done.is_empty() => vec![
-                (selection.href("/desk/orders/slips"), texts.desk_bulk().slips()),
-                (selection.href("/desk/orders/labels"), texts.desk_bulk().labels()),
+                Link::new(selection.href("/desk/orders/slips"), texts.desk_bulk().slips()),
+                Link::new(selection.href("/desk/orders/labels"), texts.desk_bulk().labels()),
             ],
             Change::Pack | Change::Cancel => Vec::new(),
         }

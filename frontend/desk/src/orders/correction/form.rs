@@ -18,7 +18,7 @@ use shop::orders::corrections::{Correction, InvoiceChanges, PlanError};
 use text::Texts;
 use text::typed_amounts::parse_amount;
 use web::copies_form::{keep_value, parse_remainders};
-use web::field::{Control, Field};
+use web::field::{Choice, Control, Field};
 use web::form_error::Error;
 use web::order_lines::OrderLine;
 
@@ -100,8 +100,7 @@ impl CorrectionForm<'_> {
         match self.kind {
             CorrectionKind::Reissue => {
                 let exemptions = Exemption::ALL.map(|one| choice(one, texts.exemption(one)));
-                let exemptions =
-                    std::iter::once((String::new(), texts.tax().with_tax().into())).chain(exemptions).collect();
+                let exemptions = std::iter::once(Choice::new("", texts.tax().with_tax())).chain(exemptions).collect();
                 let reasons = [ReissueReason::Recipient, ReissueReason::Tax, ReissueReason::ShopDetails];
                 let mut fields = vec![
                     self.list(
@@ -132,7 +131,7 @@ impl CorrectionForm<'_> {
                     items.map(Some).chain([None]).filter(|item| corrections::creditable_cents(order, *item) > 0).map(
                         |item| {
                             let rest = texts.money(corrections::creditable_cents(order, item), &self.shop.currency);
-                            (
+                            Choice::new(
                                 item.map_or_else(|| DELIVERY.into(), |item| item.to_string()),
                                 words.part_with_rest(part_name(texts, order, item), rest),
                             )
@@ -161,7 +160,7 @@ impl CorrectionForm<'_> {
                 let copies = self.lines.iter().flat_map(|line| {
                     (1..=line.quantity).map(move |count| {
                         let rest = Remainder { item: line.item, copies: line.quantity - count };
-                        (
+                        Choice::new(
                             keep_value(rest),
                             if count == line.quantity {
                                 line.counted()
@@ -189,9 +188,9 @@ impl CorrectionForm<'_> {
     }
 
     /// A list in which staff have to choose, unless it has one entry.
-    fn list(&self, name: &str, label: &'static str, mut choices: Vec<(String, String)>) -> Field {
+    fn list(&self, name: &str, label: &'static str, mut choices: Vec<Choice>) -> Field {
         if choices.len() != 1 {
-            choices.insert(0, (String::new(), self.texts.addresses().choose().into()));
+            choices.insert(0, Choice::new("", self.texts.addresses().choose()));
         }
         Field { is_required: true, ..self.field(name, label, Control::from_choices(choices, self.value(name))) }
     }
@@ -252,8 +251,8 @@ impl CorrectionForm<'_> {
 }
 
 /// An entry of a list, whose value is its name in the API.
-fn choice(value: impl Serialize, label: &str) -> (String, String) {
-    (json!(value).as_str().unwrap_or_default().into(), label.into())
+fn choice(value: impl Serialize, label: &str) -> Choice {
+    Choice::new(json!(value).as_str().unwrap_or_default(), label)
 }
 
 fn rate_name(item: ItemId) -> String {
@@ -264,11 +263,9 @@ fn rate_name(item: ItemId) -> String {
 fn is_customer_newer(order: &Order) -> bool {
     let latest = order.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::Issued(document) if document.is_invoice() => Some(false),
-        EventKind::CustomerEdited(edit) => edit
-            .parts
-            .iter()
-            .any(|part| !matches!(part, CustomerPart::Email | CustomerPart::Phone))
-            .then_some(true),
+        EventKind::CustomerEdited(edit) => {
+            edit.parts.iter().any(|part| !matches!(part, CustomerPart::Email | CustomerPart::Phone)).then_some(true)
+        }
         _ => None,
     });
     latest.unwrap_or(false)

@@ -20,6 +20,12 @@ pub(crate) struct Pager {
     pub(crate) sequence: Sequence,
 }
 
+/// The labels of the links to the previous and to the next page.
+pub(crate) struct PagerLabels {
+    pub(crate) previous: &'static str,
+    pub(crate) next: &'static str,
+}
+
 /// What comes first in a list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Sequence {
@@ -69,13 +75,12 @@ impl Pager {
         }
     }
 
-    /// Returns the names of the links to the previous and to the next page.
-    pub(crate) const fn labels(&self, frame: &Frame) -> (&'static str, &'static str) {
+    pub(crate) const fn labels(&self, frame: &Frame) -> PagerLabels {
         let words = frame.texts.desk_lists();
         match self.sequence {
-            Sequence::Newest => (words.newer(), words.older()),
-            Sequence::Oldest => (words.older(), words.newer()),
-            Sequence::BestMatch => (words.previous(), words.next()),
+            Sequence::Newest => PagerLabels { previous: words.newer(), next: words.older() },
+            Sequence::Oldest => PagerLabels { previous: words.older(), next: words.newer() },
+            Sequence::BestMatch => PagerLabels { previous: words.previous(), next: words.next() },
         }
     }
 }

@@ -1,12 +1,12 @@
 //! What a book's page says about other books: its authors and series as links, its formats as tabs, and rows of cards.
 
 use crate::pages::card::Card;
-use crate::pages::{Link, author_href, series_href};
+use crate::pages::{author_href, series_href};
 use domain::ItemState;
 use domain::work::{author_key, title_key};
 use shop::Shop;
 use shop::browse::{Relatives, Title};
-use text::{StockWords, Texts};
+use text::{Link, StockWords, Texts};
 
 pub(super) struct Author {
     /// `, ` or ` and `; empty for the first.
@@ -53,7 +53,7 @@ pub(super) fn authors(texts: Texts, book: &ItemState) -> Vec<Author> {
 
 pub(super) fn series_line(texts: Texts, book: &ItemState) -> Option<SeriesLine> {
     let (name, volume) = (&book.series.value, &book.volume.value);
-    let series = (!title_key(name).is_empty()).then(|| Link { href: series_href(name), text: name.clone() });
+    let series = (!title_key(name).is_empty()).then(|| Link { href: series_href(name), label: name.clone() });
     let volume = match (&series, volume.starts_with(|first: char| first.is_ascii_digit())) {
         (Some(_), true) => texts.book().volume_after_series(volume),
         (None, true) => texts.book().volume(volume),
@@ -97,13 +97,13 @@ pub(super) fn rows(shop: &Shop, texts: Texts, title: &Title, relatives: &Relativ
         Row {
             id: "series",
             heading: words.in_this_series().into(),
-            all: Some(Link { href: series_href(series), text: words.whole_series(series) }),
+            all: Some(Link { href: series_href(series), label: words.whole_series(series) }),
             books: relatives.volumes.iter().map(volume).collect(),
         },
         Row {
             id: "author",
             heading: words.more_by(author),
-            all: Some(Link { href: author_href(author), text: words.all_by(author) }),
+            all: Some(Link { href: author_href(author), label: words.all_by(author) }),
             books: cards(&relatives.by_author),
         },
         Row { id: "related", heading: words.related().into(), all: None, books: cards(&relatives.of_topic) },

@@ -17,8 +17,9 @@ use shop::cart::CartSnapshot;
 use shop::orders::progress::waiting_terms;
 use shop::payment_provider::{Status, unmet_minimum};
 use shop::settings::{Setting, ShopSettings};
-use text::Texts;
+use text::{MarkedText, Texts};
 use uuid::Uuid;
+use web::customer_form::ContactHints;
 use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::form_fields::Fields;
@@ -57,10 +58,22 @@ struct CheckoutPage<'a> {
     snapshot: CartSnapshot,
     amount: String,
     prices: String,
-    /// The addresses of the shop's legal pages, each with the sentence around its link.
-    legal: Vec<(String, [&'static str; 3])>,
+    legal: Vec<LegalNote>,
     /// Whether the total gets the focus, because the button that changed a line is gone.
     has_new_quantity: bool,
+}
+
+/// A sentence with a link to one of the shop's legal pages.
+struct LegalNote {
+    href: String,
+    sentence: MarkedText,
+}
+
+/// A text area for a message of the customer.
+struct MessageField<'a> {
+    name: &'static str,
+    label: &'static str,
+    text: &'a str,
 }
 
 /// The fields about the customer.
@@ -83,7 +96,11 @@ impl CustomerFields {
             if settings.sender().is_some() { labels.email_hint() } else { labels.email_hint_without_mail() };
         let home = settings.country().or(offered.first().copied());
         Self {
-            contact: customer.contact_fields(texts, [email_hint, labels.phone_hint()], errors),
+            contact: customer.contact_fields(
+                texts,
+                ContactHints { email: email_hint, phone: labels.phone_hint() },
+                errors,
+            ),
             delivery: customer.delivery_fields(texts, &offered, matches!(source, Source::Gift(_)), errors),
             delivery_country: form.delivery_cost(settings).map(|cost| cost.country.into()).unwrap_or_default(),
             company: customer.company_fields(texts, errors),
@@ -99,10 +116,13 @@ impl CheckoutPage<'_> {
         self.errors.iter().find(|error| error.field == field).map_or("", |error| &error.text)
     }
 
-    /// Returns the name, the label and the text of the note and of the gift message.
-    fn messages(&self) -> [(&'static str, &'static str, &str); 2] {
+    /// Returns the fields for the note and for the gift message.
+    fn messages(&self) -> [MessageField<'_>; 2] {
         let labels = self.frame.texts.checkout();
-        [("note", labels.note(), &self.form.note), ("gift_message", labels.gift_message(), &self.form.gift_message)]
+        [
+            MessageField { name: "note", label: labels.note(), text: &self.form.note },
+            MessageField { name: "gift_message", label: labels.gift_message(), text: &self.form.gift_message },
+        ]
     }
 
     fn needs_address(&self) -> bool {
@@ -207,7 +227,7 @@ impl CheckoutVisit<'_> {
             summary,
             snapshot,
             prices: settings.delivery().fingerprint(),
-            legal: legal_links(settings, texts),
+            legal: legal_notes(settings, texts),
             has_new_quantity: matches!(occasion, Occasion::QuantityChange) || self.request.query_string() == "mended",
         };
         Ok(self.with_session(private_page(occasion.status(), &page)))
@@ -258,17 +278,19 @@ pub(in crate::pages) fn test_mode_note(shop: &Shop, texts: Texts) -> &'static st
 }
 
 /// Returns the legal pages that the owner has written, each with the sentence around its link.
-fn legal_links(settings: &ShopSettings, texts: Texts) -> Vec<(String, [&'static str; 3])> {
+fn legal_notes(settings: &ShopSettings, texts: Texts) -> Vec<LegalNote> {
     let sentences = [
         (Setting::Terms, texts.checkout().terms_apply()),
         (Setting::Withdrawal, settings.withdrawal_wording(texts).checkout_note),
         (Setting::Privacy, texts.checkout().see_privacy()),
     ];
     let written = sentences.into_iter().filter(|(page, _)| !settings.text(*page).is_empty());
-    let guarantee = settings
-        .guarantee_notice(texts.language)
-        .map(|_| ("/shop/guarantee".into(), ["", texts.duties().guarantee(), "."]));
-    written.map(|(page, sentence)| (format!("/shop/{}", page.name()), sentence)).chain(guarantee).collect()
+    let guarantee = settings.guarantee_notice(texts.language).map(|_| LegalNote {
+        href: "/shop/guarantee".into(),
+        sentence: MarkedText { before: "", marked: texts.duties().guarantee(), after: "." },
+    });
+    let notes = written.map(|(page, sentence)| LegalNote { href: format!("/shop/{}", page.name()), sentence });
+    notes.chain(guarantee).collect()
 }
 
 /// Returns why this total can't be paid online; `None` if it can.
