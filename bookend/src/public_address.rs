@@ -56,7 +56,9 @@ pub(crate) async fn store(shop: &mut Shop, arguments: &AddressArgs) -> Result<()
     }
     shop.inherited.remove("SHOP_URL");
     if let Some(other) = shop.public_url(&new).filter(|other| other != url) {
-        warn(format_args!("Warning: SHOP_URL is {other}, which overrides this address. Remove it, and restart the shop."));
+        warn(format_args!(
+            "Warning: SHOP_URL is {other}, which overrides this address. Remove it, and restart the shop."
+        ));
     }
     Ok(())
 }

@@ -6,9 +6,9 @@
 //!
 //! Only one import runs at a time in the whole shop: [`turn`] has the queue, and a [`Ticket`] is a place in it.
 
+mod catalogs;
 mod deletions;
 mod file;
-mod catalogs;
 mod follow_up;
 mod gaps;
 mod history;

@@ -97,7 +97,9 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .put(customers::put)
             .example("sealed"),
         internal(paths::ORDER_STEP).post(orders::advance_order).example(r#"{"to":"packed"}"#),
-        internal(paths::ORDER_WAITING).post(orders::update_waiting_order).example(r#"[{"fill":{"item":1,"total":1}},"Ann"]"#),
+        internal(paths::ORDER_WAITING)
+            .post(orders::update_waiting_order)
+            .example(r#"[{"fill":{"item":1,"total":1}},"Ann"]"#),
         internal(paths::EVIDENCE_SALES)
             .post(evidence::sales)
             .example(r#"{"actor":"00000000000000000000000000000001","after":7,"from":0,"close":false}"#),

@@ -217,7 +217,8 @@ impl Importer {
 
     async fn highest(&self) -> Result<Option<ItemId>, CallError> {
         let calls = self.catalogs.members.iter().map(|member| async move {
-            let last: Result<Option<ItemId>, _> = self.catalogs.caller.get(member, paths::LAST_ID, REQUEST_TIMEOUT).await;
+            let last: Result<Option<ItemId>, _> =
+                self.catalogs.caller.get(member, paths::LAST_ID, REQUEST_TIMEOUT).await;
             last
         });
         Ok(try_join_all(calls).await?.into_iter().flatten().max())

@@ -240,8 +240,7 @@ impl Pass<'_> {
         for ((mut book, found), (checksum, original)) in books.into_iter().zip(found).zip(originals) {
             let stored = matches.state(&found);
             self.keep_tax_class(&mut book, stored);
-            let resolved =
-                Some(ResolvedFields::from_row(&book)).filter(|resolved| *resolved != original).map(Box::new);
+            let resolved = Some(ResolvedFields::from_row(&book)).filter(|resolved| *resolved != original).map(Box::new);
             let target = match found {
                 Match::Conflict(reason) => {
                     self.preview.leave_out(&book, reason);

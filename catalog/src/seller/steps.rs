@@ -29,8 +29,11 @@ impl Seller {
     /// Fills or releases a waiting order. Fetches free copies from the peers that answer.
     pub(crate) async fn update_waiting_order(&self, request: WaitingRequest) -> Result<RecordedSale, Problem> {
         let cause = Cause { by: request.by.clone(), way: ChangeKind::Edit };
-        let command =
-            |instead_of, has_all_journals| Command::UpdateWaiting { request: request.clone(), instead_of, has_all_journals };
+        let command = |instead_of, has_all_journals| Command::UpdateWaiting {
+            request: request.clone(),
+            instead_of,
+            has_all_journals,
+        };
         let mut recorded = self.decide(request.order, cause.clone(), command).await?;
         let WaitingAction::Fill { item, total } = request.action else { return Ok(recorded) };
         // The home of a book asks for its last copy back at once, and may get it before the fill. It then pauses.

@@ -3,11 +3,11 @@
 //! Order replicas write them to their journals, so they contain no personal data of customers. Disconnected replicas may record
 //! the same event twice. Each kind is defined so that a repetition changes nothing.
 
-use crate::correction::{Credit, Reissue, RemovalReason};
 use crate::billing::{Document, Hold};
 use crate::booking::Booking;
-use crate::customer_edit::CustomerEdit;
+use crate::correction::{Credit, Reissue, RemovalReason};
 use crate::customer::CustomerId;
+use crate::customer_edit::CustomerEdit;
 use crate::delay::Reduction;
 use crate::follow_up::ShopMail;
 use crate::mail_detail::MailDetail;

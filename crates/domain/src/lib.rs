@@ -5,7 +5,6 @@
 
 pub mod account;
 pub mod address;
-pub mod correction;
 pub mod billing;
 mod book_field;
 pub mod booking;
@@ -15,10 +14,11 @@ pub mod change;
 pub mod characters;
 pub mod code;
 mod condition;
-pub mod customer_edit;
+pub mod correction;
 pub mod cover;
 pub mod csv;
 pub mod customer;
+pub mod customer_edit;
 pub mod delay;
 mod edition;
 pub mod event;

@@ -79,7 +79,8 @@ pub enum Verdict {
 
 /// Decides from the reports. `None` is a member that did not answer; `mine` is how far this replica holds its own journal.
 pub fn judge(mine: Head, answers: &[Option<Sighting>]) -> Verdict {
-    let believed = answers.iter().all(|answer| answer.is_some_and(|sighting| sighting.seq <= mine.seq && sighting.agrees));
+    let believed =
+        answers.iter().all(|answer| answer.is_some_and(|sighting| sighting.seq <= mine.seq && sighting.agrees));
     if believed { Verdict::Same } else { Verdict::New }
 }
 

@@ -20,7 +20,7 @@ mod tail;
 
 pub use absorb::{Absorbed, absorb};
 pub use actor::{ActorId, Hash, InvalidHex};
-pub use boot::{Sighting, Rejoin, Verdict, Witness, judge, rejoin};
+pub use boot::{Rejoin, Sighting, Verdict, Witness, judge, rejoin};
 pub use chain::{Body, Entry, Head, Heads, Run};
 pub use draft::{Draft, RunError};
 pub use held::{Frozen, Held, Operation, Retired};

@@ -34,7 +34,9 @@ fn is_conflict(earlier: &EventKind, later: &EventKind) -> bool {
         (EventKind::Returned(one), EventKind::Returned(other)) => (one.item, one.before) == (other.item, other.before),
         (EventKind::Credited(one), EventKind::Credited(other)) => one.is_same(*other),
         (EventKind::Reissued(one), EventKind::Reissued(other)) => one.replaces == other.replaces && one != other,
-        (EventKind::CustomerEdited(one), EventKind::CustomerEdited(other)) => one.number == other.number && one != other,
+        (EventKind::CustomerEdited(one), EventKind::CustomerEdited(other)) => {
+            one.number == other.number && one != other
+        }
         _ => false,
     }
 }

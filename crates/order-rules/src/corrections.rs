@@ -2,8 +2,8 @@
 
 use crate::delays::open_reductions;
 use crate::online_payment::refund_under_way;
-use domain::correction::{Credit, CreditReason, RemovalReason};
 use domain::billing::Document;
+use domain::correction::{Credit, CreditReason, RemovalReason};
 use domain::delay::Reduction;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;

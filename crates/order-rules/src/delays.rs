@@ -179,8 +179,7 @@ fn last_announcement(order: &Order) -> Option<(u64, usize)> {
 
 /// Whether the mail about a new date has to wait, because the customer has had one in the last days.
 pub fn is_announcement_held(order: &Order, now_ms: u64) -> bool {
-    last_announcement(order)
-        .is_some_and(|(at_ms, _)| (at_ms + SLIP_MS..at_ms + ANNOUNCEMENT_GAP_MS).contains(&now_ms))
+    last_announcement(order).is_some_and(|(at_ms, _)| (at_ms + SLIP_MS..at_ms + ANNOUNCEMENT_GAP_MS).contains(&now_ms))
 }
 
 /// The task of a waiting order, with the time from which it is due, in Unix milliseconds.

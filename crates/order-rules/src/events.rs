@@ -3,7 +3,7 @@
 use crate::tasks::ToDo;
 use crate::tasks::enclosures::unenclosed;
 use crate::withdrawals::{WithdrawalRequest, undoable};
-use crate::{corrections, conflicts, customer_edits, delays, online_payment, put_aside, uncollected, unpaid};
+use crate::{conflicts, corrections, customer_edits, delays, online_payment, put_aside, uncollected, unpaid};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction, Method};
 use domain::delay::Reduction;

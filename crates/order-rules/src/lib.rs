@@ -5,11 +5,11 @@
 //! tiers wait and send, and a simulation can play any order of answers, timeouts and crashes.
 
 pub mod advance_payment;
-pub mod corrections;
 mod batch;
 pub mod buying;
 pub mod comparison;
 pub mod conflicts;
+pub mod corrections;
 pub mod customer_edits;
 mod customer_key;
 pub mod delays;

@@ -8,7 +8,7 @@ use crate::restore::RestoreWatch;
 use crate::{Database, Journalled, OpenError, SizeLimit, Stored, shared, store, witness::WitnessFile, writer::Writer};
 use cluster::{Member, Paths, StoreAddress};
 use futures::future::join_all;
-use journal::{ActorId, Sighting, Rejoin, Tail, Verdict, Witness, judge, rejoin};
+use journal::{ActorId, Rejoin, Sighting, Tail, Verdict, Witness, judge, rejoin};
 use rusqlite::Connection;
 use serve::command_line::ReplicaConfig;
 use serve::{Caller, Readiness, task};

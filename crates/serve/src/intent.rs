@@ -71,7 +71,10 @@ pub fn reject_cross_site(request: &HttpRequest) -> Result<(), Problem> {
 fn log_rejected_origin(page: &str) {
     // Logs only the origin of a `Referer`: the rest may be a secret of that site.
     let origin: String = page.split('/').take(3).collect::<Vec<_>>().join("/").chars().take(100).collect();
-    tracing::warn!(origin, "refused a request that a page of another site sent; if that is this shop, run bookend up --url");
+    tracing::warn!(
+        origin,
+        "refused a request that a page of another site sent; if that is this shop, run bookend up --url"
+    );
 }
 
 #[cfg(test)]

@@ -19,13 +19,13 @@ mod number;
 pub mod peer_sales;
 mod retire;
 mod sell;
-mod waiting_actions;
 mod share;
 mod shelf;
 mod shortage;
 mod sweep;
 mod transfer;
 mod waiting;
+mod waiting_actions;
 
 pub use account::{Account, Accounts};
 pub use adjust::{AdjustError, Adjusted, Reference};

@@ -3,12 +3,12 @@
 //! A test that kills a replica, runs a command, reads a log or needs another clock belongs in `../shop`.
 
 mod access;
-mod corrections;
 mod api;
 mod appearance;
 mod book_requests;
 mod books;
 mod codes;
+mod corrections;
 mod counter;
 mod duties;
 mod import_effect;

@@ -130,5 +130,8 @@ async fn an_erased_delivery_leaves_its_copy_to_the_next_order() {
     let clerk = Clerk::new(service.desk.clone(), "receive").await;
     let scanned = clerk.scans(&[BADGER]).await;
     cancels(&service, &cancelled).await;
-    clerk.presses(&scanned, "book").await.has_text(&["Order A2 no longer needs", "Put this stock aside for A3 instead."]);
+    clerk
+        .presses(&scanned, "book")
+        .await
+        .has_text(&["Order A2 no longer needs", "Put this stock aside for A3 instead."]);
 }

@@ -52,7 +52,10 @@ async fn a_list_asks_once_and_again_when_its_header_changes() {
     customers_read(&service, 2, &["€25.00", "No date yet"]).await;
     upload(&service, &renamed, &list("Lieferbarkeit", 21), QUESTION).await;
     let (_, page) = upload(&service, &renamed, &format!("ISBN;Title;Price\n{COMMA};Comma;25\n"), QUESTION).await;
-    page.has_text(&["Which column contains the price", "1 title that was unavailable or out of print would become available again"]);
+    page.has_text(&[
+        "Which column contains the price",
+        "1 title that was unavailable or out of print would become available again",
+    ]);
 
     let own = format!("isbn,title,price,supply\n{BADGER},Badger,5,Example Wholesale\n{LEDGER},,,Nowhere Ltd\n");
     upload(&service, &[("what", "import")], &own, "Imported").await.1.has_text(&["you haven’t set up: Nowhere Ltd."]);

@@ -63,7 +63,10 @@ async fn a_title_that_cannot_be_had_leaves_the_delivery_free() {
     service.mail("elif@example.org", "Expected in").await;
     service.posts("/desk/to-order/titles/4?what=unobtainable", &orders).await.has_text(&["Saved for A1, A2."]);
     service.mail("tom@example.org", "Your order has been cancelled").await;
-    assert_eq!(service.subjects("tom@example.org"), ["Order received: A2", "A book you ordered is no longer available: A2"]);
+    assert_eq!(
+        service.subjects("tom@example.org"),
+        ["Order received: A2", "A book you ordered is no longer available: A2"]
+    );
     let packed = service.follows(&mixed, &[("to", "packed")]).await;
     assert_has(&tests::plain_text(&packed.text), &["1 no longer available", "Total €24.00"]);
     wait_for_stock(&service.shop, &[4, 1, 3, 0]).await;

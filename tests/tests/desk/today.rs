@@ -8,7 +8,8 @@ use tests::{assert_has, plain_text};
 async fn today_and_the_reports_count_the_work_and_the_sales() {
     let BusyDesk { service, orders, .. } = BusyDesk::start(small_shop()).await;
     let today = service.shows("/desk/today", "1 sold in 7 days").await.text;
-    let tiles = ["To pack 1 Oldest:", "To ship 1 Oldest:", "To collect 1 Oldest:", "Awaiting payment 0 Nothing waiting"];
+    let tiles =
+        ["To pack 1 Oldest:", "To ship 1 Oldest:", "To collect 1 Oldest:", "Awaiting payment 0 Nothing waiting"];
     assert_has(&plain_text(&today), &tiles);
     assert_has(
         &plain_text(&today),

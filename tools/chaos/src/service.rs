@@ -132,7 +132,14 @@ impl Service {
                 let is_paid = self.pay(url, id, number).await.unwrap_or(false);
                 let erase = format!("{url}/desk/orders/{number}/erase");
                 let is_erased = if nth % ERASED_SHARE == 0 { Some(self.submit(erase, &[]).await) } else { None };
-                self.orders.lock().await.push(HandledOrder { id, email, at_ms, is_paid, is_erased, ..HandledOrder::default() });
+                self.orders.lock().await.push(HandledOrder {
+                    id,
+                    email,
+                    at_ms,
+                    is_paid,
+                    is_erased,
+                    ..HandledOrder::default()
+                });
                 (nth, at_ms) = (nth + 1, run_context.now_ms());
             }
             frontend = frontend.peer();

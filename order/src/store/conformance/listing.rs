@@ -2,8 +2,8 @@
 
 use super::{CATALOG, Opened, day, open, sale};
 use domain::calendar::Zone;
-use domain::customer_edit::{CustomerEdit, CustomerPart};
 use domain::customer::{CustomerId, SealedCustomer};
+use domain::customer_edit::{CustomerEdit, CustomerPart};
 use domain::event::EventKind;
 use domain::sale::{RecordedSale, SaleRef};
 use domain::{Fulfilment, FulfilmentStep, ItemId, Money, OrderId, OrderNumber};

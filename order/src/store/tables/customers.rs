@@ -38,8 +38,7 @@ pub(super) fn save(to: &dyn Data, batch: &Batch, entries: &Entries, now_ms: i64)
     let (ledger, kept) = (batch.ledger(), batch.customers());
     let orders = || ledger.changed_orders().map(|stored| &stored.order);
     let of_invoices = orders().flat_map(|order| order.invoice_addresses().map(|id| (id, (order.id, true))));
-    let of_edits =
-        orders().flat_map(|order| order.customer_edits().map(|edit| (edit.customer, (order.id, false))));
+    let of_edits = orders().flat_map(|order| order.customer_edits().map(|edit| (edit.customer, (order.id, false))));
     let of_notes = orders().flat_map(|order| order.notes().into_iter().map(|(id, _)| (id, (order.id, false))));
     // PostgreSQL changes a row only once in a statement, and credit notes repeat the address of their invoice.
     let named: BTreeMap<_, _> = ledger

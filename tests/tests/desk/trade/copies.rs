@@ -18,7 +18,11 @@ async fn a_cancellation_that_ends_free_delivery_says_so_first_and_charges_it() {
     service.posts_as_guest(303, &cancel, &[("keep", "1:1")]).await;
     service.posts_as_guest(409, &cancel, &[("item", "1"), ("total", "100")]).await;
     let question = service.posts_as_guest(409, &cancel, &[("item", "1")]).await.text;
-    for words in ["no longer qualifies for free delivery. Delivery will cost €3.90.", "Delivery €3.90 Total €4.90", "pay €4.90 in total"] {
+    for words in [
+        "no longer qualifies for free delivery. Delivery will cost €3.90.",
+        "Delivery €3.90 Total €4.90",
+        "pay €4.90 in total",
+    ] {
         assert!(plain_text(&question).contains(words), "{words}: {question}");
     }
     assert_eq!(total().await, 3100);

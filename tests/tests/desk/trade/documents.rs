@@ -253,7 +253,11 @@ async fn mailed_invoices_have_every_script_with_fonts_with_pdftotext() {
 async fn an_invoice_waits_for_the_shops_details_and_is_mailed_afterwards() {
     let service = start_shop(small_shop(), &[("address", ""), ("tax_number", "")]).await;
     let order = pack(&service, &[(1, 1)], json!({"name": "Ann Lee", "email": EMAIL})).await;
-    let reasons = ["until the shop’s address is entered", "until the shop’s VAT or tax number is entered", "/desk/settings#tax_number"];
+    let reasons = [
+        "until the shop’s address is entered",
+        "until the shop’s VAT or tax number is entered",
+        "/desk/settings#tax_number",
+    ];
     assert_has(&service.shows(&order.desk, reasons[0]).await.text, &reasons);
     let list = "Invoices waiting for the shop’s address or tax number (1)";
     assert_has(&service.shows("/desk/today", list).await.text, &reasons);

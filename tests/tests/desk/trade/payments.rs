@@ -60,7 +60,9 @@ async fn the_owner_chooses_the_ways_to_pay() {
     service.shows("/desk/today", "your bank details are missing").await;
 
     let in_advance = [("delivery_payments.shown", ""), ("delivery_payments.in-advance", "yes")];
-    for (fields, cause) in [(&in_advance[..1], "Tick at least one payment method"), (&in_advance[..], "need your bank details")] {
+    for (fields, cause) in
+        [(&in_advance[..1], "Tick at least one payment method"), (&in_advance[..], "need your bank details")]
+    {
         assert_has(&service.posts("/desk/settings", fields).await.has_status(422).text, &[cause]);
     }
     service.submits("/desk/settings", &[&in_advance[..], &[("bank", "IBAN 1"), ("advance_days", "3")]].concat()).await;
@@ -183,7 +185,10 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
     service.submits(&order.desk, &[("to", "cancelled"), ("sure", "yes")]).await;
     mark("refunded", "1460").await;
     mark("refunded", "1460").await;
-    assert_has(&plain_text(&service.desk.opens(&order.desk).await.text), &["Paid €14.60 Refunded €14.60 Amount due €0.00"]);
+    assert_has(
+        &plain_text(&service.desk.opens(&order.desk).await.text),
+        &["Paid €14.60 Refunded €14.60 Amount due €0.00"],
+    );
 
     // One action hands over and takes the payment, also if its first attempt ended after the booking.
     let handover = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "cash")];

@@ -81,7 +81,11 @@ async fn a_note_is_for_staff_and_is_erased_with_the_customer() {
     let draft = hidden(&service.desk.opens(&order.desk).await.text, "draft").expect("a form");
     let path = format!("{}/notes", order.desk);
     let long = "x".repeat(1001);
-    service.posts(&path, &[("draft", &draft), ("text", &long)]).await.has_status(422).has_text(&["between 1 and 1,000", &long]);
+    service
+        .posts(&path, &[("draft", &draft), ("text", &long)])
+        .await
+        .has_status(422)
+        .has_text(&["between 1 and 1,000", &long]);
 
     let mistake = order.submit(&service, "/notes", &[("draft", &draft), ("text", "Wrong order")]).await;
     let removed =

@@ -169,10 +169,16 @@ async fn an_order_whose_copy_goes_missing_after_the_request_to_pay_does_not_laps
     assert_has(&page, &["a book in this order is missing from our shelves"]);
     assert_lacks_wording(&page, &["the end of "]);
     shop.stripe.advance_clock(std::time::Duration::from_hours(50));
-    receives(service, &[BADGER]).await.has_text(&["Put aside for A1.", "for A1, but no email will be sent, so please call instead"]);
+    receives(service, &[BADGER])
+        .await
+        .has_text(&["Put aside for A1.", "for A1, but no email will be sent, so please call instead"]);
     assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["Being paid online"]);
     service.shop.customer().wait_for_text(&order.link, &["Please contact us to arrange payment."]).await;
-    service.desk.opens(&order.desk).await.has_text(&["this order won’t be cancelled automatically", "Take payment in the shop instead"]);
+    service
+        .desk
+        .opens(&order.desk)
+        .await
+        .has_text(&["this order won’t be cancelled automatically", "Take payment in the shop instead"]);
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ use crate::catalog::{Catalog, Fault, awaiting};
 use crate::disk::{Committed, Disk};
 use domain::sale::{Basket, Purchase, RecordedSale};
 use domain::{Buyer, Money, OrderId, Quantity};
-use journal::{ActorId, Sighting, Rejoin, Verdict, Witness, judge, rejoin};
+use journal::{ActorId, Rejoin, Sighting, Verdict, Witness, judge, rejoin};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use stock::command::{Command, NewBook, Reply};

@@ -5,7 +5,7 @@ use super::network::{Answer, Answers, Ask, Silence};
 use super::world::World;
 use crate::catalog::Fault;
 use crate::disk::{Command, Committed, Disk, Reply, Tables};
-use journal::{ActorId, Sighting, Held, Reach, Rejoin, Run, Verdict, Witness, judge, rejoin};
+use journal::{ActorId, Held, Reach, Rejoin, Run, Sighting, Verdict, Witness, judge, rejoin};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::pin::Pin;

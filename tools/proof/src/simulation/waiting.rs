@@ -85,8 +85,11 @@ impl OrderNode {
 impl CatalogNode {
     /// Does what `catalog/src/seller/steps.rs` does. The first catalog is the home of all orders.
     pub(super) async fn update_waiting(&self, world: &Rc<World>, request: WaitingRequest) -> Option<RecordedSale> {
-        let command =
-            |instead_of, has_all_journals| Command::UpdateWaiting { request: request.clone(), instead_of, has_all_journals };
+        let command = |instead_of, has_all_journals| Command::UpdateWaiting {
+            request: request.clone(),
+            instead_of,
+            has_all_journals,
+        };
         let instead_of = match self.decide(world, command(None, false)).await.ok()?.advanced() {
             Ok(_) => return self.gather_and_update(world, &request, command(None, false)).await,
             Err(AdvanceError::DecidedBy(seller))

@@ -5,7 +5,7 @@
 
 use domain::sale::{Basket, Purchase, RecordedSale};
 use domain::{Buyer, ItemId, Money, OrderId, Quantity};
-use journal::{ActorId, Sighting, Rejoin, Run, Verdict, Witness, judge, rejoin};
+use journal::{ActorId, Rejoin, Run, Sighting, Verdict, Witness, judge, rejoin};
 use proof::catalog::{Catalog, Fault};
 use proof::disk::{Committed, Disk};
 use std::collections::{BTreeMap, BTreeSet};
