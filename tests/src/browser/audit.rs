@@ -67,7 +67,7 @@ impl Browser<'_> {
         let script = "
             const summary = document.querySelector('.errors');
             const links = [...summary.querySelectorAll('a')].map((link) => link.getAttribute('href'));
-            return [document.title.startsWith('Please look again'),
+            return [document.title.startsWith('Please check the details'),
                 links.length > 0 && links.every((href) => document.querySelector(href) !== null)];";
         // A browser moves the focus when it first draws the page.
         wait_until(SHOWN_WITHIN, "the summary of errors has the focus", async || {

@@ -25,7 +25,7 @@ async fn a_box_fills_the_oldest_orders_once() {
 
     let clerk = Clerk::new(service.desk.clone(), "receive").await;
     let scanned = clerk.scans(&[BADGER, BADGER, COMMA]).await;
-    assert_matches(&scanned, "Put aside for order [A-Z][0-9]+, elif");
+    assert_matches(&scanned, "Put this aside for order [A-Z][0-9]+, elif");
     scanned.has_text(&["Completes the order", "Still waiting for 1 book"]);
     for _ in 0..2 {
         // A reload of the stored list must not give its copies to anybody else.
@@ -133,5 +133,5 @@ async fn an_erased_delivery_leaves_its_copy_to_the_next_order() {
     clerk
         .presses(&scanned, "book")
         .await
-        .has_text(&["Order A2 no longer needs", "Put this stock aside for A3 instead."]);
+        .has_text(&["Order A2 no longer needs", "which should be put aside for A3 instead."]);
 }

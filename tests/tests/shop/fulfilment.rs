@@ -68,7 +68,7 @@ async fn orders_are_shipped_and_cancelling_restocks_once() {
         sends_from(&desk, &order, &order, &sure).await.has_status(303);
     }
     let too_late = desk.opens(&format!("/desk/orders/{}/cancel", kept.number)).await;
-    assert_has(&too_late.has_status(409).text, &["This order can’t be cancelled. Current status: collected."]);
+    assert_has(&too_late.has_status(409).text, &["This order can’t be cancelled. Current status: Collected."]);
     assert!(shop.customer().opens(&ask).await.header("location").starts_with("/desk/sign-in"));
     wait_for_state(&shop, &kept, "shipped").await;
     wait_for_state(&shop, &cancelled, "cancelled").await;

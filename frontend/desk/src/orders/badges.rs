@@ -38,10 +38,11 @@ pub(crate) fn state_badge(texts: Texts, order: &Order) -> Badge {
         Fulfilment::Cancelled => (words.cancelled(), "badge state bad full"),
         Fulfilment::Shipped if is_all_back(order) => (words.returned(), "badge state bad full"),
         Fulfilment::Shipped if order.is_delivery() => (words.shipped(), "badge state full"),
+        Fulfilment::Shipped if order.is_counter_sale() => (words.sold(), "badge state full"),
         Fulfilment::Shipped => (words.handed_over(), "badge state full"),
         Fulfilment::Placed | Fulfilment::Packed if awaits_cancellation(order) => (words.withdrawn(), "badge state bad"),
         Fulfilment::Placed | Fulfilment::Packed if online_payment::is_paid_back(order) => {
-            (words.on_hold(), "badge state bad")
+            (texts.order_page().on_hold(), "badge state bad")
         }
         Fulfilment::Packed if order.is_delivery() => (words.to_ship(), "badge state good half"),
         Fulfilment::Packed => (words.to_collect(), "badge state good half"),

@@ -30,8 +30,8 @@ pub(crate) async fn confirm(
 ) -> Result<HttpResponse, PageRefusal> {
     let (order, texts) = (load(&shop, &number).await?, visitor::texts(&request));
     let state = match order.fulfilment() {
-        Fulfilment::Cancelled => texts.desk_orders().cancelled().to_lowercase(),
-        state => step_name(texts, &order, state).to_lowercase(),
+        Fulfilment::Cancelled => texts.desk_orders().cancelled(),
+        state => step_name(texts, &order, state),
     };
     if order.fulfilment() == Fulfilment::Cancelled || prohibition(&order, Fulfilment::Cancelled).is_some() {
         let rejection = Rejection::conflict(texts.desk_orders().cancel_refused(state));

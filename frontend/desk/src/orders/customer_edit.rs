@@ -18,7 +18,7 @@ use serde::Deserialize;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::customer_edits::CustomerEditRequest;
-use text::Texts;
+use text::{Fact, Texts};
 use web::customer_form::{ContactHints, CustomerForm, EmailRule};
 use web::failure::PageRefusal;
 use web::form_error::Error;
@@ -45,7 +45,7 @@ struct CustomerEditPage {
     /// `None` if only the e-mail address can be edited.
     addresses: Option<AddressFields>,
     /// What the customer entered; empty before the first edit.
-    original: Vec<recipient::Fact>,
+    original: Vec<Fact>,
 }
 
 struct AddressFields {

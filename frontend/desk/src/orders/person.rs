@@ -200,7 +200,7 @@ async fn describe(shop: &Shop, order: &Order) -> Result<String, Problem> {
     let day = |ms| texts.day(shop.settings.current().zone().day(ms));
     let mut lines = vec![format!("{}, {}", texts.order_name(order), day(order.created_ms))];
     if let Some(customer) = shop.order_reader.customer(order).await {
-        lines.extend(all_facts(texts, &customer).into_iter().map(|fact| format!("{}: {}", fact.name, fact.value)));
+        lines.extend(all_facts(texts, &customer).into_iter().map(|fact| format!("{}: {}", fact.label, fact.value)));
     }
     lines.extend(
         OrderLine::all(shop, texts, order)

@@ -20,16 +20,10 @@ use order_rules::unpaid::is_fake;
 use public_api::customer::Customer;
 use shop::Shop;
 use shop::orders::listing::ListedOrder;
-use text::{Link, Texts};
+use text::{Fact, Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::visitor;
-
-/// A fact about the customer. Its value may contain line breaks.
-pub(super) struct Fact {
-    pub(super) name: &'static str,
-    pub(super) value: String,
-}
 
 /// Returns all data of a customer.
 pub(super) fn all_facts(texts: Texts, customer: &Customer) -> Vec<Fact> {
@@ -57,7 +51,7 @@ fn facts(texts: Texts, customer: &Customer) -> impl Iterator<Item = Fact> {
 }
 
 fn given<const N: usize>(facts: [(&'static str, Option<String>); N]) -> impl Iterator<Item = Fact> {
-    facts.into_iter().filter_map(|(name, value)| Some(Fact { name, value: value? }))
+    facts.into_iter().filter_map(|(label, value)| Some(Fact { label, value: value? }))
 }
 
 /// The customer on the page of an order.

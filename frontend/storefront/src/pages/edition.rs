@@ -4,18 +4,11 @@ use domain::ItemState;
 use shop::browse::Book;
 use shop::settings::duties::Duty;
 use shop::{Shop, cover};
-use text::Texts;
+use text::{Fact, Texts};
 use web::page::cover_href;
 
 /// Maximum characters of a description in a preview.
 const MAX_PREVIEW: usize = 200;
-
-/// A row in the table of facts: `Publisher`, `Lantern & Quay`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Fact {
-    pub(super) name: &'static str,
-    pub(super) value: String,
-}
 
 /// An Open Graph property: `og:title`, `Emma`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +27,7 @@ pub(super) fn facts(texts: Texts, state: &ItemState) -> Vec<Fact> {
         (texts.book().language(), non_empty(&state.language.value).map(|code| texts.language_name(&code))),
         (texts.book().isbn(), state.isbn.value.map(|isbn| isbn.to_string())),
     ];
-    facts.into_iter().filter_map(|(name, value)| value.map(|value| Fact { name, value })).collect()
+    facts.into_iter().filter_map(|(label, value)| value.map(|value| Fact { label, value })).collect()
 }
 
 /// Returns whom a shop in the EU has to name: the book's own contact, or else that of its publisher.
@@ -42,14 +35,14 @@ pub(super) async fn manufacturer(shop: &Shop, texts: Texts, state: &ItemState) -
     if !shop.settings.current().has_duty(Duty::Manufacturer) {
         return Vec::new();
     }
-    let name = texts.duties().manufacturer();
+    let label = texts.duties().manufacturer();
     if !state.manufacturer.value.is_empty() {
-        return vec![Fact { name, value: state.manufacturer.value.clone() }];
+        return vec![Fact { label, value: state.manufacturer.value.clone() }];
     }
     let Some(contact) = shop.publishers.find(&state.publisher.value).await else { return Vec::new() };
     let facts = [
-        Fact { name, value: format!("{}, {}", contact.address, contact.email) },
-        Fact { name: texts.duties().representative(), value: contact.representative },
+        Fact { label, value: format!("{}, {}", contact.address, contact.email) },
+        Fact { label: texts.duties().representative(), value: contact.representative },
     ];
     facts.into_iter().filter(|fact| !fact.value.is_empty()).collect()
 }
@@ -122,7 +115,7 @@ mod tests {
 
     #[test]
     fn unknown_facts_are_left_out() {
-        let names = |state: &ItemState| facts(ENGLISH, state).iter().map(|fact| fact.name).collect::<Vec<_>>();
+        let names = |state: &ItemState| facts(ENGLISH, state).iter().map(|fact| fact.label).collect::<Vec<_>>();
         assert_eq!(names(&complete()), ["Format", "Publisher", "Published", "Language", "ISBN"]);
         assert_eq!(names(&state(1, &[])), ["Language"]);
         assert_eq!(paragraphs(&state(1, &[])), Vec::<String>::new());

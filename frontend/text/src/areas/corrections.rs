@@ -116,7 +116,7 @@ texts! {
             en "Enter the customer’s VAT number (up to 20 characters).",
             de "Geben Sie die USt-IdNr. des Kunden ein (höchstens 20 Zeichen).";
         unchanged: en "You haven’t changed anything yet.", de "Sie haben noch nichts geändert.";
-        accountant: en "Accountant", de "Buchhaltung";
+        accountant: en "Seller with corrections", de "Verkauf mit Korrekturen";
         accountant_hint:
             en "Can also correct invoices and issue credits, which may trigger refunds.",
             de "Darf auch Rechnungen korrigieren und Gutschriften erstellen, was Erstattungen auslösen kann.";

@@ -12,6 +12,7 @@ texts! {
         shipped: en "Shipped", de "Versandt";
         returned: en "Returned", de "Zurückgegeben";
         handed_over: en "Collected", de "Abgeholt";
+        sold: en "Sold", de "Verkauft";
         cancelled: en "Cancelled", de "Storniert";
 
         paid: en "Paid", de "Bezahlt";

@@ -52,7 +52,9 @@ texts! {
         encoding: en "Encoding, if characters look wrong", de "Zeichensatz, falls Zeichen falsch dargestellt werden";
         detect: en "Detect automatically", de "Automatisch erkennen";
         default_price: en "Price for new books that don’t have one", de "Preis für neue Bücher ohne Preis";
-        currency: en "Currency in an ONIX file, if not the shop’s", de "Währung einer ONIX-Datei, falls nicht die des Shops";
+        currency:
+            en "Currency of the file’s prices, if not the shop’s",
+            de "Währung der Preise in der Datei, falls nicht die des Shops";
         known_books: en "Books already in your catalogue", de "Bücher, die Sie schon führen";
         known_books_hint:
             en "Books are matched by ISBN, SKU or item number, and only the details in the file are changed. For example, a file of ISBNs and prices just updates your prices.",

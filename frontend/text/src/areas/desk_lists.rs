@@ -21,7 +21,7 @@ texts! {
         delivered: en "Shipped or collected", de "Versandt oder abgeholt";
         refunds: en "Refunds due", de "Offene Erstattungen";
         unpaid: en "Unpaid orders", de "Unbezahlte Bestellungen";
-        awaited_payments: en "Awaiting payment", de "Zahlung ausstehend";
+        awaited_payments: en "Advance payments due", de "Ausstehende Vorauszahlungen";
         refused_mails: en "Orders with an undelivered email", de "Bestellungen mit nicht zugestellter E-Mail";
         waiting_mails: en "Emails in the outbox", de "E-Mails im Postausgang";
 

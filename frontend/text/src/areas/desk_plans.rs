@@ -59,8 +59,8 @@ texts! {
             en "Has a share of the stock (copies it can sell on its own: {units})",
             de "Hat einen Anteil am Bestand (selbstständig verkaufbare Exemplare: {units})";
         no_share:
-            en "Has a share of the stock (it can’t sell anything on its own yet, but will be given copies of books as they sell)",
-            de "Hat einen Anteil am Bestand (kann noch nichts selbstständig verkaufen, erhält aber Exemplare der Titel, die sich verkaufen)";
+            en "Has a share of the stock (none so far; it will be given copies of books as they sell)",
+            de "Hat einen Anteil am Bestand (bisher keinen; erhält Exemplare der Titel, die sich verkaufen)";
         no_layout:
             en "Has its share of the data (no cart replica is reporting a layout)",
             de "Hat seinen Anteil an den Daten (kein Warenkorb-Programm meldet eine Verteilung)";

@@ -258,12 +258,12 @@ texts! {
         too_many(copies): en "{copies} too many", de "{copies} zu viel";
         ordered_missing(copies):
             en {
-                One: "One copy for a customer’s order is missing. Look for it, or cancel it on the order.",
-                Other: "{copies} copies for customers’ orders are missing. Look for them, or cancel them on those orders.",
+                One: "One copy for a customer’s order is missing. Please look for it. Otherwise that order will have to wait for another copy.",
+                Other: "{copies} copies for customers’ orders are missing. Please look for them. Otherwise those orders will have to wait for other copies.",
             },
             de {
-                One: "Ein bestelltes Exemplar fehlt. Suchen Sie es oder stornieren Sie es in der Bestellung.",
-                Other: "{copies} bestellte Exemplare fehlen. Suchen Sie sie oder stornieren Sie sie in den Bestellungen.",
+                One: "Ein bestelltes Exemplar fehlt. Bitte suchen Sie es. Sonst muss die Bestellung auf ein anderes Exemplar warten.",
+                Other: "{copies} bestellte Exemplare fehlen. Bitte suchen Sie sie. Sonst müssen die Bestellungen auf andere Exemplare warten.",
             };
         outdated: en "Changed since you scanned it", de "Seit dem Scan geändert";
         outdated_hint:

@@ -24,8 +24,8 @@ texts! {
             de "Legen Sie für jedes Land, in das Sie liefern, eine Zeile an, und eine weitere, wenn für größere Bestellungen andere Versandkosten gelten. Die Abholung ist immer kostenlos.";
         save_delivery: en "Save delivery settings", de "Versandangaben speichern";
         tax_intro:
-            en "Delivery is taxed in proportion to the goods. If your prices include tax, your own country’s rates apply to any country that isn’t listed. When a rate changes, add a row with its start date.",
-            de "Der Versand wird anteilig wie die Waren besteuert. Bei Bruttopreisen gelten für nicht aufgeführte Länder die Sätze Ihres Landes. Ändert sich ein Satz, ergänzen Sie eine Zeile mit dem Stichtag.";
+            en "Delivery is taxed in proportion to the goods. Add a row for each country or state whose rate you charge. When a rate changes, add a row with its start date.",
+            de "Der Versand wird anteilig wie die Waren besteuert. Legen Sie für jedes Land oder jeden Bundesstaat, dessen Steuersatz Sie berechnen, eine Zeile an. Ändert sich ein Satz, ergänzen Sie eine Zeile mit dem Startdatum.";
         save_tax: en "Save tax settings", de "Steuerangaben speichern";
         payment_intro:
             en "The payment methods you offer. Customers see your bank details when they need to pay by bank transfer.",
@@ -47,7 +47,7 @@ texts! {
         to_appearance: en "Logo and home page", de "Logo und Startseite";
 
         unsaved: en "Nothing was saved.", de "Nichts wurde gespeichert.";
-        corrections:
+        invalid_fields:
             en "What you entered is still here. Correct the following, then save again:",
             de "Ihre Eingaben sind noch da. Korrigieren Sie Folgendes und speichern Sie erneut:";
         conflicts:

@@ -114,7 +114,7 @@ texts! {
         check_passed(key):
             en "{key} works. This was only a test, so nothing was saved.",
             de "{key} funktioniert. Beim Test wurde nichts gespeichert.";
-        check_failed(key): en "{key} did not pass the test.", de "{key} hat den Test nicht bestanden.";
+        check_failed(key): en "{key} didn’t pass the test.", de "{key} hat den Test nicht bestanden.";
         saved_key_stays: en "Your saved key hasn’t been changed.", de "Der gespeicherte Schlüssel bleibt unverändert.";
         bad_key:
             en "Stripe rejected the key. It’s incomplete, has been revoked, or doesn’t have permission to manage payments and refunds. Copy the “Secret key” from Stripe’s “API keys” page again, or create a new one there.",

@@ -32,7 +32,7 @@ texts! {
             en "Sold out in the meantime and will have to be ordered in: {titles}. Tell the customer, then place the order again.",
             de "Inzwischen verkauft und wird nun nachbestellt: {titles}. Weisen Sie darauf hin und geben Sie die Bestellung erneut auf.";
 
-        put_aside_for(order): en "Put aside for order {order}", de "Für Bestellung {order} zurücklegen";
+        put_aside_for(order): en "Put this aside for order {order}", de "Für Bestellung {order} zurücklegen";
         to_put_aside(copies): en "{copies} to put aside", de "{copies} zurücklegen";
         for_shelf(copies): en "{copies} for the shelf", de "{copies} fürs Regal";
         none_for_shelf: en "None for the shelf", de "Keines fürs Regal";
@@ -52,7 +52,7 @@ texts! {
             de "Die Kunden werden per E-Mail benachrichtigt, sobald ihre Bestellung vollständig ist.";
         were_put_aside(orders): en "Put aside for {orders}.", de "Zurückgelegt für {orders}.";
         went_on_sale(order, copies, title):
-            en "Order {order} no longer needs {copies} × {title}. Put this stock on the shelf.",
+            en "Order {order} no longer needs {copies} × {title}, which can go back on the shelf.",
             de "Bestellung {order} braucht {copies} × {title} nicht mehr. Bitte ins Regal stellen.";
         tell_yourself(orders):
             en "All the books are here for {orders}, but no email will be sent, so please call instead.",
@@ -92,7 +92,7 @@ texts! {
             de "Die Online-Zahlung ist bis einschließlich {day} möglich. Danach wird die Bestellung automatisch storniert.";
 
         passed_on(order, copies, title, next):
-            en "Order {order} no longer needs {copies} × {title}. Put this stock aside for {next} instead.",
+            en "Order {order} no longer needs {copies} × {title}, which should be put aside for {next} instead.",
             de "Bestellung {order} braucht {copies} × {title} nicht mehr. Bitte stattdessen für {next} zurücklegen.";
         other_part:
             en "This order was split. The other order has its own copy of the customer’s details, so do the same there.",

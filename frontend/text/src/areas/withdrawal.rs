@@ -13,7 +13,7 @@ texts! {
         no_copy: en "None of these", de "Keines davon";
         some_copies(count, copies): en "{count} of {copies}", de "{count} von {copies}";
         copies_cancelled(copies): en "{copies} cancelled", de "{copies} storniert";
-        copies_withdrawn(copies): en "return requested for {copies}", de "{copies} widerrufen";
+        copies_withdrawn(copies): en "{copies} no longer wanted", de "{copies} widerrufen";
         books: en "Books", de "Bücher";
         choose_a_book: en "Please choose at least one book.", de "Wählen Sie mindestens ein Buch.";
         cancel_title: en "Cancel books", de "Bücher stornieren";

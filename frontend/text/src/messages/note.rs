@@ -20,8 +20,8 @@ wording! {
             en "Created the API token {name} (Seller).",
             de "API-Token {name} angelegt (Verkauf).";
         AccountantTokenCreated(name):
-            en "Created the API token {name} (Accountant).",
-            de "API-Token {name} angelegt (Buchhaltung).";
+            en "Created the API token {name} (Seller with corrections).",
+            de "API-Token {name} angelegt (Verkauf mit Korrekturen).";
     TokenRevoked(name): de "API-Token {name} widerrufen.";
         MemberExported:
             en "Downloaded the personal data for a customer account.",

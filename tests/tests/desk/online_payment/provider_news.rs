@@ -97,7 +97,7 @@ async fn an_account_that_refuses_raises_an_alarm_until_a_session_opens() {
     let customer = service.shop.customer();
     customer.opens("/checkout?book=1").await.has_text(&["Not available at the moment."]);
     api_order(&customer, 409, &json!({"name": "Ann", "email": EMAIL, "payment": "online"})).await;
-    test_key().await.has_text(&["did not pass the test", "cannot currently make live charges"]);
+    test_key().await.has_text(&["didn’t pass the test", "cannot currently make live charges"]);
 
     shop.stripe.clear_faults();
     test_key().await.has_text(&["works."]);

@@ -77,7 +77,7 @@ async fn a_pasted_key_is_tested_saved_and_removed_and_never_shown() {
     assert_eq!(stripe.requests().len(), 0);
 
     let weak = send(&service, &page, &usual, &[("stripe_key", READ_ONLY_KEY), TEST]).await;
-    assert_text_without_key(&weak, &["did not pass the test", "Stripe rejected the key"]);
+    assert_text_without_key(&weak, &["didn’t pass the test", "Stripe rejected the key"]);
     assert_eq!(hidden(&weak.text, "stripe_key.unsaved"), None);
     let pasted = format!(" \u{200b}“{}\r\n{}”\n", &KEY[..12], &KEY[12..]);
     let tested = send(&service, &page, &usual, &[("stripe_key", &pasted), TEST]).await;
@@ -149,7 +149,7 @@ async fn a_failing_key_can_be_saved_and_the_page_says_what_is_wrong() {
     );
     assert_text_without_key(
         &service.posts(SETTINGS, &[TEST]).await,
-        &["did not pass the test. Stripe rejected the key"],
+        &["didn’t pass the test. Stripe rejected the key"],
     );
 
     stripe.inject(Fault::Silence, None, Times::UntilCleared);
@@ -160,7 +160,7 @@ async fn a_failing_key_can_be_saved_and_the_page_says_what_is_wrong() {
     stripe.inject(Fault::RateLimit, None, Times::UntilCleared);
     assert_text_without_key(
         &service.posts(SETTINGS, &[TEST]).await,
-        &["did not pass the test. Stripe isn’t responding right now"],
+        &["didn’t pass the test. Stripe isn’t responding right now"],
     );
     stripe.clear_faults();
     assert_text_without_key(&service.posts(SETTINGS, &[TEST]).await, &["works.", "Online Test mode Simulation"]);

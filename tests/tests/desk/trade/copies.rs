@@ -57,7 +57,7 @@ async fn staff_record_a_withdrawal_by_letter_and_undo_it() {
     }
     service.mail(EMAIL, "We’ve received your return request dated").await;
     service.desk.wait_for_text("/desk/orders/pick", &["Copies: 1. Orders: 1."]).await;
-    service.desk.wait_for_text(&format!("{}/slip", order.desk), &["1 Emma (return requested for 2)"]).await;
+    service.desk.wait_for_text(&format!("{}/slip", order.desk), &["1 Emma (2 no longer wanted)"]).await;
     let page = service.shows(&order.desk, "Leave them out").await.text;
     assert_eq!(page.matches("Return request dated").count(), 1, "{page}");
 

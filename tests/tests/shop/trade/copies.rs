@@ -148,7 +148,7 @@ async fn a_customer_withdraws_from_one_of_three_copies() {
     for _ in 0..2 {
         service.posts_as_guest(303, &withdraw, &[("keep", "1:2")]).await;
     }
-    let page = service.desk.wait_for_text(&order.link, &["Emma (return requested for 1)"]).await;
+    let page = service.desk.wait_for_text(&order.link, &["Emma (1 no longer wanted)"]).await;
     assert_eq!(page.text.matches("We received your return request").count(), 1, "{page}");
     let receipt = service.mail(EMAIL, "Subject: Return request received").await.text;
     assert!(receipt.contains("10.70") && !receipt.contains("32.10"), "{receipt}");
@@ -163,6 +163,6 @@ async fn a_customer_withdraws_from_one_of_three_copies() {
     // The form without the link takes the rest.
     let number = order.short_number();
     service.posts_as_guest(200, "/withdraw", &[("number", number), ("email", EMAIL), ("name", "Ann Lee")]).await;
-    service.desk.wait_for_text(&order.link, &["Emma (return requested for 2, 1 returned)"]).await;
+    service.desk.wait_for_text(&order.link, &["Emma (2 no longer wanted, 1 returned)"]).await;
     passes_checks(&service.shop).await;
 }
