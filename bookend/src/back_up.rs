@@ -1,4 +1,19 @@
 //! `bookend backup`: writes the whole shop into one file while it sells, and checks the file.
+//!
+//! How a shop is backed up and restored (`docs/decisions/0022`):
+//!
+//! 1. The first frontend that is up starts `bookend backup` when a backup is due (`frontend/operations/src/backups/schedule.rs`).
+//! 2. `back_up/export.rs` notes the head of every journal, and reads up to those heads. It runs the queries of
+//!    `crates/replica/src/export.rs` directly on local files and PostgreSQL, and sends them over HTTP to other machines.
+//! 3. `restore.rs` checks the whole file first. Each tier's `loader.rs` then fills one replica, and the restored catalog takes over
+//!    all units.
+//! 4. The time of the restore is added to the secrets, to the facts of each database, and to the key of the certificates that the
+//!    machines use among themselves. This keeps out any data from before the restore (`crates/serve/src/fence.rs`), and
+//!    `start_guard.rs` has the cases in which the launcher refuses to start. The time also changes the ids of later orders from
+//!    carts and gift lists.
+//!
+//! The off-site copy uses the same code to read and to restore. `frontend/operations/src/offsite_copy.rs` starts
+//! `offsite_copy/sender.rs` every 30 seconds, and `restore/from_bucket.rs` downloads a chain of files (`docs/decisions/0027`).
 
 mod copy_command;
 mod export;

@@ -1,6 +1,15 @@
 //! `bookend up`: starts the replicas that are not running, and waits until the shop is open.
 //!
 //! Everything that could keep a replica from starting is checked before the first one starts. Then all start at once.
+//!
+//! How a shop starts on several machines:
+//!
+//! 1. `up` requests `/readyz` from the replicas of the other machines. If a replica does not respond, `ssh.rs` copies the program,
+//!    `env.cfg` and the secrets to its machine (`machine_files.rs`).
+//! 2. `start_here` in `local_start.rs` runs on each machine. In a new shop, the first catalog takes in the opening stock. Each
+//!    replica gets a supervisor (`supervise.rs`).
+//! 3. `until_open` in `machines.rs` waits until all replicas are ready.
+//! 4. `autostart.rs` has systemd or cron start the replicas again at each boot, until `bookend down` is run.
 
 use crate::database::wait_for_postgres;
 use crate::local_start::{Start, prepare_here, start_here};

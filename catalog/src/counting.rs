@@ -1,6 +1,13 @@
 //! Books counts of the shelf, at the home of the books.
 //!
 //! A count is booked as a difference. Sales meanwhile do not change it: a sold copy stays on the shelf until it is packed.
+//!
+//! How a count is saved:
+//!
+//! 1. The desk or an import sends the number of counted copies to the book's home catalog (`crates/wire/src/count.rs`).
+//! 2. This module reads all journals, and compares the count with the units for sale plus the units of unpacked orders
+//!    (`catalog/src/store/tables/unpacked.rs`). A sale does not change that sum, so the shop can keep selling during a count.
+//! 3. `stock::Shelf::book_count` records the difference, only once for each form or file.
 
 use crate::seller::Seller;
 use crate::store::UnpackedOrders;

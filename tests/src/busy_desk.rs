@@ -18,7 +18,7 @@ const STOCK: &str = "id,isbn,title,authors,topic,price,units\n\
 /// The shop and its orders.
 pub struct BusyDesk {
     pub service: Service,
-    /// An order to pack, one to ship, one to collect, and one that was handed over against its payment.
+    /// An order to pack, one to ship, one to collect, and one that was collected and paid.
     pub orders: [PlacedOrder; 4],
     online_orders: Vec<PlacedOrder>,
     stripe: Double,

@@ -1,4 +1,11 @@
 //! The copies of an order that its customer has cancelled before it was packed. [`crate::fulfilment`] defines the steps.
+//!
+//! A cancellation puts units back on sale, so it is a step in the journal of the catalog that sold the order. A withdrawal (a
+//! return request at the desk) is an event of the order instead; see `crates/order-rules/src/withdrawals.rs`.
+//!
+//! For both, forms, entries and events state how many copies of a line *remain*, and the smallest remainder applies. So a change
+//! counts only once, even if its form is sent twice or two replicas record it. For example, "2 of the 3 copies remain" cancels one
+//! copy however often it is recorded.
 
 use crate::fulfilment::{Remainder, open_line};
 use crate::order::Order;

@@ -132,7 +132,7 @@ pub struct Terms {
     pub later: Option<Box<LaterOrder>>,
 }
 
-/// The buyer of everything that staff hand over at the counter. Sessions and accounts are UUIDs, so none has this name.
+/// The buyer of everything that staff sell at the counter. Sessions and accounts are UUIDs, so none has this name.
 const COUNTER: &str = "counter";
 
 impl Buyer {

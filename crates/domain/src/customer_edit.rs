@@ -1,4 +1,6 @@
 //! Edits of an order's customer by staff. Each names a new record of personal data, which replaces the one before.
+//!
+//! The sale keeps the id of the original record, so use `Order::customer_id` to find the current one.
 
 use crate::customer::CustomerId;
 use crate::event::EventKind;

@@ -99,7 +99,7 @@ pub enum EventKind {
     Postponed(AwaitedLine),
     /// The time came to mail the customer about the first so many new dates.
     DelayAnnounced(usize),
-    /// These awaited copies can't be had.
+    /// These awaited copies are no longer available.
     Unobtainable(Reduction),
     /// These awaited copies follow in a second order.
     Split(Vec<Reduction>),
@@ -191,7 +191,7 @@ pub enum Mail {
     Arrived,
     /// Books have new dates; the number is that of [`EventKind::DelayAnnounced`].
     Postponed(usize),
-    /// This book can't be had.
+    /// This book is no longer available.
     Unobtainable(ItemId),
     /// The reversal at this position, with the new invoice.
     Reissue(usize),

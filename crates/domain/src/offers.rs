@@ -22,7 +22,7 @@ pub fn new_book<'a>(offers: impl IntoIterator<Item = &'a ItemState>) -> Option<&
     })
 }
 
-/// The book of a copy that staff hand over or count.
+/// The book of a copy that staff sell or count.
 pub fn copy_in_hand(offers: &[StockedOffer]) -> Option<ItemId> {
     match offers {
         [offer] if offer.book.is_new() => Some(offer.book.id),

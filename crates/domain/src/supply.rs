@@ -5,7 +5,7 @@ use crate::supplier::Supplier;
 use crate::waiting::Expectation;
 use crate::{ItemState, Money, Published};
 
-/// The `supply` of a book that can't be had any more.
+/// The `supply` of a book that is no longer available.
 pub const NO_SUPPLIER: &str = "none";
 
 /// What a supplier says about a book, the best answer first.

@@ -1,4 +1,16 @@
 //! Orders that are paid in advance, by transfer or online: they are packed only after the payment, and lapse without one.
+//!
+//! How an order is paid by bank transfer:
+//!
+//! 1. `frontend/settings/src/accepted_payments.rs` decides the payment method, and gives the order's terms a deadline. This module
+//!    reads that deadline, and the order tier refuses to pack the order while money is due.
+//! 2. Staff record each payment as a *booking* (`frontend/desk/src/orders/bookings.rs`). A booking states how many bookings came
+//!    before it, so a repeated one counts only once.
+//! 3. If nothing has been paid, the task `Lapse` falls due after the deadline. `order/src/lapse.rs` checks again and cancels the
+//!    order, while new bookings for that order wait. A payment that a disconnected replica has recorded can arrive too late, and is
+//!    then refunded.
+//!
+//! An order that is not collected lapses in the same way (`uncollected.rs`).
 
 use crate::online_payment;
 use crate::tasks::DAY_MS;

@@ -1,4 +1,10 @@
 //! Decides which of the corrections in [`domain::correction`] an order accepts.
+//!
+//! `frontend/shop/src/orders/corrections.rs` turns a form or an API request into one event, which this module checks. The event
+//! changes what is payable, and `crates/domain/src/billing/due.rs` derives the next invoice or credit note from the difference.
+//!
+//! Disconnected replicas may both issue such a document. At each position in the order's sequence of documents, the first one is
+//! then valid, unless the document that it `follows` is void.
 
 use crate::delays::open_reductions;
 use crate::online_payment::refund_under_way;

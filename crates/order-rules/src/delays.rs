@@ -211,7 +211,7 @@ pub(crate) fn mails(order: &Order) -> impl Iterator<Item = Mail> {
     postponed.into_iter().chain(given_up.map(|line| Mail::Unobtainable(line.item)))
 }
 
-/// Whether nothing is left of the order because its books can't be had.
+/// Whether nothing is left of the order because its books are no longer available.
 pub fn is_unobtainable(order: &Order) -> bool {
     order.lacks_release()
         && order

@@ -1,6 +1,14 @@
 //! The lists of orders that staff see, and the filters that select from them.
 //!
 //! [`entry`] decides in which lists and sums an order is, and [`messages`] has the requests that read them.
+//!
+//! How staff find an order:
+//!
+//! 1. The transaction that stores an order also updates its lists, counts and sums (`order/src/store/tables/listing.rs`). So
+//!    neither the Today page nor a list ever has to count orders.
+//! 2. Customers' details are encrypted. To make them searchable, frontends give the order replicas keyed hashes of the words in
+//!    them. The hashes are erased with the customer (`docs/decisions/0020`).
+//! 3. The desk's pages and its API read both lists and search results through `frontend/shop/src/orders/listing.rs`.
 
 pub mod cursor;
 pub mod entry;
@@ -34,9 +42,9 @@ pub enum Tab {
     Waiting,
     /// Orders with a withdrawal whose copies are not back.
     Withdrawals,
-    /// Orders that are shipped, handed over or cancelled.
+    /// Orders that are shipped, collected or cancelled.
     Closed,
-    /// The orders in this state. `State(Placed)` has all that are not packed yet, also those on hold.
+    /// The orders in this state. `State(Placed)` has all that are not packed yet, also those awaiting payment.
     State(Fulfilment),
     /// The orders with this reason for staff to look at them.
     ToDo(ToDo),

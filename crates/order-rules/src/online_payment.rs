@@ -2,6 +2,21 @@
 //!
 //! This file says what an order waits for. [`steps`] decides the calls of the provider; frontends make them, and
 //! `tools/proof` checks them.
+//!
+//! How an order is paid online (`docs/decisions/0021`):
+//!
+//! 1. The sale commits as usual, with a deadline in its terms. From then on, the order has the task `Collect`.
+//! 2. `frontend/shop/src/orders/online_payment.rs` does that task: at once when the order's page is opened, and every 15 seconds
+//!    from the outbox. `crates/payments` makes the calls. Its idempotency keys must keep their format, or frontends of two
+//!    different releases could charge a customer twice.
+//! 3. Each response from the provider becomes an event (`crates/domain/src/online_payment.rs`). A charge counts as a booking, and
+//!    allows packing. An expired session makes the order due to lapse.
+//! 4. While the shop holds more money than the order is worth, the task `Refund` refunds the difference.
+//! 5. A *review* reads the payment's refunds and disputes before the books leave, and again as a task for as long as they can
+//!    change (`online_payment/review.rs`).
+//!
+//! `tools/proof/src/payments.rs` runs these steps in every possible sequence. If you change the frontend's code in step 2, make the
+//! same change in `tools/proof/src/payments/frontend.rs`.
 
 pub mod review;
 pub mod rounds;

@@ -1,7 +1,19 @@
-//! `/desk/scan`: staff scan books onto a list, and hand them over, receive them, count them, or order them for a customer.
+//! `/desk/scan`: staff scan books onto a list, and then sell them, receive them, count them, or take an order for them.
 //!
 //! The list travels in the form (`list`). A request changes it or books it, and answers with the whole page. The same request
 //! again has no further effect, so nothing here needs a redirect. `static/desk-scan.js` sends the same requests from a queue.
+//!
+//! How a scan reaches the stock:
+//!
+//! 1. `crates/domain/src/code.rs` reads each scanned code, and `crates/domain/src/offers.rs` chooses among the books that share an
+//!    ISBN.
+//! 2. The form carries the list and its random key; the server stores neither.
+//! 3. `frontend/shop/src/counter.rs` saves the list with operations that are safe to repeat. A sale is a purchase by the buyer
+//!    `counter`, which is packed and shipped at once. A delivery or a count is one change of stock for each title, with an
+//!    idempotency key.
+//!
+//! So sending the same form again completes a list that was interrupted. And if the counter and the web shop want the same copy,
+//! the catalog decides between them as it does between two customers.
 
 mod code;
 mod earmarks;

@@ -1,4 +1,4 @@
-//! `/desk/to-order`: the titles to order from each supplier, those on order, and the overdue ones.
+//! `/desk/to-order`: the Purchasing page, with the books to buy from each supplier, the incoming ones, and the delayed ones.
 
 pub(crate) mod files;
 mod form;

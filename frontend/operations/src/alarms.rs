@@ -3,6 +3,10 @@
 //! Every frontend looks at the shop twice a second. `observation.rs` finds the faults, `timers.rs` how long they have lasted, and
 //! `record.rs` what is to be announced; `delivery.rs` sends that. An alarm leaves the list as soon as its fault is gone, and its end
 //! is announced once the fault has stayed away.
+//!
+//! The faults come from `/readyz`, where every replica reports its state, disk, clock and certificate. Frontends merge their
+//! records, so any of them can continue another's work, but only the first frontend sends the email and calls `alarm_url`.
+//! `bookend status` shows the same list as the desk.
 
 mod clock_confirmation;
 mod delivery;

@@ -76,7 +76,7 @@ impl Draft {
             sent.keys().copied().filter(|setting| was_shown(*setting, &stored[setting]) == Some(false)).collect();
         let mut texts = stored.clone();
         if stored[&Setting::StripeKey].is_empty() && sent.contains_key(&Setting::StripeKey) {
-            // Earlier choices were made while online payment was not to be had. Those of this form stand.
+            // Earlier choices were made while online payment was not available. Those of this form stand.
             accepted_payments::add_online(&mut texts);
         }
         if let Some(Ok(after)) = sent.get(&Setting::Suppliers).map(|text| suppliers::read(text, ENGLISH)) {

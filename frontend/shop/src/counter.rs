@@ -1,4 +1,4 @@
-//! [`Counter`]: staff hand over books in the shop, and take orders by phone. `stock` receives and counts books.
+//! [`Counter`]: staff sell books in the shop, and take orders by phone. `stock` receives and counts books.
 //!
 //! Everything is made of operations that have an idempotency key or can be repeated. So a call that was interrupted is completed
 //! by the same call, and nothing is stored about a list of scanned books.
@@ -37,7 +37,7 @@ const CONCURRENT_OFFERS: usize = 8;
 /// The buyer of orders by phone.
 const PHONE: &str = "phone";
 
-/// Why books were not handed over, or not completely. The same call can be made again.
+/// Why books were not sold, or not completely. The same call can be made again.
 #[derive(Debug, thiserror::Error)]
 pub enum HandOverError {
     /// The sale failed.
@@ -67,7 +67,7 @@ pub struct Counter {
 }
 
 impl Counter {
-    /// Sells books that a customer takes along, and marks them as handed over. A repetition returns the same order, which staff
+    /// Sells books that a customer takes along, and marks them as collected. A repetition returns the same order, which staff
     /// may have cancelled or taken back since.
     pub async fn hand_over(
         &self,

@@ -142,7 +142,7 @@ impl Purchasing {
             .map(drop)
     }
 
-    /// Forgets what was ordered of a title that can't be had, and stops offering it to customers.
+    /// Forgets what was ordered of a title that is no longer available, and stops offering it to customers.
     pub async fn give_up(&self, item: ItemId, by: &OperatorName) -> Result<(), Problem> {
         let details = vec![Detail::Supply(domain::supply::NO_SUPPLIER.into())];
         self.inventory.edit_book(&BookEdit { item, details, by: by.clone() }).await?;

@@ -1,4 +1,4 @@
-//! The scanning page without its script: handing over, orders by phone, and counts.
+//! The scanning page without its script: sales, orders by phone, and counts.
 
 use crate::page_text::assert_page;
 use crate::{replicated_shop, small_shop};

@@ -141,7 +141,7 @@ impl<'s> Order<'s> {
     }
 }
 
-/// An order is handed over and paid. Then the customer withdraws from one book, returns it and is refunded.
+/// An order is collected and paid. Then the customer withdraws from one book, returns it and is refunded.
 async fn returned_order(service: &Service, language: &'static str, handover: Handover, payment: &str) {
     let name = format!("{handover:?}-{payment}").to_lowercase();
     let mut customer = ada(&format!("{name}@example.org"));

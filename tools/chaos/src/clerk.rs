@@ -37,7 +37,7 @@ pub(crate) struct Clerk {
 }
 
 impl Clerk {
-    /// Completes a request with the form that hands over a list of one title.
+    /// Completes a request with the form that sells a list of one title.
     pub(crate) fn form(
         &self,
         post: reqwest::RequestBuilder,

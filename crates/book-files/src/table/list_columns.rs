@@ -1,4 +1,4 @@
-//! Finds the columns in which a supplier's list says whether a title can be had, and notices those that leave doubt.
+//! Finds the columns in which a supplier's list says whether a title is available, and notices those that leave doubt.
 
 use super::columns::{AVAILABILITY, Columns};
 use super::list_dates::{ListDates, is_awaited};

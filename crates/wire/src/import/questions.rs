@@ -42,7 +42,7 @@ impl Question {
     }
 }
 
-/// The way in which a column of a supplier's list says whether a title can be had.
+/// The way in which a column of a supplier's list says whether a title is available.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Vocabulary {

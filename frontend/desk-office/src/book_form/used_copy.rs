@@ -1,4 +1,4 @@
-//! "Enter a book" for an ISBN that the shop has: its offers, and the short form that adds a used copy.
+//! "Add a book" for an ISBN that the shop has: its offers, and the short form that adds a used copy.
 
 use super::BookForm;
 use actix_web::http::StatusCode;

@@ -1,4 +1,4 @@
-//! `/desk/orders/{number}/bookings`: staff record a payment or a refund, reverse one, or hand over the books against payment.
+//! `/desk/orders/{number}/bookings`: staff record a payment or a refund, reverse one, or mark an order as collected and paid.
 
 use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};

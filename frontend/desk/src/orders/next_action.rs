@@ -70,7 +70,7 @@ impl NextAction {
     }
 }
 
-/// The form that packs, ships or hands over an order.
+/// The form that marks an order as packed, shipped or collected.
 pub(super) struct StepButton {
     pub(super) to: Fulfilment,
     /// The wanted copies, so that staff notice a change while they pack.

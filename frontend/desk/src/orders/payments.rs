@@ -33,7 +33,7 @@ pub(super) struct Payments {
     pub(super) forms: Vec<AmountForm>,
 }
 
-/// The form that hands over the books and records their payment.
+/// The form that marks an order as collected and records its payment.
 pub(super) struct HandoverForm {
     pub(super) shown_amount: String,
     pub(super) cents: u64,

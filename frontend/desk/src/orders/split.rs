@@ -1,4 +1,4 @@
-//! `/desk/orders/{number}/split`: "Send what is here" moves the copies that have yet to come into a second order.
+//! `/desk/orders/{number}/split`: "Split the order" moves the copies that have yet to come into a second order.
 //! `/desk/orders/{number}/replace` does the same with copies that are damaged or not there.
 
 use super::detail::show_result;

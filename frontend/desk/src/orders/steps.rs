@@ -39,7 +39,7 @@ impl StepStatus {
     }
 }
 
-/// Returns the name of the step into a state. Books that are collected are handed over, not shipped.
+/// Returns the name of the step into a state. An order for collection ends as collected, not shipped.
 pub(super) fn step_name(texts: Texts, order: &Order, to: Fulfilment) -> &'static str {
     match to {
         Fulfilment::Placed if order.is_counter_sale() => texts.desk_order_page().sold_at_counter(),

@@ -30,9 +30,9 @@ pub(super) enum Action {
     Missing(Vec<ScanLine>),
     /// Do what the list is for.
     Book,
-    /// Add the copies of this book that the stock lacks, once for this key, and hand over.
+    /// Add the copies of this book that the stock lacks, once for this key, and sell the list.
     Found(ItemId, IdempotencyKey),
-    /// Hand over this packed order, which has so many copies, in place of a new sale.
+    /// Mark this packed order, which has so many copies, as collected in place of a new sale.
     Collect(OrderNumber, u32),
     UndoSale(OrderNumber),
     /// Take back the delivery whose list had this text.

@@ -1,4 +1,4 @@
-//! A scanned title of which a packed copy waits for its customer: names the order, and hands it over in place of a new sale.
+//! A scanned title of which a packed copy waits for its customer: names the order, and marks it as collected in place of a new sale.
 
 use super::Visit;
 use super::line::ScanLine;
@@ -73,7 +73,7 @@ impl Visit<'_> {
         lines
     }
 
-    /// Hands an order over, and takes its books off the list.
+    /// Marks an order as collected, and takes its books off the list.
     pub(super) async fn collect(&mut self, number: OrderNumber, copies: u32) {
         if self.list.is_sent {
             return self.refuse_change(ListError::Sent);

@@ -20,7 +20,7 @@ use wire::count::ShelfStock;
 
 /// Maximum orders that a line names.
 pub(super) const MAX_NAMED_ORDERS: u32 = 3;
-/// Maximum length of the address to which "Enter a book" returns. Proxies refuse much longer ones.
+/// Maximum length of the address to which "Add a book" returns. Proxies refuse much longer ones.
 const MAX_RETURN_LENGTH: usize = 3_000;
 const NEW_BOOK: &str = "/desk/books/new";
 
@@ -313,7 +313,7 @@ impl Visit<'_> {
     }
 }
 
-/// Whether copies of a counted title were packed, handed over, added or removed since its first scan.
+/// Whether copies of a counted title were packed, sold, added or removed since its first scan.
 pub(super) fn is_outdated(line: &ScanLine, standing: ShelfStock) -> bool {
     line.stock.is_some_and(|expected| expected != standing.copies())
 }

@@ -1,4 +1,4 @@
-//! Hands over the books of a list, and takes that back.
+//! Sells the books of a list, and undoes such a sale.
 
 use super::Visit;
 use super::line::{Article, ScanLine};
@@ -12,7 +12,7 @@ use shop::counter::{HandOverError, derived_key};
 use web::page::title_of;
 
 impl Visit<'_> {
-    /// Hands over what the page showed as sellable, and all copies of a book that was `found`.
+    /// Sells what the page showed as sellable, and all copies of a book that was `found`.
     pub(super) async fn hand_over(&mut self, found: Option<(ItemId, &IdempotencyKey)>) {
         let found = found.and_then(|(item, attempt)| Some((self.include_all_copies(item)?, attempt)));
         let Some(basket) = self.list.basket() else { return };

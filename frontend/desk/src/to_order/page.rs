@@ -1,4 +1,4 @@
-//! Loads and shows the three tabs of "To order".
+//! Loads and shows the three tabs of "Purchasing".
 
 use super::SupplyTab;
 use super::files::OrderMail;
@@ -20,7 +20,7 @@ use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
 use web::visitor;
 
-/// Maximum overdue titles above the titles to order.
+/// Maximum delayed titles above the books to buy.
 const MAX_ALARMS: usize = 3;
 
 /// What a request adds to the page.

@@ -1,4 +1,4 @@
-//! The parts of the page "To order". This module does no I/O.
+//! The parts of the page "Purchasing". This module does no I/O.
 
 use super::form::SupplyForm;
 use crate::orders::badges::Badge;

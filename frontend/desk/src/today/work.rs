@@ -141,7 +141,7 @@ impl Lists<'_> {
     }
 }
 
-/// The titles to order and the overdue ones, as far as there are any.
+/// The books to buy and the delayed ones, as far as there are any.
 async fn supply_lists(shop: &Shop, texts: Texts, has_waiting_orders: bool) -> Vec<WorkList> {
     let settings = shop.settings.current();
     let queue = if has_waiting_orders { shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };

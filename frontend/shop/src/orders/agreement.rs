@@ -70,7 +70,7 @@ enum Action {
         is_exempt: bool,
     },
     RemoveCopy(usize),
-    /// The awaited book comes, or can't be had.
+    /// The awaited book comes, or is no longer available.
     Supply {
         has_come: bool,
     },

@@ -14,7 +14,7 @@ impl OrderService {
         self.orders.add_event(order, EventKind::Postponed(line), by.clone()).await
     }
 
-    /// Cancels the missing copies of a book that can't be had.
+    /// Cancels the missing copies of a book that is no longer available.
     pub async fn give_up(&self, order: &Order, item: ItemId, by: &OperatorName) -> Result<Order, Problem> {
         let Some(line) = delays::reduction(order, item, order.held_units(item)) else {
             return self.cancel_missing(order, item, by).await;
@@ -29,7 +29,7 @@ impl OrderService {
         self.queues.cancel_lines(order.number, &[line], by.clone()).await
     }
 
-    /// Returns the copies that "Send what is here" would move; `None` if the order can't be split.
+    /// Returns the copies that "Split the order" would move; `None` if the order can't be split.
     pub async fn split_proposal(&self, order: &Order) -> Option<Vec<Reduction>> {
         let books = self
             .browse

@@ -74,7 +74,7 @@ impl OrderService {
         }
     }
 
-    /// Marks an order as sent or handed over. The tracking is recorded first, because the step releases the customer's mail.
+    /// Marks an order as shipped or collected. The tracking is recorded first, because the step releases the customer's mail.
     pub async fn ship_order(&self, step: StaffStep<'_>, tracking: Option<Tracking>) -> Result<Order, Problem> {
         if tracking.is_some() && !step.has_other_lines() {
             self.record_tracking(step.order, tracking, step.by).await?;
@@ -135,7 +135,7 @@ impl OrderService {
         self.orders.add_event(order, EventKind::ConflictsChecked(count), by.clone()).await
     }
 
-    /// Records the payment of what is open, and marks the order as handed over. After a failure in between, the same call does
+    /// Records the payment of what is open, and marks the order as collected. After a failure in between, the same call does
     /// the rest.
     pub async fn hand_over_against(&self, step: StaffStep<'_>, payment: Booking) -> Result<Order, Problem> {
         let is_repetition = step.order.has_event(&EventKind::Booked(payment));

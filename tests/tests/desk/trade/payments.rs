@@ -190,7 +190,7 @@ async fn staff_record_any_amount_once_and_can_reverse_it() {
         &["Paid €14.60 Refunded €14.60 Amount due €0.00"],
     );
 
-    // One action hands over and takes the payment, also if its first attempt ended after the booking.
+    // One action marks the order as collected and takes the payment, also if its first attempt ended after the booking.
     let handover = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "cash")];
     for is_interrupted in [false, true] {
         let order = PlacedOrder::place(&service, &[(1, 1)], None).await;

@@ -52,7 +52,7 @@ pub(super) enum ShopStep {
     /// "Split the order".
     Split(usize),
     HandOver(usize),
-    /// A copy of the order that was handed over last comes back.
+    /// A copy of the order that was collected last comes back.
     Return,
 }
 
