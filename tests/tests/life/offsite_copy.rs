@@ -1,5 +1,7 @@
 //! The off-site copy, against a real S3 server. Most tests start its jobs themselves, so that they need not wait 30 seconds for each.
 
+mod random_moment;
+
 use crate::objection;
 use crate::shop_backups::add_to_env_cfg;
 use minio::{BUCKET, KEY_ID, Minio, SECRET};

@@ -28,7 +28,10 @@ async fn assert_queue(service: &Service, first: &str, names: &[&str]) {
     let clerk = Clerk::new(service.desk.clone(), "receive").await;
     for name in names {
         let scanned = clerk.scans(&[BADGER]).await;
-        assert!(between(&scanned.text, "<b>Put this aside for order ", "</b>").ends_with(&format!(", {name}")), "{scanned}");
+        assert!(
+            between(&scanned.text, "<b>Put this aside for order ", "</b>").ends_with(&format!(", {name}")),
+            "{scanned}"
+        );
         clerk.books(&list_of(&scanned)).await;
     }
     for name in names {
