@@ -20,7 +20,7 @@ pub struct BookSupply {
     pub expected: Option<Date>,
 }
 
-/// A book can be ordered, can be ordered before its first day of sale, or can't be had any more.
+/// A book can be ordered, can be ordered before its first day of sale, or is no longer available.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]

@@ -120,7 +120,7 @@ async fn respond(
             errors.push(invalid);
             Ok(())
         }
-        Some(Ok(correction)) => match shop.orders.pla_correction(order, &correction).await {
+        Some(Ok(correction)) => match shop.orders.plan_correction(order, &correction).await {
             Ok(plan) => {
                 if let Plan::Record(event, recipient) = plan {
                     preview = Some(Preview::new(&form, &event, recipient.as_ref()));

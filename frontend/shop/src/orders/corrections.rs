@@ -77,7 +77,7 @@ impl From<PlanError> for Problem {
 
 impl OrderService {
     /// Checks a correction, and changes nothing.
-    pub async fn pla_correction(&self, order: &Order, correction: &Correction) -> Result<Plan, PlanError> {
+    pub async fn plan_correction(&self, order: &Order, correction: &Correction) -> Result<Plan, PlanError> {
         match *correction {
             Correction::Reissue(ref changes) => self.plan_reissue(order, changes).await,
             Correction::Credit { before, item, amount, reason } => match order.credits().get(before..) {
@@ -131,13 +131,13 @@ impl OrderService {
     /// Makes a correction, issues its documents, and starts its online refund. The outbox completes what fails after the event.
     pub async fn correct(&self, order: &Order, correction: &Correction, by: &OperatorName) -> Result<Order, Problem> {
         let mut order = order.clone();
-        if let Plan::Record(mut event, recipient) = self.pla_correction(&order, correction).await? {
+        if let Plan::Record(mut event, recipient) = self.plan_correction(&order, correction).await? {
             if let (EventKind::Reissued(reissue), Some(recipient)) = (&mut event, recipient) {
                 reissue.address = self.customers.store(&recipient).await?;
             }
             order = self.orders.add_event(&order, event, by.clone()).await?;
             // A colleague may have replaced the same invoice a moment earlier.
-            self.pla_correction(&order, correction).await.map_err(after_event)?;
+            self.plan_correction(&order, correction).await.map_err(after_event)?;
         }
         let order = Box::pin(self.reduce(&order)).await.map_err(after_event)?;
         self.do_visible_tasks(&order).await;
