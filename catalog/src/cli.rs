@@ -55,7 +55,7 @@ enum Command {
     ///
     /// A table needs a column isbn, sku or id; a new book also needs a title and a price. If any row is bad, nothing is imported.
     ///
-    /// Example: `bookend catalog import --check books.xlsx`. More: `docs/imports.md` and `docs/imports.md`.
+    /// Example: `bookend catalog import --check books.xlsx`. More: `docs/imports.md`.
     Import {
         /// The file.
         file: PathBuf,
