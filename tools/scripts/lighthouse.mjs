@@ -125,5 +125,5 @@ try {
 const { version } = createRequire(join(tools, 'package.json'))('lighthouse/package.json');
 lines.push('', `Medians of ${RUNS} runs of Lighthouse ${version} (mobile, simulated throttling) on ${cpus().length} threads of ${cpus()[0].model.trim()}.`);
 console.log(`\n${lines.at(-1)}\nReports: ${reports}`);
-if (publish) await writeFile(figures, `${lines.join('\n')}\n`);
+if (publish && named.length === 0) await writeFile(figures, `${lines.join('\n')}\n`);
 process.exit(0);

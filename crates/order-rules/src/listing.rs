@@ -49,6 +49,7 @@ pub enum Tab {
     /// The orders with this reason for staff to look at them.
     ToDo(ToDo),
     /// Orders that also have former data of their customer, which no search finds.
+    #[serde(rename = "corrected")]
     CustomerEdited,
 }
 

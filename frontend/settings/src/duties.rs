@@ -27,6 +27,9 @@ pub enum Duty {
 pub struct WithdrawalWording {
     /// The link to the form, and its heading.
     pub link: &'static str,
+    /// What the customer declares by sending the form, for a whole order and for some of its books.
+    pub order_declaration: &'static str,
+    pub books_declaration: &'static str,
     pub button: &'static str,
     /// The title of the legal page.
     pub page_title: &'static str,
@@ -57,6 +60,8 @@ impl ShopSettings {
         if self.has_duty(Duty::WithdrawalLink) {
             WithdrawalWording {
                 link: texts.withdrawal().eu_title(),
+                order_declaration: texts.withdrawal().eu_declaration_for_order(),
+                books_declaration: texts.withdrawal().eu_declaration_for_books(),
                 button: texts.withdrawal().eu_button(),
                 page_title: texts.legal().eu_withdrawal(),
                 checkout_note: texts.checkout().see_eu_withdrawal(),
@@ -64,6 +69,8 @@ impl ShopSettings {
         } else {
             WithdrawalWording {
                 link: texts.withdrawal().title(),
+                order_declaration: texts.withdrawal().declaration_for_order(),
+                books_declaration: texts.withdrawal().declaration_for_books(),
                 button: texts.withdrawal().button(),
                 page_title: texts.legal().withdrawal(),
                 checkout_note: texts.checkout().see_withdrawal(),

@@ -70,7 +70,7 @@ settings! {
     Vat: "vat", TABLE;
     /// Whether tax is [included](crate::TAX_INCLUDED) in the prices or [added](crate::TAX_ADDED).
     TaxMode: "tax_mode", LINE;
-    /// The ways to pay for a collection; see [`payments`](crate::payments).
+    /// The ways to pay for a collection; see [`payments`](crate::accepted_payments).
     CollectionPayments: "collection_payments", LINE;
     /// The ways to pay for a delivery.
     DeliveryPayments: "delivery_payments", LINE;

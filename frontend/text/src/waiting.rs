@@ -83,7 +83,7 @@ impl Texts {
             order.expectation(item).filter(|expectation| held < open || matches!(expectation, Expectation::OnSale(_)));
         let mut whereabouts = Whereabouts::new(self, expectation);
         if let Some(expectation) = expectation.filter(|expectation| !matches!(expectation, Expectation::OnSale(_))) {
-            whereabouts.text = format!("{}. {}", self.waiting().on_order(), self.wait_date(expectation));
+            whereabouts.text = format!("{}. {}", self.waiting().special_order(), self.wait_date(expectation));
         }
         if (1..open).contains(&held) {
             whereabouts.text = format!("{}. {}", whereabouts.text, self.waiting().partly_here(held, open));

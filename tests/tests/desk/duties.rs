@@ -2,9 +2,9 @@
 
 use crate::small_shop;
 use tests::desk::{sends_file, sends_from, with_file};
-use tests::hidden;
 use tests::service::Service;
 use tests::trade::{EMAIL, PlacedOrder, address};
+use tests::{assert_lacks_wording, hidden};
 
 const STOCK: &str = "id,title,topic,price,units,publisher,manufacturer_contact\n1,Emma,novels,125,20,Holt & Co.,\n2,Kim,novels,9,20,Holt & Co.,Kim Press\n";
 
@@ -46,6 +46,21 @@ async fn notices_appear_only_in_the_countries_that_ask_for_them() {
     service.submits("/desk/settings", &[("country", "CH"), ("vat", "CH 2.6")]).await;
     let pages = visitor.opens("/books/1").await.text + &service.desk.opens("/desk/settings/checklist").await.text;
     assert_eq!(notices.iter().chain(&steps).find(|words| pages.contains(**words)), None);
+}
+
+#[tokio::test]
+async fn only_shops_in_the_eu_use_its_words_for_a_withdrawal() {
+    let service = Service::start_with_stock(small_shop(), STOCK).await;
+    service.submits("/desk/settings", &[("withdrawal", "You have 14 days.")]).await;
+    let visitor = service.shop.customer();
+    let prescribed = ["Withdraw from contract here", "I withdraw from", "Confirm withdrawal", "Right of withdrawal"];
+    let everyday = ["Cancel or return an order", "I am cancelling", "Send return request", "Returns and cancellations"];
+    assert_lacks_wording(&visitor.opens("/withdraw").await.has_text(&prescribed).text, &everyday);
+    visitor.opens("/checkout?book=1&quantity=1").await.has_text(&["right of withdrawal"]);
+
+    service.submits("/desk/settings", &[("country", "GB"), ("vat", "GB 0")]).await;
+    assert_lacks_wording(&visitor.opens("/withdraw").await.has_text(&everyday).text, &prescribed);
+    visitor.opens("/checkout?book=1&quantity=1").await.has_text(&["returns and cancellations policy"]);
 }
 
 #[tokio::test]

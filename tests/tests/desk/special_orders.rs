@@ -19,7 +19,7 @@ async fn a_box_fills_the_oldest_orders_once() {
     let service = Service::start_with_stock(replicated_shop(), STOCK).await;
     let first = orders_for(&service, "elif", &[LEDGER, BADGER], &[]).await;
     let second = orders_for(&service, "tom", &[BADGER, BADGER], &[]).await;
-    service.mail("elif@example.org", "On order. No date yet").await;
+    service.mail("elif@example.org", "Special order. No date yet").await;
     service.posts(&first, &[("to", "packed")]).await.has_status(409);
     wait_for_stock(&service.shop, &[4, 1, 3, 0]).await;
 

@@ -163,7 +163,8 @@ impl Undo {
         let (hint, button) = match self {
             Self::Cancel => (texts.withdrawal().cancel_hint(), texts.withdrawal().cancel_button()),
             Self::Withdraw => {
-                (texts.withdrawal().declaration_for_books(), shop.settings.current().withdrawal_wording(texts).button)
+                let wording = shop.settings.current().withdrawal_wording(texts);
+                (wording.books_declaration, wording.button)
             }
         };
         let refund = refund_outlook(texts, order).map(String::from);

@@ -48,8 +48,8 @@ texts! {
             en "The amount due is {due}, so the order will be listed as needing a refund of {excess}.",
             de "Offen sind {due}. Für die Bestellung wird eine Erstattung von {excess} vorgemerkt.";
         excess_refund(due, excess):
-            en "The refund due is {due}, so the customer will owe you {excess}. To lower the price instead, use “Issue a credit” first.",
-            de "Zu erstatten sind {due}. Der Kunde schuldet Ihnen danach {excess}. Um den Preis zu senken, nutzen Sie zuerst „Gutschrift erstellen“.";
+            en "The refund due is {due}, so the customer will owe you {excess}. To lower the price instead, first record a return with a credit, or ask an administrator to issue a credit.",
+            de "Zu erstatten sind {due}. Der Kunde schuldet Ihnen danach {excess}. Um den Preis zu senken, tragen Sie zuerst eine Rückgabe mit Gutschrift ein oder lassen Sie die Administration eine Gutschrift erstellen.";
         excess_yes(amount): en "Yes, record {amount}", de "Ja, {amount} eintragen";
 
         awaited: en "Awaiting payment", de "Zahlung ausstehend";

@@ -22,7 +22,7 @@ texts! {
         on_list(copies, title):
             en { One: "{title}.", Other: "{title}, now {copies} copies." },
             de { One: "{title}.", Other: "{title}, jetzt {copies} Exemplare." };
-        scan_refused: en "Not available:", de "Nicht verfügbar:";
+        scan_refused: en "Can’t be sold:", de "Nicht verkäuflich:";
         scan_unknown: en "Not in the catalogue:", de "Nicht im Katalog:";
         keep_scanning(book): en "{book}. You can keep scanning.", de "{book}. Sie können weiterscannen.";
         nothing_found: en "No books found.", de "Kein Buch gefunden.";

@@ -24,8 +24,8 @@ texts! {
             de "Legen Sie für jedes Land, in das Sie liefern, eine Zeile an, und eine weitere, wenn für größere Bestellungen andere Versandkosten gelten. Die Abholung ist immer kostenlos.";
         save_delivery: en "Save delivery settings", de "Versandangaben speichern";
         tax_intro:
-            en "Delivery is taxed in proportion to the goods. Add a row for each country or state whose rate you charge. When a rate changes, add a row with its start date.",
-            de "Der Versand wird anteilig wie die Waren besteuert. Legen Sie für jedes Land oder jeden Bundesstaat, dessen Steuersatz Sie berechnen, eine Zeile an. Ändert sich ein Satz, ergänzen Sie eine Zeile mit dem Startdatum.";
+            en "Delivery is taxed in proportion to the goods. If your shop is in the EU and its prices include tax, EU countries without a row get your own rates. When a rate changes, add a row with its start date.",
+            de "Der Versand wird anteilig wie die Waren besteuert. Liegt Ihr Shop in der EU und enthalten Ihre Preise die Steuer, gelten für EU-Länder ohne eigene Zeile Ihre eigenen Sätze. Ändert sich ein Satz, ergänzen Sie eine Zeile mit dem Startdatum.";
         save_tax: en "Save tax settings", de "Steuerangaben speichern";
         payment_intro:
             en "The payment methods you offer. Customers see your bank details when they need to pay by bank transfer.",

@@ -5,7 +5,7 @@ use crate::macros::texts;
 texts! {
     waiting: WaitingTexts {
         we_order: en "Available to order", de "Bestellbar";
-        on_order: en "On order", de "Bestellt";
+        special_order: en "Special order", de "Wird bestellt";
         preorder: en "Pre-order", de "Vorbestellung";
         expected_by(day): en "Expected by {day}", de "Voraussichtlich bis {day}";
         usually_within(days, number):

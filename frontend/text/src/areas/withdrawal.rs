@@ -50,12 +50,18 @@ texts! {
             de "Um einzelne Bücher zu widerrufen oder noch nicht gepackte zu stornieren, öffnen Sie Ihre Bestellung:";
         declaration_for_order:
             en "I am cancelling my purchase of all the books in this order.",
+            de "Ich trete vom Kauf aller Bücher dieser Bestellung zurück.";
+        eu_declaration_for_order:
+            en "I withdraw from my purchase of all the books in this order.",
             de "Ich widerrufe meinen Kauf aller Bücher dieser Bestellung.";
         submitted:
             en "If these details match an order that can be returned, we’ve recorded your request and will email you a confirmation. If it doesn’t arrive within a few minutes, please check the details and send the form again, or contact us.",
             de "Wenn diese Angaben zu einer Bestellung passen, die sich widerrufen lässt, haben wir Ihren Widerruf erfasst und bestätigen ihn per E-Mail. Falls die E-Mail nicht in wenigen Minuten ankommt, prüfen Sie bitte die Angaben und senden Sie das Formular erneut, oder wenden Sie sich an uns.";
         declaration_for_books:
             en "I am cancelling my purchase of the selected books.",
+            de "Ich trete vom Kauf der ausgewählten Bücher zurück.";
+        eu_declaration_for_books:
+            en "I withdraw from my purchase of the selected books.",
             de "Ich widerrufe meinen Kauf der ausgewählten Bücher.";
         receipt_to(name, email):
             en "Customer: {name}. We’ll send a confirmation to {email}.",

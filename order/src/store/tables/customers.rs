@@ -19,7 +19,7 @@ const EXPORT_PAGE_SIZE: u32 = 1000;
 const NAME: &str = "insert into customer (id, order_id, for_invoice, is_searched, is_erased, kept_ms)
     values (?1, ?2, ?3, ?4, false, 0) on conflict (id) do update set
         order_id = excluded.order_id, for_invoice = excluded.for_invoice, is_searched = excluded.is_searched";
-const correction: &str = "insert into customer (id, sealed, is_erased, kept_ms) values (?1, ?2, false, ?3)
+const KEEP: &str = "insert into customer (id, sealed, is_erased, kept_ms) values (?1, ?2, false, ?3)
     on conflict (id) do update set sealed = excluded.sealed where customer.sealed is null and customer.is_erased = false";
 const ERASE: &str = "update customer set sealed = null, is_erased = true where order_id = ?1 and for_invoice = ?2";
 const FORGET: &str = "delete from customer where order_id is null and kept_ms < ?1";
@@ -31,7 +31,7 @@ const PAGE: &str = "select id, sealed from customer where sealed is not null and
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[NAME, correction, ERASE, FORGET, READ, MISSING, OF_ORDER, PAGE];
+pub(super) const STATEMENTS: &[&str] = &[NAME, KEEP, ERASE, FORGET, READ, MISSING, OF_ORDER, PAGE];
 
 /// Saves the changes of a batch.
 pub(super) fn save(to: &dyn Data, batch: &Batch, entries: &Entries, now_ms: i64) -> sql::Result<()> {
@@ -54,7 +54,7 @@ pub(super) fn save(to: &dyn Data, batch: &Batch, entries: &Entries, now_ms: i64)
         (id.to_string(), order.to_string(), for_invoice, is_searched)
     });
     each(to, NAME, rows)?;
-    each(to, correction, kept.iter().map(|customer| (customer.id.to_string(), &*customer.sealed, now_ms)))?;
+    each(to, KEEP, kept.iter().map(|customer| (customer.id.to_string(), &*customer.sealed, now_ms)))?;
     // With every change of the order: another sale of it may have named more data since the erasure.
     for (erased, for_invoice) in [(EventKind::Erased, false), (EventKind::InvoiceAddressErased, true)] {
         each(

@@ -128,7 +128,7 @@ async fn two_copies_are_sold_and_scans_outlast_a_dead_frontend_with_chromium() {
     let clerk = Clerk::start(&driver, Way::WithScript, shop, "hand-over").await;
     let browser = &clerk.browser;
     clerk.scans(&[1, 3]).await;
-    browser.says("#last", "Not available: Title 3. You can keep scanning.").await;
+    browser.says("#last", "Can’t be sold: Title 3. You can keep scanning.").await;
     // The scanner types while the focus is on a button, and then in a field for copies.
     clerk.presses("#more-1").await;
     browser.says("#tally", "2 items, plus 1 unavailable").await;

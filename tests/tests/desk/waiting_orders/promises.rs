@@ -143,7 +143,7 @@ async fn a_replacement_keeps_the_delivery_that_was_no_longer_free() {
     let settings = [SUPPLIERS, ("delivery", "DE 3.90; 0.00 from 30.00")];
     let service = Service::start_with_settings(small_shop(), ORDERABLE_STOCK, &settings).await;
     let order = orders_for(&service, "elif", &[LEDGER, BADGER], &BY_POST).await;
-    let link = service.link(&service.mail("elif@example.org", "On order").await);
+    let link = service.link(&service.mail("elif@example.org", "Special order").await);
     service.posts_as_guest(303, &format!("{link}/cancel"), &[("keep", "1:0"), ("total", "1790")]).await;
     receives(&service, &[BADGER]).await;
     service.submits(&format!("{order}/replace"), &[("4", "1")]).await;
