@@ -67,9 +67,9 @@ mod tests {
             let error = read(&format!("DE 3\nAT 5\n{wrong}")).expect_err(wrong);
             assert!(error.contains(&format!("“{wrong}”")), "{error}");
         }
-        assert!(read("Germany 3").expect_err("no code").contains("“Germany” is no country"));
+        assert!(read("Germany 3").expect_err("no code").contains("“Germany” isn’t a country code"));
         assert!(read("ZZ 3").is_err(), "no country has this code");
-        assert_eq!(read("DE 3\n\n DE 4 "), Err("DE has two lines.".into()));
-        assert_eq!(read_costs("DE 3\nDE 4", Language::German.texts()), Err("DE hat zwei Zeilen.".into()));
+        assert_eq!(read("DE 3\n\n DE 4 "), Err("DE is listed twice.".into()));
+        assert_eq!(read_costs("DE 3\nDE 4", Language::German.texts()), Err("DE ist doppelt aufgeführt.".into()));
     }
 }

@@ -97,12 +97,12 @@ mod tests {
     fn lines_that_can_not_be_meant_are_found() {
         let mistake = |lines| mistake(&read_rates(lines, ENGLISH).expect("rates"), ENGLISH).unwrap_or_default();
         for (lines, cause) in [
-            ("DE 7\nDE 19", "DE has two lines"),
-            ("US-NY 4 from 2027-01-01\nUS-NY books 5 from 1.1.2027", "US-NY has two lines"),
+            ("DE 7\nDE 19", "DE has two rates"),
+            ("US-NY 4 from 2027-01-01\nUS-NY books 5 from 1.1.2027", "US-NY has two rates"),
             ("DE 7\nDE 9 from 01-01-27", "four digits"),
             ("DE 7\nDE 9 ab 1.1.27", "four digits"),
-            ("DE 0.07", "Is 7\u{a0}% meant?"),
-            ("FR 0,055", "Is 5.5\u{a0}% meant?"),
+            ("DE 0.07", "did you mean 7%?"),
+            ("FR 0,055", "did you mean 5.5%?"),
         ] {
             assert!(mistake(lines).contains(cause), "{lines}: {}", mistake(lines));
         }

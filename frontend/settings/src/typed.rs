@@ -101,7 +101,7 @@ mod tests {
         assert_eq!(country("de", ENGLISH).map(String::from).as_deref(), Ok("DE"));
         for (text, code) in [("UK", "GB"), ("usa", "US"), ("Österreich", "AT"), ("germany", "DE")] {
             let error = country(text, ENGLISH).expect_err(text);
-            assert!(error.contains(&format!("Write {code} for")), "{error}");
+            assert!(error.contains(&format!("Use {code} for")), "{error}");
         }
         assert!(country("ZZ", ENGLISH).is_err());
     }

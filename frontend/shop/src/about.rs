@@ -239,18 +239,18 @@ mod tests {
     #[test]
     fn a_replicas_report_is_shown_as_text() {
         let catalog = json!({"actor": "00", "titles": 1, "units_held": 12, "lag": {"catalogB": 0}, "frozen": {}});
-        assert_eq!(facts(ENGLISH, &catalog), ["1 title", "may sell 12 units alone", "in step with its peers"]);
+        assert_eq!(facts(ENGLISH, &catalog), ["1 title", "can sell 12 copies on its own", "in sync with the others"]);
         let order =
             json!({"orders": 2, "lag": {"orderB": 1, "orderC": 0}, "frozen": {"0a": "it forked"}, "retired": ["0b"]});
-        let forked = "believes nothing new of journal 0a";
-        assert_eq!(facts(ENGLISH, &order), ["2 orders", "orderB lacks 1 entry of it", forked, "1 journal is retired"]);
+        let forked = "no longer accepts new entries from journal 0a";
+        assert_eq!(facts(ENGLISH, &order), ["2 orders", "orderB is 1 entry behind", forked, "1 journal is retired"]);
         let journals = JournalDetail::from_json(&order);
         assert_eq!(frozen(&journals).collect::<Vec<_>>(), [("0a", "it forked")], "the operator is told why");
-        assert_eq!(facts(Language::German.texts(), &order)[..2], ["2 Bestellungen", "orderB fehlt davon 1 Eintrag"]);
+        assert_eq!(facts(Language::German.texts(), &order)[..2], ["2 Bestellungen", "orderB liegt 1 Eintrag zurück"]);
         let cart = json!({"objects": 3, "hints": 1, "layout": "1", "whole": false});
         assert_eq!(
             facts(ENGLISH, &cart),
-            ["3 carts, lists and accounts", "keeps 1 copy for others", "is being filled from the others"]
+            ["3 carts, lists and accounts", "holding 1 record for others", "copying data from the others"]
         );
         assert_eq!(facts(ENGLISH, &json!({"objects": 1, "hints": 0, "whole": true})), ["1 cart, list or account"]);
         for strange in [json!({}), json!(null), json!({"titles": "many", "lag": 3})] {

@@ -127,10 +127,10 @@ mod tests {
         for (units, english, german) in [
             (0, "Sold out", "Ausverkauft"),
             (1, "Last copy", "Letztes Exemplar"),
-            (2, "Only 2 left", "Nur noch 2 da"),
-            (3, "Only 3 left", "Nur noch 3 da"),
-            (4, "In the shop now", "Jetzt im Laden"),
-            (500, "In the shop now", "Jetzt im Laden"),
+            (2, "Only 2 left", "Nur noch 2 vorrätig"),
+            (3, "Only 3 left", "Nur noch 3 vorrätig"),
+            (4, "In the shop now", "Im Laden vorrätig"),
+            (500, "In the shop now", "Im Laden vorrätig"),
         ] {
             let stock = StockWords::from_units(units);
             assert_eq!(

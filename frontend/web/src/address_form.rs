@@ -290,12 +290,12 @@ mod tests {
             [
                 "city | Town or city: please fill this in.",
                 "region | State: please choose one from the list.",
-                "postal_code | ZIP code: please check it. In this country it looks like 62701.",
+                "postal_code | ZIP code: this doesn’t look right. For this country, it should look like 62701.",
             ]
         );
         assert_eq!(
             errors(&form("DE", "", "Berlin", ""), AddressKind::Billing, Language::German.texts()),
-            ["billing_postal_code | Postleitzahl (Rechnungsadresse): Bitte füllen Sie das aus."]
+            ["billing_postal_code | Postleitzahl (Rechnungsadresse): Bitte füllen Sie dieses Feld aus."]
         );
         assert_eq!(
             errors(&form("ZZ", "", "Berlin", ""), AddressKind::Delivery, ENGLISH),

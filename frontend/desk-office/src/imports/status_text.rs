@@ -146,12 +146,12 @@ mod tests {
     #[test]
     fn every_phase_has_a_text_and_a_percentage_if_it_can_be_measured() {
         for (phase, words, part) in [
-            (Phase::Arriving, "Arriving: 2 KiB so far", None),
-            (Phase::Waiting, "Waiting until another import is done", None),
+            (Phase::Arriving, "Uploading: 2 KiB so far", None),
+            (Phase::Waiting, "Waiting for another import to finish", None),
             (Phase::Checking, "Checking: 8 rows so far", Some(50)),
             (Phase::Importing, "Importing: 2 of 8", Some(25)),
             (Phase::Done, "Imported 2 books", None),
-            (Phase::Cancelled, "Cancelled after 2 books: they stay", None),
+            (Phase::Cancelled, "Cancelled after 2 books. Anything already imported has been kept", None),
             (Phase::Stopped(Message::text("Why.")), "Why.", None),
         ] {
             let status = status(phase);
@@ -163,13 +163,14 @@ mod tests {
     fn texts_say_how_many_rows_are_not_shown() {
         let more = |bad, shown| more(ENGLISH, bad, shown);
         assert_eq!([more(0, 0), more(50, 50)], ["", ""]);
-        assert_eq!(more(10_000, 50), "These are the first 50 of 10,000; the file has all.");
-        assert_eq!(more(10_100, 50), "The file has the first 10,000 of 10,100 bad rows.");
+        assert_eq!(more(10_000, 50), "Showing the first 50 of 10,000. The download contains them all.");
+        assert_eq!(more(10_100, 50), "The download contains the first 10,000 of 10,100 rows with errors.");
         let summaries =
             |status: &Status| findings(ENGLISH, status).into_iter().map(|list| list.summary).collect::<Vec<_>>();
         let one = Status { uncounted: 1, not_counted: vec![Message::text("why")], ..status(Phase::Done) };
-        assert_eq!(summaries(&one), ["1 book could not be counted: count them, or import the file again."]);
-        let expected = "1,137 books could not be counted: count them, or import the file again. These are the first 1.";
+        assert_eq!(summaries(&one), ["The count couldn’t be saved for 1 book. Enter it by hand, or import the file again."]);
+        let expected = "The count couldn’t be saved for 1,137 books. Enter it by hand, or import the file again. \
+            Showing the first 1.";
         assert_eq!(summaries(&Status { uncounted: 1_137, ..one }), [expected]);
     }
 }

@@ -144,11 +144,11 @@ mod tests {
         let map = Map::from_tiers(text::ENGLISH, "frontend", &tiers);
         assert_eq!((map.places[0].middle, map.places[1].middle, map.places[1].state.as_str()), (180, 540, "Not ready"));
         let behind: Vec<&str> = map.places[..3].iter().map(|place| place.behind.as_str()).collect();
-        assert_eq!(behind, ["in step", "12 behind", ""]);
+        assert_eq!(behind, ["in sync", "12 behind", ""]);
         assert_eq!((map.places[0].share, map.places[2].share), (Some(100), None));
         assert!(map.places[2].top > map.places[1].top && map.height > map.places[2].top);
         assert!(map.places[2..].windows(2).all(|pair| pair[0].left < pair[1].left && pair[1].middle < WIDTH));
-        assert_eq!(map.words, "frontend and 11 replicas behind it, 10 of them up");
+        assert_eq!(map.words, "frontend and the 11 replicas behind it, of which 10 are up");
         assert!(Map::from_tiers(text::ENGLISH, "frontend", &[]).places.is_empty());
     }
 

@@ -175,8 +175,8 @@ mod tests {
             8_000,
         );
         assert_eq!(marks(&spread.lines[0]), [(170, "A", "wrote"), (198, "B", "had"), (226, "C", "had")]);
-        assert_eq!((spread.lines[0].took.as_str(), spread.span.as_str()), ("everywhere at once", "1.0 s"));
-        assert_eq!(spread.words, "The last writes and who has them. catalogA, 3 s ago: everywhere at once.");
+        assert_eq!((spread.lines[0].took.as_str(), spread.span.as_str()), ("synced instantly", "1.0 s"));
+        assert_eq!(spread.words, "The latest writes, and which catalogs have received them. catalogA, 3 s ago: synced instantly.");
     }
 
     #[test]
@@ -187,7 +187,7 @@ mod tests {
         assert_eq!(marks(&spread.lines[0]), [(170, "A", "wrote"), (198, "B", "had"), (227, "C", "had")]);
         assert_eq!(marks(&spread.lines[1]), [(170, "A", "wrote"), (198, "C", "had"), (400, "B", "waits")]);
         let took: Vec<&str> = spread.lines.iter().map(|line| line.took.as_str()).collect();
-        assert_eq!(took, ["everywhere after 2.0 s", "not at catalogB"]);
+        assert_eq!(took, ["synced after 2.0 s", "missing on catalogB"]);
         assert_eq!((spread.span.as_str(), spread.height), ("8.0 s", 80));
     }
 
@@ -196,7 +196,7 @@ mod tests {
         let many: Vec<String> = ('A'..='Z').map(|letter| format!("catalog{letter}")).collect();
         let spread = Spread::from_trails(text::ENGLISH, &[trail(0, &[])], &many, u64::MAX);
         assert!(spread.lines[0].marks.iter().all(|mark| mark.x + RADIUS < DURATION_X), "{spread:?}");
-        assert_eq!(spread.lines[0].took, "not at 25 of 26");
+        assert_eq!(spread.lines[0].took, "missing on 25 of 26");
         assert_eq!(Spread::from_trails(text::ENGLISH, &[], &many, 0).height, 0);
         assert_eq!(
             Spread::from_trails(text::ENGLISH, &[trail(9, &[])], &["catalogA".to_owned()], 0).lines[0].took,

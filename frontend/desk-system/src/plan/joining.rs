@@ -143,19 +143,19 @@ mod tests {
         let joiner = name("catalogC");
         assert_eq!(
             says(&checks(TEXTS, &joiner, std::slice::from_ref(&before), None)),
-            [("Not yet", "env.cfg names catalogC")]
+            [("Not yet", "catalogC is listed in env.cfg")]
         );
         let silent = new(silent("catalogC"));
         let results = checks(TEXTS, &joiner, &[before.clone(), silent], None);
         assert_eq!(results.iter().map(|check| check.word(TEXTS)).collect::<Vec<_>>(), ["Yes", "Not yet", "Not yet"]);
         let runs = new(status("catalogC", json!({"actor": "c", "units_held": 0, "lag": {}})));
         let results = checks(TEXTS, &joiner, &[before, runs.clone()], None);
-        assert!(results[2].says.contains("read an older env.cfg"), "{results:?}");
+        assert!(results[2].says.contains("is still using an older env.cfg"), "{results:?}");
         let results = checks(TEXTS, &joiner, &[with_lag(12), runs], None);
-        assert_eq!(results[2].says, "It has all that catalogA wrote: 12 entries are missing");
+        assert_eq!(results[2].says, "Has all journal entries from catalogA (12 missing)");
         let done = status("catalogC", json!({"actor": "c", "units_held": 7, "lag": {"catalogA": 0}}));
         let results = checks(TEXTS, &joiner, &[with_lag(0), done], None);
-        assert!(is_settled(&results) && results[4].says.contains("7 units"), "{results:?}");
+        assert!(is_settled(&results) && results[4].says.contains("copies it can sell on its own: 7)"), "{results:?}");
     }
 
     #[test]
@@ -173,7 +173,7 @@ mod tests {
         let statuses =
             [status("cartA", json!({"present": ["cartA", "cartD"]})), status("cartD", json!({"objects": 0}))];
         let results = checks(TEXTS, &name("cartD"), &statuses, Some(&layouts(&["cartA"])));
-        assert!(results[4].word(TEXTS) == "Not yet" && results[4].says.contains("not in layout 1"), "{results:?}");
+        assert!(results[4].word(TEXTS) == "Not yet" && results[4].says.contains("isn’t in layout 1"), "{results:?}");
         assert!(is_settled(&checks(TEXTS, &name("cartD"), &statuses, Some(&layouts(&["cartA", "cartD"])))));
         assert!(!is_settled(&checks(TEXTS, &name("cartD"), &statuses, None)));
     }

@@ -266,10 +266,10 @@ mod tests {
         assert!(plan.must.iter().all(|check| check.sign == Sign::Holds) && plan.must.len() == 3, "{plan:?}");
         let all = plan.would.join(" ");
         assert!(
-            all.contains("would end at entry 7") && all.contains("12 units of 2 titles") && all.contains("1 sale ")
+            all.contains("would end at entry 7") && all.contains("12 copies of 2 titles") && all.contains("1 sale ")
         );
         let warned = plan.warnings.join(" ");
-        assert!(warned.contains("up to 12 units") && warned.contains("One catalog is left"), "{warned}");
+        assert!(warned.contains("up to 12 copies") && warned.contains("Only one catalog would be left"), "{warned}");
         assert!(plan.steps[0].lines[0] == "bookend down catalogB", "{plan:?}");
     }
 
@@ -277,9 +277,9 @@ mod tests {
     fn a_refused_retirement_tells_what_to_do_instead() {
         let statuses = [up("catalogA"), status("catalogB", json!({"actor": "x", "units_held": 9}))];
         let plan = leaving_catalog(TEXTS, "catalogB", &statuses, &[], &refusal(ProblemKind::StillRunning));
-        assert!(plan.would[0].starts_with("catalogB may sell 9 units alone now."), "{plan:?}");
+        assert!(plan.would[0].starts_with("catalogB currently holds 9 copies that it can sell on its own."), "{plan:?}");
         assert!(plan.allowed().is_none() && plan.steps.is_empty(), "{plan:?}");
-        assert_eq!(plan.refused.as_deref(), Some("it is so. Type bookend down catalogB, and reload this page."));
+        assert_eq!(plan.refused.as_deref(), Some("it is so. Run “bookend down catalogB”, then reload this page."));
         assert_eq!(plan.must[0].sign, Sign::Wrong);
         for kind in [
             ProblemKind::PeerUnavailable,
@@ -326,7 +326,7 @@ mod tests {
                 .is_some_and(|reason| reason.contains("only order replica"))
         );
         let lost = leaving_order(TEXTS, "orderB", &[up("orderA"), silent("orderB")]);
-        assert!(lost.refused.is_none() && lost.warnings[0].contains("restore orders"), "{lost:?}");
+        assert!(lost.refused.is_none() && lost.warnings[0].contains("restore any orders"), "{lost:?}");
     }
 
     #[test]
@@ -336,7 +336,7 @@ mod tests {
         let request = now.differing(&wire::cart::LayoutDiff { remove: vec!["cartB"], ..Default::default() });
         let mut coming = now.change(request.expect("a layout")).expect("a change");
         let waits = left_cart(TEXTS, "cartB", Act::Remove, &coming, &[]).expect("nothing to be done");
-        assert!(waits.refused.is_some_and(|reason| reason.contains("must run")) && waits.must.len() == 1);
+        assert!(waits.refused.is_some_and(|reason| reason.contains("Keep cartB running")) && waits.must.len() == 1);
         assert!(left_cart(TEXTS, "cartB", Act::GiveUp, &coming, &[]).is_none(), "it died meanwhile");
         coming.note_whole("cartA");
         for (layout, may_leave) in [("1 to 2", false), ("2", true)] {
@@ -355,10 +355,10 @@ mod tests {
         let moves = Moves { copies: 3072, moved: 1024, share: 1.0 / 3.0, least_share: 0.25 };
         let change = Ok((layouts(&["cartA", "cartB", "cartC"]), moves));
         let plan = leaving_cart(TEXTS, "cartC", Act::Remove, &statuses, &change);
-        assert!(plan.would[0].contains("1024 of 3072") && plan.would[0].contains("33 %"), "{plan:?}");
-        assert!(plan.warnings[0].contains("on 2 replicas only"), "{plan:?}");
+        assert!(plan.would[0].contains("1024 of 3072") && plan.would[0].contains("33%"), "{plan:?}");
+        assert!(plan.warnings[0].contains("on only 2 replicas"), "{plan:?}");
         let lost = leaving_cart(TEXTS, "cartD", Act::GiveUp, &statuses, &change);
-        assert!(lost.warnings.iter().any(|text| text.contains("gives up all data")), "{lost:?}");
+        assert!(lost.warnings.iter().any(|text| text.contains("discards any data")), "{lost:?}");
         let refused = Err(Problem::invalid("remove", "cartX holds nothing"));
         assert!(leaving_cart(TEXTS, "cartX", Act::Remove, &statuses, &refused).allowed().is_none());
         let added = leaving_cart(TEXTS, "cartD", Act::Add, &statuses, &change);

@@ -311,8 +311,8 @@ mod tests {
         let before = Done { titles: 1, units: 2, sales: 3, ..Done::default() };
         let done = before.and(Done { titles: 1, units: 4, twice: 1, ..Done::default() });
         let text = taken_over(TEXTS, "catalogA", &done);
-        assert!(text.starts_with("Done: catalogA took over 6 units of 2 titles, and 3 sales"), "{text}");
-        assert!(text.contains("1 order was sold twice"), "{text}");
-        assert!(taken_over(TEXTS, "catalogA", &Done { unfinished: true, ..Done::default() }).starts_with("So far "));
+        assert!(text.starts_with("Done: catalogA has taken over 6 copies of 2 titles, and 3 sales"), "{text}");
+        assert!(text.contains("1 order was filled twice"), "{text}");
+        assert!(taken_over(TEXTS, "catalogA", &Done { unfinished: true, ..Done::default() }).starts_with("So far, "));
     }
 }

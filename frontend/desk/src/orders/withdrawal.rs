@@ -201,9 +201,9 @@ mod tests {
             is_cancelled: false,
             remark: String::new(),
         };
-        let notice = "Withdrawal by the customer: 1 × Emma (possibly late). It is in time if the parcel arrived on \
-            7 January 1970 or later. Public holidays and your terms can extend the 14 days. To decline it, tell the \
-            customer, and record the copies as kept, without crediting their price.";
+        let notice = "Return requested by the customer: 1 × Emma (possibly late). The request is in time if the parcel \
+            arrived on or after 7 January 1970. Public holidays and your terms can extend the 14 days. To decline the \
+            request, tell the customer, then record the return as “Kept by the customer” without crediting the price.";
         assert_eq!(WithdrawalSection::new(ENGLISH, &Zone::UTC, &order, &[line]).notices, [notice]);
         assert!(is_possibly_late(&order, &Zone::UTC));
     }

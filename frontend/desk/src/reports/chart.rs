@@ -147,7 +147,7 @@ mod tests {
         let chart = chart(&[0, 1, 25_000, 50_000, 59_999]);
         assert_eq!(chart.lines, [(190, "€0".into()), (127, "€200".into()), (64, "€400".into()), (0, "€600".into())]);
         assert_eq!(chart.bars.iter().map(|bar| bar.height).collect::<Vec<_>>(), [0, 1, 79, 158, 189]);
-        assert_eq!(chart.description, "Sales as a chart. The highest: 25 October 2026, €599.99.");
+        assert_eq!(chart.description, "Sales chart. Highest: 25 October 2026, €599.99.");
     }
 
     #[test]

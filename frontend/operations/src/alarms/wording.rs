@@ -399,15 +399,16 @@ mod tests {
     fn a_lost_machine_is_one_section() {
         let lost = |name: &str| Fault::Replica { name: name.into(), machine: Some("192.0.2.7".into()), reason: None };
         let message = first_message(&[lost("catalogB"), lost("orderB")], &[Effect::FewerCopies]);
-        assert_eq!(message.subject, "Alarm: Outage at the machine 192.0.2.7");
+        assert_eq!(message.subject, "Alarm: Outage on server 192.0.2.7");
         let paragraphs = [
-            "The shop is open and selling. Some copies can’t be bought meanwhile.",
-            "# Outage at the machine 192.0.2.7\n\
-             catalogB, orderB do not answer. It began on 1 January 1970, 00:00 UTC.",
-            "What to do: Check that the machine 192.0.2.7 is switched on and connected. Run the first command in the \
-             folder where you open the shop: it starts what is missing. If that does not help, the second one shows the cause.",
+            "The shop is open and selling. Some copies can’t be bought for the time being.",
+            "# Outage on server 192.0.2.7\n\
+             catalogB, orderB aren’t responding. It began on 1 January 1970, 00:00 UTC.",
+            "What to do: Check that server 192.0.2.7 is switched on and connected to the network. Run the first \
+             command below in the folder you start the shop from. It starts anything that isn’t running. If that \
+             doesn’t help, the second command shows the cause.",
             "bookend up\nbookend logs catalogB",
-            "You get a reminder every day while this lasts, and a mail when it is over.",
+            "We’ll email you a reminder every day while this lasts, and let you know when it’s over.",
         ];
         assert_eq!(message.paragraphs, paragraphs);
     }

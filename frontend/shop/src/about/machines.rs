@@ -52,7 +52,7 @@ mod tests {
         let shown = describe(ENGLISH, &members, |number, _| format!("Machine {number}"));
         assert_eq!((shown[0].name.as_str(), shown[0].replicas.as_str()), ("Machine 1", "catalogA, orderA, orderB"));
         assert_eq!([shown[0].style, shown[1].style], ["waiting", "up"]);
-        assert!(shown[0].risk.contains("stops selling"));
+        assert!(shown[0].risk.contains("can’t take orders"));
         assert_eq!(describe(ENGLISH, &members[..1], |_, ip| ip.to_string()), []);
     }
 }

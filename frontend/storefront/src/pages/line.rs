@@ -231,7 +231,7 @@ mod tests {
             short.map(|short| (short.text, short.instead.map(|(copies, _)| copies)))
         };
         assert_eq!((describe(3, None), describe(3, Some(3))), (None, None));
-        assert_eq!(describe(3, Some(2)), Some(("Only 2 left, and 3 are in your cart.".into(), Some(2))));
+        assert_eq!(describe(3, Some(2)), Some(("Only 2 left, but you’ve chosen 3.".into(), Some(2))));
         assert_eq!(describe(500, Some(200)).and_then(|(_, instead)| instead), Some(100));
         assert_eq!(describe(101, None).and_then(|(_, instead)| instead), Some(100));
         assert_eq!(describe(1, Some(0)).map(|(_, instead)| instead), Some(None));
