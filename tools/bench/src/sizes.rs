@@ -1,7 +1,5 @@
 //! The amounts of data that the parts work with.
 
-use std::time::Duration;
-
 /// The amounts of data of a run.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Sizes {
@@ -22,8 +20,8 @@ pub(crate) struct Sizes {
     pub(crate) burst_orders: u32,
     /// Orders whose disk space is measured.
     pub(crate) shipped_orders: u32,
-    /// A measurement beside the off-site copy, which sends a file every 30 seconds.
-    pub(crate) copy_interval: Duration,
+    /// Purchases between two files of the off-site copy.
+    pub(crate) purchases_of_turn: u32,
 }
 
 impl Sizes {
@@ -38,7 +36,7 @@ impl Sizes {
         timed_purchases: 150,
         burst_orders: 18_000,
         shipped_orders: 500,
-        copy_interval: Duration::from_secs(30),
+        purchases_of_turn: 600,
     };
 
     /// The sizes for `--quick`.
@@ -52,6 +50,6 @@ impl Sizes {
         timed_purchases: 20,
         burst_orders: 200,
         shipped_orders: 50,
-        copy_interval: Duration::from_secs(2),
+        purchases_of_turn: 20,
     };
 }

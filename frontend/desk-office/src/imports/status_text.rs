@@ -168,8 +168,11 @@ mod tests {
         let summaries =
             |status: &Status| findings(ENGLISH, status).into_iter().map(|list| list.summary).collect::<Vec<_>>();
         let one = Status { uncounted: 1, not_counted: vec![Message::text("why")], ..status(Phase::Done) };
-        assert_eq!(summaries(&one), ["The count couldn’t be saved for 1 book. Enter it by hand, or import the file again."]);
-        let expected = "The count couldn’t be saved for 1,137 books. Enter it by hand, or import the file again. \
+        assert_eq!(
+            summaries(&one),
+            ["The count couldn’t be saved for 1 book. Enter the figures by hand, or import the file again."]
+        );
+        let expected = "The count couldn’t be saved for 1,137 books. Enter the figures by hand, or import the file again. \
             Showing the first 1.";
         assert_eq!(summaries(&Status { uncounted: 1_137, ..one }), [expected]);
     }

@@ -176,7 +176,10 @@ mod tests {
         );
         assert_eq!(marks(&spread.lines[0]), [(170, "A", "wrote"), (198, "B", "had"), (226, "C", "had")]);
         assert_eq!((spread.lines[0].took.as_str(), spread.span.as_str()), ("synced instantly", "1.0 s"));
-        assert_eq!(spread.words, "The latest writes, and which catalogs have received them. catalogA, 3 s ago: synced instantly.");
+        assert_eq!(
+            spread.words,
+            "The latest writes, and which catalogs have received them. catalogA, 3 s ago: synced instantly."
+        );
     }
 
     #[test]

@@ -277,7 +277,10 @@ mod tests {
     fn a_refused_retirement_tells_what_to_do_instead() {
         let statuses = [up("catalogA"), status("catalogB", json!({"actor": "x", "units_held": 9}))];
         let plan = leaving_catalog(TEXTS, "catalogB", &statuses, &[], &refusal(ProblemKind::StillRunning));
-        assert!(plan.would[0].starts_with("catalogB currently holds 9 copies that it can sell on its own."), "{plan:?}");
+        assert!(
+            plan.would[0].starts_with("catalogB currently holds 9 copies that it can sell on its own."),
+            "{plan:?}"
+        );
         assert!(plan.allowed().is_none() && plan.steps.is_empty(), "{plan:?}");
         assert_eq!(plan.refused.as_deref(), Some("it is so. Run “bookend down catalogB”, then reload this page."));
         assert_eq!(plan.must[0].sign, Sign::Wrong);

@@ -69,7 +69,7 @@ pub(super) fn is_possibly_late(order: &Order, zone: &Zone) -> bool {
         && order.withdrawals().any(|(at_ms, withdrawal)| lateness(order, at_ms, withdrawal, zone).is_some())
 }
 
-/// Returns `Withdrawal by the customer: 1 × Emma`.
+/// Returns `Return requested by the customer: 1 × Emma`.
 pub(super) fn describe<'a>(
     texts: Texts,
     order: &Order,

@@ -201,7 +201,7 @@ texts! {
             de "Der Lieferant hat {books} aus Ihrem Sortiment bei sich gelöscht. Ihre eigenen Exemplare bleiben im Verkauf.";
         uncounted: en "Not counted", de "Nicht gezählt";
         uncounted_hint(books):
-            en "The count couldn’t be saved for {books}. Enter it by hand, or import the file again.",
+            en "The count couldn’t be saved for {books}. Enter the figures by hand, or import the file again.",
             de "Für {books} ließ sich die Zählung nicht speichern. Tragen Sie sie von Hand ein oder importieren Sie die Datei noch einmal.";
         lacks_copies:
             en "No column was recognised as the number of copies. If the file has one, choose it below before you import.",

@@ -5,7 +5,7 @@
 use super::Setting;
 use crate::error::{BenchError, While};
 use crate::figures::{Figure, Unit};
-use crate::retail::{CLIENTS, RetailShop};
+use crate::retail::{CLIENTS, Channel, RetailShop};
 use crate::shop_pair::{PairValues, ShopPair};
 use crate::stats::float;
 use minio::Minio;
@@ -13,42 +13,46 @@ use offsite::Depth;
 use offsite::job::{Job, Message, Outcome};
 use std::time::{Duration, Instant};
 
-/// Maximum wait for the first base of a new shop.
-const BASE_TIMEOUT: Duration = Duration::from_mins(1);
+/// Turns of each shop in a round. They are short, because the speed of a shared machine changes within a minute.
+const TURNS: u32 = 10;
 
+/// In each turn, the shop with the copy sends the purchases of its previous turn. A real shop does that only every 30 seconds, so it
+/// starts the sender less often.
 pub(super) async fn measure_purchases(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let minio = Minio::start().await.during("starting the S3 server")?;
+    let count = setting.sizes.purchases_of_turn;
     let (mut with_copy, mut without_copy) = (Vec::new(), Vec::new());
-    for round in setting.rounds() {
-        let mut turns = [(Some(&minio), &mut with_copy), (None, &mut without_copy)];
-        turns.rotate_left(usize::from(round % 2 == 0));
-        for (bucket, rates) in turns {
-            let retail = RetailShop::open(&setting.place).await?;
-            if let Some(minio) = bucket {
-                start_copying(&retail, minio).await?;
-            }
-            // The second span has one increment with the purchases of a whole interval.
-            retail.measure_rate(setting.sizes.copy_interval).await?;
-            rates.push(retail.measure_rate(setting.sizes.copy_interval).await?);
+    for _ in setting.rounds() {
+        let copied = RetailShop::open(&setting.place).await?;
+        let plain = RetailShop::open(&setting.place).await?;
+        send(setting, &minio, &copied, Job::Base).await?;
+        for retail in [&copied, &plain] {
+            time_turn(retail, count, async { Ok(Duration::ZERO) }).await?;
         }
+        let (mut copied_time, mut plain_time) = (Duration::ZERO, Duration::ZERO);
+        for _ in 0..TURNS {
+            copied_time += time_turn(&copied, count, send(setting, &minio, &copied, Job::Increment)).await?;
+            plain_time += time_turn(&plain, count, async { Ok(Duration::ZERO) }).await?;
+        }
+        with_copy.push(f64::from(TURNS * count) / copied_time.as_secs_f64());
+        without_copy.push(f64::from(TURNS * count) / plain_time.as_secs_f64());
     }
     let what = format!("purchases, {CLIENTS} clients");
     Ok(vec![Figure::beside(what, Unit::PerSecond, with_copy, "without the copy", without_copy)])
 }
 
-async fn start_copying(retail: &RetailShop, minio: &Minio) -> Result<(), BenchError> {
-    let path = retail.shop.folder().join("env.cfg");
-    let mut lines = vec![std::fs::read_to_string(&path).during("reading env.cfg")?];
-    lines.extend(minio.settings().lines().chain([format!("backup_recipient={}\n", minio.keys.public)]));
-    std::fs::write(&path, lines.join("\n")).during("writing env.cfg")?;
+/// Returns the time until `count` purchases and the job beside them have ended.
+async fn time_turn(
+    retail: &RetailShop,
+    count: u32,
+    job: impl Future<Output = Result<Duration, BenchError>>,
+) -> Result<Duration, BenchError> {
     let began = Instant::now();
-    while !retail.shop.data().join("offsite/chain.json").exists() {
-        if began.elapsed() > BASE_TIMEOUT {
-            return Err(BenchError::new("the shop sends no base"));
-        }
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
-    Ok(())
+    futures::future::try_join(Box::pin(retail.place_orders(Channel::Cart, count, CLIENTS)), Box::pin(job)).await?;
+    let elapsed = began.elapsed();
+    // The last mails must not fall into the other shop's turn.
+    retail.wait_for_mails().await?;
+    Ok(elapsed)
 }
 
 pub(super) async fn measure_increment(setting: &Setting, shops: &ShopPair) -> Result<Vec<Figure>, BenchError> {
