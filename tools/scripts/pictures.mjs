@@ -95,7 +95,7 @@ async function checkBooks(page) {
  * @param {string} name of the customer
  */
 async function orderMissingBook(title, name) {
-  const find = async () => (await (await fetch(`${shop}/api/v1/books?q=${encodeURIComponent(title)}`)).json()).items[0];
+  const find = async () => (await (await fetch(`${shop}/api/v1/books?q=${encodeURIComponent(title)}`)).json()).books[0];
   let book;
   do book = await find();
   while (book?.title !== title);

@@ -20,7 +20,7 @@ use shop::orders::listing::DaySales;
 use shop::restore_notice::RestoreNotice;
 use shop::totals::TotalsRow;
 use sold_out::SoldOut;
-use text::Texts;
+use text::{Link, Texts};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
@@ -87,7 +87,7 @@ pub(super) async fn show(
         alarms.push(Alarm::new(texts.desk_today().orders_unavailable()));
     }
     if let copies @ 1.. = set_aside.iter().flatten().map(|entry| u64::from(entry.copies)).sum::<u64>() {
-        let link = Some((crate::scan::set_aside::PATH.into(), texts.desk_scan().show_aside()));
+        let link = Some(Link::new(crate::scan::set_aside::PATH, texts.desk_scan().show_aside()));
         alarms.push(Alarm { text: texts.desk_scan().were_set_aside(copies), link });
     }
     let weekday = texts.weekday(period.last);
