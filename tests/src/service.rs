@@ -101,7 +101,9 @@ impl Service {
     pub fn subjects(&self, to: &str) -> Vec<String> {
         let mails = self.smtp.mails().into_iter().filter(|mail| mail.to == to);
         mails
-            .filter_map(|mail| mail.text.lines().find_map(|line| line.strip_prefix("Subject: ").map(str::to_owned)))
+            // A long header is folded into several lines.
+            .map(|mail| mail.raw.replace("\r\n", "\n").replace("\n ", " "))
+            .filter_map(|text| text.lines().find_map(|line| line.strip_prefix("Subject: ").map(str::to_owned)))
             .map(|subject| subject.trim_end_matches(" - Corner Books").to_owned())
             .collect()
     }

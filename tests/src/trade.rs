@@ -72,9 +72,9 @@ impl PlacedOrder {
         self.json["short_number"].as_str().expect("a number")
     }
 
-    /// Returns the subject of a mail about it.
+    /// Returns the subject of an English mail about it.
     pub fn subject(&self, words: &str) -> String {
-        format!("{words}: {}", self.short_number())
+        format!("{words} (order {})", self.short_number())
     }
 
     /// Packs it, and returns the text of its invoice.

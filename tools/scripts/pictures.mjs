@@ -85,8 +85,10 @@ async function checkBooks(page) {
   await writeFile(file, BOOKS);
   await page.goto(`${shop}/desk/imports`);
   await (await page.waitForSelector('input[type=file]'))?.uploadFile(file);
+  // The second choice is the shop's own books.
+  await page.$eval('select#supplier', (select) => (select.selectedIndex = 1));
   await pressed(page, '#upload .primary');
-  await page.waitForSelector('main form .primary');
+  await page.waitForSelector('#confirm');
 }
 
 /**
@@ -142,7 +144,7 @@ try {
   await page.setViewport({ ...VIEWPORT, height: 640 });
   await checkBooks(page);
   await takePicture(page, 'import.png');
-  await pressed(page, 'main form .primary');
+  await pressed(page, '#confirm .primary');
   await orderMissingBook('Middlemarch', 'Ada Brandt');
   await orderMissingBook('Wuthering Heights', 'Paul Moreau');
   await page.goto(`${shop}/desk/to-order`);

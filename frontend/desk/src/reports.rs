@@ -31,7 +31,7 @@ use web::field::Choice;
 use web::page::{Frame, private_page};
 use web::visitor;
 
-/// The number of best sellers on the page. The reorder list has all.
+/// The number of best sellers on the page. The restock suggestions have all.
 const BEST_SELLERS: usize = 10;
 /// Maximum days of the page's period: ten years. The files have no limit.
 const MAX_DAYS: i32 = 3_653;
@@ -125,7 +125,7 @@ impl Figures {
             takings: texts.signed_money(report.days.values().map(takings).sum(), currency),
             best_sellers,
             titles: report.sold.len(),
-            zone: period.zone.to_string(),
+            zone: texts.zone_name(&period.zone),
             distance_sales: Vec::new(),
         }
     }

@@ -101,12 +101,13 @@ pub fn checkout_hint(payment: Payment, handover: Handover, settings: &ShopSettin
 }
 
 /// Returns the sentence on the page and in the mails of an unpaid order.
-pub const fn instructions(payment: Payment, texts: Texts) -> &'static str {
-    match payment {
-        Payment::OnReceipt => texts.payments().pay_on_receipt(),
-        Payment::Invoice => texts.payments().pay_by_invoice(),
-        Payment::InAdvance => texts.payments().pay_in_advance(),
-        Payment::Online => texts.payments().pay_online(),
+pub const fn instructions(payment: Payment, handover: Handover, texts: Texts) -> &'static str {
+    match (payment, handover) {
+        (Payment::OnReceipt, Handover::Collection) => texts.payments().pay_on_collection(),
+        (Payment::OnReceipt, Handover::Delivery) => texts.payments().pay_on_receipt(),
+        (Payment::Invoice, _) => texts.payments().pay_by_invoice(),
+        (Payment::InAdvance, _) => texts.payments().pay_in_advance(),
+        (Payment::Online, _) => texts.payments().pay_online(),
     }
 }
 

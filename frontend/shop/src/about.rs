@@ -250,9 +250,9 @@ mod tests {
         let cart = json!({"objects": 3, "hints": 1, "layout": "1", "whole": false});
         assert_eq!(
             facts(ENGLISH, &cart),
-            ["3 carts, lists and accounts", "holding 1 record for others", "copying data from the others"]
+            ["3 baskets, lists and accounts", "holding 1 record for others", "copying data from the others"]
         );
-        assert_eq!(facts(ENGLISH, &json!({"objects": 1, "hints": 0, "whole": true})), ["1 cart, list or account"]);
+        assert_eq!(facts(ENGLISH, &json!({"objects": 1, "hints": 0, "whole": true})), ["1 basket, list or account"]);
         for strange in [json!({}), json!(null), json!({"titles": "many", "lag": 3})] {
             assert_eq!(facts(ENGLISH, &strange), [""; 0], "{strange}");
         }

@@ -103,7 +103,7 @@ pub(crate) fn order_link_mail(
     subject: &str,
     paragraph: &str,
 ) -> Letter {
-    let subject = format!("{subject}: {}", found.order.number.short());
+    let subject = texts.mails().subject_with_order(subject, found.order.number.short());
     let link = Link::new(format!("/orders/{}", found.order.id), texts.mails().order_link());
     let draft = Draft::new(settings, texts, &subject, link);
     Draft { paragraphs: vec![paragraph.into()], ..draft }.letter(&found.mailbox)

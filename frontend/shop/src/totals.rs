@@ -69,8 +69,10 @@ fn tax_label(texts: Texts, currency: &str, amounts: &Amounts, rate: &RateAmounts
     let price = (amounts.rates.len() > 1).then(|| texts.signed_money(price, currency));
     let percent = texts.percent(tax.rate);
     Some(match (tax.exemption.map(|exemption| texts.exemption(exemption)), price) {
-        (Some(reason), None) => texts.tax().no_tax(reason),
-        (Some(reason), Some(price)) => texts.tax().no_tax_on(price, reason),
+        (Some(reason), None) if amounts.is_tax_added => texts.tax().no_tax(reason),
+        (Some(reason), Some(price)) if amounts.is_tax_added => texts.tax().no_tax_on(price, reason),
+        (Some(reason), None) => texts.tax().no_vat(reason),
+        (Some(reason), Some(price)) => texts.tax().no_vat_on(price, reason),
         (None, None) if amounts.is_tax_added => texts.tax().added(percent),
         (None, Some(price)) if amounts.is_tax_added => texts.tax().added_on(percent, price),
         (None, None) => texts.tax().included(percent),

@@ -77,12 +77,12 @@ async fn a_guests_cart_is_merged_into_the_members_and_the_page_says_so() {
     guest.puts_in(1, 1).await;
     guest.puts_in(3, 1).await;
     let page = guest.opens("/sign-in?next=/checkout").await;
-    assert!(page.body.contains("We’ll keep what’s in your cart"), "{}", page.body);
+    assert!(page.body.contains("We’ll keep what’s in your basket"), "{}", page.body);
     let fields = [GOOD[0], GOOD[1], ("next", "/checkout")];
     let signed_in = guest.posts("/sign-in", &page, &fields).await;
     assert_eq!(signed_in.header("location"), "/checkout?joined=1-1-2");
     let checkout = guest.follows(&signed_in).await;
-    assert!(checkout.body.contains("are now in your account’s cart") && checkout.body.contains("5 items"));
+    assert!(checkout.body.contains("are now in your account’s basket") && checkout.body.contains("5 items"));
     let merge_notice = "You added 1 as a guest and had 2 in your account, so you now have 3.";
     assert!(
         checkout.body.contains(merge_notice) && checkout.body.contains("href=\"/cart#quantity-1\""),

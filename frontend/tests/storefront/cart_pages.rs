@@ -25,9 +25,9 @@ async fn a_cart_is_filled_changed_and_emptied_and_each_change_can_be_undone() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     let empty = browser.opens("/cart").await;
-    assert!(empty.status == 200 && empty.body.contains("Your cart is empty"), "{}", empty.body);
+    assert!(empty.status == 200 && empty.body.contains("Your basket is empty"), "{}", empty.body);
     let cart = browser.puts_in(1, 2).await;
-    for words in ["Added to your cart", "€20.00", "Total for 2 copies", "class=\"count\">2<"] {
+    for words in ["Added to your basket", "€20.00", "Subtotal (2 items)", "class=\"count\">2<"] {
         assert!(cart.body.contains(words), "{words}: {}", cart.body);
     }
     assert_eq!(cart.header("cache-control"), "private, no-store");
@@ -46,7 +46,7 @@ async fn a_cart_is_filled_changed_and_emptied_and_each_change_can_be_undone() {
     let gone = browser.posts("/cart/items/1/remove", &cart, &[("quantity", "5"), ("was", "5")]).await;
     let cart = browser.follows(&gone).await;
     assert_eq!(quantities(&cart), [(3, 1)]);
-    assert!(cart.body.contains("Removed from your cart") && cart.body.contains("Undo"), "{}", cart.body);
+    assert!(cart.body.contains("Removed from your basket") && cart.body.contains("Undo"), "{}", cart.body);
     let (item, copies) = ("1", cart.field("quantity"));
     let undone = browser.posts("/cart/items", &cart, &[("item", item), ("quantity", &copies)]).await;
     assert_eq!(quantities(&browser.follows(&undone).await), [(1, 5), (3, 1)]);
@@ -127,7 +127,7 @@ async fn every_list_of_books_offers_to_put_them_into_the_cart_and_leads_back_to_
     let mut browser = Browser::new(&stage);
     for path in ["/", "/topics/graduate%20school", "/find?q=xen"] {
         let page = browser.opens(path).await;
-        let button = "name=\"item\" value=\"3\">Add to cart<span class=\"hidden\">: Xen and the Art";
+        let button = "name=\"item\" value=\"3\">Add to basket<span class=\"hidden\">: Xen and the Art";
         assert!(page.body.contains(button), "{path}: {}", page.body);
         let (token, from) = (page.field("token"), format!("http://{}{path}", stage.host()));
         let request = stage.request(Method::POST, "/cart/items").header("Cookie", &browser.cookie);
@@ -170,8 +170,8 @@ async fn a_change_that_cannot_be_made_says_why_above_the_cart() {
     for (path, fields, status, words) in [
         ("/cart/items/1", [("quantity", "0")], 422, "from 1 to 100"),
         ("/cart/items/1", [("quantity", "x")], 422, "from 1 to 100"),
-        ("/cart/items/2", [("quantity", "1")], 404, "no longer in your cart"),
-        ("/cart/items/2/remove", [("was", "1")], 404, "no longer in your cart"),
+        ("/cart/items/2", [("quantity", "1")], 404, "no longer in your basket"),
+        ("/cart/items/2/remove", [("was", "1")], 404, "no longer in your basket"),
         ("/cart/items", [("item", "5")], 409, "Sorry, the last copy has just been sold"),
         ("/cart/items", [("item", "999")], 404, "Page not found"),
     ] {
@@ -227,7 +227,7 @@ async fn without_the_cart_tier_all_other_pages_work_and_the_cart_explains() {
     let cart = browser.opens("/cart").await;
     assert_eq!((cart.status, cart.header("retry-after")), (503, "1"));
     assert!(
-        cart.body.contains("Your cart is unavailable right now") && cart.body.contains("href=\"/cart\">Try again"),
+        cart.body.contains("Your basket is unavailable right now") && cart.body.contains("href=\"/cart\">Try again"),
         "{cart:?}"
     );
     let added = browser.posts("/cart/items", &page, &[("item", "2")]).await;

@@ -35,7 +35,7 @@ async fn a_guest_without_javascript_buys_a_book_and_finds_the_receipt_again() {
         assert!(receipt.body.contains(words), "{words}: {}", receipt.body);
     }
     assert!(!receipt.body.contains("class=\"count\""), "the cart is empty");
-    assert!(guest.opens("/cart").await.body.contains("Your cart is empty"));
+    assert!(guest.opens("/cart").await.body.contains("Your basket is empty"));
     assert_eq!(guest.opens("/checkout").await.header("location"), "/cart");
     let orders = guest.opens("/orders").await;
     assert!(orders.body.contains(bought.header("location")) && orders.body.contains("and 1 other"), "{}", orders.body);
@@ -166,7 +166,8 @@ async fn a_price_that_changed_since_the_page_was_seen_is_shown_before_it_is_paid
     becomes_dearer(&stage).await;
     let refused = presses(&mut browser, &page).await;
     assert_eq!((refused.status, stage.world.orders()), (409, 0), "{refused:?}");
-    for words in ["The price has changed, so we haven’t placed your order", "Your cart cost €20.00", "now costs €22.00"]
+    for words in
+        ["The price has changed, so we haven’t placed your order", "Your basket cost €20.00", "now costs €22.00"]
     {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }
@@ -185,7 +186,7 @@ async fn a_second_tab_learns_that_the_cart_was_ordered() {
     let refused = presses(&mut browser, &second).await;
     let cart = browser.follows(&refused).await;
     assert!(
-        cart.body.contains("We haven’t placed a new order, because your cart had already been ordered"),
+        cart.body.contains("We haven’t placed a new order, because your basket had already been ordered"),
         "{}",
         cart.body
     );
@@ -203,7 +204,7 @@ async fn cart_changed_in_another_tab_is_shown_before_purchase() {
     let refused = presses(&mut browser, &page).await;
     assert_eq!((refused.status, refused.field("total"), stage.world.orders()), (409, page.field("total"), 0));
     for words in [
-        "Your cart has changed, so we haven’t placed your order",
+        "Your basket has changed, so we haven’t placed your order",
         "href=\"#in-cart\">Since you opened this page, books have been added, removed",
     ] {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);

@@ -41,7 +41,7 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     let saved = sets(&mut operator, &stage, &settings).await;
     assert_eq!((saved.status, saved.header("location")), (303, "/desk/settings?saved"), "{saved:?}");
     let cart = guest.puts_in(1, 2).await;
-    assert!(cart.body.contains("Delivery to Germany: €3.90, or free on orders of €30.00 or more."), "{}", cart.body);
+    assert!(cart.body.contains("Delivery (Germany): €3.90, or free on orders of €30.00 or more."), "{}", cart.body);
     let page = guest.opens("/checkout").await;
     for words in ["Free on orders of €30.00 or more (Germany).", "Total to pay</dt> <dd>€20.00"] {
         assert!(page.body.contains(words), "{words}: {}", page.body);

@@ -127,7 +127,7 @@ async fn no_german_page_contains_an_english_sentence() {
     }
     let cart = browser.puts_in(1, 2).await;
     speaks_german("a cart", &cart);
-    assert!(cart.body.contains("Summe für 2 Exemplare") && cart.body.contains("20,00\u{a0}€"), "{}", cart.body);
+    assert!(cart.body.contains("Zwischensumme (2 Artikel)") && cart.body.contains("20,00\u{a0}€"), "{}", cart.body);
     speaks_german("a cart with something taken out", &{
         let gone = browser.posts("/cart/items/1/remove", &cart, &[("was", "2")]).await;
         browser.follows(&gone).await

@@ -57,14 +57,15 @@ async fn https_response_has_hsts() {
 async fn stock_and_prices_are_shown_as_text() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
-    for (id, stock, price) in [(1, "In the shop now", "€10.00"), (4, "Last copy", "€8.00"), (5, "Sold out", "€12.50")]
+    for (id, stock, price) in
+        [(1, "In stock</span><input", "€10.00"), (4, "Last copy", "€8.00"), (5, "Sold out", "€12.50")]
     {
         let page = browser.opens(&format!("/books/{id}")).await;
         assert!(page.body.contains(stock) && page.body.contains(price), "{id}: {}", page.body);
         assert_eq!(page.body.contains("name=\"key\""), id != 5, "a sold-out book has no form");
     }
     let topic = browser.opens("/topics/graduate%20school").await.body;
-    assert!(topic.contains(">In stock<") && !topic.contains("Last copy"), "{topic}");
+    assert!(topic.contains("stock in\">In stock<") && !topic.contains("Last copy"), "{topic}");
     assert!(browser.opens("/").await.body.contains("2 titles"));
 }
 

@@ -100,7 +100,7 @@ async fn the_first_page_shows_the_largest_topics_and_leads_to_all_of_them() {
     let mut browser = Browser::new(&stage);
     let (home, all) = (browser.opens("/").await.body, browser.opens("/topics").await.body);
     let drawer = |topic: u32| format!("<li><a href=\"/topics/topic%20{topic}\">");
-    assert!(home.contains("<a class=\"button quiet\" href=\"/topics\">All 25 topics</a>"), "{home}");
+    assert!(home.contains("<a class=\"button quiet\" href=\"/topics\">All 25 categories</a>"), "{home}");
     assert!(!home.contains(&drawer(0)) && (1..25).all(|topic| home.contains(&drawer(topic))), "{home}");
     assert!((0..25).all(|topic| all.contains(&drawer(topic))), "{all}");
 }
@@ -144,7 +144,7 @@ async fn units_at_a_catalog_that_is_down_are_shown_as_held_at_the_other_branch()
         [(ItemId(1), held("catalogB")), (ItemId(2), held("catalogA")), (ItemId(3), held("the lost data of catalogB"))];
     stage.world.holders.lock().expect("no panic").extend(holders);
     assert!(
-        Browser::new(&stage).opens("/books/1").await.body.contains("In the shop now"),
+        Browser::new(&stage).opens("/books/1").await.body.contains("In stock</span><input"),
         "another catalog's units count"
     );
     stage.stop("catalogB").await;

@@ -101,6 +101,20 @@ impl Texts {
         }
     }
 
+    /// Like [`Self::moment`], but people see only the day.
+    pub fn moment_as_day(self, ms: u64, zone: &Zone) -> Moment {
+        Moment { shown: self.day(zone.day(ms)), ..self.moment(ms, zone) }
+    }
+
+    /// Names a time zone after its place: `London time`. A zone without a place keeps its name: `UTC`.
+    pub fn zone_name(self, zone: &Zone) -> String {
+        let name = zone.to_string();
+        match name.rsplit_once('/') {
+            Some((_, place)) => self.desk_lists().zone(place.replace('_', " ")),
+            None => name,
+        }
+    }
+
     pub(crate) fn month(self, month: u8) -> &'static str {
         self.formats().months().get(usize::from(month).wrapping_sub(1)).copied().unwrap_or_default()
     }
@@ -205,6 +219,8 @@ mod tests {
         let in_chicago = ENGLISH.moment(1_763_695_929_123, &"America/Chicago".parse().expect("a zone"));
         assert_eq!(in_chicago.shown, "20 November 2025, 21:32 CST");
         assert_eq!(in_chicago.machine, "2025-11-21T03:32:09Z");
+        let as_day = ENGLISH.moment_as_day(1_763_695_929_123, &"America/Chicago".parse().expect("a zone"));
+        assert_eq!(as_day, Moment { shown: "20 November 2025".into(), ..in_chicago });
         let moment = ENGLISH.moment(1_763_695_929_123, &Zone::UTC);
         assert_eq!(moment.shown, "21 November 2025, 03:32 UTC");
         assert_eq!(GERMAN.moment(1_763_695_929_123, &Zone::UTC).shown, "21. November 2025, 03:32 Uhr (UTC)");

@@ -108,10 +108,7 @@ impl Texts {
 
     /// The same on a card in a list of books.
     pub fn card_stock_label(self, stock: &StockWords) -> String {
-        match stock.without_number() {
-            StockWords::InStock => self.book().in_stock_on_card().into(),
-            other => self.stock_label(&other),
-        }
+        self.stock_label(&stock.without_number())
     }
 }
 
@@ -129,8 +126,8 @@ mod tests {
             (1, "Last copy", "Letztes Exemplar"),
             (2, "Only 2 left", "Nur noch 2 vorrätig"),
             (3, "Only 3 left", "Nur noch 3 vorrätig"),
-            (4, "In the shop now", "Im Laden vorrätig"),
-            (500, "In the shop now", "Im Laden vorrätig"),
+            (4, "In stock", "Vorrätig"),
+            (500, "In stock", "Vorrätig"),
         ] {
             let stock = StockWords::from_units(units);
             assert_eq!(

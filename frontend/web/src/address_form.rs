@@ -288,18 +288,18 @@ mod tests {
         assert_eq!(
             errors(&form("US", "627", "\u{200b}", "Ontario"), AddressKind::Delivery, ENGLISH),
             [
-                "city | Town or city: please fill this in.",
-                "region | State: please choose one from the list.",
-                "postal_code | ZIP code: this doesn’t look right. For this country, it should look like 62701.",
+                "city | Please fill in “Town or city”.",
+                "region | Please choose an option for “State”.",
+                "postal_code | Please check “ZIP code”. It should look like 62701.",
             ]
         );
         assert_eq!(
             errors(&form("DE", "", "Berlin", ""), AddressKind::Billing, Language::German.texts()),
-            ["billing_postal_code | Postleitzahl (Rechnungsadresse): Bitte füllen Sie dieses Feld aus."]
+            ["billing_postal_code | Bitte füllen Sie das Feld „Postleitzahl (Rechnungsadresse)“ aus."]
         );
         assert_eq!(
             errors(&form("ZZ", "", "Berlin", ""), AddressKind::Delivery, ENGLISH),
-            ["country | Country: please choose one from the list."]
+            ["country | Please choose an option for “Country”."]
         );
     }
 

@@ -343,7 +343,7 @@ mod tests {
         for name in ["%E2%80%8B", "%E3%80%80", "%E2%80%8D%E3%85%A4"] {
             let errors = read(&form(&format!("name={name}&email=ann@example.org")), Handover::Collection);
             let texts: Vec<String> = errors.expect_err(name).into_iter().map(|error| error.text).collect();
-            assert_eq!(texts, ["Full name: please fill this in."]);
+            assert_eq!(texts, ["Please fill in “Full name”."]);
         }
     }
 

@@ -59,7 +59,7 @@ async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromiu
     browser
         .shows(
             ".notice li",
-            &["Postal code: please fill this in.", "The total is now €15.62. Nothing has been ordered yet."],
+            &["Please fill in “Postal code”.", "The total is now €15.62. Nothing has been ordered yet."],
         )
         .await;
 }

@@ -177,21 +177,21 @@ async fn two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought
         browser.types("#email", &email).await;
         browser.types("#password", password).await;
         browser.clicks(".ask button").await;
-        browser.says("h1", "Your cart").await;
+        browser.says("h1", "Your basket").await;
         let elsewhere = way.browser(&driver).await;
         put_in_cart_from_page(&elsewhere, way, &away, 2).await;
         elsewhere.opens(&format!("{away}/sign-in?next=%2Fcart")).await;
         elsewhere.types("#email", &email).await;
         elsewhere.types("#password", password).await;
         elsewhere.clicks(".ask button").await;
-        elsewhere.says(".total span", "Total for 2 copies").await;
+        elsewhere.says(".total span", "Subtotal (2 items)").await;
         elsewhere.keeps_picture(&format!("journey-union-{}", way.name())).await;
         elsewhere.clicks("main button[value='/checkout']").await;
         orders(&elsewhere).await;
         let titles = ["How to get a good grade in 677 in 20 minutes a day.", "RPCs for Dummies."];
         elsewhere.shows(".receipt tbody th", &titles).await;
         browser.opens(&format!("{at_home}/cart")).await;
-        browser.says("h1", "Your cart").await;
+        browser.says("h1", "Your basket").await;
         assert_eq!(browser.texts(".row").await, [""; 0], "the purchased items have left the cart");
     })
     .await;
@@ -255,7 +255,7 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
     operator.types("form:has([value=difference]) [name=value]", "20").await;
     operator.clicks("form:has([value=difference]) button").await;
     operator.says("#for-sale dd", "21").await;
-    browser.says("#offer .stock", "In the shop now").await;
+    browser.says("#offer .stock", "In stock").await;
     browser.keeps_picture("journey-restocked").await;
     assert_eq!(browser.errors().await, [""; 0]);
 }

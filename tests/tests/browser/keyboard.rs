@@ -91,10 +91,10 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
         if way == Way::WithScript {
             follow_link(&browser, ".toast a").await;
         }
-        browser.says("h1", "Your cart").await;
+        browser.says("h1", "Your basket").await;
         fill_field(&browser, "#quantity-18", "50").await;
         browser.sends(Key::Enter).await;
-        browser.says(".total span", "Total for 50 copies").await;
+        browser.says(".total span", "Subtotal (50 items)").await;
         browser.wait_for_focus(".notice").await;
         follow_link(&browser, "main [name=next]").await;
         fill_field(&browser, "#name", "A Guest").await;
@@ -230,7 +230,7 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
     browser.opens(&format!("{}/books/2", shop.url("frontend"))).await;
     browser.walks_to(".buy .quiet").await;
     browser.presses(Key::Enter).await;
-    browser.says(".top .count", "1 in your cart").await;
+    browser.says(".top .count", "1 in your basket").await;
     let shop_pages =
         ["/books/4", "/find?q=melville", "/cart", "/checkout", "/orders", "/lists", &list, "/sign-in", "/sign-up"];
     let desk_pages = ["/desk/books/11", "/desk/alarms", "/desk/replicas", "/desk/replicas/catalogA/leave"];

@@ -104,7 +104,7 @@ async fn puts_in_cart(browser: &Browser<'_>, way: Way) {
     if way == Way::WithScript {
         browser.clicks(".toast a").await;
     }
-    browser.says("h1", "Your cart").await;
+    browser.says("h1", "Your basket").await;
 }
 
 /// Creates a list with this name and returns the path of its page.

@@ -55,7 +55,7 @@ async fn links_to_private_pages_say_that_the_shop_is_offline(engine: Engine) {
     }
     shop.restart("frontend").await;
     browser.opens(&format!("{url}/cart")).await;
-    browser.says("h1", "Your cart").await;
+    browser.says("h1", "Your basket").await;
 }
 
 async fn a_shop_that_hangs_is_answered_for_from_what_was_seen(engine: Engine) {

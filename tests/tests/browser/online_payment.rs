@@ -172,7 +172,7 @@ async fn abandon_and_order_again(customer: &Visitor<'_>) -> [PlacedOrder; 2] {
     customer.open(&shop.service.link(&mail)).await;
     customer.check("You haven’t been charged.").await;
     browser.clicks("#refill").await;
-    customer.check("are back in your cart").await;
+    customer.check("are back in your basket").await;
     browser.clicks("main [name=next]").await;
     let second = customer.order("leaver@example.org", "21.40").await;
     customer.pay().await;

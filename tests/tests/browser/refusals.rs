@@ -64,7 +64,7 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
             browser.runs(puts, &[]).await;
             let heading = wait_until(TIMEOUT, "an answer", async || {
                 let shown = browser.texts("h1").await;
-                let answers = |text: &String| [SLOWER, "Your cart"].contains(&text.as_str());
+                let answers = |text: &String| [SLOWER, "Your basket"].contains(&text.as_str());
                 shown.iter().find(|text| answers(text)).cloned().ok_or(format!("{shown:?}"))
             });
             if heading.await == SLOWER {

@@ -95,7 +95,7 @@ impl Journey<'_> {
         self.opens("/desk/today").await;
         self.checks_width(["To pack", "Zu packen"]).await;
         self.browser.clicks("a[href$='/pick']").await;
-        self.checks_width(["Copies: 1. Orders: 1.", "Exemplare: 1. Bestellungen: 1."]).await;
+        self.checks_width(["1 book for 1 order", "1 Buch für 1 Bestellung"]).await;
         for (page, text) in
             [("slip", ["Berlin Ada", "Berlin Ada"]), ("label", ["Germany Order ", "Deutschland Bestellung "])]
         {
@@ -114,7 +114,7 @@ impl Journey<'_> {
         self.opens_first_work(["To pack", "Zu packen"]).await;
         self.submits("packed", ["has been marked as packed", "wurde als gepackt markiert"]).await;
         self.submits("shipped", ["has been marked as shipped", "wurde als versandt markiert"]).await;
-        self.submits("paid", ["Payment, Transfer: ", "Zahlung, Überweisung: "]).await;
+        self.submits("paid", ["Payment, Bank transfer: ", "Zahlung, Überweisung: "]).await;
     }
 
     async fn staff_hand_over_against_payment(&self) {
@@ -133,7 +133,7 @@ impl Journey<'_> {
         self.browser.clicks("footer a[href='/withdraw']").await;
         self.checks(["all the books in this order", "aller Bücher dieser Bestellung"]).await;
         self.browser.clicks("main a[href='/orders#find-order']").await;
-        self.checks(["link to the order to that address", "Link zur Bestellung an diese Adresse"]).await;
+        self.checks(["email you a link to your order", "per E-Mail einen Link zu Ihrer Bestellung"]).await;
         self.browser.types("#number", heading.split(' ').next_back().expect("a number")).await;
         self.browser.types("#email", "Guest@example.org").await;
         self.browser.clicks(".fields button").await;
@@ -147,7 +147,7 @@ impl Journey<'_> {
         self.opens_first_work(["Return requests", "Widerrufe"]).await;
         self.checks(["Record the return", "Rückgabe speichern"]).await;
         self.submits("returned", ["To be refunded", "Noch zu erstatten"]).await;
-        self.submits("refunded", ["Refund, Transfer: ", "Erstattung, Überweisung: "]).await;
+        self.submits("refunded", ["Refund, Bank transfer: ", "Erstattung, Überweisung: "]).await;
         for text in [
             ["We received your return request", "Ihr Widerruf ist am"],
             ["Refunded in total: €14.60", "Insgesamt erstattet: 14,60"],
@@ -164,7 +164,7 @@ impl Journey<'_> {
         self.reads(["Your data", "Ihre Daten"]).await;
         self.begins_checkout(&[1], "member@example.org").await;
         self.browser.clicks("#order").await;
-        self.reads(["Cancel books", "Bücher stornieren"]).await;
+        self.reads(["Cancel order or items", "Bestellung oder Artikel stornieren"]).await;
         self.staff_hand_over_against_payment().await;
         self.service.mail("member@example.org", ["Come by before six.", "zur Abholung bereit"][self.language]).await;
         let downloads = tempfile::tempdir().expect("a directory");

@@ -63,21 +63,21 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
     let (browser, url) = (driver.without_script().await, shop.url("frontend"));
     browser.opens(&format!("{url}/topics/novels")).await;
     browser.clicks(".card .add").await;
-    browser.says("h1", "Your cart").await;
+    browser.says("h1", "Your basket").await;
     browser.clicks(".notice a").await;
     browser.says("h1", "novels").await;
     browser.opens(&format!("{url}/books/1")).await;
     browser.types("input[name=quantity]", "2").await;
     browser.clicks(".buy .quiet").await;
-    browser.says(".top .count", "3 in your cart").await;
+    browser.says(".top .count", "3 in your basket").await;
     browser.clicks(".row:first-child .quiet").await;
-    browser.says(".top .count", "1 in your cart").await;
+    browser.says(".top .count", "1 in your basket").await;
     assert!(browser.has_focus(".notice").await, "the focus is on the message about the change");
     browser.clicks(".notice button").await;
-    browser.says(".total span", "Total for 3 copies").await;
+    browser.says(".total span", "Subtotal (3 items)").await;
     browser.types("#quantity-1", "1").await;
     browser.clicks(".row:first-child .small").await;
-    browser.says(".total span", "Total for 2 copies").await;
+    browser.says(".total span", "Subtotal (2 items)").await;
     assert!(browser.has_focus(".notice").await, "the focus is on the message about the change");
     browser.types("#quantity-1", "3").await;
     browser.clicks("main [name=next]").await;
@@ -105,7 +105,7 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
     browser.assert_accessible("cart-added").await;
     browser.types("#quantity-1", "50").await;
     browser.clicks(".row .small").await;
-    browser.says(".total span", "Total for 50 copies").await;
+    browser.says(".total span", "Subtotal (50 items)").await;
     browser.assert_accessible("cart-short").await;
     browser.opens(&format!("{url}/checkout")).await;
     fills_in(&browser).await;
@@ -155,7 +155,7 @@ async fn a_title_in_two_merged_carts_is_explained_without_a_script(engine: Engin
         browser.opens(&format!("{url}/books/1")).await;
         browser.types("[name=quantity]", copies).await;
         browser.clicks(".buy .quiet").await;
-        browser.says("h1", "Your cart").await;
+        browser.says("h1", "Your basket").await;
     };
     let start = async |page: &str| {
         browser.opens(&format!("{url}{page}")).await;
@@ -171,7 +171,7 @@ async fn a_title_in_two_merged_carts_is_explained_without_a_script(engine: Engin
     browser.says("h1", "Sign in").await;
     puts_in("2").await;
     start("/sign-in").await;
-    browser.says("h1", "Your cart").await;
+    browser.says("h1", "Your basket").await;
     let title = "How to get a good grade in 677 in 20 minutes a day.";
     let merge_notice = format!("{title}: You added 2 as a guest and had 3 in your account, so you now have 5.");
     browser.says(".notice li", &merge_notice).await;
@@ -183,8 +183,8 @@ async fn a_title_in_two_merged_carts_is_explained_without_a_script(engine: Engin
 async fn assert_message_not_repeated(browser: &Browser<'_>, url: &str) {
     browser.types("#quantity-1", "4").await;
     browser.clicks(".row .small").await;
-    browser.says(".total span", "Total for 4 copies").await;
+    browser.says(".total span", "Subtotal (4 items)").await;
     browser.opens(&format!("{url}/cart?joined=1-2-3")).await;
-    browser.says("h1", "Your cart").await;
+    browser.says("h1", "Your basket").await;
     assert_eq!(browser.texts(".notice li").await, [""; 0]);
 }

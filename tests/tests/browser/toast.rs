@@ -1,4 +1,4 @@
-//! "Add to cart" without leaving the page: its message, undo, and no double execution.
+//! "Add to basket" without leaving the page: its message, undo, and no double execution.
 
 use crate::shop;
 use serde_json::{Value, json};
@@ -22,26 +22,26 @@ async fn a_book_is_put_into_the_cart_and_taken_out_again_on_the_page_that_it_was
     let page = format!("{url}/find?q=dubliners");
     browser.opens(&page).await;
     browser.clicks(".card .add").await;
-    browser.says(".toast p", "Dubliners: Added to your cart.").await;
-    browser.says(".top .count", "1 in your cart").await;
+    browser.says(".toast p", "Dubliners: Added to your basket.").await;
+    browser.says(".top .count", "1 in your basket").await;
     browser.keeps_picture("toast").await;
     browser.walks_to(".toast button").await;
     browser.presses(Key::Enter).await;
-    browser.says(".toast p", "Dubliners: Removed from your cart.").await;
+    browser.says(".toast p", "Dubliners: Removed from your basket.").await;
     browser.wait_for_focus(".toast a").await;
     browser.shows(".top .count", &[]).await;
     browser.clicks(".toast button").await;
-    browser.says(".top .count", "1 in your cart").await;
+    browser.says(".top .count", "1 in your basket").await;
     assert_eq!(browser.address().await, page);
     browser.opens(&format!("{url}/books/11")).await;
     browser.types("[name=quantity]", "2").await;
     browser.clicks(".buy .quiet").await;
-    browser.says(".top .count", "3 in your cart").await;
+    browser.says(".top .count", "3 in your basket").await;
     browser.clicks(".toast button").await;
     browser.says(".toast p", "Dubliners: Quantity updated.").await;
-    browser.says(".top .count", "1 in your cart").await;
+    browser.says(".top .count", "1 in your basket").await;
     browser.clicks(".toast a").await;
-    browser.says(".total span", "Total for 1 copy").await;
+    browser.says(".total span", "Subtotal (1 item)").await;
     assert_eq!(browser.errors().await, [""; 0]);
 }
 
@@ -61,7 +61,7 @@ async fn a_double_click_is_one_copy(engine: Engine) {
         return asked;";
     assert_eq!(browser.runs(clicks, &[]).await, json!(1));
     browser.clicks(".toast a").await;
-    browser.says(".total span", "Total for 1 copy").await;
+    browser.says(".total span", "Subtotal (1 item)").await;
 }
 
 async fn a_book_that_cannot_be_put_into_the_cart_from_its_page_opens_the_cart_which_says_why(engine: Engine) {
@@ -71,7 +71,7 @@ async fn a_book_that_cannot_be_put_into_the_cart_from_its_page_opens_the_cart_wh
     browser.opens(&format!("{url}/topics/ghost%20stories")).await;
     shop.customer().buys(6, 1).await.expect("sold");
     browser.clicks(".add[value='6']").await;
-    browser.says("h1", "Your cart").await;
+    browser.says("h1", "Your basket").await;
     let notice = browser.texts(".notice").await.concat();
     assert!(notice.ends_with("Sorry, the last copy has just been sold."), "{notice}");
 }
@@ -83,8 +83,8 @@ async fn what_was_done_although_its_answer_got_lost_is_not_done_again(engine: En
     let loses = "const { fetch } = window; window.fetch = async (...given) => { await fetch(...given); throw 0; };";
     browser.runs(loses, &[]).await;
     browser.clicks(".buy .quiet").await;
-    browser.says("h1", "Your cart").await;
-    browser.says(".total span", "Total for 1 copy").await;
+    browser.says("h1", "Your basket").await;
+    browser.says(".total span", "Subtotal (1 item)").await;
 }
 
 #[tokio::test]
@@ -94,7 +94,7 @@ async fn toasts_and_suggestions_break_no_rule_of_accessibility_with_chromium() {
     shop.wait_for_search_index(TIMEOUT).await;
     browser.opens(&url).await;
     browser.clicks(".card .add").await;
-    browser.says(".top .count", "1 in your cart").await;
+    browser.says(".top .count", "1 in your basket").await;
     browser.assert_accessible("toast-shown").await;
     browser.types("#q", "Moby").await;
     browser.says("#suggestions li .title", "Moby-Dick; or, The Whale").await;

@@ -51,7 +51,7 @@ async fn sell_to_austria(way: Way, builder: Builder) {
     browser.says("#to-pay dd", "€47.80").await;
     let sums = [
         "2 items €38.90",
-        "Delivery to Austria €8.90",
+        "Delivery (Austria) €8.90",
         "Total €47.80",
         "10% VAT included in €29.49 €2.68",
         "20% VAT included in €18.31 €3.05",

@@ -30,7 +30,7 @@ async fn the_owner_writes_the_home_page_and_the_about_page() {
     // Books without topics are reached by another way.
     let home = visitor.opens("/").await.text;
     assert!(home.contains("31 titles to discover.") && home.contains("All books in stock"), "{home}");
-    assert!(!home.contains("Topics") && !home.contains("/static/brand/"), "{home}");
+    assert!(!home.contains("Categories") && !home.contains("/static/brand/"), "{home}");
     for path in ["/books/1", "/covers/1.svg", "/topics"] {
         let page = visitor.opens(path).await;
         assert!(!page.has_status(200).text.to_lowercase().contains(">unsorted<"), "{page}");

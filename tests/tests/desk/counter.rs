@@ -91,7 +91,7 @@ async fn a_caller_without_an_email_address_orders_at_the_total_that_was_shown() 
         ];
         clerk.browser.send(clerk.browser.request(Method::POST, "/desk/scan/phone").form(&form)).await
     };
-    places("", "5190").await.has_status(422).has_text(&["Phone: please fill this in."]);
+    places("", "5190").await.has_status(422).has_text(&["Please fill in “Phone”."]);
     places("030 1234", "4800").await.has_status(409).has_text(&["Place the order: €51.90"]);
     let redirect = places("030 1234", "5190").await;
     let location = redirect.has_status(303).header("location");
@@ -165,7 +165,7 @@ async fn a_packed_copy_goes_to_its_order_and_is_not_sold_again() {
     let clerk = Clerk::at_desk(&service.shop, "hand-over").await;
     let order = PlacedOrder::place(&service, &[(1, 1), (2, 1)], None).await;
     order.advance(&service, "packed").await;
-    let hint = format!("This title has been packed for order {}", order.short_number());
+    let hint = format!("A copy is packed and waiting for order {}", order.short_number());
 
     let free = clerk.scans(&["9780306406157"]).await;
     free.has_text(&[&hint, "Total €24.00"]);

@@ -54,13 +54,13 @@ async fn only_shops_in_the_eu_use_its_words_for_a_withdrawal() {
     service.submits("/desk/settings", &[("withdrawal", "You have 14 days.")]).await;
     let visitor = service.shop.customer();
     let prescribed = ["Withdraw from contract here", "I withdraw from", "Confirm withdrawal", "Right of withdrawal"];
-    let everyday = ["Cancel or return an order", "I am cancelling", "Send return request", "Returns and cancellations"];
+    let everyday = ["Cancel or return an order", "I’d like to cancel", "Send return request", "Returns policy"];
     assert_lacks_wording(&visitor.opens("/withdraw").await.has_text(&prescribed).text, &everyday);
     visitor.opens("/checkout?book=1&quantity=1").await.has_text(&["right of withdrawal"]);
 
     service.submits("/desk/settings", &[("country", "GB"), ("vat", "GB 0")]).await;
     assert_lacks_wording(&visitor.opens("/withdraw").await.has_text(&everyday).text, &prescribed);
-    visitor.opens("/checkout?book=1&quantity=1").await.has_text(&["returns and cancellations policy"]);
+    visitor.opens("/checkout?book=1&quantity=1").await.has_text(&["returns policy"]);
 }
 
 #[tokio::test]

@@ -90,7 +90,7 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
         order.advance(&service, to).await;
     }
 
-    service.shows("/desk/orders", ">Due ").await;
+    service.shows("/desk/orders", ">Pay by ").await;
     let all = lists(&service, "/desk/orders", &[&sent, &anonymous, &on_hold, &abroad, &collected]).await;
     assert_page("orders-all", &all.text);
 
@@ -100,7 +100,7 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
     lists(&service, "/desk/orders?tab=to-pack&days=7&handover=delivery&payment=", &[&abroad]).await;
     lists(&service, "/desk/orders?payment=paid", &[&collected]).await;
     lists(&service, "/desk/orders?book=2", &[&on_hold, &abroad]).await;
-    lists(&service, "/desk/orders?tab=to-collect", &[]).await.has_text(&["Nothing awaiting collection"]);
+    lists(&service, "/desk/orders?tab=to-collect", &[]).await.has_text(&["Nothing ready to collect"]);
     lists(&service, "/desk/orders?handover=counter", &[]).await.has_text(&["No orders match these filters"]);
 
     // The addresses of earlier releases.
@@ -282,6 +282,6 @@ mod slow {
         fields.extend(shown.map(|value| ("shown", value)));
         acts(&service, &fields, &[]).await.has_text(&["50 orders were marked as packed."]);
         let page = service.shows("/desk/orders?tab=to-pack", ">2 orders<").await;
-        page.has_text(&["To pack 2 To ship 0 To collect 50"]);
+        page.has_text(&["To pack 2 To ship 0 Ready to collect 50"]);
     }
 }

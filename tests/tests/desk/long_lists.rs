@@ -71,7 +71,7 @@ async fn long_lists_begin_with_the_oldest_orders_and_lead_to_the_rest() {
     let oldest = format!("/desk/orders/{}", numbers[0]);
     sends_from(&desk, &oldest, &oldest, &[("to", "packed")]).await.has_status(303);
     let second = desk.opens(&next_page(&first)).await.text;
-    assert!(second.contains("Copies: 12. Orders: 12.") && second.contains(">Late<"), "{second}");
+    assert!(second.contains("12 books for 12 orders") && second.contains(">Late<"), "{second}");
     let rest = desk.opens(&next_page(&first).replace("/pick?", "?state=placed&")).await.text;
     assert!(rest.contains("500–511 of 511 orders"), "{rest}");
     assert_eq!(listed(&rest), numbers[500..]);

@@ -51,7 +51,7 @@ async fn the_end_of_the_last_round_passes_the_copy_on() {
     service.submits("/desk/settings", &[("advance_days", "7")]).await;
     paying.stripe.advance_clock(std::time::Duration::from_hours(50));
     paying.wait_for_order(&first, "the order lapses", |order| order["fulfilment"] == "cancelled").await;
-    service.mail("tom@example.org", "all the books in your order have arrived at the shop").await;
+    service.mail("tom@example.org", "everything in your order has arrived at the shop").await;
     assert_eq!(paying.money(&first).charged, 0);
     assert_eq!(PlacedOrder::from_link(service, &second.link).await.json.get("awaited"), None);
 }

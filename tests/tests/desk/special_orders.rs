@@ -19,7 +19,7 @@ async fn a_box_fills_the_oldest_orders_once() {
     let service = Service::start_with_stock(replicated_shop(), STOCK).await;
     let first = orders_for(&service, "elif", &[LEDGER, BADGER], &[]).await;
     let second = orders_for(&service, "tom", &[BADGER, BADGER], &[]).await;
-    service.mail("elif@example.org", "Special order. No date yet").await;
+    service.mail("elif@example.org", "Being ordered in. No date yet").await;
     service.posts(&first, &[("to", "packed")]).await.has_status(409);
     wait_for_stock(&service.shop, &[4, 1, 3, 0]).await;
 
@@ -33,12 +33,12 @@ async fn a_box_fills_the_oldest_orders_once() {
         assert_matches(&clerk.books(&list_of(&reloaded)).await, "Put aside for [A-Z][0-9]+");
     }
     wait_for_stock(&service.shop, &[4, 2, 3, 0]).await;
-    service.mail("elif@example.org", "all the books in your order have arrived at the shop").await;
+    service.mail("elif@example.org", "everything in your order has arrived at the shop").await;
     service.shows(&second, "1 of 2 here so far").await;
     service.submits(&first, &[("to", "packed")]).await;
 
     cancels(&service, &first).await;
-    service.mail("tom@example.org", "all the books in your order have arrived at the shop").await;
+    service.mail("tom@example.org", "everything in your order has arrived at the shop").await;
     wait_for_stock(&service.shop, &[5, 2, 3, 0]).await;
 }
 
@@ -99,7 +99,8 @@ async fn an_unknown_isbn_is_ordered_and_paid_in_advance_when_it_is_here() {
     assert_page("waiting-order", &service.desk.opens(&service.link(&mail)).await.text);
     receives(&service, &[ISBN]).await;
     service.mail("elif@example.org", "Pay to account 12345").await;
-    assert!(service.subjects("elif@example.org")[1].starts_with("Your books are here and payment is due"));
+    let subjects = service.subjects("elif@example.org");
+    assert!(subjects[1].starts_with("Your books have arrived at the shop and payment is due"), "{subjects:?}");
     service.posts(&order, &[("to", "packed")]).await.has_status(409);
     wait_for_stock(&service.shop, &[5, 1, 3, 0, 0]).await;
 }

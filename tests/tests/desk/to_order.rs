@@ -65,7 +65,7 @@ async fn a_title_that_cannot_be_had_leaves_the_delivery_free() {
     service.mail("tom@example.org", "Your order has been cancelled").await;
     assert_eq!(
         service.subjects("tom@example.org"),
-        ["Order received: A2", "A book you ordered is no longer available: A2"]
+        ["Order received (order A2)", "A book you ordered is no longer available (order A2)"]
     );
     let packed = service.follows(&mixed, &[("to", "packed")]).await;
     assert_has(&tests::plain_text(&packed.text), &["1 no longer available", "Total €24.00"]);

@@ -9,13 +9,13 @@ async fn today_and_the_reports_count_the_work_and_the_sales() {
     let BusyDesk { service, orders, .. } = BusyDesk::start(small_shop()).await;
     let today = service.shows("/desk/today", "1 sold in 7 days").await.text;
     let tiles =
-        ["To pack 1 Oldest:", "To ship 1 Oldest:", "To collect 1 Oldest:", "Awaiting payment 0 Nothing waiting"];
+        ["To pack 1 Oldest:", "To ship 1 Oldest:", "Ready to collect 1 Oldest:", "Awaiting payment 0 Nothing waiting"];
     assert_has(&plain_text(&today), &tiles);
     assert_has(
         &plain_text(&today),
-        &["Ann Lee Collection Emma Kim On collection €32.10", "Last 7 days €78.80 Last 30 days €78.80"],
+        &["Ann Lee Collection Emma Kim Pay on collection €32.10", "Last 7 days €78.80 Last 30 days €78.80"],
     );
-    assert_has(&plain_text(&today), &["Sold out this week Kim 1 sold in 7 days Reorder list"]);
+    assert_has(&plain_text(&today), &["Sold out this week Kim 1 sold in 7 days Restock suggestions"]);
     assert_eq!(service.desk.opens("/desk/badges").await.json()["orders"], 1);
 
     let report = service.desk.opens("/desk/reports").await.text;

@@ -115,7 +115,7 @@ async fn overdue_orders_of_a_backup_wait_until_the_notice_is_dismissed() {
     );
     service.desk = at_desk(shop, "Ann").await;
     service.submits("/desk/restore/dismiss", &[]).await;
-    service.mail(EMAIL, &old.subject("Order cancelled (not paid in time)")).await;
+    service.mail(EMAIL, &old.subject("Order cancelled, as it was not paid in time")).await;
 }
 
 #[tokio::test]

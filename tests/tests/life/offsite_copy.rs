@@ -219,7 +219,7 @@ async fn carts_alone_cause_no_request_but_lists_do_with_minio() {
     restore(&shop, &[&write_recovery_file(&minio, &shop)]).await;
     shop.opens().await;
     customer.wait_for_text(&list, &["Middlemarch"]).await;
-    customer.wait_for_text("/cart", &["Total for"]).await;
+    customer.wait_for_text("/cart", &["Subtotal ("]).await;
 }
 
 #[tokio::test]

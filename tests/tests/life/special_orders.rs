@@ -9,7 +9,7 @@ use tests::special_orders::{
 };
 use tests::{Cluster, ShiftedClock, assert_has, between, hidden};
 
-const ARRIVED: &str = "all the books in your order have arrived at the shop";
+const ARRIVED: &str = "everything in your order has arrived at the shop";
 
 /// Elif has her copy, Tom has one of two, and Noor has none.
 async fn form_queue(service: &Service) -> [String; 3] {

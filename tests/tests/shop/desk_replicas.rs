@@ -195,5 +195,5 @@ async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk
     assert_eq!(confirm_action(&ann, "/desk/replicas/cartC/leave", "give-up", "cartC").await.status, 303);
     wait_for_page(&ann, "/desk/replicas/cartC/leave", "stores nothing in layout 4").await;
     let record = wait_for_page(&ann, "/desk/changes", "cartC was removed without its data").await.text;
-    assert!(record.contains("cartD was added") && record.contains("cartB is handing its carts"), "{record}");
+    assert!(record.contains("cartD was added") && record.contains("cartB is handing its baskets"), "{record}");
 }

@@ -112,7 +112,7 @@ async fn after_ones_own_purchase_no_page_shows_the_old_count() {
         assert!(order.status == 200 && order.text.contains("Title 1"), "{order}");
         for customer in [&here, &there] {
             // A list of books says only whether there is a copy.
-            let in_list = if *words == "Sold out" { words } else { ">In stock<" };
+            let in_list = if *words == "Sold out" { words } else { "stock in\">In stock<" };
             for (path, words) in [("/books/1", *words), ("/topics/topic%201", in_list), ("/find?q=Title%201", in_list)]
             {
                 let page = customer.opens(path).await;
@@ -179,6 +179,6 @@ async fn open_page_shows_sell_out_and_restock() {
     shop.customer_at("frontend").buys(1, 1).await.expect("sold");
     hears("Sold out").await;
     shop.operator().puts("catalogA", 1, &json!({"delta": 9})).await.has_status(201);
-    hears("In the shop now").await;
+    hears("In stock").await;
     assert_eq!(shop.get("frontend", "/books/99/events").await.status, 404);
 }

@@ -30,7 +30,7 @@ async fn a_shop_without_carts_offers_none_and_sells_as_ever() {
     for path in ["/", "/books/1", "/find?q=the"] {
         let page = customer.opens(path).await;
         let text = &page.has_status(200).text;
-        assert!(!text.contains("Add to cart") && !text.contains("href=\"/cart\""), "{path}: {page}");
+        assert!(!text.contains("Add to basket") && !text.contains("href=\"/cart\""), "{path}: {page}");
     }
     for path in ["/cart", "/checkout", "/sign-in", "/sign-up"] {
         let page = customer.opens(path).await;
@@ -66,12 +66,12 @@ async fn a_guest_buys_by_forms_alone_while_a_replica_of_each_tier_is_dead() {
         shop.kill(name).await;
     }
     let cart = send_form(&customer, &shelf, "/cart/items", &[("item", "1")]).await;
-    assert_has(&cart.has_status(200).text, &["Added to your cart"]);
+    assert_has(&cart.has_status(200).text, &["Added to your basket"]);
     // The other frontend shows the same cart.
     let customer = customer.at(shop.url("frontendB"));
     let page = customer.opens("/checkout").await;
     let (key, total) = (field(page.has_status(200), "key"), field(&page, "total"));
     let receipt = send_form(&customer, &page, "/checkout", &[("key", &key), ("total", &total)]).await;
     assert_has(&receipt.has_status(200).text, &["Thank you for your order."]);
-    assert_has(&customer.opens("/cart").await.text, &["Your cart is empty"]);
+    assert_has(&customer.opens("/cart").await.text, &["Your basket is empty"]);
 }

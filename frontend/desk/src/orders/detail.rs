@@ -296,7 +296,7 @@ async fn render(
             .collect(),
         documents: document::links(texts, order, &href(order)),
         history,
-        zone: texts.desk_order_page().zone(settings.zone()),
+        zone: texts.zone_name(settings.zone()),
     };
     private_page(status, &page)
 }

@@ -191,11 +191,7 @@ fn sequence(texts: Texts, sequence: Sequence, zone: &Zone) -> String {
         Sequence::Oldest => words.oldest_first(),
         Sequence::Newest | Sequence::BestMatch => words.newest_first(),
     };
-    let name = zone.to_string();
-    match name.rsplit_once('/') {
-        Some((_, place)) => format!("{direction} · {}", words.zone(place.replace('_', " "))),
-        None => format!("{direction} · {name}"),
-    }
+    format!("{direction} · {}", texts.zone_name(zone))
 }
 
 const fn empty_text(texts: Texts, query: &ListQuery) -> TitledText {

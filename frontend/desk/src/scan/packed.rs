@@ -35,7 +35,8 @@ impl Visit<'_> {
                 advice.links.push(ButtonLink { label: self.handover_label(listed), ..link });
             }
         }
-        let mut sentences = Vec::from_iter((!packed.is_empty()).then(|| texts.waits_for(numbers.join(", "))));
+        let waiting = (!packed.is_empty()).then(|| texts.waits_for(numbers.len() as u64, numbers.join(", ")));
+        let mut sentences = Vec::from_iter(waiting);
         if packed.len() > numbers.len() {
             let href = format!("/desk/orders?state=packed&book={item}");
             advice.links.push(ButtonLink { href, label: texts.all_waiting().into(), new_tab: true });

@@ -151,7 +151,7 @@ pub(crate) fn order_mail(
         settings.pages().filter(|page| mail == Mail::Received && matches!(page, Setting::Terms | Setting::Withdrawal));
     let appendices =
         terms.map(|page| (settings.page_title(page, texts), legal_text::paragraphs(settings.text(page)))).collect();
-    let subject = format!("{subject}: {}", order.number.short());
+    let subject = texts.mails().subject_with_order(subject, order.number.short());
     let draft = Draft::new(settings, texts, &subject, Link::new(format!("/orders/{}", order.id), button));
     let tracking_link = tracking(order, mail).and_then(Tracking::link);
     let second_link = tracking_link.map(|href| Link::new(href, texts.order_page().follow_parcel()));

@@ -55,7 +55,7 @@ impl PaymentRequest {
         if order.has_lost_copies() {
             return None;
         }
-        let payment = order.terms.as_ref()?.payment;
+        let (payment, handover) = order.terms.as_ref().map(|terms| (terms.payment, terms.handover))?;
         let mut facts = vec![Balance::new(texts, currency, order).payment_due?];
         let is_awaited = advance_payment::is_awaited(order);
         if payment.is_online() && is_awaited {
@@ -64,7 +64,7 @@ impl PaymentRequest {
                 Fact { label: texts.payments().due(), value: texts.money(order.sold_cents(), currency) },
                 Fact { label: texts.payments().pay_by(), value: texts.deadline(deadline_ms, settings.zone()).shown },
             ];
-            return Some(Self { sentence: payment_method::instructions(payment, texts), facts });
+            return Some(Self { sentence: payment_method::instructions(payment, handover, texts), facts });
         }
         if payment.is_online() {
             return Some(Self { sentence: texts.payments().settle_rest(), facts });
@@ -91,7 +91,7 @@ impl PaymentRequest {
         }
         // The instructions for a payment in advance announce the lapse.
         let sentence = if !payment_method::is_in_advance(payment) || advance_payment::lapse_ms(order).is_some() {
-            payment_method::instructions(payment, texts)
+            payment_method::instructions(payment, handover, texts)
         } else if order.paid_cents() > 0 {
             texts.payments().pay_rest()
         } else {

@@ -130,7 +130,7 @@ fn facet(to: &mut String, way: &Way, set: Setting<'_>) {
         to,
         format_args!(
             "<link rel=\"http://opds-spec.org/facet\" type=\"{ACQUISITION}\" href=\"{}\" title=\"{title}\" \
-         opds:facetGroup=\"Topics\"{count}/>\n",
+         opds:facetGroup=\"Categories\"{count}/>\n",
             escape_text(&href)
         ),
     );
@@ -242,7 +242,10 @@ mod tests {
         assert!(start.contains("rel=\"subsection\"") && start.contains("<content>12 titles</content>"), "{start}");
         assert!(start.contains("<updated>2027-01-15T08:00:00Z</updated>"), "{start}");
         let topic = feed(&feed_of(FeedLocation::Topic("fiction".into(), None)), SET, "Quill & Sons", 0);
-        assert!(topic.contains("opds:facetGroup=\"Topics\" thr:count=\"12\"") && !topic.contains("<entry>"), "{topic}");
+        assert!(
+            topic.contains("opds:facetGroup=\"Categories\" thr:count=\"12\"") && !topic.contains("<entry>"),
+            "{topic}"
+        );
         elements(&start);
         elements(&topic);
     }

@@ -19,7 +19,7 @@ use web::page::{Frame, cover_href};
 pub(super) struct CartWords {
     /// One line per book.
     pub(super) lines: Vec<LineWords>,
-    /// `Total for 3 copies`.
+    /// `Subtotal (3 items)`.
     pub(super) copies: String,
     /// `€32.50`; `None` if a price is unknown.
     pub(super) total: Option<String>,

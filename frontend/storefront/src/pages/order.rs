@@ -121,7 +121,7 @@ pub(super) async fn order(
         own: session.is_some_and(|session| session.buyer() == order.buyer),
         title: texts.order_name(order),
         also: if also.is_empty() { String::new() } else { texts.orders().other_numbers(also.join(", ")) },
-        when: texts.moment(order.created_ms, settings.zone()),
+        when: texts.moment_as_day(order.created_ms, settings.zone()),
         state: progress::state(texts, order),
         state_style: match order.fulfilment() {
             Fulfilment::Cancelled => "ended",

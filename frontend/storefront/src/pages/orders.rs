@@ -125,7 +125,7 @@ async fn words(shop: &Shop, texts: Texts, Receipt { order, .. }: &Receipt) -> Or
     OrderWords {
         href: format!("/orders/{}", order.id),
         number: texts.order_name(order),
-        when: texts.moment(order.created_ms, shop.settings.current().zone()),
+        when: texts.moment_as_day(order.created_ms, shop.settings.current().zone()),
         reached: progress::state(texts, order),
         is_payable: progress::online::invites_payment(order),
         title: first_title(shop, texts, order).await,

@@ -8,12 +8,12 @@ texts! {
         sign_up_button: en "Create account", de "Konto anlegen";
         account_optional: en "You don’t need an account to order.", de "Sie können auch ohne Konto bestellen.";
         sign_up_benefit:
-            en "With an account, you’ll see your cart and orders on any device you sign in on.",
+            en "With an account, you’ll see your basket and orders on any device you sign in on.",
             de "Mit einem Konto haben Sie Ihren Warenkorb und Ihre Bestellungen auf jedem Gerät zur Hand.";
         sign_in_benefit:
-            en "If you have one, sign in to see your cart and orders on any device.",
+            en "If you have one, sign in to see your basket and orders on any device.",
             de "Wenn Sie sich anmelden, haben Sie Ihren Warenkorb und Ihre Bestellungen auf jedem Gerät zur Hand.";
-        cart_is_kept: en "We’ll keep what’s in your cart.", de "Ihr Warenkorb bleibt erhalten.";
+        cart_is_kept: en "We’ll keep what’s in your basket.", de "Ihr Warenkorb bleibt erhalten.";
         email: en "Email address", de "E-Mail-Adresse";
         password: en "Password", de "Passwort";
         password_hint:
@@ -95,7 +95,7 @@ texts! {
         export: en "Download my data", de "Meine Daten herunterladen";
         delete: en "Delete my account", de "Mein Konto löschen";
         delete_hint:
-            en "This will delete your account and your cart, and remove your name and address from the orders placed with this account. It can’t be undone.",
+            en "This will delete your account and your basket, and remove your name and address from the orders placed with this account. It can’t be undone.",
             de "Damit löschen Sie Ihr Konto und Ihren Warenkorb. Ihr Name und Ihre Anschrift werden aus den Bestellungen dieses Kontos entfernt. Das lässt sich nicht rückgängig machen.";
         delete_keeps_invoices(years):
             en {

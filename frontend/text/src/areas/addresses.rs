@@ -11,7 +11,7 @@ texts! {
         vat_number: en "VAT number", de "USt-IdNr.";
         delivery_address: en "Delivery address", de "Lieferadresse";
         billing_address: en "Billing address", de "Rechnungsadresse";
-        use_billing_address: en "Use a separate billing address", de "Abweichende Rechnungsadresse angeben";
+        use_billing_address: en "Use a separate billing address", de "Abweichende Rechnungsadresse";
         delivery_name: en "Name on the parcel", de "Name auf dem Paket";
         billing_name: en "Name on the invoice", de "Name auf der Rechnung";
         other_name_hint: en "If different from the name above.", de "Falls abweichend vom Namen oben.";
@@ -33,16 +33,16 @@ texts! {
         optional: en "(optional)", de "(optional)";
         choose: en "Choose…", de "Bitte wählen …";
         in_billing_address(field): en "{field} (billing address)", de "{field} (Rechnungsadresse)";
-        missing(field): en "{field}: please fill this in.", de "{field}: Bitte füllen Sie dieses Feld aus.";
+        missing(field): en "Please fill in “{field}”.", de "Bitte füllen Sie das Feld „{field}“ aus.";
         not_chosen(field):
-            en "{field}: please choose one from the list.",
-            de "{field}: Bitte wählen Sie einen Eintrag aus der Liste.";
+            en "Please choose an option for “{field}”.",
+            de "Bitte wählen Sie im Feld „{field}“ einen Eintrag aus.";
         too_long(field, max):
-            en "{field}: this is too long. Please use {max} characters or fewer.",
-            de "{field}: Dieser Text ist zu lang. Bitte kürzen Sie ihn auf {max} Zeichen.";
+            en "Please shorten “{field}” to {max} characters or fewer.",
+            de "Bitte kürzen Sie den Text im Feld „{field}“ auf höchstens {max} Zeichen.";
         wrong_postal_code(field, example):
-            en "{field}: this doesn’t look right. For this country, it should look like {example}.",
-            de "{field}: Bitte prüfen Sie die Angabe. Ein Beispiel für dieses Land: {example}.";
+            en "Please check “{field}”. It should look like {example}.",
+            de "Bitte prüfen Sie das Feld „{field}“. Ein Beispiel für dieses Land: {example}.";
         doubtful_domain(email):
             en "Is {email} correct? The part after the @ looks mistyped or incomplete. Please correct it, or submit the form again to use it as it is.",
             de "Stimmt {email}? Der Teil nach dem @ scheint unvollständig zu sein oder einen Tippfehler zu enthalten. Korrigieren Sie die Adresse oder senden Sie das Formular noch einmal ab, wenn sie richtig ist.";

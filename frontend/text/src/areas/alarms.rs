@@ -159,7 +159,7 @@ texts! {
             en "Some copies can’t be bought for the time being.",
             de "Einige Exemplare können vorübergehend nicht gekauft werden.";
         no_carts:
-            en "Carts, lists and accounts may not work.",
+            en "Baskets, lists and accounts may not work.",
             de "Warenkörbe, Listen und Konten funktionieren womöglich nicht.";
         lost_address:
             en "Customers may not be able to reach the shop if its web address points to the part that has failed.",

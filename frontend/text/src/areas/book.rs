@@ -8,8 +8,7 @@ texts! {
         archived: en "No longer sold", de "Nicht mehr im Sortiment";
         last_copy: en "Last copy", de "Letztes Exemplar";
         few_left(left): en "Only {left} left", de "Nur noch {left} vorrätig";
-        in_stock: en "In the shop now", de "Im Laden vorrätig";
-        in_stock_on_card: en "In stock", de "Vorrätig";
+        in_stock: en "In stock", de "Vorrätig";
         held_elsewhere: en "Temporarily unavailable", de "Vorübergehend nicht verfügbar";
 
         see_order: en "View that order", de "Zu dieser Bestellung";

@@ -21,15 +21,15 @@ texts! {
         moved_books: en "Were you looking for one of these?", de "Suchen Sie eines dieser Bücher?";
         search_for(words): en "Search for “{words}”", de "Nach „{words}“ suchen";
         all_books: en "All books in stock", de "Alle vorrätigen Bücher";
-        no_topics: en "Our books aren’t sorted by topic.", de "Unsere Bücher sind nicht nach Themen geordnet.";
-        all_topics(number): en "All {number} topics", de "Alle {number} Themen";
+        no_topics: en "Our books aren’t sorted by category.", de "Unsere Bücher sind nicht nach Kategorien geordnet.";
+        all_topics(number): en "All {number} categories", de "Alle {number} Kategorien";
         new_books: en "Just in", de "Neu eingetroffen";
-        more_new_books: en "More new books", de "Weitere neue Bücher";
+        more_new_books: en "More new arrivals", de "Alle Neuzugänge";
         no_books:
             en "There are no books in the online shop at the moment.",
             de "Im Onlineshop gibt es zurzeit keine Bücher.";
 
-        subtopics: en "Subtopics", de "Unterthemen";
+        subtopics: en "Subcategories", de "Unterkategorien";
         more_of_topic(topic): en "More in {topic}", de "Mehr aus „{topic}“";
 
         other_books: en "Other books", de "Weitere Bücher";

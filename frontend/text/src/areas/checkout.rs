@@ -6,7 +6,7 @@ texts! {
     checkout: CheckoutTexts {
         title: en "Checkout", de "Kasse";
         cart_changed:
-            en "Your cart has changed, so we haven’t placed your order",
+            en "Your basket has changed, so we haven’t placed your order",
             de "Ihr Warenkorb hat sich geändert. Es wurde nichts bestellt";
         lines_changed:
             en "Since you opened this page, books have been added, removed or ordered in another window.",
@@ -14,7 +14,7 @@ texts! {
         price_changed:
             en "The price has changed, so we haven’t placed your order",
             de "Der Preis hat sich geändert. Es wurde nichts bestellt";
-        previous_total(before): en "Your cart cost {before}", de "Ihr Warenkorb kostete zuletzt {before}";
+        previous_total(before): en "Your basket cost {before}", de "Ihr Warenkorb kostete zuletzt {before}";
         previous_price(title, before): en "“{title}” cost {before}", de "„{title}“ kostete zuletzt {before}";
         when_last_seen_and_now(now): en "when you last looked, but now costs {now}.", de "und kostet jetzt {now}.";
         not_enough_copies:
@@ -41,9 +41,10 @@ texts! {
             en "The payment method you chose isn’t available for this order, so we’ve selected “{method}” instead.",
             de "Die gewählte Zahlungsart ist für diese Bestellung nicht verfügbar. Wir haben stattdessen „{method}“ ausgewählt.";
 
-        back_to_cart: en "Back to cart", de "Zum Warenkorb";
+        back_to_cart: en "Back to basket", de "Zum Warenkorb";
         back_to_book: en "Back to the book", de "Zurück zum Buch";
         no_account: en "No account needed.", de "Kein Konto nötig.";
+        have_account: en "Already have one?", de "Schon registriert?";
         contact: en "Contact", de "Kontakt";
         email_hint:
             en "We’ll send your confirmation to this address.",
@@ -69,6 +70,7 @@ texts! {
             en "If you only need a company name on the invoice, leave the fields below blank.",
             de "Wenn nur der Firmenname auf der Rechnung ergänzt werden soll, lassen Sie die folgenden Felder leer.";
         payment: en "Payment", de "Bezahlung";
+        payment_choice: en "Payment", de "Zahlungsart";
         only_collection: en "Only if you collect from the shop.", de "Nur bei Abholung im Laden.";
         only_delivery: en "Only for deliveries.", de "Nur bei Lieferung.";
         messages: en "Add a note or a gift message", de "Anmerkung oder Grußtext hinzufügen";
@@ -79,7 +81,7 @@ texts! {
         change: en "Change", de "Ändern";
         items: en { One: "{n} item", Other: "{n} items" }, de { One: "{n} Artikel", Other: "{n} Artikel" };
         collection_at_shop: en "Collection from the shop", de "Abholung im Laden";
-        delivery_to(country): en "Delivery to {country}", de "Lieferung: {country}";
+        delivery_to(country): en "Delivery ({country})", de "Lieferung ({country})";
         total_before_tax: en "Total before tax", de "Summe ohne Steuer";
         tax_needs_region:
             en "Sales tax will be added once you’ve chosen your state or province.",
@@ -94,8 +96,8 @@ texts! {
             en { before: "Our ", marked: "terms", after: " apply." },
             de { before: "Es gelten unsere ", marked: "AGB", after: "." };
         see_withdrawal:
-            en { before: "See our ", marked: "returns and cancellations policy", after: "." },
-            de { before: "Bitte beachten Sie unsere Hinweise zu ", marked: "Rückgabe und Stornierung", after: "." };
+            en { before: "See our ", marked: "returns policy", after: "." },
+            de { before: "Bitte beachten Sie unsere ", marked: "Rückgabebedingungen", after: "." };
         see_eu_withdrawal:
             en { before: "Please note your ", marked: "right of withdrawal", after: "." },
             de { before: "Bitte beachten Sie Ihr ", marked: "Widerrufsrecht", after: "." };
@@ -122,7 +124,7 @@ texts! {
         name: en "Name", de "Name";
         country: en "Country", de "Land";
         vat_number: en "VAT number", de "USt-IdNr.";
-        field_missing(field): en "{field}: please fill this in.", de "{field}: Bitte füllen Sie dieses Feld aus.";
+        field_missing(field): en "Please fill in “{field}”.", de "Bitte füllen Sie das Feld „{field}“ aus.";
         no_delivery: en "Sorry, we don’t deliver to this country.", de "In dieses Land liefern wir leider nicht.";
         delivery_price_changed:
             en "The delivery charge has changed, so we haven’t placed your order. Please check the new total.",

@@ -7,8 +7,8 @@ texts! {
         title: en "Backups", de "Datensicherung";
         daily_files: en "Backup files on this server", de "Sicherungsdateien auf diesem Server";
         about:
-            en "If a disk or a server fails, you can restore your books, orders, customers, invoices and settings from a single file.",
-            de "Fällt eine Festplatte oder ein Server aus, stellen Sie Bücher, Bestellungen, Kunden, Rechnungen und Einstellungen aus einer einzigen Datei wieder her.";
+            en "Download a backup and keep it somewhere safe. You can restore your books, orders, customers, invoices and settings from that one file.",
+            de "Laden Sie eine Sicherung herunter und bewahren Sie sie an einem sicheren Ort auf. Aus dieser einen Datei lassen sich Bücher, Bestellungen, Kunden, Rechnungen und Einstellungen wiederherstellen.";
         last: en "Last backup", de "Letzte Sicherung";
         none_yet: en "None yet", de "Noch keine";
         last_elsewhere:
@@ -32,10 +32,13 @@ texts! {
             en "None. The shop isn’t backed up automatically.",
             de "Keiner. Der Shop wird nicht automatisch gesichert.";
         schedule_hint:
-            en { before: "For a daily backup, add the line ", after: " to the env.cfg file on the shop’s server." },
+            en {
+                before: "For the person who runs your server: to back up daily, add the line ",
+                after: " to the env.cfg file.",
+            },
             de {
-                before: "Für eine tägliche Sicherung tragen Sie die Zeile ",
-                after: " in die Datei env.cfg auf dem Server des Shops ein.",
+                before: "Für Ihre Serverbetreuung: Um täglich zu sichern, tragen Sie die Zeile ",
+                after: " in die Datei env.cfg ein.",
             };
         next: en "Next backup", de "Nächste Sicherung";
         next_attempt: en "Next attempt", de "Nächster Versuch";
@@ -53,9 +56,12 @@ texts! {
             de "Bewahren Sie den geheimen Schlüssel nicht auf dem Server des Shops auf. Ohne ihn lassen sich diese Sicherungen nicht wiederherstellen.";
         no_encryption: en "Off", de "Aus";
         encryption_hint:
-            en { before: "To encrypt new backups, set ", after: " in env.cfg to your public key." },
+            en {
+                before: "For the person who runs your server: to encrypt new backups, set ",
+                after: " in env.cfg to your public key.",
+            },
             de {
-                before: "Um neue Sicherungen zu verschlüsseln, tragen Sie Ihren öffentlichen Schlüssel als ",
+                before: "Für Ihre Serverbetreuung: Um neue Sicherungen zu verschlüsseln, tragen Sie Ihren öffentlichen Schlüssel als ",
                 after: " in env.cfg ein.",
             };
 
@@ -114,8 +120,8 @@ texts! {
 
         restore: en "Restoring your shop", de "Shop wiederherstellen";
         restore_about:
-            en "The recovery file restores your most recent data. A backup file restores the shop as it was when that backup was made. To check a file and its key without restoring anything, add --check. For a trial copy of the shop that sends nothing out, add --rehearsal.",
-            de "Mit der Wiederherstellungsdatei erhalten Sie den neuesten Stand, mit einer Sicherungsdatei den Stand zum Zeitpunkt der Sicherung. Um eine Datei und ihren Schlüssel nur zu prüfen, ergänzen Sie --check. Für einen Probelauf, der nichts versendet, ergänzen Sie --rehearsal.";
+            en "For the person who runs your server: the recovery file, which you get when you set up the off-site copy, restores your most recent data. A backup file restores the shop as it was when that backup was made. To check a file and its key without restoring anything, add --check. For a trial copy of the shop that sends nothing out, add --rehearsal.",
+            de "Für Ihre Serverbetreuung: Die Wiederherstellungsdatei entsteht beim Einrichten der externen Sicherung. Mit ihr erhalten Sie den neuesten Stand, mit einer Sicherungsdatei den Stand zum Zeitpunkt der Sicherung. Um eine Datei und ihren Schlüssel nur zu prüfen, ergänzen Sie --check. Für einen Probelauf, der nichts versendet, ergänzen Sie --rehearsal.";
         restore_folder:
             en "Put your recovery file or a backup file in an empty folder on a server that has Bookend installed.",
             de "Legen Sie Ihre Wiederherstellungsdatei oder eine Sicherungsdatei in einen leeren Ordner auf einem Server, auf dem Bookend installiert ist.";

@@ -6,8 +6,8 @@ texts! {
     desk_badges: DeskBadgeTexts {
         to_pack: en "To pack", de "Zu packen";
         to_ship: en "To ship", de "Zu versenden";
-        to_collect: en "To collect", de "Abholbereit";
-        on_hold: en "Awaiting payment", de "Zahlung ausstehend";
+        to_collect: en "Ready to collect", de "Abholbereit";
+        on_hold: en "Awaiting payment", de "Wartet auf Zahlung";
         withdrawn: en "Return requested", de "Widerrufen";
         shipped: en "Shipped", de "Versandt";
         returned: en "Returned", de "Zurückgegeben";
@@ -21,11 +21,11 @@ texts! {
         nothing_due: en "Nothing due", de "Nichts offen";
         not_recorded: en "Not recorded", de "Nicht erfasst";
         at_the_till: en "At the till", de "An der Kasse";
-        on_collection: en "On collection", de "Bei Abholung";
-        on_delivery: en "On delivery", de "Bei Lieferung";
+        on_collection: en "Pay on collection", de "Zahlung bei Abholung";
+        on_delivery: en "Pay on delivery", de "Zahlung bei Lieferung";
         by_invoice: en "By invoice", de "Auf Rechnung";
-        transfer_due: en "Transfer due", de "Vorkasse offen";
-        due_on(day): en "Due {day}", de "Fällig {day}";
+        transfer_due: en "Bank transfer due", de "Vorkasse offen";
+        due_on(day): en "Pay by {day}", de "Fällig {day}";
         overdue: en "Payment overdue", de "Zahlung überfällig";
         refund_due: en "Refund due", de "Zu erstatten";
         refunded: en "Refunded", de "Erstattet";

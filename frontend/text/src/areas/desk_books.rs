@@ -12,7 +12,7 @@ texts! {
         find_book: en "ISBN, title, author or publisher", de "ISBN, Titel, Autor oder Verlag";
         find: en "Search", de "Suchen";
         filters: en "Filter books", de "Bücher filtern";
-        on_sale: en "On sale", de "Im Sortiment";
+        on_sale: en "Listed", de "Im Sortiment";
         sold_out: en "Sold out", de "Ausverkauft";
         archived: en "Archived", de "Archiviert";
         no_books: en "No books found.", de "Kein Buch gefunden.";
@@ -26,6 +26,7 @@ texts! {
         book: en "Book", de "Buch";
         isbn_or_number: en "ISBN or SKU", de "ISBN oder SKU";
         stock: en "Stock", de "Bestand";
+        in_stock: en "In stock", de "Bestand";
         shelf: en "Shelf", de "Regal";
         shelf_hint: en "Picking lists are sorted by shelf.", de "Picklisten sind nach Regal sortiert.";
         select_all: en "Select all on this page", de "Alle auf dieser Seite auswählen";
@@ -132,8 +133,8 @@ texts! {
         authors_hint: en "Separate names with a semicolon.", de "Trennen Sie Namen mit einem Semikolon.";
         price: en "Price", de "Preis";
         units: en "Copies", de "Exemplare";
-        all_units: en "For sale", de "Im Verkauf";
-        ordered_copies: en "Ordered, not packed", de "Bestellt, nicht gepackt";
+        all_units: en "In stock", de "Im Verkauf";
+        ordered_copies: en "Reserved for customers", de "Bestellt, nicht gepackt";
         shelf_copies: en "Should be on the shelf", de "Sollbestand im Regal";
         new_price: en "New price", de "Neuer Preis";
         set_price: en "Save price", de "Preis speichern";
@@ -189,7 +190,7 @@ texts! {
             de "Geben Sie die gezählte Menge als ganze Zahl von 0 bis 1000000 ein.";
         cover: en "Cover", de "Cover";
         cover_now: en "Current cover", de "Aktuelles Cover";
-        cover_file: en "Picture or photo (JPEG, PNG or WebP)", de "Bild oder Foto (JPEG, PNG oder WebP)";
+        cover_file: en "Cover image (JPEG, PNG or WebP)", de "Bild oder Foto (JPEG, PNG oder WebP)";
         use_cover: en "Use this picture", de "Dieses Bild verwenden";
         remove_cover: en "Remove cover", de "Cover entfernen";
         cover_set: en "The cover has been saved.", de "Das Cover wurde gespeichert.";
@@ -197,7 +198,7 @@ texts! {
             en "The cover has been removed. An automatically generated one is shown instead.",
             de "Das Cover wurde entfernt. Stattdessen wird ein automatisch erzeugtes angezeigt.";
         watch: en "View them under System", de "Unter „System“ ansehen";
-        who_changed: en "Change log", de "Änderungsprotokoll";
+        who_changed: en "View change log", de "Änderungsprotokoll";
         as_customer: en "View in shop", de "Im Shop ansehen";
         new_book: en "Add a book", de "Buch anlegen";
         edit_book: en "Edit details", de "Angaben bearbeiten";
@@ -214,7 +215,7 @@ texts! {
         book_exists:
             en "This book is already in your catalogue, so nothing was changed. To list a copy separately, give it its own SKU.",
             de "Dieses Buch steht bereits im Katalog. Es wurde nichts geändert. Um ein Exemplar gesondert zu führen, geben Sie ihm eine eigene SKU.";
-        topic: en "Topic", de "Thema";
+        topic: en "Category", de "Kategorie";
         publisher: en "Publisher", de "Verlag";
         add_format: en "Add another format", de "Weitere Ausgabe anlegen";
         subtitle: en "Subtitle", de "Untertitel";
@@ -236,7 +237,7 @@ texts! {
         required: en "Please fill this in.", de "Bitte ausfüllen.";
 
         sort: en "Sort by", de "Sortierung";
-        sort_latest: en "Latest first", de "Neueste zuerst";
+        sort_latest: en "Newest first", de "Neueste zuerst";
         sort_title: en "Title", de "Titel";
         sort_shelf: en "Shelf", de "Regal";
         sort_cheapest: en "Lowest price", de "Niedrigster Preis";

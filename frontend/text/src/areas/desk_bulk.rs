@@ -14,8 +14,8 @@ texts! {
         pack: en "Mark as packed", de "Als gepackt markieren";
         picking_list: en "Picking list", de "Pickliste";
         slips: en "Packing slips", de "Lieferscheine";
-        labels: en "Labels", de "Etiketten";
-        cancel: en "Cancel…", de "Stornieren …";
+        labels: en "Address labels", de "Adressetiketten";
+        cancel: en "Cancel orders…", de "Stornieren …";
         none_selected:
             en "No orders were selected. Tick the orders you want, then choose an action.",
             de "Es war keine Bestellung ausgewählt. Wählen Sie zuerst Bestellungen aus und dann eine Aktion.";
@@ -71,8 +71,8 @@ texts! {
         isbn: en "ISBN", de "ISBN";
         shelf: en "Shelf", de "Regal";
         pick_summary(copies, orders):
-            en "Copies: {copies}. Orders: {orders}.",
-            de "Exemplare: {copies}. Bestellungen: {orders}.";
+            en { One: "1 book for {orders}", Other: "{copies} books for {orders}" },
+            de { One: "1 Buch für {orders}", Other: "{copies} Bücher für {orders}" };
         nothing_to_pick: en "There are no books to pick.", de "Es sind keine Bücher herauszusuchen.";
         pick_withdrawn:
             en "Books that customers no longer want have been left off this list. See these orders:",

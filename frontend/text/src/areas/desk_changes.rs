@@ -24,7 +24,7 @@ texts! {
         latest: en "Latest changes", de "Neueste Änderungen";
         earlier: en "Earlier changes", de "Frühere Änderungen";
         no_earlier: en "There are no earlier changes.", de "Es gibt keine früheren Änderungen.";
-        export: en "Export CSV", de "CSV exportieren";
+        export: en "Download CSV", de "CSV herunterladen";
         hint:
             en "“No name” means the change was made from the command line or by another program. Names are only verified for staff accounts. Changes made by an import are listed under each book. Long settings are shown from the point where they first differ.",
             de "„Ohne Namen“ bedeutet, dass die Änderung über die Kommandozeile oder durch ein anderes Programm erfolgt ist. Geprüft sind nur die Namen von Personalkonten. Änderungen durch einen Import stehen beim jeweiligen Buch. Lange Einstellungen werden ab der ersten geänderten Stelle angezeigt.";

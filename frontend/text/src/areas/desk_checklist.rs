@@ -23,25 +23,25 @@ texts! {
             en ("Country, currency and time zone", "Choose them before your first order."),
             de ("Land, Währung und Zeitzone", "Wählen Sie sie vor der ersten Bestellung.");
         samples:
-            en ("Remove the sample books", "Customers can still see them."),
+            en ("Remove the sample books", "Customers can see them until you do."),
             de ("Beispielbücher entfernen", "Die Kundschaft sieht sie noch.");
         books:
             en ("Add your books", "Import a file, or enter them one by one."),
-            de ("Eigene Bücher anlegen", "Importieren Sie eine Datei oder erfassen Sie die Bücher einzeln.");
+            de ("Sortiment anlegen", "Importieren Sie eine Datei oder erfassen Sie die Bücher einzeln.");
         tax:
             en ("Delivery and tax", "Your tax rates and tax number are needed for invoices."),
             de ("Versand und Steuer", "Steuersätze und Steuernummer gehören auf jede Rechnung.");
         payment:
             en (
                 "Payment methods",
-                "Add your bank details for invoices. For online payments you need a live Stripe key; a test key doesn’t count.",
+                "Add your bank details for invoices. To take cards online, connect your Stripe account. Test mode doesn’t take real payments.",
             ),
             de (
                 "Zahlungsarten",
-                "Für Rechnungen brauchen Sie Ihre Bankverbindung, für Online-Zahlungen den Live-Schlüssel von Stripe. Ein Testschlüssel genügt nicht.",
+                "Für Rechnungen brauchen Sie Ihre Bankverbindung. Für Online-Kartenzahlungen verbinden Sie Ihr Stripe-Konto. Im Testmodus fließt kein echtes Geld.",
             );
         mail:
-            en ("Email", "Without a mail server, customers won’t get order confirmations."),
+            en ("Email", "Until email is set up, customers won’t get order confirmations."),
             de ("E-Mail", "Ohne Mailserver werden keine Bestellbestätigungen verschickt.");
         outside_mail:
             en (
@@ -70,23 +70,29 @@ texts! {
             de "Landet die E-Mail im Spam-Ordner oder ist sie nach zehn Minuten noch nicht da, fehlen Ihrer Domain wahrscheinlich die SPF- und DKIM-Einträge. Fragen Sie Ihren E-Mail-Anbieter nach beiden, tragen Sie sie dort ein, wo Sie Ihre Domain verwalten, und versuchen Sie es erneut. Eine Anleitung finden Sie im Handbuch unter „Email“.";
         has_arrived: en "It arrived in my inbox", de "Sie ist im Posteingang angekommen";
         legal:
-            en ("Legal texts", "Legal notice, terms, privacy policy and returns policy."),
+            en ("Terms and policies", "Legal notice, terms, privacy policy and returns policy."),
             de ("Rechtstexte", "Impressum, AGB, Datenschutz und Widerruf.");
         logo:
             en ("Add your logo", "Shown in the shop, in emails and on invoices."),
             de ("Logo hochladen", "Für Shop, E-Mails und Rechnungen.");
         purchases:
             en (
-                "Turn off anonymous API orders",
+                "Block anonymous orders from other software",
                 "At the moment, any program can reserve books without giving a customer’s name.",
             ),
             de (
-                "Anonyme API-Bestellungen sperren",
+                "Anonyme Bestellungen aus anderen Programmen sperren",
                 "Derzeit kann jedes Programm Bücher reservieren, ohne einen Kundennamen anzugeben.",
             );
         backups:
-            en ("Set up backups", "Without an off-site copy, losing the server means losing the shop."),
-            de ("Datensicherung einrichten", "Ohne externe Sicherung geht mit dem Server auch der Shop verloren.");
+            en (
+                "Set up backups",
+                "Keep a backup somewhere else, or a broken server could wipe out your orders and stock records.",
+            ),
+            de (
+                "Datensicherung einrichten",
+                "Bewahren Sie eine Sicherung an einem anderen Ort auf. Sonst können bei einem Serverschaden Ihre Bestellungen und Bestandsdaten verloren gehen.",
+            );
 
         invoice:
             en (
@@ -95,7 +101,7 @@ texts! {
             ),
             de (
                 "Wer darf auf Rechnung kaufen?",
-                "Bisher bekommen auch Fremde erst die Bücher und zahlen später. Sie können das auf Bestellungen beschränken, die Ihr Team erfasst.",
+                "Derzeit kann jeder auf Rechnung bestellen. Sie können das auf Bestellungen beschränken, die Ihr Team erfasst.",
             );
 
         delivery_time:

@@ -10,7 +10,7 @@ texts! {
             de "Bestimmt das Fälligkeitsdatum auf Rechnungen. Bleibt das Feld leer, gelten 14 Tage ab Rechnungsdatum.";
         retention_years: en "Years to keep invoice addresses", de "Aufbewahrung von Rechnungsanschriften in Jahren";
         retention_years_hint:
-            en "After this time, the customer’s name and address are erased from the invoice. If you leave this empty, they’re kept for 11 years. Changes apply to new invoices only. Ask your tax adviser how long you need to keep them.",
+            en "After this time, the customer’s name and address are erased from the invoice. If you leave this empty, they’re kept for 11 years. Changes apply to new invoices only. Ask your accountant how long you need to keep them.",
             de "Danach werden Name und Anschrift aus der Rechnung gelöscht. Bleibt das Feld leer, gelten 11 Jahre. Eine Änderung gilt nur für neue Rechnungen. Fragen Sie Ihre Steuerberatung, welche Frist für Sie gilt.";
         no_period(min, max):
             en "Enter a whole number from {min} to {max}.",

@@ -6,7 +6,7 @@ texts! {
     desk_fakes: DeskFakeTexts {
         fake_orders: en "Fake orders", de "Scheinbestellungen";
         cancel_all: en "Cancel as fake orders…", de "Als Scheinbestellungen stornieren …";
-        cancel_selected: en "Cancel as fake…", de "Als Scheinbestellung stornieren …";
+        cancel_selected: en "Cancel as a fake order…", de "Als Scheinbestellung stornieren …";
         title(orders):
             en { One: "Cancel this order as fake?", Other: "Cancel these {orders} orders as fake?" },
             de { One: "Diese Bestellung als Scheinbestellung stornieren?", Other: "Diese {orders} Bestellungen als Scheinbestellungen stornieren?" };

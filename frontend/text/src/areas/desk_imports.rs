@@ -19,7 +19,7 @@ texts! {
         example_author_column: en "Author", de "Autor";
         example_price_column: en "Price", de "Preis";
         example_copies_column: en "Copies", de "Bestand";
-        example_topic_column: en "Topic", de "Thema";
+        example_topic_column: en "Category", de "Kategorie";
         example_shelf_column: en "Shelf", de "Regal";
         first_example_title: en "The Lighthouse Ledger", de "Das Buch des Leuchtturmwärters";
         first_example_author: en "Erika Example", de "Erika Beispiel";
@@ -263,7 +263,7 @@ texts! {
         tags: en "Create pages from tags", de "Seiten aus Schlagwörtern anlegen";
         tags_hint:
             en "Each tag you tick becomes a draft page listing its books. Shopify’s export doesn’t include collections, but many collections are based on a tag.",
-            de "Jedes markierte Schlagwort wird zum Entwurf einer Seite mit seinen Büchern. Der Export von Shopify enthält keine Kategorien, aber viele beruhen auf einem Schlagwort.";
+            de "Jedes markierte Schlagwort wird zum Entwurf einer Seite mit seinen Büchern. Der Export von Shopify enthält keine Kollektionen, aber viele beruhen auf einem Schlagwort.";
         more_tags(shown, all): en "These are the {shown} most common of {all} tags.", de "Dies sind die {shown} häufigsten von {all} Schlagwörtern.";
         first_tagged(kept, all): en "the first {kept} of {all} books", de "die ersten {kept} von {all} Büchern";
         create_pages: en "Create draft pages", de "Entwürfe anlegen";

@@ -4,7 +4,7 @@ use crate::macros::texts;
 
 texts! {
     desk_lists: DeskListTexts {
-        export: en "Export CSV", de "Als CSV exportieren";
+        export: en "Download CSV", de "CSV herunterladen";
         stale:
             en "Part of the shop isn’t responding, so the latest orders may be missing here.",
             de "Ein Teil des Shops antwortet nicht: Die neuesten Bestellungen fehlen hier vielleicht.";
@@ -20,13 +20,13 @@ texts! {
         packed: en "Packed", de "Gepackt";
         delivered: en "Shipped or collected", de "Versandt oder abgeholt";
         refunds: en "Refunds due", de "Offene Erstattungen";
-        unpaid: en "Unpaid orders", de "Unbezahlte Bestellungen";
+        unpaid: en "Shipped or collected, unpaid", de "Ausgeliefert, aber unbezahlt";
         awaited_payments: en "Advance payments due", de "Ausstehende Vorauszahlungen";
         refused_mails: en "Orders with an undelivered email", de "Bestellungen mit nicht zugestellter E-Mail";
         waiting_mails: en "Emails in the outbox", de "E-Mails im Postausgang";
 
         any: en "Any", de "Alle";
-        any_time: en "Any time", de "Gesamter Zeitraum";
+        any_time: en "Any time", de "Alle";
         today: en "Today", de "Heute";
         last_days(days): en "Last {days} days", de "Letzte {days} Tage";
         open: en "Payment due", de "Offen";
@@ -41,7 +41,7 @@ texts! {
         placed: en "Placed", de "Bestellt";
         customer: en "Customer", de "Kunde";
         titles: en "Titles", de "Titel";
-        handover: en "Method", de "Versandart";
+        handover: en "Delivery method", de "Versandart";
         payment: en "Payment", de "Zahlung";
         state: en "Status", de "Status";
         total: en "Total", de "Summe";
@@ -74,7 +74,7 @@ texts! {
             en ("Nothing to ship", "Orders packed for delivery stay here until you mark them as shipped."),
             de ("Nichts zu versenden", "Gepackte Sendungen stehen hier, bis Sie sie als versandt markieren.");
         none_to_collect:
-            en ("Nothing awaiting collection", "Packed orders stay here until they’re collected."),
+            en ("Nothing ready to collect", "Packed orders stay here until they’re collected."),
             de ("Nichts liegt zur Abholung bereit", "Gepackte Bestellungen stehen hier, bis sie abgeholt werden.");
         none_waiting:
             en ("No orders awaiting stock", "Orders stay here until all their books have arrived."),

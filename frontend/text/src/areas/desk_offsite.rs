@@ -6,8 +6,8 @@ texts! {
     desk_offsite: DeskOffsiteTexts {
         title: en "Off-site copy", de "Externe Sicherung";
         about:
-            en "Every change is encrypted and sent to online storage within a minute, so losing the server doesn’t mean losing your orders.",
-            de "Der Shop sendet jede Änderung binnen einer Minute verschlüsselt an einen Online-Speicher. Geht der Server verloren, bleiben Ihre Bestellungen erhalten.";
+            en "When this is on, every change is encrypted and sent to online storage within a minute, so losing the server doesn’t mean losing your orders.",
+            de "Ist sie eingeschaltet, sendet der Shop jede Änderung binnen einer Minute verschlüsselt an einen Online-Speicher. Geht der Server verloren, bleiben Ihre Bestellungen erhalten.";
         none:
             en "The off-site copy is switched off. If you lose this server, you’ll also lose any backup files that are only stored on it.",
             de "Die externe Sicherung ist ausgeschaltet. Geht dieser Server verloren, sind auch alle Sicherungsdateien weg, die nur dort liegen.";
@@ -42,11 +42,11 @@ texts! {
             de "Der Bucket ist in der Datei env.cfg auf dem Server des Shops eingetragen.";
         lacks_key:
             en {
-                before: "A bucket is set in the env.cfg file, but nothing is being copied yet. To start copying, run ",
+                before: "For the person who runs your server: a bucket is set in the env.cfg file, but nothing is being copied yet. To start copying, run ",
                 after: " on the shop’s server.",
             },
             de {
-                before: "In der Datei env.cfg ist ein Bucket eingetragen, aber es wird noch nichts gesichert. Um die Sicherung zu starten, führen Sie ",
+                before: "Für Ihre Serverbetreuung: In der Datei env.cfg ist ein Bucket eingetragen, aber es wird noch nichts gesichert. Um die Sicherung zu starten, führen Sie ",
                 after: " auf dem Server des Shops aus.",
             };
         only_in_env_cfg:
@@ -58,8 +58,8 @@ texts! {
 
         step_one: en "Step 1 of 2: your storage", de "Schritt 1 von 2: Ihr Speicher";
         step_one_about:
-            en "Create a private bucket with any S3-compatible storage provider, and an access key with permission to list, read, write and delete the files in it.",
-            de "Legen Sie bei einem Anbieter von S3-kompatiblem Speicher einen privaten Bucket an, dazu einen Zugangsschlüssel, der dessen Dateien auflisten, lesen, schreiben und löschen darf.";
+            en "You need an account with an online storage provider. You may want the person who runs your server to do this step. Create a private bucket with any S3-compatible storage provider, and an access key with permission to list, read, write and delete the files in it.",
+            de "Sie brauchen ein Konto bei einem Anbieter von Online-Speicher. Diesen Schritt können Sie auch Ihrer Serverbetreuung überlassen. Legen Sie bei einem Anbieter von S3-kompatiblem Speicher einen privaten Bucket an, dazu einen Zugangsschlüssel, der dessen Dateien auflisten, lesen, schreiben und löschen darf.";
         replaces:
             en "Your current off-site copy keeps running until you finish step 2. You’ll get a new recovery file.",
             de "Die bisherige Sicherung läuft weiter, bis Sie Schritt 2 abschließen. Sie erhalten eine neue Wiederherstellungsdatei.";
@@ -70,14 +70,14 @@ texts! {
         bucket: en "Bucket", de "Bucket";
         region: en "Region (optional)", de "Region (optional)";
         region_hint:
-            en "Leave this blank unless the test asks for it.",
-            de "Nur ausfüllen, wenn der Test danach fragt.";
+            en "Leave this blank unless you’re asked for it.",
+            de "Nur ausfüllen, wenn Sie danach gefragt werden.";
         key_id: en "Access key ID", de "ID des Zugangsschlüssels";
         secret: en "Secret access key", de "Geheimer Zugangsschlüssel";
         secret_kept:
             en "Leave this blank to keep the key you’ve already entered.",
             de "Leer lassen, um den bereits eingegebenen Schlüssel zu behalten.";
-        test: en "Test", de "Testen";
+        test: en "Check connection and continue", de "Verbindung prüfen und weiter";
         invalid_endpoint:
             en "Enter the web address of the storage service, such as s3.eu-west-2.amazonaws.com.",
             de "Geben Sie die Webadresse des Speicherdienstes ein, etwa s3.eu-central-1.amazonaws.com.";
@@ -91,11 +91,11 @@ texts! {
             en "Enter this exactly as your storage provider shows it. If you have a recovery file, you’ll also find it there.",
             de "Geben Sie diesen Wert so ein, wie Ihr Speicheranbieter ihn anzeigt. Er steht auch in Ihrer Wiederherstellungsdatei, falls Sie eine haben.";
         test_failed:
-            en "The test failed. Nothing has been saved.",
-            de "Der Test ist fehlgeschlagen. Es wurde nichts gespeichert.";
+            en "The connection check failed. Nothing has been saved.",
+            de "Die Verbindungsprüfung ist fehlgeschlagen. Es wurde nichts gespeichert.";
 
         step_two: en "Step 2 of 2: your recovery file", de "Schritt 2 von 2: Ihre Wiederherstellungsdatei";
-        test_passed(bucket): en "The bucket {bucket} passed the test.", de "Der Bucket {bucket} funktioniert.";
+        test_passed(bucket): en "The bucket {bucket} passed the check.", de "Der Bucket {bucket} funktioniert.";
         step_two_about:
             en "The off-site copy can only be read with this file. The shop doesn’t keep the file, so you won’t be able to download it again later.",
             de "Nur mit dieser Datei lässt sich die externe Sicherung lesen. Der Shop bewahrt sie nicht auf und kann sie Ihnen später nicht noch einmal geben.";

@@ -55,7 +55,7 @@ texts! {
         waived: en "To be paid in the shop instead", de "Wird stattdessen im Laden bezahlt";
         take_money_now(amount):
             en "The payment page has been closed, and nothing was paid online. Take {amount} and record the payment below.",
-            de "Die Zahlungsseite ist geschlossen, online wurde nichts bezahlt. Kassieren Sie {amount} und tragen Sie die Zahlung unten ein.";
+            de "Die Zahlungsseite ist geschlossen, online wurde nichts bezahlt. Kassieren Sie {amount} und erfassen Sie die Zahlung unten.";
         page_still_open:
             en "Don’t take any money yet: Stripe hasn’t confirmed that the payment page is closed. Reload this page in a moment.",
             de "Kassieren Sie noch nicht: Stripe hat noch nicht bestätigt, dass die Zahlungsseite geschlossen ist. Laden Sie diese Seite gleich neu.";
@@ -64,17 +64,17 @@ texts! {
             de "Bitte nicht kassieren: Der Kunde hat schon online bezahlt.";
         kept_until_paid:
             en "The customer will pay in the shop. The order will stay under “Awaiting payment” until you record the payment or cancel the order.",
-            de "Der Kunde zahlt im Laden. Die Bestellung bleibt unter „Zahlung ausstehend“, bis Sie die Zahlung eintragen oder die Bestellung stornieren.";
+            de "Der Kunde zahlt im Laden. Die Bestellung bleibt unter „Wartet auf Zahlung“, bis Sie die Zahlung erfassen oder die Bestellung stornieren.";
         page_closes:
             en "Cancelling closes the payment page. If the customer pays at that very moment, the money will be refunded to their card automatically.",
             de "Mit der Stornierung wird die Zahlungsseite geschlossen. Zahlt der Kunde genau in diesem Moment, wird das Geld automatisch auf seine Karte erstattet.";
         rest_open(amount):
             en "{amount} is still due after the online payment. The shop never charges a card a second time, so ask the customer for the rest and record it here.",
-            de "Nach der Online-Zahlung sind noch {amount} offen. Der Shop belastet eine Karte nie ein zweites Mal. Fordern Sie den Rest beim Kunden an und tragen Sie die Zahlung hier ein.";
+            de "Nach der Online-Zahlung sind noch {amount} offen. Der Shop belastet eine Karte nie ein zweites Mal. Fordern Sie den Rest beim Kunden an und erfassen Sie die Zahlung hier.";
         paid_twice:
             en "This order was paid online twice, so nothing will be refunded automatically. Make the refund in your Stripe dashboard, then record it here.",
             de "Diese Bestellung wurde zweimal online bezahlt, daher wird nichts automatisch erstattet. Erstatten Sie den Betrag im Stripe-Dashboard und tragen Sie die Erstattung dann hier ein.";
-        order_value: en "Order value", de "Bestellwert";
+        order_value: en "Order total", de "Bestellwert";
         at_stripe: en "Open in the Stripe dashboard", de "Im Stripe-Dashboard öffnen";
         failed: en "returned to you", de "an Sie zurückgegangen";
 
@@ -127,7 +127,7 @@ texts! {
         stopped_again:
             en "The refund has stopped again. See below for the reason.",
             de "Die Erstattung wurde erneut gestoppt. Der Grund steht unten.";
-        record_other_refund: en "Record a refund made another way", de "Anderweitige Erstattung eintragen";
+        record_other_refund: en "Record a refund made another way", de "Anderweitige Erstattung erfassen";
         other_refund_hint:
             en "Use this only if you’ve refunded the money another way, such as by bank transfer. It just records the refund and notifies the customer.",
             de "Nur wenn Sie das Geld auf anderem Weg erstattet haben, etwa per Überweisung. Hier wird die Erstattung nur vermerkt und dem Kunden mitgeteilt.";
@@ -210,7 +210,7 @@ texts! {
             de "Stripe hat diese Erstattung noch nicht ausgezahlt. Meist reicht dann Ihr Guthaben nicht aus. Prüfen Sie es im Stripe-Dashboard und erstatten Sie das Geld nicht auf anderem Weg.";
         cancel_paid_back:
             en "The payment has been refunded or disputed in Stripe. Don’t hand over any books. Cancel the order, or record a new payment under “Payments”.",
-            de "Die Zahlung wurde bei Stripe erstattet oder angefochten. Geben Sie keine Bücher heraus. Stornieren Sie die Bestellung oder tragen Sie unter „Zahlungen“ eine neue Zahlung ein.";
+            de "Die Zahlung wurde bei Stripe erstattet oder angefochten. Geben Sie keine Bücher heraus. Stornieren Sie die Bestellung oder erfassen Sie unter „Zahlungen“ eine neue Zahlung.";
         partly_paid_back(amount):
             en "{amount} went back to the customer through Stripe, but no cancellation or return has been recorded here. The invoice still includes this amount, but the customer won’t be asked to pay it.",
             de "{amount} gingen über Stripe an den Kunden zurück, ohne dass hier eine Stornierung oder Rückgabe erfasst wurde. Die Rechnung enthält den Betrag noch, er wird aber nicht nachgefordert.";

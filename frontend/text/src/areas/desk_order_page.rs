@@ -12,9 +12,9 @@ texts! {
         by_customer(when): en "{when}, by the customer", de "{when}, vom Kunden";
         sold_at_counter: en "Sold at the counter", de "Im Laden verkauft";
         paid_in_advance: en "Paid in advance", de "Im Voraus bezahlt";
-        to_pack: en "To be packed", de "Zu packen";
-        to_ship: en "To be shipped", de "Zu versenden";
-        to_collect: en "Awaiting collection", de "Wartet auf Abholung";
+        to_pack: en "To pack", de "Zu packen";
+        to_ship: en "To ship", de "Zu versenden";
+        to_collect: en "Ready to collect", de "Abholbereit";
         told(when): en "Customer notified: {when}", de "Benachrichtigt: {when}";
         reminded(when): en "Customer reminded: {when}", de "Erinnert: {when}";
         shipped: en "Shipped", de "Versandt";
@@ -22,8 +22,8 @@ texts! {
         handed_over_and_paid: en "Collected and paid", de "Abgeholt und bezahlt";
 
         pack_hint(copies):
-            en { One: "Take one copy from the shelf.", Other: "Take {copies} copies from the shelf." },
-            de { One: "Nehmen Sie ein Exemplar aus dem Regal.", Other: "Nehmen Sie {copies} Exemplare aus dem Regal." };
+            en { One: "Take one book from the shelf.", Other: "Take {copies} books from the shelves." },
+            de { One: "Holen Sie ein Buch aus dem Regal.", Other: "Holen Sie {copies} Bücher aus dem Regal." };
         nothing_to_take: en "There’s no payment to take now.", de "Jetzt ist nichts zu kassieren.";
         ring(phone):
             en "The customer has no email address. Call {phone} when the order is ready.",
@@ -75,11 +75,10 @@ texts! {
         more: en "More actions", de "Weitere Aktionen";
         unpaid_handover_hint:
             en "No payment will be recorded, so the amount will still be due.",
-            de "Es wird keine Zahlung eingetragen. Der Betrag bleibt offen.";
+            de "Es wird keine Zahlung erfasst. Der Betrag bleibt offen.";
 
-        zone(name): en "Time zone: {name}", de "Zeitzone: {name}";
         to(address): en "To {address}", de "An {address}";
-        with(documents): en "With {documents}", de "Mit {documents}";
+        with(documents): en "Attached: {documents}", de "Anhang: {documents}";
         issued(document): en "{document} issued", de "{document} ausgestellt";
         send_again: en "Send again", de "Erneut senden";
         sent_again(subject): en "Email resent: {subject}", de "E-Mail erneut versandt: {subject}";
@@ -91,7 +90,7 @@ texts! {
         notes: en "Notes", de "Notizen";
         new_note: en "New note", de "Neue Notiz";
         note_hint:
-            en "For your colleagues, such as “Called, left a message”. Notes are erased along with the customer’s data, and are included if the customer asks for a copy of their data.",
+            en "For staff, for example “Called, left a message”. Notes are erased along with the customer’s data, and are included if the customer asks for a copy of their data.",
             de "Für das Team, etwa „Angerufen, Nachricht hinterlassen“. Notizen werden mit den Kundendaten gelöscht und sind in einer Datenauskunft enthalten.";
         save_note: en "Save the note", de "Notiz speichern";
         note_saved: en "The note has been saved.", de "Die Notiz wurde gespeichert.";

@@ -30,6 +30,7 @@ texts! {
             en "The order has changed in the meantime, so nothing was recorded. Please check it again.",
             de "Die Bestellung hat sich inzwischen geändert, deshalb wurde nichts gespeichert. Bitte prüfen Sie sie erneut.";
         return_of(title): en "Return: {title}", de "Rückgabe: {title}";
+        book_returned(title): en "Book returned: {title}", de "Buch zurückgegeben: {title}";
         shelf: en "Back on the shelf", de "Zurück ins Regal";
         damaged: en "Damaged", de "Beschädigt";
         kept: en "Kept by the customer", de "Bleibt beim Kunden";
@@ -47,7 +48,7 @@ texts! {
             de "E-Mail nicht versandt (kein Mailserver): {subject}";
         resend: en "Resend the missing emails", de "Fehlende E-Mails erneut senden";
         customer: en "Customer", de "Kunde";
-        handover: en "Collection or delivery", de "Abholung oder Versand";
+        handover: en "Collection or delivery", de "Abholung oder Lieferung";
         collection: en "Collection from the shop", de "Abholung im Laden";
         phone: en "Phone", de "Telefon";
         erased: en "The customer’s data has been erased.", de "Die Kundendaten wurden gelöscht.";

@@ -10,14 +10,14 @@ texts! {
         refund: en "Refund", de "Erstattung";
         cash: en "Cash", de "Bar";
         card: en "Card", de "Karte";
-        transfer: en "Transfer", de "Überweisung";
-        payable: en "Order value", de "Bestellwert";
+        transfer: en "Bank transfer", de "Überweisung";
+        payable: en "Order total", de "Bestellwert";
         open: en "Amount due", de "Offener Betrag";
         paid_by: en "Paid by", de "Zahlungsart";
         refunded_by: en "Refunded by", de "Erstattungsart";
-        record_payment: en "Record a payment", de "Zahlung eintragen";
-        record_refund: en "Record a refund", de "Erstattung eintragen";
-        save_payment: en "Record this payment", de "Diese Zahlung eintragen";
+        record_payment: en "Record a payment", de "Zahlung erfassen";
+        record_refund: en "Record a refund", de "Erstattung erfassen";
+        save_payment: en "Record this payment", de "Diese Zahlung erfassen";
         mark_refunded: en "Mark as refunded", de "Als erstattet markieren";
         payment_hint:
             en "This only records the payment. Take cash or card payments at your till.",
@@ -42,23 +42,23 @@ texts! {
             de "Sie können höchstens die {amount} erstatten, die von den Zahlungen zu dieser Bestellung noch bei Ihnen sind. Es wurde nichts gespeichert.";
         refund_first:
             en "A refund has been recorded against this payment. Reverse the refund first.",
-            de "Zu dieser Zahlung ist eine Erstattung eingetragen. Nehmen Sie zuerst die Erstattung zurück.";
-        excess_title(amount): en "Record {amount}?", de "{amount} eintragen?";
+            de "Zu dieser Zahlung ist eine Erstattung erfasst. Nehmen Sie zuerst die Erstattung zurück.";
+        excess_title(amount): en "Record {amount}?", de "{amount} erfassen?";
         excess_payment(due, excess):
             en "The amount due is {due}, so the order will be listed as needing a refund of {excess}.",
             de "Offen sind {due}. Für die Bestellung wird eine Erstattung von {excess} vorgemerkt.";
         excess_refund(due, excess):
             en "The refund due is {due}, so the customer will owe you {excess}. To lower the price instead, first record a return with a credit, or ask an administrator to issue a credit.",
             de "Zu erstatten sind {due}. Der Kunde schuldet Ihnen danach {excess}. Um den Preis zu senken, tragen Sie zuerst eine Rückgabe mit Gutschrift ein oder lassen Sie die Administration eine Gutschrift erstellen.";
-        excess_yes(amount): en "Yes, record {amount}", de "Ja, {amount} eintragen";
+        excess_yes(amount): en "Yes, record {amount}", de "Ja, {amount} erfassen";
 
-        awaited: en "Awaiting payment", de "Zahlung ausstehend";
+        awaited: en "Awaiting payment", de "Wartet auf Zahlung";
         not_paid(amount):
             en "This order must be paid in advance, so it can’t be packed while {amount} is still due.",
             de "Diese Bestellung wird im Voraus bezahlt und lässt sich nicht packen, solange {amount} offen sind.";
         not_packed:
             en "The order wasn’t marked as packed. Record the payment first.",
-            de "Die Bestellung wurde nicht als gepackt markiert. Tragen Sie zuerst die Zahlung ein.";
+            de "Die Bestellung wurde nicht als gepackt markiert. Erfassen Sie zuerst die Zahlung.";
         lapses(moment):
             en "If no payment arrives by {moment}, it will be cancelled.",
             de "Geht bis {moment} keine Zahlung ein, wird sie storniert.";

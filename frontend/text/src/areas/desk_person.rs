@@ -53,7 +53,7 @@ texts! {
             de "Der vollständige Datensatz in maschinenlesbarer Form:";
 
         has_account(email):
-            en "{email} has an account in your shop, with a cart, lists and orders.",
+            en "{email} has an account in your shop, with a basket, lists and orders.",
             de "{email} hat ein Konto in Ihrem Shop, mit Warenkorb, Listen und Bestellungen.";
         account_unknown:
             en "The shop can’t check right now whether there’s an account for this address. Search again later.",
@@ -62,7 +62,7 @@ texts! {
         delete_account: en "Delete the account…", de "Konto löschen …";
         account_question: en "Delete this account?", de "Dieses Konto löschen?";
         account_effect:
-            en "The account and its cart will be deleted, its lists emptied, and the customer’s data erased from its orders. Invoices keep their address. This can’t be undone.",
+            en "The account and its basket will be deleted, its lists emptied, and the customer’s data erased from its orders. Invoices keep their address. This can’t be undone.",
             de "Das Konto und sein Warenkorb werden gelöscht, die Listen geleert und die Kundendaten aus den Bestellungen entfernt. Auf Rechnungen bleibt die Anschrift erhalten. Das lässt sich nicht rückgängig machen.";
         delete_account_yes: en "Delete the account", de "Konto löschen";
         keep_account: en "Keep the account", de "Konto behalten";

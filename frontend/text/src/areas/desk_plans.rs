@@ -165,10 +165,10 @@ texts! {
             en "The change to layout {version} hasn’t finished yet. This change would replace it.",
             de "Die Umstellung auf Verteilung {version} ist noch nicht abgeschlossen und würde durch diese Änderung ersetzt.";
         fewer_copies(copies, usual):
-            en "Each cart and list would be stored on only {copies} instead of {usual}.",
+            en "Each basket and list would be stored on only {copies} instead of {usual}.",
             de "Jeder Warenkorb und jede Liste läge nur auf {copies} statt auf {usual}.";
         carts_keep_working:
-            en "Carts and lists keep working during the change, using both layouts.",
+            en "Baskets and lists keep working during the change, using both layouts.",
             de "Warenkörbe und Listen bleiben während der Umstellung nutzbar. So lange gelten beide Verteilungen.";
         change_waits(name):
             en "{name} is responding (the change can’t finish without it)",

@@ -13,7 +13,6 @@ texts! {
         first_day: en "From", de "Von";
         last_day: en "To", de "Bis";
         show: en "Show", de "Anzeigen";
-        zone(zone): en "Time zone: {zone}", de "Zeitzone: {zone}";
         invalid_period:
             en "Enter two dates such as 2027-01-31, the earlier one first.",
             de "Geben Sie zwei Daten wie 2027-01-31 ein, das frühere zuerst.";
@@ -37,32 +36,34 @@ texts! {
         unknown_method: en "Method not recorded", de "Zahlungsart nicht erfasst";
         best_sellers: en "Bestsellers", de "Bestseller";
         of_titles(shown, all):
-            en "{shown} of {all} titles; see the reorder list for all of them",
-            de "{shown} von {all} Titeln; alle stehen in der Nachbestellliste";
+            en "{shown} of {all} titles; see the restock suggestions for all of them",
+            de "{shown} von {all} Titeln; alle stehen in den Nachbestellvorschlägen";
         title: en "Title", de "Titel";
         sold: en "Sold", de "Verkauft";
         left: en "In stock", de "Bestand";
-        files: en "Download as CSV", de "Als CSV herunterladen";
+        files: en "Download CSV", de "CSV herunterladen";
         takings_by_day: en "Takings by day", de "Einnahmen nach Tagen";
         documents: en "Invoices and credit notes", de "Rechnungen und Korrekturen";
-        reorder: en "Reorder list", de "Nachbestellliste";
-        semicolons: en "With semicolons and decimal commas", de "Für deutsches Excel (Semikolon, Dezimalkomma)";
+        reorder: en "Restock suggestions", de "Nachbestellvorschläge";
+        semicolons:
+            en "For spreadsheets that use decimal commas (1,50)",
+            de "Für deutsches Excel (Semikolon, Dezimalkomma)";
 
         distance_sales: en "Net sales to consumers in other EU countries", de "Nettoumsatz mit Privatkundschaft im EU-Ausland";
         distance_rule:
             en "If these sales exceed €10,000 this year or did so last year, VAT is due at the rate of the customer’s country. Your sales through other channels count too.",
             de "Liegt dieser Umsatz im laufenden Jahr oder im Vorjahr über 10.000 €, gilt die Umsatzsteuer des Ziellands. Verkäufe über andere Vertriebswege zählen mit.";
         distance_warning(amount, year):
-            en "Your net sales to consumers in other EU countries in {year} come to {amount}. Ask your tax adviser when to add those countries’ VAT rates.",
+            en "Your net sales to consumers in other EU countries in {year} come to {amount}. Ask your accountant when to add those countries’ VAT rates.",
             de "{year} haben Sie für {amount} netto an Privatkundschaft im EU-Ausland verkauft. Fragen Sie Ihre Steuerberatung, wann Sie die dortigen Sätze eintragen.";
 
-        for_adviser: en "For your tax adviser", de "Für die Steuerberatung";
+        for_adviser: en "For your accountant", de "Für die Steuerberatung";
         month: en "Month", de "Monat";
         download_month: en "Download selected month", de "Monat herunterladen";
         month_hint:
             en "A zip file with every invoice and credit note as a PDF, plus spreadsheets of invoices, payments and takings. For counter sales, see your till records.",
             de "Eine Zip-Datei mit allen Rechnungen und Korrekturen als PDF sowie Tabellen der Rechnungen, Zahlungen und Einnahmen. Ladenverkäufe finden Sie in Ihrer Kasse.";
-        stock: en "Current stock and its value", de "Aktueller Bestand mit Warenwert";
+        stock: en "Stock valuation", de "Aktueller Bestand mit Warenwert";
         payments: en "Payments and refunds", de "Zahlungen und Erstattungen";
         whole_period: en "Everything for this period (zip)", de "Alles aus diesem Zeitraum (Zip)";
         lacks_font(file):

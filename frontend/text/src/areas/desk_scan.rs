@@ -17,7 +17,7 @@ texts! {
         // Scanning
         code: en "Scan a barcode, or type an ISBN or title", de "Barcode scannen oder ISBN oder Titel eingeben";
         ready: en "Ready to scan", de "Bereit";
-        add: en "Add", de "Erfassen";
+        add: en "Add", de "Hinzufügen";
         added: en "Added:", de "Hinzugefügt:";
         on_list(copies, title):
             en { One: "{title}.", Other: "{title}, now {copies} copies." },
@@ -120,9 +120,9 @@ texts! {
         not_undone: en "That couldn’t be undone.", de "Das ließ sich nicht rückgängig machen.";
 
         // Selling
-        to_hand_over: en "This sale", de "Dieser Verkauf";
+        to_hand_over: en "This sale", de "Aktueller Verkauf";
         empty_hand_over: en "Scan the books the customer is buying.", de "Scannen Sie die Bücher, die Sie verkaufen.";
-        left_after(copies): en "{copies} left after this sale", de "danach noch {copies}";
+        left_after(copies): en "{copies} left in stock afterwards", de "Restbestand: {copies}";
         none_left: en "Unavailable: none left for sale", de "Nicht verfügbar: kein Exemplar mehr frei";
         only_left(copies): en "Unavailable: only {copies} for sale", de "Nicht verfügbar: nur {copies} frei";
         may_be_ordered:
@@ -195,7 +195,7 @@ texts! {
             de "Öffnen Sie die Bestellung und erfassen Sie dort die Rückgabe.";
 
         // Receiving
-        to_receive: en "This delivery", de "Diese Lieferung";
+        to_receive: en "This delivery", de "Aktuelle Lieferung";
         empty_receive: en "Scan each book in the delivery.", de "Scannen Sie jedes Buch der Lieferung.";
         stock_after(copies): en "{copies} for sale once received", de "danach {copies} im Verkauf";
         unknown_stay(copies):
@@ -250,9 +250,9 @@ texts! {
         shelf_hint:
             en "Leave blank to count the whole shop.",
             de "Lassen Sie das Feld leer, um den ganzen Laden zu zählen.";
-        expected(copies): en "{copies} expected", de "{copies} erwartet";
+        expected(copies): en "Should be {copies}", de "{copies} erwartet";
         expected_with_ordered(copies, ordered):
-            en "{copies} expected, including {ordered} for orders",
+            en "Should be {copies}, including {ordered} reserved",
             de "{copies} erwartet, davon {ordered} für Bestellungen";
         too_few(copies): en "{copies} missing", de "{copies} zu wenig";
         too_many(copies): en "{copies} too many", de "{copies} zu viel";
@@ -315,13 +315,13 @@ texts! {
         show_changes: en "Show the change log", de "Änderungsprotokoll anzeigen";
 
         // Orders by phone
-        to_order: en "This order", de "Diese Bestellung";
+        to_order: en "This order", de "Aktuelle Bestellung";
         empty_phone:
             en "Add the books the customer wants, including any you’ll need to order in.",
             de "Nehmen Sie die gewünschten Bücher auf, auch solche, die Sie bestellen müssen.";
         phone_next:
-            en "You’ll see the total before you place the order.",
-            de "Die Summe sehen Sie, bevor Sie die Bestellung aufgeben.";
+            en "Any delivery charge or sales tax is added in the next step.",
+            de "Etwaige Versandkosten und nicht im Preis enthaltene Steuern kommen im nächsten Schritt hinzu.";
         enter_customer: en "Enter customer details", de "Kundendaten eingeben";
         customer: en "Customer", de "Kundendaten";
         email_hint:
@@ -362,10 +362,18 @@ texts! {
         other_layout:
             en "The scanner is set to a different keyboard layout from this computer. Use the setup barcodes in the scanner’s manual to match the computer’s layout, then scan again.",
             de "Der Scanner verwendet eine andere Tastaturbelegung als dieser Rechner. Stellen Sie ihn mit den Barcodes in seiner Anleitung um und scannen Sie erneut.";
-        waits_for(order):
-            en "This title has been packed for order {order}.",
-            de "Dieser Titel liegt für Bestellung {order} bereit.";
-        free_copy: en "Other customers can buy a copy from the shelf.", de "Andere können ein Exemplar aus dem Regal kaufen.";
+        waits_for(orders, numbers):
+            en {
+                One: "A copy is packed and waiting for order {numbers}.",
+                Other: "Copies are packed and waiting for orders {numbers}.",
+            },
+            de {
+                One: "Ein Exemplar ist gepackt und liegt für Bestellung {numbers} bereit.",
+                Other: "Für die Bestellungen {numbers} liegen gepackte Exemplare bereit.",
+            };
+        free_copy:
+            en "If this is a different customer, sell as usual.",
+            de "Wenn jemand anderes das Buch kauft, verkaufen Sie es wie gewohnt.";
         no_free_copy:
             en "If you have another copy, add it under “Receive” first.",
             de "Wenn Sie ein weiteres Exemplar haben, buchen Sie es zuerst unter „Wareneingang“ ein.";

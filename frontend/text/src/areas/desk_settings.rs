@@ -10,7 +10,7 @@ texts! {
         payment_title: en "Payment", de "Zahlung";
         orders_title: en "Orders", de "Bestellungen";
         mail_title: en "Email", de "E-Mail";
-        legal_title: en "Legal texts", de "Rechtstexte";
+        legal_title: en "Terms and policies", de "Rechtstexte";
         appearance_title: en "Appearance", de "Gestaltung";
         tokens_title: en "API tokens", de "API-Tokens";
         checklist_title: en "Checklist", de "Checkliste";
@@ -42,7 +42,7 @@ texts! {
         legal_intro:
             en "Each text gets its own page and a link in the footer. Ask your legal adviser to check them.",
             de "Jeder Text erhält eine eigene Seite und einen Link in der Fußzeile. Lassen Sie die Texte rechtlich prüfen.";
-        save_legal: en "Save legal texts", de "Rechtstexte speichern";
+        save_legal: en "Save terms and policies", de "Rechtstexte speichern";
         save_all: en "Save all sections", de "Alle Abschnitte speichern";
         to_appearance: en "Logo and home page", de "Logo und Startseite";
 

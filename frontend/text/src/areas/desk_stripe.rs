@@ -21,7 +21,7 @@ texts! {
             de ("Auf Rechnung", "Der Kunde erhält erst die Bücher und überweist dann.");
         in_advance:
             en ("Bank transfer in advance", "The order stays in “Awaiting payment” until you record the payment."),
-            de ("Vorkasse", "Die Bestellung bleibt unter „Zahlung ausstehend“, bis Sie die Zahlung erfassen.");
+            de ("Vorkasse", "Die Bestellung bleibt unter „Wartet auf Zahlung“, bis Sie die Zahlung erfassen.");
         collection: en "Collection", de "Abholung";
         delivery: en "Delivery", de "Lieferung";
         ticks_need_key:

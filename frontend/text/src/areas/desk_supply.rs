@@ -31,7 +31,7 @@ texts! {
             de "Geben Sie die Lieferzeit in Arbeitstagen ein, von 0 bis 250.";
 
         to_order: en "Purchasing", de "Einkauf";
-        to_order_tab: en "Books to buy", de "Bedarf";
+        to_order_tab: en "Books to buy", de "Zu bestellen";
         badge: en "titles to buy", de "Titel zu bestellen";
         on_order: en "Incoming", de "Im Zulauf";
         overdue: en "Delayed", de "Verspätet";
@@ -39,10 +39,12 @@ texts! {
         set_suppliers:
             en "Add your suppliers under Settings so that customers can be given a date.",
             de "Tragen Sie Ihre Lieferanten in den Einstellungen ein, damit Ihre Kundschaft einen Liefertermin erhält.";
-        order_by(time, day): en "Order by {time} for {day}", de "Bis {time} Uhr bestellen für {day}";
-        order_for(day): en "Order now for {day}", de "Jetzt bestellen für {day}";
+        order_by(time, day):
+            en "Order by {time} for delivery on {day}",
+            de "Bis {time} Uhr bestellen, Lieferung am {day}";
+        order_for(day): en "Order now for delivery on {day}", de "Jetzt bestellen, Lieferung am {day}";
         for_whom: en "For", de "Für";
-        at_supplier: en "At the supplier", de "Beim Lieferanten";
+        at_supplier: en "Availability", de "Lieferbarkeit";
         copies: en "Copies", de "Exemplare";
         the_shelf: en "Shop stock", de "Ladenbestand";
         sold_out(copies): en "Sold out, {copies} sold this week", de "Ausverkauft, diese Woche {copies} verkauft";
@@ -81,10 +83,10 @@ texts! {
         supplier: en "Supplier", de "Lieferant";
         ordered_on: en "Ordered on", de "Bestellt am";
         nothing_on_order: en "Nothing is on order from your suppliers.", de "Es ist nichts im Zulauf.";
-        not_coming: en "Not coming", de "Kommt nicht";
+        not_coming: en "Mark as not coming", de "Kommt nicht";
         on_order_hint:
-            en "Copies come off this list when you scan the delivery. If you mark a title as “Not coming” and a customer is waiting for it, it goes back to “Books to buy”.",
-            de "Gelieferte Exemplare verschwinden beim Wareneingang von dieser Liste. Ein Titel, der nicht kommt, steht wieder unter „Bedarf“, wenn eine Kundenbestellung darauf wartet.";
+            en "Copies come off this list when you scan the delivery. If you mark a title as not coming and a customer is waiting for it, it goes back to “Books to buy”.",
+            de "Gelieferte Exemplare verschwinden beim Wareneingang von dieser Liste. Ein Titel, der nicht kommt, steht wieder unter „Zu bestellen“, wenn eine Kundenbestellung darauf wartet.";
         nothing_overdue: en "Nothing is delayed.", de "Es gibt keine verspäteten Titel.";
         overdue_since(day): en "Delayed since {day}:", de "Verspätet seit {day}:";
         more_overdue(titles):
@@ -100,7 +102,7 @@ texts! {
             de "Lassen Sie das Datum leer, um „Noch kein Termin“ anzugeben. Zu den ausgewählten Bestellungen wird eine E-Mail verschickt, höchstens jedoch eine pro Woche.";
         supplier_hint:
             en "The title will go back to “Books to buy”, under the supplier you choose. If it’s already on order, you’ll need to cancel it with the previous supplier yourself.",
-            de "Der Titel steht dann wieder unter „Bedarf“, beim gewählten Lieferanten. Ist er schon bestellt, müssen Sie ihn beim bisherigen Lieferanten selbst stornieren.";
+            de "Der Titel steht dann wieder unter „Zu bestellen“, beim gewählten Lieferanten. Ist er schon bestellt, müssen Sie ihn beim bisherigen Lieferanten selbst stornieren.";
         unobtainable_hint:
             en "The missing copies in the ticked orders will be cancelled and the customers will be emailed. Your shop will stop offering the title. The delivery charge for the rest of each order stays the same. This can’t be undone.",
             de "Die fehlenden Exemplare der ausgewählten Bestellungen werden storniert, und die Kundschaft wird per E-Mail benachrichtigt. Der Shop bietet den Titel nicht mehr an. Die Versandkosten für den Rest der Bestellung bleiben gleich. Das lässt sich nicht rückgängig machen.";

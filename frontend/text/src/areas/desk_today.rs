@@ -8,13 +8,13 @@ texts! {
             en ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"],
             de ["Montag", "Dienstag", "Mittwoch", "Donnerstag", "Freitag", "Samstag", "Sonntag"];
         waiting_work: en "To do", de "Offene Aufgaben";
-        longest_wait(time): en "Oldest: {time}", de "Älteste: {time}";
+        longest_wait(time): en "Oldest: {time}", de "Älteste wartet {time}";
         none_waiting: en "Nothing waiting", de "Nichts zu tun";
         minutes(count): en "{count} min", de "{count} Min.";
         hours: en { One: "{n} hour", Other: "{n} hours" }, de { One: "{n} Stunde", Other: "{n} Stunden" };
         days(count): en "{count} days", de "{count} Tage";
         oldest_orders: en "Oldest orders to pack", de "Zuerst zu packen";
-        all_orders(count): en "All {count}", de "Alle {count}";
+        all_orders(count): en "View all ({count})", de "Alle anzeigen ({count})";
         print_picking_list: en "Print picking list", de "Pickliste drucken";
         nothing_to_pack:
             en "Nothing to pack. New orders appear here.",
@@ -26,7 +26,7 @@ texts! {
         payment: en "Payment", de "Zahlung";
         total: en "Total", de "Summe";
         also_waiting: en "Also waiting", de "Außerdem offen";
-        so_far: en "Today so far", de "Heute bis jetzt";
+        so_far: en "Today so far", de "Heute bisher";
         sold_out: en "Sold out this week", de "Diese Woche ausverkauft";
         sold_in_week(copies): en "{copies} sold in 7 days", de "{copies} in 7 Tagen verkauft";
         none_sold_out:

@@ -5,7 +5,7 @@ use crate::macros::texts;
 texts! {
     desk_waiting: DeskWaitingTexts {
         waiting: en "Awaiting stock", de "Wartet auf Ware";
-        not_due: en "Not due yet", de "Noch nicht fällig";
+        not_due: en "Nothing to pay yet", de "Noch nicht fällig";
         next_hint:
             en "When the missing books arrive, scan them under “Receive”. The order will then move on automatically.",
             de "Scannen Sie die fehlenden Bücher im Wareneingang, sobald sie eintreffen. Die Bestellung läuft dann automatisch weiter.";
@@ -45,8 +45,8 @@ texts! {
             de { One: "Wartet noch auf 1 Buch", Other: "Wartet noch auf {copies} Bücher" };
         waits_no_more: en "No longer needed", de "Nicht mehr benötigt";
         aside_and_shelf(aside, shelf):
-            en "To put aside: {aside}. For sale: {shelf}.",
-            de "Zurückzulegen: {aside}. In den Verkauf: {shelf}.";
+            en "{aside} to put aside, {shelf} for the shelf",
+            de "{aside} zurücklegen, {shelf} fürs Regal";
         mail_follows:
             en "Customers will be emailed once all their books are here.",
             de "Die Kunden werden per E-Mail benachrichtigt, sobald ihre Bestellung vollständig ist.";
@@ -141,7 +141,7 @@ texts! {
             de "Für diese Bestellung sind Bücher reserviert, die Sie verkaufen könnten, während ein anderes erst in über zwei Wochen kommt oder noch keinen Termin hat.";
         corrected_orders: en "Customer details edited", de "Mit bearbeiteten Kundendaten";
 
-        aside_title: en "To put aside", de "Zurückzulegen";
+        aside_title: en "Books to put aside", de "Zurückzulegen";
         aside_hint:
             en "These books belong to orders that can’t be packed yet. Take them off the shelf so that other customers don’t pick them up.",
             de "Diese Bücher gehören zu Bestellungen, die noch nicht gepackt werden können. Nehmen Sie sie aus dem Regal, damit sie niemand mitnimmt.";
@@ -157,14 +157,14 @@ texts! {
             en "Use this if the order was marked as put aside by mistake.",
             de "Wählen Sie das, wenn die Bestellung versehentlich als zurückgelegt markiert wurde.";
         reshelve_hint:
-            en "Books were put aside for this order. Put them back on the shelf, unless they’re now listed for another order under “To put aside”.",
+            en "Books were put aside for this order. Put them back on the shelf, unless they’re now listed for another order under “Books to put aside”.",
             de "Für diese Bestellung waren Bücher zurückgelegt. Stellen Sie sie zurück ins Regal, sofern sie nicht unter „Zurückzulegen“ für eine andere Bestellung stehen.";
         copies_aside(copies): en "Put aside: {copies}", de "Zurückgelegt: {copies}";
         all_aside:
             en "All the books for this order have been put aside.",
             de "Alle Bücher für diese Bestellung sind zurückgelegt.";
         rest_aside: en "The rest have been put aside.", de "Die übrigen sind zurückgelegt.";
-        aside_place: en "Put aside", de "Zurückgelegt";
+        aside_place: en "Already put aside", de "Schon zurückgelegt";
         got_copy(order, title):
             en "Order {order} was waiting for {title}, so this copy is now reserved for it. Please put it aside.",
             de "Bestellung {order} hat auf {title} gewartet und bekommt dieses Exemplar: Legen Sie es zurück.";

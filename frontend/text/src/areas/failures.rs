@@ -53,7 +53,7 @@ texts! {
         no_carts:
             en (
                 "Not available in this shop",
-                "Our shop doesn’t have carts, lists or accounts. You can buy books one at a time by choosing “Buy now” on a book’s page.",
+                "Our shop doesn’t have baskets, lists or accounts. You can buy books one at a time by choosing “Buy now” on a book’s page.",
             ),
             de (
                 "In diesem Shop nicht verfügbar",
@@ -128,11 +128,11 @@ texts! {
         search_not_ready:
             en (
                 "Search isn’t ready yet",
-                "It will be ready within a few minutes, so please reload the page shortly. In the meantime, you can browse all our books by topic.",
+                "It will be ready within a few minutes, so please reload the page shortly. In the meantime, you can browse all our books by category.",
             ),
             de (
                 "Die Suche wird gerade eingerichtet",
-                "Das dauert höchstens ein paar Minuten. Bitte laden Sie die Seite dann neu. Bis dahin finden Sie alle Bücher über die Themen.",
+                "Das dauert höchstens ein paar Minuten. Bitte laden Sie die Seite dann neu. Bis dahin finden Sie alle Bücher über die Kategorien.",
             );
         orders_unavailable:
             en (
@@ -181,8 +181,8 @@ texts! {
             );
         carts_unavailable:
             en (
-                "Your cart is unavailable right now",
-                "Your cart is safe and hasn’t been changed. You can keep browsing, and you can still order by choosing “Buy now” on a book’s page.",
+                "Your basket is unavailable right now",
+                "Your basket is safe and hasn’t been changed. You can keep browsing, and you can still order by choosing “Buy now” on a book’s page.",
             ),
             de (
                 "Ihr Warenkorb ist gerade nicht verfügbar",
@@ -191,7 +191,7 @@ texts! {
         cart_uncertain:
             en (
                 "We couldn’t confirm your change",
-                "It may have been saved, so please check your cart before you try again.",
+                "It may have been saved, so please check your basket before you try again.",
             ),
             de (
                 "Wir konnten Ihre Änderung nicht bestätigen",

@@ -10,7 +10,7 @@ texts! {
         read_only:
             en "This link lets you view the list, but not change it.",
             de "Mit diesem Link können Sie die Liste ansehen, aber nicht ändern.";
-        topic: en "We don’t have any books on this topic.", de "Zu diesem Thema haben wir keine Bücher.";
+        topic: en "We don’t have any books in this category.", de "In dieser Kategorie haben wir keine Bücher.";
         book:
             en "We couldn’t find a book with this item number.",
             de "Wir haben kein Buch mit dieser Artikelnummer gefunden.";

@@ -8,7 +8,7 @@ texts! {
         terms: en "Terms of sale", de "AGB";
         privacy: en "Privacy", de "Datenschutz";
         shipping: en "Delivery and payment", de "Lieferung und Zahlung";
-        withdrawal: en "Returns and cancellations", de "Rückgabe und Stornierung";
+        withdrawal: en "Returns policy", de "Rückgabebedingungen";
         eu_withdrawal: en "Right of withdrawal", de "Widerrufsrecht";
     }
 }

@@ -37,8 +37,8 @@ texts! {
         cancelled_text: en "Your order has been cancelled.", de "Ihre Bestellung wurde storniert.";
         withdrawn_subject: en "Return request received", de "Widerruf eingegangen";
         withdrawn_text:
-            en "You’ve cancelled your purchase of the books below. If you already have them, please return them within 14 days.",
-            de "Sie haben den Kauf dieser Bücher widerrufen. Wenn Sie sie schon haben, geben Sie sie bitte binnen 14 Tagen zurück.";
+            en "We’ve noted that you no longer want the books below. If you already have them, please return them within 14 days.",
+            de "wir haben vermerkt, dass Sie die folgenden Bücher nicht mehr möchten. Wenn Sie sie schon haben, geben Sie sie bitte binnen 14 Tagen zurück.";
         refunded_subject: en "Your refund", de "Ihre Erstattung";
         refunded_text:
             en "We’ve issued a refund for your order.",
@@ -51,7 +51,9 @@ texts! {
         reversed_text:
             en "We emailed you about a payment that we had recorded by mistake. We’re sorry for the confusion. Here’s how your order stands now.",
             de "wir haben versehentlich eine Zahlung verbucht und Ihnen dazu geschrieben. Bitte entschuldigen Sie das Versehen. Hier ist der aktuelle Stand Ihrer Bestellung.";
-        lapsed_subject: en "Order cancelled (not paid in time)", de "Bestellung storniert (nicht rechtzeitig bezahlt)";
+        lapsed_subject:
+            en "Order cancelled, as it was not paid in time",
+            de "Bestellung storniert, da nicht rechtzeitig bezahlt";
         lapsed_text:
             en "We didn’t receive your payment in time, so we’ve cancelled your order. If your payment is already on its way, we’ll refund it. You’re very welcome to order again.",
             de "wir haben Ihre Bestellung storniert, weil die Zahlung nicht rechtzeitig eingegangen ist. Sollte Ihre Zahlung noch unterwegs sein, erstatten wir sie. Sie können gern erneut bestellen.";
@@ -64,7 +66,9 @@ texts! {
         reminder_text:
             en "Just a reminder that your books are still waiting for you in the shop.",
             de "Ihre Bücher liegen noch im Laden für Sie bereit.";
-        uncollected_subject: en "Order cancelled (not collected)", de "Bestellung storniert (nicht abgeholt)";
+        uncollected_subject:
+            en "Order cancelled, as it was not collected",
+            de "Bestellung storniert, da nicht abgeholt";
         uncollected_text:
             en "Your order wasn’t collected in time, so we’ve cancelled it. There’s nothing to pay, and you’re very welcome to order again.",
             de "wir haben Ihre Bestellung storniert, weil sie nicht rechtzeitig abgeholt wurde. Ihnen entstehen keine Kosten, und Sie können gern erneut bestellen.";
@@ -76,9 +80,8 @@ texts! {
             de "wir haben die Rechnung zu Ihrer Bestellung korrigiert.";
         collect_by(day): en "Please collect them by {day}.", de "Bitte holen Sie sie bis zum {day} ab.";
         attached(document): en "Attached: {document}", de "Im Anhang: {document}";
-        order_link:
-            en "View your order (invoices, cancellations, returns)",
-            de "Bestellung ansehen (Rechnungen, Storno, Widerruf)";
+        order_link: en "View or manage your order", de "Bestellung ansehen oder verwalten";
+        subject_with_order(subject, number): en "{subject} (order {number})", de "{subject} (Bestellung {number})";
 
         password_reset_text:
             en "You can use this link once, within the next hour. If you didn’t ask for it, you can ignore this email and your password will stay the same.",

@@ -68,7 +68,7 @@ texts! {
         paid_in_full: en "Paid in full. Thank you.", de "Vollständig bezahlt. Vielen Dank.";
         details: en "Your details", de "Ihre Angaben";
         collect_at: en "Collect from", de "Abholung bei";
-        deliver_to: en "Delivery to", de "Lieferung an";
+        deliver_to: en "Delivery address", de "Lieferadresse";
         ordered_by: en "Ordered by", de "Bestellt von";
         invoice_to: en "Invoice to", de "Rechnung an";
         mails_to: en "Email", de "E-Mail";

@@ -9,6 +9,7 @@ texts! {
         shipped: en "On its way", de "Unterwegs";
         cancelled: en "Cancelled", de "Storniert";
         title(number): en "Order {number}", de "Bestellung {number}";
+        ordered_on(day): en "Ordered on {day}", de "Bestellt am {day}";
         other_numbers(numbers): en "Also listed as {numbers}.", de "Auch geführt als {numbers}.";
         book: en "Book", de "Buch";
         amount: en "Amount", de "Betrag";
@@ -26,30 +27,30 @@ texts! {
             en "You haven’t placed any orders with this account yet.",
             de "Mit diesem Konto haben Sie noch nichts bestellt.";
         none_in_browser:
-            en "You haven’t placed any orders in this browser yet.",
-            de "In diesem Browser haben Sie noch nichts bestellt.";
+            en "You haven’t placed any orders on this device yet.",
+            de "Auf diesem Gerät haben Sie noch nichts bestellt.";
         other_titles:
             en { One: "and {n} other", Other: "and {n} others" },
             de { One: "und {n} weiteres", Other: "und {n} weitere" };
         latest: en "Latest orders", de "Neueste Bestellungen";
         earlier: en "Earlier orders", de "Frühere Bestellungen";
         account_hint:
-            en "Orders you placed before signing in are listed in the browser you used at the time. You can also open them with their links.",
-            de "Bestellungen, die Sie vor der Anmeldung aufgegeben haben, finden Sie in dem damals verwendeten Browser oder über den jeweiligen Link.";
+            en "Orders you placed before signing in are listed on the device you used at the time. You can also open them with their links.",
+            de "Bestellungen, die Sie vor der Anmeldung aufgegeben haben, finden Sie auf dem damals verwendeten Gerät oder über den jeweiligen Link.";
         browser_hint:
             en {
-                before: "These are the orders placed in this browser. ",
+                before: "These are the orders you’ve placed on this device. ",
                 marked: "Sign in",
                 after: " to see the orders in your account.",
             },
             de {
-                before: "Hier stehen die Bestellungen aus diesem Browser. ",
+                before: "Hier stehen die Bestellungen, die Sie auf diesem Gerät aufgegeben haben. ",
                 marked: "Melden Sie sich an",
                 after: ", um die Bestellungen in Ihrem Konto zu sehen.",
             };
         link_access_hint:
-            en "Anyone with the link to an order can open it, but the order number alone isn’t enough.",
-            de "Wer den Link zu einer Bestellung hat, kann sie öffnen. Die Bestellnummer allein genügt dafür nicht.";
+            en "Please keep your order links private: anyone who has one can open that order.",
+            de "Bitte geben Sie die Links zu Ihren Bestellungen nicht weiter: Wer einen Link hat, kann die Bestellung öffnen.";
         lookup_hint:
             en "You can also find it under “Your orders”, using the order number and your email address.",
             de "Sie finden sie auch unter „Ihre Bestellungen“, mit der Bestellnummer und Ihrer E-Mail-Adresse.";
@@ -57,14 +58,14 @@ texts! {
         number: en "Order number", de "Bestellnummer";
         lookup_button: en "Find order", de "Bestellung finden";
         lookup_guests_only:
-            en "For orders placed as a guest with an email address.",
-            de "Für Bestellungen als Gast, bei denen eine E-Mail-Adresse angegeben wurde.";
+            en "Ordered without an account? Enter your order number and email address.",
+            de "Ohne Konto bestellt? Geben Sie Ihre Bestellnummer und Ihre E-Mail-Adresse ein.";
         invalid_number: en "Enter an order number, such as B17.", de "Geben Sie eine Bestellnummer ein, etwa B17.";
         not_found:
             en "We couldn’t find an order with that number and email address.",
             de "Wir haben keine Bestellung mit dieser Nummer und E-Mail-Adresse gefunden.";
 
-        ready: en "Ready", de "Abholbereit";
+        ready: en "Ready to collect", de "Abholbereit";
         collected: en "Collected", de "Abgeholt";
         line_cancelled: en "cancelled", de "storniert";
         line_withdrawn: en "return requested", de "widerrufen";
@@ -79,8 +80,8 @@ texts! {
             en "The name must also match the one on the order.",
             de "Auch der Name muss mit dem in der Bestellung übereinstimmen.";
         lookup_mail_hint:
-            en "We’ll send a link to the order to that address.",
-            de "Wir senden den Link zur Bestellung an diese Adresse.";
+            en "We’ll email you a link to your order.",
+            de "Wir senden Ihnen per E-Mail einen Link zu Ihrer Bestellung.";
         lookup_link_sent:
             en "If the number and email address match an order, we’ll email you a link to it. If it doesn’t arrive within a few minutes, please check both and try again.",
             de "Wenn Nummer und E-Mail-Adresse zu einer Bestellung passen, senden wir Ihnen den Link per E-Mail. Sollte in den nächsten Minuten nichts ankommen, prüfen Sie bitte beide Angaben und versuchen Sie es erneut.";

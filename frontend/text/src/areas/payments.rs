@@ -45,6 +45,7 @@ texts! {
         pay_online:
             en "Please pay online by the deadline, or your order will be cancelled.",
             de "Bitte bezahlen Sie innerhalb der Frist online, sonst wird die Bestellung storniert.";
+        pay_on_collection: en "Please pay when you collect your books.", de "Bitte zahlen Sie bei der Abholung.";
         pay_on_receipt: en "You’ll pay when you get your books.", de "Sie zahlen bei Erhalt der Bücher.";
         pay_by_invoice: en "You’re paying by invoice.", de "Sie zahlen auf Rechnung.";
         pay_in_advance:
@@ -59,7 +60,7 @@ texts! {
         due: en "Amount due", de "Offener Betrag";
         bank: en "Bank details", de "Bankverbindung";
         reference: en "Reference", de "Verwendungszweck";
-        last_day: en "To reach us by", de "Zahlungseingang bis";
+        last_day: en "Payment due by", de "Zahlungseingang bis";
         credited: en "Credited", de "Gutgeschrieben";
         paid: en "Paid", de "Bezahlt";
         refunded: en "Refunded", de "Erstattet";
@@ -94,7 +95,7 @@ texts! {
         try_again: en "Try again", de "Noch einmal versuchen";
         pay_otherwise: en "Cancel and pay another way", de "Stornieren und anders bezahlen";
         pay_otherwise_hint:
-            en "We’ll put the books back in your cart so that you can order them again.",
+            en "We’ll put the books back in your basket so that you can order them again.",
             de "Wir legen die Bücher zurück in Ihren Warenkorb, damit Sie sie neu bestellen können.";
         checking: en "We’re checking your payment.", de "Wir prüfen Ihre Zahlung.";
         checking_hint:
@@ -135,7 +136,7 @@ texts! {
 
         cancel_unpaid_title: en "Cancel order", de "Bestellung stornieren";
         cancel_unpaid_hint:
-            en "As this order hasn’t been paid for yet, it can only be cancelled in full. You can then put the books back in your cart and order just the ones you want.",
+            en "As this order hasn’t been paid for yet, it can only be cancelled in full. You can then put the books back in your basket and order just the ones you want.",
             de "Solange eine Bestellung nicht bezahlt ist, lässt sie sich nur vollständig stornieren. Danach können Sie die Bücher zurück in den Warenkorb legen und die gewünschten neu bestellen.";
         cancel_unpaid_button: en "Cancel the whole order", de "Ganze Bestellung stornieren";
         refund_after_cancelling:
@@ -145,12 +146,12 @@ texts! {
             en "Once we have the books back, your refund will go to the card or account you paid with.",
             de "Sobald die Bücher wieder bei uns sind, geht die Erstattung auf die Karte oder das Konto, mit dem Sie bezahlt haben.";
 
-        refill: en "Put the books back in my cart", de "Bücher zurück in den Warenkorb legen";
+        refill: en "Put the books back in my basket", de "Bücher zurück in den Warenkorb legen";
         refilled:
-            en "The books from your order are back in your cart.",
+            en "The books from your order are back in your basket.",
             de "Die Bücher Ihrer Bestellung liegen wieder im Warenkorb.";
         refilled_partly:
-            en "We couldn’t put everything back in your cart:",
+            en "We couldn’t put everything back in your basket:",
             de "Wir konnten nicht alles zurück in Ihren Warenkorb legen:";
         no_longer_available: en "No longer available.", de "Nicht mehr lieferbar.";
 
@@ -162,7 +163,7 @@ texts! {
             en "We received your order, but no payment for it.",
             de "wir haben Ihre Bestellung erhalten, aber keine Zahlung dafür.";
         lapsed_text:
-            en "We didn’t receive your payment in time, so we’ve cancelled your order. If you’d still like the books, you can put them back in your cart from your order page.",
+            en "We didn’t receive your payment in time, so we’ve cancelled your order. If you’d still like the books, you can put them back in your basket from your order page.",
             de "wir haben Ihre Bestellung storniert, weil sie nicht rechtzeitig bezahlt wurde. Wenn Sie die Bücher noch möchten, können Sie sie auf der Seite Ihrer Bestellung wieder in den Warenkorb legen.";
         lapsed_gift_text:
             en "We didn’t receive your payment in time, so we’ve cancelled your order. If you’d still like to give the book, please order it again from the gift list.",

@@ -7,8 +7,8 @@ texts! {
         title: en "Find a book", de "Ein Buch finden";
         books: en "Books", de "Bücher";
         instructions:
-            en "Type a few words into the box above: a title, an author, a series, a topic or an ISBN.",
-            de "Geben Sie oben ein paar Wörter ein: Titel, Autor, Reihe, Thema oder ISBN.";
+            en "Type a few words into the box above: a title, an author, a series, a category or an ISBN.",
+            de "Geben Sie oben ein paar Wörter ein: Titel, Autor, Reihe, Kategorie oder ISBN.";
         typo_hint:
             en "You don’t need to finish the last word, and a single typo won’t matter.",
             de "Das letzte Wort müssen Sie nicht ausschreiben, und ein Tippfehler macht nichts.";
@@ -26,11 +26,11 @@ texts! {
         unknown_words:
             en {
                 before: "We couldn’t find any books matching ",
-                after: ". Check the spelling, leave it out or try another word.",
+                after: ". Check the spelling or try different words.",
             },
             de {
                 before: "Wir haben kein Buch zu ",
-                after: " gefunden. Prüfen Sie die Schreibweise, lassen Sie das Wort weg oder versuchen Sie ein anderes.",
+                after: " gefunden. Prüfen Sie die Schreibweise oder versuchen Sie es mit anderen Suchbegriffen.",
             };
         quotation_marks: en { before: "“", after: "”" }, de { before: "„", after: "“" };
         word_separator: en " or ", de " oder ";
@@ -41,8 +41,8 @@ texts! {
             en "No books match all these words, but these match some of them.",
             de "Kein Buch passt zu allen Suchbegriffen. Diese Bücher passen zu einigen davon.";
         browse_topics:
-            en { before: "You can also ", marked: "browse by topic", after: "." },
-            de { before: "Sie können auch ", marked: "in den Themen stöbern", after: "." };
+            en { before: "You can also ", marked: "browse by category", after: "." },
+            de { before: "Sie können auch ", marked: "in den Kategorien stöbern", after: "." };
         did_you_mean:
             en { before: "We couldn’t find an exact match. Did you mean ", after: "? Here are some similar books." },
             de {
@@ -60,7 +60,7 @@ texts! {
         by_title: en "Title", de "Titel";
         newest: en "Newest", de "Neueste";
         availability: en "Availability", de "Verfügbarkeit";
-        topic: en "Topic", de "Thema";
+        topic: en "Category", de "Kategorie";
         language: en "Language", de "Sprache";
         price: en "Price", de "Preis";
         all: en "All", de "Alle";

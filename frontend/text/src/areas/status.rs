@@ -17,7 +17,7 @@ texts! {
         orders_promise:
             en "One click always means one order, with one order number.",
             de "Ein Klick ergibt immer genau eine Bestellung mit einer Bestellnummer.";
-        carts: en "Carts and lists", de "Warenkörbe und Listen";
+        carts: en "Baskets and lists", de "Warenkörbe und Listen";
         carts_promise:
             en "Anything you save will still be there on your next visit.",
             de "Was Sie speichern, ist beim nächsten Besuch noch da.";
@@ -27,14 +27,14 @@ texts! {
             de "Die Zahl, die Sie sehen, kann eine Sekunde alt sein. Sie ist nie negativ und berücksichtigt immer Ihre eigenen Käufe.";
         catalogs: en "Books and stock", de "Bücher und Bestand";
         order_replicas: en "Ordering", de "Bestellen";
-        cart_replicas: en "Carts, lists and accounts", de "Warenkörbe, Listen und Konten";
+        cart_replicas: en "Baskets, lists and accounts", de "Warenkörbe, Listen und Konten";
         frontend: en "This website", de "Diese Website";
         uptime(span): en ", up for {span}.", de ", in Betrieb seit {span}.";
         cache_summary(books, hits, misses):
             en "It has {books} books in its cache, and has answered {hits} lookups from the cache and {misses} by fetching the details.",
             de "Im Zwischenspeicher liegen {books} Bücher. {hits} Abfragen wurden daraus beantwortet, für {misses} wurden die Daten neu abgerufen.";
         refresh: en "Refresh", de "Aktualisieren";
-        api_link: en "API", de "API";
+        api_link: en "For developers", de "Für Entwickler";
         up: en "Up", de "In Betrieb";
         not_ready: en "Not ready", de "Nicht bereit";
         down: en "Down", de "Ausgefallen";
@@ -48,7 +48,7 @@ texts! {
             en { One: "{n} order", Other: "{n} orders" },
             de { One: "{n} Bestellung", Other: "{n} Bestellungen" };
         objects_stored:
-            en { One: "{n} cart, list or account", Other: "{n} carts, lists and accounts" },
+            en { One: "{n} basket, list or account", Other: "{n} baskets, lists and accounts" },
             de { One: "{n} Warenkorb, Liste oder Konto", Other: "{n} Warenkörbe, Listen und Konten" };
         hints_stored:
             en { One: "holding {n} record for others", Other: "holding {n} records for others" },
@@ -68,7 +68,7 @@ texts! {
         machine: en "Server", de "Server";
         failure_stops_nothing: en "If it fails, the shop keeps running.", de "Wenn er ausfällt, läuft der Shop weiter.";
         failure_stops_carts:
-            en "If it fails, carts, lists and accounts stop working.",
+            en "If it fails, baskets, lists and accounts stop working.",
             de "Wenn er ausfällt, sind Warenkörbe, Listen und Konten nicht verfügbar.";
         failure_stops_shop:
             en "If it fails, the shop can’t take orders.",

@@ -15,6 +15,8 @@ texts! {
             de "Verkaufssteuer {rate}\u{a0}% auf {amount}";
         no_tax(reason): en "No tax ({reason})", de "Ohne Steuer ({reason})";
         no_tax_on(amount, reason): en "No tax on {amount} ({reason})", de "Ohne Steuer für {amount} ({reason})";
+        no_vat(reason): en "No VAT ({reason})", de "Keine USt. ({reason})";
+        no_vat_on(amount, reason): en "No VAT on {amount} ({reason})", de "Keine USt. auf {amount} ({reason})";
         export: en "tax-free export", de "steuerfreie Ausfuhrlieferung";
         intra_community: en "tax-free intra-Community supply", de "steuerfreie innergemeinschaftliche Lieferung";
         reverse_charge: en "reverse charge", de "Steuerschuldnerschaft des Leistungsempfängers";
@@ -23,7 +25,7 @@ texts! {
         exempt_customer: en "tax-exempt customer", de "steuerbefreiter Kunde";
         exemption_title: en "Sell without tax", de "Ohne Steuer verkaufen";
         reason: en "Reason", de "Grund";
-        with_tax: en "none: charge tax as usual", de "keiner: wie üblich besteuern";
+        with_tax: en "None (charge tax as usual)", de "Keiner (wie üblich besteuern)";
         exemption_keeps_total:
             en "The total the customer agreed to stays the same.",
             de "Die Summe bleibt wie vereinbart.";

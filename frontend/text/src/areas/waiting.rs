@@ -5,7 +5,7 @@ use crate::macros::texts;
 texts! {
     waiting: WaitingTexts {
         we_order: en "Available to order", de "Bestellbar";
-        special_order: en "Special order", de "Wird bestellt";
+        special_order: en "Being ordered in", de "Wird bestellt";
         preorder: en "Pre-order", de "Vorbestellung";
         expected_by(day): en "Expected by {day}", de "Voraussichtlich bis {day}";
         usually_within(days, number):
@@ -22,32 +22,32 @@ texts! {
         state: en "Awaiting stock", de "Wartet auf Ware";
         books_here: en "Stock arrived", de "Eingetroffen";
         keeps_and_writes:
-            en "We’ll keep your books together and email you when they’ve all arrived.",
-            de "Wir legen Ihre Bücher für Sie zurück und benachrichtigen Sie per E-Mail, sobald alle da sind.";
+            en "We’ll keep your order together and email you when everything has arrived.",
+            de "Wir legen Ihre Bestellung für Sie zurück und benachrichtigen Sie per E-Mail, sobald alles da ist.";
         keeps_and_shows:
-            en "We’ll keep your books together. Your order page will show when they’ve all arrived.",
-            de "Wir legen Ihre Bücher für Sie zurück. Sobald alle da sind, sehen Sie das auf der Seite Ihrer Bestellung.";
+            en "We’ll keep your order together. Your order page will show when everything has arrived.",
+            de "Wir legen Ihre Bestellung für Sie zurück. Sobald alles da ist, sehen Sie das auf der Seite Ihrer Bestellung.";
         nothing_due: en "Nothing to pay yet", de "Noch ist nichts zu zahlen";
         can_cancel:
-            en "You can cancel at any time until we pack them.",
-            de "Bis wir sie packen, können Sie jederzeit stornieren.";
+            en "You can cancel at any time until we pack your order.",
+            de "Bis wir Ihre Bestellung packen, können Sie jederzeit stornieren.";
         then_pay(days):
             en {
-                One: "You’ll then have 1 day to pay, and you can cancel at any time until we pack them.",
-                Other: "You’ll then have {days} days to pay, and you can cancel at any time until we pack them.",
+                One: "You’ll then have 1 day to pay, and you can cancel at any time until we pack your order.",
+                Other: "You’ll then have {days} days to pay, and you can cancel at any time until we pack your order.",
             },
             de {
-                One: "Dann haben Sie 1 Tag Zeit für die Zahlung. Bis wir die Bücher packen, können Sie jederzeit stornieren.",
-                Other: "Dann haben Sie {days} Tage Zeit für die Zahlung. Bis wir die Bücher packen, können Sie jederzeit stornieren.",
+                One: "Dann haben Sie 1 Tag Zeit für die Zahlung. Bis wir Ihre Bestellung packen, können Sie jederzeit stornieren.",
+                Other: "Dann haben Sie {days} Tage Zeit für die Zahlung. Bis wir Ihre Bestellung packen, können Sie jederzeit stornieren.",
             };
 
-        arrived_subject: en "Your books are here", de "Ihre Bücher sind da";
+        arrived_subject: en "Your books have arrived at the shop", de "Ihre Bücher sind im Laden eingetroffen";
         pay_subject:
-            en "Your books are here and payment is due",
-            de "Ihre Bücher sind da, die Zahlung ist jetzt fällig";
+            en "Your books have arrived at the shop and payment is due",
+            de "Ihre Bücher sind im Laden eingetroffen, die Zahlung ist jetzt fällig";
         arrived_text:
-            en "Good news: all the books in your order have arrived at the shop.",
-            de "gute Nachrichten: Alle Bücher Ihrer Bestellung sind bei uns eingetroffen.";
+            en "Good news: everything in your order has arrived at the shop.",
+            de "gute Nachrichten: Ihre Bestellung ist vollständig bei uns eingetroffen.";
 
         postponed_subject: en "New date for your order", de "Neuer Termin für Ihre Bestellung";
         postponed_text:

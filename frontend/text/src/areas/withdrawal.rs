@@ -16,11 +16,11 @@ texts! {
         copies_withdrawn(copies): en "{copies} no longer wanted", de "{copies} widerrufen";
         books: en "Books", de "Bücher";
         choose_a_book: en "Please choose at least one book.", de "Wählen Sie mindestens ein Buch.";
-        cancel_title: en "Cancel books", de "Bücher stornieren";
+        cancel_title: en "Cancel order or items", de "Bestellung oder Artikel stornieren";
         cancel_hint:
             en "Choose the books you no longer want. This can’t be undone.",
             de "Wählen Sie die Bücher, die Sie nicht mehr möchten. Das lässt sich nicht rückgängig machen.";
-        cancel_button: en "Cancel the selected books", de "Ausgewählte Bücher stornieren";
+        cancel_button: en "Cancel selected items", de "Ausgewählte Artikel stornieren";
         delivery_title: en "Your delivery charge will change", de "Die Versandkosten ändern sich";
         free_delivery_ends(price):
             en "Without these books, your order no longer qualifies for free delivery. Delivery will cost {price}.",
@@ -38,7 +38,7 @@ texts! {
         cancel_too_late:
             en "This order can no longer be cancelled online. Please see your order page for other options.",
             de "Diese Bestellung lässt sich online nicht mehr stornieren. Weitere Möglichkeiten finden Sie auf der Seite Ihrer Bestellung.";
-        title: en "Cancel or return an order", de "Bestellung stornieren oder zurückgeben";
+        title: en "Cancel or return an order", de "Stornieren oder zurückgeben";
         // The words that EU law prescribes (Directive 2011/83, art. 11a).
         eu_title: en "Withdraw from contract here", de "Vertrag widerrufen";
         eu_button: en "Confirm withdrawal", de "Widerruf bestätigen";
@@ -49,8 +49,8 @@ texts! {
             en "To return only some of the books, or to cancel books we haven’t packed yet, open your order:",
             de "Um einzelne Bücher zu widerrufen oder noch nicht gepackte zu stornieren, öffnen Sie Ihre Bestellung:";
         declaration_for_order:
-            en "I am cancelling my purchase of all the books in this order.",
-            de "Ich trete vom Kauf aller Bücher dieser Bestellung zurück.";
+            en "I’d like to cancel or return all the books in this order.",
+            de "Ich möchte alle Bücher dieser Bestellung stornieren oder zurückgeben.";
         eu_declaration_for_order:
             en "I withdraw from my purchase of all the books in this order.",
             de "Ich widerrufe meinen Kauf aller Bücher dieser Bestellung.";
@@ -58,14 +58,14 @@ texts! {
             en "If these details match an order that can be returned, we’ve recorded your request and will email you a confirmation. If it doesn’t arrive within a few minutes, please check the details and send the form again, or contact us.",
             de "Wenn diese Angaben zu einer Bestellung passen, die sich widerrufen lässt, haben wir Ihren Widerruf erfasst und bestätigen ihn per E-Mail. Falls die E-Mail nicht in wenigen Minuten ankommt, prüfen Sie bitte die Angaben und senden Sie das Formular erneut, oder wenden Sie sich an uns.";
         declaration_for_books:
-            en "I am cancelling my purchase of the selected books.",
-            de "Ich trete vom Kauf der ausgewählten Bücher zurück.";
+            en "I’d like to cancel or return the selected books.",
+            de "Ich möchte die ausgewählten Bücher stornieren oder zurückgeben.";
         eu_declaration_for_books:
             en "I withdraw from my purchase of the selected books.",
             de "Ich widerrufe meinen Kauf der ausgewählten Bücher.";
         receipt_to(name, email):
-            en "Customer: {name}. We’ll send a confirmation to {email}.",
-            de "Bestellt von: {name}. Die Eingangsbestätigung geht an {email}.";
+            en "Ordered by {name}. We’ll send a confirmation to {email}.",
+            de "Bestellt von {name}. Die Eingangsbestätigung geht an {email}.";
         receipt(order):
             en "It covers all the books in order {order}. Please save or print this page. If you already have the books, please return them within 14 days.",
             de "Er gilt für alle Bücher der Bestellung {order}. Bitte speichern oder drucken Sie diese Seite. Wenn Sie die Bücher schon haben, geben Sie sie bitte innerhalb von 14 Tagen zurück.";

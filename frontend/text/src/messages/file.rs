@@ -217,8 +217,8 @@ wording! {
             en "Titles whose availability has changed since the last list: {n}.",
             de "Titel, deren Lieferbarkeit sich seit der letzten Liste geändert hat: {n}.";
         Corrected(n):
-            en "Books that keep the title, author, topic or on-sale date entered by your staff: {n}.",
-            de "Bücher, die Titel, Autor, Thema oder Erstverkaufstag so behalten, wie Ihr Team sie erfasst hat: {n}.";
+            en "Books that keep the title, author, category or on-sale date entered by your staff: {n}.",
+            de "Bücher, die Titel, Autor, Kategorie oder Erstverkaufstag so behalten, wie Ihr Team sie erfasst hat: {n}.";
         Recalled:
             en "This file has the same columns as an earlier file from this supplier, so your previous answers were used.",
             de "Diese Datei hat dieselben Spalten wie eine frühere Datei dieses Lieferanten. Ihre letzten Antworten wurden deshalb übernommen.";

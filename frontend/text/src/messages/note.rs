@@ -54,13 +54,13 @@ wording! {
             en "{counted} counted, {ordered} ordered by customers: {missing} short.",
             de "{counted} gezählt, {ordered} bestellt. Fehlmenge für Bestellungen: {missing}.";
         CartAdded(epoch, name):
-            en "The server {name} was added for carts and lists.",
+            en "The server {name} was added for baskets and lists.",
             de "Der Server {name} wurde für Warenkörbe und Listen hinzugefügt.";
         CartGivenUp(epoch, name):
             en "The server {name} was removed without its data.",
             de "Der Server {name} wurde ohne Datenübergabe entfernt.";
         CartLeaving(epoch, name):
-            en "The server {name} is handing its carts and lists over to the other servers.",
+            en "The server {name} is handing its baskets and lists over to the other servers.",
             de "Der Server {name} gibt seine Warenkörbe und Listen an die anderen ab.";
         ImportBegan(name, n): en "{name} started. Books: {n}.", de "{name} begonnen. Bücher: {n}.";
         ImportUndone(name, n):

@@ -95,8 +95,8 @@ wording! {
             en "the price is in {theirs}, but your shop sells in {ours}. To use these figures without converting them, enter that currency under “More options”",
             de "ist in {theirs} angegeben, der Shop verkauft aber in {ours}. Um solche Beträge ohne Umrechnung zu übernehmen, tragen Sie die Währung unter „Weitere Optionen“ ein";
         Topic:
-            en "each level of the topic needs a name, as in fiction / crime",
-            de "Jede Ebene des Themas braucht einen Namen, etwa Belletristik / Krimi";
+            en "each level of the category needs a name, as in fiction / crime",
+            de "Jede Ebene der Kategorie braucht einen Namen, etwa Belletristik / Krimi";
         Currency:
             en "the currency must be three capital letters, such as EUR",
             de "Die Währung muss aus drei Großbuchstaben bestehen, etwa EUR";

@@ -173,7 +173,7 @@ async fn a_shelf_with_ordered_copies_is_counted_with_chromium() {
     clerk.scans(&[1, 1, 2, 1, 2]).await;
     browser.says("#tally", "5 items").await;
     clerk.presses("#finish").await;
-    browser.shows(".scan-lines .stock", &["1 missing · 3 expected, including 1 for orders"]).await;
+    browser.shows(".scan-lines .stock", &["1 missing · Should be 3, including 1 reserved"]).await;
     browser.shows("#unscanned .title", &["Title 3"]).await;
     browser.assert_usable("scan-count").await;
 

@@ -45,7 +45,7 @@ async fn an_order_is_found_by_part_of_a_name_and_handed_over_with_its_payment_wi
         browser.writes(part).await;
         browser.sends(Key::Enter).await;
         browser.shows(".order-customer > span", &[name]).await;
-        browser.shows("tbody .badge", &["On collection", "To collect"]).await;
+        browser.shows("tbody .badge", &["Pay on collection", "Ready to collect"]).await;
         browser.assert_usable("desk-lists-search").await;
         follow(&browser, ".order-number a").await;
         browser.walks_to("main [name=method]:checked").await;

@@ -11,7 +11,7 @@ use tests::trade::PlacedOrder;
 use tests::{Browser, Driver, Engine};
 use tests::{Cluster, ShiftedClock};
 
-const ARRIVED: &str = "all the books in your order have arrived at the shop";
+const ARRIVED: &str = "everything in your order has arrived at the shop";
 
 async fn receives_box(browser: &Browser<'_>, origin: &str, names: &[&str]) {
     scans(browser, &format!("{origin}/desk/scan?mode=receive"), &vec![BADGER; names.len()]).await;
@@ -34,7 +34,7 @@ async fn on_a_phone_a_mixed_order_waits_and_is_paid_online_with_chromium() {
     let (service, driver) = (&paying.service, Driver::new(Engine::Chromium));
     let (browser, origin) = (driver.browser().await, service.shop.url("frontend"));
     browser.resize(360, 800).await;
-    for (book, copies) in [(1, "1 in your cart"), (4, "2 in your cart")] {
+    for (book, copies) in [(1, "1 in your basket"), (4, "2 in your basket")] {
         browser.opens(&format!("{origin}/books/{book}")).await;
         browser.clicks(".buy .quiet").await;
         browser.says(".top .count", copies).await;

@@ -74,7 +74,7 @@ async fn a_customer_pays_and_gets_a_cancelled_copy_refunded() {
     assert_lacks_wording(&page.text, &[PAY_LINK, "checking"]);
     shop.service.mail(EMAIL, "we’ve received your payment").await;
 
-    customer.opens(&cancel).await.has_text(&["Your refund will go to the card", "Cancel the selected books"]);
+    customer.opens(&cancel).await.has_text(&["Your refund will go to the card", "Cancel selected items"]);
     shop.stripe.inject(Fault::RateLimit, Operation::CreateRefund, Times::UntilCleared);
     post(&customer, &cancel, &[("keep", "1:1")]).await;
     customer.opens(&order.link).await.has_text(&["We’re refunding €10.70 to the card", "a few days"]);
@@ -110,7 +110,7 @@ async fn a_lapsed_order_refills_the_cart_with_what_is_left() {
     customer.send(foreign.form(&[("cancel", "yes")])).await.has_status(403);
     for _ in 0..2 {
         let cart = customer.opens(post(&customer, &refill, &[]).await.header("location")).await;
-        cart.has_text(&["Kim : No longer available. Ulysses : Only 1 left.", "Total for 3 copies"]);
+        cart.has_text(&["Kim : No longer available. Ulysses : Only 1 left.", "Subtotal (3 items)"]);
     }
 }
 
@@ -126,7 +126,7 @@ async fn other_ways_to_pay_go_on_while_the_provider_refuses() {
     assert_page("online-customer-provider-down", &page.text);
 
     let response = post(&customer, &format!("{}/cart", order.link), &[("cancel", "yes")]).await;
-    customer.opens(response.header("location")).await.has_text(&["are back in your cart", "Total for 1 copy"]);
+    customer.opens(response.header("location")).await.has_text(&["are back in your basket", "Subtotal (1 item)"]);
     let checkout = customer.opens("/checkout").await;
     checkout.has_text(&["Pay online Not available at the moment."]);
     assert_has(&checkout.text, &["value=\"on-receipt\" checked"]);

@@ -234,7 +234,7 @@ async fn a_total_that_changes_after_the_order_is_evened_by_a_refund_or_by_staff(
     service.desk.wait_for_text(UNEVEN, &["Partly paid Test payment €3.30 due"]).await;
     let today =
         service.desk.wait_for_text("/desk/today", &["Online payments to settle (1) 1 needs your attention"]).await;
-    assert_lacks_wording(&plain_text(&today.text), &["Unpaid orders"]);
+    assert_lacks_wording(&plain_text(&today.text), &["Shipped or collected, unpaid"]);
 
     books(service, &order, "paid", "1", "transfer")
         .await
@@ -300,7 +300,7 @@ async fn a_shop_that_takes_only_online_payments_still_takes_orders_by_phone() {
     assert_lacks_wording(&plain_text(&refused.has_status(422).text), &["Pay online"]);
     let placed = service.submits("/desk/scan/phone", &form("on-receipt")).await;
     let number = placed.header("location").rsplit('=').next().expect("a number");
-    service.desk.wait_for_text(&format!("/desk/orders/{number}"), &["To pack On collection"]).await;
+    service.desk.wait_for_text(&format!("/desk/orders/{number}"), &["To pack Pay on collection"]).await;
     assert_eq!(shop.stripe.sessions().len(), 0);
 }
 

@@ -45,7 +45,7 @@ async fn nothing_is_bought_at_a_total_that_the_button_did_not_name() {
     let page = submit(&customer, &page, &typed).await;
     page.has_status(409)
         .has_text(&["Please check your order again The total is now €19.60. Nothing has been ordered yet."]);
-    page.has_status(409).has_text(&["Delivery to Austria €8.90 Total €19.60 Includes 10% VAT €1.78"]);
+    page.has_status(409).has_text(&["Delivery (Austria) €8.90 Total €19.60 Includes 10% VAT €1.78"]);
     for kept in ["value=\"Musterweg 1\"", "value=\"AT\" selected", "value=\"delivery\" checked", ">Ring twice<"] {
         assert!(page.text.contains(kept), "{kept}: {page}");
     }
@@ -132,8 +132,8 @@ async fn forms_of_the_second_release_get_the_checks_of_addresses() {
         order.document(&service, 0).await.has_status(200).has_text(&[on_invoice]);
     }
     for (field, error) in [
-        ("name=%E2%80%8B", "Full name: please fill this in."),
-        ("name=%E3%80%80", "Full name: please fill this in."),
+        ("name=%E2%80%8B", "Please fill in “Full name”."),
+        ("name=%E3%80%80", "Please fill in “Full name”."),
         ("email=ann..lee@example.org", "Enter an email address"),
         ("email=mailto:ann@example.org", "Enter an email address"),
     ] {

@@ -56,13 +56,13 @@ async fn staff_record_a_withdrawal_by_letter_and_undo_it() {
         service.submits(&letter, &[("date", today), ("keep", "1:1")]).await;
     }
     service.mail(EMAIL, "We’ve received your return request dated").await;
-    service.desk.wait_for_text("/desk/orders/pick", &["Copies: 1. Orders: 1."]).await;
+    service.desk.wait_for_text("/desk/orders/pick", &["1 book for 1 order"]).await;
     service.desk.wait_for_text(&format!("{}/slip", order.desk), &["1 Emma (2 no longer wanted)"]).await;
     let page = service.shows(&order.desk, "Leave them out").await.text;
     assert_eq!(page.matches("Return request dated").count(), 1, "{page}");
 
     service.submits(&format!("{letter}/undo"), &[("at_ms", &hidden(&page, "at_ms").expect("a time"))]).await;
-    service.desk.wait_for_text("/desk/orders/pick", &["Copies: 3. Orders: 1."]).await;
+    service.desk.wait_for_text("/desk/orders/pick", &["3 books for 1 order"]).await;
     assert_lacks_wording(&service.desk.opens(&order.link).await.text, &["your return request"]);
     service.counts("Return requests", 0).await;
 }

@@ -59,7 +59,7 @@ async fn a_library_collects_from_a_british_shop() {
         ("billing_postal_code", "sw1a1aa"),
         ("billing_country", "GB"),
     ];
-    let sums = "3 items £72.00 Collection from the shop Free Total £72.00 No tax (zero-rated) £0.00";
+    let sums = "3 items £72.00 Collection from the shop Free Total £72.00 No VAT (zero-rated) £0.00";
     let invoice = sell(&service, 3, &library, sums, "£72.00").await;
     assert_has(&invoice, &["Town Library", "2 Sample Road London SW1A 1AA", "GB000000000", "Pay to account 12345."]);
     assert_reports(&service, &["0,72.00,0.00,72.00,£,GB,"]).await;
@@ -88,7 +88,7 @@ async fn a_us_shop_delivers_to_two_states() {
             ("region", state),
             ("postal_code", zip_code),
         ];
-        let sums = format!("1 item $24.00 Delivery to United States $5.00 Sales tax {tax} Total {total}");
+        let sums = format!("1 item $24.00 Delivery (United States) $5.00 Sales tax {tax} Total {total}");
         let invoice = sell(&service, 1, &address, &sums, total).await;
         assert_has(&invoice, &[&format!("1 Sample Road {city} {state} {zip_code}"), "$29.00"]);
     }

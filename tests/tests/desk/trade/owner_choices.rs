@@ -19,7 +19,7 @@ async fn an_archived_book_counts_in_no_total_and_the_notice_reaches_the_checkout
             .has_status(200);
     }
     service.submits("/desk/books/archive", &[("what", "archive"), ("book-2", "yes")]).await;
-    customer.wait_for_text("/cart", &["Total for 1 copy €10.00"]).await;
+    customer.wait_for_text("/cart", &["Subtotal (1 item) €10.00"]).await;
     let page = customer.opens("/checkout").await;
     page.has_text(&["Total €10.00", "€3.90"]);
     assert!(page.text.contains("Closed until &lt;5&gt; May."));

@@ -82,13 +82,13 @@ async fn an_order_in_advance_is_packed_only_when_it_is_paid() {
     let order = place(&service, EMAIL, Some("in-advance")).await;
     let number = order.short_number();
     let (first_mail, _) = mail(&service, EMAIL, "Order received").await;
-    let reference = format!("Amount due: €14.60\nReference: {number}\nTo reach us by: ");
+    let reference = format!("Amount due: €14.60\nReference: {number}\nPayment due by: ");
     assert_has(
         &first_mail,
         &[&reference, "Bank details: Pay to account 12345.", "\n\nPrices\n------\nThey include VAT."],
     );
     let page = plain_text(&service.shows(&order.link, "Awaiting payment").await.text);
-    assert_has(&page, &[&format!("Amount due €14.60 Reference {number} To reach us by"), "12345", EMAIL]);
+    assert_has(&page, &[&format!("Amount due €14.60 Reference {number} Payment due by"), "12345", EMAIL]);
 
     service.counts("Awaiting payment", 1).await;
     service.counts("To pack", 0).await;
@@ -134,7 +134,7 @@ async fn an_unpaid_order_lapses_and_a_late_payment_is_to_be_refunded() {
     transfer(&service, &paid, "0", "14.60").await.has_status(303);
     let unpaid = place_again(&service, &model, lapse_ms).await;
 
-    let (text, _) = mail(&service, EMAIL, "Order cancelled (not paid in time)").await;
+    let (text, _) = mail(&service, EMAIL, "Order cancelled, as it was not paid in time").await;
     assert_has(&text, &["We didn’t receive your payment in time, so we’ve cancelled your order."]);
     service.shows(&unpaid.link, "because we didn’t receive your payment in time").await;
     service.shows("/desk/books/1", "<dd>18</dd>").await;
@@ -219,7 +219,7 @@ async fn the_customer_of_an_unpaid_order_gets_its_credit_note_and_the_reduced_am
     order.advance(&service, "packed").await;
     order.advance(&service, "shipped").await;
     let (text, attachments) = mail(&service, EMAIL, "Order sent").await;
-    assert_has(&text, &["Attached: Invoice ", "Amount due: €25.30", "To reach us by: ", "Pay to account 12345."]);
+    assert_has(&text, &["Attached: Invoice ", "Amount due: €25.30", "Payment due by: ", "Pay to account 12345."]);
     assert_eq!(attachments, 1);
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
     service.submits(&format!("{}/record", order.desk), &returned).await;

@@ -42,7 +42,7 @@ async fn settings_that_can_not_be_meant_are_refused_with_their_cause() {
     }
     service.shows("/desk/today", "You haven’t set a time zone").await;
     service.submits("/desk/settings", &[("time_zone", "Europe/Berlin")]).await;
-    service.shows("/desk/reports", "Time zone: Europe/Berlin").await;
+    service.shows("/desk/reports", "Berlin time").await;
     assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &["haven’t set a time zone"]);
 }
 

@@ -53,7 +53,7 @@ async fn the_picking_list_says_which_copies_were_put_aside() {
     let service = Service::start_with_stock(small_shop(), STOCK).await;
     let marked = orders_for(&service, "elif", &[LEDGER, LEDGER, BADGER], &[]).await;
     orders_for(&service, "tom", &[COMMA, BADGER], &[]).await;
-    service.desk.wait_for_text("/desk/today", &["To put aside (2)"]).await;
+    service.desk.wait_for_text("/desk/today", &["Books to put aside (2)"]).await;
     service.shows("/desk/orders?tab=waiting", PUT_ASIDE).await;
     service.desk.opens(PUT_ASIDE).await.has_text(&["2 × The Lighthouse Ledger · Shelf A1", "1 × The Quiet Comma"]);
 
@@ -67,7 +67,11 @@ async fn the_picking_list_says_which_copies_were_put_aside() {
     receives(&service, &[BADGER, BADGER]).await;
     service.desk.opens(PUT_ASIDE).await.has_text(&["There is nothing to put aside."]);
     let picks = service.desk.opens("/desk/orders/pick").await;
-    picks.has_text(&["A1 1 The Quiet Comma", "Put aside 2 Badger Learns to Read", "Put aside 2 The Lighthouse Ledger"]);
+    picks.has_text(&[
+        "A1 1 The Quiet Comma",
+        "Already put aside 2 Badger Learns to Read",
+        "Already put aside 2 The Lighthouse Ledger",
+    ]);
     service.desk.opens(&marked).await.has_text(&["All the books for this order have been put aside."]);
     cancels(&service, &marked).await;
     service.desk.wait_for_text("/desk/today", &["To put back on the shelf (1)"]).await;

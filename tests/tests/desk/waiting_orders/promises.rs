@@ -68,7 +68,7 @@ async fn books_from_the_shelf_do_not_wait_for_a_preorder() {
         .0
         .opens(&first.link)
         .await
-        .has_text(&["To reach us by", "Order A2 contains 1 × Badger Learns to Read, for €17.90."]);
+        .has_text(&["Payment due by", "Order A2 contains 1 × Badger Learns to Read, for €17.90."]);
     let mail = service.mail(EMAIL, "We’ve put the books that are coming later in this separate order").await;
     let later = PlacedOrder::from_link(&service, &service.link(&mail)).await.json;
     assert_eq!((later["total_cents"].as_u64(), later["pay_by_ms"].is_u64()), (Some(1790), false));
@@ -143,7 +143,7 @@ async fn a_replacement_keeps_the_delivery_that_was_no_longer_free() {
     let settings = [SUPPLIERS, ("delivery", "DE 3.90; 0.00 from 30.00")];
     let service = Service::start_with_settings(small_shop(), ORDERABLE_STOCK, &settings).await;
     let order = orders_for(&service, "elif", &[LEDGER, BADGER], &BY_POST).await;
-    let link = service.link(&service.mail("elif@example.org", "Special order").await);
+    let link = service.link(&service.mail("elif@example.org", "Being ordered in").await);
     service.posts_as_guest(303, &format!("{link}/cancel"), &[("keep", "1:0"), ("total", "1790")]).await;
     receives(&service, &[BADGER]).await;
     service.submits(&format!("{order}/replace"), &[("4", "1")]).await;

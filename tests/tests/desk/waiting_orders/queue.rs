@@ -150,7 +150,7 @@ async fn a_copy_that_comes_in_at_a_catalog_is_kept_for_the_waiting_order() {
     let newcomer = service.shop.customer();
     assert!(newcomer.buys(4, 2).await.is_err());
     newcomer.buys(4, 1).await.expect("one copy is spare");
-    service.mail("elif@example.org", "all the books in your order have arrived at the shop").await;
+    service.mail("elif@example.org", "everything in your order has arrived at the shop").await;
 }
 
 #[tokio::test]

@@ -89,7 +89,7 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
     let delivery = [("what", "difference"), ("value", "2")];
     let received = sends_from(desk, "/desk/books/1", "/desk/books/1", &delivery).await;
     let page = desk.wait_for_page(received.has_status(303).header("location"), "it’s back on sale").await;
-    assert_has(&page.text, &["<dt>For sale</dt><dd>20</dd>"]);
+    assert_has(&page.text, &["<dt>In stock</dt><dd>20</dd>"]);
     for (path, words) in places {
         customer.wait_for_page(path, words).await;
     }
@@ -179,7 +179,7 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
     let scanned = |isbn, next| [("isbn", isbn), ("title", "Kim"), ("price", "9"), ("units", "4"), ("next", next)];
     let next = "/desk/scan?mode=receive";
     assert_eq!(submit(&desk, "/desk/books/new", &scanned("9780140449136", next)).await, next);
-    desk.wait_for_page("/desk/books/407", "<dt>For sale</dt><dd>0</dd>").await;
+    desk.wait_for_page("/desk/books/407", "<dt>In stock</dt><dd>0</dd>").await;
     let elsewhere = submit(&desk, "/desk/books/new", &scanned("9780141439518", "/cart")).await;
     assert_eq!(elsewhere, "/desk/books/408?done=saved");
 }

@@ -49,7 +49,7 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
     spared.advance(&service, "packed").await;
 
     restart_later(&mut service, 8 * 24 + 1).await;
-    let mail = service.mail(EMAIL, &left.subject("Order cancelled (not collected)")).await;
+    let mail = service.mail(EMAIL, &left.subject("Order cancelled, as it was not collected")).await;
     assert_has(&mail.text, &["Attached: Credit note "]);
     service.shows(&left.link, "because it wasn’t collected in time").await;
     let restocked = async || match service.shop.customer().looks_up(1).await {

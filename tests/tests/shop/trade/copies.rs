@@ -113,13 +113,13 @@ async fn a_customer_cancels_some_copies_and_staff_pack_the_rest() {
         service.posts_as_guest(303, &cancel, &[("keep", "1:2")]).await;
     }
     service.desk.wait_for_text(&order.link, &["Emma (1 cancelled)"]).await;
-    service.desk.wait_for_text("/desk/books/1", &["For sale 18 Ordered, not packed 2"]).await;
+    service.desk.wait_for_text("/desk/books/1", &["In stock 18 Reserved for customers 2"]).await;
     let mail = service.mail(EMAIL, "Subject: Order changed").await;
     assert_has(&mail.text, &["32.10"]);
     let changed = PlacedOrder::from_link(&service, &order.link).await.json;
     let line = json!({"item": 1, "title": "Emma", "quantity": 2, "price_cents": 1070, "cancelled_quantity": 1});
     assert_eq!((&changed["lines"][0], &changed["total_cents"]), (&line, &json!(3210)));
-    service.desk.wait_for_text("/desk/orders/pick", &["Copies: 3. Orders: 1."]).await;
+    service.desk.wait_for_text("/desk/orders/pick", &["3 books for 1 order"]).await;
     service.desk.wait_for_text(&format!("{}/slip", order.desk), &["2 Emma (1 cancelled)"]).await;
     let table = service.shows("/desk/orders.csv", ",cancelled,").await.text;
     let cells = |row: &str| {

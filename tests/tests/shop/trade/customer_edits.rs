@@ -50,7 +50,7 @@ async fn staff_correct_a_customer_until_the_order_is_shipped() {
         [&contact[..], &[("street", "Ring 2"), ("postal_code", "A-1010"), ("city", "Wien"), ("country", "AT")]]
             .concat();
     let wrong = correct(&service, 422, &order, "0", &[&vienna[..], &[("postal_code", "10115")]].concat()).await;
-    assert_has(&wrong.text, &["For this country, it should look like 1010."]);
+    assert_has(&wrong.text, &["Please check “Postal code”. It should look like 1010."]);
     correct(&service, 303, &order, "0", &vienna).await;
     // The same form again changes nothing, and an outdated one is refused.
     correct(&service, 303, &order, "0", &vienna).await;

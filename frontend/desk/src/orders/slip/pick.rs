@@ -95,11 +95,12 @@ pub(crate) async fn show(
     let books = picks(&shop, texts, &to_pack).await;
     let withdrawn = part.orders.iter().filter(|listed| ToDo::Withdrawal.applies_to(&listed.order));
     let later_orders = part.total.saturating_sub(part.skipped + part.orders.len() as u64);
+    let copies: u64 = books.iter().map(|book| u64::from(book.copies)).sum();
     let page = PickPage {
         frame: frame(&request, texts.desk_bulk().picking_list()),
         desk: DeskFrame::new(&shop, &session, Section::Orders),
         back,
-        summary: texts.desk_bulk().pick_summary(books.iter().map(|book| book.copies).sum::<u32>(), to_pack.len()),
+        summary: texts.desk_bulk().pick_summary(copies, texts.desk_lists().orders().format(to_pack.len() as u64)),
         books,
         moment: texts.moment(clock::now_ms(), shop.settings.current().zone()).shown,
         withdrawn: withdrawn.map(|listed| listed.order.number).collect(),

@@ -412,7 +412,7 @@ mod tests {
         let chosen = Chosen::read(ListingPage::Find, "q=war&topic=war&cursor=abc").expect("readable");
         let facets = facets(ENGLISH, &chosen, &counted(), "€");
         let names: Vec<_> = facets.iter().map(|facet| (facet.name, facet.choices.len())).collect();
-        assert_eq!(names, [("Availability", 2), ("Topic", 2), ("Price", 2)], "one language is no choice");
+        assert_eq!(names, [("Availability", 2), ("Category", 2), ("Price", 2)], "one language is no choice");
         let topic = |place: usize| (&facets[1].choices[place].href, facets[1].choices[place].chosen);
         assert_eq!(topic(0), (&"/find?q=war&topic=novels%20%26%20tales".to_owned(), false));
         assert_eq!(topic(1), (&"/find?q=war".to_owned(), true));
