@@ -77,7 +77,7 @@ impl LegalPage {
             desk: DeskFrame::new(shop, session, Section::Settings),
             name: setting.name(),
             baseline: draft.baseline.clone(),
-            field: Field { name: "text".into(), label: title.into(), ..field },
+            field: Field { name: "text".into(), label: title, ..field },
             is_published: shop.settings.current().pages().any(|page| page == setting),
             notice: None,
         }
