@@ -61,10 +61,14 @@ pub(crate) async fn write_recovery_file(shop: &Shop, path: &Path) -> Result<(), 
         )));
     }
     say("env.cfg has its public key now, as `backup_recipient`. The daily backups are encrypted for it too.");
-    say(if roster.spans_machines() {
-        "Next: `bookend reload`, which starts the copying on all machines."
+    if roster.spans_machines() {
+        say(format_args!(
+            "Next: `bookend reload`, which starts the copying on all machines.\nWithout SSH, add this line to env.cfg on each other \
+             machine, and run `bookend reload --here` on all of them:\nbackup_recipient={}",
+            keys.public
+        ));
     } else {
-        "The copying starts within seconds: see `bookend status`."
-    });
+        say("The copying starts within seconds: see `bookend status`.");
+    }
     Ok(())
 }

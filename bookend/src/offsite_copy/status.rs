@@ -12,18 +12,24 @@ const NO_COPY: &str = "The shop has no off-site copy: if this server's disk is l
     the desk, under Settings, Backups.";
 const NO_KEY: &str = "Nothing is sent to the bucket in env.cfg yet, because the shop has no key to encrypt it. Run: bookend \
     recovery-file recovery.txt";
+/// A second key would make the saved recovery file useless whenever this machine sends.
+const NO_KEY_HERE: &str = "This machine can't send to the bucket, because its env.cfg has no `backup_recipient`. If another machine \
+    has that line, copy it here and run `bookend reload --here`. Only if none has it, run: bookend recovery-file recovery.txt";
 
 impl Shop {
     /// Says how current the off-site copy is, or that a public shop has none.
     pub(crate) async fn describe_offsite_copy(&self, roster: &Roster) {
-        let frontends =
-            roster.in_tier(Tier::Frontend).filter(|member| !self.only_here || self.is_on_this_machine(member));
+        let frontends: Vec<_> = roster
+            .in_tier(Tier::Frontend)
+            .filter(|member| !self.only_here || self.is_on_this_machine(member))
+            .collect();
+        let states = join_all(frontends.iter().map(|frontend| self.state(frontend))).await;
         let states: Vec<_> =
-            join_all(frontends.map(|frontend| self.state(frontend))).await.into_iter().flatten().collect();
+            frontends.iter().zip(states).filter_map(|(frontend, state)| Some((&frontend.name, state?))).collect();
         if states.is_empty() || self.paths.rehearsal().exists() {
             return;
         }
-        let details: Vec<_> = states.iter().filter_map(|state| state.detail.get("offsite")).collect();
+        let details: Vec<_> = states.iter().filter_map(|(_, state)| state.detail.get("offsite")).collect();
         let newest = details
             .iter()
             .filter_map(|detail| OffsiteDetail::deserialize(*detail).ok())
@@ -40,9 +46,19 @@ impl Shop {
             }
             // A frontend can't read the settings.
             None if !details.is_empty() => (),
-            None if backups.bucket.is_some() && backups.recipients.is_empty() => warn(NO_KEY),
+            None if backups.bucket.is_some() && backups.recipients.is_empty() => {
+                warn(if roster.spans_machines() { NO_KEY_HERE } else { NO_KEY });
+            }
             None if self.public_url(roster).is_some() && backups.command.is_none() => warn(NO_COPY),
             None => (),
+        }
+        // Without SSH, each machine has an `env.cfg` of its own.
+        let unprepared = states.iter().filter(|(_, state)| newest.is_some() && state.detail.get("offsite").is_none());
+        for (name, _) in unprepared {
+            warn(format_args!(
+                "Warning: {name} can't take over the off-site copy. Copy the `backup_` lines of the sending machine's env.cfg \
+                 to its machine, and run `bookend reload --here` there."
+            ));
         }
         if let Some(cause) = newest.and_then(|detail| detail.cause) {
             warn(format_args!("Warning: the latest changes are not copied, because {}.", cause.summary()));
