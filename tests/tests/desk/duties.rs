@@ -4,7 +4,7 @@ use crate::small_shop;
 use tests::desk::{sends_file, sends_from, with_file};
 use tests::service::Service;
 use tests::trade::{EMAIL, PlacedOrder, address};
-use tests::{assert_lacks_wording, hidden};
+use tests::{assert_has, assert_lacks_wording, hidden};
 
 const STOCK: &str = "id,title,topic,price,units,publisher,manufacturer_contact\n1,Emma,novels,125,20,Holt & Co.,\n2,Kim,novels,9,20,Holt & Co.,Kim Press\n";
 
@@ -54,12 +54,16 @@ async fn only_shops_in_the_eu_use_its_words_for_a_withdrawal() {
     service.submits("/desk/settings", &[("withdrawal", "You have 14 days.")]).await;
     let visitor = service.shop.customer();
     let prescribed = ["Withdraw from contract here", "I withdraw from", "Confirm withdrawal", "Right of withdrawal"];
-    let everyday = ["Cancel or return an order", "I’d like to cancel", "Send return request", "Returns policy"];
-    assert_lacks_wording(&visitor.opens("/withdraw").await.has_text(&prescribed).text, &everyday);
+    let everyday = ["Cancel or return an order", "I’d like to cancel", "Send request", "Returns policy"];
+    let page = visitor.opens("/withdraw").await.text;
+    assert_has(&page, &prescribed);
+    assert_lacks_wording(&page, &everyday);
     visitor.opens("/checkout?book=1&quantity=1").await.has_text(&["right of withdrawal"]);
 
     service.submits("/desk/settings", &[("country", "GB"), ("vat", "GB 0")]).await;
-    assert_lacks_wording(&visitor.opens("/withdraw").await.has_text(&everyday).text, &prescribed);
+    let page = visitor.opens("/withdraw").await.text;
+    assert_has(&page, &everyday);
+    assert_lacks_wording(&page, &prescribed);
     visitor.opens("/checkout?book=1&quantity=1").await.has_text(&["returns policy"]);
 }
 

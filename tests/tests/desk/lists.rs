@@ -136,7 +136,7 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
         hidden(&page.text, "list").expect("a list")
     };
     service.posts("/desk/scan", &[("mode", "hand-over"), ("list", &scan("hand-over").await), ("do", "book")]).await;
-    let counter = service.shows("/desk/orders?handover=counter", "Collected").await;
+    let counter = service.shows("/desk/orders?handover=counter", "Sold").await;
     counter.has_text(&["Walk-in customer Emma Counter At the till Sold €10.00"]);
     let list = scan("phone").await;
     let caller = [("name", "Felix Fiction"), ("email", ""), ("phone", "030 1234"), ("handover", "collection")];

@@ -30,7 +30,7 @@ texts! {
             en "The order has changed in the meantime, so nothing was recorded. Please check it again.",
             de "Die Bestellung hat sich inzwischen geändert, deshalb wurde nichts gespeichert. Bitte prüfen Sie sie erneut.";
         return_of(title): en "Return: {title}", de "Rückgabe: {title}";
-        book_returned(title): en "Book returned: {title}", de "Buch zurückgegeben: {title}";
+        book_returned(title): en "Mark as returned: {title}", de "Als zurückgegeben markieren: {title}";
         shelf: en "Back on the shelf", de "Zurück ins Regal";
         damaged: en "Damaged", de "Beschädigt";
         kept: en "Kept by the customer", de "Bleibt beim Kunden";

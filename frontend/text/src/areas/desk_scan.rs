@@ -320,8 +320,8 @@ texts! {
             en "Add the books the customer wants, including any you’ll need to order in.",
             de "Nehmen Sie die gewünschten Bücher auf, auch solche, die Sie bestellen müssen.";
         phone_next:
-            en "Any delivery charge or sales tax is added in the next step.",
-            de "Etwaige Versandkosten und nicht im Preis enthaltene Steuern kommen im nächsten Schritt hinzu.";
+            en "You’ll see the final total, including any delivery charge, in the next step.",
+            de "Den Endbetrag einschließlich etwaiger Versandkosten sehen Sie im nächsten Schritt.";
         enter_customer: en "Enter customer details", de "Kundendaten eingeben";
         customer: en "Customer", de "Kundendaten";
         email_hint:

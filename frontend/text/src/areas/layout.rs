@@ -30,7 +30,6 @@ texts! {
         account: en "Account", de "Konto";
         about: en "About us", de "Über uns";
         home: en "Home", de "Startseite";
-        api_link: en "For developers", de "Für Entwickler";
         language_menu: en "Language", de "Sprache";
         breadcrumbs: en "You are here", de "Sie sind hier";
         pagination: en "Pages", de "Seiten";

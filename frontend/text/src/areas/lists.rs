@@ -13,8 +13,8 @@ texts! {
             en "can be added to any list you have the link for.",
             de "können Sie auf jede Liste setzen, zu der Sie den Link haben.";
         intro:
-            en "Keep track of books you’d like to own, read or be given. Share a list by sending its link. Anyone with the link can change it, even offline.",
-            de "Für Wünsche, Lesepläne und Geschenke. Um eine Liste zu teilen, verschicken Sie einfach den Link. Wer ihn hat, kann die Liste ändern, auch offline.";
+            en "Keep track of books you’d like to own, read or be given. Share a list by sending its link. Anyone with the link can edit the list.",
+            de "Für Wünsche, Lesepläne und Geschenke. Um eine Liste zu teilen, verschicken Sie einfach den Link. Wer ihn hat, kann die Liste bearbeiten.";
         on_this_device: en "On this device", de "Auf diesem Gerät";
         no_lists: en "No lists yet.", de "Noch keine Listen.";
         no_script:

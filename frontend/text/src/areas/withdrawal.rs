@@ -69,7 +69,7 @@ texts! {
         receipt(order):
             en "It covers all the books in order {order}. Please save or print this page. If you already have the books, please return them within 14 days.",
             de "Er gilt für alle Bücher der Bestellung {order}. Bitte speichern oder drucken Sie diese Seite. Wenn Sie die Bücher schon haben, geben Sie sie bitte innerhalb von 14 Tagen zurück.";
-        button: en "Send return request", de "Rückgabe anmelden";
+        button: en "Send request", de "Anfrage senden";
         impossible:
             en "This order can’t be returned online. Please contact us if you’d like to return it.",
             de "Diese Bestellung lässt sich online nicht widerrufen. Bitte wenden Sie sich bei Fragen an uns.";
