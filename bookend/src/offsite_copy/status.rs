@@ -25,7 +25,7 @@ impl Shop {
             .collect();
         let states = join_all(frontends.iter().map(|frontend| self.state(frontend))).await;
         let states: Vec<_> =
-            frontends.iter().zip(states).filter_map(|(frontend, state)| Some((&frontend.name, state?))).collect();
+            frontends.iter().zip(states).filter_map(|(frontend, state)| Some((&frontend.name, state.ok()?))).collect();
         if states.is_empty() || self.paths.rehearsal().exists() {
             return;
         }
