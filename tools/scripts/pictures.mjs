@@ -146,7 +146,6 @@ try {
   await takePicture(page, 'import.png');
   await pressed(page, '#confirm .primary');
   await orderMissingBook('Middlemarch', 'Ada Brandt');
-  await orderMissingBook('Wuthering Heights', 'Paul Moreau');
   await page.goto(`${shop}/desk/to-order`);
   await takePicture(page, 'purchasing.png');
   await page.goto(`${shop}/desk/scan`);
