@@ -350,3 +350,23 @@ async fn a_large_file_is_uploaded_in_parts_and_a_wrong_clock_is_named_with_minio
         assert_eq!(client.test("").await.map_err(|failure| failure.cause), Err(Cause::Clock));
     }
 }
+
+#[tokio::test]
+async fn status_names_a_frontend_whose_env_cfg_lacks_the_key_with_minio() {
+    let minio = Minio::start().await.expect("it starts");
+    let shop = Cluster::builder().frontends(2).in_files().start().await;
+    add_to_env_cfg(&shop, &(minio.settings().lines().collect::<Vec<_>>().join("\n") + "\n"));
+    let without_key = shop.files().env_cfg().with_file_name("without-key.cfg");
+    fs::copy(shop.files().env_cfg(), &without_key).expect("copied");
+    succeeds(&shop, &["recovery-file", &beside(&shop, "recovery.txt")]).await;
+    let status_warns = async |expected: bool| {
+        let output = output_text(&shop.bookend(&["status"]).await);
+        let warns = output.contains("frontendB can't take over the off-site copy");
+        if output.contains("everything up to") && warns == expected { Ok(()) } else { Err(output) }
+    };
+    wait_until(Duration::from_secs(30), "both frontends have the key", async || status_warns(false).await).await;
+
+    shop.stop("frontendB").await;
+    shop.launch_in("frontendB", &[("ENV_CFG", &without_key)]);
+    wait_until(Duration::from_secs(30), "one frontend lacks the key", async || status_warns(true).await).await;
+}
