@@ -13,13 +13,13 @@ texts! {
         find: en "Search", de "Suchen";
         filters: en "Filter books", de "Bücher filtern";
         on_sale: en "Listed", de "Im Sortiment";
-        sold_out: en "Sold out", de "Ausverkauft";
+        sold_out: en "Out of stock", de "Nicht vorrätig";
         archived: en "Archived", de "Archiviert";
         no_books: en "No books found.", de "Kein Buch gefunden.";
         no_books_yet:
             en "You don’t have any books on sale. Import a spreadsheet, or add your first book.",
             de "Sie haben keine Bücher im Sortiment. Importieren Sie eine Tabelle oder legen Sie Ihr erstes Buch an.";
-        none_sold_out: en "No books are sold out.", de "Kein Buch ist ausverkauft.";
+        none_sold_out: en "No books are out of stock.", de "Alle Bücher sind vorrätig.";
         none_archived:
             en "There are no archived books. To archive books you no longer sell, tick them in the list.",
             de "Es gibt keine archivierten Bücher. Um Bücher zu archivieren, die Sie nicht mehr führen, wählen Sie sie in der Liste aus.";

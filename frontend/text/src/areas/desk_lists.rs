@@ -108,7 +108,7 @@ texts! {
         all_books(count): en "All {count} books", de "Alle {count} Bücher";
         shelf(shelf): en "Shelf {shelf}", de "Regal {shelf}";
         for_sale(copies): en "{copies} for sale", de "{copies} verkäuflich";
-        sold_out: en "Sold out", de "Ausverkauft";
+        sold_out: en "Out of stock", de "Nicht vorrätig";
         archived: en "Archived", de "Archiviert";
     }
 }
