@@ -82,6 +82,7 @@ impl Texts {
         let expectation =
             order.expectation(item).filter(|expectation| held < open || matches!(expectation, Expectation::OnSale(_)));
         let mut whereabouts = Whereabouts::new(self, expectation);
+        // "Available to order" would be wrong for a book that the customer has already ordered.
         if let Some(expectation) = expectation.filter(|expectation| !matches!(expectation, Expectation::OnSale(_))) {
             whereabouts.text = format!("{}. {}", self.waiting().special_order(), self.wait_date(expectation));
         }

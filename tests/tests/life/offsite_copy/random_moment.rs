@@ -44,6 +44,7 @@ async fn orders_older_than_a_minute_survive_with_minio_with_postgres() {
             paying.pay(&order).await;
             let invoice = invoice_part(&order.pack_and_read_invoice(&paying.service).await).to_owned();
             finished.push((Instant::now(), order, invoice));
+            // This spreads the orders over the intervals of the copy. It waits for nothing.
             tokio::time::sleep(Duration::from_secs(2)).await;
         }
     };
