@@ -18,13 +18,13 @@ pub enum BadContext {
     #[error("context: longer than {MAX_LENGTH} bytes, or more than {MAX_ACTORS} writers")]
     TooLong,
     /// It was written by a later version, or is not a context.
-    #[error("context: not one of this version")]
+    #[error("context: not valid for this version")]
     Version,
     /// It does not have the format of a context.
-    #[error("context: malformed; give back exactly what was read")]
+    #[error("context: malformed; send back exactly what was read")]
     Malformed,
     /// It was changed or truncated in transit.
-    #[error("context: its checksum is wrong; give back exactly what was read")]
+    #[error("context: its checksum is wrong; send back exactly what was read")]
     Checksum,
 }
 

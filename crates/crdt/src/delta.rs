@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 /// The error for a delta that begins after the edits known here. Edits in between are missing, so request the whole object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the delta begins at edit {} of {}, of whom {last_seen} are known here: ask for the whole object", .since.n, .since.actor)]
+#[error("the delta begins at edit {} of {}, but only {last_seen} of its edits are known here: ask for the whole object", .since.n, .since.actor)]
 pub struct Gap {
     /// An actor with missing edits, and the last edit that the delta requires.
     pub since: Dot,

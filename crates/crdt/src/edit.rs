@@ -12,7 +12,7 @@ pub enum EditError {
     #[error("count: a whole number from 1 to {MAX_COUNT}")]
     Count,
     /// A field can only be set on a visible item.
-    #[error("item: not there, so it has no fields")]
+    #[error("item: does not exist, so it has no fields")]
     NotThere,
     /// The stamp is out of range, or there is no later one.
     #[error("stamp: a whole number from 0 to {MAX}, and one later than those before")]

@@ -60,7 +60,7 @@ pub(crate) struct ElementSetJson {
 fn check_sorted(actors: impl Iterator<Item = Actor>, field: &str) -> Result<Vec<Actor>, NotValid> {
     let actors: Vec<Actor> = actors.collect();
     let ascending = actors.windows(2).all(|two| two[0] < two[1]);
-    if ascending { Ok(actors) } else { Err(wrong(field, "actors stand in order, each once")) }
+    if ascending { Ok(actors) } else { Err(wrong(field, "actors must be in order, with no duplicates")) }
 }
 
 fn index_of(actors: &[Actor], actor: Actor) -> usize {
@@ -68,7 +68,7 @@ fn index_of(actors: &[Actor], actor: Actor) -> usize {
 }
 
 fn actor_at(actors: &[Actor], index: usize, field: &str) -> Result<Actor, NotValid> {
-    actors.get(index).copied().ok_or_else(|| wrong(field, "no actor has that place"))
+    actors.get(index).copied().ok_or_else(|| wrong(field, "there is no actor at that index"))
 }
 
 fn items_json(items: BTreeMap<String, Item>, actors: &[Actor]) -> ItemsJson {
@@ -95,21 +95,21 @@ fn read_items(
             let actor = actor_at(actors, index, &field)?;
             let dot = Dot { actor, n };
             if n == 0 || since.contains(dot) || !vv.contains(dot) {
-                return Err(wrong(&field, "an entry's number is one that was seen, from 1"));
+                return Err(wrong(&field, "an entry's number must be at least 1 and already seen"));
             }
             if !(-MAX_COUNT..=MAX_COUNT).contains(&net) {
-                return Err(wrong(&field, "a count is a whole number from -1000000 to 1000000"));
+                return Err(wrong(&field, "a count must be a whole number from -1000000 to 1000000"));
             }
             if fields.values().any(|(stamp, _)| *stamp > MAX) {
-                return Err(wrong(&field, "a stamp is a whole number from 0 to 9007199254740991"));
+                return Err(wrong(&field, "a stamp must be a whole number from 0 to 9007199254740991"));
             }
             let fields = fields.into_iter().map(|(name, (stamp, value))| (name, Field { stamp, value })).collect();
             if item.insert(actor, Entry { n, net, fields }).is_some() {
-                return Err(wrong(&field, "an actor has one entry in an item"));
+                return Err(wrong(&field, "an actor can have only one entry per item"));
             }
         }
         if item.is_empty() {
-            return Err(wrong(&field, "an item has an entry"));
+            return Err(wrong(&field, "an item must have an entry"));
         }
         items.insert(id, item);
     }
@@ -118,7 +118,7 @@ fn read_items(
 
 fn version(numbers: impl Iterator<Item = (Actor, u64)>, field: &str) -> Result<VersionVector, NotValid> {
     let seen: BTreeMap<Actor, u64> = numbers.collect();
-    seen.try_into().map_err(|_| wrong(field, "a version is a whole number from 1 to 9007199254740991"))
+    seen.try_into().map_err(|_| wrong(field, "a version must be a whole number from 1 to 9007199254740991"))
 }
 
 impl From<CounterMap> for CounterMapJson {
@@ -155,7 +155,7 @@ impl TryFrom<DeltaJson> for Delta {
     fn try_from(json: DeltaJson) -> Result<Self, NotValid> {
         let actors = check_sorted(json.seen.iter().map(|(actor, _, _)| *actor), "seen")?;
         if json.seen.iter().any(|(_, since, upto)| since > upto) {
-            return Err(wrong("seen", "a delta begins before it ends"));
+            return Err(wrong("seen", "a delta must begin before it ends"));
         }
         let base = json.seen.iter().filter(|(_, since, _)| *since > 0).map(|(actor, since, _)| (*actor, *since));
         let since = version(base, "seen")?;
@@ -181,15 +181,15 @@ fn read_live(
         for (index, n) in dots {
             let actor = actor_at(actors, index, &field)?;
             if n == 0 || !since.contains(Dot { actor, n }) {
-                return Err(wrong(&field, "an older entry's number is one that was seen before the delta, from 1"));
+                return Err(wrong(&field, "an older entry's number must be at least 1 and seen before the delta"));
             }
             let newer = items.get(&id).is_some_and(|item| item.contains_key(&actor));
             if newer || live.insert(actor, n).is_some() {
-                return Err(wrong(&field, "an actor has one entry in an item"));
+                return Err(wrong(&field, "an actor can have only one entry per item"));
             }
         }
         if live.is_empty() {
-            return Err(wrong(&field, "an item has an entry"));
+            return Err(wrong(&field, "an item must have an entry"));
         }
         all.insert(id, live);
     }
@@ -216,7 +216,7 @@ impl TryFrom<ElementSetJson> for ElementSet {
             let field = format!("elements.{element}");
             let actor = actor_at(&actors, index, &field)?;
             if !(1..=MAX).contains(&stamp) {
-                return Err(wrong(&field, "a stamp is a whole number from 1 to 9007199254740991"));
+                return Err(wrong(&field, "a stamp must be a whole number from 1 to 9007199254740991"));
             }
             elements.insert(element, Word { stamp, actor, present });
         }

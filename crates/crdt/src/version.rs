@@ -87,7 +87,7 @@ impl VersionVector {
 
 /// An invalid number of an edit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a version is a whole number from 1 to 9007199254740991")]
+#[error("a version must be a whole number from 1 to 9007199254740991")]
 pub struct BadVersion;
 
 impl TryFrom<BTreeMap<Actor, u64>> for VersionVector {

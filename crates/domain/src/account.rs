@@ -96,7 +96,7 @@ impl TryFrom<String> for Password {
     fn try_from(text: String) -> Result<Self, NotValid> {
         match text.chars().count() {
             Self::MIN..=Self::MAX => Ok(Self(text)),
-            _ => Err(NotValid("a password has 8 to 200 characters")),
+            _ => Err(NotValid("a password must have 8 to 200 characters")),
         }
     }
 }
@@ -125,7 +125,7 @@ pub struct NewPassword {
     pub new: Password,
 }
 
-/// The visitor of the shop.
+/// The current visitor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Visitor {

@@ -71,7 +71,7 @@ impl FromStr for Zone {
     type Err = NotValid;
     fn from_str(name: &str) -> Result<Self, NotValid> {
         let zone = TimeZone::get(name).ok().filter(|zone| !zone.is_unknown());
-        zone.map(Self).ok_or(NotValid("a time zone has a name such as Europe/Berlin"))
+        zone.map(Self).ok_or(NotValid("a time zone must be a name such as Europe/Berlin"))
     }
 }
 

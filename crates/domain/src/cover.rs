@@ -84,7 +84,7 @@ fn side<'de, D: Deserializer<'de>>(from: D) -> Result<u16, D::Error> {
     match u16::deserialize(from)? {
         side @ 1..=Cover::MAX_SIDE => Ok(side),
         side => Err(de::Error::custom(format!(
-            "{side} pixels is not a valid width or height of a cover: 1 to {}",
+            "{side} pixels is not a valid width or height for a cover: it must be 1 to {}",
             Cover::MAX_SIDE
         ))),
     }

@@ -31,7 +31,7 @@ impl fmt::Display for CustomerId {
 impl FromStr for CustomerId {
     type Err = NotValid;
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        text.parse().map(Self).map_err(|_| NotValid("the id of a customer's data is a UUID"))
+        text.parse().map(Self).map_err(|_| NotValid("the id of a customer's data must be a UUID"))
     }
 }
 
@@ -220,7 +220,7 @@ impl<const MAX: usize> FromStr for PersonalText<MAX> {
         }
         let trimmed = text.trim_matches(is_blank);
         if trimmed.is_empty() {
-            return Err(NotValid("a text has at least one visible character"));
+            return Err(NotValid("the text must contain at least one visible character"));
         }
         Ok(Self(trimmed.replace("\r\n", "\n").replace(|letter: char| letter != '\n' && letter.is_control(), " ")))
     }
@@ -262,7 +262,7 @@ impl FromStr for Country {
     fn from_str(text: &str) -> Result<Self, NotValid> {
         let letters = <[u8; 2]>::try_from(text.as_bytes()).ok();
         let letters = letters.filter(|letters| letters.iter().all(u8::is_ascii_uppercase));
-        letters.map(Self).ok_or(NotValid("a country has two capital letters, such as DE"))
+        letters.map(Self).ok_or(NotValid("a country must be two capital letters, such as DE"))
     }
 }
 

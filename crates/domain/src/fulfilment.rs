@@ -61,7 +61,7 @@ impl std::str::FromStr for Fulfilment {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let found = Self::ALL.into_iter().find(|one| one.as_str() == text);
-        found.ok_or(crate::NotValid("an order is placed, packed, shipped or cancelled"))
+        found.ok_or(crate::NotValid("an order's state must be placed, packed, shipped or cancelled"))
     }
 }
 

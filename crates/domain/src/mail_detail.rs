@@ -54,7 +54,7 @@ impl TryFrom<String> for ReplyCode {
     type Error = NotValid;
     fn try_from(text: String) -> Result<Self, NotValid> {
         let is_code = text.len() <= Self::MAX && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'.' | b' '));
-        if is_code { Ok(Self(text)) } else { Err(NotValid("a reply code is like 550 5.1.1")) }
+        if is_code { Ok(Self(text)) } else { Err(NotValid("a reply code must look like 550 5.1.1")) }
     }
 }
 

@@ -43,7 +43,7 @@ pub enum Message {
     Import(#[from] ImportError),
     #[error(transparent)]
     Stock(#[from] StockRemark),
-    #[error("This can't be a cover: {0}.")]
+    #[error("This can't be used as a cover: {0}.")]
     Cover(CoverError),
     #[error("{0}: {1}")]
     At(Position, Box<Message>),

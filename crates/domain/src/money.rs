@@ -162,10 +162,10 @@ pub fn round_price(price: Money, currency: &str) -> Money {
 pub fn shop_currency(sign: &str) -> Result<String, String> {
     match currency_code(sign) {
         Some(code) if WITH_MORE_DECIMALS.contains(&code) => Err(format!(
-            "prices in {code} have more than two decimals, and this shop keeps two: choose another currency"
+            "prices in {code} have more than two decimals, but this shop supports only two: choose another currency"
         )),
         Some(code @ WITH_LARGE_PRICES) => Err(format!(
-            "prices in {code} can be higher than {}, the highest price of this shop: choose another currency",
+            "prices in {code} can be higher than {}, the highest price this shop supports: choose another currency",
             Money::MAX_CENTS / 100
         )),
         _ => Ok(sign.to_owned()),

@@ -24,7 +24,7 @@ pub struct Problem {
     /// The HTTP status.
     #[cfg_attr(feature = "openapi", schema(minimum = 400, maximum = 599))]
     pub status: u16,
-    /// A sentence for people.
+    /// A human-readable explanation.
     pub detail: String,
     /// The detail as a value, which the desk words in its reader's language. Only tiers send it to each other.
     #[serde(default, deserialize_with = "crate::message::if_known", skip_serializing_if = "Option::is_none")]

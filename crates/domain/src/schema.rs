@@ -44,14 +44,14 @@ pub fn text(description: &str) -> ObjectBuilder {
 
 /// The schema of a [`PersonalText`](crate::customer::PersonalText).
 pub fn personal_text<const MAX: usize>() -> Object {
-    let text = text("A text with at least one visible character.").min_length(Some(1)).max_length(Some(MAX));
+    let text = text("Text with at least one visible character.").min_length(Some(1)).max_length(Some(MAX));
     text.pattern(Some(r"[^\u0000-\u0020\u007f-\u00a0]")).build()
 }
 
-schema!(Country, text("A country by its two letters (ISO 3166-1).").pattern(Some("^[A-Z]{2}$")));
+schema!(Country, text("A two-letter country code (ISO 3166-1).").pattern(Some("^[A-Z]{2}$")));
 schema!(ItemId, whole(0, u32::MAX.into(), "A book's number in the catalog."));
 schema!(Quantity, whole(1, Quantity::MAX.into(), "A number of copies of a book."));
-schema!(OrderNumber, whole(0, crate::range::MAX, "The short number of an order for people. It rises with time."));
+schema!(OrderNumber, whole(0, crate::range::MAX, "The short, human-readable order number. It increases over time."));
 schema!(OrderId, text("The id of an order.").format(Some(SchemaFormat::Custom("uuid".into()))));
 schema!(
     Money,
@@ -63,7 +63,7 @@ schema!(
 );
 schema!(
     IdempotencyKey,
-    text("The identity of a request: a repetition has the same key.")
+    text("Identifies a request. Use the same key when you retry.")
         .min_length(Some(1))
         .max_length(Some(255))
         .pattern(Some(r#"^([!-~]+|"([ !#-\[\]-~]|\\["\\])*")$"#))
@@ -72,12 +72,12 @@ schema!(
 schema!(Isbn, text("An ISBN of 13 digits.").pattern(Some("^97[89][0-9]{10}$")));
 schema!(
     Published,
-    text("A year, a month of it or a day: 2024, 2024-05, 2024-05-17.")
+    text("A year, a year and month, or a full date: 2024, 2024-05, 2024-05-17.")
         .pattern(Some("^[1-9][0-9]{3}(-(0[1-9]|1[0-2])(-(0[1-9]|[12][0-9]|3[01]))?)?$"))
 );
 schema!(
     Email,
-    text("An e-mail address. Capitals and spaces around it make no difference.")
+    text("An email address. Case and surrounding spaces are ignored.")
         .max_length(Some(Email::MAX))
         .pattern(Some(r"^[ \t\r\n]*[^\u0000-\u0020\u007f-\u00a0@]+@[^\u0000-\u0020\u007f-\u00a0@]+[ \t\r\n]*$"))
 );

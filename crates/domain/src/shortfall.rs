@@ -16,7 +16,7 @@ pub struct Shortfall {
     /// The requested units.
     #[serde(rename = "wanted")]
     pub requested: Quantity,
-    /// The units in stock, as far as known at any replica; `null` if the shop does not have this book.
+    /// The units in stock, as far as any replica knows; `null` if the shop does not have this book.
     #[serde(deserialize_with = "range::count_if_any")]
     #[cfg_attr(feature = "openapi", schema(required = true))]
     pub left: Option<u64>,

@@ -44,11 +44,11 @@ struct StoredTracking {
 /// The field of a tracking that is not valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TrackingError {
-    #[error("A carrier has at most 40 characters, on one line.")]
+    #[error("A carrier's name can have at most 40 characters, on one line.")]
     Carrier,
-    #[error("A tracking number has at most 64 letters, digits and hyphens.")]
+    #[error("A tracking number can have at most 64 letters, digits and hyphens.")]
     Number,
-    #[error("A tracking link begins with https://, and has at most 500 characters and no spaces.")]
+    #[error("A tracking link must begin with https://, and have at most 500 characters and no spaces.")]
     Link,
 }
 

@@ -22,23 +22,23 @@ use domain::{Fulfilment, ItemId, Money, Problem, ProblemKind, Quantity};
 pub enum CorrectionError {
     #[error("This order has no invoice yet.")]
     NoInvoice,
-    #[error("This order is cancelled or returned, or its invoice is past its retention.")]
+    #[error("This order is cancelled or returned, or its invoice is past its retention period.")]
     Closed,
     #[error("The order has changed since it was read: read it again.")]
     Outdated,
     #[error("This order has no such line.")]
     NoSuchLine,
     #[error(
-        "At most {0} cents can be credited of this part. The amount is above 0, and whole in a currency without decimals."
+        "At most {0} cents can be credited for this part. The amount must be above 0, and a whole amount if the currency has no decimals."
     )]
     Amount(u64),
     #[error("A line can be cancelled only before the order is packed.")]
     Packed,
-    #[error("Copies of this line have yet to come, so none can be written off here.")]
+    #[error("Copies of this line have yet to arrive, so none can be written off here.")]
     Awaited,
-    #[error("The recipient has 1 to 12 lines with at most 1,500 characters.")]
+    #[error("The recipient must have 1 to 12 lines with at most 1,500 characters.")]
     Recipient,
-    #[error("A VAT number is one line of at most 20 characters, and this exemption may need one.")]
+    #[error("A VAT number must be one line of at most 20 characters, and this exemption may need one.")]
     VatNumber,
     #[error("The new invoice would be the same as the old one.")]
     Unchanged,

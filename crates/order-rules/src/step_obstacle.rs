@@ -25,7 +25,7 @@ pub enum Prohibition {
     Packed,
     #[error("This order is not packed yet. Pack it first.")]
     NotPacked,
-    #[error("This order waits for books, and can't be packed until all of them are here.")]
+    #[error("This order is waiting for books, and can't be packed until all of them are here.")]
     Waiting,
     #[error("This order is to be paid in advance, and can't be packed until its payment is recorded in full.")]
     Unpaid,
@@ -33,13 +33,13 @@ pub enum Prohibition {
     UnpaidOnline,
     #[error("The online payment of this order was refunded or disputed. Cancel the order, or record a new payment.")]
     PaidBack,
-    #[error("The customer has withdrawn from all books of this order. Cancel it.")]
+    #[error("The customer has withdrawn from the whole order. Cancel it.")]
     UnpaidAndWithdrawn,
     /// Packing would keep those copies in the order, and a cancellation would put missing ones on sale.
-    #[error("Copies of this order are just being cancelled. Try again in a moment.")]
+    #[error("Copies in this order are being cancelled. Try again in a moment.")]
     BeingReduced,
     /// Packing would issue an invoice without a recipient.
-    #[error("The address of this delivery was erased, so it can't be packed. Cancel it.")]
+    #[error("The address for this delivery was erased, so it can't be packed. Cancel it.")]
     AddressErased,
 }
 

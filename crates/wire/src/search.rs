@@ -75,7 +75,7 @@ impl<B> SearchResult<B> {
 pub struct Facets {
     /// By topic, parents included, most books first; at most 100.
     pub topics: Vec<Choice>,
-    /// By language, most books first; the empty text stands for unknown.
+    /// By language, most books first; an empty string means unknown.
     pub languages: Vec<Choice>,
     /// By price, lowest first.
     pub prices: Vec<PriceBand>,
@@ -89,12 +89,12 @@ pub struct Facets {
     /// The number of used books.
     #[serde(default)]
     pub used: u64,
-    /// The number of the other books.
+    /// The number of books that are not used copies.
     #[serde(default)]
     pub not_used: u64,
 }
 
-/// A choice of a filter.
+/// One option of a filter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Choice {
@@ -110,7 +110,7 @@ pub struct Choice {
 pub struct PriceBand {
     /// The lowest price, in cents.
     pub min_cents: u32,
-    /// The highest price, in cents; `null` for any above.
+    /// The highest price, in cents; `null` if there is no upper limit.
     pub max_cents: Option<u32>,
     /// The number of matching books.
     pub books: u64,

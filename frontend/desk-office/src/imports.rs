@@ -164,7 +164,7 @@ pub(super) async fn send(
     let mut options = new_form(&shop, &session);
     Ok(match upload::receive(&shop, &session, &request, form, &mut options).await {
         Ok((catalog, id)) => {
-            tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file was sent at the desk");
+            tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file was uploaded at the desk");
             see_other(&href(&catalog, id))
         }
         Err(problem) => page(&shop, &request, &session, options, Some(problem)).await,
@@ -212,7 +212,7 @@ pub(super) async fn cancel(
 ) -> Result<HttpResponse, PageRefusal> {
     let (catalog, id) = parse_place(&request, &place)?;
     shop.imports.cancel(catalog, id).await.map_err(|problem| back(&request, problem))?;
-    tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "an import is cancelled at the desk");
+    tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "an import was cancelled at the desk");
     Ok(see_other(&href(catalog, id)))
 }
 
@@ -262,7 +262,7 @@ pub(super) async fn import_again(
     if let Err(problem) = shop.imports.import_again(catalog, id, &options).await {
         return Ok(import_page(&shop, &request, &session, (catalog, id), Some(problem)).await);
     }
-    tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file is imported with other options");
+    tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file is being imported with different options");
     Ok(see_other(&href(catalog, id)))
 }
 

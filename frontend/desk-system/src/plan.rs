@@ -133,7 +133,7 @@ impl FromStr for Act {
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
         let found = Self::ALL.into_iter().find(|act| act.as_str() == text);
-        found.ok_or(NotValid("a change is retire, remove, give-up or add"))
+        found.ok_or(NotValid("the change must be retire, remove, give-up or add"))
     }
 }
 

@@ -105,7 +105,7 @@ pub fn is_administrator(shop: &Shop, session: &OperatorSession) -> bool {
 }
 
 pub fn needs_administrator() -> Problem {
-    Problem::definite(403, ProblemKind::WrongRole, "This needs an administrator.")
+    Problem::definite(403, ProblemKind::WrongRole, "Only an administrator can do this.")
 }
 
 fn wrong_token() -> PageRefusal {

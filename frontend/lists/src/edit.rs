@@ -27,10 +27,10 @@ pub enum ListEditError {
     #[error("{0}: at most {1} characters")]
     TooLong(&'static str, usize),
     /// The text is empty or can't be the name of a line.
-    #[error("what: the number of a book, its title, or a few words")]
+    #[error("what: enter a book's number, its title or a few words")]
     NoLine,
     /// The kind does not exist.
-    #[error("kind: wish, reading or gift")]
+    #[error("kind: must be wish, reading or gift")]
     NoKind,
     /// The list does not have this line.
     #[error("item: it is not on the list any more")]

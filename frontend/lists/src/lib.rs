@@ -67,9 +67,11 @@ impl From<ListEditError> for ListError {
 impl From<ListError> for Problem {
     fn from(error: ListError) -> Self {
         match error {
-            ListError::Unknown => {
-                Self::definite(404, ProblemKind::NoSuchList, "There is no such list, or its replicas do not answer.")
-            }
+            ListError::Unknown => Self::definite(
+                404,
+                ProblemKind::NoSuchList,
+                "There is no such list, or its replicas are not responding.",
+            ),
             ListError::Wrong(error) => Self::named(error),
             ListError::Gap(error) => Self::invalid("delta", format!("delta: {error}.")),
             ListError::RateLimited(error) => error.into(),
@@ -142,10 +144,10 @@ impl Lists {
         limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
     ) -> Result<ListWritten, ListError> {
         let Content::Counters { items } = &put.object else {
-            return Err(ListError::Wrong("type: a list is of the type counters".into()));
+            return Err(ListError::Wrong("type: must be counters for a list".into()));
         };
         if items.values().any(|line| !(1..=Quantity::MAX.into()).contains(&line.count)) {
-            return Err(ListError::Wrong(format!("count: a whole number from 1 to {}", Quantity::MAX)));
+            return Err(ListError::Wrong(format!("count: must be a whole number from 1 to {}", Quantity::MAX)));
         }
         let context = match &put.context {
             Some(sealed) => self.contexts.open(&key(id), sealed)?,

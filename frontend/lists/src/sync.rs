@@ -24,19 +24,19 @@ pub(super) enum SyncError {
 /// Checks that a delta has only edits that its sender may make.
 pub(super) fn check(request: &ListSync, now_ms: u64) -> Result<(), SyncError> {
     if !is_browser_actor(request.actor) {
-        return Err(SyncError::Actor("actor: a browser's begins with a digit from 8 to f"));
+        return Err(SyncError::Actor("actor: must begin with a digit from 8 to f for a browser"));
     }
     let Some(delta) = &request.delta else { return Ok(()) };
     let mut advanced = delta.advanced().peekable();
     if advanced.peek().is_none() {
-        return Err(SyncError::Actor("delta: it has no edit of the actor"));
+        return Err(SyncError::Actor("delta: contains no edits by this actor"));
     }
     if advanced.any(|actor| actor != request.actor) {
-        return Err(SyncError::Actor("delta: it has edits of others than the actor"));
+        return Err(SyncError::Actor("delta: contains edits by other actors"));
     }
     delta.fits(&LIST_LIMITS).map_err(|error| SyncError::TooMuch(error.to_string()))?;
     if delta.latest_stamp() > now_ms.saturating_add(MAX_CLOCK_LEAD_MS) {
-        return Err(SyncError::TooMuch("a stamp is in Unix milliseconds, and not of the future".into()));
+        return Err(SyncError::TooMuch("a stamp must be in Unix milliseconds and not in the future".into()));
     }
     Ok(())
 }

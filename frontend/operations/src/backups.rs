@@ -157,7 +157,7 @@ impl Backups {
         if let Some(first) = earlier.min_by_key(|other| other.name.clone()) {
             let request = BackupRequest { key: key.to_owned() };
             match self.frontends.caller().post(&first, http::PATH, &request, CALL_TIMEOUT).await {
-                Err(error) if error.definite() => tracing::warn!(%error, "this frontend makes the backup instead"),
+                Err(error) if error.definite() => tracing::warn!(%error, "this frontend is making the backup instead"),
                 result => return Ok(result?),
             }
         }

@@ -38,7 +38,7 @@ impl CoverFetcher {
         serve::task::spawn(async move {
             let status = child.wait().await;
             if !status.as_ref().is_ok_and(std::process::ExitStatus::success) {
-                tracing::warn!(?status, %import, "the command that fetches covers has ended early");
+                tracing::warn!(?status, %import, "the command that fetches covers ended early");
                 // Staff can then start it again at once.
                 drop(catalogs.cancel_import(&catalog, import).await);
             }

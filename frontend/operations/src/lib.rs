@@ -80,7 +80,7 @@ impl Operations {
 async fn mark_shop(shop: Arc<Shop>, mark: ShopMark) {
     shop.settings.until_set_up().await;
     while let Err(error) = mark.set() {
-        tracing::warn!(%error, "if the data directory goes missing, a start will open a new shop");
+        tracing::warn!(%error, "if the data directory goes missing, the next start will create a new shop");
         tokio::time::sleep(std::time::Duration::from_hours(1)).await;
     }
 }

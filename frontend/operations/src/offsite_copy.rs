@@ -160,7 +160,7 @@ impl OffsiteCopy {
         let Some(target) = setup.target().filter(|_| self.frontends.is_first()) else { return };
         let outcome = timeout(LAST_TIMEOUT, child::run(&self.config, Job::Increment, target, |_| ())).await;
         if !matches!(outcome, Ok(Ok(outcome)) if outcome.stored_ms.is_some()) {
-            tracing::warn!("the off-site copy may lack the last changes until the shop is opened again");
+            tracing::warn!("the off-site copy may be missing the latest changes until the shop is started again");
         }
     }
 

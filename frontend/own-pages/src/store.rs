@@ -183,7 +183,7 @@ impl PageStore {
         while !self.objects.is_none() {
             tokio::time::sleep(REFRESH_INTERVAL).await;
             if let Err(error) = self.refresh().await {
-                tracing::debug!(%error, "the pages of the shop can't be read");
+                tracing::debug!(%error, "the shop's pages can't be read");
             }
         }
     }

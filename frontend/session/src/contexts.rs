@@ -10,7 +10,7 @@ use wire::cart::Key;
 
 /// The context was not issued by this shop for this object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("context: this shop did not issue it for this object; give back exactly what was read")]
+#[error("context: this shop did not issue it for this object; send back exactly what was read")]
 pub struct ForeignContext;
 
 /// Signs contexts. All frontends of a cluster derive the same key from the cluster's token.

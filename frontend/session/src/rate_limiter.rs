@@ -19,7 +19,7 @@ const MAX: u64 = 50_000;
 
 /// The rate limit is exceeded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("too often; ask again in {after_s} s")]
+#[error("too many attempts; try again in {after_s} s")]
 pub struct RateLimited {
     /// Seconds until the next attempt is allowed.
     pub after_s: NonZeroU16,

@@ -92,7 +92,7 @@ pub enum RecipientError {
     #[error(transparent)]
     NoDelivery(#[from] NoDelivery),
     /// It does not offer this way to pay with this handover.
-    #[error("the shop does not offer this way to pay")]
+    #[error("the shop does not offer this payment method")]
     PaymentNotOffered(Payment, Handover),
 }
 
@@ -104,7 +104,7 @@ impl From<RecipientError> for Problem {
             RecipientError::PaymentNotOffered(payment, Handover::Delivery) => (payment, "delivery"),
         };
         let detail = format!(
-            "The shop does not offer the payment “{}” for a {handover}: nothing was bought. GET /api/v1/shop lists the ways to pay.",
+            "The shop does not offer the payment method “{}” for a {handover}: nothing was bought. GET /api/v1/shop lists the payment methods.",
             payment_method::form_value(payment)
         );
         Self::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment")

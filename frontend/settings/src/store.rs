@@ -171,7 +171,7 @@ impl SettingsStore {
                 seen.quorum
             }
             _ => {
-                tracing::debug!("the settings of the shop can't be read");
+                tracing::debug!("the shop's settings can't be read");
                 false
             }
         }
@@ -192,7 +192,7 @@ impl SettingsStore {
                 Ok(read) => *settings = Arc::new(read),
                 // Another version of the program may have written them.
                 Err(errors) => {
-                    tracing::warn!(?errors, "the settings of the shop are not valid here; the last ones stay");
+                    tracing::warn!(?errors, "the shop's settings are not valid here; keeping the previous ones");
                 }
             }
         });

@@ -57,7 +57,7 @@ const LOOK_PAUSE: Duration = Duration::from_millis(25);
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AccountError {
     /// The address already has an account.
-    #[error("the address has an account")]
+    #[error("an account with this address already exists")]
     Taken,
     /// The address has no account, or the password is wrong. The error does not say which.
     #[error("the address or the password is wrong")]
@@ -69,7 +69,7 @@ pub enum AccountError {
     #[error(transparent)]
     RateLimited(#[from] RateLimited),
     /// Too many concurrent requests, at this frontend or for this address.
-    #[error("too many at once")]
+    #[error("too many sign-ins at once")]
     Busy,
     /// The cart tier does not answer, or no quorum of it.
     #[error(transparent)]
@@ -106,7 +106,7 @@ impl From<AccountError> for Problem {
                     .at("email")
             }
             AccountError::Wrong => {
-                Self::definite(401, ProblemKind::WrongPassword, "No account has this e-mail address and this password.")
+                Self::definite(401, ProblemKind::WrongPassword, "The email address or password is incorrect.")
             }
             AccountError::NotSignedIn => {
                 Self::definite(401, ProblemKind::NotSignedIn, "You are not signed in; sign in first.")

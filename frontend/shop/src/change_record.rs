@@ -105,7 +105,7 @@ impl ChangeRecord {
         if notes.is_empty() {
             return;
         }
-        tracing::warn!(who = %by, ?notes, "changes wait for a catalog to record them");
+        tracing::warn!(who = %by, ?notes, "changes are waiting for a catalog to record them");
         let record = self.clone();
         task::spawn(async move {
             while !notes.is_empty() {

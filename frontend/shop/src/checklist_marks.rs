@@ -22,6 +22,6 @@ pub async fn set_mark(shop: &Shop, mark: Mark, is_set: bool, texts: Texts) -> Re
 pub async fn add_mark(shop: &Shop, mark: Mark) {
     let is_set = shop.settings.current().checklist_marks().has(mark);
     if !is_set && set_mark(shop, mark, true, ENGLISH).await.is_err() {
-        tracing::info!(?mark, "a mark of the checklist was not stored");
+        tracing::info!(?mark, "a checklist tick was not saved");
     }
 }

@@ -221,7 +221,7 @@ impl Checkout {
     async fn request_shop_mail(&self, number: OrderNumber) {
         let request = EventRequest::Record(EventKind::ShopMailRequested(ShopMail::Placed), OperatorName::default());
         if let Err(error) = self.orders.record_event(number, request).await {
-            tracing::warn!(%number, %error, "the shop may get no mail about a new order");
+            tracing::warn!(%number, %error, "the shop may not be emailed about a new order");
         }
     }
 

@@ -36,7 +36,7 @@ impl Currency {
     /// 503 if no catalog has answered since the start.
     pub fn confirmed(&self) -> Result<&str, Problem> {
         let unknown =
-            || Problem::definite(503, ProblemKind::NotNow, "No catalog has named the currency yet; try again.");
+            || Problem::definite(503, ProblemKind::NotNow, "No catalog has reported the currency yet; try again.");
         self.sign().ok_or_else(unknown)
     }
 
@@ -89,7 +89,11 @@ impl Currency {
                 self.caller.post(&catalog.member, paths::CURRENCY, &named, REQUEST_TIMEOUT).await;
             let Ok(stored) = response else { continue };
             if stored.sign != named && !stored.is_from_desk {
-                tracing::error!(named, stored = stored.sign, "the shop has sold in another currency, which stays");
+                tracing::error!(
+                    named,
+                    stored = stored.sign,
+                    "the shop has already made sales in another currency, and will keep that currency"
+                );
             }
             self.learn(stored);
             return true;

@@ -25,7 +25,7 @@ pub use marks::{Marked, Marks};
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum GiftError {
     /// Other visitors give all the wanted copies.
-    #[error("others give all that is wanted of it")]
+    #[error("other people are already giving all the copies wanted")]
     AllGiven,
     /// The purchase failed, or its result is unknown.
     #[error(transparent)]

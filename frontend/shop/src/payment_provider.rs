@@ -227,8 +227,8 @@ impl Payments {
         drop(last);
         report_failing(failure.is_some());
         match failure {
-            Some(error) if !had_failed => tracing::warn!(%error, "online payment does not work"),
-            None if had_failed => tracing::info!("online payment works again"),
+            Some(error) if !had_failed => tracing::warn!(%error, "online payment is not working"),
+            None if had_failed => tracing::info!("online payment is working again"),
             Some(_) | None => (),
         }
     }
@@ -240,7 +240,7 @@ impl Payments {
         match failure {
             Some(failure @ (Failure::Refused { .. } | Failure::Unknown | Failure::BadKey(_))) => {
                 if troubles.insert(number, (Instant::now(), failure.clone())).is_none() {
-                    tracing::warn!(%number, %failure, "the online payment of an order fails; it is tried again");
+                    tracing::warn!(%number, %failure, "an order's online payment failed; will retry");
                 }
             }
             Some(Failure::Unavailable(_) | Failure::KeyUsed) | None => drop(troubles.remove(&number)),

@@ -176,7 +176,7 @@ impl Queues {
 
     async fn try_action(&self, order: Order, action: WaitingAction) -> Order {
         self.orders.update_waiting_order(order.number, action, &OperatorName::default()).await.unwrap_or_else(|error| {
-            tracing::warn!(number = %order.number, %error, "a waiting order can't be updated now; it is tried again");
+            tracing::warn!(number = %order.number, %error, "a waiting order can't be updated now; will retry");
             order
         })
     }

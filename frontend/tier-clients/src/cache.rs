@@ -54,7 +54,7 @@ impl FromStr for CacheMode {
             "join" => Ok(Self::Join),
             "off" => Ok(Self::Off),
             "clear-on-buy" => Ok(Self::ClearOnBuy),
-            _ => Err("write join, off or clear-on-buy"),
+            _ => Err("expected join, off or clear-on-buy"),
         }
     }
 }

@@ -45,7 +45,7 @@ pub enum ObjectsError {
     #[error("this shop has no carts")]
     None,
     /// No replica answers. Nothing was changed.
-    #[error("no cart replica answers")]
+    #[error("no cart replica is responding")]
     Unreachable,
     /// Replicas were asked to write and did not confirm it. The change may have been made.
     #[error("no cart replica confirmed the write")]
@@ -62,7 +62,7 @@ impl From<ObjectsError> for Problem {
             ObjectsError::Unreachable => Self::definite(
                 503,
                 ProblemKind::CartReplicasUnavailable,
-                "Carts and lists don't answer at the moment: nothing was changed. Try again in a moment.",
+                "Carts and lists are temporarily unavailable. Nothing was changed. Try again in a moment.",
             ),
             ObjectsError::Full => {
                 Self::definite(507, ProblemKind::DiskFull, "The disk is full: nothing was changed. Try again later.")
@@ -256,7 +256,7 @@ impl Objects {
         let objects = Self { fanout: Fanout::Later, ..self.clone() };
         let mut change = Box::pin(carried(async move {
             if let Err(error) = objects.change_again(&key, earlier, edit).await {
-                tracing::warn!(kind = key.kind(), %error, "a change in the background was not stored");
+                tracing::warn!(kind = key.kind(), %error, "a background change was not stored");
             }
         }));
         // The first poll takes the key's turn before the caller goes on.

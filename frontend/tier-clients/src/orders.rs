@@ -63,7 +63,7 @@ impl From<OrderLookupError> for Problem {
             OrderLookupError::Unknown => Self::definite(
                 404,
                 ProblemKind::NoSuchOrder,
-                "There is no order under this link. If you have bought a moment ago, try again in a few seconds.",
+                "There is no order at this link. If you have just ordered, try again in a few seconds.",
             ),
             OrderLookupError::Unreachable => Self::definite(
                 503,
@@ -185,7 +185,7 @@ impl Orders {
                     Ok(outcome) => buying.answered(outcome, began.elapsed()),
                     Err(error) => {
                         self.fleet().failed(&replica.name, &error);
-                        tracing::warn!(replica = %replica.name, %error, "an order replica did not answer");
+                        tracing::warn!(replica = %replica.name, %error, "an order replica did not respond");
                         let elsewhere = error.worth_another_replica();
                         buying.unanswered(error.definite(), elsewhere, error.to_string(), began.elapsed())
                     }
@@ -300,7 +300,7 @@ impl Orders {
                 }
                 Err(error) => {
                     self.fleet().failed(&member.name, &error);
-                    tracing::warn!(replica = %member.name, %error, "an order replica did not answer");
+                    tracing::warn!(replica = %member.name, %error, "an order replica did not respond");
                 }
             }
         }

@@ -14,8 +14,9 @@ use shop::accounts::tokens::{self, TokenRole};
 const OPERATOR: &str = "Operator (API)";
 pub const NO_TOKEN: &str = "This needs a token: Authorization: Bearer followed by an API token from /desk/tokens.";
 const WRONG_TOKEN: &str = "This token is wrong or was revoked. A new one works after a few seconds.";
-const NO_CORRECTIONS: &str = "This token may not correct invoices. Create one that may at /desk/tokens.";
-pub const ONLY_READS: &str = "This token may only read orders. Create one that may sell and pack at /desk/tokens.";
+const NO_CORRECTIONS: &str =
+    "This token is not allowed to correct invoices. Create one with that permission at /desk/tokens.";
+pub const ONLY_READS: &str = "This token can only read orders. Create one that can sell and pack at /desk/tokens.";
 /// Proof that the caller may read orders.
 pub struct ReaderToken;
 

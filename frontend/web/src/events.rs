@@ -70,7 +70,7 @@ pub fn going_on(place: WatcherPermit, tell: impl AsyncFnMut() -> LiveUpdate + 's
 
 /// Returns the response if too many pages are being updated. The page works without updates.
 pub fn no_place() -> HttpResponse {
-    let message = "Too many pages are being kept up to date.";
+    let message = "Too many pages are receiving live updates.";
     let mut answer = HttpResponse::ServiceUnavailable();
     let answer = answer.insert_header(NOT_KEPT).insert_header((RETRY_AFTER, 10)).body(message);
     reply::explain(answer, &Problem::definite(503, ProblemKind::TooManyWatchers, message))

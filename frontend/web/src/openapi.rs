@@ -32,12 +32,11 @@ pub const HEALTH: &str = "health";
 pub fn tags() -> Vec<Tag> {
     let tag = |name, description| TagBuilder::new().name(name).description(Some(description)).build();
     vec![
-        tag(CLASSIC, "The published bookstore API. Errors have its envelope, with the status in `validation_code`."),
+        tag(CLASSIC, "The published bookstore API. Errors use its envelope, with the status in `validation_code`."),
         tag(V1, "The API for new programs. Errors are RFC 9457 problems."),
         tag(
             DESK,
-            "For tills, shipping tools and scripts. Send `Authorization: Bearer` with an API token from `/desk/tokens`. \
-             Every request can be repeated. Errors are RFC 9457 problems.",
+            "For tills, shipping tools and scripts. Send `Authorization: Bearer` with an API token from `/desk/tokens`. Every request is safe to retry. Errors are RFC 9457 problems.",
         ),
         tag(HEALTH, "The state of this frontend."),
     ]
@@ -107,9 +106,7 @@ fn parameter(
 
 /// The header `Idempotency-Key`.
 pub fn key() -> Parameter {
-    let description = "Identifies a purchase, so that repeating it buys nothing more. Without it, the shop makes a key and \
-     returns it. Use a random value such as a UUID and keep it secret: without a session's cookie, any client \
-     with the key and the same basket gets the order.";
+    let description = "Identifies a purchase, so that a retry does not buy twice. If you omit it, the shop generates a key and returns it. Use a random value such as a UUID and keep it secret: without a session cookie, any client with the key and the same basket gets the order.";
     let (schema, example) = (reference::<IdempotencyKey>(), "3f6d2f0e-7c1b-4e55-9a38-2b0d6a4f9c11");
     parameter("Idempotency-Key", ParameterIn::Header, schema, description, example).required(Required::False).build()
 }

@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum ImportError {
-    #[error("The file has more than {0} MiB. Import it in parts, or with `bookend catalog import`.")]
+    #[error("The file is larger than {0} MiB. Import it in parts, or with `bookend catalog import`.")]
     TooLarge(u64),
-    #[error("The disk of this catalog is full; nothing was imported.")]
+    #[error("This catalog's disk is full; nothing was imported.")]
     DiskFull,
     #[error("This catalog can't store the file; nothing was imported.")]
     NotStored,
@@ -17,21 +17,21 @@ pub enum ImportError {
     FileGone,
     #[error("Other files are being imported at this catalog; wait until one of them is done.")]
     Busy,
-    #[error("This upload accepts no more data.")]
+    #[error("This upload is no longer accepting data.")]
     UploadClosed,
     #[error("The upload was not completed.")]
     UploadIncomplete,
     #[error("The columns of the file were not chosen in time. Send it again.")]
     ColumnsNotChosen,
-    #[error("It has bad rows, and nothing of it was imported. Correct them, or import the good ones.")]
+    #[error("It has bad rows, so nothing was imported. Correct them, or import the good ones.")]
     BadRows,
     #[error("The file could not be read.")]
     Unreadable,
-    #[error("The file could not be read to its end.")]
+    #[error("The file could not be read to the end.")]
     EndUnreadable,
     #[error("{0}; every catalog replica must be up for an import")]
     ReplicaDown(String),
-    #[error("{0}; this replica keeps the queue of imports")]
+    #[error("{0}; this replica manages the import queue")]
     QueueDown(String),
     #[error("this import stalled, and another import began. Import the file again")]
     LostTurn,
@@ -39,23 +39,27 @@ pub enum ImportError {
     Interrupted(u64, String),
     #[error("An import is running. Save the book again when it is done.")]
     Running,
-    #[error("the file was changed after its check. Import the file again")]
+    #[error("the file was changed after it was checked. Import the file again")]
     FileChanged,
-    #[error("Books of this file were changed after its check, so nothing was imported. This is the new check.")]
+    #[error(
+        "Books in this file were changed after it was checked, so nothing was imported. Here are the results of a new check."
+    )]
     ShopChanged,
     #[error("The shop was restarted during this import. Send the file again to import the rest.")]
     Restarted,
     #[error("This import has no changes that can be undone now.")]
     NothingToUndo,
-    #[error("the shop has no supplier {0:?}. Add it under Settings first, or name one of these: {1}")]
+    #[error("the shop has no supplier {0:?}. Add it under Settings first, or choose one of these: {1}")]
     UnknownSupplier(String, String),
-    #[error("the list has no good row; nothing was imported")]
+    #[error("the list has no valid rows; nothing was imported")]
     EmptyList,
     #[error("the list has {0} titles, and the limit is {1}; nothing was imported")]
     LongList(usize, usize),
     #[error("A supplier's list can't be a count of your own stock. Choose one of the two.")]
     ListAsCount,
-    #[error("no frontend answers, so the stored answers about this list's columns can't be read; nothing was imported")]
+    #[error(
+        "no frontend is responding, so the stored answers about this list's columns can't be read; nothing was imported"
+    )]
     LayoutUnreadable,
     #[error("the titles were imported, but not their availability: {0}. Import the file again")]
     ListNotStored(String),
@@ -80,10 +84,10 @@ pub enum BookKey {
 #[serde(rename_all = "kebab-case")]
 pub enum RowRemark {
     #[error(
-        "the barcode {0} is no ISBN, and the article keeps its own number. To scan it, make the barcode its number"
+        "the barcode {0} is not an ISBN, so the item keeps its own number. To scan it, use the barcode as its number"
     )]
     SecondNumber(String),
-    #[error("the sale price {0} is not taken: the book gets its regular price")]
+    #[error("the sale price {0} is ignored: the book gets its regular price")]
     SalePrice(String),
     #[error("{0:?} only groups the products of other rows")]
     ProductGroup(String),
@@ -93,15 +97,15 @@ pub enum RowRemark {
     OffSale(String, String),
     #[error("{0} has the ISBN of {1:?}, which costs {2}")]
     UnclearCopy(String, String, Money),
-    #[error("several books have the ISBN {0}: name one by its number in a column sku")]
+    #[error("several books have the ISBN {0}: identify one by its number in a sku column")]
     SeveralOffers(Isbn),
     #[error("this used copy costs {0}, far more than the new book. Is that right?")]
     FarAboveNew(Money),
-    #[error("a used or damaged copy needs a number of the shop's own (sku)")]
+    #[error("a used or damaged copy needs its own stock number (sku)")]
     UsedWithoutNumber,
     #[error("{0} fields where the first line names {1}")]
     Width(usize, usize),
-    #[error("a book needs an ISBN, a number of the shop's own (sku) or an id, by which it is found again")]
+    #[error("a book needs an ISBN, a stock number (sku) or an id to identify it")]
     NoKey,
     #[error("{0} is also in an earlier row")]
     Duplicate(String),
@@ -114,14 +118,14 @@ pub enum RowRemark {
     #[error("{0} is in record {1} too, as are more than {2} others: split the file")]
     TooManyRevisions(Isbn, u32, usize),
     #[error(
-        "{0} is in line {1} too: its unit is added there. To sell copies apart, give each a number in a column sku"
+        "{0} is in line {1} too: its unit is added there. To sell copies separately, give each a number in a sku column"
     )]
     FurtherCopy(Isbn, u32),
     #[error(
-        "{0} is in line {1} too: its {2} units are added there. To sell copies apart, give each a number in a column sku"
+        "{0} is in line {1} too: its {2} units are added there. To sell copies separately, give each a number in a sku column"
     )]
     FurtherCopies(Isbn, u32, u64),
-    #[error("{0} is in line {1} too: it is not used. To sell copies apart, give each a number in a column sku")]
+    #[error("{0} is in line {1} too: it is not used. To sell copies separately, give each a number in a sku column")]
     Unused(Isbn, u32),
     #[error("is empty, and the shop does not have this book yet")]
     EmptyInNewBook,
@@ -131,7 +135,7 @@ pub enum RowRemark {
     NeedsPrice(BookKey),
     #[error("there is no book {0}, and a new one needs a title and a price")]
     UnknownId(ItemId),
-    #[error("{0} is that of book {1}")]
+    #[error("{0} belongs to book {1}")]
     KeyTaken(BookKey, ItemId),
     #[error("{0:?} becomes {1:?}")]
     Retitled(String, String),
@@ -143,7 +147,7 @@ pub enum RowRemark {
     StaysArchived(String),
     #[error("the archive has no picture {0:?}")]
     MissingPicture(String),
-    #[error("a supplier's list brings only new books with an ISBN")]
+    #[error("a supplier's list can only add new books that have an ISBN")]
     NoNewBook,
     #[error("{0:?} has a number and a price of your own, so it may be a special copy, and stays as it is")]
     OwnPrice(String),
@@ -163,13 +167,13 @@ pub enum StockRemark {
     #[error("Book {0}: {1} counted, {2} ordered, {3} for sale.")]
     Counted(ItemId, u64, u64, u64),
     #[error(
-        "Book {0}: {1} counted, {2} ordered, {3} for sale. Missing for orders: {4}. Those orders wait for the next copy."
+        "Book {0}: {1} counted, {2} ordered, {3} for sale. Missing for orders: {4}. Those orders will wait for the next copy."
     )]
     CountedTooFew(ItemId, u64, u64, u64, u64),
     #[error("Further books with ordered copies: {0}.")]
     MoreWithOrders(usize),
     #[error(
-        "Books that were counted with this same file before: {0}. They keep their stock, so that no sold copy comes back. Enter a new count on the book's page, or import a file with other content."
+        "Books already counted with this file: {0}. Their stock is unchanged, so that sold copies are not added back. Enter a new count on the book's page, or import a different file."
     )]
     CountedBefore(u64),
     #[error("The item with id {0} has only {1} units left; the stock can't be negative")]

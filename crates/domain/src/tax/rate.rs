@@ -6,7 +6,7 @@ use std::fmt;
 use std::str::FromStr;
 
 const EXPECTED: NotValid =
-    NotValid("a tax rate is a percentage from 0 to 100 with at most three decimals, such as 5.5");
+    NotValid("a tax rate must be a percentage from 0 to 100 with at most three decimals, such as 5.5");
 /// 100 % in thousandths of a percent.
 const WHOLE: u32 = 100_000;
 

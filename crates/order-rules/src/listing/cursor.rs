@@ -67,7 +67,7 @@ impl FromStr for ChangeCursor {
             Some((actor.parse::<ActorId>().ok()?, mark))
         };
         let marks: Option<BTreeMap<_, _>> = text.split_terminator('.').map(parse).collect();
-        marks.map(Self).ok_or(NotValid("a cursor is sent as the last answer gave it"))
+        marks.map(Self).ok_or(NotValid("send the cursor exactly as it appeared in the last response"))
     }
 }
 

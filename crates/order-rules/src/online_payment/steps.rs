@@ -126,7 +126,7 @@ pub fn next(order: &Order, call: Call, answer: Result<Answer, Failure>, now_ms: 
         (Call::Read(_) | Call::Close(_), Ok(Answer::Session(session))) => follow_session(order, session),
         (Call::Refunds { used_key, .. }, Ok(Answer::Refunds(refunds))) => follow_refunds(order, &refunds, used_key),
         (Call::Refund(_), Ok(Answer::Refund(refund))) => PaymentStep::Record(refund_event(&refund)),
-        (call, Ok(answer)) => unreachable!("{answer:?} is no answer to {call:?}"),
+        (call, Ok(answer)) => unreachable!("{answer:?} is not a valid response to {call:?}"),
         (call, Err(failure)) => after_failure(order, call, failure, now_ms),
     }
 }

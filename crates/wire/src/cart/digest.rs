@@ -20,7 +20,7 @@ impl fmt::Display for Digest {
 impl FromStr for Digest {
     type Err = NotValid;
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        let digest = Hash::from_hex(text).map_err(|_| NotValid("a digest is 64 hexadecimal digits"))?;
+        let digest = Hash::from_hex(text).map_err(|_| NotValid("a digest must be 64 hexadecimal digits"))?;
         Ok(Self(digest.into()))
     }
 }

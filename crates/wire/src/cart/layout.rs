@@ -46,7 +46,7 @@ impl fmt::Display for PlacedBy {
         match self {
             Self::Ring => to.write_str("ring"),
             Self::Crush => to.write_str("crush"),
-            Self::Map { rule, .. } => write!(to, "crush, by rule {rule} of a map of its own"),
+            Self::Map { rule, .. } => write!(to, "crush, using rule {rule} of a custom map"),
         }
     }
 }
@@ -160,7 +160,7 @@ pub enum LayoutChangeError {
     #[error("by: this is already the current layout")]
     Same,
     /// A lost replica can't hold objects.
-    #[error("lost: {0} can't be lost and hold objects")]
+    #[error("lost: {0} can't be marked as lost and still hold objects")]
     LostHolds(String),
     /// The version exceeds 32 bits.
     #[error("version: there have been too many layouts")]

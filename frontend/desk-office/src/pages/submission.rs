@@ -109,7 +109,7 @@ impl Submission<'_> {
     }
 
     async fn read_parts(&mut self, mut form: Multipart) -> Result<(), Problem> {
-        let broken = |_| Problem::definite(400, ProblemKind::BrokenForm, "The form did not arrive completely.");
+        let broken = |_| Problem::definite(400, ProblemKind::BrokenForm, "Only part of the form was received.");
         let too_large = || Problem::definite(413, ProblemKind::TooLarge, "The form is too large.");
         let mut room = FORM_BYTES;
         for _ in 0..MAX_FIELDS {

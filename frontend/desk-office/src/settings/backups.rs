@@ -121,7 +121,7 @@ pub(crate) async fn download(
         _ => way_back(problem),
     })?;
     let file = download.file.clone();
-    tracing::info!(who = %session.who(), file = file.name, bytes = file.bytes, "a backup is downloaded");
+    tracing::info!(who = %session.who(), file = file.name, bytes = file.bytes, "a backup is being downloaded");
     shop.changes.record(session.who(), Note::BackupDownloaded(file.name.clone())).await;
     let mut sent = 0;
     let parts = download.into_stream().inspect_ok(move |part| {

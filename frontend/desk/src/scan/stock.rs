@@ -111,7 +111,7 @@ impl Visit<'_> {
             kept.extend(line.item().map(|item| (item, line.earmarked())));
         }
         if let Err(error) = self.shop.on_order.record_receipt(&delivery.key, &kept).await {
-            tracing::warn!(%error, "the copies of an undone delivery are not listed as on order again");
+            tracing::warn!(%error, "the copies from an undone delivery could not be put back on order");
         }
         delivery.lines.retain(has_failed);
         if !failed.is_empty() {

@@ -261,7 +261,7 @@ impl<'a> TitleVisit<'a> {
         if let (Remedy::Date, Expectation::By(day) | Expectation::Month(day)) = (self.what, expectation)
             && let Err(error) = shop.purchasing.postpone(item, day, by).await
         {
-            tracing::warn!(%error, "the storefront keeps the former date of a late title");
+            tracing::warn!(%error, "the storefront still shows the old date for a delayed title");
         }
         let untold = changed.iter().copied().filter(|order| self.needs_call(order));
         let sentences = [

@@ -215,7 +215,7 @@ impl Alarms {
         let body = self.body(id, if is_firing { "firing" } else { "resolved" }, message, &alarms);
         let failure = self.webhooks.post(url, &body).await.err();
         if let Some(failure) = failure {
-            tracing::warn!(?failure, "alarm_url did not take an alarm; it is tried again");
+            tracing::warn!(?failure, "alarm_url did not accept an alarm; will retry");
         }
         self.state().own.url_failure = failure;
         failure.is_none()
@@ -253,7 +253,7 @@ impl Alarms {
         let failure = self.webhooks.get(url).await.err();
         let previous = std::mem::replace(&mut self.state().own.heartbeat_failure, failure);
         if let Some(failure) = failure.filter(|_| failure != previous) {
-            tracing::warn!(?failure, "heartbeat_url does not take the heartbeat");
+            tracing::warn!(?failure, "heartbeat_url is not accepting the heartbeat");
         }
     }
 }

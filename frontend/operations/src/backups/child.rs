@@ -31,7 +31,7 @@ pub(super) fn command(config: &Config, job: Job) -> io::Result<Command> {
 
 /// Runs a command to its end, and returns the reason if it fails. It is killed when `stall` gives a reason.
 pub(super) async fn run(command: io::Result<Command>, stall: impl Future<Output = String>) -> Result<(), String> {
-    let not_started = |error| format!("the program for the backup can't be started: {error}");
+    let not_started = |error| format!("the backup process can't be started: {error}");
     let mut command = command.map_err(not_started)?;
     launch::attach(&mut command);
     command.stdout(Stdio::null()).stderr(Stdio::piped());
@@ -40,7 +40,7 @@ pub(super) async fn run(command: io::Result<Command>, stall: impl Future<Output 
     let _input = child.stdin.take();
     let output = tokio::spawn(last_line(child.stderr.take()));
     let status = tokio::select! {
-        status = child.wait() => status.map_err(|error| format!("the backup can't be watched: {error}"))?,
+        status = child.wait() => status.map_err(|error| format!("the backup can't be monitored: {error}"))?,
         reason = stall => {
             if let Some(group) = child.id().and_then(AttachedGroup::from_child) {
                 group.kill();

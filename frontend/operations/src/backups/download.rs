@@ -41,7 +41,7 @@ impl Download {
                 return Ok(None);
             }
             let part = download.part(offset).await.inspect_err(|error| {
-                tracing::warn!(%error, offset, file = download.file.name, "the download of a backup broke off");
+                tracing::warn!(%error, offset, file = download.file.name, "a backup download was interrupted");
             })?;
             let next = offset + part.len() as u64;
             Ok(Some((part, (download, next))))

@@ -37,7 +37,7 @@ pub(super) async fn run(
             Ok(Message::Progress(percent)) => on_progress(percent),
             Ok(Message::Done(outcome)) => break Some(Ok(outcome)),
             Ok(Message::Failed(failure)) => break Some(Err(failure)),
-            Err(_) => tracing::debug!(line, "the process of the off-site copy wrote something else"),
+            Err(_) => tracing::debug!(line, "unexpected output from the off-site copy process"),
         }
     };
     let status = child.wait().await.map_err(Failure::local)?;

@@ -62,7 +62,9 @@ pub(super) fn basket(cart: &CounterMap) -> Result<Option<Basket>, String> {
     let line = |(item, count): (ItemId, i64)| {
         let quantity = Quantity::try_from(count.unsigned_abs());
         let most = Quantity::MAX;
-        let quantity = quantity.map_err(|_| format!("An order has at most {most} of one book, and there are {count} of item {item} in the cart: take some out."))?;
+        let quantity = quantity.map_err(|_| {
+            format!("You can order at most {most} of one book, but the cart has {count} of item {item}. Remove some.")
+        })?;
         Ok(Line { item, quantity })
     };
     let lines = books(cart).map(line).collect::<Result<Vec<_>, String>>()?;
@@ -71,8 +73,7 @@ pub(super) fn basket(cart: &CounterMap) -> Result<Option<Basket>, String> {
     }
     let (there, most) = (lines.len(), Basket::MAX_LINES);
     let basket = Basket::try_from(lines);
-    let too_many =
-        |_| format!("An order has at most {most} different books, and there are {there} in the cart: take some out.");
+    let too_many = |_| format!("You can order at most {most} different books, but the cart has {there}. Remove some.");
     basket.map(Some).map_err(too_many)
 }
 

@@ -43,7 +43,7 @@ pub enum CheckoutError {
     #[error("the cart has changed")]
     NotAsSeen,
     /// An order may exist, and no order replica that answers knows.
-    #[error("an order may have been made of the cart")]
+    #[error("the cart may already have been ordered")]
     Unsure,
     /// The purchase failed.
     #[error(transparent)]
@@ -60,7 +60,7 @@ impl From<CheckoutError> for Problem {
             CheckoutError::NotAsSeen => Self::definite(
                 409,
                 ProblemKind::CartChanged,
-                "The cart's content or total has changed: nothing was bought.",
+                "The cart's contents or total have changed: nothing was bought.",
             ),
             CheckoutError::Unsure => Self::uncertain(
                 503,
@@ -241,7 +241,7 @@ impl Carts {
         match self.objects.change(key, empty_map, settling(slot, receipt)).await {
             Ok(Changed { object, .. }) => Some(object),
             Err(error) => {
-                tracing::warn!(number = %receipt.order.number, why = %error, "an order was made, but not yet recorded in its cart");
+                tracing::warn!(number = %receipt.order.number, why = %error, "an order was placed, but is not yet recorded in its cart");
                 None
             }
         }

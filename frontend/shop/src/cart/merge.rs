@@ -37,7 +37,7 @@ pub struct CartMerge(Vec<MergedTitle>);
 
 /// The text is not a valid list of merged titles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("expected up to {MAX} titles as item-here-there, with points between them")]
+#[error("expected up to {MAX} titles as item-here-there, separated by dots")]
 pub struct InvalidCartMerge;
 
 impl CartMerge {

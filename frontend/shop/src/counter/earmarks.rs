@@ -83,7 +83,7 @@ impl Counter {
             return Err(Problem::definite(
                 422,
                 ProblemKind::KeyReused,
-                "These copies were booked before, for somebody else.",
+                "These copies have already been recorded for someone else.",
             ));
         }
         Ok(EarmarkOutcome {

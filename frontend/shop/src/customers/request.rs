@@ -43,7 +43,7 @@ pub fn check_customer(customer: Customer, adds_tax: bool) -> Result<Customer, Pr
 /// # Errors
 /// 422 if the mailer would refuse it.
 pub fn check_email(field: &str, address: &Email) -> Result<Email, Problem> {
-    let detail = || format!("{field}: no mail can be sent to this address. Check its dots and other marks.");
+    let detail = || format!("{field}: no mail can be sent to this address. Check its punctuation.");
     email::parse(address.as_str()).ok_or_else(|| Problem::invalid(field, detail()))
 }
 
@@ -55,13 +55,13 @@ fn check_address(field: &str, address: &mut Address) -> Result<(), Problem> {
     address.region.take_if(|text| !text.is_visible());
     if address.postal_code.is_none() && AddressFormat::from_country(address.country).needs_postal_code() {
         let field = format!("{field}.postal_code");
-        return Err(Problem::invalid(&field, format!("{field}: an address in {} needs one.", address.country)));
+        return Err(Problem::invalid(&field, format!("{field}: required for an address in {}.", address.country)));
     }
     Ok(())
 }
 
 fn check_visible<const MAX: usize>(field: &str, text: &PersonalText<MAX>) -> Result<(), Problem> {
-    let detail = || format!("{field}: a text has at least one visible character.");
+    let detail = || format!("{field}: must contain at least one visible character.");
     if text.is_visible() { Ok(()) } else { Err(Problem::invalid(field, detail())) }
 }
 

@@ -144,7 +144,7 @@ impl Mailer {
                     }
                 }
             }
-            tracing::warn!("a mail with a requested link was given up");
+            tracing::warn!("gave up sending an email with a requested link");
         });
     }
 
@@ -248,7 +248,7 @@ impl Mailer {
     /// Records the result of an attempt.
     pub(crate) fn record(&self, id: &str, order: Option<OrderNumber>, result: Result<(), Failure>) -> Verdict {
         if let Err(failure) = &result {
-            tracing::warn!(number = order.map(|number| number.0), ?failure, "a mail was not sent");
+            tracing::warn!(number = order.map(|number| number.0), ?failure, "an email was not sent");
         }
         self.backoff().record(id, order, result, clock::steady_ms())
     }

@@ -178,7 +178,7 @@ impl Documents {
         if order.document_hold().is_some_and(|(_, recorded)| recorded == reason) {
             return Ok(order);
         }
-        tracing::warn!(number = %order.number, ?reason, "an invoice or a credit note has to wait");
+        tracing::warn!(number = %order.number, ?reason, "an invoice or credit note is delayed");
         self.orders.add_event(&order, EventKind::DocumentHeld(index, reason), OperatorName::default()).await
     }
 

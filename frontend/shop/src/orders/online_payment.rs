@@ -239,6 +239,6 @@ impl OnlinePayments {
 
 /// A failure of the shop's own tiers. To a customer it is the same as one of the provider: they try again.
 fn own_failure(order: &Order, problem: &Problem) -> Failure {
-    tracing::warn!(number = %order.number, error = %problem, "an online payment has to wait; it is tried again");
+    tracing::warn!(number = %order.number, error = %problem, "an online payment is delayed; will retry");
     Failure::Unavailable(problem.to_string())
 }

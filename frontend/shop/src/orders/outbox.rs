@@ -75,7 +75,7 @@ impl OrderService {
     async fn try_task(&self, order: &Order, task: Task) -> bool {
         let done = self.do_task(order, task).await;
         if let Err(problem) = &done {
-            tracing::warn!(number = %order.number, ?task, why = %problem, "a task of an order failed; it is tried again");
+            tracing::warn!(number = %order.number, ?task, why = %problem, "a task for an order failed; will retry");
         }
         done.is_ok()
     }

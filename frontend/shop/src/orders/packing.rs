@@ -90,7 +90,7 @@ impl OrderService {
         by: &OperatorName,
     ) -> Result<Order, Problem> {
         if !takes_tracking(order) {
-            let detail = "Only a delivery that is packed or shipped has a tracking number: nothing was changed.";
+            let detail = "Only a delivery that is packed or shipped can have a tracking number: nothing was changed.";
             return Err(Problem::definite(409, ProblemKind::StepNotAllowed, detail));
         }
         let change = TrackingChange { tracking, is_late: order.fulfilment() == Fulfilment::Shipped };

@@ -78,9 +78,9 @@ fn next_booking(order: &Order, direction: Direction, cents: u64) -> Booking {
 fn left_to_provider(direction: Direction) -> Problem {
     let detail = match direction {
         Direction::Payment => {
-            "This order is to be paid online, and only the provider reports that: nothing was recorded."
+            "This order is to be paid online, and only the provider can confirm payment: nothing was recorded."
         }
-        Direction::Refund => "This money goes back to the customer's card by itself: nothing was recorded.",
+        Direction::Refund => "This money goes back to the customer's card automatically: nothing was recorded.",
     };
     Problem::definite(409, ProblemKind::StepNotAllowed, detail)
 }

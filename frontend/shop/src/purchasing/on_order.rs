@@ -75,7 +75,7 @@ impl OnOrder {
         if !titles.is_empty()
             && let Err(error) = self.record_receipt(key, titles).await
         {
-            tracing::warn!(%error, "copies that have come are still listed as on order");
+            tracing::warn!(%error, "copies that have arrived are still listed as on order");
         }
     }
 }

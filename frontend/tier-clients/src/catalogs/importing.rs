@@ -151,7 +151,7 @@ impl Sending<'_> {
     pub async fn give_up(self) {
         let (catalog, id) = self.place();
         if let Err(problem) = self.catalogs.cancel_import(catalog, id).await {
-            tracing::debug!(catalog, %id, %problem, "a broken upload could not be cancelled; its catalog ends it later");
+            tracing::debug!(catalog, %id, %problem, "a broken upload could not be cancelled; its catalog will end it later");
         }
     }
 
@@ -193,7 +193,7 @@ fn to_problem(error: CallError) -> Problem {
     match error {
         CallError::Refused { problem, .. } => *problem,
         error => {
-            let message = "The catalog that has this file does not answer. If it was restarted, the import has ended: send the file again.";
+            let message = "The catalog that has this file is not responding. If it was restarted, the import has ended: send the file again.";
             Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::ImportUnavailable, message) }
                 .because(error.to_string())
         }

@@ -38,7 +38,7 @@ impl Catalogs {
             Ok(done) => Ok((at.name.to_string(), done)),
             Err(CallError::Refused { problem, .. }) => Err(*problem),
             Err(error) => {
-                let detail = format!("{} runs retirements, and does not answer: {error}", at.name);
+                let detail = format!("{} handles retirements but is not responding: {error}", at.name);
                 Err(Problem {
                     definite: error.definite(),
                     ..Problem::uncertain(503, ProblemKind::TakerUnavailable, detail)

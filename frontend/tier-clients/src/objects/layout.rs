@@ -66,7 +66,7 @@ impl Objects {
             Ok(stands) => Ok(stands.layouts),
             Err(CallError::Refused { problem, .. }) => Err(*problem),
             Err(error) => {
-                let detail = format!("{} was asked to change the layout, and does not answer: {error}", at.name);
+                let detail = format!("{} was asked to change the layout but is not responding: {error}", at.name);
                 Err(Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::NoAnswer, detail) })
             }
         }

@@ -75,7 +75,7 @@ pub(super) enum ReplicaError {
     #[error("the replica knows newer layouts")]
     Behind,
     /// The replica is down, and the caller has stopped waiting for it.
-    #[error("the replica does not answer probes either")]
+    #[error("the replica is not responding to probes either")]
     Silent,
     /// The call failed or was not made.
     #[error(transparent)]
@@ -240,7 +240,7 @@ impl Replicas {
             Merged::Stored => Ok(()),
             Merged::Behind(layouts) => Err(self.behind(&layouts)),
             Merged::Refused(reason) => {
-                tracing::warn!(%to, why = reason, "a cart replica refuses a state");
+                tracing::warn!(%to, why = reason, "a cart replica rejected an object's state");
                 let problem = Box::new(Problem::definite(422, ProblemKind::Refused, reason));
                 Err(CallError::Refused { to: to.clone(), problem }.into())
             }

@@ -83,17 +83,17 @@ proptest! {
 fn invalid_states_are_refused_with_the_invalid_field() {
     let (a, b) = (Actor::from_bits(1), Actor::from_bits(2));
     let cases = [
-        (json!({"vv": [[b, 1], [a, 1]], "items": {}}), "vv: actors stand in order"),
-        (json!({"vv": [[a, 1], [a, 2]], "items": {}}), "vv: actors stand in order"),
-        (json!({"vv": [[a, 0]], "items": {}}), "vv: a version is"),
-        (json!({"vv": [[a, 1_u64 << 53]], "items": {}}), "vv: a version is"),
-        (json!({"vv": [[a, 1]], "items": {"x": [[1, 1, 1]]}}), "items.x: no actor has that place"),
+        (json!({"vv": [[b, 1], [a, 1]], "items": {}}), "vv: actors must be in order"),
+        (json!({"vv": [[a, 1], [a, 2]], "items": {}}), "vv: actors must be in order"),
+        (json!({"vv": [[a, 0]], "items": {}}), "vv: a version must be"),
+        (json!({"vv": [[a, 1_u64 << 53]], "items": {}}), "vv: a version must be"),
+        (json!({"vv": [[a, 1]], "items": {"x": [[1, 1, 1]]}}), "items.x: there is no actor at that index"),
         (json!({"vv": [[a, 1]], "items": {"x": [[0, 2, 1]]}}), "items.x: an entry's number"),
         (json!({"vv": [[a, 1]], "items": {"x": [[0, 0, 1]]}}), "items.x: an entry's number"),
-        (json!({"vv": [[a, 1]], "items": {"x": [[0, 1, 1_000_001]]}}), "items.x: a count is"),
-        (json!({"vv": [[a, 1]], "items": {"x": [[0, 1, 1, {"f": [1_u64 << 53, ""]}]]}}), "items.x: a stamp is"),
-        (json!({"vv": [[a, 2]], "items": {"x": [[0, 1, 1], [0, 2, 1]]}}), "items.x: an actor has one entry"),
-        (json!({"vv": [[a, 1]], "items": {"x": []}}), "items.x: an item has an entry"),
+        (json!({"vv": [[a, 1]], "items": {"x": [[0, 1, 1_000_001]]}}), "items.x: a count must be"),
+        (json!({"vv": [[a, 1]], "items": {"x": [[0, 1, 1, {"f": [1_u64 << 53, ""]}]]}}), "items.x: a stamp must be"),
+        (json!({"vv": [[a, 2]], "items": {"x": [[0, 1, 1], [0, 2, 1]]}}), "items.x: an actor can have only one entry"),
+        (json!({"vv": [[a, 1]], "items": {"x": []}}), "items.x: an item must have an entry"),
         (json!({"vv": [], "items": {}, "more": 1}), "unknown field"),
         (json!({"vv": [[a, 1]], "items": {"x": [[0, 1, 1, {}, 5]]}}), "invalid length"),
     ];
@@ -105,15 +105,18 @@ fn invalid_states_are_refused_with_the_invalid_field() {
         serde_json::from_value::<Object>(object.clone()).expect_err(&object.to_string());
     }
     let cases = [
-        (json!({"seen": [[a, 2, 1]], "live": {}, "items": {}}), "seen: a delta begins"),
+        (json!({"seen": [[a, 2, 1]], "live": {}, "items": {}}), "seen: a delta must begin"),
         (json!({"seen": [[a, 1, 2]], "live": {}, "items": {"x": [[0, 1, 1]]}}), "items.x: an entry's number"),
         (json!({"seen": [[a, 1, 2]], "live": {"x": [[0, 2]]}, "items": {}}), "live.x: an older entry's number"),
         (
             json!({"seen": [[a, 1, 2]], "live": {"x": [[0, 1]]}, "items": {"x": [[0, 2, 1]]}}),
-            "live.x: an actor has one",
+            "live.x: an actor can have only one",
         ),
-        (json!({"seen": [[a, 1, 2]], "live": {"x": [[0, 1], [0, 1]]}, "items": {}}), "live.x: an actor has one"),
-        (json!({"seen": [[a, 1, 2]], "live": {"x": []}, "items": {}}), "live.x: an item has an entry"),
+        (
+            json!({"seen": [[a, 1, 2]], "live": {"x": [[0, 1], [0, 1]]}, "items": {}}),
+            "live.x: an actor can have only one",
+        ),
+        (json!({"seen": [[a, 1, 2]], "live": {"x": []}, "items": {}}), "live.x: an item must have an entry"),
     ];
     for (delta, expected) in cases {
         let error = serde_json::from_value::<Delta>(delta.clone()).expect_err("a rule is broken").to_string();

@@ -71,7 +71,7 @@ impl OrderService {
         if let Ok(Ok(places)) = timeout(STOP_TIMEOUT, all_places).await {
             places.forget();
         } else {
-            tracing::warn!("mails are unfinished at the stop; they are sent again");
+            tracing::warn!("some emails were still being sent at shutdown; they will be sent again");
         }
     }
 
@@ -153,7 +153,9 @@ impl OrderService {
             Ok(Verdict::Retry { delay_ms }) => {
                 self.orders.change_mail_leases(&[LeaseRequest::Defer(claim, delay_ms)]).await;
             }
-            Err(error) => tracing::warn!(number = %order.number, ?task, %error, "a mail failed; it is tried again"),
+            Err(error) => {
+                tracing::warn!(number = %order.number, ?task, %error, "an email could not be sent; will retry")
+            }
         }
     }
 
@@ -208,7 +210,7 @@ impl OrderService {
         let deadline = Instant::now() + RECORD_PERIOD;
         let mut result = self.orders.record_event_in_batch(order, request.clone()).await;
         if let Err(error) = &result {
-            tracing::warn!(number = %order.number, %error, "the result of a mail is not recorded yet");
+            tracing::warn!(number = %order.number, %error, "the result of sending an email has not been recorded yet");
         }
         while result.as_ref().is_err_and(|error| error.status >= 500) && Instant::now() < deadline {
             sleep(RECORD_INTERVAL).await;
