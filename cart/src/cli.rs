@@ -37,7 +37,7 @@ struct Cli {
 enum Command {
     /// Run one replica.
     ///
-    /// `--name auto` adds a replica to a shop whose env.cfg has ZooKeeper: it takes the first free name, and gets its share of
+    /// `--name auto` adds a replica to a shop that uses ZooKeeper. The replica takes the first free name and gets its share of
     /// carts, lists and accounts.
     Serve {
         #[command(flatten)]
@@ -45,10 +45,10 @@ enum Command {
         /// Seconds that a cart must be empty before it is deleted. All replicas of the tier must agree first.
         #[arg(long, value_name = "SECONDS", default_value_t = 3600, value_parser = clap::value_parser!(u64).range(1..=31_536_000))]
         forget_after: u64,
-        /// The address of a replica that is not in env.cfg. Default with `--name auto`: a free port of this machine.
+        /// The address of a replica that is not in env.cfg. Default with `--name auto`: a free port on this machine.
         #[arg(long, value_name = "IP:PORT")]
         address: Option<SocketAddr>,
-        /// The servers of ZooKeeper, for a replica without env.cfg.
+        /// The ZooKeeper servers, for a replica without env.cfg.
         #[arg(long, value_name = "HOST:PORT,…", requires = "address")]
         zookeeper: Option<Ensemble>,
     },
@@ -60,7 +60,7 @@ enum Command {
     },
     #[command(flatten)]
     Copies(BackupCommand),
-    /// Show the layout and the objects of each replica, and what another layout would move.
+    /// Show the layout, how many objects each replica holds, and what a different layout would move.
     Map {
         #[command(flatten)]
         change: Change,
@@ -136,6 +136,6 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             locate::print_placements(&file, &rule, replicas, input)
         }
         Command::Where { key: Some(key), .. } => locate::print_holders(&configs()?, &key).await,
-        Command::Where { .. } => Err(Fatal::Usage("name an object, or a map, a rule and an input".into())),
+        Command::Where { .. } => Err(Fatal::Usage("specify an object, or a map, a rule and an input".into())),
     }
 }

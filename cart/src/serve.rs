@@ -197,12 +197,13 @@ impl Healer {
             if !is_named && joined_marker.exists() {
                 let name = peers.app.me.name.as_str();
                 tracing::info!(
-                    "joined the layout before. If it was removed, add it with `bookend cart layout --add {name}`"
+                    "this replica has joined the layout before. If it was removed, add it with `bookend cart layout \
+                     --add {name}`"
                 );
             } else if !is_named {
                 heal::join_layout(&peers, &members).await;
                 if let Err(error) = std::fs::write(&joined_marker, "") {
-                    tracing::warn!(%error, "can't record the join: a restart joins the layout again");
+                    tracing::warn!(%error, "can't record the join: this replica will join the layout again after a restart");
                 }
             }
         }));

@@ -21,8 +21,8 @@ fn reject_missing_holders(sources: &[Source]) -> Result<(), Fatal> {
         let holders = store::holders(source.data())?;
         if let Some(missing) = holders.iter().find(|holder| !names.contains(holder.as_str())) {
             return Err(Fatal::Failed(format!(
-                "the data of {missing} is missing, which has carts, lists and accounts. Bring its directory here, or open the shop and run \
-                 `bookend cart layout --remove {missing}`"
+                "the data of {missing} is missing, and it holds carts, lists and accounts. Copy its directory here, \
+                 or start the shop and run `bookend cart layout --remove {missing}`"
             )));
         }
     }

@@ -41,19 +41,19 @@ struct Cli {
 enum Command {
     /// Run one replica.
     Serve(Serving),
-    /// Open the shop: create the data of the first replica with the opening stock. Does nothing if the data exists.
+    /// Set up the first replica with the opening stock. Does nothing if it already has data.
     Init {
         /// The replica, as in env.cfg.
         #[arg(long, default_value = "catalogA")]
         name: String,
-        /// The opening stock: a file in a format of `catalog import`. Books without an id are numbered in file order. Default:
+        /// The opening stock, in any format that `catalog import` reads. Books without an id are numbered in file order. Default:
         /// a set of classics.
         #[arg(long)]
         seed: Option<PathBuf>,
     },
-    /// Import the books of a CSV, Excel or ONIX 3 file into the running shop. Known books are updated.
+    /// Import books from a CSV, Excel or ONIX 3 file into the running shop. Existing books are updated.
     ///
-    /// A table needs a column isbn, sku or id; a new book also needs a title and a price. If any row is bad, nothing is imported.
+    /// A table needs an isbn, sku or id column; a new book also needs a title and a price. If any row is bad, nothing is imported.
     ///
     /// Example: `bookend catalog import --check books.xlsx`. More: `docs/imports.md`.
     Import {
@@ -62,7 +62,7 @@ enum Command {
         /// Change nothing: check the file, and list what it would do to the shop.
         #[arg(long)]
         check: bool,
-        /// The file is a count of the shelf: set the units of known books.
+        /// Treat the file as a stock count, and set the units of existing books.
         #[arg(long)]
         count: bool,
         /// Import the good rows even if the file has bad ones.
@@ -71,13 +71,13 @@ enum Command {
         /// The file's own names for columns (title=Titel,price=Preis), or the system that wrote it (shopify,authors=Vendor).
         #[arg(long, default_value = "", hide_default_value = true, value_name = "OURS=THEIRS,…")]
         map: Mapping,
-        /// The encoding of a text file, such as utf-8, windows-1250, iso-8859-2 or macintosh. Default: it is detected.
+        /// The encoding of a text file, such as utf-8, windows-1250, iso-8859-2 or macintosh. Default: detected automatically.
         #[arg(long, value_parser = book_files::encoding)]
         encoding: Option<&'static Encoding>,
-        /// The price of new books in a file without prices, such as the export of a library.
+        /// The price of new books in a file without prices, such as a library export.
         #[arg(long)]
         price: Option<Money>,
-        /// The currency of the prices to take, such as EUR. Their numbers are not converted. Default: the shop's.
+        /// The currency of the prices to import, such as EUR. Amounts are not converted. Default: the shop's.
         #[arg(long)]
         currency: Option<String>,
         /// The country whose prices to import from an ONIX file, as an ISO 3166 code such as DE. Default: `SHOP_COUNTRY`, or
@@ -92,7 +92,7 @@ enum Command {
         /// More: `docs/supplier-lists.md`.
         #[arg(long, value_name = "NAME", conflicts_with_all = ["count", "with_stock"])]
         supplier: Option<String>,
-        /// Also import the covers that the file names.
+        /// Also import the covers that the file refers to.
         #[arg(long)]
         covers: bool,
         /// Your name, for the record of changes.
@@ -101,10 +101,10 @@ enum Command {
         #[command(flatten)]
         answers: import::answers::AnswerFlags,
     },
-    /// Fetch the covers of an import at the desk. A frontend starts this command.
+    /// Fetch the covers for an import made at the desk. A frontend starts this command.
     #[command(hide = true)]
     FetchCovers {
-        /// The replica that has run the import.
+        /// The replica that ran the import.
         name: String,
         import: uuid::Uuid,
     },
@@ -112,22 +112,24 @@ enum Command {
     ///
     /// More: `docs/imports.md`.
     Generate(generate::Generate),
-    /// Write the catalog as CSV, with the columns of `import`. Spreadsheets open the file right.
+    /// Export the catalog as CSV, with the columns that `import` reads. The file opens correctly in spreadsheets.
     ///
-    /// Archived books are left out. The file has no units, so that an import of it does not bring back copies that were sold meanwhile.
+    /// Archived books are left out. By default so are units, so that importing the file does not bring back copies
+    /// sold since the export.
     Export {
         /// The output file. Default: standard output.
         file: Option<PathBuf>,
         /// Also write the number of units for sale.
         #[arg(long)]
         units: bool,
-        /// Also write the number of units on the shelf, with those of unpacked orders: a sheet to correct for `import --count`.
+        /// Also write the number of units on the shelf, including those in orders not yet packed. Correct this sheet
+        /// for `import --count`.
         #[arg(long, conflicts_with = "units")]
         shelf: bool,
-        /// Separate columns by semicolons, and decimals by commas, as spreadsheets do in most of Europe.
+        /// Use semicolons between columns and a decimal comma, as spreadsheets do in most of Europe.
         #[arg(long)]
         semicolons: bool,
-        /// The replica whose data to read. Default: the first one with data.
+        /// The replica to read from. Default: the first one with data.
         #[arg(long)]
         name: Option<String>,
     },
@@ -142,7 +144,7 @@ enum Command {
     Upkeep(DataCommand),
     /// Take over the units of replicas that will not return, such as one with a lost disk.
     ///
-    /// All other catalog replicas and all order replicas must answer. If you interrupt the command, run it again.
+    /// All other catalog replicas and all order replicas must be reachable. If you interrupt the command, run it again.
     ///
     /// Example: `bookend catalog retire --dry-run catalogB`. More: `docs/recovery.md`.
     Retire {

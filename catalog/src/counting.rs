@@ -108,7 +108,7 @@ impl Counting {
             };
             // Only a forced count gets this far without the catalog that sold the order.
             if let Err(error) = self.seller.update_at_seller(request).await {
-                tracing::warn!(%item, %error, "an order keeps a copy that a count did not find; count the book again");
+                tracing::warn!(%item, %error, "an order still holds a copy that was missing from the stock count; count the book again");
             }
         }
         Ok(())

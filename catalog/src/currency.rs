@@ -26,8 +26,8 @@ const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
 /// A currency was named that the shop can't have any more.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "SHOP_CURRENCY is {named}, but this shop has sold in {stored}, and its orders keep their currency: remove the setting. A \
-     shop in {named} needs new data"
+    "SHOP_CURRENCY is {named}, but this shop has already made sales in {stored}, and orders can't change currency: \
+     remove the setting. To sell in {named}, set up a new shop"
 )]
 pub(crate) struct OtherCurrency {
     named: String,
@@ -159,7 +159,7 @@ impl Currency {
         let stored = store.currency().await?;
         let latest = stored.clone().max(heard);
         let chosen = choose(latest.as_ref(), named, store.has_sales().await?, clock::now_ms());
-        let chosen = chosen.inspect_err(|error| tracing::error!(%error, "the named currency is ignored"));
+        let chosen = chosen.inspect_err(|error| tracing::error!(%error, "ignoring the configured currency"));
         let next = chosen.ok().flatten().or(latest);
         if let Some(next) = next.as_ref().filter(|next| Some(*next) != stored.as_ref()) {
             self.replica.record(Fact::Currency, next).await.map_err(|error| error.problem())?;

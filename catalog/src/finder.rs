@@ -203,7 +203,7 @@ impl Finder {
             // A panic during the search means a damaged index too.
             failed => {
                 let error = failed.map(Result::err);
-                tracing::error!(?error, "the search index can't be read: it will be built again");
+                tracing::error!(?error, "the search index can't be read: it will be rebuilt");
                 self.set(State::Opening);
                 self.0.broken.notify_one();
                 Err(not_yet("it can't be read and will be built again"))

@@ -263,7 +263,7 @@ impl Imports {
 
     fn job(&self, id: Uuid) -> Result<Arc<Job>, Problem> {
         let jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
-        let gone = "This catalog knows of no such import: it was restarted meanwhile, or the import is long over.";
+        let gone = "This catalog has no record of that import. Either the catalog has been restarted, or the import finished long ago.";
         jobs.get(&id).cloned().ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchImport, gone))
     }
 }
@@ -290,7 +290,7 @@ async fn forget(after: Duration, job: Arc<Job>) {
 /// Removes the file of an import that is over, on a thread that may wait for the disk.
 async fn remove_upload(job: Arc<Job>) {
     if let Err(error) = spawn_blocking(move || job.tidy()).await {
-        tracing::warn!(%error, "the file of an import is not removed");
+        tracing::warn!(%error, "can't remove an import's uploaded file");
     }
 }
 

@@ -56,11 +56,12 @@ impl Retirements {
         let me = self.peers.me.name.as_str();
         let members = self.peers.fleet.members().iter().map(|peer| peer.name.as_str()).chain([me]);
         if let Some(taker) = taker(members, &request.replicas).filter(|taker| *taker != me) {
-            let detail = format!("only {taker} retires these replicas, so that no two replicas do it at the same time");
+            let detail =
+                format!("only {taker} can retire these replicas, so that no two replicas do it at the same time");
             return Err(Problem::definite(409, ProblemKind::WrongTaker, detail));
         }
         let Ok(_turn) = tokio::time::timeout(TURN, self.turn.lock()).await else {
-            return Err(refused("another retirement is under way here; wait for it"));
+            return Err(refused("another retirement is under way here; wait for it to finish"));
         };
         let answers = Answers::read_all_journals(&self.peers, request).await?;
         let gone = UnusedActors::find(&self.peers, &answers, request).await?;

@@ -61,7 +61,8 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let directory = paths.replica_dir(&member.name);
     let index = directory.join("search");
     let keeper = Keeper::start(finder.clone(), &replica, index);
-    let keeper = keeper.map_err(|error| Fatal::Failed(format!("no thread for the search index: {error}")))?;
+    let keeper =
+        keeper.map_err(|error| Fatal::Failed(format!("can't start a thread for the search index: {error}")))?;
     let seller = Seller::new(peers.clone());
     let counting = Counting::new(seller.clone());
     let arriving = directory.join("imports");
@@ -107,7 +108,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
 /// Its own books are enough if no peer answers. Without any books it stays unready until it has a book or has read all peers,
 /// because it would answer "no such book" to every request.
 async fn return_to_service(peers: Peers, stranded: StrandedUnits, currency: Currency, readiness: Readiness) {
-    readiness.hold("catching-up", "reading what the other replicas wrote meanwhile");
+    readiness.hold("catching-up", "catching up with the other replicas");
     readiness.release("starting");
     loop {
         let mut answering = Vec::new();

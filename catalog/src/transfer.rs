@@ -57,7 +57,8 @@ fn reject_missing_entries(
     match lost.or_else(unknown) {
         None => Ok(()),
         Some(replica) => Err(Fatal::Failed(format!(
-            "the last entries of {replica} are missing. Bring its data here, or open the shop and run `bookend catalog retire {replica}`"
+            "the last entries of {replica} are missing. Copy its data here, or start the shop and run `bookend \
+             catalog retire {replica}`"
         ))),
     }
 }

@@ -103,7 +103,7 @@ impl Catalogs {
                         if !self.fleet.is_down(&catalog.name) {
                             self.fleet.failed(&catalog.name, &error);
                         }
-                        tracing::info!(catalog = %catalog.name, %error, "a catalog replica did not answer; asking the next");
+                        tracing::info!(catalog = %catalog.name, %error, "a catalog replica did not respond; trying the next one");
                         selling.unanswered(error.definite(), error.to_string(), began.elapsed())
                     }
                 },
@@ -121,14 +121,17 @@ impl Catalogs {
     /// # Errors
     /// The refusal of the deciding catalog, or that it does not answer.
     pub(crate) async fn advance_order(&self, path: &str, request: &impl Serialize) -> Result<RecordedSale, Problem> {
-        let mut last_error =
-            Problem::definite(503, ProblemKind::SellerUnavailable, "no catalog replica answers; try again in a moment");
+        let mut last_error = Problem::definite(
+            503,
+            ProblemKind::SellerUnavailable,
+            "no catalog replica is responding; try again in a moment",
+        );
         let mut failure = None;
         for catalog in self.fleet.ready() {
             match self.caller.post(&catalog, path, request, PATIENT_TIMEOUT).await {
                 Ok(recorded) => return Ok(recorded),
                 Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::DecidedElsewhere => {
-                    let detail = format!("{}; it does not answer now, try again when it is up", problem.detail);
+                    let detail = format!("{}; it is not responding, so try again when it is up", problem.detail);
                     last_error = Problem::definite(503, ProblemKind::DecidedElsewhere, detail);
                 }
                 // It does not know the sale or its release yet.
@@ -138,8 +141,8 @@ impl Catalogs {
                 Err(CallError::Refused { problem, .. }) => return Err(*problem),
                 Err(error) => {
                     self.fleet.failed(&catalog.name, &error);
-                    tracing::warn!(catalog = %catalog.name, %error, "a catalog replica did not answer for an order");
-                    let detail = format!("{} did not answer; look at the order again in a moment", catalog.name);
+                    tracing::warn!(catalog = %catalog.name, %error, "a catalog replica did not respond to an order update");
+                    let detail = format!("{} did not respond; check the order again in a moment", catalog.name);
                     last_error = Problem {
                         definite: error.definite(),
                         ..Problem::uncertain(503, ProblemKind::NoAnswer, detail)

@@ -28,7 +28,7 @@ impl CustomerCopies {
         let copies = peers.iter().filter_map(|peer| self.0.get(peer)).map(|queue| queue.ask(customer.clone()));
         let results = tokio::time::timeout(patience, join_all(copies)).await;
         if !results.is_ok_and(|results| results.iter().all(Result::is_ok)) {
-            tracing::debug!("a peer has not confirmed the data of a customer");
+            tracing::debug!("a peer has not confirmed that it stored a customer's data");
         }
     }
 }

@@ -56,7 +56,11 @@ impl Events {
         let command = Command::Event { order, request: request.clone(), series, now_ms };
         let stored = self.coordinator.replica.execute(command).await.map_err(|error| error.problem())?;
         let refused = || {
-            Problem::definite(409, ProblemKind::OrderChanged, "The order does not allow this now: nothing was changed.")
+            Problem::definite(
+                409,
+                ProblemKind::OrderChanged,
+                "This is not possible in the order's current state. Nothing was changed.",
+            )
         };
         let stored = stored.filter(|stored| request.is_fulfilled(&stored.order)).ok_or_else(refused)?;
         self.coordinator.wait_for_last_change(&stored).await;

@@ -28,7 +28,7 @@ pub(crate) async fn keep_fetching(coordinator: Coordinator) {
         if Instant::now() >= cleaning && serve::clock::jump().is_none() {
             cleaning = Instant::now() + CLEANING_INTERVAL;
             if let Err(error) = coordinator.replica.execute(Command::Forget).await {
-                tracing::warn!(%error, "data of customers without an order can't be deleted for now");
+                tracing::warn!(%error, "can't delete customer data that has no order; will retry");
             }
         }
     }
@@ -37,7 +37,7 @@ pub(crate) async fn keep_fetching(coordinator: Coordinator) {
 /// Fetches the missing data from the peers that are ready.
 pub(crate) async fn fetch_missing(coordinator: &Coordinator) {
     if let Err(error) = fetch(coordinator).await {
-        tracing::warn!(%error, "missing data of customers can't be fetched for now");
+        tracing::warn!(%error, "can't fetch missing customer data; will retry");
     }
 }
 
@@ -61,7 +61,7 @@ async fn ask_peers(coordinator: &Coordinator, id: CustomerId) -> Option<Vec<u8>>
         let answer = coordinator.catalogs.caller().get_bytes(&peer, &paths::customer(id), REQUEST_TIMEOUT).await;
         match answer {
             Ok(sealed) => return Some(sealed),
-            Err(error) => tracing::debug!(%id, %error, "a peer does not send the data of a customer"),
+            Err(error) => tracing::debug!(%id, %error, "can't fetch a customer's data from a peer"),
         }
     }
     None

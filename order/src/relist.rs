@@ -14,7 +14,7 @@ const INTERVAL: Duration = Duration::from_secs(10);
 pub(crate) async fn keep_listing(coordinator: Coordinator) {
     loop {
         if let Err(error) = relist(&coordinator).await {
-            tracing::warn!(%error, "orders of an earlier version can't be listed for now");
+            tracing::warn!(%error, "can't list orders from an earlier version yet");
         }
         tokio::time::sleep(INTERVAL).await;
     }

@@ -66,7 +66,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
 /// Rejoins the tier: reports this replica ready once it has read the entries that it missed. If no peer answers, its own data
 /// is enough, because a catalog returns the existing sale for a repeated purchase: a missing order is not sold again.
 async fn return_to_service(coordinator: Coordinator, peers: Vec<Member>, readiness: Readiness) {
-    readiness.hold("catching-up", "reading what the other replicas wrote meanwhile");
+    readiness.hold("catching-up", "catching up with the other replicas");
     readiness.release("starting");
     let began = Instant::now();
     for peer in &peers {

@@ -12,7 +12,7 @@ use wire::cart::{Layout, LayoutDiff, LayoutRequest, Layouts, PlacedBy};
 /// The differences from the latest layout.
 #[derive(Args, Debug)]
 pub(super) struct Change {
-    /// Add this replica of env.cfg as a holder of objects.
+    /// Add this replica to the layout. It must be listed in env.cfg.
     #[arg(long, value_name = "NAME")]
     add: Vec<String>,
     /// Remove this replica: its objects move to the others.
@@ -27,7 +27,7 @@ pub(super) struct Change {
     /// How to choose the holders of a bucket.
     #[arg(long, value_enum)]
     by: Option<By>,
-    /// Place by this CRUSH map. Its devices are the holders, and its weights are used.
+    /// Place buckets with this CRUSH map, using its weights. Its devices are the holders.
     #[arg(long, value_name = "FILE", requires = "rule", conflicts_with = "by")]
     map: Option<PathBuf>,
     /// The placement rule of the map.
@@ -52,7 +52,7 @@ struct ReplicaWeight {
 impl FromStr for ReplicaWeight {
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
-        let (name, weight) = text.split_once('=').ok_or("a name and a weight, such as cartA=1.5")?;
+        let (name, weight) = text.split_once('=').ok_or("expected a name and a weight, such as cartA=1.5")?;
         Ok(Self {
             name: name.to_owned(),
             weight: weight.parse().map_err(|error: placement::BadWeight| error.to_string())?,
@@ -78,7 +78,8 @@ impl Change {
     pub(super) fn to_request<'s>(&'s self, layouts: &Layouts, members: &[&Member]) -> Result<LayoutRequest, Fatal> {
         let added = |name: &'s String| {
             let member = members.iter().find(|member| member.name.as_str() == name);
-            let member = member.ok_or_else(|| Fatal::Usage(format!("--add: {name} is no cart replica of env.cfg")))?;
+            let member =
+                member.ok_or_else(|| Fatal::Usage(format!("--add: {name} is not a cart replica in env.cfg")))?;
             Ok((name.as_str(), member.ip.to_string()))
         };
         let names = |names: &'s [String]| names.iter().map(String::as_str).collect();

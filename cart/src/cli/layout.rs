@@ -33,7 +33,7 @@ pub(super) async fn layout(configs: &[ReplicaConfig], change: &Change, dry_run: 
     let (moved, copies) = count_moved(&places, &before, &replicas.bucket_counts().await);
     #[expect(clippy::cast_precision_loss, reason = "a figure for people")]
     let share = 100.0 * moved as f64 / copies.max(1) as f64;
-    println!("Layout {version} is complete. {moved} of {copies} copies of objects were moved: {share:.1} %.");
+    println!("Layout {version} is complete. {moved} of {copies} object copies were moved: {share:.1} %.");
     Ok(())
 }
 
@@ -45,7 +45,7 @@ async fn wait_until_settled(replicas: &CartReplicas<'_>, version: u32) -> Result
         let (layouts, _) = replicas.layouts().await?;
         if layouts.latest().version > version {
             let epoch = layouts.epoch();
-            return Err(Fatal::Failed(format!("another change replaced this one: the layout is {epoch} now")));
+            return Err(Fatal::Failed(format!("another change replaced this one: the layout is now {epoch}")));
         }
         if layouts.now().version == version {
             return Ok(());

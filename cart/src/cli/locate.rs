@@ -25,7 +25,7 @@ impl FromStr for InputRange {
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
         let (first, last) = text.split_once("..").unwrap_or((text, text));
-        let number = |text: &str| text.parse().map_err(|_| format!("`{text}` is no number from 0 to {}", u32::MAX));
+        let number = |text: &str| text.parse().map_err(|_| format!("`{text}` is not a number from 0 to {}", u32::MAX));
         let (first, last) = (number(first)?, number(last)?);
         if first > last { Err(format!("{first} comes after {last}")) } else { Ok(Self { first, last }) }
     }
@@ -77,7 +77,7 @@ async fn describe_copy<'a>(replicas: &CartReplicas<'_>, member: &'a Member, key:
             format!("has state {}{filled}", &digest[..16])
         }
         Ok(Some(ReadReply::Copy { object: None, .. })) => "has no copy".to_owned(),
-        Ok(Some(ReadReply::Behind(_)) | None) => "sent an invalid answer".to_owned(),
+        Ok(Some(ReadReply::Behind(_)) | None) => "sent an invalid response".to_owned(),
         Err(error) => error.to_string(),
     };
     (member.name.as_str(), description)

@@ -16,7 +16,7 @@ pub(super) async fn map(configs: &[ReplicaConfig], change: &Change) -> Result<()
     if let Some(next) = layouts.next() {
         println!();
         print_layout(next, &counts)?;
-        print_moves(&moves(layouts.now(), next)?, "moves");
+        print_moves(&moves(layouts.now(), next)?, "are moving");
         let lacking: Vec<&str> = layouts.lacking().map(String::as_str).collect();
         println!("Not finished yet: {}.", lacking.join(", "));
     }
@@ -42,9 +42,7 @@ pub(super) fn moves(before: &Layout, after: &Layout) -> Result<Moves, Fatal> {
 
 pub(super) fn print_moves(Moves { copies, moved, share, least_share }: &Moves, verb: &str) {
     let (share, least) = (100.0 * share, 100.0 * least_share);
-    println!(
-        "{moved} of {copies} copies of buckets {verb}: {share:.1} % (no placement could do with less than {least:.1} %)."
-    );
+    println!("{moved} of {copies} bucket copies {verb}: {share:.1} % (the theoretical minimum is {least:.1} %).");
 }
 
 /// Prints a layout, one line for each holder.
@@ -66,6 +64,6 @@ fn print_layout(layout: &Layout, counts: &[(&str, Option<BucketCounts>)]) -> Res
             member.weight.to_string()
         );
     }
-    println!("The fullest holds {largest_over_fair:.2} times its fair share.");
+    println!("The fullest replica holds {largest_over_fair:.2} times its fair share.");
     Ok(())
 }

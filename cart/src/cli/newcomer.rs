@@ -71,7 +71,9 @@ fn member(name: ReplicaName, address: SocketAddr) -> Member {
 fn secrets(shop: &ShopArgs) -> Result<Secrets, Fatal> {
     if !shop.data.join("cluster.id").exists() {
         let data = shop.data.display();
-        return Err(Fatal::Usage(format!("{data} has no secrets of a shop: `bookend host join` fetches them")));
+        return Err(Fatal::Usage(format!(
+            "{data} does not contain the shop's secrets. Fetch them with `bookend host join`"
+        )));
     }
     Secrets::open(&shop.data).map_err(|error| Fatal::Usage(error.to_string()))
 }

@@ -33,7 +33,7 @@ impl<'a> CartReplicas<'a> {
             self.members.iter().zip(answers).filter_map(|(member, answer)| Some((answer.ok()?.layouts, *member)));
         reported
             .max_by_key(|(layouts, _)| layouts.epoch())
-            .ok_or_else(|| Fatal::Failed(format!("no cart replica knows a layout: {}", errors.join("; "))))
+            .ok_or_else(|| Fatal::Failed(format!("can't get the layout from any cart replica: {}", errors.join("; "))))
     }
 
     /// The objects per bucket of each replica, by name; `None` if it did not answer.

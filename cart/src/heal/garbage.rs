@@ -32,7 +32,7 @@ pub(crate) async fn forget_empty(peers: Peers, after: Duration) {
         match forget_once(&peers, &layout_status, after).await {
             Ok(0) => (),
             Ok(carts) => tracing::info!(carts, "deleted empty and expired carts"),
-            Err(error) => tracing::debug!(%error, "no cart is deleted until all replicas agree"),
+            Err(error) => tracing::debug!(%error, "no carts will be deleted until all replicas agree"),
         }
     }
 }

@@ -100,7 +100,7 @@ pub(crate) async fn find_layout(peers: &Peers, members: &[Member], may_create: b
             }
         }
         if may_create && heard.is_empty() && births.len() > members.len() / 2 {
-            tracing::info!(members = members.len(), "created the first layout from all cart replicas of env.cfg");
+            tracing::info!(members = members.len(), "created the first layout from all the cart replicas in env.cfg");
             heard.push(Layouts::first(first.clone(), births));
         }
         for layouts in heard {

@@ -40,7 +40,7 @@ pub(super) async fn change(
     let layout_status = learn(&app, LayoutEvent::Change(request.into_inner())).await?;
     let layout_status = layout_status.map_or_else(|| app.layout_status(), Ok)?;
     let layouts = layout_status.layouts();
-    tracing::info!(epoch = %layouts.epoch(), by = %layouts.latest().by, "the layout changes");
+    tracing::info!(epoch = %layouts.epoch(), by = %layouts.latest().by, "the layout is changing");
     Ok(Json(shown(&layout_status)))
 }
 

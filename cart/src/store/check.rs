@@ -36,7 +36,7 @@ fn differences_of(Stored { key, bucket, object, digest, empty_since }: &Stored) 
     let found = [
         (there != *bucket).then(|| format!("is stored in bucket {bucket} but belongs in {there}")),
         (Digest(object.digest()) != *digest).then(|| "its state does not match its stored digest".to_owned()),
-        (unused_since(key, object, 0).is_some() != empty_since.is_some()).then(|| "has a wrong empty flag".to_owned()),
+        (unused_since(key, object, 0).is_some() != empty_since.is_some()).then(|| "its empty flag is wrong".to_owned()),
         object.fits(&stored_limits()).err().map(|error| error.to_string()),
     ];
     found.into_iter().flatten()

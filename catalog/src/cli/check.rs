@@ -9,11 +9,11 @@ pub(crate) fn check(config: &ReplicaConfig) -> Result<(), Fatal> {
     let report = OfflineData::open(config)?.check()?;
     if report.covers_missing > 0 {
         println!(
-            "{name}: {} covers are not here yet; it asks the others for them while it runs",
+            "{name}: {} covers are not here yet; it fetches them from the other replicas while it is running",
             report.covers_missing
         );
     }
     config.report_differences(&report.differences, "between the journals and the tables")?;
-    println!("{name}: {} entries fold to exactly the {} books in the tables", report.entries, report.books);
+    println!("{name}: the database matches the journals ({} entries, {} books)", report.entries, report.books);
     Ok(())
 }

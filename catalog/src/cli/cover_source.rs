@@ -43,7 +43,7 @@ impl Source {
         if path.components().all(|part| matches!(part, Component::Normal(_))) && !text.is_empty() {
             return Ok(Self::File(directory.join(path)));
         }
-        Err("write an address that begins with https://, or the name of a file beside this one".into())
+        Err("use an address that begins with https://, or the name of a file next to this one".into())
     }
 
     /// Reads the cover's bytes, at most one more than a cover may have.
@@ -53,7 +53,7 @@ impl Source {
                 // A symbolic link could lead out of the directory.
                 let is_file = tokio::fs::symlink_metadata(path).await.map_err(|error| error.to_string())?.is_file();
                 if !is_file {
-                    return Err("this is no file".into());
+                    return Err("this is not a file".into());
                 }
                 read_limited(tokio::fs::File::open(path).await.map_err(|error| error.to_string())?).await
             }
@@ -75,10 +75,10 @@ fn allowed(url: Url) -> Result<Url, String> {
         return Err("only addresses that begin with https:// are fetched".into());
     }
     if !url.username().is_empty() || url.password().is_some() {
-        return Err("an address with a user name or password is not fetched".into());
+        return Err("addresses with a user name or password are not fetched".into());
     }
     if url.host().is_none() {
-        return Err("the address names no host".into());
+        return Err("the address has no host name".into());
     }
     Ok(url)
 }
@@ -102,7 +102,7 @@ async fn public_address(url: &Url) -> Result<IpAddr, String> {
         Some(Host::Ipv6(address)) => vec![address.into()],
         Some(Host::Domain(name)) => {
             let found = tokio::time::timeout(LOOKUP_TIMEOUT, lookup_host((name, port))).await;
-            let found = found.map_err(|_| format!("{name} could not be looked up in time"))?;
+            let found = found.map_err(|_| format!("the DNS lookup for {name} timed out"))?;
             found.map_err(|error| format!("{name}: {error}"))?.map(|address| address.ip()).collect()
         }
         None => Vec::new(),
@@ -155,7 +155,7 @@ async fn request_from(url: &Url, address: IpAddr) -> Result<Response, String> {
         (true, "200") => Ok(Response::Bytes(bytes)),
         (true, "301" | "302" | "303" | "307" | "308") if !next.is_empty() => Ok(Response::Redirect(next.to_owned())),
         (true, "404" | "410") => Err(format!("the picture is no longer at that address ({status})")),
-        (true, status) => Err(format!("the answer is {status}")),
+        (true, status) => Err(format!("the server responded with status {status}")),
     }
 }
 

@@ -69,7 +69,7 @@ impl Covers {
     /// Prints the results, and returns the number of failures.
     pub(super) fn done(self) -> u64 {
         self.progress.done();
-        println!("{} covers imported, {} not.", self.brought, self.failed);
+        println!("{} covers imported, {} failed.", self.brought, self.failed);
         for reason in &self.shown {
             eprintln!("no cover: {reason}");
         }
@@ -95,7 +95,7 @@ pub(super) async fn fetch_for_desk(config: &ReplicaConfig, import: Uuid) -> Resu
         let fetch = async |MissingCover { item, address, .. }| {
             let result = match &importer {
                 // The desk's user must not be able to read the files of this machine.
-                Ok(_) if !is_address(&address) => Err("this is no web address".to_owned()),
+                Ok(_) if !is_address(&address) => Err("this is not a web address".to_owned()),
                 Ok(importer) => match importer.has_cover(item).await {
                     // Staff have uploaded one since the import.
                     Ok(true) => Ok(()),

@@ -55,7 +55,7 @@ pub(crate) async fn import(
     let reading = &preparation.reading;
     if let Some(class) = reading.answers.tax_classes.values().find(|class| reading.lacks_tax_class(class)) {
         return Err(Fatal::Usage(format!(
-            "--tax-class: the shop has no class {class}. Save its rate under Settings first"
+            "--tax-class: the shop has no tax class called {class}. Save its rate under Settings first"
         )));
     }
     let mut file = check(path, preparation)?;
@@ -132,14 +132,17 @@ fn check(path: &Path, preparation: Preparation) -> Result<CheckedFile, Fatal> {
     let file = file.map_err(|error| Fatal::Failed(format!("{name}: {error}")))?;
     let Some(broken) = &file.broken else { return Ok(file) };
     report::print_file(&file);
-    Err(Fatal::Failed(format!("{name}: {broken}. {} books before that are good; nothing was imported", file.good)))
+    Err(Fatal::Failed(format!(
+        "{name}: {broken}. The {} books before that point are valid; nothing was imported",
+        file.good
+    )))
 }
 
 async fn plan(file: &Arc<CheckedFile>, importer: &Importer) -> Result<Plan, Fatal> {
     let mut progress = Progress::new("comparing", "books", file.good);
     let plan = importer.plan(file, None, |rows| progress.report(rows)).await?;
     progress.done();
-    plan.ok_or_else(|| Fatal::Failed(format!("broken off. {AGAIN}")))
+    plan.ok_or_else(|| Fatal::Failed(format!("interrupted. {AGAIN}")))
 }
 
 /// Prints what an import of the file would do. Fails if it has bad rows.
@@ -169,7 +172,7 @@ fn waiting_message() -> impl FnMut() -> bool {
     let mut is_printed = false;
     move || {
         if !is_printed {
-            eprintln!("another import is running: waiting until it is done (Ctrl-C to give up)");
+            eprintln!("another import is running: waiting for it to finish (Ctrl-C to cancel)");
         }
         is_printed = true;
         true
@@ -182,7 +185,7 @@ async fn unless_interrupted(work: impl Future<Output = Result<(), Fatal>>) -> Re
     tokio::select! {
         // The Ctrl-C handler is installed at the first poll, so poll it before the work.
         biased;
-        _ = ctrl_c() => Err(Fatal::Failed(format!("broken off. {AGAIN}"))),
+        _ = ctrl_c() => Err(Fatal::Failed(format!("interrupted. {AGAIN}"))),
         done = work => done,
     }
 }

@@ -50,7 +50,7 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
     writer.finished().await;
     let units: u64 = books.iter().filter_map(|book| book.units).sum();
     match total.added {
-        0 => println!("{name} has its opening stock already; nothing was changed"),
+        0 => println!("{name} already has its opening stock; nothing was changed"),
         added => println!("{name} opened with {added} titles, {units} units"),
     }
     Ok(())
@@ -84,7 +84,9 @@ fn numbered(mut books: Books, failed: impl Fn(String) -> Fatal) -> Result<Vec<Ne
         let id = if let Some(id) = id {
             id
         } else {
-            next = next.checked_add(1).ok_or_else(|| failed("there are no ids above those that it names".into()))?;
+            next = next
+                .checked_add(1)
+                .ok_or_else(|| failed("there are no ids left above the highest one in the file".into()))?;
             ItemId(next)
         };
         Ok(NewBook { id, fields, units, drawn: false })

@@ -22,10 +22,13 @@ pub(super) async fn covers(config: &ReplicaConfig) -> Result<(), Fatal> {
     writer.finished().await;
     let FetchResult { found, left } = result.map_err(Fatal::Failed)?;
     if found > 0 {
-        println!("{name} has read {found} covers.");
+        println!("{name} fetched {found} covers.");
     }
     if !left.is_empty() {
-        println!("{} covers are missing at all replicas that answer now: it asks again while it runs.", left.len());
+        println!(
+            "{} covers were not found on any reachable replica. This replica will try again once it is running.",
+            left.len()
+        );
     }
     Ok(())
 }

@@ -20,10 +20,11 @@ pub(super) fn restore(shop: &ShopArgs, copies: BackupCommand) -> Result<(), Fata
     let replaced = ReplacedData::in_directory(&place.directory());
     let noted = before.map_or(Ok(()), |actor| replaced.note(actor));
     if noted.is_ok() && !replaced.actors().is_empty() {
-        println!("Next: bookend up. A few seconds later the units of the replaced data can be sold.");
+        println!("Next: bookend up. The restored stock can be sold a few seconds later.");
     } else {
         println!(
-            "Next: bookend up, then bookend catalog retire {name}. Without it, the units of the lost data can't be sold."
+            "Next: bookend up, then bookend catalog retire {name}. Until then, the units that the lost replica held \
+             can't be sold."
         );
     }
     Ok(())

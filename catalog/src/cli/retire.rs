@@ -64,10 +64,12 @@ fn print_result(total: &Done, taker: &Member, dry_run: bool) {
     }
     let Done { titles, units, sales, .. } = total;
     let (name, verb) = (&taker.name, if dry_run { "would take over" } else { "took over" });
-    println!("{name} {verb} {units} units of {titles} titles, and {sales} sales that only orders knew.");
+    println!(
+        "{name} {verb} {units} units of {titles} titles, and {sales} sales that only the order replicas had recorded."
+    );
     if total.twice > 0 {
         println!(
-            "{} orders were sold twice, and no replica was left to cancel one of the sales: their units are in stock again.",
+            "{} orders were sold twice, and no replica was left to cancel one of the sales: their units are back in stock.",
             total.twice
         );
     }

@@ -46,7 +46,7 @@ enum KeeperError {
     #[error("its position can't be read")]
     Position,
     /// A database server has lost entries in a failover.
-    #[error("the journals no longer have what it was built from")]
+    #[error("the journals no longer contain the entries it was built from")]
     OtherData,
 }
 
@@ -129,7 +129,7 @@ impl Keeper {
                     }
                     tracing::warn!("the search index does not match the data: rebuilding it");
                 }
-                Err(error) => tracing::info!(why = %error, "the search index can't be opened: it is built"),
+                Err(error) => tracing::info!(why = %error, "the search index can't be opened: building it"),
             }
         }
         self.build()

@@ -22,7 +22,7 @@ pub(super) async fn archive(
     app.seller.read_all_journals(true).await.map_err(Refusal)?;
     let (states, way) = match &books {
         BookSelection::Ids(ids) if ids.len() > MAX_BOOKS => {
-            return Err(Refusal(Problem::invalid("books", format!("a request has at most {MAX_BOOKS} books"))));
+            return Err(Refusal(Problem::invalid("books", format!("a request can contain at most {MAX_BOOKS} books"))));
         }
         BookSelection::Ids(ids) => (read(&app, ids.clone()).await?, ChangeKind::Edit),
         BookSelection::Samples => (samples::load(&app.store).await?, ChangeKind::Samples),

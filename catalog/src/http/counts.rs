@@ -16,7 +16,8 @@ pub(super) async fn count(
 ) -> Result<Json<BTreeMap<ItemId, CountOutcome>>, Refusal> {
     let request = request.into_inner();
     if request.books.len() > MAX_BOOKS || request.books.values().any(|count| count.counted > MAX_UNITS) {
-        let detail = format!("a count has at most {MAX_BOOKS} books, each with at most {MAX_UNITS} copies");
+        let detail =
+            format!("a stock count can contain at most {MAX_BOOKS} books, each with at most {MAX_UNITS} copies");
         return Err(Refusal(Problem::invalid("books", detail)));
     }
     app.counting.count(request).await.map(Json).map_err(Refusal)

@@ -26,7 +26,7 @@ pub(super) async fn choose(
 ) -> Result<Json<Option<ShopCurrency>>, Refusal> {
     let sign = shop_currency(&sign.into_inner()).map_err(|error| Problem::invalid("currency", error))?;
     if currency_code(&sign).is_none() {
-        return Err(Problem::invalid("currency", "a currency has three capital letters, such as EUR").into());
+        return Err(Problem::invalid("currency", "a currency code must be three capital letters, such as EUR").into());
     }
     app.currency.choose_at_desk(sign).await?;
     Ok(Json(app.currency.current()))

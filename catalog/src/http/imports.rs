@@ -49,7 +49,7 @@ pub(super) async fn import(
         return Err(Refusal(Problem::definite(
             409,
             ProblemKind::NotHome,
-            format!("item {} must be imported at its home, {home}", book.id),
+            format!("item {} must be imported on its home catalog, {home}", book.id),
         )));
     }
     let BatchOrigin { by, typed, list } = origin.into_inner();

@@ -27,7 +27,9 @@ pub(super) async fn list(
         BookSort::Latest | BookSort::Shelf | BookSort::FewestCopies | BookSort::MostCopies => None,
     };
     if !request.shelf.is_empty() || sort.is_none() && request.sort != BookSort::Latest {
-        let too_many = || Problem::invalid("sort", "Too many books match for this order: add words or a shelf.");
+        let too_many = || {
+            Problem::invalid("sort", "Too many books match to sort them this way. Add search words or choose a shelf.")
+        };
         return Ok(Json(app.store.sorted_books(request).await?.ok_or_else(too_many)?));
     }
     let BookListRequest { query, filter, offset, limit, .. } = request;

@@ -191,7 +191,7 @@ pub(super) async fn ids(
 ) -> Result<Json<Vec<ItemId>>, Refusal> {
     let Ids { from, below } = query.into_inner();
     if below.saturating_sub(from) > WIDEST {
-        return Err(Refusal(Problem::invalid("below", format!("a range has at most {WIDEST} ids"))));
+        return Err(Refusal(Problem::invalid("below", format!("a range can cover at most {WIDEST} ids"))));
     }
     Ok(Json(app.finder.leads(app.store.ids(from, below).await?).await))
 }
@@ -210,7 +210,7 @@ pub(super) async fn id_ranges(
 ) -> Result<Json<Vec<u32>>, Refusal> {
     let size = query.0.size;
     if size < NARROWEST {
-        return Err(Refusal(Problem::invalid("size", format!("a range has at least {NARROWEST} ids"))));
+        return Err(Refusal(Problem::invalid("size", format!("a range must cover at least {NARROWEST} ids"))));
     }
     Ok(Json(app.finder.ranges_with_leads(app.store.id_ranges(size, MAX_RANGES).await?, size).await))
 }

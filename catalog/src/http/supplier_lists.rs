@@ -27,5 +27,5 @@ pub(super) async fn read(_: Insider, app: Data<AppState>, key: Path<String>) -> 
 fn parse(key: Path<String>) -> Result<String, Problem> {
     Some(key.into_inner())
         .filter(|key| SupplierList::is_key(key))
-        .ok_or_else(|| Problem::invalid("key", "a key has 16 hexadecimal digits"))
+        .ok_or_else(|| Problem::invalid("key", "a key must be 16 hexadecimal digits"))
 }

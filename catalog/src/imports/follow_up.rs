@@ -111,10 +111,10 @@ mod tests {
         let result = |id, error: Option<&str>| CoverResult { item: ItemId(id), error: error.map(String::from) };
         let (mut queue, now) = (CoverQueue::new((1..=3).map(cover).collect()), Instant::now());
         assert_eq!([queue.begin(now), queue.begin(now)], [true, false]);
-        let results = vec![result(2, Some("the answer is 404")), result(1, None)];
+        let results = vec![result(2, Some("the server responded with status 404")), result(1, None)];
         assert_eq!(queue.next(results.clone(), now), [cover(3)]);
         assert_eq!(queue.next(results, now), [cover(3)]);
-        assert_eq!(queue.progress(now).failed.first[0].to_string(), "\"Book 2\": the answer is 404");
+        assert_eq!(queue.progress(now).failed.first[0].to_string(), "\"Book 2\": the server responded with status 404");
 
         let later = now + SILENCE;
         assert!(queue.begin(later));

@@ -46,6 +46,6 @@ pub(super) fn remove_file(path: &Path) {
     if let Err(error) = fs::remove_file(path)
         && error.kind() != ErrorKind::NotFound
     {
-        tracing::warn!(%error, file = %path.display(), "can't remove a file of an import");
+        tracing::warn!(%error, file = %path.display(), "can't remove an import file");
     }
 }

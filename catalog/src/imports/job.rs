@@ -22,7 +22,7 @@ const MAX_MESSAGES: usize = 20;
 
 /// The problem that a write error causes.
 pub(super) fn no_room(error: &io::Error) -> Problem {
-    tracing::error!(%error, "a file of an import can't be written");
+    tracing::error!(%error, "can't write an import file");
     match error.kind() {
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
             Problem::from_message(507, ProblemKind::NoRoomForUpload, ImportError::DiskFull)
@@ -217,7 +217,11 @@ impl Job {
     pub(super) fn begin(&self) -> Result<(), Problem> {
         let mut state = self.state();
         if state.status.phase != Phase::Arriving {
-            return Err(Problem::definite(409, ProblemKind::ImportBegun, "This import has begun, or is over."));
+            return Err(Problem::definite(
+                409,
+                ProblemKind::ImportBegun,
+                "This import has already started or finished.",
+            ));
         }
         state.status.phase = Phase::Checking;
         Ok(())

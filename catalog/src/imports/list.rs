@@ -36,7 +36,7 @@ impl Catalogs {
         };
         let bytes = self.caller.get_bytes(member, &paths::supplier_list(name), REQUEST_TIMEOUT).await?;
         SupplierList::from_bytes(bytes)
-            .ok_or_else(|| Stopped(Message::text(format!("the last list of {name} is damaged"))))
+            .ok_or_else(|| Stopped(Message::text(format!("the last list from {name} is damaged"))))
     }
 
     /// One catalog is enough, because the newest list of any counts.

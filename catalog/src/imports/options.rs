@@ -14,7 +14,7 @@ pub(super) fn check(options: &ImportOptions) -> Result<(), Problem> {
         return Err(Problem::definite(
             503,
             ProblemKind::CatalogUnavailable,
-            "Update this frontend to save the form of a book.",
+            "Update this frontend before saving a book's details.",
         ));
     }
     if options.is_count && !options.supplier.is_empty() {
@@ -32,7 +32,7 @@ pub(super) fn reading(options: &ImportOptions) -> Result<ReadOptions, Problem> {
         return Err(Problem::invalid_value("currency", ValueError::Currency));
     }
     if options.name.chars().count() > MAX_NAME || options.name.chars().any(char::is_control) {
-        return Err(Problem::invalid("name", format!("the name of a file has at most {MAX_NAME} characters")));
+        return Err(Problem::invalid("name", format!("a file name can have at most {MAX_NAME} characters")));
     }
     let price = match options.price.trim() {
         "" => None,

@@ -168,7 +168,7 @@ pub(super) async fn undo(job: &Job, peers: &Peers, settings: &SettingsSource, by
         ticket.wait_for_turn(|| true).await?;
         ticket.hold_during(undo_all(job, &mut importer, settings)).await
     };
-    let done = Box::pin(work).await.inspect_err(|error| tracing::warn!(%error, "the undo of an import has stopped"));
+    let done = Box::pin(work).await.inspect_err(|error| tracing::warn!(%error, "can't finish undoing an import"));
     let phase = if done.is_ok() { UndoPhase::Done } else { UndoPhase::Stopped };
     let undo = Undo { phase, ..job.status().undo.unwrap_or_default() };
     if undo.phase == UndoPhase::Done {
@@ -209,7 +209,7 @@ async fn unknown_columns(job: &Arc<Job>, reading: ReadOptions) -> Option<Vec<wir
 }
 
 pub(super) fn read_error(error: impl std::fmt::Display) -> Stopped {
-    tracing::error!(%error, "the file of an import can't be read");
+    tracing::error!(%error, "can't read an import file");
     Stopped(ImportError::Unreadable.into())
 }
 

@@ -80,7 +80,7 @@ impl Ticket {
     async fn give_back(&self) {
         let given: Result<(), CallError> = self.caller.delete(&self.keeper, &self.path(), REQUEST_TIMEOUT).await;
         if let Err(error) = given {
-            tracing::debug!(%error, "the turn to import could not be returned; it expires soon");
+            tracing::debug!(%error, "can't release the import lock; it will expire soon");
         }
     }
 

@@ -43,7 +43,10 @@ impl Answers {
                     // continues.
                     let under_way = peers.caller.get::<bool>(peer, paths::RETIREMENT_TURN, REQUEST_TIMEOUT).await;
                     if under_way.map_err(|error| missing(peer, &error.to_string()))? {
-                        return Err(refused(format!("another retirement is under way at {}; wait for it", peer.name)));
+                        return Err(refused(format!(
+                            "another retirement is under way at {}; wait for it to finish",
+                            peer.name
+                        )));
                     }
                     let actor = report.me.ok_or_else(|| missing(peer, "it is still checking its identity"))?;
                     answers.living.insert(actor, peer.name.to_string());
@@ -75,8 +78,8 @@ async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, St
 
 fn missing(peer: &Member, reason: &str) -> Problem {
     let detail = format!(
-        "{} may hold the last entries of the actor to retire, and could not be read: {reason}. Start it, or retire it in \
-         the same call",
+        "{} may hold the last entries of the actor being retired, but could not be read: {reason}. Start it, or \
+         retire it at the same time",
         peer.name
     );
     Problem::definite(503, ProblemKind::PeerUnavailable, detail)
@@ -103,7 +106,7 @@ impl UnusedActors {
                 return Err(Problem::definite(
                     404,
                     ProblemKind::NeverMember,
-                    format!("no replica {name} was ever in this shop"),
+                    format!("this shop has never had a replica called {name}"),
                 ));
             }
         }
@@ -158,8 +161,8 @@ impl UnusedActors {
             let was_another = self.group.iter().any(|actor| self.replica_of(*actor) == *name);
             if let (Some((actor, _)), false) = (runs, was_another) {
                 let detail = format!(
-                    "{name} answers, as actor {actor}, and has no former actor: none of its units are stranded. To remove it, \
-                     stop it first"
+                    "{name} is running as actor {actor} and has no former actor: none of its units are stranded. To \
+                     remove it, stop it first"
                 );
                 return Err(Problem::definite(409, ProblemKind::StillRunning, detail));
             }
@@ -183,7 +186,7 @@ pub(super) async fn last_sales(
         let page: Result<LastSales, _> = peers.caller.post(order, paths::EVIDENCE_SALES, &which, PAGE_TIMEOUT).await;
         let page = page.map_err(|error| {
             let detail =
-                format!("{} may know last sales that no other replica knows: {error}. Start it first", order.name);
+                format!("{} may hold recent sales that no other replica has: {error}. Start it first", order.name);
             Problem::definite(503, ProblemKind::EvidenceUnavailable, detail)
         })?;
         sales.extend(page.sales);
@@ -196,7 +199,7 @@ pub(super) async fn last_sales(
 pub(super) async fn reopen(peers: &Peers, order: &Member, actor: ActorId) {
     let done: Result<(), _> = peers.caller.post(order, paths::REOPEN_ACTOR, &actor, REQUEST_TIMEOUT).await;
     if let Err(error) = done {
-        tracing::warn!(order = %order.name, %error, "can't tell the replica to accept sales again; it resumes in a minute");
+        tracing::warn!(order = %order.name, %error, "can't tell the replica to accept sales again; it will resume in a minute");
     }
 }
 
@@ -229,7 +232,7 @@ pub(crate) fn named(names: &[String]) -> Result<BTreeSet<String>, String> {
         if parsed.tier() == cluster::Tier::Catalog {
             Ok(parsed.to_string())
         } else {
-            Err(format!("{name} is no catalog replica: only catalogs hold units"))
+            Err(format!("{name} is not a catalog replica: only catalogs hold units"))
         }
     };
     names.iter().map(name).collect()

@@ -48,7 +48,8 @@ pub(super) enum PlanError {
     Conservation(#[from] ConservationError),
     /// Another lost actor has sold units that it may have received from one of the retired actors.
     #[error(
-        "item {item}: actor {actor}, which is gone too, made last sales of more units than it is known to have had, and may have had them from here"
+        "item {item}: actor {actor}, which is also gone, sold more units than it is known to have had, and may have \
+         received them from an actor being retired"
     )]
     OthersFirst {
         item: ItemId,
@@ -57,7 +58,8 @@ pub(super) enum PlanError {
     },
     /// The last sales need units that another lost actor may have given to the retired actors.
     #[error(
-        "item {item}: the last sales need more units than are known, and actor {actor}, which is gone too, may have given them; retire its replica in the same call"
+        "item {item}: the last sales need more units than are on record, and these may have come from actor {actor}, \
+         which is also gone; retire its replica at the same time"
     )]
     UnitsElsewhere {
         item: ItemId,

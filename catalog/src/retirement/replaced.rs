@@ -47,7 +47,7 @@ impl ReplacedData {
 
     fn forget(&self) {
         if let Err(error) = fs::remove_file(&self.0) {
-            tracing::warn!(%error, file = %self.0.display(), "can't be removed; its actors are retired once more at the next start");
+            tracing::warn!(%error, file = %self.0.display(), "can't remove the file; the actors it lists will be retired again at the next start");
         }
     }
 }
@@ -71,14 +71,11 @@ pub(crate) async fn retire_replaced(replaced: ReplacedData, peers: Peers) {
         match ask_to_retire(&peers, actors).await {
             Ok(Done { unfinished: true, .. }) => (),
             Ok(_) => {
-                tracing::info!("the units of the data that a restore replaced can be sold again");
+                tracing::info!("the units held before the restore can be sold again");
                 return replaced.forget();
             }
             Err(error) => {
-                tracing::warn!(
-                    why = error,
-                    "the units of the data that a restore replaced can't be sold yet; trying again"
-                );
+                tracing::warn!(why = error, "the units held before the restore can't be sold yet; trying again");
                 tokio::time::sleep(pause).await;
                 pause = (pause * 2).min(PAUSE.1);
             }

@@ -85,7 +85,7 @@ impl Seller {
         let (instead_of, sold_by) = match execute(command(None, false)).await? {
             Err(AdvanceError::DecidedBy(seller)) => {
                 self.check_stand_in(order, seller).await?;
-                (Some(seller), "a replica that is retired")
+                (Some(seller), "a retired replica")
             }
             Err(AdvanceError::SeveralSales) => (None, "several replicas"),
             result => return result.map_err(|error| problem(&error)),
@@ -93,8 +93,8 @@ impl Seller {
         for peer in self.peers.fleet.members() {
             if self.peers.links.catch_up_with(peer).await.is_err() {
                 let detail = format!(
-                    "the order was sold by {sold_by}, and {} does not answer, which may have decided about it; try \
-                     again when it is up",
+                    "the order was sold by {sold_by}, and {} may have changed it but is not responding; try again \
+                     when it is up",
                     peer.name
                 );
                 return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));

@@ -83,7 +83,7 @@ impl FromStr for Sort {
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
         let named = Self::ALL.into_iter().find(|sort| sort.name() == text);
-        named.ok_or(NotValid("a sort is relevance, price, -price, title, newest or volume"))
+        named.ok_or(NotValid("the sort order must be relevance, price, -price, title, newest or volume"))
     }
 }
 

@@ -73,10 +73,10 @@ impl IndexHits {
 #[derive(Debug, thiserror::Error)]
 pub enum OpenIndexError {
     /// There is none, or its first commit is missing.
-    #[error("there is none")]
+    #[error("it does not exist")]
     Absent,
     /// It was written by another version of this program.
-    #[error("another version of this program made it")]
+    #[error("it was built by a different version of Bookend")]
     OfAnotherVersion,
     /// Its files are damaged.
     #[error("it is damaged: {0}")]

@@ -205,10 +205,10 @@ impl NewBook {
     pub fn check(&self) -> Result<(), (&'static str, String)> {
         self.fields.check().map_err(|(field, error)| (field, format!("{field} {error}")))?;
         if self.fields.cover.is_some() {
-            return Err(("cover", "a cover is uploaded separately".into()));
+            return Err(("cover", "a cover must be uploaded separately".into()));
         }
         if self.units.is_some_and(|units| units > MAX_UNITS) {
-            return Err(("units", format!("units are at most {MAX_UNITS}")));
+            return Err(("units", format!("units must be at most {MAX_UNITS}")));
         }
         Ok(())
     }

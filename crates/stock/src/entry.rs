@@ -207,7 +207,7 @@ impl TryFrom<String> for Text {
 
     fn try_from(text: String) -> Result<Self, NotValid> {
         if text.is_empty() || text.chars().count() > Self::MAX || text.chars().any(char::is_control) {
-            return Err(NotValid("a note has 1 to 500 characters, and no control characters"));
+            return Err(NotValid("a note must have 1 to 500 characters and no control characters"));
         }
         Ok(Self(text))
     }

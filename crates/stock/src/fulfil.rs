@@ -18,21 +18,21 @@ use std::collections::BTreeSet;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AdvanceError {
     /// This replica knows no sale of it.
-    #[error("no sale of this order is known here")]
+    #[error("this replica has no record of a sale for this order")]
     Unknown,
     /// Another actor made the valid sale, and decides.
     #[error("another replica sold this order")]
     DecidedBy(ActorId),
     /// The release may be in a journal that this replica has not read yet.
-    #[error("this order still waits for books, as far as known here")]
+    #[error("as far as this replica knows, this order is still waiting for books")]
     NotReleased,
     /// The catalog of another sale may have booked the same delivery.
     #[error("this order has several sales, so all journals have to be read first")]
     SeveralSales,
-    #[error("this delivery was booked before, with another number of copies")]
+    #[error("this delivery has already been recorded with a different number of copies")]
     OtherDelivery,
     /// The order can't take this step from its current state.
-    #[error("an order that is {now} can't become {to}")]
+    #[error("an order that is {now} can't be marked as {to}")]
     NoSuchStep {
         /// Its current state.
         now: Fulfilment,

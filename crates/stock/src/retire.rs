@@ -19,7 +19,8 @@ pub const LOST_DELIVERY_PREFIX: &str = "lost-delivery-";
 pub enum ConservationError {
     /// Its known entries sell or give more units than it had.
     #[error(
-        "item {item}: it is known to have sold or given {short} units more than it is known to have had; a transfer to it is not known here"
+        "item {item}: the actor sold or transferred {short} more units than it is known to have had; this replica is \
+         missing a transfer to it"
     )]
     Overdrawn {
         item: ItemId,

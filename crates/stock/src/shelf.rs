@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The error for a replica that has sold, given or removed more units of a book than it held.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the own units of item {item} are below zero")]
+#[error("this replica's stock of item {item} is below zero")]
 pub struct Overdrawn {
     pub item: ItemId,
 }

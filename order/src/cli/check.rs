@@ -8,6 +8,6 @@ pub(crate) fn check(config: &ReplicaConfig) -> Result<(), Fatal> {
     let name = &config.member.name;
     let report = check_offline(config)?;
     config.report_differences(&report.differences, "between the journals and the tables")?;
-    println!("{name}: {} entries fold to exactly the {} orders in the tables", report.entries, report.orders);
+    println!("{name}: the database matches the journals ({} entries, {} orders)", report.entries, report.orders);
     Ok(())
 }

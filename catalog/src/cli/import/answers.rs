@@ -6,62 +6,62 @@ use std::collections::BTreeSet;
 use wire::import::{Answers, ColumnSubject, Promise, Question, SameIsbn, Sample, Vocabulary};
 
 #[derive(clap::Args)]
-#[command(next_help_heading = "Answers to the questions of an import")]
+#[command(next_help_heading = "Answers to import questions")]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(crate) struct AnswerFlags {
-    /// Import without the columns that seem to decide about price, tax, copies, condition or visibility.
+    /// Ignore unrecognised columns that seem to affect price, tax, copies, condition or visibility.
     #[arg(long)]
     drop_columns: bool,
-    /// Leave out the rows that a column such as Status or Visible hides.
+    /// Skip rows that are marked as hidden in a column such as Status or Visible.
     #[arg(long)]
     skip_hidden: bool,
     /// The tax class for a value in the file, such as 19%=standard. Repeat it for each value.
     #[arg(long, value_name = "VALUE=CLASS", value_parser = tax_answer)]
     tax_class: Vec<(String, TaxClass)>,
-    /// Change prices by a factor of ten or more.
+    /// Allow prices to change by a factor of ten or more.
     #[arg(long)]
     allow_tenfold: bool,
-    /// A row with the ISBN of a stocked book, a new number and another price adds a used copy.
+    /// Add a used copy for each row that has the ISBN of a stocked book, a new number and a different price.
     #[arg(long, conflicts_with = "same_books")]
     used_copies: bool,
-    /// Such a row changes the stocked book.
+    /// Update the stocked book from such a row, instead of adding a used copy.
     #[arg(long)]
     same_books: bool,
-    /// End with status 0 if no row brings a book.
+    /// Exit with status 0 even if no row adds or changes a book.
     #[arg(long)]
     allow_empty: bool,
     /// The column with the price for customers, if the file has several prices.
     #[arg(long, value_name = "COLUMN")]
     price_column: Option<String>,
-    /// What a column of a supplier's list has: words, copies, onix (list 65), german (Meldenummern), or ignore.
+    /// How a column in a supplier's list shows availability: words, copies, onix (list 65), german (Meldenummern), or ignore.
     #[arg(long, value_name = "COLUMN=KIND", value_parser = vocabulary_answer, requires = "supplier")]
     availability: Vec<(String, Vocabulary)>,
-    /// The supplier has every title of a list that says nothing about availability.
+    /// Treat every title as available if the supplier's list says nothing about availability.
     #[arg(long, requires = "supplier")]
     all_available: bool,
-    /// The file has only the changes to the supplier's list: its other titles stay as they are.
+    /// The file contains only changes to the supplier's list. Other titles stay as they are.
     #[arg(long, requires = "supplier")]
     changes: bool,
     /// The file is the supplier's whole list, although it has shrunk by half.
     #[arg(long, requires = "supplier", conflicts_with = "changes")]
     allow_shrink: bool,
-    /// No file of changes is missing before this one, although the last import is over a week old.
+    /// Confirm that no update file has been missed, although the last import is over a week old.
     #[arg(long, requires = "changes")]
     allow_gap: bool,
-    /// Ask again: do without the answers that are stored with the supplier.
+    /// Ignore the answers saved for this supplier, and ask again.
     #[arg(long, requires = "supplier")]
     forget_answers: bool,
 }
 
 fn vocabulary_answer(text: &str) -> Result<(String, Vocabulary), String> {
     let advice =
-        || format!("write COLUMN=KIND, where KIND is one of {}", Vocabulary::ALL.map(Vocabulary::name).join(", "));
+        || format!("expected COLUMN=KIND, where KIND is one of {}", Vocabulary::ALL.map(Vocabulary::name).join(", "));
     let (column, name) = text.rsplit_once('=').ok_or_else(advice)?;
     Ok((column.trim().to_lowercase(), Vocabulary::from_name(name).ok_or_else(advice)?))
 }
 
 fn tax_answer(text: &str) -> Result<(String, TaxClass), String> {
-    let (value, class) = text.rsplit_once('=').ok_or("write VALUE=CLASS, such as 19%=standard")?;
+    let (value, class) = text.rsplit_once('=').ok_or("expected VALUE=CLASS, such as 19%=standard")?;
     Ok((value.trim().to_owned(), class.parse::<TaxClass>().map_err(|error| error.to_string())?))
 }
 
@@ -95,23 +95,29 @@ pub(super) fn ask(questions: &[Question]) -> Result<(), Fatal> {
         return Ok(());
     }
     let texts: Vec<_> = questions.iter().map(describe).collect();
-    Err(Fatal::Failed(format!("nothing was imported, because the file needs an answer:\n- {}", texts.join("\n- "))))
+    Err(Fatal::Failed(format!(
+        "nothing was imported, because there are questions about the file:\n- {}",
+        texts.join("\n- ")
+    )))
 }
 
 pub(super) fn describe(question: &Question) -> String {
     match question {
         Question::DroppedColumn { name, value, subject } => {
             let advice = match subject {
-                ColumnSubject::Price => "If it has the prices, name it price, or use --map",
-                ColumnSubject::Tax => "If the goods differ in tax, add a column tax_class",
-                ColumnSubject::Copies => "If it has your copies, name it units, or use --map",
-                ColumnSubject::Condition => "If it has the conditions, name it condition, or use --map",
+                ColumnSubject::Price => "If it contains the prices, rename it to price, or use --map",
+                ColumnSubject::Tax => "If the goods are taxed at different rates, add a tax_class column",
+                ColumnSubject::Copies => "If it contains your stock, rename it to units, or use --map",
+                ColumnSubject::Condition => "If it contains the condition, rename it to condition, or use --map",
                 ColumnSubject::Visibility => "--skip-hidden leaves such rows out",
             };
-            format!("The column {name:?} says {value:?} and is not read. {advice}. --drop-columns imports without it.")
+            format!(
+                "The column {name:?} contains {value:?} but would be ignored. {advice}. To import without it, add \
+             --drop-columns."
+            )
         }
         Question::TaxValues { columns, values } => format!(
-            "The column {columns:?} has values that are no tax rate or class of the shop: {:?}. Add \
+            "The column {columns:?} has values that don't match any of the shop's tax rates or classes: {:?}. Add \
              --tax-class 'VALUE=books' or 'VALUE=standard' for each. With --drop-columns they are taxed as books.",
             values.keys()
         ),
@@ -120,7 +126,7 @@ pub(super) fn describe(question: &Question) -> String {
         }
         Question::UnclearCopies(rows) => {
             let mut lines = vec![
-                "Are these used copies (--used-copies), or changes of the stocked books (--same-books)?".to_owned(),
+                "Are these used copies (--used-copies), or changes to the stocked books (--same-books)?".to_owned(),
             ];
             lines.extend(rows.first.iter().map(ToString::to_string));
             lines.extend((rows.omitted() > 0).then(|| format!("… and {} more", rows.omitted())));
@@ -139,24 +145,26 @@ pub(super) fn describe(question: &Question) -> String {
         }
         Question::Vocabulary { column, samples } => describe_vocabularies(column, samples),
         Question::SilentList(titles) => format!(
-            "The file says nothing about availability, so titles that were missing or out of print would be available \
-             again: {titles}. If that is right, add --all-available. If a column does say it, add --availability \
-             COLUMN=words. For a file of changes, add --changes."
+            "The file says nothing about availability, so titles that were missing or out of print would be \
+             available again: {titles}. If that is right, add --all-available. If a column does show availability, \
+             add --availability COLUMN=words. If the file contains only changes, add --changes."
         ),
         Question::AuthorColumn(columns) => {
             let column = |(name, values): &(String, Vec<String>)| format!("{}: {}", quoted(name), values.join(", "));
             let columns: Vec<_> = columns.iter().map(column).collect();
-            let advice = "No column is read as the authors. If one of these has them, name it as in --map shopify,authors=Vendor:";
+            let advice =
+                "No author column was found. If it is one of these, map it as in --map shopify,authors=Vendor:";
             format!("{advice}\n    {}", columns.join("\n    "))
         }
         Question::MissedChanges => {
-            "The supplier's last file is over a week old. Import its whole list, or the changes since then in their \
-             order. If this is the first of those, add --allow-gap."
+            "The supplier's last file is over a week old. Import its whole list, or every update since then in \
+             order. If this is the first of those updates, add --allow-gap."
                 .into()
         }
         Question::ShrunkList { before, now } => format!(
-            "The supplier's last list had {before} titles, and this file has {now}. If it has only the changes, add \
-             --changes. If it is the whole list, add --allow-shrink: customers can then no longer order the others."
+            "The supplier's last list had {before} titles, and this file has {now}. If it contains only changes, add \
+             --changes. If it is the whole list, add --allow-shrink: customers will no longer be able to order the \
+             other titles."
         ),
     }
 }
@@ -166,9 +174,9 @@ fn describe_vocabularies(column: &str, samples: &[Sample]) -> String {
     for (place, vocabulary) in Vocabulary::ALL.into_iter().enumerate() {
         let meaning = match vocabulary {
             Vocabulary::Words => "words such as yes or out of print",
-            Vocabulary::Copies => "the supplier's copies",
-            Vocabulary::Onix => "codes of ONIX list 65",
-            Vocabulary::German => "the German trade's report codes",
+            Vocabulary::Copies => "the supplier's stock level",
+            Vocabulary::Onix => "codes from ONIX list 65",
+            Vocabulary::German => "German book trade availability codes",
             Vocabulary::Ignored => "nothing",
         };
         lines.push(format!("--availability {}: {meaning}", quoted(&format!("{column}={}", vocabulary.name()))));

@@ -12,24 +12,26 @@ const MAX_SHOWN: usize = 50;
 
 pub(super) fn print_preview(preview: &Preview, is_count: bool) {
     let Preview { new, new_copies, changed, recounted, unusable, retitled, off_sale, copies, covers, .. } = preview;
-    println!("{new} books are new, {changed} known ones would change, {recounted} have other units in the file.");
+    println!(
+        "{new} books are new, {changed} existing books would change, {recounted} have a different quantity in the file."
+    );
     let new_book = |NewTitle { title, price, copies, condition, tax_class }: &NewTitle| {
         format!("{title:?}: price {price}, copies {copies}, {condition}, tax class {tax_class}")
     };
     print_list(&format!("New books, with {new_copies} copies:"), *new, preview.new_books.iter().map(new_book));
-    print_list("Changes, the largest of price first:", *changed, preview.changes.iter().map(describe_change));
+    print_list("Changes, largest price change first:", *changed, preview.changes.iter().map(describe_change));
     if *recounted > 0 {
         let heading =
-            if is_count { "Copies for sale:" } else { "Copies for sale stay. With --count they would change:" };
+            if is_count { "Copies for sale:" } else { "Copies for sale will not change. With --count they would:" };
         let describe = |CopyChange { item, title, before, after }: &CopyChange| {
             format!("{title:?} (book {item}): {before} → {after}")
         };
         print_list(heading, copies.number, copies.first.iter().map(describe));
     }
     print_list("Stays off sale:", off_sale.number, off_sale.first.iter());
-    let reasons = "are about unknown books without a title or a price, or have the numbers of two books";
+    let reasons = "are for unknown books without a title or a price, or match two different books";
     print_list(&format!("{unusable} rows {reasons}."), *unusable, preview.conflicts.iter());
-    print_list(&format!("{retitled} known books would get another title:"), *retitled, preview.titles.iter());
+    print_list(&format!("{retitled} existing books would get a different title:"), *retitled, preview.titles.iter());
     list_deletions(&preview.deletions);
     list_archived(preview.archived);
     for warning in &preview.warnings {
@@ -65,7 +67,7 @@ fn print_list(heading: &str, number: u64, first: impl ExactSizeIterator<Item = i
 pub(super) fn print_result(file: &CheckedFile, tally: &Tally) {
     let Tally { added, changed, count, not_recounted, .. } = tally;
     println!(
-        "{added} books added, {changed} changed, {} counted anew, {} bad rows skipped.",
+        "{added} books added, {changed} changed, {} recounted, {} bad rows skipped.",
         count.changed, file.bad.number
     );
     for note in tally.notes() {
@@ -75,8 +77,8 @@ pub(super) fn print_result(file: &CheckedFile, tally: &Tally) {
     list_archived(tally.archived);
     print_file(file);
     if *not_recounted > 0 {
-        let advice = "If it is a stock count, add --count";
-        eprintln!("Known books with other units in this file, which keep theirs: {not_recounted}. {advice}");
+        let advice = "If the file is a stock count, add --count";
+        eprintln!("Existing books whose stock differs from the file and was not changed: {not_recounted}. {advice}");
     }
     if tally.left_out.number > 0 {
         eprintln!("Rows without a book: {}", tally.left_out.number);
@@ -113,14 +115,14 @@ fn print_problems(file: &CheckedFile, problems: &Excerpt<impl Display>, kind: &s
 }
 
 fn list_deletions(Deletions { number, first }: &Deletions) {
-    let effect = "The shop keeps them, and its own copies stay for sale";
+    let effect = "They stay in the shop, and your own copies are still for sale";
     print_list(&format!("Books that the supplier has deleted: {number}. {effect}:"), *number, first.iter());
 }
 
 /// Prints what becomes of the archived books in the file.
 fn list_archived(ArchivedBooks { brought_back, still_archived }: ArchivedBooks) {
     if brought_back > 0 {
-        println!("Archived books that come back, because the file has copies of them: {brought_back}");
+        println!("Archived books that go back on sale, because the file has copies of them: {brought_back}");
     }
     if still_archived > 0 {
         println!("Archived books that stay archived, because the file has no copies of them: {still_archived}");

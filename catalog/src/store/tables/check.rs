@@ -118,7 +118,7 @@ impl Fold {
         for row in changes::every_change(with)?.symmetric_difference(&expected) {
             let stock::ChangeRow { place, .. } = row;
             let what = format!("change {} of {}", place.seq, place.actor);
-            self.differences.push(format!("{what} differs between table and journals"));
+            self.differences.push(format!("{what} differs between the table and the journals"));
         }
         for (actor, replica) in whole::every_incarnation(with)?.symmetric_difference(&self.incarnations) {
             self.differences
@@ -134,7 +134,7 @@ impl Fold {
             let Some((last, _)) = page.last() else { break };
             after = Some(*last);
             for (item, _) in page.iter().filter(|(_, found)| !found) {
-                self.differences.push(format!("item {item}: its topic, words or ISBN are not those of its state"));
+                self.differences.push(format!("item {item}: its topic, words or ISBN do not match its state"));
             }
             let ids: Vec<ItemId> = page.into_iter().map(|(item, _)| item).collect();
             for book in books::books(with, &ids)? {
@@ -144,20 +144,20 @@ impl Fold {
             }
         }
         if whole::orphaned_isbn_rows(with)? > 0 {
-            self.differences.push("the table of ISBNs names books that do not exist".into());
+            self.differences.push("the ISBN table lists books that do not exist".into());
         }
         for topic in whole::miscounted_topics(with)? {
-            self.differences.push(format!("topic {topic} has a wrong count in the table of topics"));
+            self.differences.push(format!("topic {topic} has the wrong count in the topic table"));
         }
         let rows = whole::rows_of_stock(with)?;
         if rows != (accounts, gives) {
             let (stock, give) = rows;
-            let found = format!("{stock} accounts and {give} transfers, the books have {accounts} and {gives}");
+            let found = format!("{stock} accounts and {give} transfers, but the books have {accounts} and {gives}");
             self.differences.push(format!("the tables have {found}"));
         }
         let folded = self.shelf.changed_books().count();
         if folded != self.books {
-            self.differences.push(format!("the journals make {folded} books, the tables have {}", self.books));
+            self.differences.push(format!("the journals have {folded} books, but the tables have {}", self.books));
         }
         Ok(())
     }
@@ -166,7 +166,7 @@ impl Fold {
         self.books += 1;
         let item = stored.state.id;
         let Some(folded) = self.shelf.book(item) else {
-            self.differences.push(format!("item {item} is in no journal"));
+            self.differences.push(format!("item {item} is not in any journal"));
             return;
         };
         if folded.state != stored.state {
@@ -236,5 +236,5 @@ impl Fold {
 fn differs<A: Debug, B: Debug>(what: &str, table: Option<&A>, journal: Option<&B>) -> String {
     let describe = |side: Option<String>| side.unwrap_or_else(|| "nothing".into());
     let (table, journal) = (table.map(|a| format!("{a:?}")), journal.map(|b| format!("{b:?}")));
-    format!("{what}: the table says {}, the journals {}", describe(table), describe(journal))
+    format!("{what}: the table says {}, the journals say {}", describe(table), describe(journal))
 }

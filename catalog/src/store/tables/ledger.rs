@@ -55,7 +55,7 @@ pub(crate) struct LedgerChanges<'a> {
 fn sale(row: &Row<'_>) -> sql::Result<Sale> {
     match read_json(row, "body")? {
         Op::Sell(sale) => Ok(sale),
-        _ => Err(damaged("body", "a row of `sale` points to no sale")),
+        _ => Err(damaged("body", "a row of `sale` does not point to a sale")),
     }
 }
 
@@ -76,7 +76,7 @@ pub(crate) fn advances<'a>(
     let read_advance = |row: &Row<'_>| {
         let at = SaleRef { actor: parsed(row, "actor")?, seq: row.get("seq")? };
         let op: Op = read_json(row, "body")?;
-        op.step(at).ok_or_else(|| damaged("body", "a row of `advance` points to no step"))
+        op.step(at).ok_or_else(|| damaged("body", "a row of `advance` does not point to a step"))
     };
     let orders: Vec<String> = orders.into_iter().map(ToString::to_string).collect();
     of_each(from, ADVANCES, &orders, read_advance)

@@ -297,10 +297,10 @@ async fn a_check_notices_damage_in_each_table() {
         ("delete from list_row where list = 'to-pack'", "the lists have"),
         ("update list_row set kind = 1", "its row in the list"),
         ("update tally set amount = 7 where name = 'sales:cents'", "the tally sales:cents"),
-        ("delete from title_word", "not found by its titles"),
+        ("delete from title_word", "can't be found by its titles"),
         ("insert into customer_term values (0, 1, 2, 3)", "1 search terms belong to no customer"),
-        ("update customer set is_searched = false", "are erased or replaced"),
-        ("update orders set listing = replace(listing, 'to-pack', 'to-ship')", "it is listed as it is not"),
+        ("update customer set is_searched = false", "has been erased or replaced"),
+        ("update orders set listing = replace(listing, 'to-pack', 'to-ship')", "list entry does not match the order"),
     ] {
         let (engine, directory) = (Engine::sqlite(), tempfile::tempdir().expect("a directory"));
         fill_file(&engine, directory.path()).await;

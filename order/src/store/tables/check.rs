@@ -92,14 +92,16 @@ impl Fold {
                 self.compare_order(listed);
                 let order = &listed.stored.order;
                 for id in customers::detached(with, order)? {
-                    self.differences
-                        .push(format!("order {}: the customer's data {id} do not follow its erasure", order.id));
+                    self.differences.push(format!(
+                        "order {}: customer data {id} was not, or would not be, erased with the order",
+                        order.id
+                    ));
                 }
             }
         }
         let folded = self.ledger.orders.len();
         if orders != folded {
-            self.differences.push(format!("the journals make {folded} orders, the tables have {orders}"));
+            self.differences.push(format!("the journals have {folded} orders, but the tables have {orders}"));
         }
         Ok(())
     }
@@ -112,10 +114,10 @@ impl Fold {
             self.differences.push(format!("order {id}: the tables differ from the journals"));
         }
         if folded.is_some_and(|folded| folded.order.number.0 != *number) {
-            self.differences.push(format!("order {id} is listed by number {number}, which is not its own"));
+            self.differences.push(format!("order {id} is listed under number {number}, which is not its own"));
         }
         if !listed.is_found_by_its_columns() {
-            self.differences.push(format!("order {id}: it is listed for another buyer, time or state"));
+            self.differences.push(format!("order {id}: it is listed under the wrong buyer, time or state"));
         }
     }
 
@@ -134,7 +136,7 @@ impl Fold {
             if orders.len() > 1 {
                 self.differences.push(format!("number {number} belongs to {} orders: {orders:?}", orders.len()));
             } else if led != orders {
-                self.differences.push(format!("number {number} leads to {led:?}, the journals say {orders:?}"));
+                self.differences.push(format!("number {number} points to {led:?}, but the journals say {orders:?}"));
             }
         }
         Ok(())
@@ -212,7 +214,7 @@ mod tests {
             );
         }
         save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new(), &Entries::new()).expect("saves");
-        let listed = |found: &[String]| found.iter().filter(|found| found.contains("another buyer")).count();
+        let listed = |found: &[String]| found.iter().filter(|found| found.contains("the wrong buyer")).count();
         fold.compare(&database.writer).expect("reads");
         assert_eq!(listed(&fold.differences), 0);
         database.writer.execute("update orders set buyer = 'eve'", ()).expect("written");

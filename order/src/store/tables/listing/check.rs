@@ -50,10 +50,10 @@ fn compare_orders(data: &dyn Data, found: &mut Vec<String>) -> sql::Result<Entri
         for (order, entry) in page {
             let Some(entry) = entry else { continue };
             if !entry.is_outdated() && entry != Entry::from_order(&order) {
-                found.push(format!("order {}: it is listed as it is not", order.id));
+                found.push(format!("order {}: its list entry does not match the order", order.id));
             }
             if !title_words(&order).iter().all(|word| words.contains(word)) {
-                found.push(format!("order {}: it is not found by its titles", order.id));
+                found.push(format!("order {}: it can't be found by its titles", order.id));
             }
             entries.insert(order.id, entry);
         }
@@ -84,7 +84,7 @@ fn compare_rows(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) -> 
     let stored: usize = only(data, COUNT_ROWS, (), |row| row.get("total"))?;
     let expected: usize = entries.values().map(|entry| entry.rows().len()).sum();
     if stored != expected {
-        found.push(format!("the lists have {stored} rows, the orders make {expected}"));
+        found.push(format!("the lists have {stored} rows, but should have {expected}"));
     }
     Ok(())
 }
@@ -116,11 +116,11 @@ fn compare_terms(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) ->
         for (id, is_searched, terms) in page {
             match searched.remove(&id).filter(|_| is_searched) {
                 Some(entry) => expected.extend(terms.into_iter().map(|term| term_row(term, entry))),
-                None => found.push(format!("the customer's data {id} are searched, but are erased or replaced")),
+                None => found.push(format!("customer data {id} is still searchable, but has been erased or replaced")),
             }
         }
     }
-    found.extend(searched.keys().map(|id| format!("the customer's data {id} are not searched")));
+    found.extend(searched.keys().map(|id| format!("customer data {id} is not searchable")));
     let read = |row: &Row<'_>| Ok((row.get("period")?, row.get("term")?, row.get("created_ms")?, row.get("number")?));
     let (mut after, mut surplus) = ((0, i64::MIN, 0, 0), 0);
     loop {

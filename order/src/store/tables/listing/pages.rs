@@ -215,7 +215,7 @@ pub(crate) fn top_sellers(from: &dyn Data, period: &Period, limit: u32) -> sql::
 pub(crate) fn delivered_sales(from: &dyn Data, period: &Period) -> sql::Result<Vec<(Country, u64)>> {
     let slots = slots(period);
     all(from, TOP_PARTS, (DELIVERED, slots.start, slots.end, u32::MAX), |row| {
-        let country = part_country(row.get("part")?).ok_or_else(|| sql::damaged("part", "it is no country"))?;
+        let country = part_country(row.get("part")?).ok_or_else(|| sql::damaged("part", "it is not a country"))?;
         Ok((country, row.get("total")?))
     })
 }
