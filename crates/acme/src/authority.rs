@@ -71,7 +71,7 @@ impl<'a> Authority<'a> {
             && authorization.status == AuthorizationStatus::Pending
         {
             let mut challenge =
-                authorization.challenge(ChallengeType::Http01).ok_or(Error::Unsupported("challenges by HTTP"))?;
+                authorization.challenge(ChallengeType::Http01).ok_or(Error::Unsupported("HTTP challenges"))?;
             self.files.write_challenge(challenge.key_authorization().as_str()).map_err(other)?;
             challenge.set_ready().await?;
         }
@@ -83,7 +83,7 @@ impl<'a> Authority<'a> {
         let authorization = authorizations.next().await.transpose()?;
         let problem =
             authorization.and_then(|state| state.challenges.iter().find_map(|challenge| challenge.error.clone()));
-        Err(problem.map_or_else(|| other("the authority gives no reason"), Error::Api))
+        Err(problem.map_or_else(|| other("the authority gave no reason"), Error::Api))
     }
 
     fn present_certificate(&self) -> Result<CertificateIdentifier<'static>, Error> {
@@ -96,14 +96,14 @@ pub(crate) async fn explain(error: &Error, settings: &AcmeSettings) -> String {
     let authority = settings.directory.authority();
     match error {
         Error::Api(problem) => {
-            let detail = problem.detail.as_deref().unwrap_or("no reason").replace(char::is_control, " ");
+            let detail = problem.detail.as_deref().unwrap_or("no reason given").replace(char::is_control, " ");
             let remedy = match problem.r#type.as_deref().and_then(|kind| kind.rsplit(':').next()) {
                 Some("connection" | "dns" | "unauthorized" | "incorrectResponse" | "tls") => {
                     describe_name(settings).await
                 }
-                Some("rejectedIdentifier" | "malformed") => "Check the spelling of the name.".into(),
+                Some("rejectedIdentifier" | "malformed") => "Check the spelling of the domain name.".into(),
                 Some("caa") => "Allow this authority in the CAA record of your domain.".into(),
-                _ => "This may pass by itself.".into(),
+                _ => "This may be temporary.".into(),
             };
             format!("The authority {authority} says: {detail}\n{remedy}")
         }
@@ -111,13 +111,14 @@ pub(crate) async fn explain(error: &Error, settings: &AcmeSettings) -> String {
             let causes = std::iter::successors(Some(&**cause as &dyn StdError), |cause| (*cause).source());
             let cause = causes.last().map(ToString::to_string).unwrap_or_default();
             format!(
-                "The authority {authority} can't be reached: {cause}.\nIt may be down, or this machine may have no way to the internet."
+                "The authority {authority} can't be reached: {cause}.\nIt may be down, or this machine may have no \
+                 internet access."
             )
         }
         Error::Json(_) => format!(
-            "The answer of {authority} is not that of an authority. It may be down, or acme_directory may be wrong."
+            "{authority} did not respond like a certificate authority. It may be down, or acme_directory may be wrong."
         ),
-        error => format!("The order at {authority} has failed: {error}."),
+        error => format!("The certificate request to {authority} failed: {error}."),
     }
 }
 
@@ -127,11 +128,12 @@ async fn describe_name(settings: &AcmeSettings) -> String {
     let addresses: Vec<_> = addresses.map(|address| address.ip().to_string()).collect();
     if addresses.is_empty() {
         return format!(
-            "{host} has no address. Check its spelling, and enter this server's address for it at your domain's provider."
+            "{host} has no address. Check its spelling, and point it to this server in your domain's DNS settings."
         );
     }
     format!(
-        "{host} points to {}. Its A and AAAA records have to name only this server, whose firewall has to let port {} through.",
+        "{host} points to {}. Its A and AAAA records must point only to this server, and the firewall must let port \
+         {} through.",
         addresses.join(" and "),
         settings.http_port
     )

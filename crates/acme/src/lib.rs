@@ -98,16 +98,16 @@ impl Renewer {
         };
         let (reason, by_hand) = if history.allowed_ms() > now_ms {
             (
-                history.failure.as_deref().unwrap_or("The shop has asked too often."),
+                history.failure.as_deref().unwrap_or("The shop has made too many certificate requests."),
                 format!(
-                    "Because of the authority's limits, `bookend up` can try again only from {}.",
+                    "Because of the authority's limits, `bookend up` can't try again until {}.",
                     time(history.allowed_ms())
                 ),
             )
         } else {
-            (history.failure.as_deref()?, "`bookend up` tries at once.".to_owned())
+            (history.failure.as_deref()?, "To try again now, run `bookend up`.".to_owned())
         };
-        Some(format!("{reason}\nThe open shop tries again by itself on {}. {by_hand}", time(history.retry_ms())))
+        Some(format!("{reason}\nIf the shop is open, it will try again on {}. {by_hand}", time(history.retry_ms())))
     }
 
     /// Does what is due, and returns the time of the next step in Unix milliseconds.
@@ -120,7 +120,7 @@ impl Renewer {
             let window = async { Authority::connect(&self.settings, &self.files).await?.renewal_window().await };
             let window = window
                 .await
-                .inspect_err(|error| tracing::debug!(%error, "the authority names no time for the renewal"));
+                .inspect_err(|error| tracing::debug!(%error, "the authority did not suggest a renewal time"));
             history.advice = Advice::new(history.advice.take(), window.ok(), now_ms, rand::random()).into();
             self.files.write_history(&history)?;
         }
@@ -144,9 +144,9 @@ impl Renewer {
             Err(error) => history.failure = Some(authority::explain(&error, &self.settings).await),
         }
         if let Some(error) = &history.failure {
-            tracing::warn!(error, "the shop has got no new certificate");
+            tracing::warn!(error, "the shop could not get a new certificate");
         } else {
-            tracing::info!("the shop has got a new certificate");
+            tracing::info!("the shop has a new certificate");
         }
         self.files.write_history(&history)
     }

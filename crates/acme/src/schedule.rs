@@ -95,7 +95,7 @@ impl History {
     pub(crate) fn begin_attempt(&mut self, now_ms: u64) {
         remember(&mut self.attempts_ms, now_ms);
         self.failures += 1;
-        self.failure = Some("The last attempt has not been finished.".into());
+        self.failure = Some("The last attempt did not finish.".into());
     }
 
     pub(crate) fn record_certificate(&mut self, validity: Option<Range<u64>>, now_ms: u64) {
@@ -106,7 +106,7 @@ impl History {
             self.failure = None;
         } else {
             self.failures = PAUSES_MS.len();
-            self.failure = Some("The new certificate seems to be old already. Set the clock of this machine.".into());
+            self.failure = Some("The new certificate already appears to be old. Correct this machine's clock.".into());
         }
     }
 }

@@ -44,9 +44,9 @@ impl BucketField {
 
     const fn advice(self) -> &'static str {
         match self {
-            Self::Endpoint => "write the address of the storage service, such as https://s3.eu-west-2.amazonaws.com",
-            Self::Name => "write only the name of the bucket, without a folder",
-            Self::Region => "write the short name of the region, such as eu-west-2",
+            Self::Endpoint => "enter the address of the storage service, such as https://s3.eu-west-2.amazonaws.com",
+            Self::Name => "enter only the bucket name, without a folder",
+            Self::Region => "enter the region code, such as eu-west-2",
             Self::KeyId | Self::Secret => "copy it again from your storage provider",
         }
     }

@@ -22,49 +22,51 @@ pub(crate) enum Mistake {
     NotText,
     #[error("{line:?} has no `=`: write KEY=VALUE, such as catalogA_port=8011")]
     NoEquals { line: String },
-    #[error("the quote before the value of `{key}` is not closed")]
+    #[error("the value of `{key}` has no closing quote")]
     OpenQuote { key: String },
-    #[error("something follows the quoted value of `{key}`")]
+    #[error("there is extra text after the quoted value of `{key}`")]
     AfterQuote { key: String },
     #[error("unknown key {key:?}; did you mean `{nearest}`?")]
     Misspelt { key: String, nearest: String },
-    #[error("unknown key {key:?}: a key is {settings}, or the name of a replica with _ip or _port behind it, and a replica is {forms}", settings = accepted_settings(), forms = accepted_names())]
+    #[error("unknown key {key:?}: a key is {settings}, or the name of a replica followed by _ip or _port, and a replica \
+         is {forms}", settings = accepted_settings(), forms = accepted_names())]
     UnknownKey { key: String },
-    #[error("`{key}` is given twice, first on line {first}")]
+    #[error("`{key}` is set twice, first on line {first}")]
     Twice { key: String, first: usize },
     #[error("`{key}` has no value")]
     Empty { key: String },
-    #[error("`{key}` is {value:?}: a port is a number from 1 to 65535")]
+    #[error("`{key}` is {value:?}: a port must be a number from 1 to 65535")]
     NotAPort { key: String, value: String },
     #[error(
-        "`{key}` is {value:?}: write an address such as 127.0.0.1 or ::1, or localhost; other names are not looked up"
+        "`{key}` is {value:?}: use an address such as 127.0.0.1 or ::1, or localhost; other names are not looked up"
     )]
     NotAnAddress { key: String, value: String },
     #[error("`{key}` is {ip}, a multicast or broadcast address: a replica needs one of its own")]
     ManyReceivers { key: String, ip: IpAddr },
     #[error(
-        "`{replica}_ip` is {ip}, which is not an address of this machine: correct it. In a shop on several machines, no replica \
-         can have {local}, as {other} does: the others can't reach it"
+        "`{replica}_ip` is {ip}, which is not an address of this machine: correct it. If the shop runs on several \
+         machines, no replica can use {local}, as {other} does, because the other machines can't reach it"
     )]
     Elsewhere { replica: ReplicaName, ip: IpAddr, local: IpAddr, other: ReplicaName },
     #[error("{replica} has an ip but no port: add `{replica}_port`")]
     NoPort { replica: ReplicaName },
     #[error("{replica} has a port but no ip: add `{replica}_ip`")]
     NoIp { replica: ReplicaName },
-    #[error("port {port} of {replica} is already given to {other} on line {line}")]
+    #[error("port {port} of {replica} is already used by {other} on line {line}")]
     PortTaken { port: u16, replica: ReplicaName, other: ReplicaName, line: usize },
     #[error("there is no {tier} replica: add `{first}_ip` and `{first}_port`", first = tier.first())]
     NoReplica { tier: Tier },
     #[error(
-        "there is {replica} but no plain `frontend`, whose address customers know: add `frontend_ip` and `frontend_port`"
+        "{replica} needs a plain `frontend` as well, at the address that customers use: add `frontend_ip` and \
+         `frontend_port`"
     )]
     NoPlainFrontend { replica: ReplicaName },
-    #[error("`ssh_user` is {value:?}: write the name of a user on the other machines")]
+    #[error("`ssh_user` is {value:?}: give the name of a user on the other machines")]
     NotAUser { value: String },
     // The value may contain a password.
-    #[error("`store` is not a PostgreSQL address: write it like postgres://user@host:5432/shop")]
+    #[error("`store` is not a PostgreSQL address: use the form postgres://user@host:5432/shop")]
     NotAStore,
-    #[error("`url` is not the address of a shop: {0}")]
+    #[error("`url` is not a valid shop address: {0}")]
     NotAShopUrl(crate::InvalidShopUrl),
     #[error("`{key}` is {value:?}: {advice}")]
     Invalid { key: &'static str, value: String, advice: &'static str },
@@ -73,27 +75,27 @@ pub(crate) enum Mistake {
     NotAUrl { key: &'static str },
     // The value may be the private key.
     #[error(
-        "`backup_recipient` is not a public key of age: write the one that `age-keygen` prints, which begins with age1"
+        "`backup_recipient` is not an age public key: use the one that `age-keygen` prints, which begins with age1"
     )]
     NotARecipient,
     #[error(transparent)]
     Bucket(#[from] crate::InvalidBucketField),
-    #[error("`{given}` is given, but `{missing}` is missing: HTTPS needs a certificate and its key")]
+    #[error("`{given}` is set, but `{missing}` is missing: HTTPS needs a certificate and its key")]
     Incomplete { given: &'static str, missing: &'static str },
-    #[error("`membership` is {value:?}: write static or zookeeper")]
+    #[error("`membership` is {value:?}: use static or zookeeper")]
     NotAMembership { value: String },
     #[error(
-        "`zookeeper` has {value:?}: write the address and port of each server, such as 127.0.0.1:2181, [::1]:2181 or \
-         zk1.internal:2181, with commas between them"
+        "`zookeeper` contains {value:?}: list the address and port of each server, such as 127.0.0.1:2181, [::1]:2181 \
+         or zk1.internal:2181, separated by commas"
     )]
     NotAZooKeeper { value: String },
-    #[error("`zookeeper` has {server} twice")]
+    #[error("`zookeeper` lists {server} twice")]
     ZooKeeperTwice { server: ZooKeeperAddress },
-    #[error("`zookeeper` has more than {most} servers")]
+    #[error("`zookeeper` lists more than {most} servers")]
     ManyZooKeepers { most: usize },
     #[error("`membership` is zookeeper, but its address is missing: add `zookeeper`, such as zookeeper=127.0.0.1:2181")]
     NoZooKeeper,
-    #[error("`zookeeper` is given, but not used: add `membership=zookeeper`, or remove the line")]
+    #[error("`zookeeper` is set but not used: add `membership=zookeeper`, or remove the line")]
     IdleZooKeeper,
 }
 
@@ -150,7 +152,8 @@ impl fmt::Display for EnvCfgErrors {
             Found::Unreadable(reason) if reason.kind() == io::ErrorKind::NotFound => {
                 return write!(
                     f,
-                    "cannot read {path}: there is no such file. Go to the folder of your shop, or run `bookend up` to open one here"
+                    "cannot read {path}: there is no such file. Go to your shop's folder, or run `bookend up` to open \
+                     one here"
                 );
             }
             Found::Unreadable(reason) => return write!(f, "cannot read {path}: {reason}"),

@@ -142,7 +142,7 @@ impl FromStr for ReplicaName {
 
 /// The text is not the name of a replica. The message lists the valid names.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("{0:?} is not the name of a replica: write {forms}", forms = accepted_names())]
+#[error("{0:?} is not the name of a replica: use {forms}", forms = accepted_names())]
 pub struct InvalidReplicaName(String);
 
 /// Returns the valid names of all tiers, for messages.
@@ -179,7 +179,7 @@ mod tests {
             assert_eq!(
                 refusal,
                 format!(
-                    "{text:?} is not the name of a replica: write `catalogA` to `catalogZ`, `orderA` to `orderZ`, \
+                    "{text:?} is not the name of a replica: use `catalogA` to `catalogZ`, `orderA` to `orderZ`, \
                      `cartA` to `cartZ`, or `frontend`, `frontendB` to `frontendZ`"
                 )
             );

@@ -47,7 +47,7 @@ impl PublicSettings {
         match key {
             URL => self.url = Some(ShopUrl::parse_strictly(value).map_err(Mistake::NotAShopUrl)?),
             ACME if ["on", "off"].contains(&value) => self.has_acme = value == "on",
-            ACME => return Err(Mistake::Invalid { key, value: excerpt(value), advice: "write on or off" }),
+            ACME => return Err(Mistake::Invalid { key, value: excerpt(value), advice: "use on or off" }),
             DIRECTORY => {
                 let url = Url::parse(value).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
                 self.directory = Some(url.ok_or(Mistake::NotAUrl { key })?);
@@ -68,13 +68,14 @@ impl PublicSettings {
         if !self.has_acme {
             None
         } else if !self.url.as_ref().is_some_and(|url| url.is_https() && url.ip().is_none()) {
-            Some("that needs an address with HTTPS and a name, such as url=https://shop.example")
+            Some("this needs an HTTPS address with a domain name, such as url=https://shop.example")
         } else if self.acme()?.ports().iter().any(|port| replica_ports.contains(port)) {
-            Some("no replica may have a public port as its own. Change that to another, such as frontend_port=8010")
+            Some("a replica is using one of the public ports. Give it a different port, such as frontend_port=8010")
         } else if has_certificate {
             Some("remove either that line, or frontend_cert and frontend_key")
         } else {
-            spans_machines.then_some("a shop on several machines gets its certificate at a proxy: see docs/proxy.md")
+            spans_machines
+                .then_some("a shop on several machines needs a proxy to handle its certificate: see docs/proxy.md")
         }
     }
 

@@ -217,7 +217,8 @@ impl fmt::Debug for Token {
 #[derive(Debug, Error)]
 pub enum SecretsError {
     /// Other users may have read the token.
-    #[error("{} may be read by other users (mode {mode:04o}): run `chmod 600` on it. If they know it, replace it with `bookend secrets replace`", path.display())]
+    #[error("{} can be read by other users (mode {mode:04o}): run `chmod 600` on it. If anyone else has seen it, replace \
+         it with `bookend secrets replace`", path.display())]
     Exposed {
         path: PathBuf,
         /// Its permission bits.
@@ -240,7 +241,7 @@ pub enum SecretsError {
         reason: io::Error,
     },
     /// The operating system provides no random numbers.
-    #[error("the operating system gives no random numbers: {0}")]
+    #[error("the operating system could not provide random numbers: {0}")]
     NoRandomness(getrandom::Error),
 }
 

@@ -60,7 +60,7 @@ impl StoreAddress {
 
 /// The text is not the address of a PostgreSQL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("write an address such as postgres://user@host:5432/shop")]
+#[error("use an address such as postgres://user@host:5432/shop")]
 pub struct NotAStore;
 
 impl FromStr for StoreAddress {

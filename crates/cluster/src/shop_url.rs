@@ -11,11 +11,11 @@ pub struct ShopUrl(Url);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidShopUrl {
-    #[error("write the whole address, such as https://shop.example or http://192.168.1.5:8080")]
+    #[error("give the full address, such as https://shop.example or http://192.168.1.5:8080")]
     NoWebAddress,
-    #[error("only scheme, host and port are allowed: the shop's pages begin at the root of their host")]
+    #[error("only scheme, host and port are allowed: the shop must be at the root of its host")]
     MoreThanAnOrigin,
-    #[error("a host name has letters, digits and hyphens, with single dots between its parts")]
+    #[error("a host name can contain only letters, digits and hyphens, with single dots between its parts")]
     NoHostName,
     #[error("the port can't be 0")]
     NoPort,

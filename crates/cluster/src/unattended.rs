@@ -150,7 +150,7 @@ impl UnattendedSettings {
         let duration = || {
             let duration = humantime::parse_duration(value).ok();
             let duration = duration.filter(|duration| (Duration::from_secs(1)..=MAX_DURATION).contains(duration));
-            duration.ok_or_else(|| invalid("write a time between a second and a year, such as 5m, 6h or 1d"))
+            duration.ok_or_else(|| invalid("use a duration between a second and a year, such as 5m, 6h or 1d"))
         };
         let url = || is_web_url(value).then(|| Confidential(value.to_owned())).ok_or(Mistake::NotAUrl { key });
         match key {
@@ -158,7 +158,7 @@ impl UnattendedSettings {
             BACKUP_EVERY => self.backups.every = Some(duration()?),
             BACKUP_KEEP => {
                 let keep = value.parse().ok().filter(|keep| *keep > 0);
-                self.backups.keep = keep.ok_or_else(|| invalid("write the number of backups, at least 1"))?;
+                self.backups.keep = keep.ok_or_else(|| invalid("give the number of backups to keep, at least 1"))?;
             }
             BACKUP_RECIPIENT if items(value).all(is_recipient) && items(value).next().is_some() => {
                 self.backups.recipients = items(value).map(str::to_owned).collect();
@@ -170,7 +170,7 @@ impl UnattendedSettings {
             HEARTBEAT_URL => self.alarms.heartbeat_url = Some(url()?),
             TRUSTED_PROXIES => {
                 let networks: Option<Vec<IpNet>> = items(value).map(network).collect();
-                let advice = "write addresses or networks with commas between them, such as 192.0.2.10,10.88.0.0/16";
+                let advice = "list addresses or networks separated by commas, such as 192.0.2.10,10.88.0.0/16";
                 self.trusted_proxies = TrustedProxies(networks.ok_or_else(|| invalid(advice))?);
             }
             _ => {

@@ -51,7 +51,7 @@ impl FromStr for BootId {
 
 /// The text is not a boot id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-#[error("a boot id is 16 hexadecimal digits in small letters")]
+#[error("a boot id must be 16 lower-case hexadecimal digits")]
 pub struct NotABootId;
 
 #[cfg(test)]

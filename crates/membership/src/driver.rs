@@ -73,7 +73,7 @@ impl Driver {
         event.unwrap_or_else(|_| {
             // The session may be in an invalid state.
             self.session = None;
-            self.trouble = Some("the client of ZooKeeper panicked".to_owned());
+            self.trouble = Some("the ZooKeeper client panicked".to_owned());
             Event::Expired
         })
     }
@@ -139,7 +139,7 @@ impl Driver {
         if changed {
             let view = self.views.borrow().clone();
             let there: Vec<&str> = view.members.iter().map(|present| present.member.name.as_str()).collect();
-            tracing::info!(there = there.join(" "), "ZooKeeper lists the members");
+            tracing::info!(there = there.join(" "), "received the list of members from ZooKeeper");
             self.save_list(view).await;
         }
         Event::Listed { own }
@@ -166,10 +166,10 @@ impl Driver {
         if self.answering != Some(healthy) && (health_changed || healthy || self.trouble.is_some()) {
             self.answering = Some(healthy);
             match (healthy, self.trouble.take()) {
-                (true, _) => tracing::info!("ZooKeeper answers"),
+                (true, _) => tracing::info!("ZooKeeper is responding"),
                 (false, reason) => {
-                    let reason = reason.as_deref().unwrap_or("the connection broke");
-                    tracing::warn!(why = reason, "ZooKeeper does not answer: the last list of members stays");
+                    let reason = reason.as_deref().unwrap_or("the connection was lost");
+                    tracing::warn!(why = reason, "ZooKeeper is not responding: keeping the last list of members");
                 }
             }
         }

@@ -111,7 +111,7 @@ impl Session {
         check_count("nodes", names.len(), MAX_NODES)?;
         let mut complaints = Complaints::new();
         let names = worth_reading(&names, accepted, &mut complaints);
-        check_count("nodes with names of members", names.len(), MAX_MEMBERS)?;
+        check_count("nodes named like members", names.len(), MAX_MEMBERS)?;
         let own = own.is_some_and(|own| names.contains(own));
         let nodes = try_join_all(names.into_iter().map(|name| self.read_node(name))).await?;
         let members = present(nodes.into_iter().flatten().collect(), accepted, &mut complaints);

@@ -70,7 +70,7 @@ impl Settings {
     pub(crate) fn remembered(&self) -> Option<View> {
         let file = self.file.as_ref()?;
         remembered::load(file, self.cluster, &self.accepted).unwrap_or_else(|error| {
-            tracing::warn!(file = %file.display(), why = error, "the last list of members is not used");
+            tracing::warn!(file = %file.display(), why = error, "ignoring the saved list of members");
             None
         })
     }
@@ -78,7 +78,7 @@ impl Settings {
 
 /// The replica to register is not in `env.cfg`.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("{name} is not among the {tier} replicas of env.cfg")]
+#[error("{name} is not one of the {tier} replicas in env.cfg")]
 pub struct NotInEnvCfg {
     name: ReplicaName,
     tier: Tier,

@@ -72,7 +72,8 @@ pub struct Upload {
 impl Bucket {
     /// Creates a client, without a request. For HTTPS it reads the certificates of the system, so it blocks.
     pub fn new(settings: &BucketSettings, now_ms: fn() -> u64) -> Result<Self, Failure> {
-        let location = locate(settings).ok_or_else(|| Failure::new(Cause::Unexpected, "this is no address"))?;
+        let location =
+            locate(settings).ok_or_else(|| Failure::new(Cause::Unexpected, "this is not a valid address"))?;
         let http = match location.base_url().scheme() {
             "https" => web_client::with_system_roots().map_err(Failure::local)?,
             _ => web_client::plain(),
@@ -95,7 +96,11 @@ impl Bucket {
         })
         .await?;
         self.delete(&key).await?;
-        if content == CONTENT { Ok(()) } else { Err(Failure::new(Cause::Unexpected, "a file did not come back")) }
+        if content == CONTENT {
+            Ok(())
+        } else {
+            Err(Failure::new(Cause::Unexpected, "the test file did not read back correctly"))
+        }
     }
 
     /// Lists a folder, which ends with a slash unless it is the top of the bucket.
@@ -135,7 +140,7 @@ impl Bucket {
         }
         let action = self.location.create_multipart_upload(Some(&self.credentials), key);
         let text = self.text(Method::POST, self.sign(&action), &[], TIMEOUT).await?;
-        let response = CreateMultipartUpload::parse_response(&text).map_err(|_| unexpected("the id of the upload"))?;
+        let response = CreateMultipartUpload::parse_response(&text).map_err(|_| unexpected("the upload ID"))?;
         let upload = Upload { key: key.to_owned(), id: response.upload_id().to_owned() };
         let result = self.upload_parts(&upload, file, size, on_part).await;
         if result.is_err() {
@@ -164,7 +169,7 @@ impl Bucket {
         let action = self.location.complete_multipart_upload(Some(&self.credentials), key, id, tags);
         let url = self.sign(&action);
         let text = self.text(Method::POST, url, action.body().as_bytes(), JOIN_TIMEOUT).await?;
-        if text.contains("<CompleteMultipartUploadResult") { Ok(()) } else { Err(unexpected("the end of the upload")) }
+        if text.contains("<CompleteMultipartUploadResult") { Ok(()) } else { Err(unexpected("the upload result")) }
     }
 
     /// Deletes the parts of an upload.
@@ -212,7 +217,7 @@ impl Bucket {
         let response = self.send(Method::PUT, self.sign(&action), bytes, patience).await?;
         let tag = response.headers().get(ETAG).and_then(|tag| tag.to_str().ok()).map(str::to_owned);
         read_result(response, TIMEOUT).await?;
-        tag.ok_or_else(|| unexpected("the confirmation of a file"))
+        tag.ok_or_else(|| unexpected("the upload confirmation"))
     }
 
     fn sign<'a>(&self, action: &impl S3Action<'a>) -> Url {
@@ -319,7 +324,7 @@ async fn within<T>(patience: Duration, step: impl Future<Output = reqwest::Resul
         if detail.contains("InvalidContentType") {
             return Failure::new(
                 Cause::Unexpected,
-                "It has no HTTPS. If that is intended, begin the endpoint with http://",
+                "It does not use HTTPS. If that is intended, begin the endpoint with http://",
             );
         }
         Failure::new(Cause::Unreachable, detail)

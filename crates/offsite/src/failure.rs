@@ -35,16 +35,16 @@ impl Cause {
     /// Says what is wrong, in English.
     pub const fn summary(self) -> &'static str {
         match self {
-            Self::Unreachable => "the storage service does not answer",
+            Self::Unreachable => "the storage service is not responding",
             Self::WrongKey => "the storage service does not accept the key ID or the secret key",
-            Self::Forbidden => "the key may not list, read, write and delete the files of this bucket",
+            Self::Forbidden => "the key needs permission to list, read, write and delete files in this bucket",
             Self::NoBucket => "the bucket does not exist",
-            Self::NoFile => "a file is not in the bucket",
+            Self::NoFile => "a file is missing from the bucket",
             Self::WrongRegion => "the bucket is in another region",
             Self::Clock => "this machine's clock is wrong",
             Self::NoRoom => "the bucket is full",
-            Self::Unexpected => "the endpoint does not answer like an S3 service",
-            Self::Outdated => "the shop was restored on another server, which uses the bucket now",
+            Self::Unexpected => "the endpoint does not respond like an S3 service",
+            Self::Outdated => "the shop was restored on another server, which now uses the bucket",
             Self::Shop => "the copy can't be made on this machine",
         }
     }

@@ -8,7 +8,7 @@ use jiff::tz::TimeZone;
 
 const SHOP_KEY: &str = "shop=";
 const INSTRUCTIONS: &str = "\
-# With this file, a lost shop comes back on a new server. Install Bookend there, and run:
+# Use this file to restore a lost shop on a new server. Install Bookend there, and run:
 #
 #     bookend restore THIS-FILE
 #     bookend up
@@ -58,7 +58,7 @@ pub fn parse_moment(text: &str) -> Result<u64, &'static str> {
     let time = text.parse::<Timestamp>().ok().or_else(in_utc).filter(|_| text.contains(':'));
     let seconds = time.and_then(|time| u64::try_from(time.as_second()).ok());
     seconds.map(|seconds| seconds * 1000 + 999).ok_or(
-        "write a day and a time in UTC, such as \"2026-12-31 14:30\", or add your offset, as in \"2026-12-31 15:30+01:00\"",
+        "give a date and time in UTC, such as \"2026-12-31 14:30\", or add your offset, as in \"2026-12-31 15:30+01:00\"",
     )
 }
 

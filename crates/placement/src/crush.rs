@@ -175,7 +175,7 @@ impl Map {
     /// If no device has this id.
     pub fn reweight(&mut self, device: i32, kept: Weight) -> Result<(), BadMap> {
         let found = self.devices.iter_mut().find(|candidate| candidate.id == device);
-        let found = found.ok_or_else(|| BadMap::new("device", format!("there is no device of the id {device}")))?;
+        let found = found.ok_or_else(|| BadMap::new("device", format!("there is no device with the id {device}")))?;
         found.kept = kept.fixed();
         Ok(())
     }

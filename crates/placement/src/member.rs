@@ -70,7 +70,7 @@ impl<'de> Deserialize<'de> for Weight {
 
 /// An invalid weight.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{0} is no weight: from 0 to 65535.99")]
+#[error("{0} is not a valid weight: use 0 to 65535.99")]
 pub struct BadWeight(String);
 
 /// A replica that can hold copies.
@@ -102,22 +102,22 @@ pub enum BadMembers {
     #[error("members: at least one must have a weight above 0")]
     NoMembers,
     /// There are too many members for an index.
-    #[error("members: {0} are too many: at most {most}", most = Member::MAX)]
+    #[error("members: {0} is too many: the maximum is {most}", most = Member::MAX)]
     TooMany(usize),
     /// A member without a name.
     #[error("members: a name is empty")]
     Nameless,
     /// Two members have the same name.
-    #[error("members: `{0}` is there twice")]
+    #[error("members: `{0}` appears twice")]
     Twice(String),
     /// The tokens of a ring, weights included, are zero or too many.
-    #[error("tokens: {0} for a member of weight 1 make {1} in all: from 1 to {most}", most = crate::Ring::MAX_TOKENS)]
+    #[error("tokens: {0} per unit of weight makes {1} in total, but the total must be from 1 to {most}", most = crate::Ring::MAX_TOKENS)]
     Tokens(u32, u64),
     /// A member is not in the map, so it would hold nothing.
-    #[error("map: there is no device `{0}`, but it is a member")]
+    #[error("map: there is no device for the member `{0}`")]
     NotInMap(String),
     /// A device of the map is not a member, so its copies would be lost.
-    #[error("map: the device `{0}` is no member")]
+    #[error("map: the device `{0}` is not a member")]
     NotAMember(String),
     /// The map is invalid or does not have this rule.
     #[error("map: {0}")]

@@ -70,14 +70,14 @@ impl Standing {
         match self.generation.cmp(&generation(&place.paths)?) {
             Ordering::Equal => Ok(()),
             Ordering::Less => Err(Fatal::Usage(format!(
-                "the data in {place} is from before the restore that {} names, and would sell the same copies again: move it \
-                 away, or see \"An old machine returns\" in docs/backups.md. If that restore only served to get lost secrets \
-                 back, delete that file",
+                "the data in {place} is from before the restore recorded in {}, so the same copies could be sold \
+                 twice. Move the data away, or see \"An old machine returns\" in docs/backups.md. If you only \
+                 restored to recover lost secrets, delete that file",
                 file.display()
             ))),
             Ordering::Greater => Err(Fatal::Usage(format!(
-                "the data in {place} is from a restore that {} does not name: copy that file from another machine of the shop, \
-                 or from a backup",
+                "the data in {place} is from a restore that is not recorded in {}: copy that file from another of the \
+                 shop's machines, or from a backup",
                 file.display()
             ))),
         }
@@ -104,9 +104,9 @@ impl Objection {
         let location = |mark: &CopyMark| mark.store.clone().unwrap_or_else(|| "files".into());
         Fatal::Usage(match self {
             Self::Moved(target) => format!(
-                "the data in {place} is outdated, and would sell copies again: `bookend store copy` moved the shop to {}. To \
-                 open it there, {}. If that copy did not finish, run it again. If the new place is lost, see `bookend store \
-                 reopen --help`",
+                "the data in {place} is outdated, so copies could be sold twice: `bookend store copy` moved the shop \
+                 to {}. To open it there, {}. If that copy did not finish, run it again. If the new store is lost, \
+                 see `bookend store reopen --help`",
                 location(target),
                 advice_to_open(target.store.as_deref())
             ),
@@ -117,13 +117,13 @@ impl Objection {
                 advice_to_open(source.store.as_deref())
             ),
             Self::UnfinishedRestore => {
-                format!("the data in {place} is only a part of a backup: run `bookend restore` again")
+                format!("the data in {place} is only part of a backup: run `bookend restore` again")
             }
             Self::OtherSecrets => format!(
-                "the data in {place} belongs to secrets that the directory {} does not have: no customer could sign in, and no address could \
-                 be read. Copy cluster.id, cluster.token and all other .token files (names.token, if the shop has one) from a \
-                 backup or another machine of the shop to that directory, in place of those that are there. If they are lost \
-                 for good, see `bookend secrets accept --help`",
+                "the data in {place} needs secrets that are not in {}. Without them, customers can't sign in and \
+                 addresses can't be read. Copy cluster.id, cluster.token and all other .token files (names.token, if \
+                 the shop has one) to that directory from a backup or another of the shop's machines, replacing the \
+                 existing files. If they are lost for good, see `bookend secrets accept --help`",
                 place.paths.root().display()
             ),
         })
@@ -133,7 +133,7 @@ impl Objection {
 /// The change of env.cfg that opens the shop in the PostgreSQL at this address, or in files.
 pub(crate) fn advice_to_open(store: Option<&str>) -> String {
     match store {
-        Some(address) => format!("write store={address} to env.cfg, with its password and options if it has any"),
+        Some(address) => format!("set store={address} in env.cfg, with its password and options if it has any"),
         None => "remove the line store=… from env.cfg".into(),
     }
 }

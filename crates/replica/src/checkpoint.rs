@@ -115,7 +115,7 @@ impl Checkpoints {
 pub fn truncate_log(database: &Connection) {
     match run(database, AND_TRUNCATE, LOCKED) {
         Ok(true) => (),
-        Ok(false) => tracing::warn!("the database's log is still being read, so it stays; the next start reads it"),
+        Ok(false) => tracing::warn!("the database's log is still being read, so it is kept for the next start"),
         Err(error) => report(error, database),
     }
 }
@@ -125,7 +125,7 @@ pub fn truncate_log(database: &Connection) {
 pub(crate) fn fold_at_start(database: &Connection) -> rusqlite::Result<()> {
     match run(database, AND_TRUNCATE, READER_TIMEOUT) {
         Err(error) if error.sqlite_error_code() == Some(ErrorCode::DiskFull) => {
-            tracing::warn!(%error, "the disk is full: the database's log stays as it is");
+            tracing::warn!(%error, "the disk is full: leaving the database's log as it is");
             Ok(())
         }
         folded => folded.map(drop),

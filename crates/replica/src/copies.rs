@@ -10,23 +10,23 @@ use std::path::{Path, PathBuf};
 /// The subcommands of every tier with data.
 #[derive(Debug, Subcommand)]
 pub enum BackupCommand {
-    /// Back up the data of a replica, running or not, to DIRECTORY/NAME.db, and check the copy.
+    /// Back up a replica's data to DIRECTORY/NAME.db and check the copy. The replica can be running.
     ///
     /// Never overwrites a file. A replica that is restored from the backup starts with a new identity and without units, and
     /// reads missing data from the other replicas.
     Backup {
-        /// The replica, as in env.cfg.
+        /// The replica's name in env.cfg.
         #[arg(long)]
         name: String,
         /// The directory for the backup. It is created if it does not exist.
         directory: PathBuf,
     },
-    /// Restore a backup as the data of a replica that is not running.
+    /// Restore a stopped replica from a backup.
     Restore {
-        /// The replica, as in env.cfg.
+        /// The replica's name in env.cfg.
         #[arg(long)]
         name: String,
-        /// A file from `backup`.
+        /// A file made by `backup`.
         file: PathBuf,
         /// Move existing data aside.
         #[arg(long)]
@@ -57,8 +57,13 @@ fn copy(place: &DataPlace, directory: &Path) -> Result<(), Fatal> {
     let mib = |bytes: u64| bytes >> 20;
     let progress = |done, most| eprintln!("{name}: {} of at most {} MiB", mib(done), mib(most));
     back_up(&place.directory(), place.kind, &to, progress)?;
-    println!("{name} is in {}, checked. A replica that is restored from it starts with a new identity.", to.display());
-    println!("Keep cluster.id and all .token files of the data directory with it: it can't be restored without them.");
+    println!(
+        "{name} has been backed up to {} and checked. A replica restored from this file starts with a new identity.",
+        to.display()
+    );
+    println!(
+        "Keep the data directory's cluster.id and all .token files with the backup: it can't be restored without them."
+    );
     Ok(())
 }
 
@@ -68,10 +73,11 @@ fn restore_replica(place: &DataPlace, from: &Path, replace: bool) -> Result<(), 
     // The file has the permissions of the backup.
     restrict_files(&place.paths);
     if let Some(aside) = aside {
-        println!("The data that {name} had is in {} now.", aside.display());
+        println!("The previous data of {name} has been moved to {}.", aside.display());
     }
     println!(
-        "{name} has the data of {}. It starts with a new identity, and reads missing data from the other replicas.",
+        "{name} has been restored from {}. It will start with a new identity and fetch any missing data from the \
+         other replicas.",
         from.display()
     );
     if let Err(Fatal::Usage(objection)) = place.check() {

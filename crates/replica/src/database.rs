@@ -50,7 +50,7 @@ pub enum OpenError {
     #[error("can't make sure that the log of {0} is on disk: {1}")]
     Log(PathBuf, #[source] std::io::Error),
     /// The shared tables can't be used.
-    #[error("the tables of this replica are in PostgreSQL, which can't be used: {0}")]
+    #[error("this replica's tables are in PostgreSQL, which can't be used: {0}")]
     Shared(#[source] sql::Error),
     /// The shared tables lack confirmed entries. The text says what to do.
     #[error("{0}")]
@@ -63,7 +63,8 @@ pub enum OpenError {
     Address(#[source] sql::BadAddress),
     /// A later version of this program has changed the tables.
     #[error(
-        "{0} has tables of version {1}, this program knows up to {2}: run the version that wrote it, or a later one"
+        "{0} has tables of version {1}, but this program only supports up to {2}: run the version that wrote it, or a \
+         later one"
     )]
     Later(PathBuf, usize, usize),
 }

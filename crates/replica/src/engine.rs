@@ -76,7 +76,7 @@ impl Engine {
     pub(crate) fn witness(&mut self, witness: &Witness) {
         let Self::Own(own) = self else { return };
         if let Err(error) = own.witness.write(witness) {
-            tracing::error!(%error, "the witness can't be written; this process ends before its last batch is visible");
+            tracing::error!(%error, "the witness can't be written; exiting before the last batch becomes visible");
             std::process::exit(1);
         }
     }
@@ -106,7 +106,7 @@ impl Engine {
             match standbys {
                 Ok(standbys) => return standbys,
                 Err(error) => {
-                    tracing::warn!(%error, "it is not known yet whether a batch is committed");
+                    tracing::warn!(%error, "it is not yet known whether a batch was committed");
                     shared.connection = None;
                     std::thread::sleep(PAUSE);
                 }
@@ -262,7 +262,7 @@ impl Shared {
             match connected {
                 Ok(connection) => {
                     if reported.is_some() {
-                        tracing::info!(seconds = began.elapsed().as_secs(), "PostgreSQL answers again");
+                        tracing::info!(seconds = began.elapsed().as_secs(), "PostgreSQL is responding again");
                     }
                     self.connection = Some(connection);
                 }

@@ -36,7 +36,7 @@ pub(crate) enum CopyError {
         error: io::Error,
     },
     /// The file exists already, and would be lost.
-    #[error("{} is there already: {advice}", path.display())]
+    #[error("{} already exists: {advice}", path.display())]
     There {
         path: PathBuf,
         /// What the operator can do.
@@ -71,7 +71,7 @@ pub(crate) fn back_up(
     to: &Path,
     progress: impl Fn(u64, u64) + Send,
 ) -> Result<(), CopyError> {
-    let there = || CopyError::There { path: to.to_owned(), advice: "name another directory for this backup" };
+    let there = || CopyError::There { path: to.to_owned(), advice: "choose another directory for this backup" };
     if to.exists() {
         return Err(there());
     }
@@ -112,7 +112,7 @@ pub(crate) fn restore(directory: &Path, kind: Kind, from: &Path, replace: bool) 
     let _lock = lock(directory)?;
     let to = directory.join(kind.file);
     if to.exists() && !replace {
-        let advice = "this replica has data; --replace moves it aside";
+        let advice = "this replica already has data; --replace moves it aside";
         return Err(CopyError::There { path: to, advice });
     }
     let draft = beside(&to, ".restored");
@@ -168,12 +168,14 @@ fn remove_identity(copy: &Path, kind: Kind) -> Result<(), CopyError> {
         return Err(unfit(verdict));
     }
     if !database.query_row(HAS_TABLE, [kind.own_table], |row| row.get("there")).map_err(broken)? {
-        return Err(unfit("it is not a database of this tier".into()));
+        return Err(unfit("it is not a database for this tier".into()));
     }
     let version: usize = database.query_row(VERSION, (), |row| row.get(0)).map_err(broken)?;
     if version > kind.tables.len() {
         let table_count = kind.tables.len();
-        return Err(unfit(format!("it has tables of version {version}, this program knows up to {table_count}")));
+        return Err(unfit(format!(
+            "it has tables of version {version}, but this program only supports up to {table_count}"
+        )));
     }
     // `kind.identity_table` is a constant of this program, so this is no SQL injection.
     database.execute(&format!("delete from {}", kind.identity_table), ()).map_err(broken)?;

@@ -70,7 +70,7 @@ impl ChainCheck {
             if journal != Some(table) {
                 let last = journal.map_or(0, |head| head.seq);
                 found.push(format!(
-                    "journal of {actor}: the table of heads says {}, the last entry is {last}",
+                    "journal of {actor}: the table of heads says {}, but the last entry is {last}",
                     table.seq
                 ));
             }
@@ -82,7 +82,9 @@ impl ChainCheck {
             if table != journal && !(ended && journal.is_none()) {
                 let describe = |end: Option<&Head>| end.map_or("nothing".into(), |end| format!("entry {}", end.seq));
                 let (table, journal) = (describe(table), describe(journal));
-                found.push(format!("end of {actor}: the table of retired actors says {table}, the journals {journal}"));
+                found.push(format!(
+                    "end of {actor}: the table of retired actors says {table}, but the journals say {journal}"
+                ));
             }
         }
         Ok(found)

@@ -27,10 +27,10 @@ pub(crate) enum JoinError {
     #[error(transparent)]
     Open(#[from] OpenError),
     /// The data belongs to a retired actor. The next start uses a new actor, which can read.
-    #[error("the data are those of a replica that was retired; run this again")]
+    #[error("the data belongs to a retired replica; run the command again")]
     Retired,
     /// No peer could be read.
-    #[error("no peer could be read: {0}")]
+    #[error("can't read from any peer: {0}")]
     NoAnswer(String),
 }
 

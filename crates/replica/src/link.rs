@@ -212,7 +212,7 @@ impl<M: Stored> Links<M> {
                 }
                 Ok(PushResult::NoProgress) => tokio::time::sleep(PAUSE).await,
                 Err(error) => {
-                    tracing::debug!(peer = %peer.name, %error, "a push failed; it is tried again");
+                    tracing::debug!(peer = %peer.name, %error, "a push failed and will be retried");
                     self.fleet.failed(&peer.name, &error);
                     // Retried soon, even while the peer is starting: a customer may wait for the copy.
                     self.fleet.until_ready(&peer.name, PAUSE / 2).await;

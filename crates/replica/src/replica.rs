@@ -66,7 +66,7 @@ pub enum WriteError {
 
 /// Ends the process because the database can't be read or written. The supervisor restarts it.
 fn exit_on_database_error(error: &sql::Error) -> ! {
-    tracing::error!(%error, "the database can't be used any more; this process ends");
+    tracing::error!(%error, "the database can no longer be used; exiting");
     std::process::exit(1);
 }
 

@@ -64,7 +64,7 @@ impl RestoreWatch {
     /// Continues from the witness file at `path`. A replica without a writable disk has only its memory.
     pub(crate) fn new(path: &Path, readiness: Readiness) -> Self {
         let opened = WitnessFile::open(path).inspect_err(|error| {
-            tracing::warn!(%error, path = %path.display(), "without a witness, a restore is detected only while this replica runs");
+            tracing::warn!(%error, path = %path.display(), "without a witness, a restore is detected only while this replica is running");
         });
         let (file, witness) = opened.map_or((None, None), |(file, witness)| (Some(file), witness));
         Self { witness, file, restored_ms: None, alarm: None, readiness }
@@ -108,7 +108,7 @@ impl RestoreWatch {
         self.witness = Some(witness);
         // Without a sync, which would slow each batch: after a power cut, an earlier witness still detects an older backup.
         if let Some(Err(error)) = self.file.as_mut().map(|file| file.write_unsynced(&witness)) {
-            tracing::warn!(%error, "the witness can't be written: a restore is detected only while this replica runs");
+            tracing::warn!(%error, "the witness can't be written: a restore is detected only while this replica is running");
             self.file = None;
         }
     }

@@ -50,7 +50,7 @@ impl RestoreTarget {
                 None => "Restore in an empty folder, or move the data directory away first",
             };
             let in_use = in_use.concat();
-            return Err(Fatal::Usage(format!("there is data that a restore would replace:\n{in_use}{advice}")));
+            return Err(Fatal::Usage(format!("a restore would replace existing data:\n{in_use}{advice}")));
         }
         Ok(())
     }

@@ -23,7 +23,7 @@ pub struct SizeLimit {
 /// The arguments of `serve` that all tiers with data share.
 #[derive(Args, Clone, Debug)]
 pub struct Serving {
-    /// The replica, as in env.cfg.
+    /// The replica's name in env.cfg.
     #[arg(long)]
     pub name: String,
     /// Maximum size of its database in MiB. Beyond it the replica answers writes with 507 and still serves reads. Default: no
@@ -34,7 +34,7 @@ pub struct Serving {
 
 /// The text is no valid size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("write a number of MiB that is greater than 0, such as 512 or 0.5")]
+#[error("give a size in MiB greater than 0, such as 512 or 0.5")]
 pub struct InvalidRoom;
 
 impl FromStr for SizeLimit {
@@ -59,7 +59,7 @@ impl SizeLimit {
         let page: u64 = database.query_row("pragma page_size", (), |row| row.get(0))?;
         let pages = (self.bytes / page).clamp(1, u32::MAX.into());
         let most: u64 = database.query_row(&format!("pragma max_page_count = {pages}"), (), |row| row.get(0))?;
-        tracing::info!(mib = most * page / 1_048_576, "size limit of the database");
+        tracing::info!(mib = most * page / 1_048_576, "database size limit");
         Ok(())
     }
 }

@@ -55,7 +55,8 @@ pub(crate) fn start<M: Stored>(
     let thread = task::spawn_thread("writer", move || {
         writer.run(work);
     });
-    let thread = thread.map_err(|error| OpenError::Shared(sql::Error::NoServer(format!("no thread: {error}"))))?;
+    let thread =
+        thread.map_err(|error| OpenError::Shared(sql::Error::NoServer(format!("can't start a thread: {error}"))))?;
     readiness.release("identity");
     task::spawn(poll_other_writers(replica.queue.clone()));
     Ok((replica, WriterThread(thread)))

@@ -100,7 +100,7 @@ impl<M: Stored> Replica<M> {
         caller: Caller,
         readiness: Readiness,
     ) -> Result<(Self, WriterThread), OpenError> {
-        readiness.hold("identity", "finding out whether the data is the latest");
+        readiness.hold("identity", "checking whether the data is up to date");
         if let Some((store, shared_tables)) = setup.store.as_ref().zip(setup.data.kind.shared) {
             let database = Shared::open(store, shared_tables)?;
             // The witness of a replica's own file stays: the shop may move back to it.
@@ -228,7 +228,7 @@ async fn all_members_agree(
     actor: ActorId,
     snapshot: &Published,
 ) -> bool {
-    tracing::warn!(%actor, "there is no witness of this data: asking all members whether it is the latest");
+    tracing::warn!(%actor, "this data has no witness: asking all members whether it is up to date");
     let mine = snapshot.held.head(actor);
     let mut answers: BTreeMap<String, Sighting> = BTreeMap::new();
     let began = Instant::now();

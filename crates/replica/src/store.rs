@@ -58,7 +58,7 @@ pub(crate) fn held(from: &dyn Data) -> sql::Result<Held> {
 /// Saves the actors that were frozen or retired since `before`.
 pub(crate) fn save_ends(to: &dyn Data, before: &Held, after: &Held) -> sql::Result<()> {
     for (actor, reason) in after.frozen.iter().filter(|(actor, _)| !before.frozen.contains_key(actor)) {
-        tracing::error!(%actor, why = %reason, "this actor is frozen: its further entries are rejected");
+        tracing::error!(%actor, why = %reason, "this actor is frozen: any further entries from it will be rejected");
         each(to, FREEZE, [(actor.to_string(), reason)])?;
     }
     for (actor, end) in after.retired.iter().filter(|(actor, end)| before.retired.get(actor) != Some(end)) {

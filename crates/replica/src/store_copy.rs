@@ -198,7 +198,7 @@ fn open_sources(kind: Kind, paths: &Paths, from: Option<&StoreAddress>) -> Resul
     }
     if sources.is_empty() {
         let location = from.map_or_else(|| paths.root().display().to_string(), StoreAddress::public);
-        return Err(Fatal::Usage(format!("{location} has no data of a {} replica", kind.tier)));
+        return Err(Fatal::Usage(format!("{location} has no data for the {} tier", kind.tier)));
     }
     Ok(sources)
 }

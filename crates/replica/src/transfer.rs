@@ -77,7 +77,8 @@ impl<S: Stored> Copied<S> {
             let stored = published.seq(actor);
             if stored < published.held.retired.get(&actor).map_or(last, |end| end.seq.min(last)) {
                 return Err(Fatal::Failed(format!(
-                    "the journal of {actor} can't be read after entry {stored}: if a later version of Bookend wrote it, use that"
+                    "the journal of {actor} can't be read after entry {stored}: if a later version of Bookend wrote \
+                     it, use that version"
                 )));
             }
         }

@@ -15,18 +15,18 @@ pub enum DataCommand {
     /// Backup and restore.
     #[command(flatten)]
     Backups(BackupCommand),
-    /// Read all data of the tier's other replicas, before this one starts for the first time.
+    /// Copy all data from the tier's other replicas before this one starts for the first time.
     ///
-    /// The replica must be in env.cfg already. Prints the replicas that run with another env.cfg and must be restarted. If you
+    /// The replica must already be in env.cfg. Lists the replicas that are using a different env.cfg and need a restart. If you
     /// interrupt the command, run it again: it continues where it stopped.
     Join {
-        /// The replica, as in env.cfg.
+        /// The replica's name in env.cfg.
         #[arg(long)]
         name: String,
     },
     /// Print every journal entry of a replica, one line of JSON each.
     Dump {
-        /// The replica, as in env.cfg.
+        /// The replica's name in env.cfg.
         #[arg(long)]
         name: String,
     },
@@ -79,11 +79,11 @@ async fn read_everything<S: Stored>(
     };
     println!("{name} has read {} entries from {}.", joined.entries, joined.read.join(", "));
     if strangers.is_empty() {
-        println!("All running replicas have read this env.cfg: start it with bookend up.");
+        println!("All running replicas have read this env.cfg. Start the new replica with bookend up.");
     } else {
         let names: Vec<&str> = strangers.iter().map(ReplicaName::as_str).collect();
         let names = names.join(", ");
-        println!("To be restarted with this env.cfg, one after the other, before it is started: {names}.");
+        println!("Before starting it, restart these replicas with this env.cfg, one at a time: {names}.");
         println!("bookend reload does both.");
     }
     Ok(())

@@ -144,7 +144,7 @@ impl Certificate {
         let dates = self.current().pair.check_dates(now_ms);
         if let Err(defect) = dates {
             let error = CertificateError::new(&self.files, defect);
-            tracing::warn!(%error, "browsers will refuse the certificate of the shop");
+            tracing::warn!(%error, "browsers will reject the shop's certificate");
         }
     }
 
@@ -161,7 +161,7 @@ impl Certificate {
             Err(defect) => {
                 if current.rejection.replace(defect.fault) != Some(defect.fault) {
                     let error = CertificateError::new(&self.files, defect);
-                    tracing::warn!(%error, "the new certificate can't be used: the old one stays");
+                    tracing::warn!(%error, "the new certificate can't be used: keeping the old one");
                 }
             }
         }
@@ -180,7 +180,7 @@ impl Certificate {
         contents.pair.check_names(&present, now_ms)?;
         contents.write_copy(self.copy_directory.as_deref(), &self.files);
         self.current().pair = contents.pair;
-        tracing::info!("the certificate of the shop was read again");
+        tracing::info!("reloaded the shop's certificate");
         self.warn_if_invalid(now_ms);
         Ok(())
     }
@@ -230,7 +230,7 @@ impl Contents {
             .map_err(|error| error.to_string())
             .and_then(|()| cluster::write_secret(directory, COPY_FILE, &text).map_err(|error| error.to_string()));
         if let Err(error) = result {
-            tracing::warn!(%error, "no copy of the certificate was kept");
+            tracing::warn!(%error, "can't save a copy of the certificate");
         }
     }
 }

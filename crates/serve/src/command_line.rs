@@ -19,7 +19,7 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 /// The shop.
 #[derive(Args, Clone, Debug)]
 pub struct ShopArgs {
-    /// The file with the replicas of the shop.
+    /// The file that lists the shop's replicas.
     #[arg(long, env = "ENV_CFG", default_value = "env.cfg", global = true)]
     pub env: PathBuf,
     /// The data directory.

@@ -49,7 +49,7 @@ pub(crate) fn raise_file_limit() -> usize {
     if current.is_some_and(|current| current < target)
         && let Err(error) = setrlimit(Resource::Nofile, Rlimit { current: Some(target), maximum })
     {
-        tracing::warn!(%error, "the limit of open files can't be raised");
+        tracing::warn!(%error, "can't raise the open file limit");
     }
     let files = getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX);
     // A request may need a second connection, to another tier.

@@ -66,7 +66,7 @@ impl DiskStatus {
 pub struct Space {
     /// The bytes that can still be written.
     pub free_bytes: u64,
-    /// All bytes.
+    /// The total size in bytes.
     pub total_bytes: u64,
     /// Whether so little is left that somebody has to act.
     pub nearly_full: bool,
@@ -150,8 +150,8 @@ impl DiskProbe {
         let status = DiskStatus { file_system, limit: limit.or(previous_limit) };
         status.publish_metrics();
         match (previous.is_some_and(|previous| previous.is_nearly_full()), status.is_nearly_full()) {
-            (false, true) => tracing::warn!(?status, "the space for the data is nearly full"),
-            (true, false) => tracing::info!("the data has enough space again"),
+            (false, true) => tracing::warn!(?status, "storage for the data is nearly full"),
+            (true, false) => tracing::info!("there is enough free space for the data again"),
             (false, false) | (true, true) => {}
         }
         Some(status)

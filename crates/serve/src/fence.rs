@@ -43,11 +43,11 @@ impl RestoreProof {
 /// Returns the refusal of data from before a restore, with what the operator can do.
 pub fn refusal(paths: &Paths) -> Fatal {
     Fatal::Usage(format!(
-        "the shop was restored from a backup, and {} has data from before that. It stays out, because it would sell the same \
-         copies again.\n\
-         To read its later orders, run `bookend backup ~/old-shop` on its machine. Then open that file in an empty folder, with \
-         `bookend restore --rehearsal FILE` and `bookend up`, and look at the orders at the desk.\n\
-         To use the machine again, move that directory away, and let the machine join: see \"An old machine returns\" in docs/backups.md",
+        "the shop was restored from a backup, and {} has data from before that. It can't rejoin, because the same \
+         copies could be sold twice.\nTo see the orders it took after the backup, run `bookend backup ~/old-shop` on \
+         its machine. Then open that file in an empty folder, with `bookend restore --rehearsal FILE` and `bookend \
+         up`, and look at the orders at the desk.\nTo reuse the machine, move that directory away and join the shop \
+         again: see \"An old machine returns\" in docs/backups.md",
         paths.root().display()
     ))
 }

@@ -83,7 +83,7 @@ pub struct Ready {
     /// The digest of the env.cfg that it read at its start, see [`cluster::Roster::digest`]; empty if unknown.
     #[serde(default)]
     pub roster: String,
-    /// Time since its start, in milliseconds.
+    /// Time since it started, in milliseconds.
     pub uptime_ms: u64,
     /// Why it is not ready, by topic; empty if it is.
     pub reasons: Vec<Reason>,
@@ -93,10 +93,10 @@ pub struct Ready {
     /// The certificate that it shows to customers, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub certificate: Option<CertificateStatus>,
-    /// A jump of its clock that is neither undone nor confirmed.
+    /// A clock jump that has not been corrected or confirmed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock_jump: Option<ClockJump>,
-    /// The last restore, if the shop comes from a backup.
+    /// The last restore, if the shop was restored from a backup.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub restore: Option<RestoreProof>,
     /// Details that depend on its tier; `{}` if there are none.
@@ -134,7 +134,7 @@ impl Readiness {
         let message = message.into();
         let before = lock(&self.0.held).insert(topic, message.clone());
         if before.is_none() {
-            tracing::info!(topic, why = message, "held back from traffic");
+            tracing::info!(topic, why = message, "not ready for traffic");
         }
     }
 

@@ -73,7 +73,7 @@ fn log_rejected_origin(page: &str) {
     let origin: String = page.split('/').take(3).collect::<Vec<_>>().join("/").chars().take(100).collect();
     tracing::warn!(
         origin,
-        "refused a request that a page of another site sent; if that is this shop, run bookend up --url"
+        "refused a request sent by a page on another site; if that site is this shop, run bookend up --url"
     );
 }
 

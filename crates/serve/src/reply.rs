@@ -211,7 +211,11 @@ fn framework_problem(request: &HttpRequest, response: &HttpResponse) -> Problem 
         }
         StatusCode::PAYLOAD_TOO_LARGE => input::too_large(),
         status if status.is_server_error() => {
-            tracing::error!(status = code, why = message.as_deref().unwrap_or("not said"), "a request failed inside");
+            tracing::error!(
+                status = code,
+                why = message.as_deref().unwrap_or("unknown"),
+                "a request failed with an internal error"
+            );
             Problem::uncertain(code, ProblemKind::Internal, "An internal error occurred; the shop's log has the cause.")
         }
         status => {

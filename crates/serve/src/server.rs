@@ -257,7 +257,7 @@ impl StopSignals {
         tokio::select! {
             _ = self.terminate.recv() => "SIGTERM",
             _ = self.interrupt.recv() => "SIGINT",
-            () = self.stopper.0.notified() => "asked to",
+            () = self.stopper.0.notified() => "requested",
         }
     }
 }

@@ -51,7 +51,7 @@ impl<'r> Row<'r> {
                     std::str::from_utf8(text).map(Cell::Text).map_err(|error| damaged(column, error))
                 }
                 ValueRef::Blob(bytes) => Ok(Cell::Bytes(bytes)),
-                ValueRef::Real(_) => Err(damaged(column, "it is no integer")),
+                ValueRef::Real(_) => Err(damaged(column, "it is not an integer")),
             },
             Source::Postgres(row) => postgres_cell(row, column),
         }

@@ -121,7 +121,8 @@ impl Postgres {
         let (version, oldest) = (stored.get::<usize>("version")?, stored.get::<usize>("works_since")?);
         if oldest > steps.len() {
             return Err(Error::Unusable(format!(
-                "the tables in {schema} have version {version}, this program knows up to {}: run a later version",
+                "the tables in {schema} have version {version}, but this program only supports up to {}: run a later \
+                 version",
                 steps.len()
             )));
         }
@@ -140,8 +141,8 @@ impl Postgres {
             return Ok(());
         }
         Err(Error::Unusable(format!(
-            "the database has the encoding {encoding}, which lacks most letters. Create one with `createdb --encoding UTF8 \
-             --locale C --template template0`, and move existing data there with `bookend store copy`"
+            "the database has the encoding {encoding}, which can't store most characters. Create one with `createdb \
+             --encoding UTF8 --locale C --template template0`, and move existing data there with `bookend store copy`"
         )))
     }
 

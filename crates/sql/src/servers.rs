@@ -52,16 +52,19 @@ impl fmt::Debug for Servers {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadAddress {
     /// The text has another form.
-    #[error("write it like postgres://user@host:5432/shop, with commas between several hosts")]
+    #[error("use the form postgres://user@host:5432/shop, with commas between hosts")]
     Form,
     /// A part of it can't be read.
     #[error("{0}")]
     Part(String),
     /// A parameter is unknown, or asks for something that is not supported.
-    #[error("the parameter {0} is unknown, or not supported with this value: remove it, also from the environment")]
+    #[error(
+        "the parameter {0} is unknown, or not supported with this value: remove it from both the address and the \
+         environment"
+    )]
     Parameter(String),
     /// There are too many servers.
-    #[error("a cluster has at most {MAX_SERVERS} servers")]
+    #[error("a cluster can have at most {MAX_SERVERS} servers")]
     Many,
 }
 

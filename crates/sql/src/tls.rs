@@ -67,19 +67,20 @@ impl TlsSettings {
             Some("require") => Mode::Require,
             Some("verify-ca") => Mode::VerifyCa,
             Some("verify-full") => Mode::VerifyFull,
-            Some(_) => return refuse("sslmode is disable, allow, prefer, require, verify-ca or verify-full"),
+            Some(_) => return refuse("sslmode must be disable, allow, prefer, require, verify-ca or verify-full"),
         };
         match (&roots, mode) {
             (Roots::Unchecked, Mode::VerifyCa | Mode::VerifyFull) => {
                 return refuse(
-                    "this sslmode needs sslrootcert: the file with the certificate of your authority, or `system` for public ones",
+                    "this sslmode needs sslrootcert: your certificate authority's certificate file, or `system` for \
+                     public authorities",
                 );
             }
             (Roots::System, Mode::Allow | Mode::Prefer | Mode::Require | Mode::VerifyCa) => {
-                return refuse("sslrootcert=system needs sslmode=verify-full: everyone can get a public certificate");
+                return refuse("sslrootcert=system needs sslmode=verify-full: anyone can get a public certificate");
             }
             (Roots::File(_), _) if default_file("root.crl").is_some() => {
-                return refuse("~/.postgresql/root.crl exists, but lists of revoked certificates are not supported");
+                return refuse("~/.postgresql/root.crl exists, but certificate revocation lists are not supported");
             }
             _ => (),
         }

@@ -26,7 +26,7 @@ enum Command {
     /// Run one scenario; the result table goes to stdout, progress to stderr
     ///
     /// Exit status: 0 for success; 1 when the audit failed (a unit sold twice, a confirmed order missing), an expectation
-    /// was not met, or the run failed; 2 for wrong use. Ctrl-C ends a run early, with its report. Don't restock while it
+    /// was not met, or the run failed; 2 for a usage error. Ctrl-C ends a run early, with its report. Don't restock while it
     /// runs: the audit would fail.
     Run(Box<Run>),
 }
@@ -51,28 +51,28 @@ struct Run {
     /// Length of the warm-up before it, in seconds
     #[arg(long, value_name = "S", default_value_t = 2, value_parser = clap::value_parser!(u64).range(0..=3_600))]
     warm_up: u64,
-    /// Seed of all random choices; the report shows it [default: random]
+    /// Seed for all random choices; the report shows it [default: random]
     #[arg(long, value_name = "N")]
     seed: Option<u64>,
-    /// Directory of the report: a page and a JSON file
+    /// Directory for the report: an HTML page and a JSON file
     #[arg(long, value_name = "DIR", default_value = "client-report")]
     report: PathBuf,
-    /// Print the table only, write no report
+    /// Print the table without writing a report
     #[arg(long, conflicts_with = "report")]
     no_report: bool,
     /// Condition for exit status 0, such as 'p99<50ms', 'buy:failed<1' or 'per-second>1000'; can be repeated
     #[arg(long, value_name = "EXPR")]
     expect: Vec<Expectation>,
-    /// Maximum number of titles in use, the first of the shop
+    /// Maximum number of titles to use, starting from the shop's first
     #[arg(long, value_name = "N", default_value_t = 10_000)]
     titles: u32,
-    /// Title of `lookup` and `flash-sale` [default: the one with the most units]
+    /// Title for `lookup` and `flash-sale` [default: the one with the most units]
     #[arg(long, value_name = "ID")]
     title: Option<u32>,
-    /// Topic of `search` [default: that of the title]
+    /// Topic for `search` [default: the title's topic]
     #[arg(long)]
     topic: Option<String>,
-    /// Replica that `failover` kills; can be repeated, the times are spread over the run [default: catalogA and orderA]
+    /// Replica that `failover` kills; if repeated, the kills are spread over the run [default: catalogA and orderA]
     #[arg(long, value_name = "REPLICA")]
     victim: Vec<String>,
     /// Script that runs the shop, for `failover`

@@ -65,7 +65,7 @@ impl Faults {
                 faults.push(Fault { at: since(), what: format!("{victim} back") });
             } else if !run_context.is_over() {
                 // Killing another replica now would leave the shop without two, which is a different experiment.
-                faults.push(Fault { at: since(), what: format!("{victim} not back; no other replica is killed") });
+                faults.push(Fault { at: since(), what: format!("{victim} not back; no more replicas will be killed") });
                 break;
             }
         }
@@ -91,7 +91,7 @@ pub(crate) fn findings(faults: &[Fault], timeline: &[Second]) -> Vec<Finding> {
     usual.sort_unstable();
     match (worst, usual.get(usual.len() / 2)) {
         (Some(worst), Some(usual)) if *usual > 0 => vec![Finding {
-            says: "highest p99 of a second near a fault, relative to the usual one".to_owned(),
+            says: "highest one-second p99 near a fault, relative to the usual p99".to_owned(),
             ratio: crate::report::words::float(worst) / crate::report::words::float(*usual),
         }],
         _ => Vec::new(),

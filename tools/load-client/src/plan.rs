@@ -14,9 +14,9 @@ pub enum Scenario {
     Lookup,
     /// All customers search one topic
     Search,
-    /// 90 % lookups, 10 % searches; titles by Zipf's law
+    /// 90 % lookups, 10 % searches; titles follow Zipf's law
     Browse,
-    /// Search a topic, look up one of its titles, buy it; titles by Zipf's law
+    /// Search a topic, look up one of its titles, buy it; titles follow Zipf's law
     Mixed,
     /// Experiment: compare lookups and searches that the frontend's cache answers with those that it passes on
     HitMiss,
@@ -28,7 +28,7 @@ pub enum Scenario {
     LongTail,
     /// New guests put any title into a cart and check out; both requests count as one purchase
     Checkout,
-    /// Like `checkout`, with a name, an address in Germany and payment by invoice; the shop mails to example.org
+    /// Like `checkout`, with a name, an address in Germany and payment by invoice; emails go to example.org
     Delivery,
     /// The mixed load while replicas are killed
     Failover,

@@ -28,7 +28,7 @@ pub async fn run(
         faults.check().await?;
     }
     let shop = Arc::new(Shop::at(&plan.target).await?);
-    progress.says("listing the books of the shop");
+    progress.says("listing the shop's books");
     let mut books = Connection::new(&shop).books(plan.titles).await?;
     let before = stock(&books);
     if let Some(topic) = &plan.topic {

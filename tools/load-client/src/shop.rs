@@ -48,13 +48,13 @@ impl Shop {
     /// # Errors
     /// When `target` has another form, or the host name can't be resolved.
     pub(crate) async fn at(target: &str) -> Result<Self, ClientError> {
-        let wrong = |reason: &str| ClientError::new(format!("target {target}: {reason}: write http://HOST:PORT"));
-        let uri: Uri = target.parse().map_err(|_| wrong("this is no URL"))?;
+        let wrong = |reason: &str| ClientError::new(format!("target {target}: {reason}: use http://HOST:PORT"));
+        let uri: Uri = target.parse().map_err(|_| wrong("this is not a URL"))?;
         if uri.scheme_str() != Some("http") || uri.path().len() > 1 || uri.query().is_some() {
-            return Err(wrong("the URL must not have another scheme, a path or a query"));
+            return Err(wrong("the URL must use http and have no path or query"));
         }
         let authority: &Authority = uri.authority().ok_or_else(|| wrong("the host is missing"))?;
-        let host = HeaderValue::from_str(authority.as_str()).map_err(|_| wrong("this is no host"))?;
+        let host = HeaderValue::from_str(authority.as_str()).map_err(|_| wrong("this is not a valid host"))?;
         let place = (authority.host().trim_matches(['[', ']']), authority.port_u16().unwrap_or(80));
         let mut found = tokio::net::lookup_host(place).await.map_err(|error| ClientError::during(target, error))?;
         let address = found.next().ok_or_else(|| wrong("the host has no address"))?;

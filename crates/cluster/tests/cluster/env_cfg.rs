@@ -119,10 +119,10 @@ fn all_mistakes_are_reported_together_in_the_order_of_their_lines() {
     assert_eq!(
         mistakes_in(text),
         "env.cfg has 5 mistakes:\n  \
-         line 2: `catalogA_port` is \"80l1\": a port is a number from 1 to 65535\n  \
+         line 2: `catalogA_port` is \"80l1\": a port must be a number from 1 to 65535\n  \
          line 3: \"what\" has no `=`: write KEY=VALUE, such as catalogA_port=8011\n  \
          line 4: unknown key \"ctalogB_ip\"; did you mean `catalogB_ip`?\n  \
-         line 6: `frontend_port` is \"0\": a port is a number from 1 to 65535\n  \
+         line 6: `frontend_port` is \"0\": a port must be a number from 1 to 65535\n  \
          there is no order replica: add `orderA_ip` and `orderA_port`"
     );
 }
@@ -139,7 +139,7 @@ fn the_message_for_an_unknown_key_has_the_nearest_key_or_the_valid_forms() {
          `backup_dir`, `backup_every`, `backup_keep`, `backup_recipient`, `backup_command`, `backup_s3_endpoint`, `backup_s3_bucket`, \
          `backup_s3_region`, `backup_s3_key_id`, `backup_s3_secret`, `alarm_after`, `alarm_url`, `heartbeat_url`, \
          `trusted_proxies`, `url`, `acme`, `acme_directory`, `acme_http_port`, or the name \
-         of a replica with _ip or _port behind it, and a replica is `catalogA` to `catalogZ`, `orderA` to `orderZ`, `cartA` to `cartZ`, or `frontend`, \
+         of a replica followed by _ip or _port, and a replica is `catalogA` to `catalogZ`, `orderA` to `orderZ`, `cartA` to `cartZ`, or `frontend`, \
          `frontendB` to `frontendZ`"
     );
     assert!(mistakes_after_smallest("=8020\n").contains("line 7: unknown key \"\": a key is"));
@@ -149,7 +149,7 @@ fn the_message_for_an_unknown_key_has_the_nearest_key_or_the_valid_forms() {
 fn a_key_given_twice_is_refused_even_with_the_same_value() {
     assert_eq!(
         mistakes_after_smallest("catalogA_port=8011\n"),
-        "env.cfg has 1 mistake:\n  line 7: `catalogA_port` is given twice, first on line 4"
+        "env.cfg has 1 mistake:\n  line 7: `catalogA_port` is set twice, first on line 4"
     );
 }
 
@@ -157,8 +157,9 @@ fn a_key_given_twice_is_refused_even_with_the_same_value() {
 fn a_port_is_a_number_from_1_to_65535() {
     for port in ["0", "65536", "99999999999999999999", "-1", "+8012", "80 12", "8012.0", "https"] {
         let message = mistakes_in(&SMALLEST.replace("=8012", &format!("={port}")));
-        let expected =
-            format!("env.cfg has 1 mistake:\n  line 6: `orderA_port` is {port:?}: a port is a number from 1 to 65535");
+        let expected = format!(
+            "env.cfg has 1 mistake:\n  line 6: `orderA_port` is {port:?}: a port must be a number from 1 to 65535"
+        );
         assert_eq!(message, expected);
     }
     assert_eq!(read(&SMALLEST.replace("8012", "65535")).members()[1].port, 65535);
@@ -176,10 +177,10 @@ fn a_value_may_not_be_empty() {
 fn one_port_cannot_serve_two_replicas_on_one_address() {
     assert_eq!(
         mistakes_in(&SMALLEST.replace("8012", "8011")),
-        "env.cfg has 1 mistake:\n  line 6: port 8011 of orderA is already given to catalogA on line 4"
+        "env.cfg has 1 mistake:\n  line 6: port 8011 of orderA is already used by catalogA on line 4"
     );
     let everywhere = SMALLEST.replace("8012", "8011").replace("orderA_ip=127.0.0.1", "orderA_ip=0.0.0.0");
-    assert!(mistakes_in(&everywhere).contains("line 6: port 8011 of orderA is already given to catalogA on line 4"));
+    assert!(mistakes_in(&everywhere).contains("line 6: port 8011 of orderA is already used by catalogA on line 4"));
 }
 
 #[test]
@@ -187,7 +188,7 @@ fn a_name_is_not_an_address() {
     for value in ["example.org", "127.0.0.1:8011", "127.0.0", "fe80::1%eth0", "12 7.0.0.1"] {
         let message = mistakes_in(&SMALLEST.replace("catalogA_ip=127.0.0.1", &format!("catalogA_ip={value}")));
         let expected = format!(
-            "env.cfg has 1 mistake:\n  line 3: `catalogA_ip` is {value:?}: write an address such as 127.0.0.1 or ::1, \
+            "env.cfg has 1 mistake:\n  line 3: `catalogA_ip` is {value:?}: use an address such as 127.0.0.1 or ::1, \
              or localhost; other names are not looked up"
         );
         assert_eq!(message, expected);
@@ -201,7 +202,8 @@ fn replicas_on_several_machines_need_addresses_that_the_others_can_reach() {
     assert_eq!(
         mistakes_in(&mixed),
         "env.cfg has 1 mistake:\n  line 3: `catalogA_ip` is 192.0.2.7, which is not an address of this machine: correct it. \
-         In a shop on several machines, no replica can have 127.0.0.1, as frontend does: the others can't reach it"
+         If the shop runs on several machines, no replica can use 127.0.0.1, as frontend does, because the other \
+         machines can't reach it"
     );
     let apart = Roster::parse(&mixed.replace("127.0.0.1", "192.0.2.8"), Path::new("env.cfg")).expect("a correct file");
     assert!(apart.spans_machines() && !apart.members()[0].is_here());
@@ -246,7 +248,7 @@ fn every_tier_is_needed() {
 fn a_second_frontend_needs_the_plain_one() {
     assert_eq!(
         mistakes_in(&SMALLEST.replace("frontend_", "frontendB_")),
-        "env.cfg has 1 mistake:\n  line 1: there is frontendB but no plain `frontend`, whose address customers know: \
+        "env.cfg has 1 mistake:\n  line 1: frontendB needs a plain `frontend` as well, at the address that customers use: \
          add `frontend_ip` and `frontend_port`"
     );
 }
@@ -268,8 +270,8 @@ fn quotes_that_do_not_match_are_reported() {
     assert_eq!(
         mistakes_after_smallest("catalogB_ip='127.0.0.1\ncatalogB_port=\"8020\"8021\n"),
         "env.cfg has 2 mistakes:\n  \
-         line 7: the quote before the value of `catalogB_ip` is not closed\n  \
-         line 8: something follows the quoted value of `catalogB_port`"
+         line 7: the value of `catalogB_ip` has no closing quote\n  \
+         line 8: there is extra text after the quoted value of `catalogB_port`"
     );
 }
 
@@ -323,6 +325,6 @@ fn the_shop_may_have_a_certificate_and_an_ssh_key() {
 
     let refused = |lines: &str| with(lines).expect_err("wrong").to_string();
     assert!(refused("frontend_cert=a.pem\n").contains("`frontend_key` is missing"));
-    assert!(refused("ssh_user=-oProxyCommand=x\n").contains("write the name of a user"));
-    assert!(refused("pem_file=a\npem_file=b\n").contains("`pem_file` is given twice"));
+    assert!(refused("ssh_user=-oProxyCommand=x\n").contains("give the name of a user"));
+    assert!(refused("pem_file=a\npem_file=b\n").contains("`pem_file` is set twice"));
 }

@@ -226,7 +226,7 @@ async fn a_static_membership_always_lists_all_members() {
     let cluster = CLUSTER.parse().expect("an id");
     let settings = membership::Settings::new(&roster, cluster::Tier::Order, cluster, || 5);
     let stranger = settings.clone().registering(&"orderZ".parse().expect("a name"), membership::BootId::from_bits(1));
-    assert_eq!(stranger.expect_err("not in env.cfg").to_string(), "orderZ is not among the order replicas of env.cfg");
+    assert_eq!(stranger.expect_err("not in env.cfg").to_string(), "orderZ is not one of the order replicas in env.cfg");
     let static_one = Membership::start(settings);
     let view = static_one.view();
     assert_eq!((there(&view).join(" "), view.others.len()), ("orderA orderB orderC".to_owned(), 0));

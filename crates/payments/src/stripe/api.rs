@@ -120,7 +120,7 @@ pub(super) fn is_loopback(url: &Url) -> bool {
 async fn build_client(uses_tls: bool) -> Result<Client, Failure> {
     let builder = if uses_tls {
         let result = tokio::task::spawn_blocking(web_client::with_system_roots).await;
-        let result = result.unwrap_or(Err("the certificates for HTTPS could not be read"));
+        let result = result.unwrap_or(Err("the HTTPS certificates could not be read"));
         result.map_err(|reason| Failure::Unavailable(reason.into()))?
     } else {
         web_client::plain()

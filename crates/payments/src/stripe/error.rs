@@ -23,7 +23,7 @@ impl Response {
             (500.., _) if self.is_replay => Some(Failure::KeyUsed),
             (_, Some(error)) => Some(self.classify(&error)),
             // Something on the way may have answered, so the status says nothing about the request or the key.
-            (status, None) => Some(Failure::Unavailable(format!("status {status} without an error of Stripe's API"))),
+            (status, None) => Some(Failure::Unavailable(format!("status {status} without a Stripe error message"))),
         }
     }
 

@@ -49,9 +49,9 @@ impl Key {
     pub(super) fn new(key: &str, is_override: bool) -> Result<Self, Failure> {
         let reason = match check_key_form(key) {
             Err(KeyMistake::Publishable) => "it is a publishable key; use a secret or restricted one",
-            Err(KeyMistake::Malformed) => "it is no secret or restricted key of Stripe",
+            Err(KeyMistake::Malformed) => "it is not a Stripe secret or restricted key",
             Ok(()) if is_override && !is_test_key(key) => {
-                "a live key is not sent to STRIPE_API_URL; unset that variable"
+                "a live key can't be used with STRIPE_API_URL; unset that variable"
             }
             Ok(()) => return Ok(Self(key.to_owned())),
         };

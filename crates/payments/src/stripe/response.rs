@@ -111,7 +111,7 @@ impl SessionObject {
             }
             (Some(SessionStatus::Complete), Some(PaymentStatus::Unpaid)) => SessionState::Processing,
             (Some(SessionStatus::Expired), Some(PaymentStatus::Unpaid)) => SessionState::Expired,
-            _ => return Err(unusable("a session in a state that the shop does not know")),
+            _ => return Err(unusable("a session in an unknown state")),
         };
         Ok(Session { id: ProviderId(self.id), state, is_test: !self.livemode })
     }
@@ -128,7 +128,7 @@ impl RefundObject {
             Some(RefundStatus::Pending | RefundStatus::RequiresAction) => RefundState::Pending,
             Some(RefundStatus::Succeeded) => RefundState::Succeeded,
             Some(RefundStatus::Failed | RefundStatus::Canceled) => RefundState::Failed,
-            None => return Err(unusable("a refund in a state that the shop does not know")),
+            None => return Err(unusable("a refund in an unknown state")),
         };
         let cents = Currency::new(&self.currency).cents(self.amount).ok_or_else(|| unusable("too large an amount"))?;
         Ok(Refund { id: ProviderId(self.id), cents, state })
@@ -146,7 +146,7 @@ impl DisputeObject {
             Some(DisputeStatus::NeedsResponse | DisputeStatus::UnderReview) => DisputeState::Open,
             Some(DisputeStatus::Lost) => DisputeState::Lost,
             Some(DisputeStatus::Won) => DisputeState::Won,
-            None => return Err(unusable("a dispute in a state that the shop does not know")),
+            None => return Err(unusable("a dispute in an unknown state")),
         };
         let cents = Currency::new(&self.currency).cents(self.amount).ok_or_else(|| unusable("too large an amount"))?;
         Ok(Dispute { id: ProviderId(self.id), cents, state })

@@ -63,7 +63,7 @@ async fn redirect_is_not_followed() {
             response("307 Moved\r\nLocation: /moved", "")
         }
     });
-    let expected = Failure::Unavailable("status 307 without an error of Stripe's API".into());
+    let expected = Failure::Unavailable("status 307 without a Stripe error message".into());
     assert_eq!(check(&url, "sk_test_a1").await, Err(expected));
 }
 

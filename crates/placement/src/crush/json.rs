@@ -146,7 +146,7 @@ impl Map {
         for (index, tree) in text.trees.iter().enumerate() {
             let at = format!("trees[{index}]");
             if tree.children.is_none() {
-                return Err(BadMap::new(format!("{at}.children"), "missing: a tree begins with a bucket"));
+                return Err(BadMap::new(format!("{at}.children"), "missing: the root must be a bucket"));
             }
             map_reader.item(tree, &at)?;
         }
@@ -193,16 +193,16 @@ impl MapReader {
     fn check_unused(&self, text: &ItemText, at: &str) -> Result<(), BadMap> {
         let wrong = |field: &str, reason: String| Err(BadMap::new(format!("{at}.{field}"), reason));
         if self.parents.contains(&text.id) {
-            return wrong("id", format!("a cycle: {} is in itself", text.id));
+            return wrong("id", format!("a cycle: {} contains itself", text.id));
         }
         if self.ids.contains_key(&text.id) {
-            return wrong("id", format!("{} is there twice", text.id));
+            return wrong("id", format!("{} appears twice", text.id));
         }
         if text.name.is_empty() {
             return wrong("name", "empty".to_owned());
         }
         if self.names.contains_key(&text.name) {
-            return wrong("name", format!("`{}` is there twice", text.name));
+            return wrong("name", format!("`{}` appears twice", text.name));
         }
         if self.ids.len() == Map::MAX_ITEMS {
             return wrong("id", format!("more than {} items", Map::MAX_ITEMS));
@@ -213,12 +213,14 @@ impl MapReader {
     fn device(&mut self, text: &ItemText, at: &str) -> Result<(Item, u32), BadMap> {
         let wrong = |field: &str, reason: &str| Err(BadMap::new(format!("{at}.{field}"), reason));
         match text.kind.as_deref() {
-            None | Some("device") if text.id < 0 => return wrong("id", "below 0: that is for what has `children`"),
+            None | Some("device") if text.id < 0 => {
+                return wrong("id", "negative ids are only for items with `children`");
+            }
             None | Some("device") => {}
-            Some(_) => return wrong("children", "missing: only a device has none"),
+            Some(_) => return wrong("children", "missing: only a device can have no children"),
         }
         if text.algorithm.is_some() {
-            return wrong("algorithm", "a device chooses nothing");
+            return wrong("algorithm", "a device can't have an algorithm");
         }
         let weight = text.weight.unwrap_or(Weight::ONE).fixed();
         let item = Item::Device(index_u32(self.map.devices.len()));
@@ -230,10 +232,10 @@ impl MapReader {
     fn bucket(&mut self, text: &ItemText, children: &[ItemText], at: &str) -> Result<(Item, u32), BadMap> {
         let wrong = |field: &str, reason: String| BadMap::new(format!("{at}{field}"), reason);
         if text.id >= 0 {
-            return Err(wrong(".id", "that of a bucket is below 0".to_owned()));
+            return Err(wrong(".id", "a bucket's id must be negative".to_owned()));
         }
         if text.weight.is_some() {
-            return Err(wrong(".weight", "a bucket weighs as much as its children".to_owned()));
+            return Err(wrong(".weight", "a bucket gets its weight from its children".to_owned()));
         }
         if self.parents.len() == Map::MAX_DEPTH {
             return Err(wrong(".children", format!("deeper than {} buckets", Map::MAX_DEPTH)));
@@ -245,7 +247,10 @@ impl MapReader {
         for (index, child) in children.iter().enumerate() {
             let (item, weight) = self.item(child, &format!("{at}.children[{index}]"))?;
             if algorithm == Algorithm::Uniform && weights.first().is_some_and(|first| *first != weight) {
-                return Err(wrong(&format!(".children[{index}].weight"), "not that of the others: uniform".to_owned()));
+                return Err(wrong(
+                    &format!(".children[{index}].weight"),
+                    "all weights in a uniform bucket must be equal".to_owned(),
+                ));
             }
             items.push(item);
             ids.push(child.id.cast_unsigned());
@@ -270,7 +275,7 @@ impl MapReader {
     fn kind(&mut self, text: &ItemText, at: &str) -> Result<Kind, BadMap> {
         let kind = match text.kind.as_deref() {
             Some(kind) if !kind.is_empty() && kind != "device" => kind,
-            _ => return Err(BadMap::new(format!("{at}.type"), "a bucket has one, and it is not `device`")),
+            _ => return Err(BadMap::new(format!("{at}.type"), "a bucket needs a type other than `device`")),
         };
         let position = self.kinds.iter().position(|candidate| candidate == kind);
         let number = position.unwrap_or_else(|| {
@@ -295,12 +300,12 @@ impl MapReader {
             let step = self.step(step).map_err(wrong)?;
             match step {
                 RuleStep::Take(item) => reached = vec![item],
-                _ if reached.is_empty() => return Err(wrong("nothing was taken before".to_owned())),
+                _ if reached.is_empty() => return Err(wrong("a `take` step must come first".to_owned())),
                 RuleStep::Choose { kind, leaf, .. } => {
                     reached = self.below(&reached, kind);
                     if reached.is_empty() {
                         let kind = &self.kinds[usize::from(kind.0)];
-                        return Err(wrong(format!("there is no `{kind}` below what is chosen before")));
+                        return Err(wrong(format!("there is no `{kind}` below the items chosen so far")));
                     }
                     if leaf {
                         reached = self.devices_below(&reached);
@@ -349,7 +354,8 @@ impl MapReader {
                 let most = i64::try_from(Map::MAX_REPLICAS).unwrap_or(i64::MAX);
                 let count = text[2].as_i64().filter(|count| count.abs() <= most);
                 let count = count.and_then(|count| i32::try_from(count).ok());
-                let count = count.ok_or_else(|| format!("{} is no number of items: at most {most}", text[2]))?;
+                let count = count
+                    .ok_or_else(|| format!("{} is not a valid number of items: the maximum is {most}", text[2]))?;
                 Ok(RuleStep::Choose { count, kind: self.known_kind(&text[4])?, leaf: words[0] == "chooseleaf" })
             }
             ["emit"] => Ok(RuleStep::Emit),

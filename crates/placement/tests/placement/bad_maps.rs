@@ -41,43 +41,43 @@ fn the_unchanged_map_is_accepted() {
 fn errors_name_invalid_items() {
     let host = json!({"type": "host", "name": "in", "id": -2, "children": []});
     let cases = [
-        ("/trees/0/children/0/children/0", host, "`trees[0].children[0].children[0].id`: a cycle: -2 is in itself"),
-        ("/trees/0/children/1/id", json!(-2), "`trees[0].children[1].id`: -2 is there twice"),
-        ("/trees/0/children/1/children/1/id", json!(0), "`trees[0].children[1].children[1].id`: 0 is there twice"),
-        ("/trees/0/children/1/name", json!("a"), "`trees[0].children[1].name`: `a` is there twice"),
+        ("/trees/0/children/0/children/0", host, "`trees[0].children[0].children[0].id`: a cycle: -2 contains itself"),
+        ("/trees/0/children/1/id", json!(-2), "`trees[0].children[1].id`: -2 appears twice"),
+        ("/trees/0/children/1/children/1/id", json!(0), "`trees[0].children[1].children[1].id`: 0 appears twice"),
+        ("/trees/0/children/1/name", json!("a"), "`trees[0].children[1].name`: `a` appears twice"),
         ("/trees/0/children/1/name", json!(""), "`trees[0].children[1].name`: empty"),
         (
             "/trees/0/children/1/type",
             json!("device"),
-            "`trees[0].children[1].type`: a bucket has one, and it is not `device`",
+            "`trees[0].children[1].type`: a bucket needs a type other than `device`",
         ),
         (
             "/trees/0/children/1/type",
             json!(null),
-            "`trees[0].children[1].type`: a bucket has one, and it is not `device`",
+            "`trees[0].children[1].type`: a bucket needs a type other than `device`",
         ),
-        ("/trees/0/children/1/id", json!(7), "`trees[0].children[1].id`: that of a bucket is below 0"),
+        ("/trees/0/children/1/id", json!(7), "`trees[0].children[1].id`: a bucket's id must be negative"),
         (
             "/trees/0/children/0/children/0/id",
             json!(-7),
-            "`trees[0].children[0].children[0].id`: below 0: that is for what has `children`",
+            "`trees[0].children[0].children[0].id`: negative ids are only for items with `children`",
         ),
         (
             "/trees/0/children/0/children/0/type",
             json!("host"),
-            "`trees[0].children[0].children[0].children`: missing: only a device has none",
+            "`trees[0].children[0].children[0].children`: missing: only a device can have no children",
         ),
         (
             "/trees/0/children/0/children/0/algorithm",
             json!("straw2"),
-            "`trees[0].children[0].children[0].algorithm`: a device chooses nothing",
+            "`trees[0].children[0].children[0].algorithm`: a device can't have an algorithm",
         ),
         (
             "/trees/0/children/0/weight",
             json!(1),
-            "`trees[0].children[0].weight`: a bucket weighs as much as its children",
+            "`trees[0].children[0].weight`: a bucket gets its weight from its children",
         ),
-        ("/trees/0", json!({"name": "a", "id": 0}), "`trees[0].children`: missing: a tree begins with a bucket"),
+        ("/trees/0", json!({"name": "a", "id": 0}), "`trees[0].children`: missing: the root must be a bucket"),
     ];
     for (place, value, error) in cases {
         assert_eq!(error_with(place, value), error);
@@ -90,11 +90,11 @@ fn errors_name_weights_out_of_range() {
     for weight in ["-1", "-0.5", "4294967296", "65536.0", "1e300"] {
         let message = error_with(at, serde_json::from_str(weight).expect("a number"));
         assert!(message.starts_with("`trees[0].children[0].children[0].weight`: "), "{message}");
-        assert!(message.contains("is no weight: from 0 to 65535.99"), "{message}");
+        assert!(message.contains("is not a valid weight: use 0 to 65535.99"), "{message}");
     }
     assert_eq!(error_with(at, json!(u32::MAX)), "`trees[0].children`: their weights add up to more than 65535.99");
     let uneven = error_with("/trees/0/children/1/children/0/weight", json!(2.5));
-    assert_eq!(uneven, "`trees[0].children[1].children[1].weight`: not that of the others: uniform");
+    assert_eq!(uneven, "`trees[0].children[1].children[1].weight`: all weights in a uniform bucket must be equal");
 }
 
 #[test]
@@ -128,24 +128,24 @@ fn errors_name_rules_that_can_not_be_followed() {
         ),
         (
             r#"[["take", "one"], ["choose", "firstn", 0, "type", "root"], ["emit"]]"#,
-            "`rules.data[1]`: there is no `root` below what is chosen before",
+            "`rules.data[1]`: there is no `root` below the items chosen so far",
         ),
         (
             r#"[["take", "top"], ["chooseleaf", "firstn", 1, "type", "host"],
                 ["choose", "firstn", 1, "type", "host"], ["emit"]]"#,
-            "`rules.data[2]`: there is no `host` below what is chosen before",
+            "`rules.data[2]`: there is no `host` below the items chosen so far",
         ),
         (
             r#"[["take", "none"], ["choose", "firstn", 0, "type", "device"], ["emit"]]"#,
-            "`rules.data[1]`: there is no `device` below what is chosen before",
+            "`rules.data[1]`: there is no `device` below the items chosen so far",
         ),
-        (r#"[["choose", "firstn", 0, "type", "host"], ["emit"]]"#, "`rules.data[0]`: nothing was taken before"),
-        (r#"[["take", "top"], ["emit"], ["emit"]]"#, "`rules.data[2]`: nothing was taken before"),
+        (r#"[["choose", "firstn", 0, "type", "host"], ["emit"]]"#, "`rules.data[0]`: a `take` step must come first"),
+        (r#"[["take", "top"], ["emit"], ["emit"]]"#, "`rules.data[2]`: a `take` step must come first"),
         (r#"[["take", "top"]]"#, "`rules.data`: does not end with `emit`"),
         ("[]", "`rules.data`: does not end with `emit`"),
         (
             r#"[["take", "top"], ["choose", "firstn", 1.5, "type", "host"], ["emit"]]"#,
-            "`rules.data[1]`: 1.5 is no number of items: at most 4096",
+            "`rules.data[1]`: 1.5 is not a valid number of items: the maximum is 4096",
         ),
     ] {
         assert_eq!(error_with("/rules/data", steps(rule)), error);

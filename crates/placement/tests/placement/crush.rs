@@ -199,5 +199,5 @@ fn ids_have_names_and_a_missing_rule_names_those_that_are_there() {
     assert_eq!((map.name(5), map.name(-2), map.name(77)), (Some("device_5"), Some("host1"), None));
     assert_eq!(map.rule("date").expect_err("it is missing").to_string(), "`rules`: there is no `date`, only: data");
     let missing = map.reweight(77, Weight::ONE).expect_err("it is missing").to_string();
-    assert_eq!(missing, "`device`: there is no device of the id 77");
+    assert_eq!(missing, "`device`: there is no device with the id 77");
 }

@@ -142,8 +142,8 @@ fn a_placement_by_a_map_has_the_results_and_weights_of_the_map() {
     assert_eq!(map.place(map.rule("twice").expect("a rule"), 1, 2), [7, 7]);
     assert!(twice.table(2).rows().all(|(_, row)| row.iter().map(|index| index.get()).eq([0, 1])));
     let error = |names: &[&str], rule: &str| of(names, rule).expect_err("it does not fit").to_string();
-    assert_eq!(error(&["a", "b"], "data"), "map: the device `c` is no member");
-    assert_eq!(error(&["a", "b", "c", "d"], "data"), "map: there is no device `d`, but it is a member");
+    assert_eq!(error(&["a", "b"], "data"), "map: the device `c` is not a member");
+    assert_eq!(error(&["a", "b", "c", "d"], "data"), "map: there is no device for the member `d`");
     assert_eq!(error(&["a", "b", "c"], "hosts"), "map: the rule `hosts` does not end at devices");
     assert_eq!(error(&["a", "b", "c"], "none"), "map: `rules`: there is no `none`, only: data, hosts, twice");
 }
@@ -158,7 +158,7 @@ fn invalid_lists_are_refused_with_the_reason() {
     assert_eq!(by_ring(apart(4097), 1), BadMembers::TooMany(4097));
     assert_eq!(by_ring(apart(1), 0), BadMembers::Tokens(0, 1));
     let heavy = by_ring(vec![member("a", "h", 60_000.0)], 64).to_string();
-    assert_eq!(heavy, "tokens: 64 for a member of weight 1 make 3840000 in all: from 1 to 1048576");
+    assert_eq!(heavy, "tokens: 64 per unit of weight makes 3840000 in total, but the total must be from 1 to 1048576");
     assert!(matches!(Strategy::crush_of(&[member("a", "h", 1.0), member("a", "g", 1.0)]), Err(BadMembers::Map(_))));
 }
 
@@ -169,6 +169,6 @@ fn a_weight_is_read_in_units() {
     assert_eq!(read("0.5").map(Weight::fixed), Ok(1 << 15));
     assert_eq!(read("0"), Ok(Weight::ZERO));
     for bad in ["", "-1", "heavy", "NaN", "inf", "65536"] {
-        assert_eq!(read(bad).expect_err(bad).to_string(), format!("{bad} is no weight: from 0 to 65535.99"));
+        assert_eq!(read(bad).expect_err(bad).to_string(), format!("{bad} is not a valid weight: use 0 to 65535.99"));
     }
 }

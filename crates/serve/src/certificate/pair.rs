@@ -87,7 +87,7 @@ impl Pair {
         } else {
             return Ok(());
         };
-        Err(Defect::new(fault, format!("it {word} at {}, and now is {}", format_time(time_ms), format_time(now_ms))))
+        Err(Defect::new(fault, format!("it {word} at {}, and it is now {}", format_time(time_ms), format_time(now_ms))))
     }
 
     /// Checks that customers lose nothing if this pair replaces `present`. Any pair may replace one that is not valid.

@@ -9,14 +9,14 @@ const RENEWAL_MS: u64 = 14 * 24 * 60 * 60 * 1000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct CertificateStatus {
-    /// The start of its validity, in Unix milliseconds.
+    /// When it becomes valid, in Unix milliseconds.
     pub starts_ms: u64,
-    /// The end of its validity, or that of its issuer if that is earlier, in Unix milliseconds.
+    /// When it or its issuer's certificate expires, whichever is earlier, in Unix milliseconds.
     pub ends_ms: u64,
-    /// Why the present content of its files is not used.
+    /// Why the current certificate and key files were rejected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rejection: Option<CertificateFault>,
-    /// Whether the shop renews it by itself.
+    /// Whether the shop renews it automatically.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub automatic: bool,
 }
@@ -50,22 +50,22 @@ impl CertificateStatus {
 #[serde(rename_all = "snake_case")]
 pub enum CertificateFault {
     /// The certificate's file is missing or forbidden.
-    #[error("the certificate's file can't be read")]
+    #[error("the certificate file can't be read")]
     UnreadableCertificate,
     /// The certificate's file is empty, or has something else.
-    #[error("the certificate's file has no certificate in PEM format")]
+    #[error("the certificate file has no certificate in PEM format")]
     NoCertificate,
     /// The certificate's file can't be decoded.
-    #[error("the certificate's file is incomplete or damaged")]
+    #[error("the certificate file is incomplete or damaged")]
     DamagedCertificate,
     /// The TLS library does not accept the certificate.
-    #[error("the certificate is not a well-formed X.509 certificate of version 3")]
+    #[error("the certificate is not a well-formed X.509 version 3 certificate")]
     UnsupportedCertificate,
     /// The key belongs to a later certificate of the chain.
     #[error("the chain is in the wrong order: the shop's own certificate has to come first")]
     WrongOrder,
     /// The intermediate certificate that browsers need is missing.
-    #[error("the certificate of the issuer is missing: use the file with the full chain")]
+    #[error("the issuer's certificate is missing: use the file with the full chain")]
     MissingIssuer,
     /// The certificate has ended.
     #[error("the certificate has expired")]
@@ -77,16 +77,18 @@ pub enum CertificateFault {
     #[error("the certificate is not valid yet")]
     NotYetValid,
     /// The certificate is that of another site.
-    #[error("the certificate covers no name of the present one: if the shop has a new name, restart the frontend")]
+    #[error(
+        "the certificate covers none of the current certificate's names: if the shop has a new name, restart the frontend"
+    )]
     OtherNames,
     /// The key's file is missing or forbidden.
-    #[error("the key's file can't be read")]
+    #[error("the key file can't be read")]
     UnreadableKey,
     /// The key's file is empty, or has something else.
-    #[error("the key's file has no private key in PEM format")]
+    #[error("the key file has no private key in PEM format")]
     NoKey,
     /// The key's file can't be decoded.
-    #[error("the key's file is incomplete or damaged")]
+    #[error("the key file is incomplete or damaged")]
     DamagedKey,
     /// The key needs a passphrase.
     #[error("the key is encrypted: store it without a passphrase")]

@@ -158,10 +158,7 @@ fn copy_is_private_and_serves_only_the_same_paths() {
     assert_eq!(fs::metadata(data.join(COPY_FILE)).expect("a copy").permissions().mode() & 0o777, 0o600);
     let files = CertificateFiles { key: folder.0.path().join("typo.key"), ..folder.files() };
     let error = Certificate::open_at(files, Some(data), NOW_MS).expect_err("no key");
-    assert_eq!(
-        folder.message(&error),
-        "typo.key: the key's file can't be read (No such file or directory (os error 2))"
-    );
+    assert_eq!(folder.message(&error), "typo.key: the key file can't be read (No such file or directory (os error 2))");
 }
 
 #[test]
@@ -175,7 +172,7 @@ fn messages_name_the_file_and_the_cause() {
     };
     assert_eq!(
         message(self_signed("shop.example", 2029, 2030)),
-        "shop.pem: the certificate has expired (it ended at 2030-01-01T00:00:00Z, and now is 2030-06-01T00:00:00Z)"
+        "shop.pem: the certificate has expired (it ended at 2030-01-01T00:00:00Z, and it is now 2030-06-01T00:00:00Z)"
     );
     assert_eq!(
         message(Texts { key: new_key().serialize_pem(), ..present }),
@@ -183,7 +180,7 @@ fn messages_name_the_file_and_the_cause() {
     );
     assert_eq!(
         message(self_signed("other.example", 2030, 2031)),
-        "shop.pem: the certificate covers no name of the present one: if the shop has a new name, restart the frontend \
+        "shop.pem: the certificate covers none of the current certificate's names: if the shop has a new name, restart the frontend \
          (it is for [other.example], not for [shop.example])"
     );
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// The most that the wall clock may gain. The correction of a wrong time zone is less.
 const MAX_GAIN_MS: u64 = 24 * 60 * 60 * 1000;
 
-/// A jump of a machine's clock, in Unix milliseconds.
+/// A jump in a machine's clock, in Unix milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ClockJump {

@@ -39,9 +39,9 @@ pub fn jump() -> Option<ClockJump> {
     if jump != watch.recorded && record(&watch.file, jump).is_ok() {
         watch.recorded = jump;
         if let Some(ClockJump { from_ms, to_ms }) = jump {
-            tracing::warn!(from_ms, to_ms, "the clock has jumped ahead: lapses and erasures wait");
+            tracing::warn!(from_ms, to_ms, "the clock has jumped ahead: order expiry and data erasure are paused");
         } else {
-            tracing::info!("the clock is back, or confirmed");
+            tracing::info!("the clock has been corrected or confirmed");
         }
     }
     jump

@@ -8,8 +8,8 @@ use std::net::SocketAddr;
 #[derive(Debug, thiserror::Error)]
 pub enum ServeError {
     #[error(
-        "{replica} cannot listen on {address}: the port is in use. Stop the program that listens there (`ss -ltnp` \
-         names it), or give {replica} another port in env.cfg"
+        "{replica} cannot listen on {address}: the port is in use. Stop the program that is using it (`ss -ltnp` \
+         shows which), or give {replica} another port in env.cfg"
     )]
     PortInUse { replica: ReplicaName, address: SocketAddr },
     /// The address belongs to another machine.
@@ -17,8 +17,8 @@ pub enum ServeError {
     AddressNotHere { replica: ReplicaName, address: SocketAddr },
     /// The port needs administrator rights.
     #[error(
-        "{replica} cannot listen on {address}: this user may not use that port. Give {replica} a port above 1023 in \
-         env.cfg"
+        "{replica} cannot listen on {address}: this user is not allowed to use that port. Give {replica} a port above \
+         1023 in env.cfg"
     )]
     Forbidden { replica: ReplicaName, address: SocketAddr },
     /// Another error while it tried to listen.

@@ -8,13 +8,13 @@ use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener};
 #[derive(Debug, thiserror::Error)]
 pub enum PublicPortError {
     #[error(
-        "port {0} is used by another program, such as a web server. Stop that (`sudo ss -ltnp` names it), or let it pass \
-         requests on, and add --behind-proxy to `bookend up --url`: see docs/proxy.md"
+        "port {0} is used by another program, such as a web server. Either stop that program (`sudo ss -ltnp` shows \
+         which), or have it forward requests and add --behind-proxy to `bookend up --url`: see docs/proxy.md"
     )]
     Taken(u16),
     #[error(
-        "this user may not listen at port {0}. With the Debian package, put `sudo` before the command. Otherwise allow it: see \
-         \"Without the package\" in docs/public-shop.md"
+        "this user is not allowed to listen on port {0}. With the Debian package, put `sudo` before the command. \
+         Otherwise allow it: see \"Without the package\" in docs/public-shop.md"
     )]
     Forbidden(u16),
     #[error("port {0} can't be used: {1}")]

@@ -75,7 +75,7 @@ fn write_synced(path: &Path, content: &[u8]) -> io::Result<()> {
 
 /// Adds the path to an error.
 fn with_path(path: &Path, error: &io::Error) -> io::Error {
-    let says = format!("cannot write the report to {}: {error}; name a directory that can be written", path.display());
+    let says = format!("cannot write the report to {}: {error}; choose a writable directory", path.display());
     io::Error::new(error.kind(), says)
 }
 

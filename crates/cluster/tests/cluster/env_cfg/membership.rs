@@ -8,8 +8,8 @@ fn read(lines: &str) -> Roster {
     super::read(&format!("{SMALLEST}{lines}"))
 }
 
-const SERVER_HINT: &str = "write the address and port of each server, such as 127.0.0.1:2181, [::1]:2181 or \
-                      zk1.internal:2181, with commas between them";
+const SERVER_HINT: &str = "list the address and port of each server, such as 127.0.0.1:2181, [::1]:2181 or \
+                      zk1.internal:2181, separated by commas";
 
 #[test]
 fn the_default_membership_is_static() {
@@ -52,12 +52,12 @@ fn all_mistakes_of_both_keys_are_reported_together() {
         ),
         format!(
             "env.cfg has 7 mistakes:\n  \
-             line 7: `membership` is \"consul\": write static or zookeeper\n  \
-             line 8: `zookeeper` has \"127.0.0.1\": {SERVER_HINT}\n  \
-             line 8: `zookeeper` has \"zk:0\": {SERVER_HINT}\n  \
-             line 8: `zookeeper` has zk:2181 twice\n  \
-             line 8: `zookeeper` has \"\": {SERVER_HINT}\n  \
-             line 9: `membership` is given twice, first on line 7\n  \
+             line 7: `membership` is \"consul\": use static or zookeeper\n  \
+             line 8: `zookeeper` contains \"127.0.0.1\": {SERVER_HINT}\n  \
+             line 8: `zookeeper` contains \"zk:0\": {SERVER_HINT}\n  \
+             line 8: `zookeeper` lists zk:2181 twice\n  \
+             line 8: `zookeeper` contains \"\": {SERVER_HINT}\n  \
+             line 9: `membership` is set twice, first on line 7\n  \
              line 10: unknown key \"ctalogB_ip\"; did you mean `catalogB_ip`?"
         )
     );
@@ -77,7 +77,7 @@ fn zookeeper_is_needed_with_membership_zookeeper_and_refused_without() {
     for lines in ["zookeeper=zk:2181\n", "zookeeper=zk:2181\nmembership=static\n"] {
         assert_eq!(
             mistakes_after_smallest(lines),
-            "env.cfg has 1 mistake:\n  line 7: `zookeeper` is given, but not used: add \
+            "env.cfg has 1 mistake:\n  line 7: `zookeeper` is set but not used: add \
              `membership=zookeeper`, or remove the line"
         );
     }
@@ -101,7 +101,7 @@ fn too_many_servers_are_one_mistake() {
     let many: Vec<String> = (1..=100_000).map(|port| format!("zk:{port}")).collect();
     assert_eq!(
         mistakes_after_smallest(&format!("membership=zookeeper\nzookeeper={}\n", many.join(","))),
-        "env.cfg has 1 mistake:\n  line 8: `zookeeper` has more than 16 servers"
+        "env.cfg has 1 mistake:\n  line 8: `zookeeper` lists more than 16 servers"
     );
 }
 
