@@ -28,7 +28,7 @@ impl Shop {
             _ if self.paths.rehearsal().exists() => {
                 say(format_args!("Over SSH:     first run `ssh -L {0}:127.0.0.1:{0} SERVER`", frontend.port));
             }
-            Some(address) => say(format_args!("On a phone:   {scheme}://{address}/ (in the same network)")),
+            Some(address) => say(format_args!("On a phone:   {scheme}://{address}/ (on the same network)")),
             None => say(format_args!(
                 "On a phone:   set frontend_ip=0.0.0.0 in {}, then `bookend down` and `bookend up`\n\
                  On a server:  run `bookend up --url https://shop.example` instead, with your own address",

@@ -28,7 +28,7 @@ impl Shop {
             warn(line);
         }
         if !lines.is_empty() {
-            warn("The desk says what to do, and whether the shop still sells: System, Alarms.");
+            warn("To see what to do and whether the shop is still selling, open System, Alarms at the desk.");
         }
         self.warn_of_unfit_certificate(roster);
         self.warn_of_failed_renewal(roster);
@@ -74,7 +74,7 @@ impl Shop {
             alarm = self.stranded(roster).await;
         }
         if was_settling && alarm.units == 0 {
-            say("The units of the replaced data can be sold again.");
+            say("The units from the replaced data can be sold again.");
         }
         self.raise(&alarm);
     }
@@ -87,7 +87,8 @@ impl Shop {
         let word = |path: &Path| quoted(&path.to_string_lossy());
         let [env_cfg, data, program] = [self.env_cfg.as_path(), self.paths.root(), self.program.path()].map(word);
         warn(format_args!(
-            "ALARM: {} units can't be sold, because they belong to lost data of a catalog. This makes them sellable:",
+            "ALARM: {} units can't be sold, because the catalog that held them lost its data. To put them back on \
+             sale, run:",
             alarm.units
         ));
         warn(format_args!(

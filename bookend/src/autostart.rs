@@ -75,10 +75,10 @@ pub(crate) fn choose(shop: &mut Shop, choice: Autostart) -> Result<(), Fatal> {
     shop.create_directories()?;
     match choice {
         Autostart::On if shop.is_running() => install(shop)?,
-        Autostart::On => say("After the next `bookend up`, the replicas of this machine start again when it boots."),
+        Autostart::On => say("After the next `bookend up`, this machine's replicas will start at boot."),
         Autostart::Off => {
             remove(shop)?;
-            say("The replicas of this machine don't start when it boots.");
+            say("This machine's replicas will not start at boot.");
         }
     }
     choice.save(shop)
@@ -102,7 +102,7 @@ pub(crate) fn renew(shop: &Shop) {
 /// Names the command for a machine that would stay away from a shop on several machines.
 pub(crate) fn suggest(shop: &Shop, roster: &Roster) {
     if roster.spans_machines() && shop.is_running() && Autostart::load(shop).is_none() {
-        say("The replicas of this machine don't start when it boots: `bookend host autostart on` changes that.");
+        say("This machine's replicas will not start at boot. To change that, run `bookend host autostart on`.");
     }
 }
 
@@ -123,7 +123,7 @@ pub(crate) fn remove(shop: &Shop) -> Result<(), Fatal> {
 fn install(shop: &Shop) -> Result<(), Fatal> {
     let entry = Entry::new(shop);
     if entry.script.to_string_lossy().contains(|character: char| character.is_control() || character == '\\') {
-        return Err(failed("no start at boot is possible with a line break or a backslash in the path of the data"));
+        return Err(failed("the shop can't start at boot, because its data path contains a line break or a backslash"));
     }
     write_script(&entry.script, &script(shop)).map_err(failed_at(&entry.script))?;
     let _lock = lock_home();
@@ -136,14 +136,15 @@ fn install(shop: &Shop) -> Result<(), Fatal> {
             systemd::remove(&entry);
             cron::install(&entry).map_err(|of_cron| {
                 Fatal::Failed(format!(
-                    "the replicas of this machine will not start when it boots ({of_systemd}; {of_cron}). Install cron, or let \
-                     root run `loginctl enable-linger` for this user; then run `bookend host autostart on` on this machine"
+                    "this machine's replicas will not start at boot ({of_systemd}; {of_cron}). Install cron, or \
+                     have root run `loginctl enable-linger` for this user; then run `bookend host autostart on` on \
+                     this machine"
                 ))
             })?;
             "a line in the user's crontab".to_owned()
         }
     };
-    say(format_args!("The replicas of this machine start again when it boots, by {service}."));
+    say(format_args!("This machine's replicas will start at boot, using {service}."));
     Ok(())
 }
 

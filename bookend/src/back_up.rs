@@ -49,10 +49,10 @@ const ABANDONED_AFTER: Duration = Duration::from_hours(1);
 /// The options of the command.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct BackupArgs {
-    /// Where the file goes. Without it, the backup is like a scheduled one: it goes to `backup_dir`, the oldest ones there are
-    /// deleted, and `backup_command` runs
+    /// The folder to save the backup in. If omitted, the backup works like a scheduled one: it goes to `backup_dir`, the oldest
+    /// ones there are deleted, and `backup_command` runs
     directory: Option<PathBuf>,
-    /// Make no backup: only run `backup_command` with the newest one
+    /// Do not make a backup; just run `backup_command` with the newest one
     #[arg(long, conflicts_with = "directory")]
     only_command: bool,
     /// End with the frontend that has started this process.
@@ -82,7 +82,7 @@ pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fat
     }
     if shop.paths.rehearsal().exists() {
         return Err(Fatal::Usage(
-            "a rehearsal makes no backups, because they would pass for those of the real shop".into(),
+            "a rehearsal makes no backups, because they could be mistaken for the real shop's".into(),
         ));
     }
     if shop.paths.outdated().exists() && arguments.directory.is_none() {
@@ -91,7 +91,9 @@ pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fat
     clock::watch(&shop.paths);
     if !shop.has_secrets() {
         let data = data.display();
-        return Err(Fatal::Usage(format!("{data} has no shop: run the command in the shop's folder, or set DATA_DIR")));
+        return Err(Fatal::Usage(format!(
+            "there is no shop in {data}: run the command in the shop's folder, or set DATA_DIR"
+        )));
     }
     let secrets = Secrets::open(data).map_err(|error| Fatal::Usage(error.to_string()))?;
     let secrets = Secrets { encrypt: roster.spans_machines(), ..secrets };
@@ -100,7 +102,7 @@ pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fat
         None => BackupDirectory::from_settings(roster.backups(), &shop.paths, secrets.cluster),
     };
     blocking(move || {
-        let on_wait = || say("Another backup is being made on this machine: waiting for it.");
+        let on_wait = || say("Another backup is running on this machine. Waiting for it to finish.");
         let status = StatusWriter::lock(&shop.paths, on_wait).map_err(at(shop.paths.root()))?;
         let mut attempt = Attempt {
             shop,
@@ -183,14 +185,19 @@ impl Attempt {
             status.last = Some(file.clone());
             status.other_disk_ms = is_elsewhere.then_some(at_ms).or(status.other_disk_ms);
         });
-        say(format_args!("The shop is in {} ({}), checked.", path.display(), size(file.bytes)));
+        say(format_args!("Backup saved to {} ({}) and verified.", path.display(), size(file.bytes)));
         if !file.missing.is_empty() {
-            warn(format_args!("It lacks the last changes that only these replicas have: {}.", file.missing.join(", ")));
+            warn(format_args!(
+                "It is missing any recent changes held only by these replicas: {}.",
+                file.missing.join(", ")
+            ));
         }
         if is_encrypted {
             say("It is encrypted: `bookend restore` needs the private key.");
         } else if !self.is_for_rollback {
-            say("It is not encrypted, and has the shop's secrets: keep it safe, also away from this machine.");
+            say(
+                "It is not encrypted and contains the shop's secrets. Keep it safe, and store a copy away from this machine.",
+            );
         }
         Ok(file)
     }
@@ -233,7 +240,7 @@ impl Attempt {
             BackupReader::new(File::open(draft).map_err(at(draft))?, &check_key).and_then(BackupReader::check);
         checked.map_err(|error| {
             Fatal::Failed(format!(
-                "the new backup did not pass its check, and was deleted. Check the disks, and the data with `bookend catalog \
+                "the new backup failed verification and was deleted. Check the disks, then check the data with `bookend catalog \
                  check` and `bookend order check`. The file {error}"
             ))
         })
@@ -248,7 +255,7 @@ impl Attempt {
             status.incomplete.retain(|file| !file.missing.is_empty() && directory.find(&file.name).is_some());
         });
         if clock::jump().is_some() {
-            warn("No older backup is deleted, because the clock has jumped ahead: see System, Alarms at the desk.");
+            warn("No older backups were deleted, because the clock has jumped ahead: see System, Alarms at the desk.");
             return Ok(file);
         }
         let keep = self.roster.backups().keep;
@@ -256,7 +263,7 @@ impl Attempt {
         let keep = if file.missing.is_empty() { keep } else { keep.saturating_mul(2) };
         match self.directory.prune(&file.name, keep) {
             Ok(0) => (),
-            Ok(count) => say(format_args!("Deleted {count} of the older backups; the last {keep} stay.")),
+            Ok(count) => say(format_args!("Deleted {count} of the older backups, keeping the latest {keep}.")),
             Err(error) => {
                 warn(format_args!("Older backups in {} can't be deleted: {error}", directory.path().display()));
             }
@@ -286,8 +293,8 @@ impl Attempt {
             return Ok(());
         }
         Err(Fatal::Failed(format!(
-            "no backup was made, because the folder with the earlier ones is gone from {}. Connect and mount its disk. If you have \
-             deleted the folder, create it again. If the disk is gone for good, name another folder",
+            "no backup was made, because the folder of earlier backups is missing from {}. Connect and mount its disk. If you have \
+             deleted the folder, create it again. If the disk is gone for good, choose another folder",
             path.display()
         )))
     }
@@ -297,7 +304,7 @@ impl Attempt {
         self.record(|status| status.percent = Some(100));
         let folder = self.shop.env_cfg.parent().unwrap_or(Path::new("/"));
         copy_command::run(command.expose(), &self.directory.path().join(&file.name), folder)?;
-        say("backup_command has succeeded.");
+        say("backup_command succeeded.");
         self.record(|status| status.copied_ms = Some(clock::now_ms()));
         Ok(())
     }
@@ -308,7 +315,7 @@ impl Attempt {
             && let Err(error) = self.status.update(change)
             && !std::mem::replace(&mut self.has_warned, true)
         {
-            warn(format_args!("The state of the backup can't be recorded for the desk: {error}"));
+            warn(format_args!("The backup status can't be recorded for the desk: {error}"));
         }
     }
 }

@@ -19,7 +19,7 @@ const POLL: Duration = Duration::from_secs(1);
 /// address late, and PostgreSQL may start later still.
 pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
     let now = UNIX_EPOCH + Duration::from_millis(clock::now_ms());
-    say(format_args!("The machine has booted at {}.", humantime::format_rfc3339_seconds(now)));
+    say(format_args!("The machine booted at {}.", humantime::format_rfc3339_seconds(now)));
     let script = script_path(shop);
     let mut delay = RestartDelay::default();
     let mut reported = String::new();
@@ -27,7 +27,7 @@ pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
         let Err(error) = start_unless_closed(shop, how).await else { return };
         if error.to_string() != reported {
             reported = error.to_string();
-            say(format_args!("Trying again until this changes: {reported}"));
+            say(format_args!("Retrying until this is resolved: {reported}"));
         }
         tokio::time::sleep(delay.after(Duration::ZERO)).await;
     }

@@ -27,7 +27,9 @@ pub(crate) async fn wait_for_postgres(
         let reason = match Shared::probe(address).await {
             Ok(()) => return Ok(()),
             Err(OpenError::Shared(error)) if !error.is_permanent() => error.to_string(),
-            Err(OpenError::Shared(error)) => return Err(Fatal::Failed(format!("{error}. Check store in env.cfg"))),
+            Err(OpenError::Shared(error)) => {
+                return Err(Fatal::Failed(format!("{error}. Check the store setting in env.cfg")));
+            }
             Err(error) => return Err(error.into()),
         };
         if timeout.is_some_and(|timeout| began.elapsed() > timeout) {

@@ -39,7 +39,7 @@ impl Shop {
         cluster::write_secret(self.paths.root(), "env.cfg", settings).map_err(crate::shop::failed)?;
         self.env_cfg = self.paths.env_cfg();
         if copy.is_some() {
-            warn(format_args!("Note: {} now has the settings of the shop's last start.", self.env_cfg.display()));
+            warn(format_args!("Note: {} now has the settings from the shop's last start.", self.env_cfg.display()));
         }
         Ok(())
     }
@@ -64,7 +64,7 @@ impl Shop {
         }
         let (copy, env_cfg) = (quoted_path(&copy), quoted_path(&self.env_cfg));
         Err(Fatal::Usage(format!(
-            "this shop's env.cfg is missing. To bring back that of its last start, run: cp {copy} {env_cfg}"
+            "this shop's env.cfg is missing. To restore the one it last started with, run: cp {copy} {env_cfg}"
         )))
     }
 

@@ -54,8 +54,8 @@ pub(crate) fn with_unattended_settings(text: &str, original: &str, can_change: b
         }
     }
     let notes = [
-        ("These settings of the backup were added to your env.cfg", additions),
-        ("These settings of the backup are missing or different in your env.cfg", differences),
+        ("These settings from the backup were added to your env.cfg", additions),
+        ("These settings from the backup are missing or different in your env.cfg", differences),
     ];
     let notes =
         notes.iter().filter(|(_, keys)| !keys.is_empty()).map(|(words, keys)| format!("{words}: {}.", keys.join(", ")));
@@ -116,8 +116,8 @@ mod tests {
         assert_eq!(
             notes,
             [
-                "These settings of the backup were added to your env.cfg: heartbeat_url.",
-                "These settings of the backup are missing or different in your env.cfg: backup_keep, trusted_proxies."
+                "These settings from the backup were added to your env.cfg: heartbeat_url.",
+                "These settings from the backup are missing or different in your env.cfg: backup_keep, trusted_proxies."
             ]
         );
         assert_eq!(with_unattended_settings(original, original, true), (original.to_owned(), Vec::new()));

@@ -31,11 +31,11 @@ impl Shop {
         }
         renewer.renew_now(since_ms).await.map_err(failed)?;
         if !renewer.has_certificate() {
-            let reason = renewer
-                .failure()
-                .unwrap_or_else(|| "The one it has got is not valid yet. Set the clock of this machine.".into());
+            let reason = renewer.failure().unwrap_or_else(|| {
+                "The certificate it received is not valid yet. Correct this machine's clock.".into()
+            });
             return Err(failed(format!(
-                "the shop runs, but has no certificate for {host}, so browsers refuse it.\n{reason}"
+                "the shop is running but has no certificate for {host}, so browsers will refuse to connect.\n{reason}"
             )));
         }
         self.warn_of_failed_renewal(roster);
@@ -48,7 +48,7 @@ impl Shop {
             {
                 if began.elapsed() > RELOAD_TIMEOUT {
                     return Err(failed(format!(
-                        "{} does not use the certificate: run `bookend down` and `bookend up`",
+                        "{} is not using the certificate: run `bookend down` and `bookend up`",
                         frontend.name
                     )));
                 }

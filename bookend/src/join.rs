@@ -41,10 +41,10 @@ impl FromStr for Code {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let (address, key) = text.trim().split_once('/').ok_or("a code has an address, a slash and a key")?;
-        let address = address.parse().map_err(|_| "the part before the slash is no address")?;
+        let (address, key) = text.trim().split_once('/').ok_or("a code consists of an address, a slash and a key")?;
+        let address = address.parse().map_err(|_| "the part before the slash is not an address")?;
         let is_key = key.len() == 32 && key.bytes().all(|byte| byte.is_ascii_hexdigit());
-        if is_key { Ok(Self { address, key: key.to_owned() }) } else { Err("the key after the slash is not complete") }
+        if is_key { Ok(Self { address, key: key.to_owned() }) } else { Err("the key after the slash is incomplete") }
     }
 }
 
@@ -57,7 +57,7 @@ pub(crate) async fn add(shop: &Shop, ip: IpAddr) -> Result<(), Fatal> {
     })?;
     machine.add().await?;
     say(format_args!(
-        "{ip} was added: `bookend up` starts its replicas, and `bookend reload` tells the others of them."
+        "{ip} was added: `bookend up` starts its replicas, and `bookend reload` tells the other replicas about them."
     ));
     Ok(())
 }
@@ -71,7 +71,7 @@ pub(crate) async fn invite(shop: &Shop, port: u16) -> Result<(), Fatal> {
         .find(|member| shop.is_on_this_machine(member) && !member.ip.is_loopback() && !member.ip.is_unspecified());
     let here = here.ok_or_else(|| {
         let env_cfg = shop.env_cfg.display();
-        Fatal::Usage(format!("{env_cfg} has no replica with an address of this machine that others can reach"))
+        Fatal::Usage(format!("{env_cfg} has no replica on this machine with an address that other machines can reach"))
     })?;
     let files = serde_json::to_value(MachineFiles::read(shop, &roster)?).map_err(failed)?;
     let key = Secrets::new_code().map_err(failed)?;
@@ -87,16 +87,16 @@ pub(crate) async fn invite(shop: &Shop, port: u16) -> Result<(), Fatal> {
     let code = Code { address: SocketAddr::new(address, bound.address().port()), key };
     say(format_args!("Run this on the other machine within {} minutes:\n", VALID_FOR.as_secs() / 60));
     say(format_args!("  bookend host join {code}\n"));
-    say("Leave this command running: it waits for that machine.");
+    say("Leave this command running until that machine has joined.");
     let mut signals = Signals::listen()?;
     let stopper = bound.stopper();
     let served = tokio::spawn(bound.run());
     let outcome = tokio::select! {
         () = offered.1.notified() => {
-            say("The other machine has the files of the shop.");
+            say("The other machine has received the shop's files.");
             Ok(())
         }
-        () = tokio::time::sleep(VALID_FOR) => Err(Fatal::Failed("no machine has joined: the code is not valid any more".into())),
+        () = tokio::time::sleep(VALID_FOR) => Err(Fatal::Failed("no machine has joined: the code has expired".into())),
         _ = signals.next() => Err(Fatal::Failed("no machine has joined".into())),
     };
     stopper.stop();
@@ -117,11 +117,13 @@ pub(crate) async fn join(shop: &mut Shop, code: &Code) -> Result<(), Fatal> {
     let from = Member { tier, letter, name: name.clone(), ip: code.address.ip(), port: code.address.port() };
     let caller = Caller::new(&Secrets::of_code(&code.key), &name);
     let files: MachineFiles = caller.get(&from, PATH, TIMEOUT).await.map_err(|error| {
-        Fatal::Failed(format!("the files of the shop can't be fetched: {error}. A code works once, for ten minutes"))
+        Fatal::Failed(format!(
+            "the shop's files can't be fetched: {error}. A code works once and expires after ten minutes"
+        ))
     })?;
     store(shop, &files)?;
-    say(format_args!("This machine has joined the shop. Its replicas are in {}.", shop.env_cfg.display()));
-    say("`bookend up --here` starts those of this machine.");
+    say(format_args!("This machine has joined the shop. The replicas are listed in {}.", shop.env_cfg.display()));
+    say("Run `bookend up --here` to start this machine's replicas.");
     Ok(())
 }
 

@@ -18,10 +18,10 @@ const POLL: Duration = Duration::from_millis(20);
 /// How replicas are started.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct Start {
-    /// Restart replicas that end
+    /// Restart replicas that exit
     #[arg(long, env = "SUPERVISE", default_value = "on", value_name = "on|off")]
     pub(crate) supervise: Supervision,
-    /// Opening stock of a new shop, in a file as `bookend catalog import` reads it [default: a few hundred classics]
+    /// Opening stock for a new shop, in the format used by `bookend catalog import` [default: a few hundred classics]
     #[arg(long = "stock", env = "SEED", value_name = "FILE")]
     pub(crate) opening_stock: Option<PathBuf>,
 }
@@ -106,13 +106,14 @@ impl Shop {
             if *before == Before::Stopped {
                 if TcpListener::bind(member.listen_address()).is_err_and(|error| error.kind() == ErrorKind::AddrInUse) {
                     problems.push(format!(
-                        "Port {port}, which {name} needs, is used by another program: stop that, or change {name}_port in {}.",
+                        "Port {port}, which {name} needs, is in use by another program: stop that program, or \
+                         change {name}_port in {}.",
                         self.env_cfg.display()
                     ));
                 }
             } else if let Some(address) = self.run_dir.other_address(member) {
                 problems.push(format!(
-                    "{name} runs at {address}, but {} now says {} port {port}: run `bookend down` first.",
+                    "{name} is running at {address}, but {} now says {} port {port}: run `bookend down` first.",
                     self.env_cfg.display(),
                     member.ip
                 ));

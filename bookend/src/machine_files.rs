@@ -14,7 +14,7 @@ use std::io::{ErrorKind, Read};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Component, Path};
 
-const OUTDATED_SENDER: &str = "the shop was restored from a backup, and the machine that sends its files is from before that: \
+const OUTDATED_SENDER: &str = "the shop was restored from a backup, but the machine sending these files has data from before the restore: \
     see \"An old machine returns\" in docs/backups.md";
 
 /// The files, by name.
@@ -52,7 +52,7 @@ impl MachineFiles {
         let error =
             roster.certificate().filter(|_| !beside.is_empty()).and_then(|files| Certificate::check(files).err());
         if let Some(error) = &error {
-            warn(format_args!("{error}. Other machines that have a valid certificate keep it."));
+            warn(format_args!("{error}. Other machines that have a valid certificate will keep it."));
         }
         let env_cfg = fs::read_to_string(&shop.env_cfg).map_err(failed_at(&shop.env_cfg))?;
         Ok(Self { env_cfg, secrets: secrets.collect(), beside, is_certificate_unfit: error.is_some() })
@@ -100,8 +100,8 @@ impl MachineFiles {
         if own.is_some_and(|own| self.secrets.get(id).is_none_or(|new| own.trim() != new.trim())) {
             let data = data.display();
             return Err(Fatal::Usage(format!(
-                "{data} has another shop: choose another directory with DATA_DIR. If a start without the shop's secrets \
-                 has created new ones there, move cluster.id and the .token files away"
+                "{data} contains another shop: choose another directory with DATA_DIR. If starting without the \
+                 shop's secrets created new ones there, move cluster.id and the .token files elsewhere"
             )));
         }
         Ok(())
@@ -116,7 +116,7 @@ impl MachineFiles {
         let data = shop.paths.root().to_owned();
         self.reject_other_shop(shop)?;
         if let Some(name) = self.beside.keys().find(|name| !is_beside(Path::new(name))) {
-            return Err(Fatal::Failed(format!("{name} is not beside env.cfg")));
+            return Err(Fatal::Failed(format!("{name} is not in the same folder as env.cfg")));
         }
         let folder = shop.env_cfg.parent().unwrap_or(Path::new("/")).to_owned();
         let write = |path: &Path, text: &str| {

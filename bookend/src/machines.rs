@@ -30,7 +30,8 @@ impl Shop {
             roster.members().iter().filter(|member| self.is_on_this_machine(member)).cloned().collect();
         if here.is_empty() && self.only_here {
             return Err(Fatal::Usage(format!(
-                "{} has no replica with an address of this machine. If its address is translated, name it with --machine",
+                "{} has no replica at any of this machine's addresses. If the machine is behind NAT, give its \
+                 address with --machine",
                 self.env_cfg.display()
             )));
         }
@@ -87,8 +88,8 @@ impl Shop {
             // A machine that can't be reached is reported when its replicas are started.
             if machine.has_shop_with_config(&env_cfg).await.unwrap_or(false) {
                 return Err(Fatal::Usage(format!(
-                    "{} has data of a shop with this env.cfg, in {SHOPS} of the user: copy cluster.id and all .token files from \
-                     its data directory to {}, or remove that shop to begin a new one",
+                    "{} already has a shop with this env.cfg, in the user's {SHOPS}: copy cluster.id and all .token files from \
+                     its data directory to {}, or remove that shop to start a new one",
                     machine.ip,
                     self.paths.root().display()
                 )));
@@ -96,8 +97,8 @@ impl Shop {
         }
         match roster.in_tier(Tier::Catalog).next() {
             Some(first) if self.only_here && !here.contains(first) => Err(Fatal::Usage(format!(
-                "a new shop begins on the machine of {}, {}: run `bookend up` there first, then `bookend host invite` there and \
-                 `bookend host join` here",
+                "a new shop must be created on the machine that hosts {}, {}: run `bookend up` there first, then \
+                 `bookend host invite` there and `bookend host join` here",
                 first.name, first.ip
             ))),
             _ => Ok(true),
@@ -144,9 +145,11 @@ impl Shop {
             }
         }
         for member in silent {
-            say_of(&member.name, format_args!("does not answer at {}", member.ip));
+            say_of(&member.name, format_args!("is not responding at {}", member.ip));
         }
-        say("The shop is complete when all machines run: use `bookend up` again, or on each of them.");
+        say(
+            "The shop is incomplete until all its machines are running. Run `bookend up` again, here or on each of them.",
+        );
         Some(false)
     }
 
@@ -190,7 +193,7 @@ pub(crate) fn warn_of_needed_machines(roster: &Roster) {
     for machine in machines(roster.members()).iter().filter(|_| roster.spans_machines()) {
         let lost = match machine.stops.as_slice() {
             [] => continue,
-            [Tier::Cart] => "carts, lists and accounts stop",
+            [Tier::Cart] => "carts, lists and accounts stop working",
             _ => "the shop stops selling",
         };
         let tiers: Vec<&str> = machine.stops.iter().map(|tier| tier.as_str()).collect();

@@ -30,9 +30,9 @@ impl Shop {
         }
         // With PostgreSQL, this step is part of every start, and the first to open the tables.
         let (action, failure) = if roster.store().is_some() {
-            ("opens its tables in PostgreSQL", "the shop was not opened")
+            ("is opening its tables in PostgreSQL", "the shop was not opened")
         } else {
-            ("takes in the opening stock", "the opening stock could not be taken in")
+            ("is importing the opening stock", "the opening stock could not be imported")
         };
         say_of(&first.name, action);
         fs::write(&unfinished, "").map_err(failed_at(&unfinished))?;
@@ -42,7 +42,7 @@ impl Shop {
             command.arg("--seed").arg(stock);
         }
         if !self.configure(&mut command).status().map_err(failed)?.success() {
-            return Err(Fatal::Failed(format!("{failure}: the reason is above")));
+            return Err(Fatal::Failed(format!("{failure}: see the error above")));
         }
         self.finish_stock()
     }

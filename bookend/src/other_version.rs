@@ -19,7 +19,7 @@ pub(crate) fn reason_to_stay(programs: &Programs) -> Option<&'static str> {
     }
     let numbers = |version: &str| version.split(['.', '-', '+']).take(3).flat_map(str::parse).collect::<Vec<u64>>();
     (numbers(VERSION) < numbers(&programs.current()?.version()))
-        .then_some("is older, and may not be able to read its data")
+        .then_some("is older, and may not be able to read the shop's data")
 }
 
 /// Says so if the shop has another version than this command, and returns that program.
@@ -27,7 +27,7 @@ pub(crate) fn mention_other_program(shop: &Shop) -> Option<KeptProgram> {
     let programs = Programs::new(shop);
     let kept = programs.other()?;
     let reason = reason_to_stay(&programs).unwrap_or("is not in use yet: `bookend up` updates the shop");
-    warn(format_args!("The shop has version {}. The installed one, {VERSION}, {reason}.", kept.version()));
+    warn(format_args!("The shop is on version {}. The installed version, {VERSION}, {reason}.", kept.version()));
     Some(kept)
 }
 

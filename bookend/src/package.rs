@@ -79,7 +79,7 @@ pub(crate) async fn await_service(shop: &Shop, since_ms: u64) -> Result<(), Fata
     }
     if shop.until_open(&roster, &here).await.is_none() {
         crate::update::after_start(shop, false);
-        return Err(failed("the service has not opened the shop: `sudo journalctl -u bookend -n 30` shows why"));
+        return Err(failed("the service did not open the shop: `sudo journalctl -u bookend -n 30` shows why"));
     }
     shop.wait_for_certificate(&roster, since_ms).await?;
     shop.show_addresses(&roster).await;

@@ -29,7 +29,7 @@ pub(crate) async fn install(shop: &Shop) -> io::Result<()> {
     settings.retain(|name, _| SETTINGS.contains(&name.as_str()));
     write_script(&script, &shop_script(shop.program.path(), &shop.location(), &settings))?;
 
-    let home = std::env::home_dir().ok_or_else(|| io::Error::other("the user has no home"))?;
+    let home = std::env::home_dir().ok_or_else(|| io::Error::other("the user has no home directory"))?;
     let command = home.join(".local/bin/bookend");
     if fs::read_to_string(&command).is_ok_and(|text| text.starts_with(HEADER)) {
         return write_script(&command, COMMAND);
@@ -78,12 +78,12 @@ fn add_to_profile(home: &Path) -> io::Result<()> {
         Some("bash") => [".bash_profile", ".bash_login"].into_iter().find(|name| home.join(name).exists()),
         Some("zsh") => Some(".zprofile"),
         Some("sh" | "ash" | "dash" | "ksh") => None,
-        _ => return Err(io::Error::other("add ~/.local/bin to the path of your shell")),
+        _ => return Err(io::Error::other("add ~/.local/bin to your shell's PATH")),
     };
     let profile = home.join(name.unwrap_or(".profile"));
     if !fs::read_to_string(&profile).is_ok_and(|text| text.contains(PROFILE_LINE)) {
         writeln!(File::options().create(true).append(true).open(&profile)?, "\n{PROFILE_LINE}")?;
-        say(format_args!("{} now adds ~/.local/bin to the path, for the command `bookend`.", profile.display()));
+        say(format_args!("{} now adds ~/.local/bin to PATH, so that you can run `bookend`.", profile.display()));
     }
     Ok(())
 }

@@ -24,7 +24,7 @@ if [ -n "${ENV_CFG:-}${DATA_DIR:-}" ] || { [ -f env.cfg ] && ! [ "$shop" -ef . ]
     exec "$shop/bookend" "$@"
 fi
 if [ "$count" -gt 1 ]; then
-    echo 'bookend: this machine has several shops. Run the command in the folder of one:' >&2
+    echo 'bookend: this machine has several shops. Run the command in one of these folders:' >&2
     for script in "$shops"/*/bookend.sh; do echo "  cd ${script%/*}" >&2; done
     exit 2
 fi

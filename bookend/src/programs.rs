@@ -83,7 +83,7 @@ impl Programs {
             let (own, disk) = (self.own.metadata()?, rustix::fs::statvfs(&self.directory)?);
             let needed = own.len() + SPARE_BYTES;
             if disk.f_blocks > 0 && disk.f_bavail.saturating_mul(disk.f_frsize) < needed {
-                return Err(io::Error::other(format!("less than {} MB are free", needed / 1_000_000)));
+                return Err(io::Error::other(format!("less than {} MB is free", needed / 1_000_000)));
             }
             fs::create_dir(&staged.0)?;
             fs::write(staged.0.join("version"), VERSION)?;
@@ -94,9 +94,9 @@ impl Programs {
             // The disk may be mounted with `noexec`.
             Command::new(staged.file()).arg("--version").output().map(drop)
         };
-        copy()
-            .inspect_err(|_| drop(staged.remove()))
-            .map_err(|error| failed(format!("the program can't be kept in {}: {error}", self.directory.display())))?;
+        copy().inspect_err(|_| drop(staged.remove())).map_err(|error| {
+            failed(format!("a copy of the program can't be saved in {}: {error}", self.directory.display()))
+        })?;
         Ok(staged)
     }
 

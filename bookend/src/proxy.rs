@@ -26,11 +26,11 @@ use std::process::Command;
 /// The programs that can be configured.
 #[derive(Subcommand)]
 pub(crate) enum Proxy {
-    /// Print a Caddyfile for this machine. Caddy gets its certificate by itself
+    /// Print a Caddyfile for this machine. Caddy gets its certificate automatically
     Caddy(SiteArgs),
-    /// Print a file for /etc/nginx/conf.d of this machine
+    /// Print a file for /etc/nginx/conf.d on this machine
     Nginx(SiteArgs),
-    /// Print a keepalived.conf for this machine, which moves an address to a machine whose proxy answers
+    /// Print a keepalived.conf for this machine, which moves a shared address to a machine whose proxy is responding
     Keepalived(KeepalivedArgs),
 }
 
@@ -40,10 +40,10 @@ pub(crate) struct SiteArgs {
     /// The address that customers type, such as `https://shop.example`
     #[arg(long, env = "SHOP_URL", value_parser = ShopUrl::parse_strictly)]
     url: Option<ShopUrl>,
-    /// The certificate for HTTPS, followed by those of its authorities [default: that of the frontends]
+    /// The HTTPS certificate, followed by its chain [default: the frontends' certificate]
     #[arg(long, value_name = "FILE", requires = "key")]
     cert: Option<PathBuf>,
-    /// The key of that certificate
+    /// The certificate's private key
     #[arg(long, value_name = "FILE", requires = "cert")]
     key: Option<PathBuf>,
 }
@@ -51,10 +51,10 @@ pub(crate) struct SiteArgs {
 /// The options of keepalived.
 #[derive(Args)]
 pub(crate) struct KeepalivedArgs {
-    /// The address that customers type, such as `https://shop.example`; the proxy is checked at its port
+    /// The address that customers type, such as `https://shop.example`; the proxy is checked on that port
     #[arg(long, env = "SHOP_URL", value_parser = ShopUrl::parse_strictly)]
     url: Option<ShopUrl>,
-    /// The shared address: a free one in the network of the machines. Repeat the option for IPv4 and IPv6
+    /// The shared address: an unused one on the machines' network. Repeat the option for IPv4 and IPv6
     #[arg(long = "address", value_name = "IP", required = true)]
     addresses: Vec<IpAddr>,
     /// The network interface of the machine [default: the one with its address in env.cfg]
@@ -88,7 +88,7 @@ pub(crate) fn print(shop: &Shop, proxy: Proxy) -> Result<(), Fatal> {
 }
 
 fn url_or_stored(url: Option<ShopUrl>, roster: &Roster) -> Result<ShopUrl, Fatal> {
-    url.or_else(|| roster.url().cloned()).ok_or_else(|| Fatal::Usage("name the shop's address with --url".into()))
+    url.or_else(|| roster.url().cloned()).ok_or_else(|| Fatal::Usage("give the shop's address with --url".into()))
 }
 
 fn site(arguments: SiteArgs, roster: &Roster, network: &Network) -> Result<Site, Fatal> {
@@ -96,7 +96,9 @@ fn site(arguments: SiteArgs, roster: &Roster, network: &Network) -> Result<Site,
     let url = url_or_stored(url, roster)?;
     let named = cert.zip(key).map(|(certificate, key)| CertificateFiles { certificate, key });
     if named.is_some() && !url.is_https() {
-        return Err(Fatal::Usage(format!("{url} needs no certificate: write https://, or leave out --cert and --key")));
+        return Err(Fatal::Usage(format!(
+            "{url} does not need a certificate: use https://, or leave out --cert and --key"
+        )));
     }
     let files = named.as_ref().or(roster.certificate()).filter(|_| url.is_https());
     let certificate = files.map(absolute_paths).transpose()?;
@@ -128,7 +130,7 @@ fn find_interface(ip: IpAddr) -> Result<Interface, Fatal> {
     // A line begins like `2: eth0    inet 192.0.2.10/24`.
     listing.split_whitespace().nth(1).and_then(|name| name.parse().ok()).ok_or_else(|| {
         Fatal::Usage(format!(
-            "`ip address` shows no interface with {ip}: run this command on that machine, or name its interface with \
+            "`ip address` shows no interface with {ip}: run this command on that machine, or specify its interface with \
              --interface"
         ))
     })

@@ -13,7 +13,8 @@ const PRIVATE_DOMAINS: [&str; 7] = ["example", "internal", "invalid", "lan", "lo
 
 #[derive(Args)]
 pub(crate) struct AddressArgs {
-    /// Make the shop public at this address, such as <https://shop.example>. It is stored, and the shop gets its certificate
+    /// Make the shop public at this address, such as <https://shop.example>. The address is saved, and the shop gets a
+    /// certificate for it
     #[arg(long, value_parser = ShopUrl::parse_strictly)]
     url: Option<ShopUrl>,
     /// Only store the address: another web server has the certificate, and passes requests on
@@ -45,7 +46,7 @@ pub(crate) async fn store(shop: &mut Shop, arguments: &AddressArgs) -> Result<()
     shop.check_public_ports(&new, &old)?;
     if new != old {
         shop.write_env_cfg(&new_text)?;
-        say(format_args!("The shop's address is {url} now."));
+        say(format_args!("The shop's address is now {url}."));
         describe_change(&old, &new, arguments.behind_proxy);
     }
     for frontend in new.in_tier(Tier::Frontend) {
@@ -65,7 +66,7 @@ pub(crate) async fn store(shop: &mut Shop, arguments: &AddressArgs) -> Result<()
 
 fn no_public_name(url: &ShopUrl) -> Fatal {
     Fatal::Usage(format!(
-        "the shop can't get a certificate for {}. Use the name of your own domain. If another web server has the certificate, \
+        "the shop can't get a certificate for {}. Use your own domain name. If another web server has the certificate, \
          add --behind-proxy",
         url.host()
     ))
@@ -73,21 +74,20 @@ fn no_public_name(url: &ShopUrl) -> Fatal {
 
 fn describe_change(old: &Roster, new: &Roster, is_behind_proxy: bool) {
     if old.url().is_none() {
-        say(
-            "/metrics and the details of /readyz need a token now. So do orders without a customer, unless the desk allows them.",
-        );
+        say("/metrics and the details of /readyz now require a token. So do orders without a customer, unless the \
+             desk allows them.");
     }
     match new.acme() {
         Some(acme) if acme.is_lets_encrypt() => {
             say("Its certificate comes from Let's Encrypt, under these terms: https://letsencrypt.org/repository/");
         }
-        Some(acme) => say(format_args!("Its certificate comes from {}, under the terms named there.", acme.directory)),
+        Some(acme) => say(format_args!("Its certificate comes from {}, under the terms given there.", acme.directory)),
         None if is_behind_proxy || new.spans_machines() => {
             say("A proxy has to pass requests on to the shop: see docs/proxy.md.");
         }
         None if new.certificate().is_some() => (),
         None => say(
-            "It has no HTTPS, and listens only where frontend_ip and frontend_port say. For the internet, write https://.",
+            "It does not use HTTPS, and listens only on frontend_ip and frontend_port. For a public shop, use https://.",
         ),
     }
 }

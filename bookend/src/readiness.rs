@@ -29,16 +29,15 @@ impl Shop {
     pub(crate) async fn state(&self, member: &Member) -> Result<Ready, String> {
         let url = member.url();
         let answer =
-            self.http.get(format!("{url}/readyz")).send().await.map_err(|_| format!("no answer from {url}"))?;
+            self.http.get(format!("{url}/readyz")).send().await.map_err(|_| format!("no response from {url}"))?;
         let status = answer.status();
         let body: Value = answer.json().await.unwrap_or_default();
         if body["ready"].is_boolean() && body["replica"].is_null() {
             let private = async { Ready::fetch(&self.caller(&self.roster().ok()?, member)?, member, TIMEOUT).await };
-            return private
-                .await
-                .ok_or_else(|| format!("the frontend at {url} does not answer to the secrets of this shop"));
+            return private.await.ok_or_else(|| format!("the frontend at {url} does not accept this shop's secrets"));
         }
-        serde_json::from_value(body).map_err(|_| format!("another program answers at {url}, with status {status}"))
+        serde_json::from_value(body)
+            .map_err(|_| format!("another program is responding at {url}, with status {status}"))
     }
 
     /// Returns a client with the rights of a replica, if this machine has the secrets.
@@ -50,9 +49,9 @@ impl Shop {
     /// Returns why a replica does not accept requests; `None` when it does.
     pub(crate) async fn not_ready(&self, member: &Member) -> Option<String> {
         match self.state(member).await {
-            Ok(state) if state.replica != member.name.as_str() => Some(format!("{} answers there", state.replica)),
+            Ok(state) if state.replica != member.name.as_str() => Some(format!("{} is responding at that address", state.replica)),
             Ok(state) if self.is_from_before_restore(&state) => Some(
-                "it is from before the restore, and is kept out: run `bookend down --here` on its machine, and see \
+                "its data is from before the restore, so it is locked out: run `bookend down --here` on its machine, and see \
                  \"An old machine returns\" in docs/backups.md"
                     .into(),
             ),
@@ -80,7 +79,8 @@ impl Shop {
         let names: Vec<String> = full.map(|state| state.replica).collect();
         if !names.is_empty() {
             warn(format_args!(
-                "ALARM: {} have no room left, and store no orders or changes. Free some disk space, or raise MOST_DATA_MIB if it is set.",
+                "ALARM: No space is left for {}, so orders and changes can't be saved there. Free up some disk \
+                 space, or raise MOST_DATA_MIB if it is set.",
                 names.join(", ")
             ));
         }
@@ -108,7 +108,7 @@ impl Shop {
                 let now = self.entries_caught_up(&still).await;
                 if now > 0 && entries.replace(now) != Some(now) {
                     began = Instant::now();
-                    say(format_args!("Replicas are copying the data of the others: {now} entries so far."));
+                    say(format_args!("Replicas are copying data from their peers: {now} entries so far."));
                 }
             }
             if began.elapsed() > timeout || still.iter().any(|member| self.run_dir.has_ended(&member.name)) {
@@ -117,7 +117,8 @@ impl Shop {
                 }
                 if serve::disk::lacks_room(self.paths.root()) {
                     warn(format_args!(
-                        "The disk of {} is full. Free some space: supervised replicas then start by themselves.",
+                        "The disk that holds {} is full. Free up some space, and supervised replicas will start \
+                         automatically.",
                         self.paths.root().display()
                     ));
                 }
@@ -146,9 +147,9 @@ impl Shop {
         if !self.is_on_this_machine(member) {
             return warn(format_args!("{name} is not ready: {reason}. `bookend logs {name}` shows its log"));
         }
-        let reason = if self.run_dir.has_ended(name) { "it has ended".into() } else { reason };
+        let reason = if self.run_dir.has_ended(name) { "it has exited".into() } else { reason };
         let path = self.log_of(name);
-        warn(format_args!("{name} is not ready: {reason}\n  The end of {}:", path.display()));
+        warn(format_args!("{name} is not ready: {reason}\n  Last lines of {}:", path.display()));
         let log = fs::read_to_string(path).unwrap_or_default();
         let lines: Vec<&str> = log.lines().collect();
         for line in &lines[lines.len().saturating_sub(LOG_LINES)..] {

@@ -66,11 +66,11 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
         |member: &&Member| shop.is_on_this_machine(member) || others.iter().any(|machine| machine.ip == member.ip);
     let started: Vec<Member> = roster.members().iter().filter(is_reached).cloned().collect();
     if shop.until_open(&roster, &started).await.is_none() {
-        return Err(Fatal::Failed("not all replicas are ready: the reasons are above".into()));
+        return Err(Fatal::Failed("not all replicas are ready: see the errors above".into()));
     }
     everywhere(shop, ReloadStep::Frontends).await?;
     if others.len() < count {
-        return Err(Fatal::Failed("other machines go on with the old env.cfg: the reasons are above".into()));
+        return Err(Fatal::Failed("other machines are still using the old env.cfg: see the errors above".into()));
     }
     say("All replicas are ready.");
     shop.warn_of_unfit_certificate(&roster);
@@ -96,7 +96,7 @@ pub(crate) async fn run_step(shop: &mut Shop, step: ReloadStep, named: &[Replica
         if named.contains(name) || (is_old && (step == ReloadStep::Tiers || frontends > 1)) {
             shop.restart(member).await?;
         } else if is_old {
-            let advice = "is the only frontend and goes on with the replicas it knows";
+            let advice = "is the only frontend and is still using the old list of replicas";
             say_of(
                 name,
                 format_args!("{advice}; `bookend reload {name}` restarts it, which closes the shop for a moment"),
@@ -115,7 +115,7 @@ impl Shop {
     async fn restart(&self, member: &Member) -> Result<(), Fatal> {
         let name = &member.name;
         let Some(old) = self.run_dir.replica(name) else {
-            return Err(Fatal::Failed(format!("{name} does not run: `bookend up` starts it")));
+            return Err(Fatal::Failed(format!("{name} is not running: `bookend up` starts it")));
         };
         send_signal(old, Signal::TERM);
         let began = Instant::now();

@@ -79,7 +79,7 @@ async fn back_up(machine: &Machine, name: &ReplicaName, directory: &Path) -> Res
     let file = directory.join(format!("{name}.db"));
     let error = |error: io::Error| match error.kind() {
         ErrorKind::AlreadyExists if file.exists() => {
-            Fatal::Failed(format!("{} is there already: name another directory for this backup", file.display()))
+            Fatal::Failed(format!("{} already exists: choose another directory for this backup", file.display()))
         }
         _ => Fatal::Failed(format!("{}: {error}", file.display())),
     };
@@ -100,8 +100,10 @@ async fn back_up(machine: &Machine, name: &ReplicaName, directory: &Path) -> Res
     File::open(directory).and_then(|directory| directory.sync_all()).map_err(error)?;
     let (ip, file) = (machine.ip, file.display());
     say(format_args!(
-        "{name} of {ip} is in {file}, checked. A replica that is restored from it starts with a new identity."
+        "Backup of {name} on {ip} saved to {file} and verified. A replica restored from it starts with a new identity."
     ));
-    say("Keep cluster.id and all .token files of the data directory with it: it can't be restored without them.");
+    say(
+        "Keep cluster.id and all .token files from the data directory with the backup: it can't be restored without them.",
+    );
     Ok(())
 }

@@ -44,9 +44,9 @@ What happened after the backup is not in the shop:
   - Copies that were sold since are in stock again, and deliveries are missing. Count the shelf.
   - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
   - Changes of books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
-  - The off-site copy uses the bucket and the recovery file of that time. Check both at the desk, under Settings, Backups.
+  - The off-site copy uses the bucket and the recovery file from that time. Check both at the desk, under Settings, Backups.
 Until you dismiss the notice on the desk's page Today, no order of the backup is cancelled as overdue, unless it was to be paid online.
-Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
+Order numbers jump ahead, and invoices start a new series, so that no number is issued twice.
 
 Next: bookend up
 Without the Debian package, this opens the shop again after each reboot: bookend host autostart on";
@@ -60,25 +60,25 @@ When you have seen enough, run `bookend down` and delete this folder: it has you
 /// The options of the command.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct RestoreArgs {
-    /// The recovery file of the off-site copy (`-` reads it from the input), or a file that `bookend backup` wrote
+    /// The recovery file for the off-site copy (`-` reads it from standard input), or a file made by `bookend backup`
     file: PathBuf,
     /// With a recovery file: restore the last state before this time, such as "2026-12-31 14:30". It is in UTC, unless it ends
     /// with an offset such as +01:00
     #[arg(long, value_name = "TIME", value_parser = offsite::parse_moment)]
     at: Option<u64>,
-    /// The file with the private key of an encrypted backup
+    /// The private key file for an encrypted backup
     #[arg(long, short, value_name = "FILE")]
     identity: Option<PathBuf>,
-    /// Only check that the backup or the off-site copy is whole, and say from when it is
+    /// Only check that the backup or the off-site copy is intact, and show when it was made
     #[arg(long)]
     check: bool,
-    /// Make a copy that can run beside the real shop: on free ports of this machine, without mails, alarms, payments and backups
+    /// Make a copy that can run alongside the real shop: on free local ports, with no emails, alarms, payments or backups
     #[arg(long, conflicts_with_all = ["check", "same_machines", "store"])]
     rehearsal: bool,
-    /// Keep the addresses in the backup's env.cfg, also if its other machines do not answer over SSH
+    /// Keep the addresses in the backup's env.cfg, even if its other machines do not respond over SSH
     #[arg(long)]
     same_machines: bool,
-    /// `files`, or the address of an empty PostgreSQL database [default: as env.cfg says]
+    /// `files`, or the address of an empty PostgreSQL database [default: as set in env.cfg]
     #[arg(long)]
     store: Option<Location>,
 }
@@ -96,7 +96,7 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     };
     if !header.missing.is_empty() {
         warn(format_args!(
-            "But the backup could not read {}: changes that only they had are missing.",
+            "However, the backup could not read {}, so any changes held only there are missing.",
             header.missing.join(" and ")
         ));
     }
@@ -159,10 +159,10 @@ fn open_backup(arguments: &RestoreArgs, keys: PrivateKeys) -> Result<(Input, Sum
     let name = arguments.file.display();
     let input = Input::from_backup(&arguments.file, keys)?;
     if arguments.at.is_some() {
-        return Err(Fatal::Usage(format!("--at needs the recovery file of an off-site copy, and {name} is none")));
+        return Err(Fatal::Usage(format!("--at needs the recovery file of an off-site copy, and {name} is not one")));
     }
     let summary = input.check(|_, _| true).map_err(|error| input.describe(error))?;
-    say(format_args!("{name} is whole. It has the shop as it was on {}.", moment(summary.header.at_ms)));
+    say(format_args!("{name} is intact. It contains the shop as it was on {}.", moment(summary.header.at_ms)));
     Ok((input, summary))
 }
 
@@ -175,13 +175,16 @@ async fn open_offsite_copy(
 ) -> Result<(Input, Summary), Fatal> {
     if arguments.at.is_some_and(|at_ms| at_ms > clock::now_ms() + 1000) {
         return Err(Fatal::Usage(
-            "the time of --at has not come yet. It is in UTC: for your local time, add its offset, as in \"2026-12-31 15:30+01:00\"".into(),
+            "the --at time is in the future. It is read as UTC: for local time, add your offset, as in \"2026-12-31 \
+             15:30+01:00\""
+                .into(),
         ));
     }
     keys.extend(further_keys);
     if keys.is_empty() {
         return Err(Fatal::Usage(
-            "the recovery file has no whole line AGE-SECRET-KEY-…: copy it again, or name the file of the private key with --identity"
+            "the recovery file has no complete AGE-SECRET-KEY-… line: copy it again, or give the private key file \
+             with --identity"
                 .into(),
         ));
     }
@@ -191,13 +194,15 @@ async fn open_offsite_copy(
     let download = from_bucket::download(recovery, keys, arguments.at, &scratch).await?;
     if arguments.check && download.is_behind {
         return Err(failed(
-            "the off-site copy is not whole. To make the running shop send a new full copy, delete its folder data/offsite",
+            "the off-site copy is damaged or incomplete. To make the running shop send a new full copy, delete its \
+             data/offsite folder",
         ));
     }
     let is_real = !arguments.check && !arguments.rehearsal;
     if is_real && download.summary.header.at_ms + RECENT_MS > clock::now_ms() {
         warn(
-            "If the old server still runs, close it before you open this one. Otherwise both would sell the same copies.",
+            "If the old server is still running, close its shop before you open this one. Otherwise both would sell \
+             the same copies.",
         );
     }
     Ok((download.input, download.summary))
@@ -238,7 +243,8 @@ pub(crate) async fn replace_data(shop: Shop, path: PathBuf, later: LaterSales) -
     let loaded = blocking(move || targets.load(&shop, &input, &later)).await?;
     for (title, copies) in loaded.catalog.shortfalls {
         warn(format_args!(
-            "Count {title:?}, and check its open orders: lost orders have {copies} more of it than the backup had for sale."
+            "Count the stock of {title:?} and check its open orders: the lost orders took {copies} more than the \
+             backup had for sale."
         ));
     }
     Ok(())
@@ -258,8 +264,9 @@ async fn reject_running_shop(
     match members.iter().zip(&states).find(|(_, state)| is_of_shop(state)) {
         None => Ok(()),
         Some((member, _)) => Err(Fatal::Usage(format!(
-            "this shop still runs ({} answers at {}), and a second one would sell the same copies. Close it with `bookend down` \
-             first. To try only the file, use --check, or --rehearsal in an empty folder",
+            "this shop is still running ({} is responding at {}), and a second one would sell the same copies. \
+             Close it with `bookend down` first. To just test the file, use --check, or --rehearsal in an empty \
+             folder",
             member.name,
             member.address()
         ))),
@@ -275,7 +282,7 @@ fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) 
     if *unusable_objects > 0 {
         warn(format_args!(
             "{unusable_objects} of the carts, lists, accounts and settings can't be read, and are missing. If a later version of \
-             Bookend made the backup, restore it again with that."
+             Bookend made the backup, restore it again with that version."
         ));
     }
 
@@ -292,8 +299,8 @@ pub(crate) fn moment(at_ms: u64) -> String {
         Some(age_ms) if age_ms < 60_000 => format!("{time}, less than a minute ago"),
         Some(age_ms) => format!("{time}, {} ago", humantime::format_duration(Duration::from_mins(age_ms / 60_000))),
         None => format!(
-            "{time}, which is in the future. Either a wrong clock made it, and another backup may be newer. Or this \
-             machine's clock is behind: then set it, or order numbers may be given twice"
+            "{time}, which is in the future. If the clock was wrong when it was made, another backup may be newer. \
+             If this machine's clock is behind, correct it, or order numbers may be issued twice"
         ),
     }
 }

@@ -18,7 +18,7 @@ pub(crate) async fn restored(shop: &Shop) -> Result<(), Fatal> {
     let _lock = shop.lock_closed(&roster).await?;
     shop.check_data(&roster).await?;
     let highest = renew_numbers(shop, &roster, address).await?;
-    say(format_args!("Order numbers continue after {highest}, and invoices begin a new series."));
+    say(format_args!("Order numbers continue after {highest}, and invoices start a new series."));
     say("Next: `bookend up`. Copies that were sold after the backup are in stock again: count them.");
     Ok(())
 }

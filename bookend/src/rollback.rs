@@ -24,10 +24,10 @@ use std::process::Stdio;
 
 #[derive(Args)]
 pub(crate) struct RollbackArgs {
-    /// Do not ask
+    /// Do not ask for confirmation
     #[arg(long)]
     yes: bool,
-    /// Go back even if the present data can't be read or backed up. It is then lost for good
+    /// Roll back even if the current data can't be read or backed up. It is then lost for good
     #[arg(long)]
     no_backup: bool,
 }
@@ -47,8 +47,8 @@ pub(crate) async fn rollback(mut shop: Shop, arguments: &RollbackArgs) -> Result
 
 fn nothing_to_undo() -> Fatal {
     Fatal::Usage(format!(
-        "there is no update to undo. That works once, within {ROLLBACK_DAYS} days, and not after an update from 0.3.0 or with \
-         --no-backup. For an older state, see docs/backups.md"
+        "there is no update to undo. You can roll back only once, within {ROLLBACK_DAYS} days, and not after an \
+         update from 0.3.0 or with --no-backup. For an older state, see docs/backups.md"
     ))
 }
 
@@ -57,7 +57,7 @@ async fn plan(shop: &mut Shop, programs: &Programs, arguments: &RollbackArgs) ->
     let previous = programs.previous().ok_or_else(nothing_to_undo)?;
     let header = check(shop, &previous)?;
     say(format_args!(
-        "A rollback returns to version {}, and to the shop as it was on {}.",
+        "A rollback will return to version {}, and to the shop as it was on {}.",
         previous.version(),
         restore::moment(header.at_ms)
     ));
@@ -73,7 +73,7 @@ async fn plan(shop: &mut Shop, programs: &Programs, arguments: &RollbackArgs) ->
     let _files = shop.places(&roster).iter().map(DataPlace::lock).collect::<Result<Vec<_>, _>>()?;
     let loss = find_loss(shop, &header, arguments).await?;
     if loss.to_string() != shown {
-        say(format_args!("The shop has gone on meanwhile. {loss}"));
+        say(format_args!("The shop has changed in the meantime. {loss}"));
     }
     let directory = shop.paths.root().join("before-rollback");
     match back_up(shop.clone(), BackupArgs::from_directory(directory)).await {
@@ -81,7 +81,9 @@ async fn plan(shop: &mut Shop, programs: &Programs, arguments: &RollbackArgs) ->
         Err(error) if arguments.no_backup => warn(error),
         Err(error) => {
             return Err(failed(format!(
-                "{error}.\nThe shop is closed, and not rolled back. `bookend up` opens it. With --no-backup, the rollback goes on"
+                "{error}.\n\
+                 The shop is closed and has not been rolled back. Run `bookend up` to reopen it. To roll back \
+                 anyway, use --no-backup"
             )));
         }
     }
@@ -96,7 +98,8 @@ fn check(shop: &Shop, previous: &KeptProgram) -> Result<Header, Fatal> {
     let backup = previous.backup().unwrap_or_default();
     if shop.roster()?.spans_machines() {
         return Err(Fatal::Usage(format!(
-            "a shop on several machines goes back by the steps in docs/updates.md. The earlier program is {}, and its backup is {}",
+            "to roll back a shop on several machines, follow the steps in docs/updates.md. The earlier program is \
+             {}, and its backup is {}",
             previous.file().display(),
             backup.display()
         )));
@@ -106,7 +109,7 @@ fn check(shop: &Shop, previous: &KeptProgram) -> Result<Header, Fatal> {
     roster.args(["catalog", "roster"]).env("DATA_DIR", previous.backup_directory()).stdout(Stdio::null());
     if !roster.status().map_err(failed_at(&previous.file()))?.success() {
         return Err(Fatal::Usage(
-            "the earlier version can't read env.cfg. Remove the settings that it does not know".into(),
+            "the earlier version can't read env.cfg. Remove the settings that it does not support".into(),
         ));
     }
     restore::check_backup(&backup)
@@ -128,12 +131,12 @@ async fn find_loss(shop: &Shop, header: &Header, arguments: &RollbackArgs) -> Re
         if arguments.no_backup {
             Ok(Loss::default())
         } else {
-            Err(failed(format!("the present data can't be read: {error}.\nWith --no-backup, the rollback goes on")))
+            Err(failed(format!("the current data can't be read: {error}.\nTo roll back anyway, use --no-backup")))
         }
     })
 }
 
 fn is_confirmed() -> bool {
-    say("Type yes to go back:");
+    say("Type yes to roll back:");
     std::io::stdin().lines().next().and_then(Result::ok).is_some_and(|line| line.trim().eq_ignore_ascii_case("yes"))
 }

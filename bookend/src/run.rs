@@ -31,7 +31,7 @@ pub(crate) async fn run(mut shop: Shop, how: &OpenArgs, sample_purchases: bool) 
         return Err(error);
     }
     say(if was_running {
-        "\nThe shop was open before this command; Ctrl-C closes it all the same."
+        "\nThe shop was already open, but Ctrl-C will still close it."
     } else {
         "\nCtrl-C closes the shop."
     });

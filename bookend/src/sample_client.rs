@@ -41,8 +41,10 @@ pub(crate) async fn run(shop: &Shop, roster: &Roster, frontend: &Member) {
                 warn(format_args!("The sample client has stopped: {failure}"));
             }
         }
-        Some(false) => say("\nThis shop has its own books, staff or settings, so the sample client buys nothing."),
-        None => say("\nThe shop's books and settings can't be read yet, so the sample client buys nothing."),
+        Some(false) => {
+            say("\nThis shop has its own books, staff or settings, so the sample client will not buy anything.")
+        }
+        None => say("\nThe shop's books and settings can't be read yet, so the sample client will not buy anything."),
     }
 }
 
@@ -153,7 +155,7 @@ impl SampleClient<'_> {
 }
 
 fn count_of_first(books: &[Item]) -> Result<u64, Failure> {
-    books.first().map(|book| book.count).ok_or_else(|| "the answer has no book".into())
+    books.first().map(|book| book.count).ok_or_else(|| "the response contains no book".into())
 }
 
 fn print_step(request: &str, replica: &str, answer: &str) {

@@ -21,7 +21,7 @@ use stripe_double::Double;
 pub(crate) struct Sandbox {
     #[command(flatten)]
     start: Start,
-    /// Offer online payment at a simulation of Stripe, which needs no account. Without a command, the shop stays until Ctrl-C
+    /// Offer online payment through a Stripe simulation, which needs no account. Without a command, the shop runs until Ctrl-C
     #[arg(long)]
     payments: bool,
     /// The command and its arguments

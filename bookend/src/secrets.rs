@@ -15,7 +15,7 @@ pub(crate) async fn accept(shop: &Shop) -> Result<(), Fatal> {
     let places = shop.places(&roster);
     blocking(move || places.iter().try_for_each(|place| place.accept_secrets(&secrets))).await?;
     let data = shop.paths.root().display();
-    say(format_args!("The data belongs to the secrets in {data} now. Back them up, and run `bookend up`."));
+    say(format_args!("The data now uses the secrets in {data}. Back them up, and run `bookend up`."));
     Ok(())
 }
 

@@ -83,7 +83,8 @@ impl Shop {
 
     /// Waits until no other command starts or stops replicas of this shop.
     pub(crate) fn lock(&self) -> Result<RunLock, Fatal> {
-        let on_wait = || crate::out::say("Another command is starting or stopping this shop: waiting for it.");
+        let on_wait =
+            || crate::out::say("Another command is starting or stopping this shop. Waiting for it to finish.");
         self.run_dir.lock(on_wait).map_err(failed)
     }
 
@@ -92,7 +93,10 @@ impl Shop {
         let lock = self.lock()?;
         for member in roster.members() {
             if self.run_dir.is_running(&member.name) || self.state(member).await.is_ok() {
-                return Err(Fatal::Usage(format!("{} runs: close the shop first, with `bookend down`", member.name)));
+                return Err(Fatal::Usage(format!(
+                    "{} is running: close the shop first with `bookend down`",
+                    member.name
+                )));
             }
         }
         Ok(lock)

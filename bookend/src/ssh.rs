@@ -55,7 +55,7 @@ impl Machine {
         let settings: String = SETTINGS.into_iter().filter_map(set).collect();
         let (directory, ip) = (quoted(&self.directory), self.ip);
         format!(
-            "cd {directory} 2>/dev/null || {{ echo \"the replicas of {ip} are not started over SSH: run the command there, \
+            "cd {directory} 2>/dev/null || {{ echo \"the replicas on {ip} are not started over SSH: run the command there, \
              with --here\" >&2; exit 1; }}; export ENV_CFG=env.cfg DATA_DIR=data MACHINE_IP={ip}{settings}"
         )
     }
@@ -90,7 +90,7 @@ impl Machine {
     fn check(&self, status: i32) -> Result<(), Fatal> {
         match status {
             0 => Ok(()),
-            _ => Err(Fatal::Failed(format!("the command failed on {}: the reason is above", self.ip))),
+            _ => Err(Fatal::Failed(format!("the command failed on {}: see the error above", self.ip))),
         }
     }
 

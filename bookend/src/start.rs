@@ -77,11 +77,11 @@ pub(crate) async fn up(shop: &mut Shop, arguments: &OpenArgs) -> Result<(), Fata
     autostart::renew(shop);
     let Opening { running, failed_machines } = opening.inspect_err(|_| {
         if shop.is_running() && shop.roster().is_ok_and(|roster| roster.spans_machines()) {
-            say("The replicas that have started keep running; `bookend down` stops them.");
+            say("The replicas that have started are still running; `bookend down` stops them.");
         }
     })?;
     if running == 0 {
-        return Err(Fatal::Failed("no machine has started: the reasons are above".into()));
+        return Err(Fatal::Failed("none of the machines started: see the errors above".into()));
     }
     let roster = shop.roster()?;
     autostart::suggest(shop, &roster);
@@ -92,7 +92,8 @@ pub(crate) async fn up(shop: &mut Shop, arguments: &OpenArgs) -> Result<(), Fata
     }
     let machines: Vec<String> = failed_machines.iter().map(IpAddr::to_string).collect();
     Err(Fatal::Failed(format!(
-        "{} did not start: the reason is above. The other replicas keep running; repeat `bookend up` to start the rest",
+        "{} did not start: see the error above. The other replicas are still running; run `bookend up` again to \
+         start the rest",
         machines.join(" and ")
     )))
 }
@@ -137,20 +138,20 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result
     done?;
     let started = [here, others?].concat();
     let Some(is_complete) = shop.until_open(&roster, &started).await else {
-        return Err(Fatal::Failed("not all replicas are ready: the reasons are above".into()));
+        return Err(Fatal::Failed("not all replicas are ready: see the errors above".into()));
     };
     let (count, seconds) = (started.len(), began.elapsed().as_secs_f64());
     let is_full = shop.warn_of_full_replicas(&roster, &started).await;
     if is_complete && !is_full {
         say(format_args!("All {count} replicas are ready after {seconds:.1} s."));
     } else {
-        say(format_args!("{count} replicas run after {seconds:.1} s."));
+        say(format_args!("{count} replicas are running after {seconds:.1} s."));
     }
     if shop.paths.clock_jump().exists() {
-        warn("ALARM: The clock has jumped ahead. Set it, or confirm the date at the desk: System, Alarms.");
+        warn("ALARM: The clock has jumped ahead. Correct it, or confirm the date at the desk: System, Alarms.");
     }
     if shop.paths.rehearsal().exists() {
-        say("This is a rehearsal: it sends no mail and no alarm, and moves no money.");
+        say("This is a rehearsal: it sends no emails or alarms, and makes no payments or refunds.");
     }
     shop.wait_for_replaced_data(&roster).await;
     shop.warn_of_unfit_certificate(&roster);
@@ -171,7 +172,7 @@ pub(crate) async fn start_over_ssh(shop: &mut Shop, how: &Start, may_need_openin
     autostart::turn_on_by_default(shop)?;
     autostart::renew(shop);
     if let Err(error) = path_command::install(shop).await {
-        warn(format_args!("`bookend` is not on the path of this machine: {error}"));
+        warn(format_args!("`bookend` is not in this machine's PATH: {error}"));
     }
     Ok(())
 }

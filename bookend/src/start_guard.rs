@@ -27,12 +27,12 @@ impl Shop {
         let data = self.paths.root().display();
         // With the backup's secrets and settings, a sample shop would pass for the real one.
         let way_out = if self.has_secrets() {
-            "move that folder and env.cfg away".to_owned()
+            "move that folder and env.cfg elsewhere".to_owned()
         } else {
             format!("delete {}", self.paths.unfinished_restore().display())
         };
         Err(Fatal::Usage(format!(
-            "a restore in {data} was interrupted: run `bookend restore` again. To give it up, {way_out}"
+            "a restore in {data} was interrupted: run `bookend restore` again. To abandon it, {way_out}"
         )))
     }
 
@@ -62,8 +62,8 @@ impl Shop {
             ""
         };
         self.reject_new_shop(&format!(
-            "the data of this shop is missing from {data}.\n\
-             - If its disk is not mounted, or the folder was moved, put that right and repeat the command.{advice}"
+            "this shop's data is missing from {data}.\n\
+             - If its disk is not mounted, or the folder was moved, fix that and run the command again.{advice}"
         ))
     }
 
@@ -75,8 +75,8 @@ impl Shop {
             return Ok(());
         }
         self.reject_new_shop(&format!(
-            "the data of this shop is missing from {}.\n\
-             - Check the line store=… in env.cfg. To move a shop there, use `bookend store copy`.",
+            "this shop's data is missing from {}.\n\
+             - Check the store=… line in env.cfg. To move a shop there, use `bookend store copy`.",
             address.public()
         ))
     }
@@ -86,8 +86,8 @@ impl Shop {
         let Some(file) = mark.file() else { return Ok(()) };
         Err(Fatal::Usage(format!(
             "{reason}\n\
-             - If the data is lost, bring back the last backup: bookend restore FILE\n\
-             - To begin a new shop on purpose, first run: rm {}",
+             - If the data is lost, restore the latest backup: bookend restore FILE\n\
+             - If you really want to start a new shop, first run: rm {}",
             quoted(&file.to_string_lossy())
         )))
     }
@@ -104,8 +104,8 @@ impl Shop {
             roster.spans_machines() || roster.store().is_some() || *roster.membership() != MembershipSetting::Static;
         if reaches_out && self.paths.rehearsal().exists() {
             return Err(Fatal::Usage(
-                "this is a rehearsal, so its env.cfg must name no other machine, PostgreSQL or ZooKeeper. For a real shop, restore \
-                 the backup in another folder, without --rehearsal"
+                "this is a rehearsal, so its env.cfg must not refer to other machines, PostgreSQL or ZooKeeper. For \
+                 a real shop, restore the backup in another folder, without --rehearsal"
                     .into(),
             ));
         }

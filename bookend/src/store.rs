@@ -24,7 +24,7 @@ impl FromStr for Location {
         if text == "files" {
             return Ok(Self::Files);
         }
-        text.parse().map(Self::Postgres).map_err(|error: NotAStore| format!("write `files`, or {error}"))
+        text.parse().map(Self::Postgres).map_err(|error: NotAStore| format!("use `files`, or {error}"))
     }
 }
 
@@ -46,7 +46,7 @@ pub(crate) async fn copy(shop: &Shop, from: Option<Location>, to: Location) -> R
     let from = from.map_or_else(|| roster.store().cloned(), Location::address);
     let to = to.address();
     if from == to {
-        return Err(Fatal::Usage("the data are there already: name another place with --from or --to".into()));
+        return Err(Fatal::Usage("the data is already there: choose another location with --from or --to".into()));
     }
     let arguments = ShopArgs { env: shop.env_cfg.clone(), data: shop.paths.root().to_owned() };
     replica::restrict_files(&shop.paths);
@@ -55,7 +55,7 @@ pub(crate) async fn copy(shop: &Shop, from: Option<Location>, to: Location) -> R
     let advice = blocking(move || {
         let copy = StoreCopy::begin(arguments, from.as_ref(), to, kinds)?;
         for directory in copy.set_aside() {
-            say(format_args!("Outdated files are in {} now, and can be deleted.", directory.display()));
+            say(format_args!("Outdated files were moved to {} and can be deleted.", directory.display()));
         }
         let orders = order::copy_store(&copy)?;
         let titles = catalog::copy_store(&copy, &orders.last_sales)?;
@@ -66,9 +66,11 @@ pub(crate) async fn copy(shop: &Shop, from: Option<Location>, to: Location) -> R
         Ok(copy.advice())
     });
     let advice = advice.await?;
-    say(format_args!("Next: {advice}; then run `bookend up`. The old data is marked as moved: replicas refuse it."));
+    say(format_args!(
+        "Next: {advice}; then run `bookend up`. The old data is marked as moved, so replicas will refuse to use it."
+    ));
     if is_from_files && roster.spans_machines() {
-        say("The files on other machines are not marked: delete the directories of the replicas there.");
+        say("The files on other machines are not marked: delete the replicas' directories there.");
     }
     Ok(())
 }
@@ -81,9 +83,10 @@ pub(crate) async fn reopen(shop: &Shop) -> Result<(), Fatal> {
     let places = shop.places(&roster);
     let reopened: Vec<bool> = blocking(move || places.iter().map(replica::DataPlace::reopen).collect()).await?;
     say(if reopened.contains(&true) {
-        "This data is the shop again: run `bookend up`. Count the books if the new place has sold any, and never open that."
+        "The shop can use this data again: run `bookend up`. Count the stock if any books were sold since the move, \
+         and never use the data at the new location."
     } else {
-        "The data that env.cfg names was not moved; nothing was changed."
+        "The data that env.cfg points to was not moved; nothing was changed."
     });
     Ok(())
 }

@@ -81,14 +81,14 @@ async fn keep_running(
                     _ = terminate.recv() => return stop(child).await.map(|()| true),
                 };
                 if status.code() == Some(2) {
-                    log("ERROR", &format!("{name} refused to run (exit status 2) and is not restarted"));
+                    log("ERROR", &format!("{name} refused to run (exit status 2) and will not be restarted"));
                     return Ok(false);
                 }
-                format!("ended ({status})")
+                format!("exited ({status})")
             }
         };
         let pause = delay.after(began.elapsed());
-        log("WARN", &format!("{name} {outcome} and is restarted in {} ms", pause.as_millis()));
+        log("WARN", &format!("{name} {outcome} and will be restarted in {} ms", pause.as_millis()));
         tokio::select! {
             () = tokio::time::sleep(pause) => {}
             _ = wake.recv() => {}

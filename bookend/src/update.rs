@@ -104,7 +104,9 @@ async fn update(shop: &mut Shop, programs: &Programs, makes_backup: bool) -> Res
     shop.stop_for_restart().await?;
     programs.commit(&staged)?;
     if programs.previous().is_some() {
-        say(format_args!("For {ROLLBACK_DAYS} days after its backup, `bookend rollback` undoes this update."));
+        say(format_args!(
+            "You can undo this update with `bookend rollback` within {ROLLBACK_DAYS} days of the backup."
+        ));
     }
     Ok(())
 }
@@ -112,7 +114,8 @@ async fn update(shop: &mut Shop, programs: &Programs, makes_backup: bool) -> Res
 /// Keeps the shop open after a failed update.
 fn reopen_earlier_version(shop: &Shop, programs: &Programs, opener: Opener, cause: &Fatal) -> Result<(), Fatal> {
     let error = failed(format!(
-        "THE SHOP IS NOT UPDATED: {cause}.\nPut that right, and run `bookend up` again. With --no-backup, it updates without a way back"
+        "THE SHOP WAS NOT UPDATED: {cause}.\n\
+         Fix that and run `bookend up` again. To update with no way to roll back, use --no-backup"
     ));
     match opener {
         Opener::Up => {
@@ -127,7 +130,7 @@ fn reopen_earlier_version(shop: &Shop, programs: &Programs, opener: Opener, caus
 }
 
 fn kept_program(programs: &Programs) -> Result<KeptProgram, Fatal> {
-    programs.current().ok_or_else(|| failed("the kept program has gone from the data directory"))
+    programs.current().ok_or_else(|| failed("the saved copy of the program is missing from the data directory"))
 }
 
 async fn back_up(shop: &mut Shop, kept: &KeptProgram) -> Result<(), Fatal> {
@@ -143,10 +146,10 @@ async fn back_up(shop: &mut Shop, kept: &KeptProgram) -> Result<(), Fatal> {
     match succeed(&mut command) {
         // The other machines may be closed or updated already, so this one has to follow.
         Err(_) if spans_machines && shop.only_here => {
-            warn("Warning: this machine is updated without a backup.");
+            warn("Warning: this machine is being updated without a backup.");
             Ok(())
         }
-        result => result.map_err(|_| failed("the backup has failed, for the reason above")),
+        result => result.map_err(|_| failed("the backup failed (see the error above)")),
     }
 }
 
@@ -158,7 +161,7 @@ fn succeed(command: &mut Command) -> Result<(), Fatal> {
     if child.wait().map_err(failed)?.success() {
         Ok(())
     } else {
-        Err(failed("the earlier version has failed, for the reason above"))
+        Err(failed("the earlier version failed (see the error above)"))
     }
 }
 
@@ -167,7 +170,8 @@ async fn stop_unknown_version(shop: &mut Shop, programs: &Programs) -> Result<()
     let pids = shop.run_dir.replicas().into_iter().filter_map(|name| shop.run_dir.replica(&name));
     if pids.map(|pid| PathBuf::from(format!("/proc/{pid}/exe"))).any(|file| file.exists() && !programs.is_own(&file)) {
         say(format_args!(
-            "Updating the shop to version {VERSION}. The running version has kept no copy of itself, so there is no rollback."
+            "Updating the shop to version {VERSION}. The running version did not save a copy of itself, so you \
+             can't roll back."
         ));
         shop.stop_for_restart().await?;
     }
@@ -185,8 +189,11 @@ async fn finish_rollback(shop: &Shop, programs: &Programs) -> Result<(), Fatal> 
     restored.map_err(|error| failed(format!("{error}. The rollback is unfinished: run `bookend up`")))?;
     // If the file came back after a power cut, the next start would discard later sales.
     fs::remove_file(&plan).and_then(|()| File::open(plan.with_file_name(""))?.sync_all()).map_err(failed_at(&plan))?;
-    say(format_args!("The shop is back at version {}, and keeps it until you install another one.", current.version()));
-    say("Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.");
+    say(format_args!(
+        "The shop is back on version {} and will stay on it until you install another one.",
+        current.version()
+    ));
+    say("Order numbers jump ahead, and invoices start a new series, so that no number is issued twice.");
     remove_own_backup(programs);
     Ok(())
 }

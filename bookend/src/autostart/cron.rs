@@ -19,7 +19,7 @@ pub(super) fn remove(entry: &Entry) {
     if new != old
         && let Err(error) = write(&new)
     {
-        warn(format_args!("Remove the line with {} by `crontab -e`: {error}", entry.name));
+        warn(format_args!("Use `crontab -e` to remove the line containing {}: {error}", entry.name));
     }
 }
 

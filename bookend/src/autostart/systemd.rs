@@ -15,7 +15,7 @@ pub(super) fn install(entry: &Entry) -> Result<String, String> {
             return Err(refusal);
         }
     }
-    let directory = directory().ok_or("the user has no home")?;
+    let directory = directory().ok_or("the user has no home directory")?;
     let name = unit_name(entry);
     fs::create_dir_all(&directory)
         .and_then(|()| fs::write(directory.join(&name), unit(entry)))

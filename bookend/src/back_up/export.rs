@@ -81,7 +81,7 @@ impl Sources {
                     Ok(source) => sources.push(source),
                     Err(error) if members.len() == 1 => return Err(error),
                     Err(error) => {
-                        warn(format_args!("{} is left out: {error}", member.name));
+                        warn(format_args!("{} was skipped: {error}", member.name));
                         missing.push(member.name.to_string());
                     }
                 }
@@ -134,8 +134,7 @@ impl Sources {
                 let mut after = heads.get(&tier.part).and_then(|heads| heads.get(actor)).map_or(0, |head| head.seq);
                 while after < end.seq {
                     let run = source.query(&EntriesQuery { actor: *actor, after, upto: end.seq })?;
-                    let lost =
-                        || Fatal::Failed(format!("{} has lost entries during the backup: try again", source.name));
+                    let lost = || Fatal::Failed(format!("{} lost entries during the backup: try again", source.name));
                     let run = run.ok_or_else(lost)?;
                     after = run.head.seq;
                     take(tier.part, run)?;
@@ -255,8 +254,8 @@ fn reject_gaps(members: &[Member], sources: &[(Source, Overview)]) -> Result<(),
         return Ok(());
     }
     Err(Fatal::Failed(format!(
-        "no backup was made, because it would lack the data of {}. Replicas whose data is not on this machine have to run: \
-         see `bookend status`",
+        "no backup was made, because it would be missing the data from {}. Replicas whose data is not on this \
+         machine must be running: see `bookend status`",
         needed.join(" and ")
     )))
 }

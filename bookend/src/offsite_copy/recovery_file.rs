@@ -17,7 +17,7 @@ pub(crate) async fn write_recovery_file(shop: &Shop, path: &Path) -> Result<(), 
     let roster = shop.roster()?;
     let Some(settings) = &roster.backups().bucket else {
         return Err(Fatal::Usage(format!(
-            "{} names no bucket. Add its lines as docs/backups.md shows, or set up the off-site copy at the desk, under \
+            "{} has no bucket settings. Add them as shown in docs/backups.md, or set up the off-site copy at the desk, under \
              Settings, Backups",
             shop.env_cfg.display()
         )));
@@ -25,12 +25,12 @@ pub(crate) async fn write_recovery_file(shop: &Shop, path: &Path) -> Result<(), 
     if !shop.has_secrets() || shop.paths.rehearsal().exists() {
         let data = shop.paths.root().display();
         return Err(Fatal::Usage(format!(
-            "{data} has no real shop: run the command in the shop's folder, after `bookend up`"
+            "there is no live shop in {data}: run the command in the shop's folder, after `bookend up`"
         )));
     }
     if path.exists() {
         return Err(Fatal::Usage(format!(
-            "{} exists, and may have a key that you need: name another file",
+            "{} already exists and may contain a key that you need: choose another file name",
             path.display()
         )));
     }
@@ -44,31 +44,32 @@ pub(crate) async fn write_recovery_file(shop: &Shop, path: &Path) -> Result<(), 
         File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes()).and_then(|()| file.sync_all()));
     written.map_err(failed_at(path))?;
     let file = path.display();
-    say(format_args!(
-        "The bucket works, and the recovery file is {file}. Move it away from this server, and keep it safe."
-    ));
+    say(format_args!("The bucket works, and the recovery file is {file}. Move it off this server and keep it safe."));
     let Some(keys) = keys else {
         warn(format_args!(
-            "It lacks the private key of `backup_recipient`, which the shop does not have. Add yours: cat key.txt >>{file}"
+            "It does not include the private key for `backup_recipient`, which the shop does not have. Add yours: \
+             cat key.txt >>{file}"
         ));
         return Ok(());
     };
     let env_cfg = fs::read_to_string(&shop.env_cfg).map_err(failed_at(&shop.env_cfg))?;
     if let Err(error) = shop.write_env_cfg(&with_setting(&env_cfg, "backup_recipient", &keys.public)) {
         return Err(failed(format!(
-            "{error}. To start the copying, add this line yourself:\nbackup_recipient={}",
+            "{error}. To start copying, add this line yourself:\nbackup_recipient={}",
             keys.public
         )));
     }
-    say("env.cfg has its public key now, as `backup_recipient`. The daily backups are encrypted for it too.");
+    say("The public key is now in env.cfg as `backup_recipient`. Daily backups will also be encrypted with it.");
     if roster.spans_machines() {
         say(format_args!(
-            "Next: `bookend reload`, which starts the copying on all machines.\nWithout SSH, add this line to env.cfg on each other \
-             machine, and run `bookend reload --here` on all of them:\nbackup_recipient={}",
+            "Next: `bookend reload`, which starts copying on all machines.\n\
+             Without SSH, add this line to env.cfg on every other machine, and run `bookend reload --here` on all of \
+             them:\n\
+             backup_recipient={}",
             keys.public
         ));
     } else {
-        say("The copying starts within seconds: see `bookend status`.");
+        say("Copying will start within seconds: see `bookend status`.");
     }
     Ok(())
 }

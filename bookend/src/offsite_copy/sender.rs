@@ -42,8 +42,8 @@ const CONCURRENT_DELETIONS: usize = 8;
 const WRITTEN_PERCENT: u8 = 40;
 const NEEDS_BASE: Outcome = Outcome { stored_ms: None, needs_base: true, lacks_replicas: false };
 /// A base of such data would hide the real shop from a restore.
-const LOST_DATA: &str = "the shop has lost data that it had confirmed, so its off-site copy is left as it is. Restore the shop from \
-    that copy. To go on with the present data instead, delete the folder data/offsite";
+const LOST_DATA: &str = "the shop has lost data that it had confirmed, so its off-site copy has been left untouched. Restore the shop from \
+    that copy. To continue with the current data instead, delete the folder data/offsite";
 
 pub(super) struct Sender {
     shop: Shop,
@@ -70,7 +70,7 @@ struct Chains {
 impl Sender {
     pub(super) fn new(shop: Shop, target: Target) -> Result<Self, Failure> {
         if shop.paths.rehearsal().exists() || !shop.has_secrets() || target.recipients.is_empty() {
-            return Err(Failure::local("only a real shop with a public key sends copies"));
+            return Err(Failure::local("only a live shop with a public key can send an off-site copy"));
         }
         if shop.paths.outdated().exists() {
             return Err(Failure::new(Cause::Outdated, "this machine has data from before the restore"));
@@ -184,7 +184,7 @@ impl Sender {
         let sources =
             Sources::open_within(&self.shop, &self.roster, &self.secrets, PROBE_TIMEOUT).map_err(Failure::local)?;
         if sources.has_lost_data() {
-            return Err(Failure::local("the database is empty or lacks confirmed changes: see `bookend status`"));
+            return Err(Failure::local("the database is empty or is missing confirmed changes: see `bookend status`"));
         }
         let files = MachineFiles::read(&self.shop, &self.roster).map_err(Failure::local)?;
         let header = sources.header(at_ms, files.into_backup());

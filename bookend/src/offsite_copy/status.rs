@@ -8,13 +8,13 @@ use futures::future::join_all;
 use offsite::job::OffsiteDetail;
 use serde::Deserialize as _;
 
-const NO_COPY: &str = "The shop has no off-site copy: if this server's disk is lost, so is the shop, with its backups. Set one up at \
+const NO_COPY: &str = "The shop has no off-site copy: if this server's disk is lost, so are the shop and its backups. Set one up at \
     the desk, under Settings, Backups.";
-const NO_KEY: &str = "Nothing is sent to the bucket in env.cfg yet, because the shop has no key to encrypt it. Run: bookend \
+const NO_KEY: &str = "Nothing is being sent to the bucket in env.cfg yet, because the shop has no encryption key. Run: bookend \
     recovery-file recovery.txt";
 /// A second key would make the saved recovery file useless whenever this machine sends.
 const NO_KEY_HERE: &str = "This machine can't send to the bucket, because its env.cfg has no `backup_recipient`. If another machine \
-    has that line, copy it here and run `bookend reload --here`. Only if none has it, run: bookend recovery-file recovery.txt";
+    has that line, copy it here and run `bookend reload --here`. If no machine has it, run: bookend recovery-file recovery.txt";
 
 impl Shop {
     /// Says how current the off-site copy is, or that a public shop has none.
@@ -38,7 +38,7 @@ impl Shop {
         match newest {
             Some(OffsiteDetail { stored_ms: Some(stored_ms), lacks_replicas, .. }) => {
                 let exception =
-                    if lacks_replicas { ", except for changes at the replicas that do not answer" } else { "" };
+                    if lacks_replicas { ", except for changes on replicas that are not responding" } else { "" };
                 warn(format_args!("The off-site copy has everything up to {}{exception}.", moment(stored_ms)));
             }
             Some(OffsiteDetail { stored_ms: None, .. }) => {
@@ -56,12 +56,12 @@ impl Shop {
         let unprepared = states.iter().filter(|(_, state)| newest.is_some() && state.detail.get("offsite").is_none());
         for (name, _) in unprepared {
             warn(format_args!(
-                "Warning: {name} can't take over the off-site copy. Copy the `backup_` lines of the sending machine's env.cfg \
-                 to its machine, and run `bookend reload --here` there."
+                "Warning: {name} can't take over the off-site copy. Copy the `backup_` lines from the sending \
+                 machine's env.cfg to the machine that hosts {name}, and run `bookend reload --here` there."
             ));
         }
         if let Some(cause) = newest.and_then(|detail| detail.cause) {
-            warn(format_args!("Warning: the latest changes are not copied, because {}.", cause.summary()));
+            warn(format_args!("Warning: the latest changes have not been copied, because {}.", cause.summary()));
         }
     }
 }

@@ -4,7 +4,7 @@ const STRAY_FILE: &str = "Note: the env.cfg in this folder is not used. The shop
     move your lines there.";
 const OTHER_SHOP: &str = "Note: this command is for a shop in this folder, not for the Debian package's shop in /var/lib/bookend. \
     For that one, run `sudo /usr/bin/bookend` in another folder.";
-const NEEDS_ROOT: &str = "bookend: this folder has no shop. For the Debian package's shop in /var/lib/bookend, put `sudo` before \
+const NEEDS_ROOT: &str = "bookend: there is no shop in this folder. For the Debian package's shop in /var/lib/bookend, put `sudo` before \
     the command.";
 
 /// What the current folder has.

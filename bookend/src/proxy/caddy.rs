@@ -21,7 +21,7 @@ pub(super) fn config(site: &Site, network: &Network) -> String {
         if let Some(CertificatePaths { certificate, key }) = &site.certificate {
             text.line(format!("tls {certificate} {key}"));
         } else if shares_challenges {
-            text.comment("Only challenges by plain HTTP can be passed to another machine; see below.");
+            text.comment("Only plain HTTP challenges can be passed to another machine; see below.");
             text.block("tls", |text| text.block("issuer acme", |text| text.line("disable_tlsalpn_challenge")));
         }
         text.comment("Read small bodies first. Otherwise Caddy loses them when a frontend refuses the connection.");
@@ -47,7 +47,7 @@ fn write_frontends(text: &mut ConfigText, site: &Site, network: &Network) {
         text.line(format!("to {} # {}", frontend.address, frontend.name));
     }
     if network.prefers_local() {
-        text.comment("Use the frontend of this machine while it is ready.");
+        text.comment("Use this machine's frontend while it is ready.");
         text.line("lb_policy first");
     } else {
         text.comment("A visitor stays with one frontend while it is ready.");
@@ -58,7 +58,7 @@ fn write_frontends(text: &mut ConfigText, site: &Site, network: &Network) {
     text.line("health_interval 1s");
     text.line("health_timeout 2s");
     text.comment(
-        "Repeat a request that reached no frontend. One that did is repeated only if it reads: GET /buy buys.",
+        "Retry requests that never reached a frontend. Otherwise retry only reads: GET /buy makes a purchase.",
     );
     text.line("lb_try_duration 6s");
     text.block("lb_retry_match", |text| {

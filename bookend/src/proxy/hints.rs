@@ -18,7 +18,7 @@ pub(super) fn trusted_proxies(network: &Network, machine: Option<IpAddr>, truste
         (None, None) => {
             return trusted.is_empty().then(|| {
                 format!(
-                    "Name this machine in env.cfg, as trusted_proxies=ADDRESS, and run `bookend reload`. {SHARED_LIMITS}"
+                    "Add this machine to env.cfg as trusted_proxies=ADDRESS, and run `bookend reload`. {SHARED_LIMITS}"
                 )
             });
         }
@@ -29,7 +29,7 @@ pub(super) fn trusted_proxies(network: &Network, machine: Option<IpAddr>, truste
     }
     let present = if trusted.is_empty() { String::new() } else { format!("{trusted},") };
     Some(format!(
-        "Write this line into env.cfg, and run `bookend reload`. {SHARED_LIMITS}\n    trusted_proxies={present}{}",
+        "Put this line in env.cfg and run `bookend reload`. {SHARED_LIMITS}\n    trusted_proxies={present}{}",
         missing.join(",")
     ))
 }
@@ -37,9 +37,7 @@ pub(super) fn trusted_proxies(network: &Network, machine: Option<IpAddr>, truste
 /// Asks to tell the frontends the address, unless they have it.
 pub(super) fn shop_url(url: &ShopUrl, present: Option<&ShopUrl>) -> Option<String> {
     (present != Some(url)).then(|| {
-        format!(
-            "Run `bookend up --url {url} --behind-proxy`, so that the shop's links and cookies are for that address."
-        )
+        format!("Run `bookend up --url {url} --behind-proxy`, so that the shop's links and cookies use that address.")
     })
 }
 

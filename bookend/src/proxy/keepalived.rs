@@ -25,7 +25,7 @@ impl FromStr for Interface {
         if is_plain && (1..=MAX_INTERFACE_LENGTH).contains(&name.len()) {
             Ok(Self(name.to_owned()))
         } else {
-            Err("write a name that `ip link` shows, such as eth0")
+            Err("use a name listed by `ip link`, such as eth0")
         }
     }
 }
@@ -46,18 +46,21 @@ impl SharedAddress {
     pub(super) fn new(mut addresses: Vec<IpAddr>, network: &Network) -> Result<Self, String> {
         let peers = network.other_ips();
         if peers.is_empty() || network.machines.len() < 2 {
-            return Err("the shop has one machine, so no other can take over its address: see docs/machines.md".into());
+            return Err(
+                "the shop has only one machine, so there is no other to take over its address: see docs/machines.md"
+                    .into(),
+            );
         }
         let Some(own_ip) = network.own_ip() else {
-            return Err(format!("name a machine of env.cfg with --machine, such as {}", peers[0]));
+            return Err(format!("choose a machine from env.cfg with --machine, such as {}", peers[0]));
         };
         if peers.iter().any(|peer| peer.is_ipv4() != own_ip.is_ipv4()) {
-            return Err("keepalived needs addresses of one kind for all machines in env.cfg: IPv4 or IPv6".into());
+            return Err("keepalived needs the same kind of address for all machines in env.cfg: IPv4 or IPv6".into());
         }
         let is_taken = |ip: &IpAddr| network.machines.iter().any(|machine| machine.ip == *ip);
         let is_special = |ip: &IpAddr| ip.is_loopback() || ip.is_unspecified() || ip.is_multicast();
         if let Some(ip) = addresses.iter().find(|ip| is_taken(ip) || is_special(ip)) {
-            return Err(format!("{ip} can't be shared: choose an address in the machines' network that none has"));
+            return Err(format!("{ip} can't be shared: choose an unused address on the machines' network"));
         }
         // All machines have to announce the same list.
         addresses.sort_unstable();
@@ -65,7 +68,7 @@ impl SharedAddress {
         let (announced, accompanying): (Vec<_>, Vec<_>) =
             addresses.into_iter().partition(|ip| ip.is_ipv4() == own_ip.is_ipv4());
         if announced.is_empty() {
-            return Err(format!("one --address has to be in the network of {own_ip}"));
+            return Err(format!("at least one --address must be on the same network as {own_ip}"));
         }
         let rank = network.machines.iter().take_while(|machine| !machine.is_local).count();
         let priority = TOP_PRIORITY - rank * PRIORITY_STEP.min(TOP_PRIORITY / network.machines.len());
@@ -106,7 +109,7 @@ pub(super) fn config(shared: &SharedAddress, interface: &Interface, url: &ShopUr
         text.line("vrrp_garp_master_refresh 5");
     });
     text.comment(
-        "Only a machine whose proxy answers may have the address. Any answer counts, also a refusal of plain HTTP:\n\
+        "Only a machine whose proxy answers may have the address. Any answer counts, even a refusal of plain HTTP:\n\
          Caddy gets its first certificate only after a machine has the address.",
     );
     text.block("vrrp_script bookend_proxy", |text| {
@@ -143,7 +146,7 @@ fn write_instance(text: &mut ConfigText, shared: &SharedAddress, interface: &Int
     text.comment("A machine that returns leaves the address where it is: each move breaks open connections.");
     text.line("state BACKUP");
     text.line("nopreempt");
-    text.comment("Many networks carry no multicast. Firewalls have to let IP protocol 112 pass between the machines.");
+    text.comment("Many networks block multicast. Firewalls must allow IP protocol 112 between the machines.");
     text.line(format!("unicast_src_ip {}", shared.own_ip));
     text.line("check_unicast_src");
     list(text, "unicast_peer", &shared.peers);

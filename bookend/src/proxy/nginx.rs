@@ -9,18 +9,19 @@ use cluster::ShopUrl;
 pub(super) fn config(site: &Site, network: &Network) -> Result<String, String> {
     if site.url.is_https() && site.certificate.is_none() {
         return Err(format!(
-            "nginx needs a certificate for {}: name it with --cert and --key, or use Caddy, which gets one by itself",
+            "nginx needs a certificate for {}: provide one with --cert and --key, or use Caddy, which gets one \
+             automatically",
             site.url
         ));
     }
     if site.encrypts_to_frontends && site.url.ip().is_some() {
-        return Err("nginx checks the frontends' certificate by a host name: give the shop one in --url".to_owned());
+        return Err("nginx checks the frontends' certificate against a host name: use one in --url".to_owned());
     }
     let mut text = ConfigText::new("    ");
     text.comment("/etc/nginx/conf.d/bookend.conf, from `bookend proxy nginx`. Print it again when frontends change.");
-    text.comment("nginx does not ask /readyz: it tries the next frontend when one does not accept a connection.");
+    text.comment("nginx does not check /readyz: it tries the next frontend when one does not accept a connection.");
     text.block("upstream bookend", |text| write_frontends(text, network));
-    text.comment("nginx repeats a GET that has failed, and GET /buy buys. With a key, the shop sells only once.");
+    text.comment("nginx retries a failed GET, and GET /buy makes a purchase. The key prevents a second sale.");
     text.block("map \"$uri $http_idempotency_key\" $bookend_idempotency_key", |text| {
         text.line("\"/buy \" $request_id;");
         text.line("default $http_idempotency_key;");
@@ -53,9 +54,9 @@ fn write_frontends(text: &mut ConfigText, network: &Network) {
         text.line(format!("server {} {options}; # {}", frontend.address, frontend.name));
     };
     if network.prefers_local() {
-        text.comment("Use the frontends of this machine while they answer.");
+        text.comment("Use this machine's frontends while they are responding.");
     } else if network.frontends.iter().all(|frontend| frontend.is_local) {
-        text.comment("A visitor stays with one frontend while it answers.");
+        text.comment("A visitor stays with one frontend while it is responding.");
         text.line("hash $remote_addr consistent;");
     } else {
         text.comment("Leave out a frontend for five seconds after it has failed.");

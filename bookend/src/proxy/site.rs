@@ -33,7 +33,7 @@ fn quote(path: &Path) -> Result<String, String> {
     match path.to_str() {
         Some(text) if !text.contains(is_special) => Ok(format!("\"{text}\"")),
         _ => Err(format!(
-            "{} can't be named in a configuration: choose a path without quotes, braces, \\, $ and control characters",
+            "{} can't be used in a configuration file: choose a path without quotes, braces, \\, $ or control characters",
             path.to_string_lossy().escape_debug()
         )),
     }

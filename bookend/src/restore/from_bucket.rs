@@ -82,16 +82,16 @@ pub(super) async fn download(
             Some(hash) if file.number > 1 => format!("{}/{:06}_…_{hash}.age", folder.key(&file.chain), file.number - 1),
             _ => folder.key(&file.chain.base()),
         };
-        warn(format_args!("{missing} is missing in the bucket, so the files after it can't be used."));
+        warn(format_args!("{missing} is missing from the bucket, so the files after it can't be used."));
     }
     let Some((last, summary)) = found else {
-        return Err(failed("no state of the shop can be restored, for the reasons above"));
+        return Err(failed("nothing can be restored: see the errors above"));
     };
-    say(format_args!("The off-site copy is whole up to {}.", moment(last.at_ms)));
+    say(format_args!("The off-site copy is intact up to {}.", moment(last.at_ms)));
     let newest = chains::newest(&listed).filter(|newest| *newest != last);
     if let Some(newest) = newest {
         warn(format_args!(
-            "WARNING: that is not the newest state. Without the faults above, it would be {}.",
+            "WARNING: that is not the latest data. Without the errors above, the copy would go up to {}.",
             moment(newest.at_ms)
         ));
     }
@@ -130,10 +130,10 @@ impl ShopFolder {
             }
         }
         for name in foreign.iter().take(MAX_NAMED) {
-            warn(format_args!("{folder}{} is not a file of the shop, and is left out.", name.escape_debug()));
+            warn(format_args!("{folder}{} is not one of the shop's files and was skipped.", name.escape_debug()));
         }
         if foreign.len() > MAX_NAMED {
-            warn(format_args!("So are {} more files in that folder.", foreign.len() - MAX_NAMED));
+            warn(format_args!("Other files skipped in that folder: {}.", foreign.len() - MAX_NAMED));
         }
         Ok(Self { bucket, shop, sizes, downloaded: BTreeMap::new(), end: 0 })
     }
@@ -148,7 +148,7 @@ impl ShopFolder {
         };
         if until_ms.is_some_and(|until_ms| until_ms < first_ms) {
             return Err(Fatal::Usage(format!(
-                "the bucket has no state that old. Its oldest is from {}",
+                "the bucket has nothing that old. Its oldest backup is from {}",
                 moment(first_ms)
             )));
         }
@@ -188,8 +188,11 @@ impl ShopFolder {
         while let Some(result) = results.next().await {
             let (file, place, hash) = result?;
             if hash != file.hash {
-                let reason =
-                    if place.is_empty() { "is empty or gone" } else { "is damaged, or was replaced by another file" };
+                let reason = if place.is_empty() {
+                    "is empty or missing"
+                } else {
+                    "is damaged, or was replaced by another file"
+                };
                 return Ok(Some(Rejection { file, reason: reason.into() }));
             }
             self.downloaded.insert(file, place);
@@ -217,9 +220,9 @@ impl ShopFolder {
             Ok(summary) => Ok(Ok(summary)),
             // An old recovery file must not bring back an old state while the right one exists.
             Err(ReadError::Piece(0, FileError::WrongKey)) if !has_moment => Err(Fatal::Usage(format!(
-                "{} is encrypted for another key, so the shop was using another recovery file on {}. That is a newer one if the \
-                 off-site copy was set up again, or an older one if the shop went back to an earlier state. Use that file. To go \
-                 back to a state that this one opens, name its time with --at",
+                "{} is encrypted with a different key, so the shop was using another recovery file on {}. That file is newer if the \
+                 off-site copy was set up again, or older if the shop went back to an earlier state. Use that file. To go \
+                 back to a state that this file can decrypt, give its time with --at",
                 self.key(&path[0]),
                 moment(path[0].at_ms)
             ))),
@@ -230,7 +233,7 @@ impl ShopFolder {
             Err(ReadError::Piece(index, error)) => {
                 let reason = match error {
                     FileError::WrongKey => {
-                        "is encrypted for another key: add the recovery file of that time with --identity".into()
+                        "is encrypted with a different key: add the recovery file from that time with --identity".into()
                     }
                     FileError::Damaged(how) => format!("is damaged ({how})"),
                     _ => FileError::Foreign.to_string(),

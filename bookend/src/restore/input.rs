@@ -47,7 +47,7 @@ impl Input {
         let file = File::open(path).map_err(unreadable)?;
         let metadata = file.metadata().map_err(unreadable)?;
         if !metadata.is_file() {
-            return Err(Fatal::Usage(format!("{name} is no file: name one backup, such as the newest")));
+            return Err(Fatal::Usage(format!("{name} is not a file: choose a single backup, such as the newest")));
         }
         Ok(Self { file, pieces: vec![Piece { name, bytes: 0..metadata.len() }], keys })
     }

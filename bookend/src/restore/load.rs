@@ -67,7 +67,7 @@ impl Targets {
         blocking(move || {
             self.target.check_empty().map_err(|error| match error {
                 Fatal::Failed(error) => Fatal::Failed(format!(
-                    "{error}. The shop keeps its data in PostgreSQL: create its database, name another one with --store, or \
+                    "{error}. The shop keeps its data in PostgreSQL: create its database, choose another one with --store, or \
                      restore with `--store files`"
                 )),
                 usage @ Fatal::Usage(_) => usage,
@@ -98,9 +98,9 @@ impl Targets {
         let header = file.load(|record| match record {
             Record::Entries(Part::Order, run) => order.load_entries(order_entries.push(run)),
             Record::Entries(Part::Catalog, run) => catalog.load_entries(catalog_entries.push(run)),
-            Record::Entries(Part::Cart, _) => {
-                Err(Fatal::Failed("the backup has a journal of the cart tier, which has none".into()))
-            }
+            Record::Entries(Part::Cart, _) => Err(Fatal::Failed(
+                "the backup contains a journal for the cart tier, which does not use journals".into(),
+            )),
             Record::Rows(Part::Order, rows) => {
                 order.load_entries(order_entries.take()).and_then(|()| order.load_rows(&rows))
             }

@@ -20,7 +20,7 @@ use serve::command_line::Fatal;
 use std::fs;
 use std::path::Path;
 
-const OLD_MACHINES: &str = "An old machine that returns is kept out. Before you start one, read \"An old machine returns\" in docs/backups.md.";
+const OLD_MACHINES: &str = "Old machines are locked out if they come back. Before you start one, read \"An old machine returns\" in docs/backups.md.";
 /// The first line of a rehearsal's `env.cfg`.
 const REHEARSAL: &str = "# A rehearsal of a restore.\n";
 /// The lowest port of a rehearsal. It is above those of new shops, so that no proxy leads customers there.
@@ -53,7 +53,8 @@ impl Placement {
         if arguments.rehearsal && (own.is_some() || has_real_data) {
             let path = if has_real_data { shop.paths.root() } else { &shop.env_cfg };
             return Err(Fatal::Usage(format!(
-                "{} belongs to a shop. A rehearsal needs an empty folder: run the command in one, or name one in ENV_CFG and DATA_DIR",
+                "{} belongs to a shop. A rehearsal needs an empty folder: run the command in one, or point ENV_CFG \
+                 and DATA_DIR at one",
                 path.display()
             )));
         }
@@ -74,7 +75,7 @@ impl Placement {
         let missing = placement.roster.backups().directory.as_ref().filter(|folder| !folder.exists());
         placement.notes.extend(missing.map(|folder| {
             format!(
-                "The folder for backups, {}, does not exist here. If it is on another disk, mount that now.",
+                "The backup folder, {}, does not exist here. If it is on another disk, mount that disk now.",
                 folder.display()
             )
         }));
@@ -101,19 +102,20 @@ impl Placement {
                 match (is_fixed, absent_tier(shop, &placement.roster)) {
                     (false, Some(tier)) => format!("the backup's env.cfg has no {tier} replica at its address"),
                     _ if silent.is_empty() => return Ok(placement),
-                    (false, None) => format!("{silent} did not answer over SSH"),
+                    (false, None) => format!("{silent} did not respond over SSH"),
                     (true, _) => {
                         return Ok(placement.with_note(format!(
-                            "{silent} did not answer over SSH. Let each join with `bookend host invite`, or later with `bookend host \
-                             add ADDRESS`.\n{OLD_MACHINES}"
+                            "{silent} did not respond over SSH. Add each machine with `bookend host invite`, or \
+                             later with `bookend host add ADDRESS`.\n\
+                             {OLD_MACHINES}"
                         )));
                     }
                 }
             }
         };
         Ok(Self::from_text(shop, files, on_one_machine(&text))?.with_note(format!(
-            "All replicas are on this machine now, because {reason}. The shop listens at all its addresses (frontend_ip=0.0.0.0).\n\
-             For several machines, restore again in an empty folder: with --same-machines, or beside an env.cfg of your own.\n\
+            "All replicas are now on this machine, because {reason}. The shop listens on all interfaces (frontend_ip=0.0.0.0).\n\
+             For several machines, restore again in an empty folder: with --same-machines, or with your own env.cfg in the folder.\n\
              {OLD_MACHINES}"
         )))
     }
@@ -152,9 +154,9 @@ impl Placement {
                 None => silent.push(machine.ip.to_string()),
                 Some(ShopData::Present) if self.roster.store().is_none() => {
                     return Err(Fatal::Usage(format!(
-                        "{} still has data of this shop, which is probably newer than the backup. To keep it, let this machine join \
-                         again instead: see \"A disk is lost\" in docs/recovery.md. To go back to the backup, move the shop's folder \
-                         out of {SHOPS} there",
+                        "{} still has data for this shop, which is probably newer than the backup. To keep it, \
+                         rejoin this machine to the shop instead: see \"A disk is lost\" in docs/recovery.md. To go \
+                         back to the backup, move the shop's folder out of {SHOPS} there",
                         machine.ip
                     )));
                 }

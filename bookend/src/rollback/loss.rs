@@ -109,14 +109,15 @@ impl fmt::Display for Loss {
         if self.catalogs.is_none() {
             return write!(
                 f,
-                "The present data can't be read. All that has happened since is lost, and sold copies are for sale again."
+                "The current data can't be read. Everything since the backup will be lost, and sold copies will go \
+                 back on sale."
             );
         }
         let orders = self.orders();
         let numbers = |condition: fn(&Order) -> bool| {
             list(orders.iter().filter(|order| condition(order)).map(|order| order.number.short()))
         };
-        writeln!(f, "This is lost:")?;
+        writeln!(f, "You will lose:")?;
         writeln!(f, "- New orders and counter sales: {}", numbers(|_| true))?;
         if !orders.is_empty() {
             writeln!(f, "  Paid in full or in part: {}", numbers(|order| order.paid_cents() > 0))?;
@@ -125,15 +126,15 @@ impl fmt::Display for Loss {
                 "  Still to be handed over: {}",
                 numbers(|order| matches!(order.fulfilment(), Fulfilment::Placed | Fulfilment::Packed))
             )?;
-            writeln!(f, "  Their copies stay out of stock: {}", self.sales().copies.values().sum::<u32>())?;
+            writeln!(f, "  Copies that will not be returned to stock: {}", self.sales().copies.values().sum::<u32>())?;
         }
         writeln!(f, "- Invoices and credit notes: {}", list(self.documents.iter().map(|(.., number)| number.clone())))?;
         writeln!(
             f,
-            "- Earlier orders that lose a step, such as a payment or the handover: {}",
+            "- Earlier orders that will lose an update, such as a payment or handover: {}",
             list(self.earlier_orders.values().collect::<BTreeSet<_>>().into_iter().map(|number| number.short()))
         )?;
-        write!(f, "- Any deliveries, erasures, and changes of books, settings, accounts and staff.")
+        write!(f, "- Any deliveries, erasures, and changes to books, settings, accounts and staff.")
     }
 }
 

@@ -23,7 +23,7 @@ pub(super) async fn set_up(shop: &Shop, origin: &str) -> Result<(), Fatal> {
         }
         tokio::time::sleep(RETRY_DELAY).await;
     }
-    say("\nOnline payment is simulated. It needs no account and no card, and no money moves. To try it:\n");
+    say("\nOnline payment is simulated. It needs no account and no card, and no money changes hands. To try it:\n");
     say(format_args!("  1. Buy a book at {origin}/ and choose \"Pay online\"."));
     say("  2. Follow \"Pay\" on the order's page. There you can pay, have the card declined, or let the time run out.");
     say(format_args!("  3. Cancel the paid order, and find its refund at {origin}/desk/orders"));

@@ -38,7 +38,7 @@ impl Machine {
         let mut lines = found.lines();
         let Some(system) = lines.next() else {
             return Err(Fatal::Failed(format!(
-                "{ip} has no data of this shop from commands over SSH. If its replicas are new, or their disk was lost, run \
+                "{ip} has not been set up for this shop over SSH. If its replicas are new, or their disk was lost, run \
                  `bookend host add {ip}` first; otherwise run the command there, with --here"
             )));
         };
@@ -53,7 +53,7 @@ impl Machine {
         say_of(ip, format_args!("copying the program ({} MB)", size / 1_000_000));
         let store = format!(
             "cd {directory} && cat >bookend.new && chmod 700 bookend.new || exit 1; \
-             [ $(wc -c <bookend.new) -eq {size} ] || {{ echo \"only a part of the program has arrived\" >&2; exit 1; }}"
+             [ $(wc -c <bookend.new) -eq {size} ] || {{ echo \"only part of the program was received\" >&2; exit 1; }}"
         );
         self.run(&store, &program.bytes).await?;
         self.check_program("bookend.new").await?;
@@ -78,13 +78,16 @@ fn diagnose(status: i32, output: &str) -> String {
     let output = output.lines().next().unwrap_or_default();
     let cause = match status {
         _ if output.contains("GLIBC_") => format!(
-            "that machine has an older C library (glibc). Build Bookend on the oldest system of the shop, or {INSTALL_THERE}"
+            "that machine has an older C library (glibc). Build Bookend on the shop's oldest system, or {INSTALL_THERE}"
         ),
         NOT_EXECUTABLE if output.contains("ermission denied") => format!(
-            "programs in {SHOPS} of the user may not be executed. Mount the home without `noexec`, or {INSTALL_THERE}"
+            "programs in the user's {SHOPS} can't be executed. Mount the home directory without `noexec`, or \
+             {INSTALL_THERE}"
         ),
-        NOT_FOUND => format!("that machine lacks a library, or has another C library. Add it, or {INSTALL_THERE}"),
-        _ => format!("it ends with status {status}. Instead, {INSTALL_THERE}"),
+        NOT_FOUND => format!(
+            "that machine is missing a library or has a different C library. Add the library, or {INSTALL_THERE}"
+        ),
+        _ => format!("it exited with status {status}. Instead, {INSTALL_THERE}"),
     };
     if output.is_empty() { cause } else { format!("{cause}.\n  {output}") }
 }
@@ -97,9 +100,9 @@ mod tests {
     fn the_cause_is_named_with_the_message_of_the_system() {
         for (status, output, cause) in [
             (1, "./bookend.new: /lib/libc.so.6: version `GLIBC_2.39' not found", "that machine has an older C library"),
-            (126, "sh: 1: ./bookend.new: Permission denied", "programs in .local/share/bookend of the user may not"),
-            (127, "sh: ./bookend.new: not found", "that machine lacks a library"),
-            (132, "Illegal instruction", "it ends with status 132"),
+            (126, "sh: 1: ./bookend.new: Permission denied", "programs in the user's .local/share/bookend can't"),
+            (127, "sh: ./bookend.new: not found", "that machine is missing a library"),
+            (132, "Illegal instruction", "it exited with status 132"),
         ] {
             let diagnosis = diagnose(status, &format!("{output}\nmore\n"));
             assert!(diagnosis.starts_with(cause) && diagnosis.ends_with(output), "{diagnosis}");

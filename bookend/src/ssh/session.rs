@@ -58,9 +58,7 @@ impl Machine {
     ) -> Result<i32, Fatal> {
         let ip = self.ip.to_string();
         let mut child = self.command(script).spawn().map_err(|error| {
-            Fatal::Failed(format!(
-                "the program ssh can't be run ({error}): install it, or use `--here` on each machine"
-            ))
+            Fatal::Failed(format!("ssh can't be run ({error}): install it, or use `--here` on each machine"))
         })?;
         let (Some(mut stdin), Some(stdout), Some(stderr)) =
             (child.stdin.take(), child.stdout.take(), child.stderr.take())
@@ -81,13 +79,14 @@ impl Machine {
                 .map_err(|error| Fatal::Failed(format!("the transfer from {ip} failed: {error}")))?;
         match (status.code(), output) {
             (None | Some(NO_CONNECTION), _) => Err(Fatal::Failed(format!(
-                "{ip} can't be reached over SSH{}. If it is off, repeat the command when it runs. If it has no SSH, use \
+                "{ip} can't be reached over SSH{}. If it is off, try again once it is running. If it has no SSH, use \
                  `--here`, and run the command there too",
                 errors.in_brackets()
             ))),
             (Some(status), Marker::Found) => Ok(status),
             (Some(_), missing @ Marker::Missing { .. }) => Err(Fatal::Failed(format!(
-                "the login on {ip} ends without running a command{}{}: check ssh_user in env.cfg, and that user's login scripts",
+                "the login on {ip} ended without running the command{}{}: check ssh_user in env.cfg, and that \
+                 user's login scripts",
                 missing.in_brackets(),
                 errors.in_brackets()
             ))),

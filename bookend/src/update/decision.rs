@@ -4,10 +4,10 @@ use clap::Args;
 
 #[derive(Args, Clone, Copy, Default)]
 pub(crate) struct UpdateArgs {
-    /// Update without a backup, and so without a way back
+    /// Update without a backup, which means you can't roll back
     #[arg(long)]
     no_backup: bool,
-    /// Update to this version although it was rolled back
+    /// Update to this version even though it was rolled back
     #[arg(long)]
     update: bool,
 }

@@ -20,7 +20,7 @@ pub(crate) fn after_start(shop: &Shop, is_open: bool) {
         keep(&programs)
             .unwrap_or_else(|error| say(format_args!("Back up by hand before the next update, because {error}.")));
     } else if let Some(previous) = programs.previous() {
-        warn(format_args!("`bookend rollback` goes back to version {}.", previous.version()));
+        warn(format_args!("Run `bookend rollback` to go back to version {}.", previous.version()));
     }
 }
 

@@ -25,7 +25,7 @@ pub enum KeyError {
     #[error("{} can't be read: {}", .0.display(), .1)]
     Unreadable(PathBuf, std::io::Error),
     /// The file has something else.
-    #[error("{} is not a private key: name the file that `age-keygen` wrote, with a line AGE-SECRET-KEY-…", .0.display())]
+    #[error("{} is not a private key: choose the file made by `age-keygen`, which has an AGE-SECRET-KEY-… line", .0.display())]
     NotAKey(PathBuf),
 }
 

@@ -20,28 +20,28 @@ const MAX_RECORD_BYTES: u64 = 256 << 20;
 #[derive(Debug, thiserror::Error)]
 pub enum FileError {
     /// It is something else.
-    #[error("is no backup of a shop: name a file that `bookend backup` wrote")]
+    #[error("is not a Bookend backup. Choose a file made by `bookend backup`")]
     NotABackup,
     /// It is from `bookend catalog backup` or the like.
-    #[error("is the backup of one replica: `bookend catalog restore` takes it, or the same with `order` or `cart`")]
+    #[error("is a backup of a single replica: use `bookend catalog restore`, or its `order` or `cart` equivalent")]
     OfOneReplica,
     /// It is an increment, and the files before it are missing.
-    #[error("is only a part of the off-site copy: restore the shop with its recovery file")]
+    #[error("is only part of the off-site copy: restore the shop with its recovery file")]
     Increment,
     /// It has the name of a file in the bucket, but another content.
-    #[error("is not the file that its name says: it is from another shop, or was renamed")]
+    #[error("does not match its file name: it is from another shop, or was renamed")]
     Foreign,
     /// A later version wrote it.
     #[error("was written by a later version of Bookend (format {0}): update this program")]
     LaterFormat(u32),
     /// No private key was given.
-    #[error("is encrypted: name the file with its private key, as in `--identity key.txt`")]
+    #[error("is encrypted: give the private key file, as in `--identity key.txt`")]
     NeedsKey,
     /// No private key fits.
-    #[error("is encrypted for another key: use the private key that belongs to `backup_recipient` at that time")]
+    #[error("is encrypted with a different key: use the private key for the `backup_recipient` set at the time")]
     WrongKey,
     /// Its end is missing.
-    #[error("is cut off: copy or download it again, or use another backup")]
+    #[error("is truncated: copy or download it again, or use another backup")]
     CutOff,
     /// Its content was changed.
     #[error("is damaged ({0}): copy or download it again, or use another backup")]
@@ -129,7 +129,7 @@ impl<'a> BackupReader<'a> {
     fn follow(&mut self, part: Part, run: &Run) -> Result<(), FileError> {
         let head = self.journals.entry(part).or_default().entry(run.actor).or_insert_with(|| Head::genesis(run.actor));
         if run.after != *head || run.bodies.iter().fold(*head, |head, body| head.next(body)) != run.head {
-            return Err(FileError::Damaged("an entry of a journal does not match its hash"));
+            return Err(FileError::Damaged("a journal entry does not match its hash"));
         }
         *head = run.head;
         Ok(())
@@ -138,7 +138,7 @@ impl<'a> BackupReader<'a> {
     fn check_end(&mut self) -> Result<(), FileError> {
         // gzip compares its checksum only at its end.
         if !self.lines.fill_buf()?.is_empty() {
-            return Err(FileError::Damaged("something follows its last line"));
+            return Err(FileError::Damaged("there is extra data after its last line"));
         }
         let is_whole =
             |(part, heads): (&Part, &Heads)| self.journals.get(part).map_or(heads.is_empty(), |read| read == heads);
@@ -163,7 +163,7 @@ fn decrypt<'a>(input: Box<dyn BufRead + 'a>, keys: &PrivateKeys) -> Result<impl 
     age::Decryptor::new_buffered(input).and_then(|decryptor| decryptor.decrypt(keys)).map_err(|error| match error {
         DecryptError::NoMatchingKeys => FileError::WrongKey,
         DecryptError::Io(error) => error.into(),
-        _ => FileError::Damaged("the header of its encryption is wrong"),
+        _ => FileError::Damaged("its encryption header is invalid"),
     })
 }
 
