@@ -12,7 +12,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 use tier_clients::cache::CacheMode;
 
-/// The frontend of the bookshop: pages, and the classic JSON API.
+/// The bookshop's frontend: the web pages and the classic JSON API.
 #[derive(Parser)]
 #[command(name = "frontend", version)]
 struct Cli {
@@ -27,7 +27,7 @@ enum Command {
     /// Serves the shop until it is stopped (SIGTERM or Ctrl-C)
     ///
     /// Exits with status 2 if the operator has to change something first (env.cfg, a port in use, the data directory), and
-    /// prints what.
+    /// explains what to change.
     Serve(Serve),
 }
 
@@ -36,25 +36,25 @@ struct Serve {
     /// The name of this frontend in env.cfg: frontend, frontendB, …
     #[arg(long, default_value = "frontend")]
     name: String,
-    /// The mode of the cache: join, off or clear-on-buy. The last two are for measurements
+    /// The cache mode: join, off or clear-on-buy. The last two are for benchmarks
     #[arg(long, env = "FRONTEND_CACHE", default_value = "join", value_name = "MODE")]
     cache: CacheMode,
-    /// The currency sign after prices. The shop stores it; it can be changed until the first sale [default: the stored one, or €]
+    /// The currency symbol for prices. It is stored, and can be changed until the first sale [default: the stored one, or €]
     #[arg(long, env = "SHOP_CURRENCY", value_name = "SIGN", value_parser = domain::money::shop_currency)]
     currency: Option<String>,
     /// The shop's public address, such as `https://shop.example` [default: `url` in env.cfg]
     ///
-    /// Scheme, host and port alone. Links in feeds and QR codes begin with it, forms sent from its pages are accepted, and
-    /// with `https://` cookies are sent by encrypted connections only. See docs/proxy.md.
+    /// Give only the scheme, host and port. Links in feeds and QR codes use this address, and forms sent from it are accepted.
+    /// With `https://`, cookies are only sent over encrypted connections. See docs/proxy.md.
     #[arg(long, env = "SHOP_URL")]
     url: Option<ShopUrl>,
-    /// For containers: print the link for the first administrator, if the shop has none
+    /// For containers: print the link for creating the first administrator, if the shop has none
     #[arg(long)]
     print_link: bool,
-    /// For tests: the address of a program on this machine that plays Stripe. It never gets a live key
+    /// For tests: the address of a program on this machine that simulates Stripe. It is never sent a live key
     #[arg(long, env = "STRIPE_API_URL", value_name = "URL")]
     stripe_api_url: Option<String>,
-    /// For tests: the address of a program on this machine that plays the library catalogues
+    /// For tests: the address of a program on this machine that simulates the library catalogues
     #[arg(long, env = "LIBRARY_API_URL", value_name = "URL")]
     library_api_url: Option<isbn_lookup::SimulationUrl>,
 }

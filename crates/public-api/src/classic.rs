@@ -22,9 +22,9 @@ pub struct Item {
     pub topic: String,
     /// Price in the shop's currency, a JSON number: `10`, `12.5`.
     pub cost: Money,
-    /// Units in stock, as far as known; never negative.
+    /// The last known number of copies in stock; never negative.
     pub count: u64,
-    /// The tax class, such as `standard`. Missing if it is `books`.
+    /// The tax class, such as `standard`. Omitted if it is `books`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, nullable = false))]
     pub tax_class: Option<TaxClass>,
@@ -141,7 +141,7 @@ impl Bought {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Failure {
-    /// A sentence for people.
+    /// A human-readable message.
     #[cfg_attr(feature = "openapi", schema(min_length = 1))]
     pub message: String,
     /// `Failed`.

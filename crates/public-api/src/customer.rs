@@ -9,7 +9,7 @@ use domain::schema::personal_text;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
-/// A customer, with the delivery and the payment of an order.
+/// A customer, including the order's delivery and payment details.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
@@ -17,7 +17,7 @@ pub struct Customer {
     /// The full name.
     #[cfg_attr(feature = "openapi", schema(schema_with = personal_text::<200>))]
     pub name: PersonalText<200>,
-    /// The e-mail address. A purchase needs it. Only an order that staff took by phone may lack it.
+    /// The email address. Required for a purchase; it can only be absent from orders that staff took by phone.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub email: Option<Email>,
@@ -33,7 +33,7 @@ pub struct Customer {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<20>))]
     pub vat_number: Option<PersonalText<20>>,
-    /// The address for a delivery. Without it, the customer collects the books in the shop.
+    /// The delivery address. If it is omitted, the customer collects the books from the shop.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub address: Option<Address>,
@@ -45,11 +45,11 @@ pub struct Customer {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<200>))]
     pub billing_name: Option<PersonalText<200>>,
-    /// The address on the invoice, also for a collection. Without it, the invoice has the address of the delivery.
+    /// The billing address, which can also be given for a collection. Defaults to the delivery address.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub billing_address: Option<Address>,
-    /// How the customer pays. The default is the first way that `GET /api/v1/shop` lists. An order always names it.
+    /// The payment method. Defaults to the first one that `GET /api/v1/shop` lists, and is always present in an order.
     /// With `online`, send the customer to the order's `payment_url`.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
@@ -58,7 +58,7 @@ pub struct Customer {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<1000>))]
     pub note: Option<PersonalText<1000>>,
-    /// A message that comes with a gift.
+    /// A gift message.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<1000>))]
     pub gift_message: Option<PersonalText<1000>>,
@@ -76,7 +76,7 @@ impl Customer {
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct CartOrder {
-    /// The customer, with the delivery and the payment. An order without a customer is collected by its number.
+    /// The customer, including delivery and payment details. An order without a customer is collected by quoting its number.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub customer: Option<Customer>,
@@ -87,7 +87,7 @@ pub struct CartOrder {
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Address {
-    /// The street with the number of the house, and further lines if necessary.
+    /// The street and house number, with further lines if necessary.
     #[cfg_attr(feature = "openapi", schema(schema_with = personal_text::<200>))]
     pub street: PersonalText<200>,
     /// A flat, a company, or a "care of".

@@ -50,7 +50,7 @@ fn content(max_count: u64) -> Object {
 
 /// Schema of a signed context.
 pub(crate) fn context() -> Object {
-    text("The version that the client has read, unchanged from the last answer.").min_length(Some(1)).build()
+    text("The version that the client has read, exactly as given in the last response.").min_length(Some(1)).build()
 }
 
 /// Schema of the actor of a browser, which writes to its own copy.
@@ -62,7 +62,7 @@ pub(crate) fn browsers_actor() -> Object {
 pub(crate) fn version() -> Object {
     ObjectBuilder::new()
         .schema_type(Type::Object)
-        .description(Some("Of each actor, the number of its last edit that was seen."))
+        .description(Some("For each actor, the number of its last known edit."))
         .property_names(Some(text("An actor.").pattern(Some("^[0-9a-f]{32}$")).build()))
         .additional_properties(Some(whole(1, domain::range::MAX, "A number.")))
         .max_properties(Some(crdt::MAX_ACTORS))

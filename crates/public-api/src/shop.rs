@@ -13,7 +13,7 @@ pub struct ShopInfo {
     pub address: String,
     /// The opening hours; empty if unknown.
     pub hours: String,
-    /// The e-mail address; empty if unknown.
+    /// The email address; empty if unknown.
     pub email: String,
     /// The phone number; empty if unknown.
     pub phone: String,
@@ -21,15 +21,15 @@ pub struct ShopInfo {
     pub currency: String,
     /// Whether tax is added to the prices when an order is placed. Otherwise they include it.
     pub adds_tax: bool,
-    /// The time zone that decides the shop's days, such as `Europe/Berlin`.
+    /// The time zone used for the shop's dates, such as `Europe/Berlin`.
     pub time_zone: String,
-    /// What a delivery costs. The shop delivers to these countries only.
+    /// The delivery charges. The shop only delivers to these countries.
     pub delivery: Vec<DeliveryPrice>,
-    /// The ways to pay.
+    /// The payment methods.
     pub payments: PaymentMethods,
 }
 
-/// The ways to pay that the shop offers. The first of each list is the default, and `online` comes last.
+/// The payment methods that the shop offers. The first in each list is the default, and `online` comes last.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PaymentMethods {
@@ -37,15 +37,15 @@ pub struct PaymentMethods {
     pub collection: Vec<Payment>,
     /// For an order with an address.
     pub delivery: Vec<Payment>,
-    /// The whole days after an order in which a payment in advance has to arrive.
+    /// The number of full days after an order within which an advance payment must arrive.
     #[cfg_attr(feature = "openapi", schema(minimum = 1, maximum = 365))]
     pub advance_days: u16,
-    /// Present if `online` is in the provider's test mode: it takes only test cards, and no real money moves.
+    /// Present if `online` uses the provider's test mode, in which only test cards work and no real money is charged.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub test_mode: bool,
 }
 
-/// What a delivery to a country costs.
+/// The delivery charges for one country.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DeliveryPrice {
@@ -54,18 +54,18 @@ pub struct DeliveryPrice {
     /// The price, in cents of the shop's currency.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub price_cents: u32,
-    /// The prices of larger orders, by rising total.
+    /// The charges for larger orders, lowest threshold first.
     pub steps: Vec<DeliveryStep>,
 }
 
-/// The price of the delivery of a larger order.
+/// The delivery charge for a larger order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DeliveryStep {
-    /// The least total of the books, in cents.
+    /// The minimum total price of the books, in cents.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub from_cents: u32,
-    /// The price of the delivery from there on, in cents.
+    /// The delivery charge for orders that reach this total, in cents.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub price_cents: u32,
 }

@@ -3,13 +3,13 @@
 use domain::billing::{Amounts, RateAmounts};
 use serde::{Deserialize, Serialize};
 
-/// The part of an order's total that has one tax rate.
+/// The part of an order's total that is taxed at one rate.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct OrderTax {
     /// The rate in percent, such as `8.875`.
     pub percent: String,
-    /// The goods and their share of the delivery without tax, in cents.
+    /// The price of the goods plus their share of the delivery charge, excluding tax, in cents.
     pub net_cents: u64,
     /// The tax, in cents.
     pub tax_cents: u64,

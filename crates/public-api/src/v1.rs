@@ -30,13 +30,13 @@ pub struct Book {
     pub id: ItemId,
     /// Title.
     pub title: String,
-    /// `null` if it has none.
+    /// The subtitle; `null` if there is none.
     pub subtitle: Option<String>,
-    /// The name of its series; `null` if it is in none.
+    /// The name of the series; `null` if the book is not part of one.
     pub series: Option<String>,
     /// Its number in the series, such as `4` or `2.5`; `null` if it has none.
     pub volume: Option<String>,
-    /// Authors, in the order of the title page; empty if unknown.
+    /// Authors, in the order shown on the title page; empty if unknown.
     pub authors: Vec<String>,
     /// Year of first publication; negative for years BC.
     pub year: Option<i16>,
@@ -57,11 +57,11 @@ pub struct Book {
     /// Price of one unit, in cents of the shop's currency.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub price_cents: u32,
-    /// The class by which a sale is taxed: `books`, `standard`, or a name of the shop's own.
+    /// The tax class: `books`, `standard`, or a class that the shop has defined.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = String, required = true))]
     pub tax_class: TaxClass,
-    /// Units in stock in the whole shop, as far as known.
+    /// The last known number of copies in stock across the whole shop.
     pub available: u64,
     /// `new`, `like-new`, `very-good`, `good`, `acceptable`, `used` or `damaged`.
     #[serde(default)]
@@ -69,11 +69,11 @@ pub struct Book {
     pub condition: Condition,
     /// What customers should know about a used copy; `null` if there is nothing.
     pub condition_note: Option<String>,
-    /// Only for a single book: all books with its ISBN that have copies, the best condition first.
+    /// All books in stock with the same ISBN, best condition first. Only included when a single book is requested.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub offers: Option<Vec<Offer>>,
-    /// Whether the shop can order more copies. Omitted if it takes no such orders for this book.
+    /// Whether the shop can order more copies. Omitted if it does not accept such orders for this book.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub supply: Option<BookSupply>,
@@ -108,13 +108,13 @@ impl From<&ItemState> for Book {
     }
 }
 
-/// One of the books with an ISBN.
+/// One of the books that share an ISBN.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Offer {
     /// The book's id.
     pub id: ItemId,
-    /// A grade such as `new` or `very-good`, as in a book.
+    /// The book's condition, such as `new` or `very-good`.
     #[cfg_attr(feature = "openapi", schema(value_type = String))]
     pub condition: Condition,
     /// Price of one unit, in cents.
@@ -143,15 +143,15 @@ pub struct Books {
     /// The `cursor` of the next page; `null` on the last page.
     #[cfg_attr(feature = "openapi", schema(pattern = "^[0-9A-Za-z_-]{10,1024}$"))]
     pub next: Option<String>,
-    /// Only for a search: the number of books on all pages.
+    /// Searches only: the total number of books across all pages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub total: Option<u64>,
-    /// Only for a search: the number of matching books for each choice of a filter.
+    /// Searches only: the number of matching books for each filter option.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub facets: Option<Facets>,
-    /// Only for a search whose words occur in no book: the corrected words. The results are for these words.
+    /// The corrected query, if the original matched no books. The results are for the corrected query.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub did_you_mean: Option<String>,
@@ -174,7 +174,7 @@ pub struct NewOrder {
     /// The lines, each for a different book.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<crate::waiting::NewLine>, min_items = 1, max_items = 100))]
     pub lines: NewLines,
-    /// The customer, with the delivery and the payment. An order without a customer is collected by its number.
+    /// The customer, including delivery and payment details. An order without a customer is collected by quoting its number.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub customer: Option<Customer>,
@@ -187,9 +187,9 @@ pub struct NewOrder {
 pub struct Order {
     /// The order's short number.
     pub number: OrderNumber,
-    /// The number as pages, mails and invoices show it, such as `B17`.
+    /// The number as shown on pages, emails and invoices, such as `B17`.
     pub short_number: String,
-    /// The order's id. Every client that knows it can read the order.
+    /// The order's id. Anyone who knows it can read the order.
     pub uuid: OrderId,
     /// When the order was placed, in Unix milliseconds.
     #[cfg_attr(feature = "openapi", schema(maximum = 253_402_300_799_999_u64))]
@@ -201,28 +201,28 @@ pub struct Order {
     pub copies: usize,
     /// The fulfilment state: whether the order is packed, shipped or cancelled.
     pub fulfilment: Fulfilment,
-    /// The bought books, sorted by id.
+    /// The books ordered, sorted by id.
     #[cfg_attr(feature = "openapi", schema(min_items = 1, max_items = 100))]
     pub lines: Vec<OrderLine>,
-    /// The total price with the delivery and tax, in cents of the shop's currency.
+    /// The total including delivery and tax, in cents of the shop's currency.
     pub total_cents: u64,
-    /// What the customer has paid, in cents. Refunds are not taken off.
+    /// What the customer has paid, in cents. Refunds are not deducted.
     pub paid_cents: u64,
     /// What the customer still has to pay after cancellations, credited returns and payments, in cents.
     pub due_cents: u64,
-    /// When the time for a payment in advance or online ends, in Unix milliseconds. Missing with other ways to pay.
+    /// The deadline for an advance or online payment, in Unix milliseconds. Omitted for other payment methods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 253_402_300_799_999_u64))]
     pub pay_by_ms: Option<u64>,
-    /// The provider's page on which the customer pays online. Present only while the order can be paid there. If the provider
-    /// could not open the page yet, read the order again.
+    /// The payment provider's page where the customer pays. Present only while the order can be paid there. If the provider
+    /// has not been able to create the page yet, fetch the order again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub payment_url: Option<String>,
-    /// Present if the online payment is one of the provider's test mode: no real money moves.
+    /// Present if the online payment uses the provider's test mode, in which no real money is charged.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub test_payment: bool,
-    /// The price of the delivery, in cents. Missing if the customer collects the books.
+    /// The delivery charge, in cents. Omitted if the customer collects the books.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 1_000_000_000))]
     pub delivery_cents: Option<u32>,
@@ -236,24 +236,24 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub vat_percent: Option<String>,
-    /// The customer. Missing in lists, in orders without a customer, and after the shop has erased the data.
+    /// The customer. Omitted in lists, in orders without a customer, and after the shop has erased the data.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub customer: Option<Customer>,
-    /// How the parcel can be followed. Missing until it has left, and if staff have recorded nothing.
+    /// The parcel's tracking details. Omitted until it has been sent, or if staff have not recorded any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub tracking: Option<OrderTracking>,
-    /// The books for which the order waits. Omitted once it can be paid and packed.
+    /// The books that the order is waiting for. Omitted once it can be paid and packed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub awaited: Vec<AwaitedBook>,
 }
 
-/// The tracking of a parcel. It has a number or a link.
+/// A parcel's tracking details, with at least a number or a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct OrderTracking {
-    /// The carrier, such as `DHL`; `null` if staff have named none.
+    /// The carrier, such as `DHL`; `null` if staff have not entered one.
     pub carrier: Option<String>,
     /// The tracking number; `null` if there is only a link.
     pub number: Option<String>,
@@ -289,17 +289,17 @@ pub struct Orders {
 pub struct OrderLine {
     /// The book.
     pub item: ItemId,
-    /// The book's current title; `null` if no catalog answers.
+    /// The book's current title; `null` if no catalog is responding.
     pub title: Option<String>,
-    /// The number of units, without `cancelled_quantity`.
+    /// The number of units, excluding `cancelled_quantity`.
     pub quantity: Quantity,
     /// Price of one unit at the time of the sale, in cents of the shop's currency.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub price_cents: u32,
-    /// Present if the customer has cancelled this line. The total is without it.
+    /// Present if the customer has cancelled this line, which is then excluded from the total.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub cancelled: bool,
-    /// Present if the customer has cancelled some units of this line, but not all: their number.
+    /// The number of cancelled units. Present only if the customer has cancelled part of this line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub cancelled_quantity: Option<Quantity>,
@@ -386,7 +386,7 @@ pub struct ListSync {
     /// The id under which the browser writes: 128 random bits, the first of which is set.
     #[cfg_attr(feature = "openapi", schema(schema_with = crate::schema::browsers_actor))]
     pub actor: Actor,
-    /// The version of the browser's copy, its own edits included: for each actor, the number of its last known edit.
+    /// The version of the browser's copy, including its own edits: for each actor, the number of its last known edit.
     #[cfg_attr(feature = "openapi", schema(schema_with = crate::schema::version))]
     #[serde(deserialize_with = "crate::whole::version")]
     pub since: VersionVector,
@@ -400,8 +400,8 @@ pub struct ListSync {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ListSynced {
-    /// Whether the browser's edits were accepted. If not, the shop lacks earlier edits of this browser: send a new `delta` with
-    /// everything that `object` lacks.
+    /// Whether the browser's edits were accepted. If not, the shop is missing earlier edits from this browser. Send a new `delta`
+    /// with everything that is missing from `object`.
     pub taken: bool,
     /// The changes that are new to the browser; `null` if there are none, or if `object` has the complete list.
     #[cfg_attr(feature = "openapi", schema(schema_with = crate::schema::delta_or_null))]
@@ -423,16 +423,16 @@ pub struct ListSynced {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ListWritten {
-    /// The list's id. Every client that knows it can read and write the list.
+    /// The list's id. Anyone who knows it can read and change the list.
     #[cfg_attr(feature = "openapi", schema(value_type = String, format = "uuid"))]
     pub id: Uuid,
-    /// The current contents, concurrent changes of other clients included. A write with `context` replaces all of it.
+    /// The current contents, including concurrent changes by other clients. A write with `context` replaces all of it.
     #[cfg_attr(feature = "openapi", schema(schema_with = crate::schema::list_shown))]
     pub object: Content,
     /// The signed version of the list in this response. Send it with the next write.
     #[cfg_attr(feature = "openapi", schema(schema_with = crate::schema::context))]
     pub context: String,
-    /// Number of replicas that have stored the list so far, at least 1. The others follow.
+    /// Number of replicas that have stored the list so far, at least 1. The others receive it later.
     pub acks: usize,
 }
 
@@ -469,7 +469,7 @@ pub struct CartLine {
     /// Price of one unit when the book was last added to the cart, in cents of the shop's currency; `null` if unknown.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub put_in_at_cents: Option<u32>,
-    /// The current data of the book; `null` if no catalog answers or the shop no longer has the book.
+    /// The book's current details; `null` if no catalog is responding or the shop no longer has the book.
     pub book: Option<Book>,
     /// Whether the shop no longer sells the book. Such a line counts in no total.
     #[serde(skip)]

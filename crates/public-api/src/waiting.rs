@@ -13,14 +13,14 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct BookSupply {
-    /// Only `orderable` and `preorder` allow a line to wait.
+    /// An order line can only wait for stock if this is `orderable` or `preorder`.
     pub state: SupplyState,
-    /// The day by which it should be in the shop; for a preorder, its first day of sale. `null` if there is no date.
+    /// The date by which the book is expected in the shop or, for a preorder, its release date. `null` if there is no date.
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, format = Date, required = true))]
     pub expected: Option<Date>,
 }
 
-/// A book can be ordered, can be ordered before its first day of sale, or is no longer available.
+/// Whether a book is available to order, available to preorder, or no longer available.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
@@ -42,15 +42,15 @@ impl BookSupply {
     }
 }
 
-/// A book for which an order waits.
+/// A book that an order is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AwaitedBook {
     /// The book.
     pub item: ItemId,
-    /// The copies that have not come yet.
+    /// The number of copies that have not arrived yet.
     pub missing: u32,
-    /// The day by which it should be in the shop and on sale; `null` if there is no date.
+    /// The date by which the book is expected to be in the shop and on sale; `null` if there is no date.
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, format = Date, required = true))]
     pub expected: Option<Date>,
 }
@@ -76,7 +76,7 @@ pub struct NewLine {
     /// The number of units.
     #[serde(deserialize_with = "whole::quantity")]
     pub quantity: Quantity,
-    /// Whether the line may wait if the shop has too few copies. That needs a `customer`, and a book whose `supply` allows it.
+    /// Whether the line may wait for stock if there are too few copies. Requires a `customer`, and a book whose `supply` allows it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub wait: bool,
 }

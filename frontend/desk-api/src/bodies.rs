@@ -20,12 +20,12 @@ use shop::orders::listing::{HandoverFilter, ListedOrder, PaymentFilter, Tab};
 use shop::orders::packing::copies_to_pack;
 use utoipa::ToSchema;
 
-/// An order as staff see it. It lacks the secret `uuid`, which is the customer's link.
+/// An order as staff see it. It does not include the secret `uuid` used in the customer's link.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct DeskOrder {
     /// The order's number.
     pub(crate) number: OrderNumber,
-    /// The number as pages, mails and invoices show it, such as `B17`. Paths take both.
+    /// The number as shown on pages, emails and invoices, such as `B17`. Either number can be used in a path.
     pub(crate) short_number: String,
     /// When the order was placed, in Unix milliseconds.
     pub(crate) created_ms: u64,
@@ -39,24 +39,24 @@ pub(crate) struct DeskOrder {
     /// `due`, `paid`, `refund-due` or `refunded`; `null` if it was cancelled before any payment.
     #[schema(value_type = Option<String>)]
     pub(crate) payment: Option<PaymentFilter>,
-    /// The customer; `null` if the order has none, or `customer_missing` says why.
+    /// The customer; `null` if the order has none, or for the reason given in `customer_missing`.
     pub(crate) customer: Option<Customer>,
-    /// `erased`, or `unavailable` if the customer can't be read now: ask for the order again later. Otherwise `null`.
+    /// `erased`, or `unavailable` if the customer's details can't be loaded now (fetch the order again later). Otherwise `null`.
     #[schema(value_type = Option<String>)]
     pub(crate) customer_missing: Option<&'static str>,
     /// The books, sorted by id.
     pub(crate) lines: Vec<DeskLine>,
-    /// The copies that belong into the parcel: the sum of `to_pack`.
+    /// The number of copies to put in the parcel: the sum of `to_pack`.
     pub(crate) copies: u32,
-    /// The total with delivery and tax, in cents, without copies that the customer has cancelled.
+    /// The total including delivery and tax, in cents. Copies that the customer has cancelled are excluded.
     pub(crate) total_cents: u64,
-    /// The price of the delivery, in cents; 0 without one.
+    /// The delivery charge, in cents; 0 if there is no delivery.
     pub(crate) delivery_cents: u32,
     /// The total by tax rate. Empty if the shop has set no rate.
     pub(crate) taxes: Vec<OrderTax>,
     /// Whether tax was added to the prices of the lines and the delivery. Otherwise they include it.
     pub(crate) tax_added: bool,
-    /// The sum of the recorded payments, in cents. That of a sale at the counter is in the till, not here.
+    /// The sum of the recorded payments, in cents. Payments for counter sales are recorded by the till, not here.
     pub(crate) paid_cents: u64,
     /// The sum of the recorded refunds, in cents.
     pub(crate) refunded_cents: u64,
@@ -64,19 +64,19 @@ pub(crate) struct DeskOrder {
     pub(crate) due_cents: u64,
     /// What the shop has to pay back, in cents.
     pub(crate) refund_due_cents: u64,
-    /// Payments and refunds by time, also those that were taken back.
+    /// Payments and refunds in chronological order, including any that were reversed.
     pub(crate) payments: Vec<DeskPayment>,
     /// The state of its online payment; `null` unless the customer chose to pay online.
     pub(crate) online_payment: Option<DeskOnlinePayment>,
-    /// The invoice and the credit notes by time.
+    /// The invoice and credit notes, in chronological order.
     pub(crate) documents: Vec<DeskDocument>,
-    /// Credited amounts by time, also those that were taken back.
+    /// Credited amounts in chronological order, including any that were undone.
     pub(crate) credits: Vec<DeskCredit>,
-    /// How the parcel can be followed; `null` if that is not recorded.
+    /// The parcel's tracking details; `null` if none were recorded.
     pub(crate) tracking: Option<OrderTracking>,
-    /// Whether it waits for books, or for their first day of sale. Don't pack it yet.
+    /// Whether the order is waiting for books to arrive or be released. If so, don't pack it yet.
     pub(crate) is_waiting: bool,
-    /// The books that it waits for. One that has come stays here, with `missing` at 0, until all have come.
+    /// The books that the order is waiting for. A book that has arrived stays listed, with `missing` at 0, until all have arrived.
     pub(crate) awaited: Vec<AwaitedBook>,
     /// The order from which this one was split off; `null` if there is none.
     pub(crate) split_from: Option<OrderNumber>,
@@ -91,19 +91,19 @@ pub(crate) struct DeskLine {
     pub(crate) item: ItemId,
     /// Its ISBN; `null` if it has none or it is unknown.
     pub(crate) isbn: Option<Isbn>,
-    /// The shop's own item number; `null` if it has none or no catalog answers.
+    /// The shop's own item number; `null` if it has none or no catalog is responding.
     pub(crate) sku: Option<String>,
-    /// Its title; `null` if no catalog answers.
+    /// Its title; `null` if no catalog is responding.
     pub(crate) title: Option<String>,
-    /// Its shelf; `null` if it has none or no catalog answers.
+    /// Its shelf; `null` if it has none or no catalog is responding.
     pub(crate) shelf: Option<String>,
     /// Its condition as sold, such as `new` or `very-good`.
     pub(crate) condition: &'static str,
-    /// The copies that were ordered at first.
+    /// The number of copies originally ordered.
     pub(crate) quantity: u32,
     /// The copies that the customer still wants, after cancellations and withdrawals.
     pub(crate) to_pack: u32,
-    /// The copies that have come back.
+    /// The number of copies returned.
     pub(crate) returned: u32,
     /// The price of one copy at the time of the sale, in cents.
     pub(crate) price_cents: u32,
@@ -120,30 +120,30 @@ pub(crate) struct DeskPayment {
     /// `cash`, `card`, `transfer` or `online`; `null` if that was not recorded.
     #[schema(value_type = Option<String>)]
     pub(crate) method: Option<Method>,
-    /// Stripe's id of an online payment or refund; otherwise `null`.
+    /// The Stripe id of an online payment or refund; otherwise `null`.
     pub(crate) reference: Option<String>,
     /// When it was recorded, in Unix milliseconds.
     pub(crate) recorded_ms: u64,
-    /// When staff took it back as a slip, or an online refund failed, in Unix milliseconds; `null` if it counts.
+    /// When staff reversed it as a mistake, or an online refund failed, in Unix milliseconds; `null` if it still stands.
     pub(crate) reversed_ms: Option<u64>,
 }
 
-/// The online payment of an order. Its money is in `payments`.
+/// An order's online payment. The amounts are listed in `payments`.
 #[derive(Serialize, ToSchema)]
 #[expect(clippy::struct_excessive_bools, reason = "independent fields of a response")]
 pub(crate) struct DeskOnlinePayment {
-    /// Whether the order waits for it, and can't be packed.
+    /// Whether the order is still awaiting this payment, and so can't be packed.
     pub(crate) is_awaited: bool,
-    /// Whether it is one of Stripe's test mode. No real money has moved then: send no books.
+    /// Whether the payment uses Stripe's test mode. If so, no real money was paid, so don't send the books.
     pub(crate) is_test: bool,
-    /// What the shop is paying back to the card by itself, in cents.
+    /// The amount being refunded to the card automatically, in cents.
     pub(crate) refunding_cents: u64,
-    /// Why refunds have stopped. They go on when staff press "Try again" at the desk.
+    /// Why refunds have stopped. They resume when staff press "Try again" at the desk.
     pub(crate) obstacles: Vec<DeskObstacle>,
     /// Whether the customer's bank has yet to decide a dispute. Omitted if not.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_disputed: bool,
-    /// Whether the order was packed or shipped although Stripe could not be asked for refunds and disputes. Omitted if not.
+    /// Whether the order was packed or shipped while Stripe could not be checked for refunds and disputes. Omitted if not.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_unchecked: bool,
 }
@@ -151,12 +151,12 @@ pub(crate) struct DeskOnlinePayment {
 /// A reason why refunds to the card have stopped.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct DeskObstacle {
-    /// `failed`: the money came back. `refused`: Stripe made no refund. `in-doubt`: Stripe may still make it.
+    /// `failed`: the money came back to the shop. `refused`: Stripe rejected the refund. `in-doubt`: Stripe may still make it.
     #[schema(value_type = String)]
     pub(crate) kind: &'static str,
-    /// Stripe's id of the refund that failed; otherwise `null`.
+    /// The Stripe id of the refund that failed; otherwise `null`.
     pub(crate) reference: Option<String>,
-    /// Stripe's error code of a refusal, or `unknown_payment` if the shop's key belongs to another account; otherwise `null`.
+    /// Stripe's error code for a refusal, or `unknown_payment` if the shop's key belongs to another account; otherwise `null`.
     pub(crate) code: Option<String>,
 }
 
@@ -165,20 +165,20 @@ pub(crate) struct DeskObstacle {
 pub(crate) struct DeskDocument {
     /// Its number.
     pub(crate) number: String,
-    /// `invoice`, `credit-note`, or `reversal`, which takes back all earlier documents before a new invoice.
+    /// `invoice`, `credit-note`, or `reversal`, which cancels all earlier documents before a new invoice is issued.
     #[schema(value_type = String)]
     pub(crate) kind: DocumentKind,
     /// The number of the invoice that it corrects or replaces; `null` for the first one.
     pub(crate) corrects: Option<String>,
     /// Whether it is an invoice. Otherwise it corrects one.
     pub(crate) is_invoice: bool,
-    /// The day of its issue, such as `2027-01-04`.
+    /// The date of issue, such as `2027-01-04`.
     pub(crate) day: String,
-    /// Its amount without tax, in cents. What it credits is negative.
+    /// The amount excluding tax, in cents. Credits are negative.
     pub(crate) net_cents: i64,
     /// Its tax, in cents.
     pub(crate) tax_cents: i64,
-    /// Its amount with tax, in cents.
+    /// The amount including tax, in cents.
     pub(crate) gross_cents: i64,
     /// The number of the document that makes this one void; `null` if it is valid.
     pub(crate) replaced_by: Option<String>,
@@ -191,7 +191,7 @@ pub(crate) struct DeskDocument {
 pub(crate) struct DeskOrders {
     /// The orders.
     pub(crate) orders: Vec<DeskOrder>,
-    /// The number of orders on all pages. A search may stop counting, and count on with later pages.
+    /// The total number of orders across all pages. A search may stop counting early, so the total can grow on later pages.
     pub(crate) total: u64,
     /// The `cursor` of the next page; `null` on the last page.
     pub(crate) next: Option<String>,
@@ -212,7 +212,7 @@ pub(crate) struct OrderChanges {
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Packing {
-    /// `copies` of the order as it was read. If the customer has cancelled some since, nothing is changed.
+    /// The order's `copies` when you fetched it. If the customer has cancelled any since then, nothing is changed.
     #[serde(default, deserialize_with = "whole_or_null")]
     #[schema(maximum = 4_294_967_295_u32)]
     pub(crate) copies: Option<u32>,
@@ -222,7 +222,7 @@ pub(crate) struct Packing {
 #[derive(Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Shipment {
-    /// The carrier, such as `DHL`. It needs `number` or `link`.
+    /// The carrier, such as `DHL`. Requires `number` or `link`.
     #[schema(max_length = 40)]
     pub(crate) carrier: Option<String>,
     /// The tracking number.
@@ -231,7 +231,7 @@ pub(crate) struct Shipment {
     /// The page that shows where the parcel is, for a carrier that the shop does not know.
     #[schema(max_length = 500)]
     pub(crate) link: Option<String>,
-    /// `copies` of the order as it was read. If the customer has withdrawn from some since, nothing is changed.
+    /// The order's `copies` when you fetched it. If the customer has withdrawn from any since then, nothing is changed.
     #[serde(default, deserialize_with = "whole_or_null")]
     #[schema(maximum = 4_294_967_295_u32)]
     pub(crate) copies: Option<u32>,
@@ -241,8 +241,8 @@ pub(crate) struct Shipment {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewPayment {
-    /// The length of `payments` in the order as it was read. Because of it, a repetition counts once. An `Idempotency-Key`
-    /// also tells two equal payments apart while a part of the shop is down.
+    /// The length of the order's `payments` when you fetched it. This stops a retry from being recorded twice. An
+    /// `Idempotency-Key` also distinguishes two identical payments while part of the shop is down.
     #[serde(deserialize_with = "whole")]
     #[schema(maximum = 4_294_967_295_u32)]
     pub(crate) before: u32,
@@ -258,7 +258,7 @@ pub(crate) struct NewPayment {
     pub(crate) allow_excess: bool,
 }
 
-/// Books that are sold at the counter, or were delivered.
+/// Books sold at the counter or received in a delivery.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct BookLines {
@@ -267,7 +267,7 @@ pub(crate) struct BookLines {
     pub(crate) lines: Vec<BookLine>,
 }
 
-/// Copies of a book, which is named by exactly one of `isbn`, `sku` and `item`.
+/// Copies of a book, identified by exactly one of `isbn`, `sku` or `item`.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct BookLine {
@@ -285,23 +285,23 @@ pub(crate) struct BookLine {
     pub(crate) quantity: Option<u32>,
 }
 
-/// A delivery that is in stock.
+/// A delivery that has been added to the stock.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ReceivedBooks {
     /// The books, sorted by id.
     pub(crate) books: Vec<ReceivedBook>,
 }
 
-/// A book of a delivery.
+/// A book in a delivery.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ReceivedBook {
     /// The book.
     pub(crate) item: ItemId,
     /// Its title.
     pub(crate) title: String,
-    /// The delivered copies.
+    /// The number of copies delivered.
     pub(crate) quantity: u32,
-    /// The copies for sale now, as far as known.
+    /// The last known number of copies for sale.
     pub(crate) available: u64,
 }
 

@@ -22,7 +22,7 @@ pub(super) const REISSUE: &str = r#"{"replaces":"A3F9C1-2027-000123","vat_number
 pub(super) const CREDIT: &str = r#"{"before":0,"item":44,"amount_cents":200,"reason":"damage"}"#;
 pub(super) const CANCEL_LINE: &str = r#"{"item":44,"remaining":1,"reason":"not-found"}"#;
 
-/// A request to replace an invoice. What is omitted stays as it is.
+/// A request to replace an invoice. Omitted fields stay unchanged.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewInvoice {
@@ -32,7 +32,7 @@ pub(crate) struct NewInvoice {
     recipient: Option<String>,
     /// The customer's VAT number; empty to remove it.
     vat_number: Option<String>,
-    /// The lines that get another rate.
+    /// The lines whose tax rate should change.
     #[serde(default)]
     rates: Vec<NewRate>,
     /// `none`, or why the whole order is tax-free.
@@ -60,7 +60,7 @@ pub(crate) struct NewRate {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewCredit {
-    /// The length of `credits` in the order as it was read. Because of it, a repetition counts once.
+    /// The length of the order's `credits` when you fetched it. This stops a retry from being recorded twice.
     #[serde(deserialize_with = "whole")]
     #[schema(maximum = 4_294_967_295_u32)]
     before: u32,
@@ -68,11 +68,11 @@ pub(crate) struct NewCredit {
     #[serde(default, deserialize_with = "whole_or_null")]
     #[schema(value_type = Option<ItemId>)]
     item: Option<u32>,
-    /// The amount in cents, with or without tax like the prices of the order.
+    /// The amount, in cents. It includes tax if the order's prices do.
     #[serde(deserialize_with = "whole")]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     amount_cents: u32,
-    /// The reason, which the credit note names.
+    /// The reason, which is shown on the credit note.
     #[schema(value_type = String, pattern = "^(damage|delay|wrong-price|goodwill)$")]
     reason: CreditReason,
 }
@@ -104,7 +104,7 @@ pub(crate) struct DeskCredit {
     /// `damage`, `delay`, `wrong-price` or `goodwill`.
     #[schema(value_type = String)]
     reason: CreditReason,
-    /// Whether staff took it back as a slip.
+    /// Whether staff undid it because it was a mistake.
     is_undone: bool,
 }
 
@@ -161,7 +161,7 @@ pub(super) async fn credit(
     Json(body): Json<NewCredit>,
 ) -> Result<HttpResponse, Refusal> {
     let amount = Money::from_cents(body.amount_cents.into())
-        .map_err(|_| Problem::invalid("amount_cents", "amount_cents is from 1 to 1000000000."))?;
+        .map_err(|_| Problem::invalid("amount_cents", "amount_cents must be from 1 to 1000000000."))?;
     let credit =
         Correction::Credit { before: body.before as usize, item: body.item.map(ItemId), amount, reason: body.reason };
     correct(&shop, &number, credit, &by).await
@@ -179,10 +179,10 @@ pub(super) async fn cancel_line(
 
 fn describe<T: ToSchema>(id: &str, summary: &str, description: &str, example: &str) -> Described {
     let example: serde_json::Value = example.parse().expect("the examples are JSON");
-    changing(id, summary, &format!("{description} Money that was paid online goes back by itself."))
+    changing(id, summary, &format!("{description} If the order was paid online, any refund is made automatically."))
         .takes_body(json_body_of::<T>(&example, "The correction."))
         .refuses(&[
-            (409, ProblemKind::OrderChanged, "The order has changed since it was read: read it again."),
+            (409, ProblemKind::OrderChanged, "The order has changed since you fetched it. Fetch it again."),
             WRONG_MEDIA_TYPE,
             (422, ProblemKind::Invalid, "This order has no such line."),
         ])
@@ -192,7 +192,8 @@ pub(super) fn describe_reissue() -> Described {
     describe::<NewInvoice>(
         "deskReissue",
         "Correct the invoice",
-        "One document reverses all earlier ones, and a new invoice follows. It needs a token that corrects invoices.",
+        "Issues a document that reverses all earlier ones, followed by a new invoice. Requires a token that is \
+         allowed to correct invoices.",
         REISSUE,
     )
 }
@@ -201,7 +202,8 @@ pub(super) fn describe_credit() -> Described {
     describe::<NewCredit>(
         "deskCredit",
         "Credit an amount",
-        "A credit note takes it off a line or the delivery. It needs an invoice, and a token that corrects invoices.",
+        "Issues a credit note against a line or the delivery charge. Requires an invoiced order, and a token that is \
+         allowed to correct invoices.",
         CREDIT,
     )
 }
@@ -210,7 +212,8 @@ pub(super) fn describe_cancel_line() -> Described {
     describe::<LineCancellation>(
         "deskCancelLine",
         "Cancel copies of one line",
-        "Only before packing. The delivery keeps its price. The last copy cancels the order.",
+        "Only possible before packing. The delivery charge stays the same. Cancelling the order's last copy cancels \
+         the order.",
         CANCEL_LINE,
     )
 }

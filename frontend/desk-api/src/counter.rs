@@ -24,7 +24,7 @@ const CONCURRENT_BOOKS: usize = 16;
 /// Maximum characters of an item number that is looked up.
 const MAX_SKU_LENGTH: usize = 200;
 const OTHER_LAYOUT: &str =
-    "The scanner has another keyboard layout than its computer. Give both the same, and scan again.";
+    "The scanner and its computer use different keyboard layouts. Set both to the same layout, then scan again.";
 
 /// Returns the key of a request. It belongs to the token's name: two tills may print the same receipt number, and a new token
 /// with the old name repeats the old requests.
@@ -76,7 +76,7 @@ fn several_offers<'a>(field: &str, candidates: impl Iterator<Item = &'a ItemStat
         format!("{} (item {}, {}, {})", book.sku.value, book.id, book.condition.value, book.cost.value)
     };
     let candidates = candidates.map(describe).collect::<Vec<_>>().join(", ");
-    let detail = format!("{field}: several books have this ISBN. Name one by its sku: {candidates}.");
+    let detail = format!("{field}: several books have this ISBN. Choose one by its sku: {candidates}.");
     Problem::definite(409, ProblemKind::SeveralOffers, detail).at(field)
 }
 
@@ -110,10 +110,15 @@ pub(super) async fn find_book(
             Err(problem) if problem.status == 404 => ("item", None),
             Err(problem) => return Err(problem),
         },
-        _ => return Err(Problem::invalid(&format!("{path}isbn"), "Name a book by exactly one of isbn, sku and item.")),
+        _ => {
+            return Err(Problem::invalid(
+                &format!("{path}isbn"),
+                "Identify the book by exactly one of isbn, sku or item.",
+            ));
+        }
     };
     found.ok_or_else(|| {
-        let detail = format!("{path}{field}: the shop has no such book. Enter it at the desk first.");
+        let detail = format!("{path}{field}: the shop has no such book. Add it at the desk first.");
         Problem::definite(404, ProblemKind::NoSuchItem, detail).at(&format!("{path}{field}"))
     })
 }
@@ -135,7 +140,7 @@ async fn copies_by_book(
     purpose: Purpose<'_>,
 ) -> Result<BTreeMap<ItemId, u32>, Problem> {
     if !(1..=MAX_RECEIVED_TITLES).contains(&lines.len()) {
-        return Err(Problem::invalid("lines", format!("lines has 1 to {MAX_RECEIVED_TITLES} entries.")));
+        return Err(Problem::invalid("lines", format!("lines must have 1 to {MAX_RECEIVED_TITLES} entries.")));
     }
     let find = |(index, line): (usize, BookLine)| async move {
         let item = find_book(
@@ -155,7 +160,7 @@ async fn copies_by_book(
         let copies = books.entry(item).or_default();
         *copies = copies.saturating_add(quantity);
         if quantity == 0 || *copies > MAX_COPIES {
-            let detail = format!("A book has 1 to {MAX_COPIES} copies.");
+            let detail = format!("The total quantity of each book must be from 1 to {MAX_COPIES}.");
             return Err(Problem::invalid(&format!("lines[{index}].quantity"), detail));
         }
     }
@@ -214,8 +219,11 @@ pub(super) async fn receive(
 fn incomplete(failures: &[(ItemId, Problem)], titles: usize) -> Option<Problem> {
     let (item, problem) = failures.iter().find(|(_, problem)| problem.status >= 500).or(failures.first())?;
     let advice = if problem.status >= 500 { " Repeat the request with the same key." } else { "" };
-    let detail =
-        format!("{} of {titles} titles are booked. Item {item}: {}{advice}", titles - failures.len(), problem.detail);
+    let detail = format!(
+        "{} of {titles} titles were added to the stock. Item {item}: {}{advice}",
+        titles - failures.len(),
+        problem.detail
+    );
     let definite = failures.len() == titles && failures.iter().all(|(_, problem)| problem.definite);
     Some(Problem { detail, definite, ..problem.clone() })
 }
@@ -227,7 +235,8 @@ mod tests {
     #[test]
     fn a_delivery_that_is_booked_in_part_says_so() {
         let down = (ItemId(7), Problem::definite(503, ProblemKind::HomeUnavailable, "Its catalog is down."));
-        let detail = "2 of 3 titles are booked. Item 7: Its catalog is down. Repeat the request with the same key.";
+        let detail = "2 of 3 titles were added to the stock. Item 7: Its catalog is down. Repeat the request with the \
+            same key.";
         let failures = [down];
         assert_eq!(incomplete(&failures, 3), Some(Problem::uncertain(503, ProblemKind::HomeUnavailable, detail)));
         assert!(incomplete(&failures, 1).is_some_and(|problem| problem.definite));

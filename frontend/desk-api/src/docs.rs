@@ -30,10 +30,10 @@ const CREATED_MS: u64 = 1_799_053_200_000;
 
 const NO_ORDER: ErrorRow = (404, ProblemKind::NoSuchOrder, "There is no order with this number.");
 const NO_BOOK: ErrorRow =
-    (404, ProblemKind::NoSuchItem, "lines[0].isbn: the shop has no such book. Enter it at the desk first.");
+    (404, ProblemKind::NoSuchItem, "lines[0].isbn: the shop has no such book. Add it at the desk first.");
 pub(super) const WRONG_MEDIA_TYPE: ErrorRow =
     (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
-const WRONG_LIMIT: ErrorRow = (422, ProblemKind::Invalid, "limit is a whole number from 1 to 200.");
+const WRONG_LIMIT: ErrorRow = (422, ProblemKind::Invalid, "limit must be a whole number from 1 to 200.");
 
 fn example_order() -> DeskOrder {
     let number = OrderNumber(196);
@@ -110,12 +110,12 @@ fn choice(values: &[&str]) -> ObjectBuilder {
 }
 
 fn number() -> Parameter {
-    part("number", text(), "`number` or `short_number` of the order.", "B17")
+    part("number", text(), "The order's `number` or `short_number`.", "B17")
 }
 
 fn limit() -> Parameter {
     let schema = whole(1, MAX_LIMIT.into()).default(Some(json!(DEFAULT_LIMIT)));
-    query("limit", false, schema, "Maximum orders of the answer.", 10)
+    query("limit", false, schema, "Maximum orders per response.", 10)
 }
 
 fn optional(mut body: RequestBody) -> RequestBody {
@@ -140,7 +140,7 @@ fn writing(id: &str, summary: &str, description: &str) -> Described {
             (403, ProblemKind::WrongRole, ONLY_READS),
             (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         ])
-        .refuses_as(Problem::uncertain(503, ProblemKind::NoAnswer, "No answer came in time. Repeat the request."))
+        .refuses_as(Problem::uncertain(503, ProblemKind::NoAnswer, "The request timed out. Send it again."))
 }
 
 /// Starts the description of a change of one order.
@@ -157,27 +157,33 @@ pub(super) fn orders() -> Described {
     reading(
         "deskOrders",
         "List or search the shop's orders",
-        "Lists of open work begin with the oldest order, all others with the latest. Filters can be combined; `q` stands \
-         alone. `X-Stale: 1` means that the latest orders may be missing.",
+        "Lists of outstanding work start with the oldest order, and all other lists with the newest. Filters can be \
+         combined with each other, but not with `q`. `X-Stale: 1` means that the latest orders may be missing.",
     )
     .takes([
-        query("list", false, choice(&list_names()), "A list of the desk, or a state of fulfilment.", "to-pack"),
-        query("from", false, day(), "The first day on which the orders were placed, in the shop's time zone.", "2027-01-01"),
-        query("to", false, day(), "The last such day.", "2027-01-31"),
-        query("handover", false, choice(&["collection", "delivery", "counter"]), "How they reach the customer.", "delivery"),
-        query("payment", false, choice(&payments), "Where their money is.", "due"),
-        query("isbn", false, text(), "Only orders with this book.", ISBN),
-        query("sku", false, text(), "The same, by the shop's own item number.", "K-1042"),
-        query("item", false, reference::<ItemId>(), "The same, by the book's id.", 44),
+        query("list", false, choice(&list_names()), "One of the desk's lists, or a fulfilment status.", "to-pack"),
+        query("from", false, day(), "Only orders placed on or after this date, in the shop's time zone.", "2027-01-01"),
+        query("to", false, day(), "Only orders placed on or before this date.", "2027-01-31"),
+        query(
+            "handover",
+            false,
+            choice(&["collection", "delivery", "counter"]),
+            "How the books reach the customer.",
+            "delivery",
+        ),
+        query("payment", false, choice(&payments), "The payment status.", "due"),
+        query("isbn", false, text(), "Only orders containing this ISBN.", ISBN),
+        query("sku", false, text(), "Only orders containing this SKU.", "K-1042"),
+        query("item", false, reference::<ItemId>(), "Only orders containing this book id.", 44),
         query(
             "q",
             false,
             text().min_length(Some(1)).max_length(Some(200)),
-            "A name, company, e-mail address, phone number, title, or the number of an order or an invoice.",
+            "A name, company, email address, phone number, title, order number or invoice number.",
             "lovelace",
         ),
         limit(),
-        query("cursor", false, text(), "`next` of the previous page.", "1799053200000-196"),
+        query("cursor", false, text(), "The `next` value from the previous page.", "1799053200000-196"),
     ])
     .answers(200, "The orders.", &DeskOrders { orders: vec![example_order()], total: 1, next: None })
     .refuses(&[(404, ProblemKind::NoSuchItem, "isbn: the shop has no such book."), WRONG_LIMIT])
@@ -188,42 +194,52 @@ pub(super) fn changes() -> Described {
     reading(
         "deskOrderChanges",
         "List the orders that have changed since the last request",
-        "Without `cursor`, it begins with the shop's first order. Repeat the request with the `cursor` of the answer while \
-         `has_more` is true, and later for what is new. No change is missed, but an order can come more than once.",
+        "Without `cursor`, the list starts at the shop's first order. While `has_more` is true, repeat the request \
+         with the `cursor` from the response. Use the last cursor later to get new changes. No change is missed, but \
+         an order may appear more than once.",
     )
-    .takes([limit(), query("cursor", false, text(), "`cursor` of the previous answer.", cursor)])
-    .answers(200, "The orders.", &OrderChanges { orders: vec![example_order()], cursor: cursor.into(), has_more: false })
+    .takes([limit(), query("cursor", false, text(), "The `cursor` value from the previous response.", cursor)])
+    .answers(
+        200,
+        "The orders.",
+        &OrderChanges { orders: vec![example_order()], cursor: cursor.into(), has_more: false },
+    )
     .refuses(&[WRONG_LIMIT])
 }
 
 pub(super) fn order() -> Described {
-    reading("deskOrder", "Show an order", "With its customer, lines, amounts, payments, documents and tracking.")
+    reading("deskOrder", "Show an order", "Includes its customer, lines, amounts, payments, documents and tracking.")
         .takes([number()])
         .answers(200, "The order.", &example_order())
         .refuses(&[NO_ORDER])
 }
 
 pub(super) fn document() -> Described {
-    reading("deskDocument", "Download an invoice or a credit note", "`pdf` of a document in an order has this path.")
-        .takes([number(), part("document", text(), "The number of the document.", INVOICE)])
-        .answers_text("application/pdf", "The file.", "%PDF-…")
-        .refuses(&[
-            (404, ProblemKind::NoSuchDocument, "This order has no document with this number."),
-            (409, ProblemKind::Unreadable, "The shop's server has no font for a character of this document."),
-        ])
+    reading(
+        "deskDocument",
+        "Download an invoice or a credit note",
+        "Each document in an order gives this path in its `pdf` field.",
+    )
+    .takes([number(), part("document", text(), "The number of the document.", INVOICE)])
+    .answers_text("application/pdf", "The file.", "%PDF-…")
+    .refuses(&[
+        (404, ProblemKind::NoSuchDocument, "This order has no document with this number."),
+        (409, ProblemKind::Unreadable, "The shop's server has no font for one of the characters in this document."),
+    ])
 }
 
 pub(super) fn pack() -> Described {
     changing(
         "deskPack",
         "Mark an order as packed",
-        "Its invoice is then issued, and a customer who collects it gets a mail. An order that is packed or shipped stays \
-         as it is. One that is paid in advance or online has to be paid first (409, `not-paid`). A delivery whose address was \
-         erased, and a withdrawn order, are refused (409).",
+        "Issues the invoice and, if the order is for collection, emails the customer. An order that is already packed \
+         or shipped is left unchanged. An order with advance or online payment must be paid first (409, `not-paid`). \
+         The request is also rejected (409) if the delivery address was erased or the customer has withdrawn from the \
+         order.",
     )
     .takes_body(optional(json_body_of::<Packing>(&json!({"copies": 2}), "What the parcel contains.")))
     .refuses(&[
-        (409, ProblemKind::OrderChanged, "The order has changed since it was read: read it again."),
+        (409, ProblemKind::OrderChanged, "The order has changed since you fetched it. Fetch it again."),
         (422, ProblemKind::Invalid, "copies: invalid type."),
     ])
 }
@@ -233,13 +249,13 @@ pub(super) fn ship() -> Described {
     changing(
         "deskShip",
         "Mark a packed order as sent or handed over",
-        "The customer of a delivery gets a mail with the tracking. For an order that is shipped already, another tracking \
-         replaces the old one. A collection has none.",
+        "For a delivery, the customer is emailed the tracking details. If the order has already been shipped, new \
+         tracking details replace the old ones. Orders for collection have no tracking.",
     )
-    .takes_body(optional(json_body_of::<Shipment>(&example, "The tracking of the parcel.")))
+    .takes_body(optional(json_body_of::<Shipment>(&example, "The parcel's tracking details.")))
     .refuses(&[
         (409, ProblemKind::StepNotAllowed, "This order is not packed yet. Pack it first."),
-        (422, ProblemKind::Invalid, "A carrier needs a number or a link."),
+        (422, ProblemKind::Invalid, "Send a tracking number or link with the carrier."),
     ])
 }
 
@@ -247,29 +263,30 @@ pub(super) fn cancel() -> Described {
     changing(
         "deskCancel",
         "Cancel an order",
-        "Its copies are for sale again, an invoice gets a credit note, and the customer gets a mail. An online payment goes \
-         back to the card by itself. This can't be undone.",
+        "The copies go back on sale, a credit note is issued for any invoice, and the customer is emailed. An online \
+         payment is refunded to the card automatically. This can't be undone.",
     )
     .refuses(&[(409, ProblemKind::StepNotAllowed, "This order has left the shop. Record a return at the desk.")])
 }
 
 pub(super) fn pay() -> Described {
     let example = json!({"before": 0, "amount_cents": 2140, "method": "transfer"});
-    let mut key = required_key("Tells two equal payments apart while a part of the shop is down.", "till-815");
+    let mut key = required_key("Distinguishes two identical payments while part of the shop is down.", "till-815");
     key.required = Required::False;
     changing(
         "deskPay",
         "Record a payment",
-        "The same `before`, amount and method are the same payment. If staff have recorded another one meanwhile, nothing is \
-         recorded (409, `order-changed`). More than is due needs `allow_excess` (409, `no-such-step`). An order that \
-         waits for its online payment takes no other (409, `no-such-step`).",
+        "Requests with the same `before`, amount and method count as one payment. If staff have recorded another \
+         payment in the meantime, nothing is recorded (409, `order-changed`). To record more than is due, set \
+         `allow_excess` (otherwise 409, `no-such-step`). An order that is awaiting an online payment accepts no other \
+         payment (409, `no-such-step`).",
     )
     .takes([key])
     .takes_body(json_body_of::<NewPayment>(&example, "The payment."))
     .refuses(&[
-        (409, ProblemKind::OrderChanged, "before has to be 1 now: read the order again. Nothing was recorded."),
+        (409, ProblemKind::OrderChanged, "before must now be 1. Fetch the order again. Nothing was recorded."),
         WRONG_MEDIA_TYPE,
-        (422, ProblemKind::Invalid, "amount_cents is from 1 to 1000000000."),
+        (422, ProblemKind::Invalid, "amount_cents must be from 1 to 1000000000."),
     ])
 }
 
@@ -293,14 +310,22 @@ pub(super) fn hand_over() -> Described {
     writing(
         "deskCounterSale",
         "Take books that were sold at the counter out of stock",
-        "All lines or none: up to 100 books with up to 100 copies each. The order has no customer, payment, invoice or mail, \
-         because the till takes the money. The same key returns the same order; with other books it is refused (422). \
-         An ISBN means the new book while it has copies, or else the only used one (409, `several-offers`, if there are more).",
+        "Either all lines are sold or none are. The limit is 100 books, with up to 100 copies of each. The order has \
+         no customer, payment, invoice or email, because the till takes the money. Retrying with the same key returns \
+         the same order; reusing the key for different books is rejected (422). An ISBN selects the new book if it is \
+         in stock, and otherwise the used one (409, `several-offers`, if there is more than one).",
     )
-    .takes([required_key("The till's receipt number. It must never come again for a token with this name.", "2027-000815")])
+    .takes([required_key(
+        "The till's receipt number. Tokens with the same name must never reuse it for another sale.",
+        "2027-000815",
+    )])
     .takes_body(lines("The books."))
-    .answers(200, "The order, which is handed over.", &order)
-    .refuses(&[NO_BOOK, WRONG_MEDIA_TYPE, (422, ProblemKind::OtherBasket, "This key belongs to an order of other books.")])
+    .answers(200, "The order, marked as handed over.", &order)
+    .refuses(&[
+        NO_BOOK,
+        WRONG_MEDIA_TYPE,
+        (422, ProblemKind::OtherBasket, "This key belongs to an order for different books."),
+    ])
     .refuses_as(not_enough(&[short(44, Some(1))]))
 }
 
@@ -309,14 +334,18 @@ pub(super) fn receive() -> Described {
     writing(
         "deskDelivery",
         "Add delivered books to the stock",
-        "If a book is unknown, nothing is added. Each title is added once for a key, so after a 503 the same request adds \
-         only the rest.",
+        "If a book is unknown, nothing is added. Each title is added only once per key, so retrying after a 503 adds \
+         just the remaining titles.",
     )
     .takes([required_key("The supplier and the number of the delivery note.", "wholesaler-4711")])
     .takes_body(lines("The books."))
-    .answers(200, "All books are in stock.", &ReceivedBooks { books: vec![book] })
+    .answers(200, "All the books were added to the stock.", &ReceivedBooks { books: vec![book] })
     .refuses(&[(409, ProblemKind::SeveralOffers, "lines[0].isbn: several books have this ISBN.")])
-    .refuses(&[NO_BOOK, WRONG_MEDIA_TYPE, (422, ProblemKind::KeyReused, "This key was used for another number of copies.")])
+    .refuses(&[
+        NO_BOOK,
+        WRONG_MEDIA_TYPE,
+        (422, ProblemKind::KeyReused, "This key was used for a different number of copies."),
+    ])
 }
 
 /// The schemas that only `/api/v1/desk` uses.

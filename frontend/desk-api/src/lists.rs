@@ -67,7 +67,7 @@ impl OrdersQuery {
         let name = self.list.as_deref().unwrap_or(Tab::All.name());
         let tab = tabs().find(|tab| tab.name() == name);
         let tab =
-            tab.ok_or_else(|| Problem::invalid("list", format!("list is one of {}.", list_names().join(", "))))?;
+            tab.ok_or_else(|| Problem::invalid("list", format!("list must be one of {}.", list_names().join(", "))))?;
         let book = match (self.isbn.as_deref(), self.sku.as_deref(), self.item) {
             (None, None, None) => None,
             (isbn, sku, item) => Some(find_book(shop, isbn, sku, item.map(ItemId), "", Purpose::Filter).await?),
@@ -83,23 +83,23 @@ impl OrdersQuery {
         let first = day("from", self.from.as_deref().unwrap_or(FIRST_DAY))?;
         let last = self.to.as_deref().map_or(Ok(settings.today().max(first)), |to| day("to", to))?;
         if self.from.is_some() && last < first {
-            return Err(Problem::invalid("to", "to is before from."));
+            return Err(Problem::invalid("to", "The `to` date is before the `from` date."));
         }
         Ok(Some(Period { first: first.min(last), last, zone: settings.zone().clone() }))
     }
 }
 
 fn day(field: &str, text: &str) -> Result<Date, Problem> {
-    parse_day(text).ok_or_else(|| Problem::invalid(field, format!("{field} is a day such as 2027-01-31.")))
+    parse_day(text).ok_or_else(|| Problem::invalid(field, format!("{field} must be a date such as 2027-01-31.")))
 }
 
 fn limit(limit: Option<u32>) -> Result<u32, Problem> {
     let limit = Some(limit.unwrap_or(DEFAULT_LIMIT)).filter(|limit| (1..=MAX_LIMIT).contains(limit));
-    limit.ok_or_else(|| Problem::invalid("limit", format!("limit is a whole number from 1 to {MAX_LIMIT}.")))
+    limit.ok_or_else(|| Problem::invalid("limit", format!("limit must be a whole number from 1 to {MAX_LIMIT}.")))
 }
 
 fn wrong_cursor() -> Problem {
-    Problem::invalid("cursor", "cursor is `next` of the previous page of the same request.")
+    Problem::invalid("cursor", "cursor must be the `next` value from the previous page of the same query.")
 }
 
 /// Lists or searches orders.
@@ -114,7 +114,9 @@ pub(super) async fn orders(
     let (page, next) = match query.q.as_deref() {
         None => list(&shop, &filter, size, cursor).await?,
         Some(text) if filter == OrderFilter::default() => search(&shop, text, size, cursor).await?,
-        Some(_) => return Err(Problem::invalid("q", "q searches all orders: send it without filters.").into()),
+        Some(_) => {
+            return Err(Problem::invalid("q", "q searches all orders and can't be combined with filters.").into());
+        }
     };
     Ok(respond(&DeskOrders { orders: bodies(&shop, page.orders).await, total: page.total, next }, page.stale))
 }
@@ -144,7 +146,7 @@ async fn search(
     cursor: Option<&str>,
 ) -> Result<(OrderPage, Option<String>), Problem> {
     if text.trim().is_empty() || text.chars().count() > MAX_QUERY_LENGTH {
-        return Err(Problem::invalid("q", format!("q has 1 to {MAX_QUERY_LENGTH} characters.")));
+        return Err(Problem::invalid("q", format!("q must be 1 to {MAX_QUERY_LENGTH} characters long.")));
     }
     let number = cursor.map_or(Some(1), |cursor| cursor.parse::<u16>().ok().filter(|number| *number > 0));
     let number = u32::from(number.ok_or_else(wrong_cursor)?);

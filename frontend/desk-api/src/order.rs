@@ -38,7 +38,7 @@ fn optional<T: DeserializeOwned + Default>(body: &Bytes) -> Result<T, Problem> {
 pub(super) async fn changed(shop: &Shop, result: Result<Order, Problem>) -> Result<HttpResponse, Refusal> {
     let order = result.map_err(|problem| match problem.kind {
         ProblemKind::OrderChanged => {
-            Problem { detail: "The order has changed since it was read: read it again.".into(), ..problem }
+            Problem { detail: "The order has changed since you fetched it. Fetch it again.".into(), ..problem }
         }
         _ => problem,
     })?;
@@ -63,14 +63,15 @@ async fn advance(
         _ if (from, to) == (Shipped, Packed) => Ok(step.order.clone()),
         Some(StepObstacle::Prohibition(prohibition)) => Err(prohibition.into()),
         Some(StepObstacle::Warning(Warning::Withdrawn)) => {
-            Err(not_allowed("The customer has withdrawn from all books of this order. Cancel it."))
+            Err(not_allowed("The customer has withdrawn from the whole order. Cancel it."))
         }
-        Some(StepObstacle::Warning(Warning::PaymentInDoubt)) => {
-            Err(not_allowed("The online payment of this order is disputed or partly refunded. Decide at the desk."))
-        }
-        Some(StepObstacle::Warning(Warning::LostCopies)) => {
-            Err(not_allowed("A count did not find a copy of this order. Count that book again, or decide at the desk."))
-        }
+        Some(StepObstacle::Warning(Warning::PaymentInDoubt)) => Err(not_allowed(
+            "This order's online payment is disputed or partly refunded. Review the order at the desk.",
+        )),
+        Some(StepObstacle::Warning(Warning::LostCopies)) => Err(not_allowed(
+            "A copy needed for this order was missing in a stock count. Count that book again, or \
+                review the order at the desk.",
+        )),
         Some(StepObstacle::Warning(Warning::AddressErased | Warning::TestPayment)) | None => {
             // A repetition succeeds, whatever the customer has done since.
             let step = StaffStep { shown_copies: step.shown_copies.filter(|_| from != to), ..step };
@@ -96,7 +97,8 @@ pub(super) async fn document(
     let (number, document) = path.into_inner();
     let text = shop.documents.document_text(&load(&shop, &number).await?, &document).await?;
     let file = text.to_pdf().await.map_err(|_| {
-        let detail = "The shop's server has no font for a character of this document. Print its page at the desk.";
+        let detail = "The shop's server has no font for one of the characters in this document. Print it from the \
+            desk instead.";
         Problem::definite(409, ProblemKind::Unreadable, detail)
     })?;
     Ok(HttpResponse::Ok()
@@ -136,7 +138,9 @@ fn tracking(shipment: &Shipment) -> Result<Option<Tracking>, Problem> {
     let [carrier, number, link] =
         [&shipment.carrier, &shipment.number, &shipment.link].map(|text| text.as_deref().unwrap_or_default());
     match Tracking::from_input(carrier, number, link)? {
-        None if !carrier.trim().is_empty() => Err(Problem::invalid("number", "A carrier needs a number or a link.")),
+        None if !carrier.trim().is_empty() => {
+            Err(Problem::invalid("number", "Send a tracking number or link with the carrier."))
+        }
         tracking => Ok(tracking),
     }
 }
@@ -161,12 +165,12 @@ pub(super) async fn pay(
     let NewPayment { before, amount_cents: cents, method, allow_excess } = payment;
     let is_whole = has_decimals(&shop.currency) || cents.is_multiple_of(100);
     if cents == 0 || cents > Money::MAX_CENTS || !is_whole {
-        let detail = "amount_cents is from 1 to 1000000000, and a multiple of 100 in a currency without decimals.";
+        let detail = "amount_cents must be from 1 to 1000000000, and a multiple of 100 in a currency without decimals.";
         return Err(Problem::invalid("amount_cents", detail).into());
     }
     if !Method::BY_HAND.contains(&method) {
         let detail =
-            "method is cash, card or transfer. The shop records online payments itself, when Stripe reports them.";
+            "method must be cash, card or transfer. The shop records online payments itself, when Stripe reports them.";
         return Err(Problem::invalid("method", detail).into());
     }
     let order = load(&shop, &number).await?;
@@ -194,16 +198,16 @@ fn form_number(key: &[u8]) -> u32 {
 
 fn check_new_payment(order: &Order, booking: Booking, allow_excess: bool) -> Result<(), Problem> {
     if order.is_counter_sale() {
-        return Err(not_allowed("The till takes the money for a sale at the counter, so it has no payments here."));
+        return Err(not_allowed("Counter sales are paid at the till, so their payments can't be recorded here."));
     }
     let recorded = order.bookings().len();
     if booking.before != recorded {
-        let detail = format!("before has to be {recorded} now: read the order again. Nothing was recorded.");
+        let detail = format!("before must now be {recorded}. Fetch the order again. Nothing was recorded.");
         return Err(Problem::definite(409, ProblemKind::OrderChanged, detail).at("before"));
     }
     let due_cents = order_rules::online_payment::bookable_cents(order, booking.direction);
     if booking.cents > due_cents && !allow_excess {
-        let detail = format!("Only {due_cents} cents are due. Send allow_excess to record more all the same.");
+        let detail = format!("Only {due_cents} cents are due. Send allow_excess to record an overpayment.");
         return Err(not_allowed(&detail).at("amount_cents"));
     }
     Ok(())

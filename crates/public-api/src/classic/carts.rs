@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Done {
-    /// A sentence for people.
+    /// A human-readable message.
     pub message: String,
     /// `Success`.
     #[cfg_attr(feature = "openapi", schema(pattern = "^Success$"))]
@@ -48,7 +48,7 @@ pub struct InCart {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct CartLines {
-    /// The lines, by the id of the book.
+    /// The lines, sorted by book id.
     pub response: Vec<InCart>,
 }
 
@@ -77,7 +77,7 @@ pub struct AddToCart {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Products {
-    /// The titles, by the ids of the books.
+    /// The titles, sorted by book id.
     pub products: Vec<String>,
     /// Always empty.
     pub message: Nothing,
@@ -102,7 +102,7 @@ impl Products {
 pub struct Stocked {
     /// The book's title.
     pub name: String,
-    /// Units in stock, as far as known; never negative.
+    /// The last known number of copies in stock; never negative.
     pub quantity: u64,
     /// For each catalog actor that changed the stock, the number of its last change that `quantity` includes.
     #[cfg_attr(feature = "openapi", schema(value_type = BTreeMap<String, u64>))]
@@ -136,9 +136,9 @@ impl Product {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct UserState {
-    /// The e-mail address.
+    /// The email address.
     pub email: Email,
-    /// The userid, which requests accept instead of the e-mail address.
+    /// The userid, which can be used in requests instead of the email address.
     pub userid: String,
     /// The quantity of each title in the cart.
     pub cart: BTreeMap<String, u64>,
@@ -173,7 +173,7 @@ impl User {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ListedUser {
-    /// The e-mail address.
+    /// The email address.
     pub email: Email,
     /// The userid, which is also the id of the cart.
     pub userid: String,

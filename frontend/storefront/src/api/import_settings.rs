@@ -41,7 +41,9 @@ pub(super) async fn store_layout(
     match shop.settings.save(&SettingsForm { texts, ..SettingsForm::default() }, &shop.currency, ENGLISH).await {
         Ok(_) => Ok(Json(())),
         Err(SaveError::Store(error)) => Err(Problem::from(error).into()),
-        Err(SaveError::Refused(..)) => Err(Problem::invalid("layout", "the settings can't be saved with it").into()),
+        Err(SaveError::Refused(..)) => {
+            Err(Problem::invalid("layout", "the settings can't be saved with this layout").into())
+        }
     }
 }
 

@@ -113,10 +113,10 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
     let query = FeedQuery::read(&request)?;
     let words = query.query.or(query.q).unwrap_or_default().trim().to_owned();
     if words.is_empty() {
-        return Err(Problem::missing("query", "Give query, the search text.").into());
+        return Err(Problem::missing("query", "query is missing: send the text to search for.").into());
     }
     if words.len() > MAX_LENGTH {
-        return Err(Problem::invalid("query", "That is a very long search: try a few words of it.").into());
+        return Err(Problem::invalid("query", "That search is too long. Try fewer words.").into());
     }
     let search =
         SearchRequest { q: words.clone(), limit: PAGE, cursor: query.cursor.clone(), ..SearchRequest::default() };

@@ -75,7 +75,7 @@ pub(super) async fn index(shop: Data<Shop>, request: HttpRequest) -> Result<Http
 
 pub(super) async fn part(shop: Data<Shop>, file: Path<String>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
     let none =
-        || Problem::definite(404, ProblemKind::NoSuchSitemapPart, "The sitemap, /sitemap.xml, has no such part.");
+        || Problem::definite(404, ProblemKind::NoSuchSitemapPart, "There is no such sitemap file. See /sitemap.xml.");
     let origin = origin(&request)?;
     match Part::read(&file).ok_or_else(none)? {
         Part::Topics => {
@@ -106,7 +106,7 @@ fn pages_above_books(topics: &[TopicCount]) -> Vec<String> {
 
 /// Returns the shop's origin: a sitemap needs absolute addresses.
 fn origin(request: &HttpRequest) -> Result<String, Problem> {
-    let message = "Send a Host header: the addresses in the sitemap begin with it.";
+    let message = "Send a Host header. It is needed to build the sitemap's URLs.";
     visitor::origin(request).ok_or_else(|| Problem::definite(400, ProblemKind::MissingHost, message))
 }
 

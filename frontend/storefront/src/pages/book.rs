@@ -199,7 +199,7 @@ fn purchase(line: Line, order: &PurchaseForm, session: &Session) -> Result<Keyed
         basket: Basket::single(line.item, line.quantity),
         buyer: session.buyer(),
         key: key.map_err(|_| {
-            Problem::missing("key", "The form has no key: open the book again and press Buy now there.")
+            Problem::missing("key", "The form's key is missing. Reopen the book's page and choose Buy now.")
         })?,
         recipient: None,
         quote: Vec::new(),

@@ -157,14 +157,15 @@ pub(super) async fn add(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
-    let missing = || Problem::missing("item", "The form names no book: open the book again and try there.");
+    let missing =
+        || Problem::missing("item", "The form does not specify a book. Reopen the book's page and try again.");
     let item = parse_book_id(form.item.as_deref().ok_or_else(missing)?)?;
     let from = LocalPath::sent_from(&request).filter(|from| !from.as_str().starts_with("/cart"));
     let from = from.map(|from| format!("&from={}", from.encoded())).unwrap_or_default();
     let quantity = match form.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse) {
         Ok(quantity) => quantity,
         Err(error) => {
-            let problem = Problem::invalid("quantity", format!("The number of copies: {error}."));
+            let problem = Problem::invalid("quantity", format!("Invalid quantity: {error}."));
             return Err(PageRefusal::from(problem).with_way_back(format!("/books/{item}")));
         }
     };

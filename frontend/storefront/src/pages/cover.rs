@@ -49,7 +49,7 @@ pub(super) async fn cover(
         File::DrawnPng(id) => {
             let state = load_state(&shop, id).await?;
             let png = shop.png_covers.render(&state).await.map_err(|cover::Busy| {
-                let message = "Too many covers are being drawn: ask again in a moment.";
+                let message = "Too many covers are being generated. Try again in a moment.";
                 Problem { after_s: Some(NonZeroU16::MIN), ..Problem::definite(503, ProblemKind::Busy, message) }
             })?;
             Ok(picture(Media::Png.media_type(), lifetime(&request, &state), png))

@@ -83,7 +83,7 @@ pub(super) async fn docs(request: HttpRequest, document: Data<ApiDocument>) -> H
     page(
         StatusCode::OK,
         &DocsPage {
-            frame: Frame { style: &ABOUT_STYLE_HREF, ..Frame::titled(&request, "For programs") },
+            frame: Frame { style: &ABOUT_STYLE_HREF, ..Frame::titled(&request, "API") },
             document: "/api/openapi.json",
             about: pieces(about),
             groups: GROUPS.get_or_init(|| groups(&json())),
@@ -188,13 +188,13 @@ fn kind(schema: &Value) -> String {
     };
     let bound = |name: &str, words: &str| schema.get(name).map(|bound| format!(" {words} {}", shown(bound)));
     let bounds = [
-        bound("format", "of format"),
+        bound("format", "in format"),
         bound("minimum", "from"),
         bound("maximum", "to"),
         bound("minLength", "of at least"),
         bound("maxLength", "of at most").map(|words| words + " characters"),
         bound("pattern", "like"),
-        bound("default", "and by itself"),
+        bound("default", "with default"),
     ];
     // The number of bits is only for code generators.
     let bounds = bounds.into_iter().flatten().filter(|words| !words.contains("int"));

@@ -42,7 +42,7 @@ struct FindPage {
 pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let chosen = Chosen::read(ListingPage::Find, request.query_string())?;
     if chosen.q.len() > MAX_LENGTH {
-        return Err(Problem::invalid("q", "That is a very long search: try a few words of it.").into());
+        return Err(Problem::invalid("q", "That search is too long. Try fewer words.").into());
     }
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let query = chosen.q.trim();

@@ -79,7 +79,8 @@ fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: ProblemK
     let session = visitor::session(request, &shop.signer);
     let token = token.unwrap_or_default();
     session.filter(|session| shop.signer.is_form_token(session, token)).ok_or_else(|| {
-        let detail = "This form does not belong to your session, so nothing was bought and nothing was changed. Cookies may be switched off, or the page may be from another day: open it again and try there.";
+        let detail = "This form does not belong to your session, so nothing was bought or changed. Cookies may be \
+            disabled, or the page may have expired. Reopen the page and try again.";
         Problem::definite(403, kind, detail)
     })
 }
@@ -130,7 +131,7 @@ impl FromStr for LocalPath {
     type Err = NotValid;
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        const WRONG: NotValid = NotValid("an address within the shop begins with one slash");
+        const WRONG: NotValid = NotValid("an address within the shop must start with a single slash");
         // Browsers read a backslash as a slash, and remove tabs and line breaks before they parse an address.
         let plain = text.len() <= Self::MAX && text.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
         if plain && text.starts_with('/') && !text.starts_with("//") { Ok(Self(text.to_owned())) } else { Err(WRONG) }

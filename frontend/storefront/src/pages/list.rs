@@ -163,7 +163,7 @@ pub(super) async fn edit(
         (Link::Write(list), _) => list,
         (Link::Read(list), Some(action)) => return give::give(&shop, list, &id, (action, &sent), &request).await,
         (Link::Read(_), None) => {
-            let message = "With this link the list can only be read.";
+            let message = "This link gives read-only access to the list.";
             return Err(PageRefusal::from(Problem::definite(403, ProblemKind::ReadOnlyLink, message))
                 .with_way_back_to_list(&id));
         }
@@ -199,7 +199,7 @@ pub(super) fn in_words(error: ListError) -> Problem {
         ListError::Objects(ObjectsError::Uncertain) => Problem::uncertain(
             503,
             ProblemKind::ListUncertain,
-            "No answer came in time, so the change may have been made.",
+            "The request timed out. The change may still have been made.",
         ),
         error => error.into(),
     }
@@ -225,14 +225,16 @@ pub(super) fn linked(shop: &Shop, text: &str) -> Result<Link, Problem> {
 /// Returns the edit that a form requests.
 async fn read(shop: &Shop, seen: &Seen, form: &ListEditForm) -> Result<Edit, Problem> {
     let text = |name: &'static str, value: &Option<String>| {
-        value.clone().ok_or_else(|| Problem::missing(name, format!("The form has no {name}: open the list again.")))
+        value
+            .clone()
+            .ok_or_else(|| Problem::missing(name, format!("The form's {name} field is missing. Open the list again.")))
     };
     let item = || -> Result<Item, Problem> { text("item", &form.item)?.parse().map_err(|error| named(&error)) };
     match form.r#do.as_deref() {
         Some("add") => add(shop, seen, &text("what", &form.what)?, form.by.as_deref().unwrap_or_default()).await,
         Some("count") => {
             let count: Result<Quantity, _> = text("count", &form.count)?.parse();
-            let count = count.map_err(|error| Problem::invalid("count", format!("The number of copies: {error}.")))?;
+            let count = count.map_err(|error| Problem::invalid("count", format!("Invalid quantity: {error}.")))?;
             Ok(Edit::Count { item: item()?, count })
         }
         Some("note") => Ok(Edit::Note { item: item()?, note: text("note", &form.note)? }),

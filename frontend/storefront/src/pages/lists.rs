@@ -174,14 +174,18 @@ async fn open(shop: &Shop, session: &Session, form: &ListsForm) -> Result<String
     let last = pasted.split(['?', '#']).next().and_then(|address| address.rsplit('/').find(|part| !part.is_empty()));
     let text = last.unwrap_or_default();
     let not_one =
-        || Problem::invalid("list", "This is not a link to a list of this shop: check that all of it was copied.");
+        || Problem::invalid("list", "This is not a link to a list in this shop. Check that you copied the whole link.");
     let link = linked(shop, text).map_err(|_| not_one())?;
     // Checks that the list exists before the redirect.
     shop.lists.state(link.list()).await?;
     if let Some(what) = &form.what {
         let Link::Write(id) = link else {
-            return Err(Problem::definite(422, ProblemKind::ReadOnlyLink, "With this link the list can only be read.")
-                .at("list"));
+            return Err(Problem::definite(
+                422,
+                ProblemKind::ReadOnlyLink,
+                "This link gives read-only access to the list.",
+            )
+            .at("list"));
         };
         let edit = add(shop, &session.seen, what, "").await?;
         shop.lists.edit(id, &[edit]).await?;

@@ -7,14 +7,14 @@ use web::openapi::{Described, ErrorRow, V1, json_body_of};
 
 const EMAIL: &str = "ada@example.org";
 const BROKEN: ErrorRow = (400, ProblemKind::BrokenJson, "The body is not JSON.");
-const WRONG: ErrorRow = (401, ProblemKind::WrongPassword, "No account has this e-mail address and this password.");
+const WRONG: ErrorRow = (401, ProblemKind::WrongPassword, "The email address or password is incorrect.");
 const OTHER_SITE: ErrorRow =
     (403, ProblemKind::CrossSite, "This request was made by another site; buying starts on a page of this shop.");
 const NO_ACCOUNTS: ErrorRow = (404, ProblemKind::NoAccounts, "This shop has no accounts; customers buy as guests.");
 const TOO_LARGE: ErrorRow = (413, ProblemKind::TooLarge, "The body is larger than this route allows.");
 const UNREADABLE: ErrorRow =
     (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
-const INVALID: ErrorRow = (422, ProblemKind::Invalid, "password: a password has 8 to 200 characters.");
+const INVALID: ErrorRow = (422, ProblemKind::Invalid, "password: a password must have 8 to 200 characters.");
 const TOO_OFTEN: ErrorRow =
     (429, ProblemKind::RateLimited, "That was tried too often; nothing was done. Try again in 10 s.");
 const NO_QUORUM: ErrorRow = (
@@ -40,7 +40,7 @@ pub(in crate::api) fn sign_up() -> Described {
         "Creates an account and signs in. Guests can buy too. The guest's cart is merged into the account's cart.",
     )
     .takes_body(json_body_of::<Credentials>(&credentials(), "The new account."))
-    .answers(201, "The account was created. The cookie is the session.", &member())
+    .answers(201, "The account was created. The response sets the session cookie.", &member())
     .refuses(&[
         BROKEN,
         OTHER_SITE,
@@ -59,11 +59,11 @@ pub(in crate::api) fn sign_in() -> Described {
         V1,
         "signIn",
         "Sign in",
-        "The cookie lasts for thirty days. The answer to a wrong password does not show whether the address has \
+        "The cookie lasts for thirty days. The response to a wrong password does not reveal whether the address has \
          an account. The guest's cart is merged into the account's cart.",
     )
     .takes_body(json_body_of::<Credentials>(&credentials(), "The account."))
-    .answers(200, "Signed in. The cookie is the session.", &member())
+    .answers(200, "Signed in. The response sets the session cookie.", &member())
     .refuses(&[BROKEN, WRONG, OTHER_SITE, NO_ACCOUNTS, TOO_LARGE, UNREADABLE, INVALID, TOO_OFTEN, NO_QUORUM])
 }
 
@@ -78,7 +78,7 @@ pub(in crate::api) fn sign_out() -> Described {
         V1,
         "signOut",
         "Sign out",
-        "Replaces the cookie by the cookie of a guest. Copies of the old one end within half a minute.",
+        "Replaces the session cookie with a guest cookie. Any copies of the old cookie stop working within 30 seconds.",
     )
     .answers(200, "A guest.", &Visitor::GUEST)
     .refuses(&[BROKEN, OTHER_SITE, TOO_LARGE, UNREADABLE, INVALID])
@@ -86,13 +86,8 @@ pub(in crate::api) fn sign_out() -> Described {
 
 pub(in crate::api) fn set_password() -> Described {
     let given = json!({"old": "correct horse", "new": "battery staple"});
-    Described::new(
-        V1,
-        "setPassword",
-        "Change the password",
-        "Ends all other sessions of the account within half a minute.",
-    )
-    .takes_body(json_body_of::<NewPassword>(&given, "The current password and the new one."))
-    .answers(200, "Changed. The session has a new cookie.", &member())
-    .refuses(&[BROKEN, WRONG, OTHER_SITE, NO_ACCOUNTS, TOO_LARGE, UNREADABLE, INVALID, TOO_OFTEN, NO_QUORUM])
+    Described::new(V1, "setPassword", "Change the password", "Ends all the account's other sessions within 30 seconds.")
+        .takes_body(json_body_of::<NewPassword>(&given, "The current password and the new one."))
+        .answers(200, "Changed. The session has a new cookie.", &member())
+        .refuses(&[BROKEN, WRONG, OTHER_SITE, NO_ACCOUNTS, TOO_LARGE, UNREADABLE, INVALID, TOO_OFTEN, NO_QUORUM])
 }

@@ -20,10 +20,10 @@ const TITLE: &str = "RPCs for Dummies.";
 const EMAIL: &str = "ada@example.org";
 const USER: &str = "7d0c1f7e-9d0f-4b51-9a36-0c9b2f4f5a11";
 
-const ACCESS: &str = "The cart belongs to a session: send its cookie, and as `userid` or `email` the customer of that session. The \
- operator's token opens every cart.";
+const ACCESS: &str = "The cart belongs to a session. Send the session cookie, and identify that session's customer in \
+    `userid` or `email`. The operator's token gives access to every cart.";
 const OPERATOR_ONLY: &str =
-    "For the operator: `Authorization: Bearer` and the token of the cluster. `next` is the `after` of the next part.";
+    "Send the operator's token in `Authorization: Bearer`. To get the next page, send `next` as `after`.";
 const NO_TOKEN: (u16, &str) =
     (401, "This needs a token: Authorization: Bearer followed by the content of operator.token.");
 const OTHER_CLUSTER: (u16, &str) = (403, "This is a replica of another cluster than the one you named.");
@@ -125,7 +125,7 @@ pub(in crate::api) fn add_to_cart() -> Described {
     let example = json!({"email": EMAIL, "cart": {TITLE: 2}});
     let content = ContentBuilder::new().schema(Some(schema)).example(Some(example)).build();
     let body = RequestBodyBuilder::new()
-        .description(Some("The cart, and the copies to add of each title."))
+        .description(Some("The cart, and how many copies of each title to add."))
         .content("application/json", content)
         .required(Some(Required::True));
     Described::new(CLASSIC, "addToCartByTitle", "Add several books to a cart, all or none", ACCESS)
@@ -150,7 +150,7 @@ pub(in crate::api) fn products() -> Described {
         CLASSIC,
         "productsList",
         "List all titles",
-        "Ordered by the books' numbers. The `Link` header has the address of the next page.",
+        "Sorted by book id. The `Link` header gives the URL of the next page.",
     )
     .takes([
         query("limit", false, whole(1, MAX_LIMIT as u64), "Maximum titles per page.", 10),
@@ -158,7 +158,7 @@ pub(in crate::api) fn products() -> Described {
             "cursor",
             false,
             cursor(),
-            "The position after which to continue, from the `Link` header.",
+            "Where to continue, as given in the `Link` header.",
             Cursor(ItemId(1)).to_string(),
         ),
     ])
@@ -174,7 +174,7 @@ pub(in crate::api) fn products() -> Described {
 
 pub(in crate::api) fn product() -> Described {
     let stocked = Stocked { name: TITLE.into(), quantity: 15, version: Versions::default() };
-    Described::new(CLASSIC, "product", "Show the stock of a book", "By its title. Capitals make no difference.")
+    Described::new(CLASSIC, "product", "Show the stock of a book", "Looks up the book by title, ignoring case.")
         .takes([query("name", true, text(), "The title.", TITLE)])
         .answers(200, "The book.", &Product::found(200, stocked))
         .refuses_classic(&[
@@ -198,9 +198,9 @@ pub(in crate::api) fn add_product() -> Described {
     Described::new(
         CLASSIC,
         "addProduct",
-        "Add units of a book",
-        "For the operator: `Authorization: Bearer` and the token of the cluster. Repeated with the same \
-         `Idempotency-Key`, it adds the copies once. A new book needs `id`, `price` and `category`.",
+        "Add copies of a book to the stock",
+        "Send the operator's token in `Authorization: Bearer`. Retrying with the same `Idempotency-Key` does not add \
+         the copies again. A new book needs `id`, `price` and `category`.",
     )
     .takes([key()])
     .takes_body(body(
@@ -209,7 +209,7 @@ pub(in crate::api) fn add_product() -> Described {
         &json!({"name": TITLE, "quantity": 5}),
         "The book and the number of copies.",
     ))
-    .answers(201, "Added. The book with its new stock.", &Product::found(201, stocked))
+    .answers(201, "Added. Returns the book with its new stock.", &Product::found(201, stocked))
     .refuses_classic(&[
         (400, "quantity is missing."),
         NO_TOKEN,
@@ -226,7 +226,7 @@ pub(in crate::api) fn add_product() -> Described {
 pub(in crate::api) fn list_category() -> Described {
     let optional = || object(&[("category", text())]).property("after", text());
     let owners = Owners { response: vec![USER.into()], next: None };
-    Described::new(CLASSIC, "listCategory", "List the carts with a book of a category", OPERATOR_ONLY)
+    Described::new(CLASSIC, "listCategory", "List the carts that contain a book from a category", OPERATOR_ONLY)
         .takes_body(body(optional(), optional(), &json!({"category": "novels"}), "The category."))
         .answers(200, "The ids of the carts.", &owners)
         .refuses_classic(&[
@@ -245,7 +245,7 @@ pub(in crate::api) fn users_list() -> Described {
     let ada = ada(200).user;
     let users = Users { response: vec![ListedUser { email: ada.email, userid: ada.userid }], next: None };
     Described::new(CLASSIC, "usersList", "List all users", OPERATOR_ONLY)
-        .takes([query("after", false, text(), "`next` of the previous page.", "5e1f")])
+        .takes([query("after", false, text(), "The `next` value from the previous page.", "5e1f")])
         .answers(200, "The users.", &users)
         .refuses_classic(&[
             (400, "The body is not JSON."),
@@ -264,7 +264,7 @@ pub(in crate::api) fn create_user() -> Described {
         CLASSIC,
         "createUser",
         "Create a user",
-        "Creates an account without a password and signs in. No other client can sign in to it before `PUT \
+        "Creates an account without a password and signs in. No other client can sign in to it until `PUT \
          /api/v1/session/password` sets a password.",
     )
     .takes_body(fields(&[("email", reference::<Email>())], &json!({"email": EMAIL}), "The account."))

@@ -98,19 +98,16 @@ pub(in crate::api) fn check_out() -> Described {
     Described::new(
         V1,
         "checkOut",
-        "Buy everything in the cart in one order, or nothing",
-        "Answers as `POST /api/v1/orders`, and removes what was bought from the cart. A cart is bought once, \
-         however often the request is repeated. The same `Idempotency-Key` always gets the same order, even if \
-         the cart has been filled again. If the answer of a checkout was lost, the next checkout returns its \
-         order, and books added since stay in the cart. If copies are missing, nothing is bought, and `lines` \
-         of the problem lists all of them.",
+        "Buy the whole cart in one order, all or nothing",
+        "Responds like `POST /api/v1/orders`, and removes the purchased books from the cart. A cart is only bought \
+         once, however often the request is repeated. The same `Idempotency-Key` always returns the same order, even \
+         if the cart has been filled again. If the response to a checkout was lost, the next checkout returns that \
+         order, and any books added since then stay in the cart. If there is not enough stock, nothing is bought, and \
+         the problem's `lines` field lists each affected book.",
     )
     .takes([key()])
-    .takes_body(optional_json_body(
-        &CartOrder { customer: Some(customer()) },
-        "The customer, if the shop should know it.",
-    ))
-    .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
+    .takes_body(optional_json_body(&CartOrder { customer: Some(customer()) }, "The customer's details (optional)."))
+    .answers(201, "Bought. Keep `uuid` secret: it gives access to the order.", &delivered())
     .refuses(&[BROKEN, OTHER_SITE, (404, ProblemKind::NoCarts, "This shop has no carts and no lists.")])
     .refuses(&[(401, ProblemKind::MissingToken, crate::anonymous::CLOSED)])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1))]))

@@ -34,9 +34,9 @@ pub(in crate::api) fn search() -> Described {
         CLASSIC,
         "search",
         "Search by topic or by words",
-        "Give exactly one of `topic`, `q` and `id`. Books of a topic are ordered by id, search results by \
-         relevance. An unknown topic is an empty list. With `limit`, the `Link` header has the address of the \
-         next page. The parameters can also be in a JSON body.",
+        "Send exactly one of `topic`, `q` or `id`. Books in a topic are sorted by id, and search results by \
+         relevance. An unknown topic returns an empty list. With `limit`, the `Link` header gives the URL of the next \
+         page. The parameters can also be sent in a JSON body.",
     )
     .takes([
         query("topic", false, words(), "The full topic.", "distributed systems"),
@@ -44,16 +44,16 @@ pub(in crate::api) fn search() -> Described {
             "q",
             false,
             words().min_length(Some(1)),
-            "Words that a book must contain, all of them: see `GET /api/v1/books`.",
+            "The words to search for. A book must match all of them; see `GET /api/v1/books`.",
             "rpcs",
         ),
-        query("id", false, reference::<ItemId>(), "The number of a book; the same as a lookup.", 1),
+        query("id", false, reference::<ItemId>(), "A book's id. Works like `/lookup`.", 1),
         query("limit", false, whole(1, MAX_LIMIT as u64), "Maximum books per page.", 10),
         query(
             "cursor",
             false,
             any_cursor(),
-            "The position after which to continue, from the `Link` header.",
+            "Where to continue, as given in the `Link` header.",
             Cursor(ItemId(1)).to_string(),
         ),
     ])
@@ -69,9 +69,9 @@ pub(in crate::api) fn search() -> Described {
 }
 
 pub(in crate::api) fn lookup() -> Described {
-    Described::new(CLASSIC, "lookup", "Show a book", "By its number, in the query or in a JSON body.")
-        .takes([query("id", true, reference::<ItemId>(), "The number of the book.", 1)])
-        .answers(200, "A list with the book.", &one_item())
+    Described::new(CLASSIC, "lookup", "Show a book", "Send the book's id in the query or in a JSON body.")
+        .takes([query("id", true, reference::<ItemId>(), "The book's id.", 1)])
+        .answers(200, "A list containing the book.", &one_item())
         .refuses_classic(&[
             (400, "id is missing: give the number of an item, such as id=1."),
             (404, "Item with id 99 not found in the catalog server."),
@@ -90,7 +90,7 @@ fn bought(operation: Described) -> Described {
         status: "Success".into(),
         validation_code: 200,
     };
-    operation.answers(200, "Bought. The same key always gets the same order.", &body).refuses_classic(&[
+    operation.answers(200, "Bought. The same key always returns the same order.", &body).refuses_classic(&[
         (400, "id is missing: give the number of an item, such as id=1."),
         (401, crate::anonymous::CLOSED),
         (403, "A purchase must be begun on a page of this shop."),
@@ -109,10 +109,10 @@ pub(in crate::api) fn buy_by_get() -> Described {
         CLASSIC,
         "buyByGet",
         "Buy a book, for old clients",
-        "As `POST /buy`. Refused for prefetches of browsers and for requests from other sites.",
+        "Works like `POST /buy`. Browser prefetches and requests from other sites are rejected.",
     );
     bought(operation.takes([
-        query("id", true, reference::<ItemId>(), "The number of the book.", 1),
+        query("id", true, reference::<ItemId>(), "The book's id.", 1),
         query("quantity", false, reference::<Quantity>(), "The number of copies; default 1.", 1),
         key(),
     ]))
@@ -123,9 +123,9 @@ pub(in crate::api) fn buy_by_post() -> Described {
         CLASSIC,
         "buy",
         "Buy a book",
-        "Repeated with the same `Idempotency-Key`, it returns the same order; the same key with another basket \
-         is refused with 422. 404 means sold out, 503 that the book may be available in a moment. `id` and \
-         `quantity` can also be in the query.",
+        "Retrying with the same `Idempotency-Key` returns the same order; reusing the key for a different purchase is \
+         rejected with 422. A 404 means that the book is sold out, and a 503 that it may be available in a moment. \
+         `id` and `quantity` can also be sent in the query.",
     );
     bought(operation.takes([key()]).takes_body(body(
         json_basket(),

@@ -13,9 +13,9 @@ pub(super) fn paths(paths: PathsBuilder) -> PathsBuilder {
 }
 
 fn healthz() -> Described {
-    Described::new(HEALTH, "healthz", "Liveness", "Answers while the process runs.").answers(
+    Described::new(HEALTH, "healthz", "Liveness", "Responds as long as the process is running.").answers(
         200,
-        "The process runs.",
+        "The process is running.",
         &Up { status: "up".into(), replica: "frontend".into() },
     )
 }
@@ -44,10 +44,15 @@ fn readyz() -> Described {
     };
     let reasons = vec![Reason { topic: "starting".into(), message: "the replica is starting".into() }];
     let starting = Ready { ready: false, reasons, ..ready.clone() };
-    Described::new(HEALTH, "readyz", "Readiness", "Whether this frontend accepts requests, with the reasons if not. A shop with `url` in env.cfg shows only `ready` and `restore`, unless the \
-         request has the operator's token.")
-        .answers(200, "Ready.", &ready)
-        .answers(503, "Not ready, with the reasons.", &starting)
+    Described::new(
+        HEALTH,
+        "readyz",
+        "Readiness",
+        "Whether this frontend is accepting requests and, if not, why. If \
+        env.cfg sets `url`, only `ready` and `restore` are shown, unless the request includes the operator's token.",
+    )
+    .answers(200, "Ready.", &ready)
+    .answers(503, "Not ready, with the reasons.", &starting)
 }
 
 fn metrics() -> Described {
@@ -56,7 +61,7 @@ fn metrics() -> Described {
         HEALTH,
         "metrics",
         "Metrics",
-        "In the text format of Prometheus. A shop with `url` in env.cfg answers 401 without the operator's token.",
+        "In the Prometheus text format. If env.cfg sets `url`, requests without the operator's token get 401.",
     )
     .answers_text(METRICS, "The metrics.", example)
 }

@@ -82,24 +82,25 @@ pub(in crate::api) fn create() -> Described {
         V1,
         "order",
         "Buy several books in one order, all or nothing",
-        "1 to 100 lines, each with another book. Repeated with the same `Idempotency-Key`, it returns the same \
-         order; the same key with other lines is refused with 422. If copies are missing, nothing is bought, \
-         and `lines` of the problem lists all of them, with the copies that are left. With a session's cookie, \
-         the order belongs to that session, and so does the key: repeat the request with the same cookie. \
-         A repetition does not change `customer`. Orders with a customer are limited by network address (429: repeat \
-         with the same key), and line breaks in a name become spaces. A delivery adds its price to the total; `GET /api/v1/shop` lists \
-         the prices, and other countries are refused (409, `no-delivery`). It also lists the ways to pay; others are \
-         refused (409, `payment-not-offered`). With `online`, the books are sold first, and the customer pays at `payment_url` \
-         before `pay_by_ms`; otherwise the order is cancelled. If the provider does not answer, the order is placed without \
-         `payment_url`: read it again. A shop can restrict orders without a customer to callers with an API token \
-         (401, `no-token`). A public shop limits the unpaid copies of each visitor who has no token (403, `order-limit`).",
+        "Send 1 to 100 lines, each for a different book. Retrying with the same `Idempotency-Key` returns the same \
+         order; reusing the key with different lines is rejected with 422. If there is not enough stock, nothing is \
+         bought, and the problem's `lines` field lists each affected book and how many copies are left. If you send a \
+         session cookie, both the order and the key belong to that session, so retry with the same cookie. A retry \
+         does not change `customer`. Orders with a customer are rate-limited by network address (after a 429, retry \
+         with the same key). Line breaks in a name become spaces. Any delivery charge is added to the total. `GET \
+         /api/v1/shop` lists the charges by country, and the payment methods. Other countries (409, `no-delivery`) \
+         and other methods (409, `payment-not-offered`) are rejected. With `online`, the books are sold first, and \
+         the customer must then pay at `payment_url` before `pay_by_ms`, or the order is cancelled. If the payment \
+         provider does not respond, the order is placed without `payment_url`; fetch the order again to get it. A \
+         shop can require an API token for orders without a customer (401, `no-token`). A public shop limits how many \
+         unpaid copies a visitor without a token can order (403, `order-limit`).",
     )
     .takes([key()])
-    .takes_body(json_body(&example_new_order(), "The books and the numbers of copies."))
-    .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
+    .takes_body(json_body(&example_new_order(), "The books and their quantities."))
+    .answers(201, "Bought. Keep `uuid` secret: it gives access to the order.", &delivered())
     .refuses(&[
         (400, ProblemKind::Missing, "lines[0].quantity is missing."),
-        (401, ProblemKind::NotSignedIn, "A password change ended this session: nothing was bought."),
+        (401, ProblemKind::NotSignedIn, "This session ended because the password was changed. Nothing was bought."),
         (403, ProblemKind::CrossSite, "This request was made by another site; buying starts on a page of this shop."),
     ])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1)), short(4_294_967_000, None)]))
@@ -108,7 +109,11 @@ pub(in crate::api) fn create() -> Described {
         (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
         (422, ProblemKind::Invalid, "lines: an order names each item once."),
         super::v1::TOO_OFTEN,
-        (503, ProblemKind::HeldElsewhere, "The item with id 1 is held by catalogB, which does not answer; try again in a moment"),
+        (
+            503,
+            ProblemKind::HeldElsewhere,
+            "The item with id 1 is held by catalogB, which does not answer; try again in a moment",
+        ),
     ])
 }
 
@@ -119,14 +124,14 @@ pub(in crate::api) fn list() -> Described {
     Described::new(
         V1,
         "orders",
-        "List the orders of the visitor",
-        "Latest first: the orders of the account that is signed in, or of the guest's session. `next` is the \
-         `cursor` of the next page, and `null` on the last one. `X-Stale: 1` means that an order replica did \
-         not answer, so the latest orders may be missing.",
+        "List the visitor's orders",
+        "The orders of the signed-in account or the guest session, newest first. To get the next page, send `next` as \
+         `cursor`. On the last page, `next` is `null`. `X-Stale: 1` means that an order replica did not respond, so \
+         the latest orders may be missing.",
     )
     .takes([
         query("limit", false, whole(1, MAX_LIMIT as u64).default(Some(json!(20))), "Maximum orders per page.", 10),
-        query("cursor", false, cursor, "`next` of the previous page.", next.as_str()),
+        query("cursor", false, cursor, "The `next` value from the previous page.", next.as_str()),
     ])
     .answers(200, "The orders.", &Orders { orders: vec![order()], next: Some(next.clone()) })
     .refuses(&[
@@ -145,13 +150,13 @@ pub(in crate::api) fn show() -> Described {
         V1,
         "orderById",
         "Show an order",
-        "By the secret id from the answer of `POST`, not by the order's number. For an order that waits for an online \
-         payment, the shop asks the provider first, which takes at most three seconds.",
+        "Use the secret `uuid` returned when the order was placed, not the order number. If the order is awaiting an \
+         online payment, the shop first checks with the payment provider, which takes at most three seconds.",
     )
     .takes([id("The `uuid` of the order.", &order().uuid.to_string())])
     .answers(200, "The order.", &delivered())
     .refuses(&[
-        (404, ProblemKind::NoSuchOrder, "There is no order under this link."),
+        (404, ProblemKind::NoSuchOrder, "There is no order at this link."),
         (
             503,
             ProblemKind::OrdersUnavailable,

@@ -27,7 +27,7 @@ pub(in crate::api) fn show() -> Described {
         V1,
         "shop",
         "Show the shop",
-        "Its address and hours, the countries to which it delivers, and the ways to pay.",
+        "The shop's address, opening hours, delivery countries and payment methods.",
     )
     .answers(200, "The shop.", &shop)
     .refuses(&[(413, ProblemKind::TooLarge, "The body is larger than this route allows.")])

@@ -58,7 +58,7 @@ pub(in crate::api) fn suggestions() -> Described {
         V1,
         "suggestions",
         "Suggest titles",
-        "The best eight results of a search for `q`, for a list under a search box.",
+        "The top eight search results for `q`, to show below a search box.",
     )
     .takes([query("q", true, words(), "The text typed so far.", "pride and pre")])
     .answers(200, "The titles.", &Suggestions { suggestions: vec![Suggestion { id, title, authors }] })
@@ -66,7 +66,7 @@ pub(in crate::api) fn suggestions() -> Described {
 }
 
 const SEARCH_REFUSALS: [ErrorRow; 5] = [
-    (400, ProblemKind::Missing, "Give q, the search text."),
+    (400, ProblemKind::Missing, "q is missing: send the text to search for."),
     (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
     (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
     (422, ProblemKind::Invalid, "q is wrong: that is more than 32 words: try a few of them."),
@@ -83,23 +83,23 @@ pub(in crate::api) fn books() -> Described {
         V1,
         "books",
         "List or search books",
-        "With only `topic`, `limit` and `cursor`, it lists books by id. With any other parameter it is a search, with \
-         `total` and `facets`. Results contain all words of `q` in title, subtitle, series, volume, authors, publisher, \
-         topic, note or ISBN. Capitals and accents make no difference, and the last word can be incomplete. \
-         `\"…\"` searches for exactly these words, and `-word` excludes books. If no book matches, the search \
-         allows one typing mistake per word and other spellings of Slavic names, and `did_you_mean` has the \
-         corrected query. If no book has all words, books with most of them come first. `next` is the `cursor` \
-         of the next page, and `null` on the last one.",
+        "With only `topic`, `limit` and `cursor`, this lists books by id. Any other parameter makes it a search, \
+         which also returns `total` and `facets`. A book matches if every word of `q` appears in its title, subtitle, \
+         series, volume, authors, publisher, topic, note or ISBN. Case and accents are ignored, and the last word can \
+         be incomplete. `\"…\"` searches for those exact words, and `-word` excludes books with that word. If no book \
+         matches, the search allows one typo per word and alternative spellings of Slavic names, and returns the \
+         corrected query in `did_you_mean`. If no book contains all the words, those that contain the most come \
+         first. To get the next page, send `next` as `cursor`. On the last page, `next` is `null`.",
     )
     .takes([
         query("q", false, words(), "The words to search for.", "austin pride"),
-        query("author", false, words(), "The whole name of an author.", "Jane Austen"),
-        query("series", false, words(), "The whole name of a series.", "Discworld"),
+        query("author", false, words(), "An author's full name.", "Jane Austen"),
+        query("series", false, words(), "The full name of a series.", "Discworld"),
         query("topic", false, words(), "The full topic, such as `fiction / crime`.", "fiction"),
         query("language", false, words(), "The language, as an ISO 639-1 code.", "en"),
         query("min_price", false, price(), "Minimum price in the shop's currency.", "10"),
         query("max_price", false, price(), "Maximum price in the shop's currency.", "19.99"),
-        query("available", false, ObjectBuilder::new().schema_type(Type::Boolean), "Whether copies are left.", true),
+        query("available", false, ObjectBuilder::new().schema_type(Type::Boolean), "Whether it is in stock.", true),
         query("format", false, reference::<Format>(), "The format of the edition.", "paperback"),
         query("used", false, ObjectBuilder::new().schema_type(Type::Boolean), "Whether it is a used copy.", false),
         query(
@@ -113,11 +113,11 @@ pub(in crate::api) fn books() -> Described {
                 "newest",
                 "volume",
             ])),
-            "By relevance, by rising or falling price, by title, by year with the latest first, or by the number in a series.",
+            "Sort by relevance, price (ascending or descending), title, year (newest first) or number in a series.",
             "relevance",
         ),
         query("limit", false, whole(1, MAX_LIMIT as u64).default(Some(json!(100))), "Maximum books per page.", 10),
-        query("cursor", false, any_cursor(), "`next` of the previous page.", next.as_str()),
+        query("cursor", false, any_cursor(), "The `next` value from the previous page.", next.as_str()),
     ])
     .answers(200, "The books.", &found())
     .refuses(&[
@@ -130,8 +130,8 @@ pub(in crate::api) fn books() -> Described {
 }
 
 pub(in crate::api) fn book() -> Described {
-    Described::new(V1, "book", "Show a book", "With all its fields.")
-        .takes([part("id", reference::<ItemId>(), "The number of the book.", 44)])
+    Described::new(V1, "book", "Show a book", "Returns all the book's fields.")
+        .takes([part("id", reference::<ItemId>(), "The book's id.", 44)])
         .answers(200, "The book.", &novel())
         .refuses(&[
             (404, ProblemKind::NoSuchItem, "Item with id 99 not found in the catalog server."),
@@ -147,7 +147,7 @@ pub(super) const TOO_OFTEN: ErrorRow =
 pub(super) const NO_CARTS: ErrorRow = (
     503,
     ProblemKind::CartReplicasUnavailable,
-    "Carts and lists don't answer at the moment: nothing was changed. Try again in a moment.",
+    "Carts and lists are temporarily unavailable. Nothing was changed. Try again in a moment.",
 );
 
 fn on_the_list() -> Content {
@@ -180,9 +180,9 @@ pub(in crate::api) fn make_list() -> Described {
         V1,
         "makeList",
         "Create an empty list",
-        "Every client that knows the id of a list can read and write it. Items named by the number of a book are \
-         that book; the pages show other items as text. The item `@list` has the list's name and purpose in its \
-         fields `name` and `kind`. The field `by` of an item names who added it.",
+        "Anyone who knows a list's id can read and change the list. An item whose name is a book id stands for that \
+         book; the shop's pages show other items as text. The `@list` item holds the list's name and purpose in its \
+         `name` and `kind` fields. An item's `by` field says who added it.",
     )
     .answers(201, "The list.", &written())
     .refuses(&[
@@ -198,9 +198,9 @@ pub(in crate::api) fn show_list() -> Described {
         .takes([id("The list.", LIST)])
         .answers(200, "The list.", &List { object: on_the_list(), context: seen() })
         .refuses(&[
-            (404, ProblemKind::NoSuchList, "There is no such list, or its replicas do not answer."),
+            (404, ProblemKind::NoSuchList, "There is no such list, or its replicas are not responding."),
             (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-            (422, ProblemKind::Invalid, "id is wrong: a list's id is a UUID."),
+            (422, ProblemKind::Invalid, "id is wrong: a list's id must be a UUID."),
             NO_CARTS,
         ])
 }
@@ -210,10 +210,10 @@ pub(in crate::api) fn put_list() -> Described {
         V1,
         "putList",
         "Write a list",
-        "Replaces what the client had read, as `context` says. Changes that others made since are merged; \
-         without `context`, everything is merged. It is stored when one replica has it (`acks`). A list that \
-         does not exist is created: choose a random id, because any client that knows it can write. `object` is \
-         the merged list, and `context` belongs to it.",
+        "Replaces the version that the client read, which `context` identifies. Changes that others have made since \
+         then are merged in; without `context`, everything is merged. The write succeeds once one replica has stored \
+         it (see `acks`). If the list does not exist, it is created. Choose a random id, because anyone who knows the \
+         id can change the list. The response contains the merged list in `object`, and its version in `context`.",
     )
     .takes([id("The list.", LIST)])
     .takes_body(json_body(&ListPut { context: Some(seen()), object: on_the_list() }, "The new content of the list."))
@@ -223,7 +223,7 @@ pub(in crate::api) fn put_list() -> Described {
         (404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
         (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         (415, ProblemKind::WrongMediaType, "Send the body as application/json."),
-        (422, ProblemKind::Invalid, "count: a whole number from 1 to 100"),
+        (422, ProblemKind::Invalid, "count: must be a whole number from 1 to 100"),
         TOO_OFTEN,
         NO_CARTS,
     ])
@@ -237,20 +237,20 @@ pub(in crate::api) fn sync_list() -> Described {
         V1,
         "syncList",
         "Synchronise a browser's copy of a list",
-        "For clients with a copy that they change offline. `delta` has the edits of the client's own actor, and \
-         the answer has those of others. If the shop lacks earlier edits, it accepts nothing, and `object` has \
-         the whole list. A list that does not exist is created if the delta has all edits. `delta` and `object` \
-         have the format of the crate `crdt`, which has test vectors.",
+        "For clients that edit their own copy offline. Send the edits made by the client's own actor in `delta`; the \
+         response contains everyone else's. If the shop is missing earlier edits, it accepts nothing and returns the \
+         whole list in `object`. If the list does not exist, it is created, provided that the delta contains every \
+         edit. `delta` and `object` use the format of the `crdt` crate, which includes test vectors.",
     )
     .takes([id("The list.", LIST)])
     .takes_body(json_body(&request, "The version of the copy, and its changes."))
-    .answers(200, "The changes that the copy lacks.", &synced)
+    .answers(200, "The changes missing from the client's copy.", &synced)
     .refuses(&[
         (400, ProblemKind::BrokenJson, "The body is not JSON."),
-        (404, ProblemKind::NoSuchList, "There is no such list, or its replicas do not answer."),
+        (404, ProblemKind::NoSuchList, "There is no such list, or its replicas are not responding."),
         (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
-        (422, ProblemKind::Invalid, "delta: it has edits of others than the actor"),
+        (422, ProblemKind::Invalid, "delta: contains edits by other actors"),
         TOO_OFTEN,
         NO_CARTS,
     ])
@@ -258,6 +258,6 @@ pub(in crate::api) fn sync_list() -> Described {
 
 pub(in crate::api) fn document() -> Described {
     let example = json!({"openapi": "3.1.0", "info": {"title": "Corner Books"}, "paths": {}});
-    Described::new(V1, "openapi", "This document", "OpenAPI 3.1 as JSON. `/api/docs` shows it to people.")
+    Described::new(V1, "openapi", "This document", "OpenAPI 3.1 as JSON. `/api/docs` shows it as a web page.")
         .answers_object("The document.", example)
 }

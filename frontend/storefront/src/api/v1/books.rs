@@ -73,7 +73,7 @@ fn response(shop: &Shop, hit: bool, stale: bool, body: &Books) -> HttpResponse {
 pub(super) async fn suggest(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, Refusal> {
     let params = Params::read(&request, &body)?;
     params.only(&["q"])?;
-    let typed = params.text("q")?.ok_or_else(|| Problem::missing("q", "Give q, the search text."))?;
+    let typed = params.text("q")?.ok_or_else(|| Problem::missing("q", "q is missing: send the text to search for."))?;
     let suggestions = shop.browse.suggestions(typed).await?;
     Ok(HttpResponse::Ok().json(Suggestions { suggestions }))
 }

@@ -31,7 +31,7 @@ pub(super) async fn add(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> 
     intent::reject_cross_site(&request)?;
     let params = Params::read(&request, &body)?;
     params.only(&["item", "quantity"])?;
-    let missing = || Problem::missing("item", "item is missing: give the number of a book, such as item=1.");
+    let missing = || Problem::missing("item", "item is missing: give a book's id, such as item=1.");
     let item: ItemId = params.parsed("item")?.ok_or_else(missing)?;
     let owner = visitor::owner(&request, &shop).await;
     let is_new = owner.is_none();

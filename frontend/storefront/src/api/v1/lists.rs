@@ -52,5 +52,5 @@ pub(super) async fn sync(
 /// Parses the id of a list. Only the hyphenated form is valid, so that a list has one address.
 fn uuid(text: &str) -> Result<Uuid, Problem> {
     let id = text.parse().ok().filter(|id: &Uuid| id.to_string() == text.to_ascii_lowercase());
-    id.ok_or_else(|| Problem::invalid("id", "id is wrong: a list's id is a UUID."))
+    id.ok_or_else(|| Problem::invalid("id", "id is wrong: a list's id must be a UUID."))
 }

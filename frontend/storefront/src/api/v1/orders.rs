@@ -31,8 +31,8 @@ use web::headers::{NOT_KEPT, SERVED_BY};
 use web::visitor;
 
 /// Error for a purchase by a member whose session has ended.
-const SESSION_ENDED: &str = "A password change ended this session: nothing was bought. Sign in \
-                             again, and ask again with the same key.";
+const SESSION_ENDED: &str = "This session ended because the password was changed. Nothing was bought. Sign in again, \
+    then retry with the same key.";
 
 /// Buys all lines or none.
 pub(super) async fn create(shop: Data<Shop>, request: HttpRequest, order: Json<NewOrder>) -> HttpResponse {

@@ -131,7 +131,7 @@ impl CheckoutForm {
     /// # Errors
     /// If the form has no valid one.
     pub(super) fn key(&self) -> Result<IdempotencyKey, Problem> {
-        let missing = "The form has no key: open the checkout again and press the button there.";
+        let missing = "The form's key is missing. Reopen the checkout and try again.";
         self.key.parse().map_err(|_| Problem::missing("key", missing))
     }
 

@@ -124,5 +124,5 @@ impl Source {
 /// 422 if it is not valid.
 pub(in crate::pages) fn parse_quantity(text: Option<&str>) -> Result<Quantity, Problem> {
     let quantity = text.map_or(Ok(Quantity::ONE), str::parse);
-    quantity.map_err(|error| Problem::invalid("quantity", format!("The number of copies: {error}.")))
+    quantity.map_err(|error| Problem::invalid("quantity", format!("Invalid quantity: {error}.")))
 }

@@ -129,7 +129,7 @@ impl Chosen {
         if let (Some(least), Some(most)) = (self.min_price, self.max_price)
             && least > most
         {
-            return Err(Problem::invalid("max_price", "The highest price is below the lowest."));
+            return Err(Problem::invalid("max_price", "The maximum price is below the minimum."));
         }
         let mut request = SearchRequest {
             q: self.q.clone(),
