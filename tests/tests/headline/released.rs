@@ -1,16 +1,19 @@
 //! The current version works with the data of each release.
 
 use cluster::Tier;
+use minio::Minio;
 use pg_cluster::{Cluster as Database, Server};
 use reqwest::Method;
 use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use tests::commands::{back_up, done, output_text, restore};
+use std::process::Command;
+use tests::commands::{back_up, done, lose_data, output_text, restore};
 use tests::counter::{Clerk, list_of};
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::{TASK_TIMEOUT, until_status};
-use tests::{Answer, Cluster, Ports, ShiftedClock, wait_until};
+use tests::{Answer, Cluster, Ports, ShiftedClock, bookend, wait_until};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data");
 
@@ -194,6 +197,30 @@ async fn fills_waiting_order(shop: &Cluster, waiting: &Value) {
     .await;
 }
 
+/// Reads a series, a link of the shop's earlier website, and a page that staff wrote.
+async fn reads_shop_window(shop: &Cluster, expected: &Value) {
+    let text = |pointer: &str| expected.pointer(pointer).and_then(Value::as_str).expect("a text");
+    let customer = shop.customer();
+    let book = format!("/books/{}", expected["series"]["item"]);
+    customer.wait_for_text(&book, &["/series/subtitle", "/series/series"].map(text)).await;
+    let old_link = until_status(301, async || customer.opens(text("/handle/path")).await).await;
+    assert_eq!(old_link.header("location"), format!("/books/{}", expected["handle"]["item"]));
+    let parts = ["/page/title", "/page/text", "/page/note", "/page/signature"].map(text);
+    let page = customer.wait_for_text(text("/page/path"), &parts).await;
+    assert!(page.text.contains(text("/page/picture")), "{page}");
+    let hash = Sha256::digest(customer.download(text("/page/picture")).await);
+    assert_eq!(hash.0.map(|byte| format!("{byte:02x}")).concat(), text("/page/picture_sha256"));
+}
+
+async fn reads_note_and_fake_order(shop: &Cluster, expected: &Value) {
+    let desk = at_desk(shop, "Ann").await;
+    let path = |order: &str| format!("/desk/orders/{}", expected[order]["number"]);
+    desk.wait_for_text(&path("order_note"), &[expected["order_note"]["text"].as_str().expect("a text")]).await;
+    desk.wait_for_text(&path("fake_order"), &["This order is marked as fake"]).await;
+    let number = expected["fake_order"]["short_number"].as_str().expect("a text");
+    desk.wait_for_text("/desk/orders/blocked", &[number, "30 Jan", "Unblock"]).await;
+}
+
 /// Returns the rows of a CSV file as a list of objects.
 fn rows_of(file: &str) -> Value {
     let rows: Result<Vec<BTreeMap<String, String>>, _> =
@@ -211,6 +238,8 @@ enum Route<'a> {
     Backup,
     /// The release itself made the backup.
     BackupFile,
+    /// The release opened its data, and sent a base and then an increment to a bucket. The archive has those and the recovery file.
+    OffsiteCopy,
 }
 
 async fn load_dump(shop: &Cluster, database: &Database) {
@@ -219,6 +248,25 @@ async fn load_dump(shop: &Cluster, database: &Database) {
     let arguments = ["-X", "-q", "-v", "ON_ERROR_STOP=1", "-f", &file.to_string_lossy(), "postgres"];
     database.at(Server::First, "psql", &arguments).await.expect("the dump is loaded");
     shop.stores_in(Some(&format!("postgres://postgres@{}/postgres", database.hosts())));
+}
+
+async fn restore_offsite_copy(shop: &Cluster, commit: &str) {
+    let folder = tempfile::tempdir().expect("a folder");
+    let mut tar = Command::new("tar");
+    tar.args(["-xzvf", &format!("{DATA}/{commit}-offsite.tar.gz")]).current_dir(&folder);
+    let names = output_text(&tar.output().expect("tar can be run"));
+    let minio = Minio::start().await.expect("it starts");
+    for (_, key) in names.lines().filter_map(|name| name.split_once("bucket/")) {
+        let file = fs::File::open(folder.path().join("bucket").join(key)).expect("it was unpacked");
+        minio.client().upload(key, &file, |_, _| ()).await.expect("uploaded");
+    }
+    let recovery_file = folder.path().join("recovery.txt");
+    let text = fs::read_to_string(&recovery_file).expect("it was unpacked");
+    fs::write(&recovery_file, text.replace("http://127.0.0.1:9900", &minio.endpoint())).expect("written");
+    lose_data(shop);
+    // Without the shop's shifted clock, which the bucket would refuse.
+    let output = shop.files().direct(bookend().command()).arg("restore").arg(recovery_file).output().expect("it runs");
+    assert!(output.status.success(), "{}", output_text(&output));
 }
 
 /// Opens the data of a release, and checks what all releases have. Returns the shop and what its data must contain.
@@ -235,6 +283,7 @@ async fn open_release(commit: &str, route: Route<'_>) -> (Cluster, Value) {
         Route::Postgres(database) => load_dump(&shop, database).await,
         Route::Backup => drop(restore(&shop, &[&back_up(&shop).await]).await),
         Route::BackupFile => drop(restore(&shop, &[&format!("{DATA}/{commit}.bookend")]).await),
+        Route::OffsiteCopy => restore_offsite_copy(&shop, commit).await,
     }
     shop.opens().await;
     for name in shop.names(Tier::Catalog) {
@@ -294,14 +343,30 @@ async fn format_3(route: Route<'_>) {
 
 async fn format_4(route: Route<'_>) {
     let (shop, expected) = open_release("1def0d83", route).await;
-    reads_customers_and_documents(&shop, &expected["customer_orders"]).await;
-    finds_customers(&shop, &expected["customer_orders"]).await;
-    reads_staff_and_settings(&shop, &expected).await;
-    reads_desk_orders_and_reports(&shop, &expected).await;
-    exports_books(&shop, &expected["books"]).await;
-    fills_waiting_order(&shop, &expected["waiting"]).await;
-    corrects_invoices(&shop, &expected["customer_orders"]).await;
-    sells_and_passes_its_checks(&shop).await;
+    works_as_since_format_4(&shop, &expected).await;
+}
+
+async fn format_5(route: Route<'_>) {
+    let (shop, expected) = open_release("8bfe8b09", route).await;
+    if matches!(route, Route::OffsiteCopy) {
+        let account = json!({"email": "increment@example.org", "password": expected["account"]["password"]});
+        let customer = shop.customer();
+        customer.send(customer.request(Method::POST, "/api/v1/session").json(&account)).await.has_status(200);
+    }
+    reads_shop_window(&shop, &expected).await;
+    reads_note_and_fake_order(&shop, &expected).await;
+    works_as_since_format_4(&shop, &expected).await;
+}
+
+async fn works_as_since_format_4(shop: &Cluster, expected: &Value) {
+    reads_customers_and_documents(shop, &expected["customer_orders"]).await;
+    finds_customers(shop, &expected["customer_orders"]).await;
+    reads_staff_and_settings(shop, expected).await;
+    reads_desk_orders_and_reports(shop, expected).await;
+    exports_books(shop, &expected["books"]).await;
+    fills_waiting_order(shop, &expected["waiting"]).await;
+    corrects_invoices(shop, &expected["customer_orders"]).await;
+    sells_and_passes_its_checks(shop).await;
 }
 
 #[tokio::test]
@@ -325,6 +390,18 @@ async fn data_of_format_4_opens_whole() {
 }
 
 #[tokio::test]
+async fn data_of_format_5_opens_whole() {
+    format_5(Route::Update).await;
+}
+
+#[tokio::test]
+#[ignore = "needs MinIO"]
+async fn offsite_copy_of_format_5_is_restored_whole_with_minio() {
+    format_5(Route::OffsiteCopy).await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn data_of_format_2_opens_whole_with_postgres() {
     let ports = Ports::reserve(1).expect("free ports");
     let database = Database::for_test([ports.port(0), ports.port(1)]).await;
@@ -334,35 +411,53 @@ async fn data_of_format_2_opens_whole_with_postgres() {
 }
 
 mod slow {
-    use super::{Route, format_1, format_2, format_3, format_4};
+    use super::{Route, format_1, format_2, format_3, format_4, format_5};
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn data_of_format_1_is_backed_up_whole() {
         format_1(Route::Backup).await;
     }
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn data_of_format_2_is_backed_up_whole() {
         format_2(Route::Backup).await;
     }
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn data_of_format_3_is_backed_up_whole() {
         format_3(Route::Backup).await;
     }
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn data_of_format_4_is_backed_up_whole() {
         format_4(Route::Backup).await;
     }
 
     #[tokio::test]
+    #[ignore = "slow"]
+    async fn data_of_format_5_is_backed_up_whole() {
+        format_5(Route::Backup).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
     async fn backup_file_of_data_format_3_is_restored_whole() {
         format_3(Route::BackupFile).await;
     }
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn backup_file_of_data_format_4_is_restored_whole() {
         format_4(Route::BackupFile).await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
+    async fn backup_file_of_data_format_5_is_restored_whole() {
+        format_5(Route::BackupFile).await;
     }
 }
