@@ -2,6 +2,12 @@
 #
 # Builds the shop and runs it from this repository. All other commands are those of the program `bookend`.
 
+# `. ./runme.sh` reads this file into the user's own shell, which `exit`, `exec` and `set -e` would end.
+if (return 0 2>/dev/null); then
+    bash "${BASH_SOURCE[0]:-$0}" "$@"
+    return
+fi
+
 set -euo pipefail
 
 HERE=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd -P)
@@ -16,7 +22,7 @@ Usage: ./runme.sh [COMMAND]
 
   (none)         build, open the shop, show how it works, and stay in the foreground; Ctrl-C closes the shop
   build          build the program bookend with all optimisations, which later starts use
-  test           run the everyday tests, which need nothing but Rust and a C compiler
+  test           run the everyday tests, as `cargo test` does. They need nothing but Rust and a C compiler
   test --slow    run all other tests, in an optimised build: browsers, database servers, model checks and faults. As root, it
                  installs the programs that they need; otherwise it skips the tests whose program is missing
   test --all     run both

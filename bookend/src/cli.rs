@@ -1,5 +1,7 @@
 //! The command line of the launcher.
 
+mod tips;
+
 use crate::autostart::{self, Autostart};
 use crate::local_start::Start;
 use crate::machine_files::MachineFiles;
@@ -7,7 +9,10 @@ use crate::proxy::{self, Proxy};
 use crate::sandbox::Sandbox;
 use crate::shop::Shop;
 use crate::start::OpenArgs;
-use crate::{join, logs, out, reload, restored, routes, run, sandbox, secrets, start, status, stop, store, supervise};
+use crate::{
+    join, logs, out, reload, restored, routes, run, sandbox, secrets, start, status, stop, store, supervise,
+    wrong_folder,
+};
 use clap::{Args, Parser, Subcommand};
 use cluster::ReplicaName;
 use serve::command_line::{Fatal, ShopArgs};
@@ -15,15 +20,20 @@ use std::ffi::OsString;
 use std::net::IpAddr;
 use std::process::ExitCode;
 
-/// A bookshop that keeps selling when half of it is down, and never sells the same copy twice.
-///
-/// `bookend up` in an empty folder opens a new shop there. Exit status: 0 done, 1 failed, 2 wrong usage or an error in env.cfg.
+const ABOUT: &str = "\
+To open a shop, run `bookend up` in an empty folder. From the source code, run `cargo run -- up`.
+It prints the shop's address. To close the shop, run `bookend down` in the same folder.
+
+Bookend is a bookshop that keeps selling when half of it is down, and never sells the same copy twice.";
+
 #[derive(Parser)]
 #[command(name = "bookend", version = crate::programs::VERSION, subcommand_required = true, arg_required_else_help = true)]
+#[command(about = ABOUT, long_about = None)]
+#[command(after_help = "Exit status: 0 for success, 1 for a failure, 2 for wrong usage or an error in env.cfg.")]
 struct Cli {
     #[command(flatten)]
     shop: ShopArgs,
-    /// The address of this machine in env.cfg, if none of its interfaces has it
+    /// This machine's address in env.cfg, if it is not assigned to a local interface
     #[arg(long, env = "MACHINE_IP", value_name = "IP", global = true)]
     machine: Option<IpAddr>,
     /// Act on this machine only. Without it, commands reach the other machines in env.cfg over SSH
@@ -43,91 +53,92 @@ enum Command {
     Run {
         #[command(flatten)]
         start: OpenArgs,
-        /// First show the cache, round robin and propagation with two purchases, unless the shop has its own books or settings
+        /// First demonstrate caching, round robin and propagation with two purchases, unless the shop has its own books or
+        /// settings
         #[arg(long)]
         sample_purchases: bool,
     },
-    /// Stop the shop, or one replica; the data stays
+    /// Stop the shop, or one replica; the data is kept
     Down {
         /// The replica, such as catalogB
         replica: Option<ReplicaName>,
     },
     /// Apply a changed env.cfg while the shop stays open
     ///
-    /// Restarts each running replica that has read another env.cfg, one after the other: frontends last, after the new replicas
-    /// have started. The only frontend of a shop is restarted only if it is named.
+    /// Restarts each running replica that has an outdated env.cfg, one at a time: frontends last, after the new replicas have
+    /// started. If the shop has a single frontend, it is restarted only if you name it.
     Reload {
-        /// Replicas that are restarted in any case
+        /// Replicas to restart even if their env.cfg is up to date
         replicas: Vec<ReplicaName>,
     },
     /// Show all replicas and alarms; exit status 0 only if all are ready and there is no alarm
     ///
-    /// With --here it shows the replicas of this machine, and alarms do not count for the exit status.
+    /// With --here it shows only this machine's replicas, and alarms do not affect the exit status.
     Status {
         /// Exit with 0 if all replicas are ready, even if there is an alarm
         #[arg(long)]
         ignore_alarms: bool,
     },
     /// Show the end of the logs
-    Logs {
-        /// One replica instead of all
-        replica: Option<String>,
-        /// Show new lines as they are written
-        #[arg(short, long)]
-        follow: bool,
-    },
+    ///
+    /// A terminal shows readable lines in time order, with times in UTC. A pipe or a file gets each log as it is stored, in JSON.
+    Logs(logs::LogsArgs),
     /// Kill a replica (SIGKILL); its supervisor restarts it within a second
     Kill {
         /// The replica, such as catalogB
         replica: ReplicaName,
     },
-    /// Add a machine to a shop that exists, or let this one start its replicas when it boots
+    /// Add a machine to an existing shop, or start this machine's replicas at boot
     #[command(subcommand)]
     Host(Host),
-    /// Write the whole shop into one file while it sells, and check the file
+    /// Back up the whole shop to one file while it stays open, and verify the file
     ///
-    /// The file has the data of all machines, env.cfg and the secrets. With `backup_recipient` in env.cfg it is encrypted.
+    /// The file contains every machine's data, env.cfg and the secrets. With `backup_recipient` in env.cfg it is encrypted.
     Backup(crate::back_up::BackupArgs),
-    /// Test the bucket in env.cfg, write the recovery file of the off-site copy, and start the copying
+    /// Test the bucket in env.cfg, write the recovery file for the off-site copy, and start copying
     ///
-    /// Unless env.cfg has a `backup_recipient`, it makes a key: the private one goes into the file, the public one into env.cfg.
+    /// Unless env.cfg has a `backup_recipient`, it creates a key pair: the private key goes in the file, the public key in
+    /// env.cfg.
     RecoveryFile {
         /// The new file, such as recovery.txt
         file: std::path::PathBuf,
     },
-    /// Bring a shop back from its off-site copy or a backup, in an empty folder; then `bookend up` opens it
+    /// Restore a shop from its off-site copy or a backup into an empty folder; then open it with `bookend up`
     ///
-    /// It uses an env.cfg that is there already. Otherwise it takes the backup's, and puts all replicas on this machine unless the
-    /// others answer over SSH. A damaged file changes nothing. If a restore is interrupted, run it again.
+    /// Uses the existing env.cfg if there is one. Otherwise it uses the backup's, and puts all replicas on this machine unless
+    /// the others respond over SSH. If the file is damaged, nothing is changed. If a restore is interrupted, run it again.
     Restore(crate::restore::RestoreArgs),
-    /// Go back to the program and the data from before the last update. It says what would be lost, and asks
+    /// Go back to the program and the data from before the last update. Shows what would be lost and asks for confirmation
     Rollback(crate::rollback::RollbackArgs),
-    /// Replace a secret of the shop
+    /// Replace one of the shop's secrets
     #[command(subcommand)]
     Secrets(Secrets),
-    /// Move the data of the shop to another database, or prepare one that was restored
+    /// Move the shop's data to another database, or prepare one that was restored
     #[command(subcommand)]
     Store(Store),
-    /// List the HTTP operations of each tier as JSON: address, methods, access, and an example of a body
+    /// List the HTTP operations of each tier as JSON: address, methods, access, and an example body
     Routes,
     /// Open a temporary shop for the duration of a command
     ///
-    /// The command finds the shop's address in `SHOP_ORIGIN` and its data directory in `DATA_DIR`. The shop has free ports and
+    /// The command finds the shop's address in `SHOP_ORIGIN` and its data directory in `DATA_DIR`. The shop uses free ports and
     /// is deleted afterwards.
     Sandbox(Sandbox),
-    /// Print a configuration of Caddy, nginx or keepalived that gives all frontends one address
+    /// Print a Caddy, nginx or keepalived configuration that gives all frontends one address
     #[command(subcommand)]
     Proxy(Proxy),
     /// Run one replica: `bookend serve catalog --name catalogA`
     Serve(Tier),
-    /// Commands of the catalog tier: import, export, backup, restore, retire, and more
+    /// Commands for the catalog tier: import, export, backup, restore, retire, and more
     Catalog(Tier),
-    /// Commands of the order tier: backup, restore, check, and more
+    /// Commands for the order tier: backup, restore, check, and more
     Order(Tier),
-    /// Commands of the cart tier: layout, where, backup, and more
+    /// Commands for the cart tier: layout, where, backup, and more
     Cart(Tier),
-    /// Commands of the frontend
+    /// Commands for the frontend
     Frontend(Tier),
+    /// Prints the version, as `--version` does.
+    #[command(hide = true)]
+    Version,
     /// Sends one file of the off-site copy, for a frontend.
     #[command(name = offsite::job::COMMAND, hide = true)]
     Offsite,
@@ -159,25 +170,25 @@ enum Command {
 
 #[derive(Subcommand)]
 enum Host {
-    /// Let `up` and `reload` start new replicas on this machine over SSH. Its lines have to be in env.cfg
+    /// Let `up` and `reload` start new replicas on another machine over SSH. The machine must be listed in env.cfg
     Add {
         /// The address of the machine in env.cfg
         ip: IpAddr,
     },
-    /// Choose whether the replicas of this machine start again when it boots
+    /// Choose whether this machine's replicas start at boot
     ///
-    /// With `on`, they do from `bookend up` until `bookend down`, with the environment variables that they run with. This needs
-    /// systemd or cron. It is on for machines that are started over SSH, and off for all others.
+    /// With `on`, they start at every boot between `bookend up` and `bookend down`, and keep their environment variables. This
+    /// needs systemd or cron. It is on for machines that are started over SSH, and off for all others.
     Autostart { choice: Autostart },
     /// Print a one-time code, and wait until another machine has joined with it
     Invite {
-        /// The port on which this machine waits [default: any free one]
+        /// The port to listen on [default: any free port]
         #[arg(long, default_value_t = 0, hide_default_value = true)]
         port: u16,
     },
-    /// Fetch env.cfg and the secrets of the shop from the machine that printed this code
+    /// Fetch env.cfg and the shop's secrets from the machine that printed this code
     Join {
-        /// The code that `bookend host invite` has printed
+        /// The code printed by `bookend host invite`
         code: join::Code,
     },
 }
@@ -186,17 +197,17 @@ enum Host {
 enum Secrets {
     /// Replace one secret; the shop has to be closed. On several machines, use `bookend up` afterwards, or join them again
     Replace {
-        /// replicas: the token by which they know each other. operator: the password of the desk. signing: the key of cookies, so
-        /// that customers have to sign in again
+        /// replicas: the token that replicas use to authenticate each other. operator: the desk password. signing: the key that
+        /// signs cookies (customers will have to sign in again)
         #[arg(value_parser = ["replicas", "operator", "signing"])]
         which: String,
     },
-    /// Let the data of the closed shop open with the secrets that are here now, because its own are lost for good
+    /// Use the current secrets with the shop's data when the originals are lost for good; the shop has to be closed
     ///
-    /// Look for cluster.id and the .token files in all backups and on all machines first: without them, accounts and the names and
-    /// addresses of earlier orders can't be read. Run it on each machine that has data. More: `docs/recovery.md`.
+    /// Look for cluster.id and the .token files in all backups and on all machines first: without them, accounts and the names
+    /// and addresses of earlier orders can't be read. Run it on each machine that has data. See `docs/recovery.md`.
     Accept {
-        /// Confirm that the data of customers becomes unreadable
+        /// Confirm that customer data will become unreadable
         #[arg(long, required = true)]
         although_customers_are_lost: bool,
     },
@@ -204,31 +215,31 @@ enum Secrets {
 
 #[derive(Subcommand)]
 enum Store {
-    /// Copy all data of the closed shop to PostgreSQL, or back to files, and check them
+    /// Copy all data to PostgreSQL, or back to files, and verify it; the shop has to be closed
     ///
-    /// Orders, accounts, lists and carts keep their ids. The old data is marked as moved, and replicas refuse it. The target has
-    /// to be empty, or outdated by an earlier copy. If a copy fails or is interrupted, run it again.
+    /// Orders, accounts, lists and carts keep their ids. The old data is marked as moved, so replicas will refuse to use it. The
+    /// target must be empty, or marked as moved by an earlier copy. If a copy fails or is interrupted, run it again.
     Copy {
         /// `files`, or an address such as <postgres://user@host:5432/shop>
         #[arg(long)]
         to: store::Location,
-        /// Where the data are now [default: where env.cfg says]
+        /// Where the data is now [default: as set in env.cfg]
         #[arg(long)]
         from: Option<store::Location>,
     },
-    /// Let the closed shop open with the data that it was moved away from, because the new place is lost or was never used
+    /// Go back to the data from before a move, if the new location is lost or was never used; the shop has to be closed
     ///
-    /// Acts on the data that env.cfg names. All that happened at the new place is missing there: its orders are gone, and their
-    /// copies are for sale again. Never open the new place afterwards.
+    /// Acts on the data that env.cfg points to. Everything since the move is lost: those orders are gone, and their copies go
+    /// back on sale. Never use the data at the new location afterwards.
     Reopen {
         /// Confirm that the data may be outdated
         #[arg(long, required = true)]
         although_outdated: bool,
     },
-    /// Prepare a PostgreSQL that was restored from a backup; the shop has to be closed
+    /// Prepare a PostgreSQL database that was restored from a backup; the shop has to be closed
     ///
-    /// Skips the order numbers that may have been given since the backup, begins new series of invoices, and ends the alarm. Run it
-    /// after every restore, also without an alarm, on one machine. It is safe to repeat.
+    /// Skips the order numbers that may have been issued since the backup, starts new invoice series, and clears the alarm. Run
+    /// it on one machine after every restore, even if there is no alarm. It is safe to repeat.
     Restored,
 }
 
@@ -241,7 +252,7 @@ struct Tier {
 
 /// Runs the command of this process.
 pub(crate) fn run() -> ExitCode {
-    let Cli { shop, machine, here, command } = Cli::parse();
+    let Cli { shop, machine, here, command } = Cli::try_parse().unwrap_or_else(|error| tips::improve(error).exit());
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let done = runtime.map_err(crate::shop::failed).and_then(|runtime| {
         let shop = Shop::new(&shop, machine, here)?;
@@ -261,6 +272,16 @@ pub(crate) fn run() -> ExitCode {
 }
 
 async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
+    match command {
+        Command::Up(_) | Command::Run { .. } => wrong_folder::reject_nested_shop(&shop)?,
+        Command::Down { .. }
+        | Command::Reload { .. }
+        | Command::Status { .. }
+        | Command::Logs(_)
+        | Command::Kill { .. }
+        | Command::Backup(_) => wrong_folder::point_to_shop(&shop),
+        _ => {}
+    }
     if matches!(command, Command::Reload { .. } | Command::Backup(_) | Command::Secrets(_) | Command::Store(_)) {
         crate::other_version::pass_on(&shop, std::env::args_os().skip(1))?;
     }
@@ -270,7 +291,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Down { replica } => stop::down(&shop, replica.as_ref()).await?,
         Command::Reload { replicas } => reload::reload(&mut shop, &replicas).await?,
         Command::Status { ignore_alarms } => return status::status(&shop, ignore_alarms).await,
-        Command::Logs { replica, follow } => logs::logs(&shop, replica.as_deref(), follow).await?,
+        Command::Logs(arguments) => logs::logs(&shop, &arguments).await?,
         Command::Kill { replica } => stop::kill(&shop, &replica).await?,
         Command::Host(Host::Add { ip }) => join::add(&shop, ip).await?,
         Command::Host(Host::Autostart { choice }) => autostart::choose(&mut shop, choice)?,
@@ -294,13 +315,14 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         }
         Command::Rollback(arguments) => match crate::rollback::rollback(shop, &arguments).await? {},
         Command::Await { since_ms } => crate::package::await_service(&shop, since_ms).await?,
+        Command::Version => out::say(format_args!("bookend {}", crate::programs::VERSION)),
         Command::Routes => routes::print(),
         Command::Sandbox(options) => return sandbox::sandbox(&options).await,
         Command::Proxy(program) => proxy::print(&shop, program)?,
         Command::Supervise { replica } => supervise::supervise(&shop, &replica).await?,
         Command::Alone { replica } => supervise::run_alone(&shop, &replica)?,
         Command::Serve(_) | Command::Catalog(_) | Command::Order(_) | Command::Cart(_) | Command::Frontend(_) => {
-            return Err(Fatal::Usage("name the tier first: bookend catalog …, or bookend serve catalog …".into()));
+            return Err(Fatal::Usage("put the tier first: bookend catalog …, or bookend serve catalog …".into()));
         }
     }
     Ok(ExitCode::SUCCESS)

@@ -1,12 +1,14 @@
 //! `bookend logs`: the logs of the replicas. Those of other machines are copied first.
 
+mod line;
 mod tail;
 
 use crate::out::warn;
 use crate::shop::{Shop, failed};
+use clap::Args;
 use serve::command_line::{Fatal, Listing};
 use std::fs;
-use std::io;
+use std::io::{self, IsTerminal as _};
 use std::path::PathBuf;
 use std::time::Duration;
 use tail::Tail;
@@ -16,11 +18,25 @@ const FETCH_INTERVAL: Duration = Duration::from_secs(1);
 /// Time between two looks for new lines.
 const POLL: Duration = Duration::from_millis(250);
 
+#[derive(Args)]
+pub(crate) struct LogsArgs {
+    /// Show only this replica, such as catalogB
+    replica: Option<String>,
+    /// Show new lines as they are written
+    #[arg(short, long)]
+    follow: bool,
+    /// How many lines to show; in a pipe, this many of each log [default: 200, or 20 with --follow]
+    #[arg(short = 'n', long, value_name = "NUMBER")]
+    lines: Option<usize>,
+}
+
 /// Shows the end of one log, or of all.
 ///
 /// # Errors
 /// Also if a machine can't be reached, after the copies of its logs have been shown. With `follow`, that is a warning.
-pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Result<(), Fatal> {
+pub(crate) async fn logs(shop: &Shop, arguments: &LogsArgs) -> Result<(), Fatal> {
+    let replica = arguments.replica.as_deref();
+    let follow = arguments.follow;
     let roster = shop.roster().ok();
     let machines = match replica {
         Some(replica) => replica.parse().ok().and_then(|name| shop.machine_of(&name)).into_iter().collect(),
@@ -44,13 +60,15 @@ pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Re
     if selected.is_empty() {
         let names: Vec<_> =
             files.iter().filter_map(|file| file.file_stem()).map(|name| name.to_string_lossy()).collect();
-        let of = replica.map(|replica| format!(" of {replica}")).unwrap_or_default();
-        let others = if names.is_empty() { String::new() } else { format!(", only of {}", names.join(" ")) };
+        let of = replica.map(|replica| format!(" for {replica}")).unwrap_or_default();
+        let others =
+            if names.is_empty() { String::new() } else { format!(". There are logs for {}", names.join(", ")) };
         return Err(Fatal::Failed(format!("there is no log{of} in {}{others}", directory.display())));
     }
-    let mut tail = Tail::new(selected, if follow { 20 } else { 200 }).map_err(failed)?;
+    let lines = arguments.lines.unwrap_or(if follow { 20 } else { 200 });
+    let mut tail = Tail::new(selected, lines).map_err(failed)?;
+    print(&mut tail, lines).map_err(failed)?;
     if !follow {
-        tail.print(&mut Listing::default()).map_err(failed)?;
         let is_complete = errors.is_empty();
         return if is_complete {
             Ok(())
@@ -74,7 +92,13 @@ pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Re
 
 async fn keep_printing(mut tail: Tail) -> io::Result<()> {
     loop {
-        tail.print(&mut Listing::default())?;
+        print(&mut tail, usize::MAX)?;
         tokio::time::sleep(POLL).await;
     }
+}
+
+/// Prints what is new: at most `limit` readable lines for a person, or the files as they are for a program.
+fn print(tail: &mut Tail, limit: usize) -> io::Result<()> {
+    let output = &mut Listing::default();
+    if io::stdout().is_terminal() { tail.print_readable(limit, output) } else { tail.print(output) }
 }

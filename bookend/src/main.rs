@@ -53,6 +53,7 @@ mod stop;
 mod store;
 mod supervise;
 mod update;
+mod wrong_folder;
 
 use std::ffi::{OsStr, OsString};
 use std::path::Path;

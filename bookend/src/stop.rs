@@ -24,7 +24,7 @@ pub(crate) async fn down(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(
     let roster = match shop.roster() {
         Ok(roster) => Some(roster),
         Err(mistakes) if shop.env_cfg.exists() && !shop.only_here => {
-            warn(format_args!("Only replicas of this machine are stopped: {mistakes}"));
+            warn(format_args!("Stopping only this machine's replicas: {mistakes}"));
             misses_machines = replica.is_none_or(|replica| !shop.run_dir.is_running(replica))
                 && fs::read_to_string(&shop.env_cfg).is_ok_and(|text| names_other_machines(&text, shop.address));
             None
@@ -45,10 +45,10 @@ pub(crate) async fn down(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(
         shop.fetch_logs(roster, &stopped).await.iter().for_each(warn);
     }
     if misses_machines {
-        Err(Fatal::Failed("the shop may still run on other machines: correct env.cfg, and repeat the command".into()))
+        Err(Fatal::Failed("the shop may still be running on other machines: correct env.cfg and try again".into()))
     } else if stopped.len() < all {
         Err(Fatal::Failed(
-            "the shop still runs on other machines, or starts when they boot: the reasons are above".into(),
+            "the shop is still running on other machines, or will start when they boot: see the errors above".into(),
         ))
     } else {
         Ok(())
@@ -60,7 +60,7 @@ async fn down_here(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(), Fat
         autostart::remove(shop)?;
     }
     if !shop.run_dir.exists() {
-        say("Nothing is running.");
+        say(if shop.env_cfg.exists() { "Nothing is running." } else { "Nothing was stopped." });
         return Ok(());
     }
     let _lock = shop.lock()?;
@@ -73,7 +73,7 @@ async fn down_here(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(), Fat
         autostart::remove(shop)?;
     }
     match replica {
-        Some(replica) if stopped == 0 => say(format_args!("{replica} does not run.")),
+        Some(replica) if stopped == 0 => say(format_args!("{replica} is not running.")),
         None if stopped == 0 => say("Nothing is running."),
         _ => {}
     }
@@ -86,10 +86,10 @@ pub(crate) async fn kill(shop: &Shop, replica: &ReplicaName) -> Result<(), Fatal
         return machine.bookend(&["kill", replica.as_str()]).await;
     }
     let Some(pid) = shop.run_dir.replica(replica) else {
-        return Err(Fatal::Failed(format!("{replica} does not run: `bookend status` shows which replicas do")));
+        return Err(Fatal::Failed(format!("{replica} is not running: `bookend status` shows which replicas are")));
     };
     if !send_signal(pid, Signal::KILL) {
-        return Err(Fatal::Failed(format!("{replica} (pid {pid}) has ended, or belongs to another user")));
+        return Err(Fatal::Failed(format!("{replica} (pid {pid}) has already exited, or belongs to another user")));
     }
     say_of(replica, format_args!("killed (pid {pid})"));
     Ok(())

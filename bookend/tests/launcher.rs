@@ -52,6 +52,9 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     assert_eq!(output_of(bookend(folder.0.path()).arg("status")).matches(" ready").count(), 8);
     // A container has no other programs.
     assert!(output_of(bookend(folder.0.path()).args(["logs", "orderA"]).env("PATH", "")).contains("listening"));
+    let last_line = output_of(bookend(folder.0.path()).args(["logs", "orderA", "-n", "1"]));
+    assert_eq!(serde_json::from_str::<Value>(&last_line).expect(&last_line)["replica"], "orderA");
+    assert_other_folders_lead_to(&folder.0.path().canonicalize().expect("it exists"));
     output_of(bookend(folder.0.path()).args(["down"]));
     fs::write(folder.0.path().join("list.csv"), "sku,title,price\nE1,Emma,5\n").expect("written");
     for command in
@@ -70,6 +73,58 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     assert!(!folder.0.path().join("env.cfg").exists());
     assert!(String::from_utf8_lossy(&up.stderr).contains("data/env.cfg.copy"), "{up:?}");
     assert_eq!(fs::read(folder.0.path().join("data/env.cfg.copy")).expect("a copy"), settings);
+}
+
+/// Runs a command that must be refused as wrong usage, and returns its error.
+fn usage_error(command: &mut Command) -> String {
+    let output = command.output().expect("the program can be run");
+    assert_eq!(output.status.code(), Some(2), "{output:?}");
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
+fn assert_other_folders_lead_to(open_shop: &Path) {
+    let advice = format!("Go to the shop's folder first: cd {}\n", open_shop.display());
+    for inside in ["data", "data/logs"].map(|name| open_shop.join(name)) {
+        for output in [usage_error(bookend(&inside).arg("up")), output_of(bookend(&inside).arg("down"))] {
+            assert!(output.ends_with(&advice), "{output}");
+        }
+        assert!(!inside.join("env.cfg").exists() && !inside.join("data").exists());
+    }
+    let elsewhere = tempfile::tempdir().expect("a folder");
+    let down = output_of(bookend(elsewhere.path()).arg("down"));
+    assert!(down.contains("Go to the folder where you ran `bookend up`"), "{down}");
+    #[cfg(target_os = "linux")]
+    assert!(down.contains(&format!("A shop is running in {}\n", open_shop.display())), "{down}");
+}
+
+#[test]
+fn habits_from_other_programs_lead_to_the_right_command() {
+    let folder = tempfile::tempdir().expect("a folder");
+    assert!(usage_error(&mut bookend(folder.path())).starts_with("To open a shop, run `bookend up`"));
+    for (command, tip) in [
+        ("start", "`bookend up`"),
+        ("stop", "`bookend down`"),
+        ("restart catalogA", "`bookend reload`"),
+        ("import books.csv", "`bookend catalog import FILE`"),
+        ("up --port 9000", "`frontend_port`"),
+        ("run --port=9000", "`frontend_port`"),
+        ("stat", "'status'"),
+    ] {
+        let error = usage_error(bookend(folder.path()).args(command.split(' ')));
+        assert!(error.contains(tip) && error.matches("tip:").count() == 1 && !error.contains("__"), "{error}");
+    }
+    assert_eq!(output_of(bookend(folder.path()).arg("version")), output_of(bookend(folder.path()).arg("--version")));
+    assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 0);
+}
+
+#[test]
+fn sourcing_runme_leaves_the_shell_as_it_was() {
+    let script =
+        r#"before=$-; . ./runme.sh version; . ./runme.sh start 2>/dev/null; echo "$? ${-#"$before"}${HERE:-}end""#;
+    let mut bash = Command::new("bash");
+    bash.args(["-c", script]).current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."));
+    bash.env("BIN_DIR", Path::new(env!("CARGO_BIN_EXE_bookend")).parent().expect("a folder"));
+    assert_eq!(output_of(&mut bash), concat!("bookend ", env!("CARGO_PKG_VERSION"), "\n2 end\n"));
 }
 
 #[test]
@@ -189,6 +244,6 @@ async fn the_sample_client_shows_the_design_until_the_shop_has_a_book_of_its_own
     output_of(bookend(folder.0.path()).args(["catalog", "import", "own.csv"]));
     assert_eq!(
         sample_client_output(folder.0.path()).await,
-        ["This shop has its own books, staff or settings, so the sample client buys nothing."]
+        ["This shop has its own books, staff or settings, so the sample client will not buy anything."]
     );
 }

@@ -1,8 +1,10 @@
 //! Prints the ends of files, and what is added to them, as `tail` does. A container image has no such program.
 
+use super::line::read_lines;
 use std::fs::File;
-use std::io::{self, ErrorKind, Read as _, Seek as _, SeekFrom, Write};
+use std::io::{self, ErrorKind, Read as _, Seek as _, SeekFrom, Take, Write};
 use std::path::{Path, PathBuf};
+use std::time::UNIX_EPOCH;
 
 /// Bytes that are read at a time while looking for the last lines.
 const CHUNK: u64 = 64 * 1024;
@@ -28,32 +30,59 @@ impl Tail {
     pub(super) fn print(&mut self, to: &mut impl Write) -> io::Result<()> {
         let has_headings = self.files.len() > 1;
         for (index, (path, position)) in self.files.iter_mut().enumerate() {
-            let mut file = match File::open(&path) {
-                // It may come back.
-                Err(error) if error.kind() == ErrorKind::NotFound => continue,
-                opened => opened?,
-            };
-            let length = file.metadata()?.len();
-            if length < *position {
-                // The log was emptied.
-                *position = 0;
-            }
-            if length == *position {
-                continue;
-            }
+            let Some(mut rest) = open_rest(path, position)? else { continue };
             if has_headings && self.last != Some(index) {
                 writeln!(to, "{}==> {} <==", if self.last.is_some() { "\n" } else { "" }, path.display())?;
             }
             self.last = Some(index);
-            file.seek(SeekFrom::Start(*position))?;
-            *position += io::copy(&mut file.take(length - *position), to)?;
+            *position += io::copy(&mut rest, to)?;
+        }
+        to.flush()
+    }
+
+    /// Prints the last `limit` of the new lines of all files, in time order.
+    pub(super) fn print_readable(&mut self, limit: usize, to: &mut impl Write) -> io::Result<()> {
+        let mut lines = Vec::new();
+        for (path, position) in &mut self.files {
+            let Some(mut rest) = open_rest(path, position)? else { continue };
+            let mut bytes = Vec::new();
+            rest.read_to_end(&mut bytes)?;
+            // A line that is still being written is left for the next call.
+            bytes.truncate(bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1));
+            *position += bytes.len() as u64;
+            let modified = rest.get_ref().metadata()?.modified()?.duration_since(UNIX_EPOCH).unwrap_or_default();
+            let name = path.file_stem().unwrap_or_default().to_string_lossy();
+            lines.extend(read_lines(&name, &String::from_utf8_lossy(&bytes), modified));
+        }
+        lines.sort_by_key(|line| line.time);
+        for line in &lines[lines.len().saturating_sub(limit)..] {
+            writeln!(to, "{line}")?;
         }
         to.flush()
     }
 }
 
+/// Opens the part of a file after `position`, if there is any.
+fn open_rest(path: &Path, position: &mut u64) -> io::Result<Option<Take<File>>> {
+    let mut file = match File::open(path) {
+        // It may come back.
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+        opened => opened?,
+    };
+    let length = file.metadata()?.len();
+    if length < *position {
+        // The log was emptied.
+        *position = 0;
+    }
+    file.seek(SeekFrom::Start(*position))?;
+    Ok((length > *position).then(|| file.take(length - *position)))
+}
+
 fn start_of_last(lines: usize, path: &Path) -> io::Result<u64> {
     let mut file = File::open(path)?;
+    if lines == 0 {
+        return Ok(file.metadata()?.len());
+    }
     // The last byte ends the last line, and begins none.
     let mut end = file.metadata()?.len().saturating_sub(1);
     let mut found = 0;
@@ -77,6 +106,26 @@ fn start_of_last(lines: usize, path: &Path) -> io::Result<u64> {
 mod tests {
     use super::*;
     use std::fs;
+
+    #[test]
+    fn readable_lines_are_merged_by_time_and_never_cut() {
+        let directory = tempfile::tempdir().expect("a directory");
+        let [one, other] = ["orderA.log", "orderB.log"].map(|name| directory.path().join(name));
+        let line =
+            |second| format!(r#"{{"timestamp":"2027-01-01T09:00:0{second}Z","level":"INFO","message":"sold"}}"#) + "\n";
+        fs::write(&one, line(1) + &line(3) + &line(5)[..20]).expect("written");
+        fs::write(&other, line(2) + &line(4)).expect("written");
+        let mut tail = Tail::new(vec![one.clone(), other], 3).expect("read");
+        let mut output = Vec::new();
+        tail.print_readable(3, &mut output).expect("printed");
+        fs::write(&one, line(1) + &line(3) + &line(5)).expect("written");
+        tail.print_readable(3, &mut output).expect("printed");
+        let expected = "2027-01-01 09:00:02.000Z orderB    INFO  sold\n\
+                        2027-01-01 09:00:03.000Z orderA    INFO  sold\n\
+                        2027-01-01 09:00:04.000Z orderB    INFO  sold\n\
+                        2027-01-01 09:00:05.000Z orderA    INFO  sold\n";
+        assert_eq!(String::from_utf8_lossy(&output), expected);
+    }
 
     #[test]
     fn the_last_lines_come_first_and_then_what_is_added_also_after_a_log_was_emptied() {

@@ -41,7 +41,8 @@ pub(super) enum Target {
 pub(super) fn decide(situation: Situation, arguments: &[&str]) -> (Target, Option<&'static str>) {
     let has =
         |words: &[&str]| arguments.iter().any(|argument| words.contains(&argument.split('=').next().unwrap_or("")));
-    let needs_no_shop = arguments.is_empty() || has(&["--help", "-h", "help", "--version", "-V", "routes", "generate"]);
+    let needs_no_shop =
+        arguments.is_empty() || has(&["--help", "-h", "help", "version", "--version", "-V", "routes", "generate"]);
     let Situation { folder, can_pass_on, package_has_shop } = situation;
     match folder {
         _ if has(&["--env", "--data", "--rehearsal", "sandbox"]) => (Target::AsTyped, None),

@@ -20,5 +20,5 @@ pub use ports::Ports;
 pub use process::{Signal, process_exists, send_signal};
 pub use program::Program;
 pub use restart::RestartDelay;
-pub use run_dir::{ALONE, RunDir, RunLock, SUPERVISE};
+pub use run_dir::{ALONE, RunDir, RunLock, SUPERVISE, running_shops};
 pub use temporary::TemporaryShop;

@@ -67,6 +67,15 @@ fn arguments(pid: u32) -> Vec<String> {
     listed.split_whitespace().map(str::to_owned).collect()
 }
 
+/// Returns the environments of the processes that have this argument, as far as the system shows them to this user.
+pub(crate) fn environments_with_argument(argument: &str) -> impl Iterator<Item = Vec<String>> {
+    let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
+    entries
+        .filter_map(|entry| entry.file_name().to_str()?.parse().ok())
+        .filter(move |pid| arguments(*pid).iter().any(|word| word == argument))
+        .map(|pid| zero_terminated(&format!("/proc/{pid}/environ")))
+}
+
 /// Whether a process has this variable in its environment; true where the system does not tell.
 pub(crate) fn has_variable(pid: u32, name: &str, value: &Path) -> bool {
     let assignment = format!("{name}={}", value.display());

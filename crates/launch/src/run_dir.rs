@@ -3,8 +3,9 @@
 //! A process id in a file is believed only if the process has the right arguments and was started for this data directory:
 //! the system uses ids again, and no other process may be stopped.
 
-use crate::process::{check_arguments, has_variable};
+use crate::process::{check_arguments, environments_with_argument, has_variable};
 use cluster::{Member, Paths, ReplicaName, Tier, path_error};
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io;
 use std::os::unix::fs::symlink;
@@ -132,6 +133,15 @@ impl RunDir {
         };
         check_arguments(pid, is_ours).then_some(pid)
     }
+}
+
+/// Returns `env.cfg` and the data directory of each shop that has a supervisor on this machine. Finds none except on Linux.
+pub fn running_shops() -> BTreeSet<(PathBuf, PathBuf)> {
+    let paths = |variables: Vec<String>| {
+        let path = |start: &str| variables.iter().find_map(|variable| variable.strip_prefix(start)).map(PathBuf::from);
+        path("ENV_CFG=").zip(path("DATA_DIR="))
+    };
+    environments_with_argument(SUPERVISE).filter_map(paths).collect()
 }
 
 fn address(member: &Member) -> String {

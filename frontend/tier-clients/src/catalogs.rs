@@ -314,7 +314,7 @@ impl Catalogs {
                     }
                     Err(error) => {
                         self.fleet().failed(&name, &error);
-                        tracing::warn!(replica = %name, %error, "a catalog did not respond");
+                        tracing::warn!(peer = %name, %error, "a catalog did not respond");
                         if !error.worth_another_replica() {
                             return perhaps.ok_or_else(|| CatalogsError(error.to_string()));
                         }

@@ -185,7 +185,7 @@ impl Orders {
                     Ok(outcome) => buying.answered(outcome, began.elapsed()),
                     Err(error) => {
                         self.fleet().failed(&replica.name, &error);
-                        tracing::warn!(replica = %replica.name, %error, "an order replica did not respond");
+                        tracing::warn!(peer = %replica.name, %error, "an order replica did not respond");
                         let elsewhere = error.worth_another_replica();
                         buying.unanswered(error.definite(), elsewhere, error.to_string(), began.elapsed())
                     }
@@ -300,7 +300,7 @@ impl Orders {
                 }
                 Err(error) => {
                     self.fleet().failed(&member.name, &error);
-                    tracing::warn!(replica = %member.name, %error, "an order replica did not respond");
+                    tracing::warn!(peer = %member.name, %error, "an order replica did not respond");
                 }
             }
         }

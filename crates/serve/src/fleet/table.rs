@@ -10,6 +10,9 @@ use std::fmt;
 use std::time::{Duration, Instant};
 use tokio::sync::{Notify, watch};
 
+/// How long a member may take to start before its absence is logged as a warning.
+const START_TIME: Duration = Duration::from_secs(30);
+
 /// The state of a member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum State {
@@ -132,6 +135,8 @@ struct Row {
     marks: u64,
     /// When it stopped being ready, or was first watched; `None` while it is ready.
     outage_start: Option<Instant>,
+    /// Until when it may still be starting; `None` once it was ready, or that time has passed.
+    start_deadline: Option<Instant>,
 }
 
 impl Table {
@@ -141,6 +146,7 @@ impl Table {
             seen: Seen::unknown(member, since_ms),
             marks: 0,
             outage_start: Some(Instant::now()),
+            start_deadline: Some(Instant::now() + START_TIME),
         };
         let rows = watch::Sender::new(members.iter().map(unknown).collect());
         Self { rows, nudges: members.iter().map(|_| Notify::new()).collect() }
@@ -242,20 +248,35 @@ impl Row {
     /// Sets the state. Returns whether its kind changed, not only its text.
     fn enter(&mut self, state: State) -> bool {
         let changed = std::mem::discriminant(&self.seen.state) != std::mem::discriminant(&state);
+        self.log(&state, changed);
         if changed {
-            let replica = self.seen.member.name.to_string();
-            match &state {
-                State::Ready => tracing::info!(replica, "is ready"),
-                State::NotReady(reason) => tracing::info!(replica, why = reason, "is not ready"),
-                State::Down(reason) => tracing::warn!(replica, why = reason, "is down"),
-                State::Unknown => {}
-            }
-            metrics::gauge!("peer_ready", "peer" => replica).set(if state == State::Ready { 1.0 } else { 0.0 });
+            let peer = self.seen.member.name.to_string();
+            metrics::gauge!("peer_ready", "peer" => peer).set(if state == State::Ready { 1.0 } else { 0.0 });
             self.seen.since_ms = clock::now_ms();
             self.outage_start = (state != State::Ready).then(|| self.outage_start.unwrap_or_else(Instant::now));
         }
         self.seen.state = state;
         changed
+    }
+
+    /// Logs a change of state. All replicas start at once, so a member gets some time to start before there is a warning.
+    fn log(&mut self, state: &State, changed: bool) {
+        let peer = self.seen.member.name.as_str();
+        let is_overdue = self.start_deadline.take_if(|deadline| *deadline <= Instant::now()).is_some();
+        match state {
+            State::Down(why) if is_overdue => tracing::warn!(peer, why, "a peer has not started"),
+            _ if !changed => {}
+            State::Down(why) if self.start_deadline.is_some() => {
+                tracing::info!(peer, why, "waiting for a peer to start")
+            }
+            State::Down(why) => tracing::warn!(peer, why, "a peer is down"),
+            State::NotReady(why) => tracing::info!(peer, why, "a peer is not ready"),
+            State::Ready => {
+                self.start_deadline = None;
+                tracing::info!(peer, "a peer is ready");
+            }
+            State::Unknown => {}
+        }
     }
 }
 
@@ -321,6 +342,31 @@ mod tests {
         table.record(1, Finding::NotReady { reason: "stopping".into(), report: None }, 0);
         table.heard_from(&name("orderB"));
         assert_eq!(table.view()[1].state, State::NotReady("stopping".into()));
+    }
+
+    #[test]
+    fn a_member_that_may_still_be_starting_causes_no_warning() {
+        let log = crate::telemetry::tests::Captured::start();
+        let table = pair();
+        let refuse = |at| table.record(at, Finding::Down { reason: "refused".into() }, 0);
+        refuse(0);
+        refuse(1);
+        table.record(0, good(), 0);
+        refuse(0);
+        table.rows.send_modify(|rows| rows[1].start_deadline = Some(std::time::Instant::now()));
+        refuse(1);
+        refuse(1);
+        let summary = |line: &serde_json::Value| {
+            ["level", "replica", "message", "peer"].map(|field| line[field].as_str().expect("a text")).join(" ")
+        };
+        let expected = [
+            "INFO catalogA waiting for a peer to start orderA",
+            "INFO catalogA waiting for a peer to start orderB",
+            "INFO catalogA a peer is ready orderA",
+            "WARN catalogA a peer is down orderA",
+            "WARN catalogA a peer has not started orderB",
+        ];
+        assert_eq!(log.lines().iter().map(summary).collect::<Vec<_>>(), expected);
     }
 
     #[test]

@@ -146,7 +146,7 @@ impl SignOuts {
                 self.merge(record).await;
                 self.knowledge.send_if_modified(|knowledge| knowledge.unheard.remove(&other.name));
             }
-            Err(error) => tracing::debug!(replica = %other.name, %error, "a frontend did not exchange sign-outs"),
+            Err(error) => tracing::debug!(peer = %other.name, %error, "a frontend did not exchange sign-outs"),
         }
     }
 

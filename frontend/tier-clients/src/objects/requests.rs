@@ -76,9 +76,9 @@ async fn next_result<F: Future>(
 /// Logs why a replica did not answer. A replica that knows newer layouts works; it is asked again under those.
 fn log_failure(replica: &ReplicaName, error: &ReplicaError, call: &'static str) {
     match error {
-        ReplicaError::Behind => tracing::debug!(%replica, %error, call, "a cart replica did not respond"),
+        ReplicaError::Behind => tracing::debug!(peer = %replica, %error, call, "a cart replica did not respond"),
         ReplicaError::Silent | ReplicaError::Call(_) => {
-            tracing::warn!(%replica, %error, call, "a cart replica did not respond");
+            tracing::warn!(peer = %replica, %error, call, "a cart replica did not respond");
         }
     }
 }
@@ -126,7 +126,7 @@ async fn read_once(
                 ReadStep::Repair(replica, Copy(object)) => {
                     let repair = Merge::new(key.clone(), object);
                     if let Err(error) = replicas.merge(&replica, repair, place, Duration::ZERO).await {
-                        tracing::debug!(%replica, %error, "a copy could not be repaired; the background comparison will repair it");
+                        tracing::debug!(peer = %replica, %error, "a copy could not be repaired; the background comparison will repair it");
                     }
                 }
             }

@@ -30,7 +30,7 @@ impl Orders {
             .while_up(member, self.replicas.caller().post(member, paths::CUSTOMERS, &[customer], TIMEOUT))
             .await;
         if let Err(error) = &stored {
-            tracing::warn!(replica = %member.name, %error, "an order replica did not store a customer's data");
+            tracing::warn!(peer = %member.name, %error, "an order replica did not store a customer's data");
         }
         stored.is_ok()
     }
@@ -48,7 +48,7 @@ impl Orders {
             match self.fleet().while_up(member, self.replicas.caller().get_bytes(member, &path, TIMEOUT)).await {
                 Ok(sealed) => return Ok(Some(sealed)),
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => without += 1,
-                Err(error) => tracing::debug!(replica = %member.name, %error, "a customer's data can't be read"),
+                Err(error) => tracing::debug!(peer = %member.name, %error, "a customer's data can't be read"),
             }
         }
         if without == self.fleet().members().len() { Ok(None) } else { Err(OrderLookupError::Unreachable) }

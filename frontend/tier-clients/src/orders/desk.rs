@@ -154,7 +154,7 @@ impl Orders {
         match self.fleet().while_up(member, call).await {
             Ok(answer) => Some(answer),
             Err(error) => {
-                tracing::debug!(replica = %member.name, %error, path, "an order replica did not answer a query");
+                tracing::debug!(peer = %member.name, %error, path, "an order replica did not answer a query");
                 None
             }
         }

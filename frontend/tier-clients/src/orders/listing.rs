@@ -85,7 +85,7 @@ impl Orders {
             }
             Err(error) => {
                 self.fleet().failed(&member.name, &error);
-                tracing::warn!(replica = %member.name, %error, "an order replica did not list orders");
+                tracing::warn!(peer = %member.name, %error, "an order replica did not list orders");
                 None
             }
         }

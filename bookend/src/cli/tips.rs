@@ -1,0 +1,49 @@
+//! Tips for commands and options that people know from other programs.
+//!
+//! Clap suggests whatever is spelt similarly, which would lead from `restart` to `restore`, and from `start` to a hidden command.
+
+use clap::Error;
+use clap::error::{ContextKind, ContextValue, ErrorKind};
+
+/// Replaces the suggestions of a usage error where we know better.
+pub(super) fn improve(mut error: Error) -> Error {
+    if let Some(ContextValue::Strings(mut similar)) = error.remove(ContextKind::SuggestedSubcommand) {
+        similar.retain(|command| !command.starts_with("__"));
+        if !similar.is_empty() {
+            error.insert(ContextKind::SuggestedSubcommand, ContextValue::Strings(similar));
+        }
+    }
+    let word = match error.kind() {
+        ErrorKind::InvalidSubcommand => error.get(ContextKind::InvalidSubcommand),
+        ErrorKind::UnknownArgument => error.get(ContextKind::InvalidArg),
+        _ => None,
+    };
+    if let Some(tip) = word.and_then(|word| tip_for(&word.to_string())) {
+        error.remove(ContextKind::SuggestedSubcommand);
+        error.remove(ContextKind::SuggestedArg);
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    }
+    error
+}
+
+fn tip_for(word: &str) -> Option<&'static str> {
+    Some(match word {
+        "start" | "open" | "init" | "new" => "to open the shop, run `bookend up`",
+        "stop" | "close" | "shutdown" => "to close the shop, run `bookend down`. All data is kept",
+        "restart" => {
+            "to restart the shop, run `bookend down` and then `bookend up`. To apply changes in env.cfg while the shop stays \
+             open, run `bookend reload`"
+        }
+        "import" => "to import books, run `bookend catalog import FILE`",
+        "export" => "to export the books, run `bookend catalog export`. To save the whole shop, run `bookend backup`",
+        "ps" => "to list the shop's processes, run `bookend status`",
+        "update" | "upgrade" => "to update the shop, install the new version and run `bookend up`",
+        "--port" | "-p" | "--host" | "--bind" => {
+            "the shop's address is set in env.cfg, which the first `bookend up` creates. To change it, run `bookend down`, edit \
+             `frontend_port` or `frontend_ip` in that file, and run `bookend up`"
+        }
+        "--detach" | "-d" => "`bookend up` always leaves the shop running in the background",
+        "--tail" => "to see the last 50 lines, run `bookend logs -n 50`",
+        _ => return None,
+    })
+}
