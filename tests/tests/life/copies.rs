@@ -35,7 +35,7 @@ async fn live_backup_restores_as_a_new_actor_with_exact_stock() {
         let output = done(&shop, tier, &["backup", "--name", name, &directory]).await;
         assert!(output.contains("checked"), "{output}");
         let again = refused(&shop, tier, &["backup", "--name", name, &directory]).await;
-        assert!(again.contains("is there already"), "{again}");
+        assert!(again.contains("already exists"), "{again}");
     }
     crowd.buys(20).await;
     let ledger = crowd.stop().await;
@@ -52,7 +52,7 @@ async fn live_backup_restores_as_a_new_actor_with_exact_stock() {
         assert!(there.contains("--replace"), "{there}");
         let other = format!("{directory}/{}.db", if tier == "order" { "catalogB" } else { "orderB" });
         let unfit = refused(&shop, tier, &["restore", "--name", name, &other, "--replace"]).await;
-        assert!(unfit.contains("not a database of this tier"), "{unfit}");
+        assert!(unfit.contains("not a database for this tier"), "{unfit}");
         let output = done(&shop, tier, &["restore", "--name", name, &file, "--replace"]).await;
         assert!(output.contains("replaced-1"), "{output}");
         shop.restart(name).await;
@@ -144,7 +144,8 @@ async fn backup_and_orders_restore_lost_catalogs_without_overselling() {
     assert_eq!(readyz(&shop, "frontend").await["detail"]["stranded"], alarm);
     let output = done(&shop, "catalog", &["retire", "catalogA", "catalogB"]).await;
     assert!(
-        output.contains("and 21 sales that only orders knew") && output.contains("Count these books: 5."),
+        output.contains("and 21 sales that only the order replicas had recorded")
+            && output.contains("Count these books: 5."),
         "{output}"
     );
     wait_for_stranded(&shop, "catalogA", 0).await;

@@ -58,7 +58,8 @@ async fn a_currency_is_kept_without_the_setting_and_fixed_by_a_sale() {
 
     launch_with_currency(&shop, "catalogB", "$").await;
     wait_until(AGREEMENT, "catalogB refuses to start", async || {
-        let is_refused = shop.has_ended("catalogB") && shop.log_of("catalogB").contains("this shop has sold in £");
+        let is_refused =
+            shop.has_ended("catalogB") && shop.log_of("catalogB").contains("this shop has already made sales in £");
         if is_refused { Ok(()) } else { Err(shop.tail_of("catalogB")) }
     })
     .await;

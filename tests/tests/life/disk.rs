@@ -90,7 +90,7 @@ async fn what_is_confirmed_after_a_failed_fsync_survives_a_power_cut() {
     let mut bought = vec![customer.buys(1, 1).await.expect("enough units are in stock")];
     disk.fails_next("-wal");
     customer.buys_with_key(2, 1, "unanswered").await.expect_err("the catalog ends before it answers");
-    disk.wait_for_end("the database can't be used any more").await;
+    disk.wait_for_end("the database can no longer be used").await;
     disk.start_replica().await;
     bought.push(customer.buys_with_key(2, 1, "unanswered").await.expect("enough units are in stock"));
     for item in TITLES {

@@ -36,7 +36,10 @@ async fn a_shop_gets_a_third_catalog_and_a_third_order_replica_and_no_purchase_f
         crowd.buys(10).await;
     }
     let output = done(&shop, "catalog", &["join", "--name", "catalogC"]).await;
-    assert!(output.contains("before it is started: frontend."), "only the frontend has not been restarted: {output}");
+    assert!(
+        output.contains("with this env.cfg, one at a time: frontend."),
+        "only the frontend has not been restarted: {output}"
+    );
     for name in ["catalogC", "orderC"] {
         shop.restart(name).await;
     }

@@ -159,9 +159,12 @@ fn a_code_admits_one_machine_and_no_stranger_with_namespaces() {
     let shop = Shop::new(machines, &TWO, TempDir::with_prefix("bookend-machines-").expect("a folder"));
 
     let (status, says) = shop.bookend(2, &["--here", "up"]);
-    assert!(status == Some(2) && says.contains("a new shop begins on the machine of catalogA, 10.77.0.1"), "{says}");
+    assert!(
+        status == Some(2) && says.contains("a new shop must be created on the machine that hosts catalogA, 10.77.0.1"),
+        "{says}"
+    );
     let (status, says) = shop.bookend(1, &["--here", "up"]);
-    assert!(status == Some(0) && says.contains("The shop is complete when all machines run"), "{says}");
+    assert!(status == Some(0) && says.contains("The shop is incomplete until all its machines are running"), "{says}");
     let (status, says) = shop.bookend(2, &["--here", "up"]);
     assert!(status == Some(2) && says.contains("run `bookend host invite` there"), "{says}");
 
@@ -245,7 +248,7 @@ fn three_machines_sell_while_one_is_lost_with_namespaces_with_ssh() {
     let (status, says) = shop.bookend(1, &["down"]);
     assert!(status == Some(0) && says.matches(" stopped").count() == 9 && !says.contains("killing"), "{says}");
     let log = fs::read_to_string(shop.data(1).join("logs/cartC.log")).expect("logs are collected");
-    assert!(log.contains("and is restarted in"), "{log}");
+    assert!(log.contains("and will be restarted in"), "{log}");
 }
 
 mod total_loss;

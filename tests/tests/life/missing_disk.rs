@@ -96,8 +96,8 @@ async fn a_shop_on_a_full_disk_answers_and_is_backed_up_with_namespaces() {
     let script = r#"set -e; trap '"$0" down' EXIT
         mkdir -p "$DATA_DIR"; mount -t tmpfs -o size=32m small "$DATA_DIR"
         "$0" up; cat /dev/zero >"$DATA_DIR/filler" || true
-        "$0" kill frontend; until "$0" up 2>&1 | grep 'have no room left'; do :; done
-        "$0" status 2>&1 | grep 'have no room left'
+        "$0" kill frontend; until "$0" up 2>&1 | grep 'No space is left for'; do :; done
+        "$0" status 2>&1 | grep 'No space is left for'
         touch full; read -r _ || true
         "$0" down; mount -o remount,ro "$DATA_DIR"; "$0" backup copies"#;
     let mut command = tokio::process::Command::new("unshare");

@@ -48,7 +48,7 @@ async fn the_place_that_a_shop_has_left_is_refused_with_postgres() {
     let it = Move::prepare(1).await;
     let (shop, address) = (&it.shop, it.address.as_str());
     it.succeeds(&["store", "copy", "--to", address]).await;
-    assert_start_refused(shop, &format!("write store={address} to env.cfg")).await;
+    assert_start_refused(shop, &format!("set store={address} in env.cfg")).await;
     let again = objection(shop, &["store", "copy", "--to", address]).await;
     assert!(again.contains("is outdated"), "{again}");
     shop.stores_in(Some(address));

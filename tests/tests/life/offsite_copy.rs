@@ -241,22 +241,22 @@ async fn a_missing_damaged_or_foreign_file_is_named_with_minio() {
         output_text(&output)
     };
     write(&minio, &format!("{}notes.txt", folder(shop.secrets().cluster)), b"x").await;
-    assert_has(&check(0).await, &["notes.txt is not a file of the shop"]);
+    assert_has(&check(0).await, &["notes.txt is not one of the shop's files"]);
     assert_has(
         &objection(&shop, &["restore", "--check", &file, "--at", "2020-01-01 12:00"]).await,
-        &["no state that old"],
+        &["nothing that old"],
     );
 
     assert_has(
         &objection(&shop, &["restore", "--check", &file, "--at", "2999-01-01 12:00"]).await,
-        &["has not come yet"],
+        &["--at time is in the future"],
     );
     let whole = read(&minio, second).await;
     write(&minio, second, &read(&minio, third).await).await;
-    assert_has(&check(1).await, &[&format!("{second} is damaged"), "not the newest state"]);
+    assert_has(&check(1).await, &[&format!("{second} is damaged"), "not the latest data"]);
     minio.client().delete(second).await.expect("deleted");
-    assert_has(&check(1).await, &[&second[second.len() - 36..], "is missing in the bucket"]);
-    assert_has(&restore(&shop, &[&file]).await, &["not the newest state", "Orders: 1."]);
+    assert_has(&check(1).await, &[&second[second.len() - 36..], "is missing from the bucket"]);
+    assert_has(&restore(&shop, &[&file]).await, &["not the latest data", "Orders: 1."]);
     write(&minio, second, &whole).await;
 
     // An earlier file under a later name has the right hash, but not the right header.
@@ -264,15 +264,12 @@ async fn a_missing_damaged_or_foreign_file_is_named_with_minio() {
     let mut forged: FileName = name.parse().expect("a name");
     forged = FileName::new_base(0, forged.at_ms + 3_600_000, forged.hash);
     write(&minio, &format!("{folder}/{forged}"), &read(&minio, base).await).await;
-    assert_has(
-        &restore(&shop, &[&file]).await,
-        &[&format!("{forged} is not the file that its name says"), "Orders: 3."],
-    );
+    assert_has(&restore(&shop, &[&file]).await, &[&format!("{forged} does not match its file name"), "Orders: 3."]);
 
     fs::write(&file, RecoveryFile::text(&minio.settings(), shop.secrets().cluster, Some(&backup::KeyPair::generate())))
         .expect("written");
     lose_data(&shop);
-    assert_has(&objection(&shop, &["restore", &file]).await, &["is encrypted for another key"]);
+    assert_has(&objection(&shop, &["restore", &file]).await, &["is encrypted with a different key"]);
     assert!(!shop.paths().root().exists());
 }
 
@@ -284,7 +281,7 @@ async fn an_earlier_moment_is_restored_and_the_old_server_stays_out_with_minio()
     assert_has(&succeeds(&shop, &["status"]).await, &["bookend recovery-file"]);
     let file = beside(&shop, "recovery.txt");
     succeeds(&shop, &["recovery-file", &file]).await;
-    assert_has(&objection(&shop, &["recovery-file", &file]).await, &["may have a key that you need"]);
+    assert_has(&objection(&shop, &["recovery-file", &file]).await, &["may contain a key that you need"]);
     let first = wait_until(Duration::from_secs(30), "the first copy is sent", async || {
         let output = output_text(&shop.bookend(&["status"]).await);
         if output.contains("everything up to") {

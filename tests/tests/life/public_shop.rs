@@ -61,7 +61,7 @@ async fn a_refused_address_changes_nothing() {
     let before = env_cfg();
     let bookend = Installation::new(&shop);
     for (url, words) in [
-        ("shop.example.org", "write the whole address"),
+        ("shop.example.org", "give the full address"),
         ("https://example.org/shop", "only scheme, host and port"),
         ("https://a;b.example.org", "letters, digits and hyphens"),
         ("https://192.0.2.1", "your own domain"),

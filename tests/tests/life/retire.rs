@@ -53,7 +53,7 @@ async fn unread_sales_of_a_lost_replica_are_kept_once() {
     shop.wipe("catalogA");
     shop.restart("catalogB").await;
     let output = done(&shop, "catalog", &["retire", "catalogA"]).await;
-    assert!(output.contains("and 16 sales that only orders knew"), "{output}");
+    assert!(output.contains("and 16 sales that only the order replicas had recorded"), "{output}");
     let key = "after";
     let once = shop.operator().buys("orderB", 1, 1, key).await.expect("enough units are in stock");
     bought.extend(unread);
@@ -88,7 +88,8 @@ async fn sales_from_lost_deliveries_are_kept_and_flagged_for_recount() {
     assert!(page.contains("Count the books with these item numbers: 1."), "{page}");
     let output = done(&shop, "catalog", &["retire", "catalogA"]).await;
     assert!(
-        output.contains("and 2 sales that only orders knew") && output.contains("Count these books: 1."),
+        output.contains("and 2 sales that only the order replicas had recorded")
+            && output.contains("Count these books: 1."),
         "{output}"
     );
 
@@ -116,9 +117,9 @@ async fn a_retirement_is_refused_while_a_replica_that_may_know_more_is_down() {
     let shop = Cluster::pairs().catalogs(3).stock(seed::books(stock(12))).start().await;
     let retire = &["retire", "catalogC"];
     let stranger = refused(&shop, "catalog", &["retire", "catalogQ"]).await;
-    assert!(stranger.contains("no replica catalogQ"), "{stranger}");
+    assert!(stranger.contains("never had a replica called catalogQ"), "{stranger}");
     let answers = refused(&shop, "catalog", retire).await;
-    assert!(answers.contains("catalogC answers") && answers.contains("stop it first"), "{answers}");
+    assert!(answers.contains("catalogC is running") && answers.contains("stop it first"), "{answers}");
     shop.kill("catalogC").await;
     shop.wipe("catalogC");
     let taker = if done(&shop, "catalog", &["retire", "catalogC", "--dry-run"]).await.contains("catalogA would") {

@@ -29,10 +29,10 @@ async fn a_refused_restore_changes_nothing() {
     let bought = buys(&shop, "orderA", 1).await;
     let file = back_up(&shop).await;
     assert_eq!(fs::metadata(&file).expect("a file").permissions().mode() & 0o777, 0o600);
-    assert!(succeeds(&shop, &["restore", "--check", &file]).await.contains("is whole"));
-    assert!(objection(&shop, &["restore", &file]).await.contains("this shop still runs"));
+    assert!(succeeds(&shop, &["restore", "--check", &file]).await.contains("is intact"));
+    assert!(objection(&shop, &["restore", &file]).await.contains("this shop is still running"));
     shop.closes().await;
-    assert!(objection(&shop, &["restore", &file]).await.contains("there is data that a restore would replace"));
+    assert!(objection(&shop, &["restore", &file]).await.contains("a restore would replace existing data"));
     shop.opens().await;
     shop.assert_only_orders(&bought).await;
     shop.closes().await;
@@ -42,10 +42,10 @@ async fn a_refused_restore_changes_nothing() {
     let mut changed = whole.clone();
     changed[whole.len() / 2] ^= 1;
     let cases = [
-        (&whole[..whole.len() - 1], "is cut off"),
-        (&whole[..whole.len() / 2], "is cut off"),
+        (&whole[..whole.len() - 1], "is truncated"),
+        (&whole[..whole.len() / 2], "is truncated"),
         (&changed, "copy or download it again"),
-        (b"id,title\n", "is no backup"),
+        (b"id,title\n", "is not a Bookend backup"),
     ];
     for (bytes, words) in cases {
         fs::write(&file, bytes).expect("written");
@@ -121,7 +121,7 @@ async fn an_encrypted_backup_needs_its_key_with_age() {
     let file = back_up(&shop).await;
     assert!(run("age", &["--decrypt", "--identity", &key, &file]).starts_with(&[0x1f, 0x8b]), "gzip");
     assert!(output_text(&shop.bookend(&["restore", "--check", &file]).await).contains("is encrypted"));
-    assert!(succeeds(&shop, &["restore", "--check", "--identity", &key, &file]).await.contains("is whole"));
+    assert!(succeeds(&shop, &["restore", "--check", "--identity", &key, &file]).await.contains("is intact"));
 }
 
 #[tokio::test]

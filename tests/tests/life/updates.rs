@@ -52,7 +52,7 @@ async fn update_sell_and_roll_back(builder: Builder) {
     let sent_ms = tests::hidden(&service.shows(&mailed, "Send again").await.text, "mail").expect("a mail");
     service.submits(&format!("{mailed}/record"), &[("what", "repeat"), ("mail", &sent_ms), ("before", "0")]).await;
     let refusal = bookend.run("rollback", 1).await;
-    assert_has(&refusal, &[&format!("or the handover: 1 ({})", domain::OrderNumber(before.0).short())]);
+    assert_has(&refusal, &[&format!("or handover: 1 ({})", domain::OrderNumber(before.0).short())]);
     let order = format!("New orders and counter sales: 1 ({})", domain::OrderNumber(lost.0).short());
     assert_has(&refusal, &[&order, &format!("Invoices and credit notes: 1 ({})", lost.1), "nothing was changed"]);
 
@@ -96,9 +96,9 @@ async fn a_killed_update_or_rollback_leaves_a_shop_that_opens() {
     let mut bought = Vec::new();
     let steps = [
         ("Updating", "stopped"),
-        ("stopped", "checked"),
-        ("checked", "lost orders"),
-        ("undoes", "Restoring"),
+        ("stopped", "verified"),
+        ("verified", "lost orders"),
+        ("undo this update", "Restoring"),
         ("started", "is back"),
     ];
     for (of_update, of_rollback) in steps {

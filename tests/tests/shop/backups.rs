@@ -150,7 +150,7 @@ async fn only_administrators_download_a_backup_at_any_frontend() {
     wait_for_finished_step(&desk).await;
     desk.wait_for_text("/desk/changes", &["Ann", &format!("Downloaded the backup {made}.")]).await;
     let log = shop.log_of("frontendB");
-    assert!(log.lines().any(|line| line.contains("a backup is downloaded") && line.contains("Ann")), "{log}");
+    assert!(log.lines().any(|line| line.contains("a backup is being downloaded") && line.contains("Ann")), "{log}");
 
     for name in ["..%2Foperator.token", &large.replace("2020-01", "2020-02")] {
         other_desk.opens(&format!("{PAGE}/{name}")).await.has_status(404);

@@ -57,6 +57,6 @@ async fn expired_certificate_is_an_alarm_and_never_replaces_a_valid_one() {
     shop.restart("frontend").await;
     wait_for_certificate(&shop, ends_ms, json!("no_key")).await;
     let warnings = wait_for_status(&shop, 1).await;
-    let no_key = format!("{}: the key's file has no private key in PEM format", files.key.display());
+    let no_key = format!("{}: the key file has no private key in PEM format", files.key.display());
     assert!(warnings.contains(&no_key), "{warnings}");
 }

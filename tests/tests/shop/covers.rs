@@ -182,7 +182,7 @@ async fn returning_replica_fetches_the_covers_it_missed() {
     // A new replica reads the covers before it serves requests.
     shop.env_cfg_gains(&["catalogC"]);
     let output = command(&shop, &["join", "--name", "catalogC"]).await;
-    assert!(output.contains("has read 2 covers"), "{output}");
+    assert!(output.contains("fetched 2 covers"), "{output}");
     shop.closes().await;
     for name in ["catalogA", "catalogB", "catalogC"] {
         let output = command(&shop, &["check", "--name", name]).await;
@@ -255,12 +255,12 @@ async fn import_fetches_covers_on_request_and_lists_failures() {
     let output = shop.command("catalog", &["import", &file, "--covers"]).await;
     let printed = format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     assert_eq!(output.status.code(), Some(1), "{printed}");
-    assert!(printed.contains("1 covers imported, 4 not."), "{printed}");
+    assert!(printed.contains("1 covers imported, 4 failed."), "{printed}");
     for expected in [
-        "neither PNG nor JPEG nor WebP",
+        "not a PNG, JPEG or WebP image",
         "127.0.0.1 is not a public address",
-        "this is no file",
-        "../secret.png: write an address",
+        "this is not a file",
+        "../secret.png: use an address",
     ] {
         assert!(printed.contains(expected), "{expected}: {printed}");
     }

@@ -115,14 +115,14 @@ async fn the_desk_refuses_a_retirement_while_a_replica_that_may_know_more_is_dow
     shop.kill("catalogB").await;
     shop.stop("orderB").await;
     let leave = "/desk/replicas/catalogB/leave";
-    let refused = wait_for_page(&ann, leave, "may know last sales that no other replica knows").await;
+    let refused = wait_for_page(&ann, leave, "may hold recent sales that no other replica has").await;
     assert_has(&refused.text, &["bookend up"]);
     assert_lacks(&refused.text, &["name=\"confirm\""]);
     assert_eq!(confirm_action(&ann, leave, "retire", "catalogB").await.status, 409);
     shop.restart("orderB").await;
     wait_for_page(&ann, leave, "name=\"confirm\"").await;
     shop.kill("catalogA").await;
-    let away = wait_for_page(&ann, leave, "runs retirements, and does not answer").await;
+    let away = wait_for_page(&ann, leave, "handles retirements but is not responding").await;
     assert_lacks(&away.text, &["name=\"confirm\""]);
     assert_has(&wait_for_page(&ann, "/desk/replicas", "No catalog is responding").await.text, &["Down"]);
 }

@@ -260,6 +260,8 @@ async fn buy_without_catalogs_is_503_within_a_second() {
     assert_in_time(&unknown);
     assert_error_page(&customer.opens("/books/8").await);
     customer.looks_up(1).await.expect("it is in the cache");
+    assert_in_time(customer.get("/lookup?id=1").await.has_status(200));
+    assert_in_time(customer.get("/search?q=xen").await.has_status(503));
     // catalogA has units of every title, because the opening stock was imported there.
     shop.restart("catalogA").await;
     assert_sells_to_many(&shop).await;

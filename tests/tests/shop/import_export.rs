@@ -170,12 +170,12 @@ async fn books_without_id_match_by_isbn_or_get_the_next_id() {
     assert_eq!(titled(&shop, "Two").await, [["9", "8.00", "0", "9780804429573", "poetry"].map(str::to_owned)]);
 
     let again = import(&shop, &csv.replace("12.50", "13"), &[]).await;
-    assert!(output_text(&again).contains("0 books added, 1 changed, 0 counted"), "{again:?}");
+    assert!(output_text(&again).contains("0 books added, 1 changed, 0 recounted"), "{again:?}");
     assert_eq!(titled(&shop, "One").await, one("13.00", "2"));
 
     let theirs = "EAN;Titel;Preis;Regal;Gruppe\n0306406152;One;14,50;7b;fiction / crime\n";
     let mapped = import(&shop, theirs, &["--map", "isbn=EAN,title=Titel,price=Preis,topic=Gruppe"]).await;
-    assert!(output_text(&mapped).contains("0 books added, 1 changed, 0 counted"), "{mapped:?}");
+    assert!(output_text(&mapped).contains("0 books added, 1 changed, 0 recounted"), "{mapped:?}");
     assert_eq!(titled(&shop, "One").await, one("14.50", "2"));
     shop.wait_for_agreement(Duration::from_secs(5)).await;
     for name in ["catalogA", "catalogB"] {
@@ -193,7 +193,7 @@ async fn what_a_file_says_of_a_book_last_holds_whichever_part_of_it_says_so() {
         let file = (101..101 + between).fold(first, |file, id| file + &format!("{id},New {id},novels,5,,1\n"));
         let file = file + ",One,novels,20,9780306406157,\n";
         let imported = import(&shop, &file, &[]).await;
-        let expected = format!("{} books added, 0 changed, 0 counted", between + 1);
+        let expected = format!("{} books added, 0 changed, 0 recounted", between + 1);
         assert!(output_text(&imported).contains(&expected), "{imported:?}");
         let one = ["50", "20.00", "2", "9780306406157", "novels"].map(str::to_owned);
         assert_eq!(titled(&shop, "One").await, [one]);
@@ -226,14 +226,14 @@ async fn onix_import_updates_books_and_names_bad_records() {
     assert!(output_text(&imported).contains("30 books added"), "{imported:?}");
     let made = shop.command("catalog", &["generate", "30", "--seed", "9"]).await;
     let same = import(&shop, &String::from_utf8(made.stdout).expect("CSV is UTF-8"), &[]).await;
-    assert!(output_text(&same).contains("0 books added, 0 changed, 0 counted"), "{same:?}");
+    assert!(output_text(&same).contains("0 books added, 0 changed, 0 recounted"), "{same:?}");
 
     // A supplier's stock and a record without a subject change nothing.
     let behind = |part| str::split_once(part, "</Subject>").map_or(part, |(_, rest)| rest);
     let bare = onix.split("<Subject>").map(behind).collect::<String>().replace("<OnHand>", "<OnHand>9");
     assert!(!bare.contains("SubjectHeadingText"));
     let again = import(&shop, &bare, &[]).await;
-    assert!(output_text(&again).contains("0 books added, 0 changed, 0 counted"), "{again:?}");
+    assert!(output_text(&again).contains("0 books added, 0 changed, 0 recounted"), "{again:?}");
     let pounds = import(&shop, &onix.replace("EUR", "GBP"), &[]).await;
     assert!(
         !pounds.status.success() && output_text(&pounds).contains("none in EUR, only in GBP; --currency"),
@@ -281,7 +281,7 @@ async fn a_file_changes_only_what_it_names_and_never_brings_back_sold_copies() {
     let other = "ID,SKU,Name,Price,Stock\n7,9780306406157,Wax Sun,1,1\n8,9780804429573,Tin Sun,2,2\n";
     let checked = import(&shop, other, &["--check"]).await;
     let output = output_text(&checked);
-    assert!(checked.status.success() && output.contains("1 books are new, 1 known ones would change"), "{output}");
+    assert!(checked.status.success() && output.contains("1 books are new, 1 existing books would change"), "{output}");
     assert!(output.contains("\"Wax Moon\" becomes \"Wax Sun\""), "{output}");
     assert_eq!(export(&shop, "catalogA").await, before);
     let unknown = import(&shop, "isbn,price\n9780804429573,2\n", &["--allow-empty"]).await;

@@ -105,7 +105,7 @@ async fn logs_have_failure_reasons_but_no_secret_ids() {
         }
     }
     let log = shop.log_of("frontend");
-    for needed in ["/api/v1/lists/{id}", "/orders/{id}", "an order replica did not answer", "\"status\":503"] {
+    for needed in ["/api/v1/lists/{id}", "/orders/{id}", "an order replica did not respond", "\"status\":503"] {
         assert!(log.contains(needed), "the log lacks {needed}: {log}");
     }
 }

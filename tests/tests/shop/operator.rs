@@ -214,7 +214,7 @@ async fn reload_restarts_outdated_replicas_in_turn_while_selling() {
     site.runs(&["reload", "catalogQ"], &[]).ended_with(2).says(1, "has no catalogQ");
     site.runs(&["reload"], &[]).ended_with(0).says(0, "restarted (pid");
     site.runs(&["down", "orderC"], &[]).ended_with(0).says(1, "stopped");
-    site.runs(&["down", "orderC"], &[]).ended_with(0).says(1, "orderC does not run");
+    site.runs(&["down", "orderC"], &[]).ended_with(0).says(1, "orderC is not running");
     site.runs(&["status"], &[]).ended_with(1).says(6, " ready").says(1, "stopped");
 }
 

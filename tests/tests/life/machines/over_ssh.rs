@@ -120,7 +120,7 @@ fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespa
     shop.write(3, "crontab", OWN_CRONTAB);
     let up = shop.command(1, &["up"]).env("SHOP_URL", SHOP_URL).output().expect("it can be run");
     assert!(up.status.success(), "{}", output_text(&up));
-    assert_has(&output_text(&up), &["`bookend host autostart on` changes that"]);
+    assert_has(&output_text(&up), &["To change that, run `bookend host autostart on`"]);
     assert_eq!(shop.boot_commands(1), [""; 0], "the first machine waits for its owner's choice");
 
     // These commands are typed without the settings of `up`.
@@ -144,7 +144,7 @@ fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespa
     let boots = commands.each_ref().map(|(machine, command)| shop.boot(*machine, command));
     shop.wait_for("machine 2 waits for its address", || {
         let log = fs::read_to_string(shop.directory(2).join("data/logs/autostart.log")).unwrap_or_default();
-        if log.contains("has no replica with an address of this machine") { Ok(()) } else { Err(log) }
+        if log.contains("has no replica at any of this machine's addresses") { Ok(()) } else { Err(log) }
     });
     shop.change_address(2, "add");
     for mut boot in boots {
@@ -184,12 +184,9 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
     // The home is a mount that only this machine's SSH server sees.
     shop.run_on(3, "mount -o remount,bind,noexec ~");
     let output = shop.exits(1, &["up"]);
-    assert_has(
-        &output,
-        &["the program does not run on 10.77.0.3: programs in .local/share/bookend of the user may not"],
-    );
-    assert_has(&output, &["10.77.0.3 did not start: the reason is above. The other replicas keep running"]);
-    assert_has(&output, &["10.77.0.2  Warning: the replicas of this machine will not start when it boots"]);
+    assert_has(&output, &["the program does not run on 10.77.0.3: programs in the user's .local/share/bookend can't"]);
+    assert_has(&output, &["10.77.0.3 did not start: see the error above. The other replicas are still running"]);
+    assert_has(&output, &["10.77.0.2  Warning: this machine's replicas will not start at boot"]);
     shop.sells("frontendB");
     shop.exits(0, &["up", "--here"]);
 
@@ -211,7 +208,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
         let restored = restore.arg(&file).env("DATA_DIR", shop.data(4)).output().expect("it can be run");
         assert!(restored.status.success(), "{}", output_text(&restored));
     }
-    assert_has(&shop.exits(1, &["cart", "backup", "--name", "cartC", directory]), &["cartC.db is there already"]);
+    assert_has(&shop.exits(1, &["cart", "backup", "--name", "cartC", directory]), &["cartC.db already exists"]);
     let left = files_in(&shop.directory(3).join("data"));
     assert!(!left.iter().any(|file| file.to_string_lossy().contains("/backup-")), "{left:?}");
     assert_has(&shop.exits(0, &["logs", "cartC"]), &["\"timestamp\""]);
@@ -228,7 +225,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
         &["reload"],
         &["down"],
     ] {
-        assert_has(&shop.exits(1, command), &["ends without running a command (This account is not available.)"]);
+        assert_has(&shop.exits(1, command), &["ended without running the command (This account is not available.)"]);
     }
     assert_eq!(files_in(&other), Vec::<PathBuf>::new());
     shop.write(3, "login.sh", "");
@@ -236,7 +233,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
     let env_cfg = shop.folder.path().join("env.cfg");
     let correct = fs::read_to_string(&env_cfg).expect("a file");
     fs::write(&env_cfg, format!("{correct}mistake\n")).expect("written");
-    assert_has(&shop.exits(1, &["down"]), &["the shop may still run on other machines"]);
+    assert_has(&shop.exits(1, &["down"]), &["the shop may still be running on other machines"]);
     fs::write(&env_cfg, correct).expect("written");
 }
 
@@ -291,7 +288,7 @@ fn an_update_backs_up_and_restarts_all_machines_with_namespaces_with_ssh() {
         .and_then(|file| file.set_len(file.metadata()?.len() + 1))
         .expect("written");
     let output = shop.exits(0, &["up"]);
-    assert_eq!((output.matches("checked").count(), output.matches(" stopped").count()), (1, THREE.len()), "{output}");
+    assert_eq!((output.matches("verified").count(), output.matches(" stopped").count()), (1, THREE.len()), "{output}");
     assert_has(&shop.exits(2, &["rollback"]), &[&kept.display().to_string(), ".bookend"]);
     shop.exits(0, &["down"]);
 }

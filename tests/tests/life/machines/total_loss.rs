@@ -226,7 +226,11 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
             fs::copy(path("key"), folder.join("key")).expect("the key for SSH");
         }
         let (status, output) = shop.in_folder(machine, &folder, &["restore", &file]);
-        assert_eq!((status, output.contains("All replicas are on this machine")), (Some(0), machine != 1), "{output}");
+        assert_eq!(
+            (status, output.contains("All replicas are now on this machine")),
+            (Some(0), machine != 1),
+            "{output}"
+        );
         let _restored = Restored(&shop, machine, &folder);
         let (status, output) = shop.in_folder(machine, &folder, &["up"]);
         assert!(
@@ -271,7 +275,7 @@ fn an_old_machine_stays_out_and_shows_its_orders_with_namespaces_with_ssh() {
         .await;
     });
     for output in [expect(1, shop.bookend(1, &["up"])), expect(2, shop.in_folder(2, &old, &["up", "--here"]))] {
-        assert_has(&output, &["has data from before that", "To read its later orders"]);
+        assert_has(&output, &["has data from before that", "To see the orders it took after the backup"]);
     }
     shop.has_orders("orderA", 0);
 

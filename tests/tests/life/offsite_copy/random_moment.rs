@@ -1,7 +1,6 @@
 //! The loss of a whole shop at a random moment, while the shop sends its off-site copy at the real interval.
 //!
-//! One moment takes two minutes, so no suite has this test. To run it:
-//! `./runme.sh test --slow random_moment -- --ignored`. `MOMENT_SEED` repeats a moment.
+//! Each run tries one moment, and takes two minutes. `MOMENT_SEED` repeats a moment.
 
 use super::{assert_restored, invoice_part, write_recovery_file};
 use minio::Minio;
@@ -18,7 +17,6 @@ const COPIES: u64 = 500;
 const PROMISE: Duration = Duration::from_mins(1);
 
 #[tokio::test]
-#[ignore = "it takes two minutes"]
 async fn orders_older_than_a_minute_survive_with_minio_with_postgres() {
     let seed = std::env::var("MOMENT_SEED").map_or_else(|_| rand::random(), |seed| seed.parse().expect("a number"));
     println!("seed {seed}");
@@ -37,15 +35,20 @@ async fn orders_older_than_a_minute_survive_with_minio_with_postgres() {
 
     let mut finished = Vec::new();
     let mut last_number = None;
+    let mut sell = async || {
+        let order = paying.order(&[(1, 1)]).await;
+        last_number = last_number.max(order.json["number"].as_u64());
+        paying.pay(&order).await;
+        let invoice = invoice_part(&order.pack_and_read_invoice(&paying.service).await).to_owned();
+        finished.push((Instant::now(), order, invoice));
+    };
+    // The lifetime begins after the first order, so that one order is old enough even on a busy machine.
+    Box::pin(sell()).await;
     let trade = async {
         loop {
-            let order = paying.order(&[(1, 1)]).await;
-            last_number = last_number.max(order.json["number"].as_u64());
-            paying.pay(&order).await;
-            let invoice = invoice_part(&order.pack_and_read_invoice(&paying.service).await).to_owned();
-            finished.push((Instant::now(), order, invoice));
             // This spreads the orders over the intervals of the copy. It waits for nothing.
             tokio::time::sleep(Duration::from_secs(2)).await;
+            sell().await;
         }
     };
     let _: Result<(), _> = tokio::time::timeout(lifetime, Box::pin(trade)).await;

@@ -65,20 +65,20 @@ fn configurations_and_hints_follow_from_env_cfg() {
 fn unusable_options_print_a_reason_and_no_configuration() {
     let folder = TempDir::new().expect("a folder");
     for (env_cfg, arguments, reason) in [
-        (ONE_MACHINE, "caddy --url https://a{b}.example", "a host name has letters"),
-        (ONE_MACHINE, "nginx --url http://a;b", "a host name has letters"),
-        (ONE_MACHINE, "caddy --url shop.example", "write the whole address"),
-        (ONE_MACHINE, "caddy --cert a\"b --key b", "can't be named in a configuration"),
-        (ONE_MACHINE, "nginx --cert a --key a\nb", "can't be named in a configuration"),
-        (ONE_MACHINE, "nginx --cert $host --key b", "can't be named in a configuration"),
-        (ONE_MACHINE, "caddy --url http://shop.example --cert a --key b", "needs no certificate"),
-        (ONE_MACHINE, "nginx", "name it with --cert and --key"),
-        (IPV6_WITH_CERTIFICATE, "nginx --url https://[2001:db8::100]", "by a host name"),
-        (ONE_MACHINE, "keepalived --address 198.51.100.80", "the shop has one machine"),
+        (ONE_MACHINE, "caddy --url https://a{b}.example", "a host name can contain only letters"),
+        (ONE_MACHINE, "nginx --url http://a;b", "a host name can contain only letters"),
+        (ONE_MACHINE, "caddy --url shop.example", "give the full address"),
+        (ONE_MACHINE, "caddy --cert a\"b --key b", "can't be used in a configuration"),
+        (ONE_MACHINE, "nginx --cert a --key a\nb", "can't be used in a configuration"),
+        (ONE_MACHINE, "nginx --cert $host --key b", "can't be used in a configuration"),
+        (ONE_MACHINE, "caddy --url http://shop.example --cert a --key b", "does not need a certificate"),
+        (ONE_MACHINE, "nginx", "provide one with --cert and --key"),
+        (IPV6_WITH_CERTIFICATE, "nginx --url https://[2001:db8::100]", "against a host name"),
+        (ONE_MACHINE, "keepalived --address 198.51.100.80", "the shop has only one machine"),
         (THREE_MACHINES, "keepalived --address 198.51.100.80", "with --machine, such as 198.51.100.10"),
         (THREE_MACHINES, "keepalived --machine 198.51.100.10 --address 198.51.100.80", "with --interface"),
         (THREE_MACHINES, "keepalived --machine 198.51.100.10 --address 198.51.100.12", "can't be shared"),
-        (THREE_MACHINES, "keepalived --machine 198.51.100.10 --address 2001:db8::80", "in the network of"),
+        (THREE_MACHINES, "keepalived --machine 198.51.100.10 --address 2001:db8::80", "on the same network as"),
         (THREE_MACHINES, "keepalived --address 198.51.100.80 --interface eth0\n}", "such as eth0"),
     ] {
         let (status, config, error) = proxy(&folder, env_cfg, arguments);

@@ -28,7 +28,7 @@ async fn a_mail_that_leaves_while_the_order_tier_is_down_is_not_repeated() {
     let (service, number) = start_with_unconfirmed_mail().await;
     service.shop.kill("orderA").await;
     service.smtp.hold_answers(false);
-    wait_for_frontend_log(&service.shop, "the result of a mail is not recorded yet").await;
+    wait_for_frontend_log(&service.shop, "the result of sending an email has not been recorded yet").await;
     service.shop.restart("orderA").await;
     assert_mailed_once(&service, number).await;
 }

@@ -115,5 +115,5 @@ async fn a_failing_database_is_an_alarm_and_an_emptied_one_gets_no_new_shop() {
     database.sql("create database empty").await.expect("created");
     service.shop.stores_in(Some(&address("empty")));
     let output = Launcher(&service.shop).command("up").output().expect("it runs");
-    assert!(String::from_utf8_lossy(&output.stderr).contains("the data of this shop is missing"), "{output:?}");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("this shop's data is missing"), "{output:?}");
 }
