@@ -2,27 +2,21 @@
 #
 # `./runme.sh test`, which reads this file and provides the functions that are not defined here.
 #
-# Every test is in one of two suites. It is in the slow suite if one of the next three lists has its package, its test program or a
-# part of its name. All other tests are the everyday suite.
+# The everyday suite is what Cargo runs by default. The slow suite is the rest: the tests marked `#[ignore]`, and the test programs
+# with `test = false` in their Cargo.toml.
 
 # shellcheck source=tools/scripts/test_programs.sh
 . "$HERE/tools/scripts/test_programs.sh"
 
-SLOW_PACKAGES=(bench chaos proof)
-SLOW_PROGRAMS=(browser life shop)
-SLOW_NAMES=(slow:: "${PROGRAMS[@]/#/with_}")
-
-# The everyday test programs that start shops as processes. `--quick` leaves them out.
-SHOP_PROGRAMS=(headline launcher)
-
 # The everyday suite shares the build of the first start, unless TEST_PROFILE names another profile of Cargo.toml.
 TEST_PROFILE=${TEST_PROFILE:-dev}
 
+# The fault tests and the model checks need optimisation, and all cores.
+HEAVY='=(chaos|proof)$'
+REPORTS=target/nextest/${NEXTEST_PROFILE:-default}
+
 # The number of tests that have run, the test runner, and whether missing programs are installed.
 RAN=0 RUNNER=cargo MAY_INSTALL=0
-
-# alternatives WORD...: prints a regular expression for any of these words.
-alternatives() { local IFS='|'; printf '%s' "$*"; }
 
 # profile_option OPTION ARGS...: prints the runner's option that selects TEST_PROFILE, unless these arguments select a profile.
 profile_option() {
@@ -31,7 +25,7 @@ profile_option() {
 
 # shellcheck disable=SC2046 # one word or none
 run_nextest() {
-    local report=target/nextest/${NEXTEST_PROFILE:-default}/junit.xml status=0 count
+    local report=$REPORTS/junit.xml status=0 count
     rm -f -- "$report"
     NEXTEST_NO_TESTS=pass cargo nextest run --locked $(profile_option --cargo-profile "$@") "$@" || status=$?
     count=$(sed -n 's/^<testsuites .* tests="\([0-9]*\)".*/\1/p' "$report" 2>/dev/null) || true
@@ -43,85 +37,66 @@ run_nextest() {
 run_cargo_test() {
     local log status=0
     log=$(mktemp)
-    # The documentation has no tests, and looking for them takes long.
-    case " $* " in *" --lib "* | *" --bin"* | *" --test"[s=\ ]*) ;; *) set -- --lib --bins --tests "$@" ;; esac
     case " $* " in *" --no-fail-fast "*) ;; *) set -- --no-fail-fast "$@" ;; esac
-    # Many tests wait most of the time, but more shops at once would starve each other on two cores.
-    RUST_TEST_THREADS=${RUST_TEST_THREADS:-4} cargo test --locked $(profile_option --profile "$@") "$@" | tee "$log" || status=$?
+    cargo test --locked $(profile_option --profile "$@") "$@" | tee "$log" || status=$?
     RAN=$((RAN + $(awk '/^test result: / { count += $4 + $6 } END { print count + 0 }' "$log")))
     rm -f -- "$log"
     return $status
 }
 
-# run ARGS...: runs tests, without those in SKIP.
+# run WHICH ARGS...: runs tests, without those in SKIP. WHICH is --ignored, --include-ignored or empty; ARGS can override it.
 run() {
+    local which=$1
+    shift
+    case " $* " in *-ignored[=\ ]*) which= ;; esac
     case " $* " in *" -- "*) ;; *) set -- "$@" -- ;; esac
-    set -- "$@" ${SKIP[@]+"${SKIP[@]}"}
-    if [ $RUNNER = nextest ]; then run_nextest "$@"; else run_cargo_test "$@"; fi
+    set -- "$@" ${which:+"$which"} ${SKIP[@]+"${SKIP[@]}"}
+    if [ $RUNNER = nextest ]; then run_nextest --workspace "$@"; else run_cargo_test --workspace "$@"; fi
 }
 
-# everyday_targets [PROGRAM...]: prints the options of cargo that select the everyday test programs, without these.
-everyday_targets() {
-    printf '%s\n' --workspace "${SLOW_PACKAGES[@]/#/--exclude=}" --lib --bins
-    # The test program of a slow package has the name of that package.
-    cargo metadata --no-deps --format-version 1 --locked | grep -o '"kind":\["test"\],[^}]*' | sed 's/.*"name":"\([^"]*\)".*/\1/' |
-        sort -u | grep -Evx "$(alternatives "${SLOW_PACKAGES[@]}" "${SLOW_PROGRAMS[@]}" "$@")" | sed 's/^/--test=/'
+# test_programs true|false: prints the options that select the everyday (true) or the slow (false) test programs.
+test_programs() {
+    cargo metadata --no-deps --format-version 1 --locked | grep -o '"kind":\["test"\],[^}]*"test":'"$1" |
+        sed 's/.*"name":"\([^"]*\)".*/--test=\1/' | sort -u
 }
-
-# run_without_slow_names ARGS...
-run_without_slow_names() {
-    local SKIP=() name
-    for name in "${SLOW_NAMES[@]}"; do SKIP+=(--skip "$name"); done
-    run "$@"
-}
-
-# shellcheck disable=SC2046 # one word in each line
-run_everyday() { run_without_slow_names $(everyday_targets); }
 
 # shellcheck disable=SC2046 # one word in each line
 run_quick() {
-    if [ $# = 0 ]; then
-        run_without_slow_names $(everyday_targets "${SHOP_PROGRAMS[@]}")
-        return
+    local which=''
+    if [ $# != 0 ]; then
+        # A test that is asked for runs even if it is slow or needs a program, unless that is a server.
+        which=--include-ignored
+        provide_small_programs
+        SKIP+=(--skip with_postgres --skip with_zookeeper)
     fi
-    # A test that is asked for runs even if it is slow or needs a program, unless that is a server.
-    provide_small_programs
-    SKIP+=(--skip with_postgres --skip with_zookeeper)
-    run $(everyday_targets "${SHOP_PROGRAMS[@]}") "$@"
+    run "$which" --lib --bins $(test_programs true | grep -Ev '=(headline|launcher)$') "$@"
 }
 
 # shellcheck disable=SC2046 # one word in each line
 run_slow() {
-    local packages programs names
+    local status=0
     MAY_INSTALL=1
     provide_programs
+    run --ignored --tests || status=$?
     if [ $RUNNER = nextest ]; then
-        packages="package(/^($(alternatives "${SLOW_PACKAGES[@]}"))$/)"
-        programs="package(tests) and binary(/^($(alternatives "${SLOW_PROGRAMS[@]}"))$/)"
-        names="test(/$(alternatives "${SLOW_NAMES[@]}")/)"
-        run --workspace -E "$packages or ($programs) or $names" || return
+        [ ! -f "$REPORTS/junit.xml" ] || mv -- "$REPORTS/junit.xml" "$REPORTS/ignored.xml"
+        run --include-ignored $(test_programs false) || status=$?
     else
-        # `cargo test` has no such filter. The first run also builds the program that the others start.
-        run $(everyday_targets) -- "${SLOW_NAMES[@]}" || return
-        run --workspace "${SLOW_PROGRAMS[@]/#/--test=}" || return
-        # With the tests of the program, its dependencies keep their features. The fault tests and model checks need both cores.
-        RUST_TEST_THREADS=1 run --package=bookend "${SLOW_PACKAGES[@]/#/--package=}" || return
+        run --include-ignored $(test_programs false | grep -Ev "$HEAVY") || status=$?
+        RUST_TEST_THREADS=1 run --include-ignored $(test_programs false | grep -E "$HEAVY") || status=$?
     fi
-    check_api
+    check_api && return $status
 }
 
-# exit_unless_tests_run ARGS...: ends the script if these arguments told the runner to run no test.
-exit_unless_tests_run() {
-    case " $* " in *" --no-run "* | *" --list "* | *" --help "* | *" -h "*) exit 0 ;; esac
-}
-
-# run_selection ARGS...
+# shellcheck disable=SC2046 # one word in each line
 run_selection() {
-    local packages=(--workspace)
-    # The fault tests and the model checks are of no use without optimisation.
-    [ "$TEST_PROFILE" != dev ] || packages+=(--exclude chaos --exclude proof)
     provide_programs
-    run "${packages[@]}" "$@" && exit_unless_tests_run "$@"
+    case "$TEST_PROFILE $* " in
+        *" --lib "* | *" --bin"* | *" --doc "* | *" --test"[=\ ]*) ;;
+        "dev "*) set -- --lib --bins $(test_programs true; test_programs false | grep -Ev "$HEAVY") "$@" ;;
+        *) set -- --lib --bins --test '*' "$@" ;;
+    esac
+    run --include-ignored "$@"
 }
 
 # Sends a temporary shop what its OpenAPI document allows and forbids. Rules that the document can't state are in contract_hooks.py.
@@ -139,7 +114,7 @@ check_api() {
 
 # count_skipped: prints the number of tests whose program is missing.
 count_skipped() {
-    cargo test --workspace --locked --profile "$TEST_PROFILE" --lib --bins --tests -- --list 2>/dev/null |
+    cargo test --workspace --locked --profile "$TEST_PROFILE" --lib --bins --test '*' -- --list 2>/dev/null |
         grep -Ec "($SKIPPED_NAMES).*: test$" || true
 }
 
@@ -186,12 +161,13 @@ run_tests() {
         *) has cc || die "cc is missing: install a C compiler, which builds SQLite. On Debian or Ubuntu: sudo apt install gcc" ;;
     esac
     case $mode in
-        everyday) run_everyday ;;
-        quick) run_quick "$@" && exit_unless_tests_run "$@" ;;
+        everyday) run '' ;;
+        quick) run_quick "$@" ;;
         slow) run_slow ;;
-        all) run_everyday && run_slow ;;
+        all) run '' && run_slow ;;
         selection) run_selection "$@" ;;
     esac || status=$?
+    case " $* " in *" --no-run "* | *" --list "* | *" --help "* | *" -h "*) return $status ;; esac
     [ $status != 0 ] || [ $RAN != 0 ] ||
         die "No test matches \"$*\". For a model check or a fault test, run ./runme.sh test --slow NAME"
     report "$mode" $status

@@ -5,10 +5,6 @@
 # A test that needs another program has `with_NAME` in its name, and fails without the program. This file lets the runner skip the
 # tests that the machine can't run.
 
-# Every NAME that the function provide_programs looks for.
-# shellcheck disable=SC2034 # test.sh reads it
-PROGRAMS=(age caddy chromium curl firefox fonts keepalived minio namespaces nginx node pdftotext pebble postgres promtool ssh stripe_library zbar zookeeper)
-
 # The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.
 SKIP=() SKIPPED_NAMES='' MISSING=''
 

@@ -83,7 +83,7 @@ mod tests {
         assert_eq!(
             [&notes[0], &notes[1], &notes[51]],
             [
-                "Book 53: 1 counted, 2 ordered, 0 for sale. Missing for orders: 1. Those orders wait for the next copy.",
+                "Book 53: 1 counted, 2 ordered, 0 for sale. Missing for orders: 1. Those orders will wait for the next copy.",
                 "Book 1: 3 counted, 2 ordered, 1 for sale.",
                 "Further books with ordered copies: 2.",
             ]

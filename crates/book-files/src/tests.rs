@@ -84,7 +84,7 @@ fn files_without_books_are_refused_with_the_cause() {
         (&b""[..], "this file is empty"),
         (b" \r\n\r\n", "this file is empty"),
         (b"%PDF-1.7", "this is a PDF"),
-        (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "no text"),
+        (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not a text file"),
         (&whole[..whole.len() / 2], "archive"),
         (&workbook()[..900], "archive"),
     ] {

@@ -102,6 +102,21 @@ fn damaged(text: &str, damage: &Damage) -> Vec<u8> {
     bytes
 }
 
+/// Generates a run that still parses after its damage. Proptest fails a test if its filter lets too few through.
+fn damaged_run() -> impl Strategy<Value = Run> {
+    let inputs = (0_usize..4, 1_usize..5, prop::collection::vec(damage(), 1..3));
+    inputs.prop_filter_map("the run is refused", |(from, count, damages)| {
+        let mut bytes = run_text(from, count).into_bytes();
+        for damage in &damages {
+            let text = String::from_utf8_lossy(&bytes).into_owned();
+            if !text.is_empty() {
+                bytes = damaged(&text, damage);
+            }
+        }
+        serde_json::from_slice(&bytes).ok()
+    })
+}
+
 /// Absorbs `run` into a journal that ends at `mine`, checks the hash chain of the accepted entries, and returns their bodies.
 fn absorb_and_check_chain(run: &Run, mine: Head) -> Result<Vec<String>, TestCaseError> {
     let Absorbed::New(entries) = absorb(run, mine, None) else { return Ok(Vec::new()) };
@@ -167,19 +182,10 @@ proptest! {
 
     #[test]
     fn a_run_that_was_changed_on_its_way_brings_nothing_that_its_writer_did_not_write(
-        from in 0_usize..4, count in 1_usize..5, held in 0_usize..9, damages in prop::collection::vec(damage(), 1..3),
+        run in damaged_run(), held in 0_usize..9,
     ) {
-        let text = run_text(from, count);
         let whole: Run = serde_json::from_str(&run_text(0, 9)).expect("a run");
         let mine = whole.bodies.iter().take(held).fold(Head::genesis(ACTOR), |head, body| head.next(body));
-        let mut bytes = text.into_bytes();
-        for damage in &damages {
-            let text = String::from_utf8_lossy(&bytes).into_owned();
-            if !text.is_empty() {
-                bytes = damaged(&text, damage);
-            }
-        }
-        let Ok(run) = serde_json::from_slice::<Run>(&bytes) else { return Ok(()) };
         let taken = absorb_and_check_chain(&run, mine)?;
         // A corrupted run could only pass as another history with matching 256-bit hashes, which random damage can't produce.
         let written: Vec<&str> = whole.bodies.iter().skip(held).map(Body::text).collect();

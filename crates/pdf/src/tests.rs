@@ -72,6 +72,7 @@ fn the_same_text_gives_the_same_small_file() {
 }
 
 #[test]
+#[ignore = "needs the Noto fonts"]
 fn scripts_are_joined_and_ordered_with_fonts() {
     let fonts = fonts(font_folders());
     assert_eq!(lines(&fonts, "Vol. אבג 12 דה!", 100.0), ["Vol. הד 12 גבא!"]);
@@ -82,6 +83,7 @@ fn scripts_are_joined_and_ordered_with_fonts() {
 }
 
 #[test]
+#[ignore = "needs the Noto fonts and pdftotext"]
 fn every_script_can_be_copied_with_fonts_with_pdftotext() {
     let fonts = fonts(font_folders());
     for text in

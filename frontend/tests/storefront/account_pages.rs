@@ -268,7 +268,5 @@ async fn without_the_cart_tier_the_sign_in_page_explains_and_shopping_works() {
     }
     let answer = browser.posts("/sign-in", &page, &GOOD).await;
     assert_eq!((answer.status, answer.body.contains("Accounts are unavailable")), (503, true), "{answer:?}");
-    assert!(
-        tokio::time::timeout(Duration::from_secs(5), browser.opens("/")).await.is_ok_and(|page| page.status == 200)
-    );
+    assert_eq!(browser.opens("/").await.status, 200);
 }

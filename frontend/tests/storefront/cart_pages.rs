@@ -213,11 +213,14 @@ async fn without_the_cart_tier_all_other_pages_work_and_the_cart_explains() {
     for name in CARTS {
         stage.world.set_mood(name, ReplicaBehaviour::Silent);
     }
+    let cart_reads =
+        || stage.world.object_reads.lock().expect("no panic").iter().filter(|key| key.kind() == "cart").count();
     for path in ["/", "/books/1", "/topics/novels", "/find?q=xen", "/about", "/orders"] {
-        let began = std::time::Instant::now();
+        let before = cart_reads();
         let page = browser.opens(path).await;
+        // A page that waited for the cart would ask all replicas. One of them may still be receiving earlier reads.
+        assert!(cart_reads() < before + CARTS.len(), "{path} asked for the cart");
         assert_eq!(page.status, 200, "{path}");
-        assert!(began.elapsed() < std::time::Duration::from_millis(300), "{path} waited: {:?}", began.elapsed());
         assert!(
             path == "/about" || page.body.contains("class=\"count\">3<"),
             "{path} knows of the cart: {}",

@@ -1,4 +1,6 @@
 //! Replicas fail: one of each tier, or all of them.
+//!
+//! `tests/tests/shop/failover.rs` checks how soon customers get their response.
 
 use crate::browser::Browser;
 use crate::fakes::{ReplicaBehaviour, book};
@@ -7,10 +9,6 @@ use domain::sale::Refused;
 use domain::{ItemId, OrderId};
 use futures::future::join_all;
 use std::collections::BTreeSet;
-use std::time::{Duration, Instant};
-
-/// Maximum wait of a customer when a whole tier is down.
-const MAX_WAIT: Duration = Duration::from_secs(1);
 
 impl Stage {
     fn orders_asked_for(&self) -> BTreeSet<OrderId> {
@@ -88,15 +86,13 @@ async fn customers_do_not_notice_a_catalog_that_dies_midway_or_goes_silent() {
 }
 
 #[actix_web::test]
-async fn both_order_replicas_down_is_503_within_a_second_and_works_again_with_one() {
+async fn both_order_replicas_down_is_503_and_works_again_with_one() {
     let mut stage = Stage::open().await;
     stage.stop("orderA").await;
     stage.stop("orderB").await;
     for attempt in 0..3 {
-        let started = Instant::now();
         let answer = stage.buy(1, "k").await;
-        assert!(started.elapsed() < MAX_WAIT, "attempt {attempt}: {:?}", started.elapsed());
-        assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "{answer:?}");
+        assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "attempt {attempt}: {answer:?}");
         assert!(answer.body.contains("nothing was bought"), "{}", answer.body);
         assert_eq!(answer.header("idempotency-key"), "k");
     }
@@ -161,23 +157,19 @@ async fn a_purchase_waits_for_a_replica_that_is_just_coming_back() {
 }
 
 #[actix_web::test]
-async fn both_catalogs_down_is_503_within_a_second_but_known_books_are_shown_as_old() {
+async fn both_catalogs_down_is_503_but_known_books_are_shown_as_old() {
     let mut stage = Stage::open().await;
     let cached = stage.get("/lookup?id=1").await;
     let shelf = stage.get("/search?topic=distributed%20systems").await;
     stage.stop("catalogA").await;
     stage.stop("catalogB").await;
     for path in ["/lookup?id=3", "/search?topic=novels", "/search?q=xen"] {
-        let started = Instant::now();
         let answer = stage.get(path).await;
-        assert!(started.elapsed() < MAX_WAIT, "{path}: {:?}", started.elapsed());
         assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "{path}");
     }
     stage.eventually(async || stage.get("/lookup?id=1").await.header("x-stale") == "1").await;
     for (path, before) in [("/lookup?id=1", cached), ("/search?topic=distributed%20systems", shelf)] {
-        let started = Instant::now();
         let answer = stage.get(path).await;
-        assert!(started.elapsed() < MAX_WAIT, "{path}: {:?}", started.elapsed());
         assert_eq!((answer.status, answer.body), (200, before.body), "{path}");
     }
     let page = Browser::new(&stage).opens("/books/1").await;

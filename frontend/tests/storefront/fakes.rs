@@ -76,6 +76,8 @@ pub(crate) struct World {
     pub(crate) terms: Mutex<Vec<Option<Box<Terms>>>>,
     /// All books that were requested from a catalog, with the catalog's name.
     pub(crate) reads: Mutex<Vec<(String, ItemId)>>,
+    /// All objects that were requested from a cart replica.
+    pub(crate) object_reads: Mutex<Vec<wire::cart::Key>>,
     /// The units of each book by holder.
     pub(crate) holders: Mutex<BTreeMap<ItemId, BTreeMap<String, u64>>>,
     /// Units that a retired catalog has left.
@@ -103,6 +105,7 @@ impl World {
             purchases: Mutex::default(),
             terms: Mutex::default(),
             reads: Mutex::default(),
+            object_reads: Mutex::default(),
             holders: Mutex::default(),
             left_behind: Mutex::default(),
             customers: Mutex::default(),

@@ -99,6 +99,7 @@ fn run_vectors(twin: &str) -> (u32, Vec<String>) {
 }
 
 #[test]
+#[ignore = "needs Node.js"]
 fn the_script_agrees_with_the_crate_on_every_vector_with_node() {
     let (steps, wrong) = run_vectors(TWIN);
     println!("{steps} steps");
@@ -107,6 +108,7 @@ fn the_script_agrees_with_the_crate_on_every_vector_with_node() {
 }
 
 #[test]
+#[ignore = "needs Node.js"]
 fn forms_change_a_browsers_copy_like_the_list_with_node() {
     let directory = TempDir::with_prefix("bookend-twin-").expect("a directory");
     let editing = EDITING.replace("MAX_LINES", &LIST_LIMITS.items.to_string());
@@ -121,6 +123,7 @@ fn forms_change_a_browsers_copy_like_the_list_with_node() {
 }
 
 #[test]
+#[ignore = "needs Node.js"]
 fn each_inserted_mistake_is_detected_with_node() {
     for (right, wrong) in MUTANTS {
         assert_eq!(TWIN.matches(right).count(), 1, "{right} is not in the twin");

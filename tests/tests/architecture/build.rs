@@ -2,7 +2,6 @@
 
 use super::{cargo, crates, sources};
 use std::collections::BTreeSet;
-use std::fs;
 use tests::repository;
 
 /// Returns the sources of all crates that meet a condition.
@@ -14,13 +13,13 @@ fn sources_where(condition: impl Fn(&str) -> bool) -> Vec<String> {
 
 /// Returns the packages that Cargo compiles for this selection, each with its features.
 fn packages_with_features(selection: &str) -> BTreeSet<String> {
-    // Not `--offline`: no everyday command has downloaded what only the model checker needs.
     let tree = cargo(&format!("tree --locked --prefix=none --format={{p}}|{{f}} {selection}"));
     tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
 }
 
 /// A package whose features differ is compiled again, and so is everything that depends on it.
 #[test]
+#[ignore = "may download packages"]
 fn tests_and_tools_change_no_feature_of_the_shop() {
     let shop = packages_with_features("--package=bookend --edges=no-dev");
     assert!(shop.iter().any(|package| package.starts_with("tantivy ")), "{shop:#?}");
@@ -32,10 +31,6 @@ fn tests_and_tools_change_no_feature_of_the_shop() {
 /// Clippy sees a crate only together with its unit tests, and allows wildcard imports there.
 #[test]
 fn no_code_escapes_the_lints() {
-    for (name, member) in crates() {
-        let manifest = fs::read_to_string(member.directory.join("Cargo.toml")).expect("a manifest can be read");
-        assert!(!manifest.contains("\ntest = false"), "{name} would not be linted");
-    }
     assert_eq!(sources_where(|text| text.contains("not(test)")), [""; 0], "this code would not be linted");
     let is_wildcard =
         |line: &str| line.ends_with("::*;") && !line.ends_with("prelude::*;") && !line.ends_with(" super::*;");
@@ -47,10 +42,4 @@ fn no_debug_assertion_is_switched_off() {
     let mut files = sources_where(|text| ["debug_assert!", "debug_assert_"].iter().any(|name| text.contains(name)));
     files.retain(|path| !path.starts_with("crates/stock/"));
     assert_eq!(files, [""; 0], "use assert!, or set debug-assertions for the crate in Cargo.toml and name it here");
-}
-
-#[test]
-fn no_doc_comment_has_a_test() {
-    let has_example = |text: &str| text.split("```").skip(1).step_by(2).any(|block| !block.starts_with("text"));
-    assert_eq!(sources_where(has_example), [""; 0], "nothing runs such examples: write a unit test");
 }

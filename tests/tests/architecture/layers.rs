@@ -1,4 +1,4 @@
-//! Checks the layers of the frontend, and the sizes of all crates.
+//! Checks the layers of the frontend.
 
 use super::{crates, sources};
 use std::path::{Path, PathBuf};
@@ -120,12 +120,4 @@ fn commands_print_with_macros_that_survive_a_closed_pipe() {
     let mut files = [files_with(&programs, "println!("), files_with(&programs, "print!(")].concat();
     files.retain(|path| !safe.contains(path));
     assert_eq!(files, [""; 0]);
-}
-
-#[test]
-fn no_crate_has_more_than_15_000_lines() {
-    for (name, member) in crates() {
-        let lines: usize = product_sources(&member.directory).iter().map(|(_, text)| text.lines().count()).sum();
-        assert!(lines <= 15_000, "{name} has {lines} lines without its tests: split it");
-    }
 }

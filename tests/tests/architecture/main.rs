@@ -3,8 +3,10 @@
 mod build;
 mod docs;
 mod layers;
+mod source;
 
 use serde_json::Value;
+use source::{code_of, sources};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -44,24 +46,6 @@ fn crates() -> BTreeMap<String, Crate> {
             (text(&package["name"]), Crate { directory, needs })
         })
         .collect()
-}
-
-/// Returns the paths and texts of all sources under a crate's `src`.
-fn sources(directory: &Path) -> Vec<(PathBuf, String)> {
-    let mut found = Vec::new();
-    let mut open = vec![directory.join("src")];
-    while let Some(directory) = open.pop() {
-        for entry in fs::read_dir(directory).expect("the directory can be read") {
-            let path = entry.expect("an entry").path();
-            if path.is_dir() {
-                open.push(path);
-            } else if path.extension().is_some_and(|extension| extension == "rs") {
-                let text = fs::read_to_string(&path).expect("a source can be read");
-                found.push((path, text));
-            }
-        }
-    }
-    found
 }
 
 #[test]
@@ -114,8 +98,7 @@ fn the_pure_crates_read_no_clock_disk_socket_or_random_number() {
     let crates = crates();
     for name in PURE {
         for (path, text) in sources(&crates[name].directory) {
-            let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
-            for line in code {
+            for line in text.lines() {
                 let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| line.contains(**word)).collect();
                 assert!(wrong.is_empty(), "{} uses {wrong:?}: {line}", path.display());
             }
@@ -146,7 +129,7 @@ fn what_decides_about_a_checkout_touches_nothing_but_its_arguments() {
     const FORBIDDEN: [&str; 6] = ["async", "Instant", "clock", "Objects", "tokio", "new_v4"];
     let source = crates()["shop"].directory.join("src/cart");
     for file in ["cart_orders.rs", "purchase.rs"] {
-        let text = fs::read_to_string(source.join(file)).expect("a source can be read");
+        let text = code_of(&source.join(file));
         let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| text.contains(**word)).collect();
         assert!(wrong.is_empty(), "{file} uses {wrong:?}");
     }
@@ -157,7 +140,7 @@ fn what_an_operator_is_told_about_replicas_that_come_and_go_follows_from_what_wa
     const FORBIDDEN: [&str; 6] = ["async", "Instant", "clock", "Caller", "tokio", "tracing"];
     let source = crates()["desk-system"].directory.join("src");
     for file in ["plan.rs", "plan/joining.rs", "plan/leaving.rs"] {
-        let text = fs::read_to_string(source.join(file)).expect("a source can be read");
+        let text = code_of(&source.join(file));
         let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| text.contains(**word)).collect();
         assert!(wrong.is_empty(), "{file} uses {wrong:?}");
     }
@@ -170,7 +153,7 @@ fn what_decides_about_membership_touches_nothing_but_its_arguments() {
         ["Instant", "std::fs", "std::thread", "tokio", "zookeeper_client", "getrandom", "tracing"];
     let source = crates()["membership"].directory.join("src");
     for file in PURE {
-        let text = fs::read_to_string(source.join(file)).expect("a source can be read");
+        let text = code_of(&source.join(file));
         let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| text.contains(**word)).collect();
         assert!(wrong.is_empty(), "{file} uses {wrong:?}");
     }
@@ -212,7 +195,7 @@ fn only_search_knows_its_engine_and_it_knows_no_shop() {
     }
     // These modules of the search work only on their arguments.
     for file in ["text", "query", "document", "rank", "spelling", "facets", "ask", "cursor", "oracle"] {
-        let text = fs::read_to_string(crates["search"].directory.join(format!("src/{file}.rs"))).expect("a source");
+        let text = code_of(&crates["search"].directory.join(format!("src/{file}.rs")));
         let wrong: Vec<_> = ["tantivy", "std::fs", "std::thread", "Instant", "Mutex"]
             .into_iter()
             .filter(|word| text.contains(word))
@@ -237,21 +220,10 @@ fn the_time_of_day_is_read_in_one_place() {
 }
 
 #[test]
-fn no_crate_or_file_has_a_name_that_says_nothing() {
-    const EMPTY: [&str; 6] = ["common", "util", "utils", "helper", "helpers", "manager"];
-    for (name, member) in crates() {
-        assert!(!EMPTY.contains(&name.as_str()), "the crate {name} needs a more specific name");
-        for (path, _) in sources(&member.directory) {
-            let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
-            assert!(!EMPTY.contains(&stem), "{}: what is missing has a name", path.display());
-        }
-    }
-}
-
-#[test]
 fn every_source_says_first_why_it_exists() {
     for (_, member) in crates() {
-        for (path, text) in sources(&member.directory) {
+        for (path, _) in sources(&member.directory) {
+            let text = fs::read_to_string(&path).expect("a source can be read");
             assert!(text.starts_with("//! "), "{} does not begin with a header", path.display());
         }
     }

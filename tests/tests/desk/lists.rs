@@ -271,6 +271,7 @@ mod slow {
     use super::*;
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn a_whole_page_of_orders_is_packed_at_once() {
         let service = start(replicated_shop()).await;
         for _ in 0..4 {

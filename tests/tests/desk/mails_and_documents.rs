@@ -190,11 +190,13 @@ async fn all_orders(language: &'static str) {
 }
 
 #[tokio::test]
+#[ignore = "needs pdftotext"]
 async fn english_orders_match_their_snapshots_with_pdftotext() {
     all_orders("en").await;
 }
 
 #[tokio::test]
+#[ignore = "needs pdftotext"]
 async fn german_orders_match_their_snapshots_with_pdftotext() {
     all_orders("de").await;
 }

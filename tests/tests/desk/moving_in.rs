@@ -66,6 +66,7 @@ async fn a_shopify_export_brings_its_authors_tags_and_addresses() {
 }
 
 #[tokio::test]
+#[ignore = "needs zbar"]
 async fn a_book_with_a_long_number_gets_a_label_that_sells_it_with_zbar() {
     let stock = "id,sku,title,topic,price,units\n7,a-number-that-no-barcode-can-hold,Kim,novels,8,1\n";
     let service = Service::start_with_stock(small_shop(), stock).await;

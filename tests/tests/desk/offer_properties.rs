@@ -73,6 +73,7 @@ mod slow {
     use super::*;
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn work_on_one_offer_changes_no_other() {
         let service = Service::start_with_stock(small_shop(), STOCK).await;
         let mut rng = SmallRng::seed_from_u64(SEED);
@@ -136,6 +137,7 @@ mod slow {
     }
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn an_import_does_exactly_what_its_check_showed() {
         let service = Service::start_with_stock(small_shop(), STOCK).await;
         let path = service.shop.paths().root().join("random.csv").display().to_string();

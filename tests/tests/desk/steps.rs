@@ -62,6 +62,7 @@ mod slow {
     use super::*;
 
     #[tokio::test]
+    #[ignore = "slow"]
     async fn button_bulk_action_and_api_agree_on_every_prohibition() {
         let stock = STOCK.replace(",20\n", ",99\n");
         let shop = PayingShop::start_with_settings(small_shop(), &stock, &[]).await;

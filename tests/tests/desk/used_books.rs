@@ -20,6 +20,7 @@ async fn start() -> Service {
 }
 
 #[tokio::test]
+#[ignore = "needs zbar"]
 async fn a_copy_is_entered_once_and_its_label_sells_it_with_zbar() {
     let service = start().await;
     let page = service.shows(&format!("/desk/books/new?code={ISBN}"), "You already have this ISBN").await;

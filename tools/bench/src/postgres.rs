@@ -74,6 +74,7 @@ mod tests {
     use super::*;
 
     #[tokio::test(flavor = "multi_thread")]
+    #[ignore = "needs PostgreSQL"]
     async fn a_sale_is_one_order_and_one_unit_less_with_postgres() {
         let install = Install::for_test();
         let directory = tempfile::tempdir().expect("a directory");

@@ -145,9 +145,9 @@ fn entity_declarations_are_rejected_before_any_expansion() {
         <!DOCTYPE ONIXMessage [<!ENTITY a "ha"><!ENTITY b "&a;&a;&a;&a;&a;&a;"><!ENTITY c "&b;&b;&b;&b;&b;&b;">]>
         <ONIXMessage release="3.0"><Product><RecordReference>&c;</RecordReference></Product></ONIXMessage>"#;
     let error = bad(laughs);
-    assert!(error.contains("declares entities of its own"), "{error}");
+    assert!(error.contains("declares its own entities"), "{error}");
     let error = bad(&record("", "", "<TextContent><TextType>03</TextType><Text>&c;</Text></TextContent>", ""));
-    assert!(error.starts_with("record 1") && error.contains("&c; is no character"), "{error}");
+    assert!(error.starts_with("record 1") && error.contains("&c; is not a valid character"), "{error}");
     let file = r#"<!DOCTYPE ONIXMessage SYSTEM "file:///etc/passwd"><ONIXMessage release="3.0"/>"#;
     assert_eq!(read(file), []);
 }
@@ -292,7 +292,7 @@ fn a_huge_field_is_shortened_or_rejected_without_filling_the_memory() {
     let description = rows[0].as_ref().expect("a good record").fields.description.as_deref().expect("there is one");
     assert!(description.len() <= 4000 && description.ends_with("word …"), "{}", description.len());
     let error = bad(&text(9_000_000));
-    assert!(error.contains("more than 4 MiB"), "{error}");
+    assert!(error.contains("larger than 4 MiB"), "{error}");
     let deep = record("", "", &"<Subject>".repeat(1000), "");
     assert!(bad(&deep).contains("nested too deeply"));
 }
@@ -358,11 +358,11 @@ fn the_price_is_that_for_consumers_in_this_country_today() {
     assert!(unsure.contains("SHOP_COUNTRY"), "{unsure}");
     let game =
         "<ProductIdentifier><ProductIDType>03</ProductIDType><IDValue>4006381333931</IDValue></ProductIdentifier>";
-    assert!(left_out(&record(game, "", "", ""), None).contains("not that of a book"));
+    assert!(left_out(&record(game, "", "", ""), None).contains("does not identify a book"));
     for (supply, expected) in [
-        (austria, "none for the country of this shop"),
-        (price("05", "6.10", ""), "none for consumers"),
-        (price("01", "20.00", ""), "without tax"),
+        (austria, "none for this shop's country"),
+        (price("05", "6.10", ""), "no current retail price"),
+        (price("01", "20.00", ""), "excludes tax"),
         (price("02", "0.00", ""), "free of charge"),
         ("<UnpricedItemType>01</UnpricedItemType>".to_owned(), "free of charge"),
         ("<UnpricedItemType>02</UnpricedItemType>".to_owned(), "no price yet"),
@@ -391,7 +391,7 @@ fn updates_have_only_what_has_changed_and_deletions_only_name_a_book() {
     assert!(left_out(&of_kind("89"), None).contains("test record"));
     assert!(bad(&of_kind("03")).contains("title: there is none"));
     let pack = record("", "<ProductComposition>30</ProductComposition>", "", "");
-    assert!(left_out(&pack, None).contains("pack for the trade"));
+    assert!(left_out(&pack, None).contains("trade pack"));
 }
 
 #[test]

@@ -477,6 +477,6 @@ mod tests {
         assert!(columns("price=Preis,isbn=isbn", &["isbn", "price"]).expect_err("missing").contains("\"Preis\""));
         assert!(columns("", &["title", "price"]).expect_err("no key").contains("isbn, sku or id"));
         assert!(columns("", &["isbn", "id"]).expect_err("nothing else").contains("says nothing"));
-        assert!(columns("", &["isbn", "price", "Price"]).expect_err("twice").contains("stands twice"));
+        assert!(columns("", &["isbn", "price", "Price"]).expect_err("twice").contains("appears twice"));
     }
 }

@@ -220,8 +220,10 @@ mod tests {
             );
         }
         assert_eq!((year("-44"), year("c. 1998").0, year("long ago").0), ((Some(-44), None), Some(1998), None));
-        assert!(year("long ago").1.expect("told").to_string().starts_with("\"long ago\" was left out: a year is"));
-        assert!(year("c. 1998").1.expect("told").to_string().starts_with("\"c. 1998\" was taken as 1998: a year is"));
+        assert!(year("long ago").1.expect("told").to_string().starts_with("\"long ago\" was left out: a year must be"));
+        assert!(
+            year("c. 1998").1.expect("told").to_string().starts_with("\"c. 1998\" was taken as 1998: a year must be")
+        );
     }
 
     #[test]
@@ -239,7 +241,8 @@ mod tests {
         }
         let (form, warning) = format("scroll");
         assert!(
-            form.is_none() && warning.expect("told").to_string().starts_with("\"scroll\" was left out: a format is")
+            form.is_none()
+                && warning.expect("told").to_string().starts_with("\"scroll\" was left out: a format must be")
         );
     }
 

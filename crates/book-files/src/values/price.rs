@@ -162,7 +162,7 @@ mod tests {
     #[test]
     fn ambiguous_and_other_texts_are_refused() {
         for text in ["1.249", "1,249", "9.500"] {
-            assert!(price(text).expect_err(text).to_string().contains("can be"), "{text}");
+            assert!(price(text).expect_err(text).to_string().contains("could mean"), "{text}");
         }
         for text in [
             "",

@@ -4,13 +4,13 @@
 //! a real server.
 
 use crate::server::WAIT_TIMEOUT;
-use crate::tier::{self, CLUSTER, member, there};
+use crate::tier::{CLUSTER, member, there};
 use membership::{Membership, Source, View};
 use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
@@ -159,15 +159,13 @@ fn start(address: &str) -> (TempDir, Membership, View) {
     (directory, a, first)
 }
 
-/// Checks that the view does not change during several retries, and that closing is fast.
+/// Checks that the view does not change during several retries, and that closing does not hang.
 async fn keeps_the_view(behaviour: Behaviour) {
     let fake = FakeServer::start(behaviour).await;
     let (_directory, a, first) = start(&fake.address);
     fake.wait_for_attempts(4).await;
     assert_eq!(a.view(), first, "{behaviour:?}");
-    let begin = Instant::now();
-    a.close().await;
-    assert!(begin.elapsed() < tier::pace(SESSION).answer * 4, "{behaviour:?}: {:?}", begin.elapsed());
+    assert!(timeout(WAIT_TIMEOUT, a.close()).await.is_ok(), "{behaviour:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -22,6 +22,7 @@ async fn owner(stranger: &Client) -> Option<i64> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn members_see_each_other_and_a_closed_one_disappears_before_its_session_expires() {
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -42,6 +43,7 @@ async fn members_see_each_other_and_a_closed_one_disappears_before_its_session_e
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn a_dropped_member_disappears_too() {
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -53,6 +55,7 @@ async fn a_dropped_member_disappears_too() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn a_server_that_is_down_is_skipped() {
     let zookeeper = ZooKeeper::start().await;
     let at = format!("127.0.0.1:{},[::1]:{},{}", server::free_port(), server::free_port(), zookeeper.address());
@@ -61,6 +64,7 @@ async fn a_server_that_is_down_is_skipped() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn the_list_stays_while_zookeeper_is_down() {
     let mut zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -78,6 +82,7 @@ async fn the_list_stays_while_zookeeper_is_down() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn a_member_registers_in_a_new_session_after_zookeeper_has_hung_too_long() {
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -108,7 +113,11 @@ async fn a_member_registers_in_a_new_session_after_zookeeper_has_hung_too_long()
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn a_paused_process_leaves_the_list_until_it_resumes_and_a_killed_one_leaves_it() {
+    if let Ok(arguments) = std::env::var("MEMBER_PROCESS") {
+        return member_process(&arguments).await;
+    }
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, SESSION, "orderA", 1));
@@ -123,6 +132,7 @@ async fn a_paused_process_leaves_the_list_until_it_resumes_and_a_killed_one_leav
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn nodes_of_earlier_starts_are_ignored() {
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -152,6 +162,7 @@ async fn nodes_of_earlier_starts_are_ignored() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn invalid_nodes_are_ignored() {
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -181,6 +192,7 @@ async fn invalid_nodes_are_ignored() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn a_directory_with_too_many_nodes_is_not_read_and_the_list_stays() {
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -201,6 +213,7 @@ async fn a_directory_with_too_many_nodes_is_not_read_and_the_list_stays() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn a_deleted_node_and_directory_are_created_again() {
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -232,6 +245,7 @@ async fn a_deleted_node_and_directory_are_created_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn a_start_without_zookeeper_uses_the_saved_list() {
     let mut zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -253,6 +267,7 @@ async fn a_start_without_zookeeper_uses_the_saved_list() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs ZooKeeper"]
 async fn closing_waits_for_a_paused_zookeeper_only_until_the_timeout() {
     let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
@@ -266,20 +281,18 @@ async fn closing_waits_for_a_paused_zookeeper_only_until_the_timeout() {
     zookeeper.resume();
 }
 
-/// Starts a member in a separate process: this program, which runs only [`member_process`].
+/// Starts a member in a separate process: this program, in which the calling test runs [`member_process`] instead.
 fn start_process(zookeeper: &str, name: &str, boot: u64) -> Process {
     let program = std::env::current_exe().expect("the path of this program");
     let mut command = std::process::Command::new(program);
-    command.args(["--exact", "with_zookeeper::member_process", "--ignored", "--nocapture"]);
-    command.env("MEMBER", format!("{zookeeper} {name} {boot}"));
+    let test = "with_zookeeper::a_paused_process_leaves_the_list_until_it_resumes_and_a_killed_one_leaves_it";
+    command.args(["--exact", test, "--ignored", "--nocapture"]);
+    command.env("MEMBER_PROCESS", format!("{zookeeper} {name} {boot}"));
     command.stdin(std::process::Stdio::piped()).stdout(std::process::Stdio::null());
     Process::from_command(&mut command).expect("this program starts")
 }
 
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "not a test but a member, which the tests start in a process of its own"]
-async fn member_process() {
-    let arguments = std::env::var("MEMBER").expect("MEMBER is set by the test that starts this process");
+async fn member_process(arguments: &str) {
     let words: Vec<&str> = arguments.split(' ').collect();
     let boot = words[2].parse().expect("a number");
     let membership = Membership::start(member(words[0], SESSION, words[1], boot));

@@ -97,6 +97,7 @@ async fn record_requests() -> Vec<Value> {
 }
 
 #[tokio::test]
+#[ignore = "needs Stripe's Python library"]
 async fn adapter_uses_only_names_of_the_api_with_stripe_library() {
     let mut requests = record_requests().await;
     let locales = schema::LOCALES.map(|locale| json!({"operation": "CreateSession", "parameters": {"locale": locale}}));
@@ -125,6 +126,7 @@ async fn adapter_uses_only_names_of_the_api_with_stripe_library() {
 }
 
 #[test]
+#[ignore = "needs Stripe's Python library"]
 fn wrong_names_are_caught_with_stripe_library() {
     let parameters = json!({
         "adaptive_pricing[enabled]": "no",
@@ -157,6 +159,7 @@ fn wrong_names_are_caught_with_stripe_library() {
 }
 
 #[tokio::test]
+#[ignore = "needs Stripe's Python library"]
 async fn double_works_with_stripe_library() {
     let double = Double::start().expect("a free port");
     let stripe = connect(&double, KEY);

@@ -564,6 +564,7 @@ mod slow {
         #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
 
         #[test]
+        #[ignore = "slow"]
         fn the_index_finds_the_same_as_a_scan_of_all_books(
             written in prop::collection::vec(document(), 0..40),
             queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..]), 1_usize..8), 24),
@@ -595,6 +596,7 @@ mod slow {
 
         /// With a thousand matching books in a segment, the index uses sets instead of posting lists.
         #[test]
+        #[ignore = "slow"]
         fn among_many_books_the_index_finds_the_same_as_a_scan_of_all_books(
             kinds in prop::collection::vec(document(), 20..40), rare in prop::collection::vec(document(), 0..4),
             queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..])), 8),

@@ -1,9 +1,9 @@
 //! Tests errors at the start of a server, graceful shutdown, and the health endpoints.
 
-use crate::stage::{WAIT_TIMEOUT, bind, client, member, refused, secrets, start};
+use crate::stage::{WAIT_TIMEOUT, bind, client, member, refused, secrets, start, start_within};
 use actix_web::web::{self, Data, ServiceConfig};
 use serde_json::Value;
-use serve::ServeError;
+use serve::{Limits, ServeError};
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
@@ -66,14 +66,18 @@ async fn a_second_stop_signal_ends_a_server_at_once() {
     assert!(timeout(WAIT_TIMEOUT, request).await.unwrap().unwrap().is_err(), "its request was cut off");
 }
 
+/// Limits with which a server that waits for a client does not stop before the test gives up.
+fn patient_limits() -> Limits {
+    let long = WAIT_TIMEOUT * 10;
+    Limits { head: long, keep_alive: long, stop: long, ..Limits::default() }
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn an_idle_connection_does_not_delay_the_shutdown() {
-    let shop = start(member("orderA", 0), &secrets(), |_: &mut ServiceConfig| {});
+    let shop = start_within(patient_limits(), member("orderA", 0), &secrets(), |_: &mut ServiceConfig| {});
     let client = client();
     client.get(shop.url("/healthz")).send().await.unwrap().bytes().await.unwrap();
-    let begun = std::time::Instant::now();
-    shop.stop().await;
-    assert!(begun.elapsed().as_secs() < 5, "it waited {:?} for {client:?}", begun.elapsed());
+    assert!(timeout(WAIT_TIMEOUT, shop.stop()).await.is_ok(), "it waited for {client:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -128,12 +132,10 @@ async fn the_health_endpoints_state_whether_a_server_is_ready_and_why_not() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_client_that_has_sent_nothing_does_not_delay_the_stop() {
     let secrets = secrets();
-    let shop = start(member("catalogA", 0), &secrets, |_: &mut ServiceConfig| {});
+    let shop = start_within(patient_limits(), member("catalogA", 0), &secrets, |_: &mut ServiceConfig| {});
     let silent = tokio::net::TcpStream::connect(shop.member.address()).await.unwrap();
     // The server has accepted it when it answers a later client.
     client().get(shop.url("/healthz")).send().await.unwrap();
-    let began = std::time::Instant::now();
-    shop.stop().await;
-    assert!(began.elapsed() < serve::Limits::default().head, "it waited for a request");
+    assert!(timeout(WAIT_TIMEOUT, shop.stop()).await.is_ok(), "it waited for a request");
     drop(silent);
 }

@@ -42,6 +42,7 @@ async fn outcome_of_psql(cluster: &Cluster, address: &str) -> Outcome {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL"]
 async fn tls_is_checked_as_psql_checks_it_with_postgres() {
     use Outcome::{Encrypted, Plain, Refused};
     let ports = Ports::reserve(2).expect("free ports");
@@ -81,6 +82,7 @@ async fn tls_is_checked_as_psql_checks_it_with_postgres() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL"]
 async fn a_database_in_latin1_is_refused_with_postgres() {
     let ports = Ports::reserve(2).expect("free ports");
     let cluster = Cluster::for_test([ports.port(0), ports.port(1)]).await;
@@ -91,6 +93,7 @@ async fn a_database_in_latin1_is_refused_with_postgres() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL"]
 async fn a_transaction_outlasts_a_long_computation_with_postgres() {
     let ports = Ports::reserve(2).expect("free ports");
     let cluster = Cluster::for_test([ports.port(0), ports.port(1)]).await;

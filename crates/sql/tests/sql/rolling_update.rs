@@ -24,6 +24,7 @@ fn open(servers: &Servers, tables: SharedTables) -> sql::Result<Postgres> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL"]
 async fn an_older_program_works_until_the_tables_no_longer_fit_it_with_postgres() {
     let ports = Ports::reserve(2).expect("free ports");
     let cluster = Cluster::for_test([ports.port(0), ports.port(1)]).await;

@@ -83,6 +83,11 @@ fn read(text: &Value) -> Option<Op> {
     Body::from_text(text.to_string()).expect("JSON").read().ok()
 }
 
+/// Generates an operation that the parser accepts. Proptest fails a test if its filter lets too few through.
+fn accepted_operation() -> impl Strategy<Value = Op> {
+    operation().prop_filter_map("the operation is refused", |text| read(&text))
+}
+
 /// The expected balance of this replica, computed only from its own entries and the transfers to it.
 #[derive(Default)]
 struct Own {
@@ -115,7 +120,7 @@ fn purchase(order: u128) -> Purchase {
 proptest! {
     #[test]
     fn own_account_stays_exact_whatever_others_write(
-        theirs in prop::collection::vec((11_u128..14, operation()), 0..60),
+        theirs in prop::collection::vec((11_u128..14, accepted_operation()), 0..40),
     ) {
         let mut shelf = Shelf::new(ME, Numbers::new('A', 0, false));
         let mut seq = 0;
@@ -123,13 +128,12 @@ proptest! {
         write(&mut shelf, &mut seq, Op::Set { item: ItemId(1), hlc: 1, fields: title, provenance: None })?;
         write(&mut shelf, &mut seq, Op::Mint { item: ItemId(1), n: 5, reference: "opening-1".into(), provenance: None })?;
         let mut own = Own { mine: 5, ..Own::default() };
-        for (at, (writer, text)) in (1_u64..).zip(&theirs) {
-            let Some(op) = read(text) else { continue };
+        for (at, (writer, op)) in (1_u64..).zip(theirs) {
             if let Op::Give { item: ItemId(1), to: ME, cum } = op {
-                let gift = own.gifts.entry(ActorId::from_bits(*writer)).or_default();
+                let gift = own.gifts.entry(ActorId::from_bits(writer)).or_default();
                 *gift = cum.max(*gift);
             }
-            shelf.apply(ActorId::from_bits(*writer), at, op);
+            shelf.apply(ActorId::from_bits(writer), at, op);
             prop_assert_eq!(shelf.check(), Ok(()));
             let book = shelf.book(ItemId(1)).expect("it was made");
             prop_assert_eq!(book.accounts[&ME].rights(), own.rights());
@@ -163,8 +167,7 @@ proptest! {
     }
 
     #[test]
-    fn an_operation_that_is_read_has_numbers_that_a_column_a_sum_and_a_date_can_hold(text in operation()) {
-        let Some(op) = read(&text) else { return Ok(()) };
+    fn an_operation_that_is_read_has_numbers_that_a_column_a_sum_and_a_date_can_hold(op in accepted_operation()) {
         let numbers = match &op {
             Op::Mint { n, .. } | Op::Burn { n, .. } => vec![*n],
             Op::Give { cum, .. } | Op::Inherit { cum, .. } => vec![*cum],

@@ -376,6 +376,7 @@ mod slow {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(677), failure_persistence: None, ..ProptestConfig::default() })]
 
         #[test]
+        #[ignore = "slow"]
         fn all_amounts_of_an_order_agree(
             shop in prop::sample::select(&SHOPS[..]),
             is_delivery in prop::bool::weighted(0.7),

@@ -62,6 +62,7 @@ impl World {
 }
 
 async fn read(replica: Data<Replica>, _: Insider, requests: Json<Vec<ReadRequest>>) -> HttpResponse {
+    replica.world.object_reads.lock().expect("no panic").extend(requests.iter().map(|request| request.key.clone()));
     let had = |held: &Held, ask: &ReadRequest| ReadReply::Copy { object: held.get(&ask.key).cloned(), counts: true };
     let found: Vec<ReadReply> = replica.held(|held| requests.iter().map(|ask| had(held, ask)).collect());
     replica.answer(json(&found)).await

@@ -39,6 +39,7 @@ macro_rules! on_each_engine {
             }
 
             #[tokio::test]
+            #[ignore = "needs PostgreSQL"]
             async fn with_postgres() {
                 super::$test($crate::Engine::postgres().await).await;
             }

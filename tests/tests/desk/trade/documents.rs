@@ -105,6 +105,7 @@ fn poppler(content: &[u8], options: &[&str]) -> String {
 }
 
 #[tokio::test]
+#[ignore = "needs pdftotext"]
 async fn invoices_and_credit_notes_are_complete_and_stay_as_they_are_with_pdftotext() {
     let service = start_shop(small_shop(), &[]).await;
     let mut school = customer("Lena Librarian", address("80331", "DE"));
@@ -172,6 +173,7 @@ async fn invoices_and_credit_notes_are_complete_and_stay_as_they_are_with_pdftot
 }
 
 #[tokio::test]
+#[ignore = "needs pdftotext"]
 async fn the_invoice_goes_to_the_billing_address_on_as_many_pages_as_it_needs_with_pdftotext() {
     let service = start_shop(small_shop(), &[]).await;
     // A library collects its books, and has each page of the invoice numbered.
@@ -205,6 +207,7 @@ async fn the_invoice_goes_to_the_billing_address_on_as_many_pages_as_it_needs_wi
 }
 
 #[tokio::test]
+#[ignore = "needs pdftotext"]
 async fn a_shop_in_the_united_states_adds_sales_tax_on_letter_paper_with_pdftotext() {
     let settings = [
         ("address", "12 Sample Avenue\nNew York NY 10001"),
@@ -236,6 +239,7 @@ async fn a_shop_in_the_united_states_adds_sales_tax_on_letter_paper_with_pdftote
 }
 
 #[tokio::test]
+#[ignore = "needs the Noto fonts and pdftotext"]
 async fn mailed_invoices_have_every_script_with_fonts_with_pdftotext() {
     let service = start_shop(small_shop(), &[]).await;
     let order = pack(&service, &[(4, 1), (5, 1), (6, 1), (7, 1)], json!({"name": "山田 太郎", "email": EMAIL})).await;

@@ -171,7 +171,7 @@ fn far_cells_are_read_without_the_empty_ones_before() {
     ];
     let expected = [
         "line 2: Emma 9.00",
-        r#"line 1048573, column 3 (price): "sum": a price is a number from 0 to 10000000 with at most two decimals"#,
+        r#"line 1048573, column 3 (price): "sum": a price must be a number from 0 to 10000000 with at most two decimals"#,
         "Cells in columns without a name were not imported; the first is in line 2",
     ];
     assert_eq!(read(&ods(&ods_sheet("S", &rows.concat()))), expected);
@@ -184,7 +184,7 @@ fn repeated_cells_are_limited_before_they_are_copied() {
         (ods_row(1_000_000, &ods_cell(1, &"x".repeat(30_000))), "its cells have more than 2 GiB of text"),
         (ods_row(1, &ods_cell(900, &"x".repeat(30_000))), "row 2 has more than 512 KiB of text"),
         (ods_row(2_000_000, &ods_cell(1, "x")), "a sheet has more than 1048576 rows"),
-        (ods_row(1, &ods_cell(1, &"x".repeat(5 << 20))), "it has a text of several MiB"),
+        (ods_row(1, &ods_cell(1, &"x".repeat(5 << 20))), "it contains a text value of several MiB"),
     ] {
         assert_eq!(read(&ods(&ods_sheet("S", &row))), too_large(reason));
     }
@@ -193,7 +193,8 @@ fn repeated_cells_are_limited_before_they_are_copied() {
 #[test]
 fn a_large_shared_text_is_not_copied_into_900_cells() {
     let rows = xlsx_row(&["#"; 900]);
-    for (bytes, reason) in [(30_000, "row 1 has more than 512 KiB of text"), (5 << 20, "it has a text of several MiB")]
+    for (bytes, reason) in
+        [(30_000, "row 1 has more than 512 KiB of text"), (5 << 20, "it contains a text value of several MiB")]
     {
         let file = xlsx(&[("S", &rows)], &[("xl/sharedStrings.xml", &shared(&"x".repeat(bytes)))]);
         assert_eq!(read(&file), too_large(reason));
@@ -210,7 +211,7 @@ fn styles_are_measured_before_they_are_loaded() {
 #[test]
 fn a_binary_record_is_measured_before_it_is_loaded() {
     let file = zipped(&[("xl/workbook.bin", b""), ("xl/sharedStrings.bin", b"\x13\xff\xff\xff\x7f")]);
-    assert_eq!(read(&file), too_large("it has a text of more than 1 MiB"));
+    assert_eq!(read(&file), too_large("it contains a text value of more than 1 MiB"));
 }
 
 #[test]

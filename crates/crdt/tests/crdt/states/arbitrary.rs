@@ -19,6 +19,21 @@ fn object() -> impl Strategy<Value = Value> {
     (either, damage()).prop_map(|(object, damage)| damaged(object, damage))
 }
 
+/// An object that the parser accepts. Proptest fails a test if its filter lets too few through.
+fn accepted_object() -> impl Strategy<Value = Object> {
+    object().prop_filter_map("the object is refused", |object| serde_json::from_value(object).ok())
+}
+
+fn accepted_counters() -> impl Strategy<Value = CounterMap> {
+    (state(), damage())
+        .prop_filter_map("the state is refused", |(state, damage)| serde_json::from_value(damaged(state, damage)).ok())
+}
+
+fn accepted_delta() -> impl Strategy<Value = Delta> {
+    (delta(), damage())
+        .prop_filter_map("the delta is refused", |(delta, damage)| serde_json::from_value(damaged(delta, damage)).ok())
+}
+
 /// Calls all operations of an object, to detect a state that should have been refused.
 fn use_everything(object: &mut Object) {
     let text = serde_json::to_string(object).expect("an object is JSON");
@@ -42,9 +57,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(2_000))]
 
     #[test]
-    fn no_object_makes_a_merge_panic_or_break_its_laws(one in object(), other in object()) {
-        let read = [one, other].map(serde_json::from_value::<Object>);
-        let [Ok(one), Ok(other)] = read else { return Ok(()) };
+    fn no_object_makes_a_merge_panic_or_break_its_laws(one in accepted_object(), other in accepted_object()) {
         let (mut left, mut right) = (one.clone(), other.clone());
         if left.merge(&other).is_ok() {
             right.merge(&one).expect("of one type");
@@ -55,19 +68,15 @@ proptest! {
     }
 
     #[test]
-    fn no_delta_makes_a_merge_panic_or_creates_an_invalid_state(object in object(), delta in delta(), wrong in damage()) {
-        let delta = damaged(delta, wrong);
-        if let (Ok(Object::Counters(mut map)), Ok(delta)) = (serde_json::from_value(object), serde_json::from_value(delta)) {
-            let delta: Delta = delta;
-            let _ = delta.fits(&Limits::default());
-            let before = map.clone();
-            if let Ok(changed) = map.merge_delta(&delta) {
-                prop_assert_eq!(changed, map != before);
-            } else {
-                prop_assert_eq!(&map, &before);
-            }
-            use_everything(&mut Object::Counters(map));
+    fn no_delta_makes_a_merge_panic_or_creates_an_invalid_state(mut map in accepted_counters(), delta in accepted_delta()) {
+        let _ = delta.fits(&Limits::default());
+        let before = map.clone();
+        if let Ok(changed) = map.merge_delta(&delta) {
+            prop_assert_eq!(changed, map != before);
+        } else {
+            prop_assert_eq!(&map, &before);
         }
+        use_everything(&mut Object::Counters(map));
     }
 
     #[test]

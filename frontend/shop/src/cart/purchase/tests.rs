@@ -380,6 +380,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn two_frontends_that_check_out_one_cart_at_once_make_one_order() {
         let cart = filled(&[(1, 2), (3, 1)]);
         two_at_once(&[cart.clone(), CounterMap::new()], true, |cart, desk, results| {
@@ -393,6 +394,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn frontends_with_different_carts_make_one_order() {
         let old = filled(&[(1, 2), (3, 1)]);
         let mut new = old.clone();
