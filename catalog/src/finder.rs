@@ -107,7 +107,7 @@ impl Finder {
     /// # Errors
     /// 503 if the index is not ready.
     pub(crate) async fn named(&self, name: &str, most: usize) -> Result<Vec<ItemId>, Problem> {
-        let State::Ready(index) = self.state() else { return Err(not_yet("it is being made")) };
+        let State::Ready(index) = self.state() else { return Err(not_yet("it is being built")) };
         // Only plain words, without the operators of the search syntax. The caller filters further.
         let words: Vec<String> = text::words(name).into_iter().take(MAX_WORDS).collect();
         let query = Query::parse(&words.join(" ")).ok().filter(|query| !query.words.is_empty());
@@ -186,7 +186,7 @@ impl Finder {
             State::Ready(index) => index,
             State::Opening => return Err(not_yet("it is being opened")),
             State::Building(progress, _) => {
-                return Err(not_yet(&format!("{} % of the books are in it", progress.percent())));
+                return Err(not_yet(&format!("{} % of the books have been indexed", progress.percent())));
             }
         };
         let turn = tokio::time::timeout(MAX_WAIT, self.0.turns.clone().acquire_owned()).await;

@@ -111,11 +111,11 @@ impl Seller {
             self.peers.post(&member, paths::SELL, &[purchase]).await;
         let seen = self.peers.links.catch_up_with(&member).await.is_ok();
         let sent = match sent {
-            Ok(mut answers) => {
-                answers.pop().map_or(ForwardOutcome::Silent(format!("{} answered nothing", member.name)), |answer| {
+            Ok(mut answers) => answers
+                .pop()
+                .map_or(ForwardOutcome::Silent(format!("{} returned an empty response", member.name)), |answer| {
                     ForwardOutcome::Answered(answer.map(Box::new))
-                })
-            }
+                }),
             Err(error) if error.definite() => ForwardOutcome::Unsent,
             Err(error) => ForwardOutcome::Silent(error.to_string()),
         };
@@ -171,7 +171,7 @@ impl Seller {
         for peer in self.peers.fleet.members() {
             if self.peers.links.catch_up_with(peer).await.is_err() && !force {
                 let detail = format!(
-                    "{} does not answer, and it may have sold some of these units; try again when it is up, or use \
+                    "{} is not responding, and it may have sold some of these units; try again when it is up, or use \
                      delta, or force=true to count without it",
                     peer.name
                 );

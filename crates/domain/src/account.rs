@@ -38,7 +38,9 @@ const fn is_part_of_address(letter: char) -> bool {
 impl FromStr for Email {
     type Err = NotValid;
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        let wrong = NotValid("an e-mail address is a name, one @ and a domain, at most 254 characters without blanks");
+        let wrong = NotValid(
+            "an email address must have a name, one @ and a domain, with no spaces and at most 254 characters",
+        );
         if text.chars().count() > Self::MAX {
             return Err(wrong);
         }

@@ -29,7 +29,7 @@ impl fmt::Display for ItemId {
 impl FromStr for ItemId {
     type Err = NotValid;
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        text.parse().map(Self).map_err(|_| NotValid("an item's id is a whole number from 0 to 4294967295"))
+        text.parse().map(Self).map_err(|_| NotValid("an item's id must be a whole number from 0 to 4294967295"))
     }
 }
 
@@ -56,7 +56,7 @@ impl TryFrom<u64> for Quantity {
     fn try_from(units: u64) -> Result<Self, NotValid> {
         match u32::try_from(units) {
             Ok(units @ 1..=Self::MAX) => Ok(Self(units)),
-            _ => Err(NotValid("a quantity is a whole number from 1 to 100")),
+            _ => Err(NotValid("a quantity must be a whole number from 1 to 100")),
         }
     }
 }
@@ -70,7 +70,7 @@ impl From<Quantity> for u64 {
 impl FromStr for Quantity {
     type Err = NotValid;
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        let units: u64 = text.parse().map_err(|_| NotValid("a quantity is a whole number from 1 to 100"))?;
+        let units: u64 = text.parse().map_err(|_| NotValid("a quantity must be a whole number from 1 to 100"))?;
         units.try_into()
     }
 }
@@ -128,9 +128,9 @@ impl FromStr for OrderId {
     fn from_str(text: &str) -> Result<Self, NotValid> {
         // Only the form with hyphens is valid, so an order has one link.
         if text.len() != 36 {
-            return Err(NotValid("an order's id is a UUID"));
+            return Err(NotValid("an order's id must be a UUID"));
         }
-        text.parse().map(Self).map_err(|_| NotValid("an order's id is a UUID"))
+        text.parse().map(Self).map_err(|_| NotValid("an order's id must be a UUID"))
     }
 }
 
@@ -162,7 +162,7 @@ impl FromStr for OrderNumber {
                 }),
                 None => text.parse().ok(),
             };
-        number.map(Self).ok_or(NotValid("an order number looks like B17"))
+        number.map(Self).ok_or(NotValid("an order number must look like B17"))
     }
 }
 
@@ -250,7 +250,7 @@ short_text!(
     255,
     1,
     is_key,
-    "an Idempotency-Key is 1 to 255 visible ASCII characters; with spaces it must be in double quotes"
+    "an Idempotency-Key must be 1 to 255 visible ASCII characters; with spaces it must be in double quotes"
 );
 
 impl IdempotencyKey {

@@ -5,7 +5,7 @@ use crate::message::ValueError;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::{fmt, str::FromStr};
 
-const EXPECTED: &str = "a price is a number from 0 to 10000000 with at most two decimals";
+const EXPECTED: &str = "a price must be a number from 0 to 10000000 with at most two decimals";
 
 /// An amount in hundredths of the shop's currency (cents), 0 to 1,000,000,000. This also applies to currencies without a minor
 /// unit: 1500 yen are 150000 cents.
@@ -226,7 +226,7 @@ mod tests {
     #[test]
     fn a_price_in_yen_is_whole() {
         let price = |text: &str| text.parse::<Money>().expect("a price");
-        let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
+        let reason = "1234.56 has decimals, but JPY has none: the price must be a whole number";
         assert_eq!(check_price(price("1234.56"), "¥").map_err(|error| error.to_string()), Err(reason.into()));
         assert_eq!(check_price(price("1234.00"), "JPY"), Ok(()));
         assert_eq!(check_price(price("1234.56"), "€"), Ok(()));

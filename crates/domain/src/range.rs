@@ -69,10 +69,10 @@ pub fn moment<'de, D: Deserializer<'de>>(from: D) -> Result<u64, D::Error> {
 pub(crate) fn lines<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<SoldLine>, D::Error> {
     let lines = Vec::<SoldLine>::deserialize(from)?;
     if lines.is_empty() || lines.len() > Basket::MAX_LINES {
-        return Err(de::Error::custom("a sale has 1 to 100 lines"));
+        return Err(de::Error::custom("a sale must have 1 to 100 lines"));
     }
     if !lines.is_sorted_by(|one, next| one.item < next.item) {
-        return Err(de::Error::custom("a sale names each item once, in the order of their ids"));
+        return Err(de::Error::custom("a sale must list each item once, sorted by id"));
     }
     Ok(lines)
 }
@@ -81,7 +81,7 @@ pub(crate) fn lines<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<SoldLine>,
 pub(crate) fn shortfalls<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<Shortfall>, D::Error> {
     let lines = Vec::<Shortfall>::deserialize(from)?;
     if lines.is_empty() || lines.len() > Basket::MAX_LINES {
-        return Err(de::Error::custom("a basket falls short of 1 to 100 lines"));
+        return Err(de::Error::custom("a shortfall must have 1 to 100 lines"));
     }
     Ok(lines)
 }

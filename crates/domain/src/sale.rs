@@ -57,11 +57,11 @@ impl TryFrom<Vec<Line>> for Basket {
     type Error = NotValid;
     fn try_from(mut lines: Vec<Line>) -> Result<Self, NotValid> {
         if lines.is_empty() || lines.len() > Self::MAX_LINES {
-            return Err(NotValid("an order has 1 to 100 lines"));
+            return Err(NotValid("an order must have 1 to 100 lines"));
         }
         lines.sort();
         if lines.windows(2).any(|pair| pair[0].item == pair[1].item) {
-            return Err(NotValid("an order names each item once"));
+            return Err(NotValid("an order must list each item only once"));
         }
         Ok(Self(lines))
     }
@@ -323,7 +323,7 @@ impl Refused {
             Self::HeldElsewhere { item, holder } => Problem::definite(
                 503,
                 ProblemKind::HeldElsewhere,
-                format!("The item with id {item} is held by {holder}, which does not answer; try again in a moment"),
+                format!("The item with id {item} is held by {holder}, which is not responding; try again in a moment"),
             ),
             Self::NeedsPatience { item, .. } => Problem::definite(
                 503,
@@ -334,7 +334,7 @@ impl Refused {
             Self::Unsure { reason } => Problem::uncertain(
                 503,
                 ProblemKind::NoAnswer,
-                format!("It may have been bought all the same ({reason}); ask again with the same Idempotency-Key"),
+                format!("The purchase may still have gone through ({reason}); retry with the same Idempotency-Key"),
             ),
         }
     }

@@ -85,7 +85,7 @@ pub fn not_enough(lines: &[Shortfall]) -> Problem {
     let problem = Problem::definite(
         409,
         ProblemKind::NotEnough,
-        format!("An order is sold whole or not at all: {}.", words.join("; ")),
+        format!("The order can't be supplied in full, so nothing was bought: {}.", words.join("; ")),
     );
     Problem { lines: lines.into(), ..problem.at("lines") }
 }
@@ -120,7 +120,7 @@ mod tests {
             serde_json::to_value(problem).expect("JSON"),
             json!({
                 "type": "not-enough", "status": 409, "definite": true, "field": "lines",
-                "detail": "An order is sold whole or not at all: item 1 is sold out; item 2 has only 2 left of the 3 \
+                "detail": "The order can't be supplied in full, so nothing was bought: item 1 is sold out; item 2 has only 2 left of the 3 \
                            wanted; there is no item with id 99.",
                 "lines": [
                     {"item": 1, "wanted": 3, "left": 0},

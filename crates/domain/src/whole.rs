@@ -9,7 +9,7 @@ use serde::{Deserializer, de::Error};
 /// Reads the id of a book.
 pub fn item<'de, D: Deserializer<'de>>(from: D) -> Result<ItemId, D::Error> {
     let item = u32::try_from(whole(from)?).map(ItemId);
-    item.map_err(|_| D::Error::custom(NotValid("an item's id is a whole number from 0 to 4294967295")))
+    item.map_err(|_| D::Error::custom(NotValid("an item's id must be a whole number from 0 to 4294967295")))
 }
 
 pub fn quantity<'de, D: Deserializer<'de>>(from: D) -> Result<Quantity, D::Error> {

@@ -28,7 +28,7 @@ pub enum PurchaseError {
     #[error("{0:?}")]
     Refused(Refused),
     /// No order replica could be reached. Nothing was bought.
-    #[error("no order replica answers: {0}")]
+    #[error("no order replica is responding: {0}")]
     Unreachable(String),
     /// An order replica did not answer, so the purchase may have happened. Ask again with the same key.
     #[error("an order replica did not answer: {0}")]
@@ -45,7 +45,7 @@ impl From<&PurchaseError> for Problem {
             PurchaseError::OverLimit => Self::definite(
                 403,
                 ProblemKind::OrderLimit,
-                "The shop takes no further unpaid order from you today: nothing was bought. Please contact the shop. Callers \
+                "The shop can't accept any more unpaid orders from you today: nothing was bought. Please contact the shop. Callers \
                  with an API token have no limit.",
             ),
             PurchaseError::Unreachable(_) => Self::definite(
@@ -56,8 +56,8 @@ impl From<&PurchaseError> for Problem {
             PurchaseError::Uncertain(_) => Self::uncertain(
                 503,
                 ProblemKind::NoAnswer,
-                "No answer came in time, so the purchase may have gone through. Ask again with the same \
-                 Idempotency-Key: it will be bought once, whatever happened.",
+                "The request timed out, but the purchase may have gone through. Retry with the same \
+                 Idempotency-Key: the order will only be placed once.",
             ),
         };
         match error {

@@ -142,7 +142,7 @@ impl<R> Selling<R> {
 fn no_catalog_answered() -> Refused {
     Refused::NotNow {
         status: 503,
-        reason: "no catalog replica answers; nothing was bought; try again in a moment".into(),
+        reason: "no catalog replica is responding; nothing was bought; try again in a moment".into(),
     }
 }
 

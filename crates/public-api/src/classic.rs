@@ -4,6 +4,7 @@
 //! contract. The HTTP status always equals `validation_code`.
 
 pub mod carts;
+pub mod wording;
 
 use domain::order::Receipt;
 use domain::tax::TaxClass;
@@ -153,8 +154,8 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// Creates a response with this message.
+    /// Creates a response with this message, in its released [`wording`].
     pub fn new(validation_code: u16, message: impl Into<String>) -> Self {
-        Self { message: message.into(), status: "Failed".into(), validation_code }
+        Self { message: wording::to_released(message.into()), status: "Failed".into(), validation_code }
     }
 }

@@ -46,10 +46,10 @@ pub enum WriteError {
     #[error("the disk is full; nothing was written")]
     Full,
     /// The shared database did not take the batch.
-    #[error("the database rejected the write, nothing was written: {0}")]
+    #[error("the database rejected the write, so nothing was written: {0}")]
     NoDatabase(String),
     /// The shared database gave no answer to the commit. The batch may be written.
-    #[error("the database did not answer, so it may be written: {0}")]
+    #[error("the database did not respond, but the change may have been saved: {0}")]
     Unsure(String),
     /// The queue is full.
     #[error("the write queue is full; try again in a moment")]

@@ -40,9 +40,9 @@ const FILLERS: [&str; 17] = [
 /// Why a query is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QueryError {
-    #[error("that is longer than {MAX_LENGTH} bytes: try a few words of it")]
+    #[error("that is longer than {MAX_LENGTH} bytes: try a shorter search")]
     TooLong,
-    #[error("that is more than {MAX_WORDS} words: try a few of them")]
+    #[error("that is more than {MAX_WORDS} words: try a shorter search")]
     TooManyWords,
 }
 

@@ -104,7 +104,7 @@ fn check_headers(headers: &HeaderMap, secrets: &Secrets, audience: Audience) -> 
         return Err(Problem::definite(401, ProblemKind::MissingCluster, detail));
     }
     let Some(token) = bearer(headers) else {
-        let detail = "This needs a token: Authorization: Bearer followed by the content of operator.token.";
+        let detail = "A token is required. Send Authorization: Bearer followed by the content of operator.token.";
         return Err(Problem::definite(401, ProblemKind::MissingToken, detail));
     };
     // The comparison takes constant time, so that an attacker can't guess the token piece by piece.
@@ -112,7 +112,7 @@ fn check_headers(headers: &HeaderMap, secrets: &Secrets, audience: Audience) -> 
     if is(&secrets.token) || (matches!(audience, Audience::Operator) && is(&secrets.operator)) {
         Ok(())
     } else {
-        Err(Problem::definite(401, ProblemKind::WrongToken, "That is not the token of this cluster."))
+        Err(Problem::definite(401, ProblemKind::WrongToken, "That token is not valid for this cluster."))
     }
 }
 
@@ -132,7 +132,8 @@ pub(crate) fn same_cluster(headers: &HeaderMap, secrets: &Secrets) -> Result<boo
     if same {
         return Ok(true);
     }
-    let detail = format!("This is a replica of cluster {ours}, not of the one you named: look at both env.cfg.");
+    let detail =
+        format!("This is a replica of cluster {ours}, not the one you specified. Compare the two env.cfg files.");
     Err(Problem::definite(403, ProblemKind::WrongCluster, detail))
 }
 

@@ -23,10 +23,10 @@ pub struct OriginHeaders<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum IntentError {
     /// The browser is prefetching.
-    #[error("A prefetch request can't buy")]
+    #[error("A purchase can't be made by a prefetch request")]
     Prefetch,
     /// The request comes from another site.
-    #[error("This request was made by another site; buying starts on a page of this shop")]
+    #[error("The request was made by another site. It must come from one of this shop's pages")]
     OtherSite,
 }
 

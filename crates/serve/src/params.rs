@@ -126,7 +126,7 @@ impl Params {
             None => Ok(()),
             Some(name) => Err(Problem::invalid(
                 name,
-                format!("{} is not known here; there is {}.", printable(name), names.join(", ")),
+                format!("{} is not a known parameter. This route accepts: {}.", printable(name), names.join(", ")),
             )),
         }
     }
@@ -175,7 +175,7 @@ impl Params {
                 Err(Problem::invalid(name, format!("{name} is longer than {MAX_TEXT_LENGTH} characters.")))
             }
             Some(RawParam::Number(_) | RawParam::Other) => {
-                Err(Problem::invalid(name, format!("{name} must be a text.")))
+                Err(Problem::invalid(name, format!("{name} must be a text string.")))
             }
         }
     }
@@ -215,7 +215,7 @@ impl FromStr for Limit {
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         match text.parse() {
             Ok(limit @ 1..=MAX_LIMIT) => Ok(Self(limit)),
-            _ => Err("a limit is a whole number from 1 to 1000"),
+            _ => Err("a limit must be a whole number from 1 to 1000"),
         }
     }
 }
@@ -236,7 +236,7 @@ pub fn idempotency_key(request: &HttpRequest) -> Result<Option<IdempotencyKey>, 
     if given.any(|other| other != first) {
         return Err(invalid("it is given twice"));
     }
-    let text = first.to_str().map_err(|_| invalid("an Idempotency-Key has ASCII characters only"))?;
+    let text = first.to_str().map_err(|_| invalid("an Idempotency-Key must contain only ASCII characters"))?;
     text.parse().map(Some).map_err(|error: domain::NotValid| invalid(&error.to_string()))
 }
 

@@ -199,14 +199,14 @@ fn framework_problem(request: &HttpRequest, response: &HttpResponse) -> Problem 
     let code = response.status().as_u16();
     match response.status() {
         StatusCode::NOT_FOUND => {
-            Problem::definite(code, ProblemKind::NoSuchRoute, format!("Nothing is found at {}.", request.path()))
+            Problem::definite(code, ProblemKind::NoSuchRoute, format!("Nothing was found at {}.", request.path()))
         }
         StatusCode::METHOD_NOT_ALLOWED => {
             let method = request.method();
             Problem::definite(
                 code,
                 ProblemKind::MethodNotAllowed,
-                format!("{method} is not possible at {}.", request.path()),
+                format!("{method} requests are not allowed at {}.", request.path()),
             )
         }
         StatusCode::PAYLOAD_TOO_LARGE => input::too_large(),

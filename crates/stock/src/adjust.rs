@@ -27,7 +27,7 @@ pub enum AdjustError {
     #[error("Item with id {item} not found in the catalog server.")]
     NoSuchItem { item: ItemId },
     /// The reference was used before, for another change.
-    #[error("this Idempotency-Key was used before, for another change; use a new key")]
+    #[error("this Idempotency-Key has already been used for a different change; use a new key")]
     OtherUse,
     /// It would remove more units than this replica holds.
     #[error("item {item} has {held} units here, {missing} too few")]

@@ -27,7 +27,10 @@ pub struct RateLimited {
 
 impl From<RateLimited> for Problem {
     fn from(RateLimited { after_s }: RateLimited) -> Self {
-        Self::too_often(after_s, format!("That was tried too often; nothing was done. Try again in {after_s} s."))
+        Self::too_often(
+            after_s,
+            format!("There have been too many attempts; nothing was done. Try again in {after_s} s."),
+        )
     }
 }
 

@@ -102,7 +102,7 @@ impl From<AccountError> for Problem {
     fn from(error: AccountError) -> Self {
         match error {
             AccountError::Taken => {
-                Self::definite(409, ProblemKind::AccountExists, "There is an account of this e-mail address.")
+                Self::definite(409, ProblemKind::AccountExists, "An account with this email address already exists.")
                     .at("email")
             }
             AccountError::Wrong => {
@@ -127,7 +127,7 @@ impl From<AccountError> for Problem {
             AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => Self::uncertain(
                 503,
                 ProblemKind::NoAnswer,
-                "No answer came in time, so it may have been done. Try to sign in before you try again.",
+                "The request timed out, but it may have succeeded. Try signing in before you send it again.",
             ),
         }
     }

@@ -231,7 +231,7 @@ impl Carts {
     async fn available_book(&self, item: ItemId, seen: &Seen) -> Result<Arc<browse::Book>, CartError> {
         let book = self.browse.offered_book(item, seen).await.map_err(CartError::Book)?.value;
         if book.state().count() == 0 {
-            let message = format!("No unit of item {item} is left.");
+            let message = format!("Item {item} is out of stock.");
             return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, message).at("item")));
         }
         Ok(book)

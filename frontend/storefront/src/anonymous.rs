@@ -6,7 +6,7 @@ use shop::Shop;
 use web::bearer::{bearer, seller};
 use web::failure::PageRefusal;
 
-pub(crate) const CLOSED: &str = "This shop takes orders without a customer only with a token; nothing was bought. Send \
+pub(crate) const CLOSED: &str = "This shop requires a token for orders without a customer; nothing was bought. Send \
     Authorization: Bearer followed by an API token, or order with a customer at /api/v1/orders.";
 
 /// Checks that the caller may order without a customer: everybody, unless the shop has restricted that to tokens.

@@ -37,7 +37,7 @@ const READY_TIMEOUT: Duration = Duration::from_millis(250);
 
 /// No catalog answers. Nothing has happened; ask again later.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("no catalog answers at the moment: {0}")]
+#[error("no catalog is responding: {0}")]
 pub struct CatalogsError(String);
 
 impl CatalogsError {
@@ -50,7 +50,7 @@ impl CatalogsError {
 impl From<CatalogsError> for Problem {
     fn from(CatalogsError(error): CatalogsError) -> Self {
         // The failure of each replica is for the log, not for customers.
-        let detail = "The catalog does not answer at the moment; try again in a moment.";
+        let detail = "The catalog is temporarily unavailable. Try again in a moment.";
         Self::definite(503, ProblemKind::CatalogUnavailable, detail).because(error)
     }
 }

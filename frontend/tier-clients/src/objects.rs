@@ -70,7 +70,7 @@ impl From<ObjectsError> for Problem {
             ObjectsError::Uncertain => Self::uncertain(
                 503,
                 ProblemKind::NoAnswer,
-                "No answer came in time, so the change may have been made. Look before you try again.",
+                "The request timed out, but the change may have been made. Check before you try again.",
             ),
         }
     }

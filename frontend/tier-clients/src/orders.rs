@@ -53,7 +53,7 @@ pub enum OrderLookupError {
     #[error("no such order")]
     Unknown,
     /// No order replica answers.
-    #[error("no order replica answers")]
+    #[error("no order replica is responding")]
     Unreachable,
 }
 

@@ -12,7 +12,8 @@ use shop::accounts::tokens::{self, TokenRole};
 
 /// The author of changes with the operators' token.
 const OPERATOR: &str = "Operator (API)";
-pub const NO_TOKEN: &str = "This needs a token: Authorization: Bearer followed by an API token from /desk/tokens.";
+pub const NO_TOKEN: &str =
+    "A token is required. Send Authorization: Bearer followed by an API token from /desk/tokens.";
 const WRONG_TOKEN: &str = "This token is wrong or was revoked. A new one works after a few seconds.";
 const NO_CORRECTIONS: &str =
     "This token is not allowed to correct invoices. Create one with that permission at /desk/tokens.";

@@ -7,7 +7,8 @@ use tests::{Answer, Cluster, assert_has, assert_lacks, raw};
 
 /// Whether an answer says that the address or the method does not exist.
 fn is_unrouted(answer: &Answer) -> bool {
-    answer.status == 405 || answer.text.contains("Nothing is found at") || answer.text.contains("no-such-address")
+    let signs = ["Nothing is found at", "Nothing was found at", "no-such-address"];
+    answer.status == 405 || signs.iter().any(|sign| answer.text.contains(sign))
 }
 
 /// Returns the methods that a tier supports at an address. An exact address takes precedence over a pattern.

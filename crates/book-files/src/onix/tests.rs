@@ -454,6 +454,6 @@ fn a_price_in_yen_is_whole_also_with_its_tax() {
         book.map(|book| book.fields.cost.map(domain::Money::cents)).map_err(|bad| bad.reason)
     };
     assert_eq!(read_price("01", "1122"), Ok(Some(123_400)));
-    let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
+    let reason = "1234.56 has decimals, but JPY has none: the price must be a whole number";
     assert_eq!(read_price("02", "1234.56").map_err(|error| error.to_string()), Err(reason.into()));
 }

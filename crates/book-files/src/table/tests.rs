@@ -272,7 +272,7 @@ fn a_tax_class_is_a_name_and_an_empty_cell_changes_nothing() {
         let class = |book: &FiledBook| book.fields.tax_class.as_ref().map(ToString::to_string).unwrap_or_default();
         assert_eq!(read.books.iter().map(class).collect::<Vec<_>>(), ["standard", "", "books", "toys", ""], "{column}");
         assert_eq!(read.lost.len(), 1, "{:?}", read.lost);
-        assert!(read.lost[0].contains("\"19 %\" was left out: a tax class is one word"), "{:?}", read.lost);
+        assert!(read.lost[0].contains("\"19 %\" was left out: a tax class must be one word"), "{:?}", read.lost);
     }
 }
 
@@ -292,7 +292,7 @@ fn a_price_with_decimals_is_a_bad_row_in_a_shop_with_yen() {
     let Read { books, bad, .. } = read_with("sku,title,price\n1,A,1234\n2,B,1234.56\n3,C,1234.00\n", &reading);
     assert_eq!(books.len(), 2);
     let errors: Vec<_> = bad.iter().map(ToString::to_string).collect();
-    let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
+    let reason = "1234.56 has decimals, but JPY has none: the price must be a whole number";
     assert_eq!(errors, [format!("line 3, column 3 (price): {reason}")]);
 
     let reading = ReadOptions { price: "1234.56".parse().ok(), ..reading };

@@ -21,7 +21,7 @@ pub enum ValueError {
     NamesCut(usize),
     #[error("has {0} bytes and was shortened: the limit is {1}")]
     TextCut(usize, usize),
-    #[error("has {0} bytes; at most {1}")]
+    #[error("has {0} bytes; the limit is {1}")]
     TooManyBytes(usize, usize),
     #[error("a price must be a number from 0 to 10000000 with at most two decimals")]
     Price,
@@ -29,7 +29,7 @@ pub enum ValueError {
     ComputedPrice,
     #[error("{0:?} could mean {1} or {2}: write {1}.00 or use two decimals")]
     AmbiguousPrice(String, String, String),
-    #[error("{0} has decimals, but {1} has none: a price is a whole number")]
+    #[error("{0} has decimals, but {1} has none: the price must be a whole number")]
     Decimals(Money, String),
     #[error("{0} was rounded to {1}")]
     RoundedPrice(String, Money),
@@ -67,7 +67,7 @@ pub enum ValueError {
     OtherCalendar,
     #[error("a format must be hardback, paperback, board-book, e-book, audio, map, sheet-music or other")]
     Format,
-    #[error("a tax class is one word of at most 30 letters, such as books, standard or e-books")]
+    #[error("a tax class must be one word of at most 30 letters, such as books, standard or e-books")]
     TaxClass,
     #[error("it is not a known language code")]
     Language,

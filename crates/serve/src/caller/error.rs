@@ -26,7 +26,7 @@ pub enum CallError {
         after_ms: u64,
     },
     /// The connection was lost during the call. The call may have had an effect: retry with the same key.
-    #[error("the call to {to} broke off: {reason}")]
+    #[error("the call to {to} ended without a complete response: {reason}")]
     Broken {
         /// The replica that was called.
         to: ReplicaName,
@@ -41,7 +41,7 @@ pub enum CallError {
         problem: Box<Problem>,
     },
     /// An invalid response, from another version or another program. The call may have had an effect.
-    #[error("the answer of {to} cannot be read: {reason}")]
+    #[error("the response sent by {to} cannot be read: {reason}")]
     Malformed {
         /// The replica that was called.
         to: ReplicaName,

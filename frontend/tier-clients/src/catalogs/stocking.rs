@@ -225,7 +225,7 @@ fn to_problem(to: &Member, error: CallError) -> Problem {
         error => {
             let name = &to.name;
             let message =
-                format!("{name} does not answer. Check the book, or retry with the same key if you sent one.");
+                format!("{name} is not responding. Check the book, or retry with the same key if you sent one.");
             Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, message) }
                 .because(error.to_string())
         }

@@ -25,7 +25,7 @@ const ACCESS: &str = "The cart belongs to a session. Send the session cookie, an
 const OPERATOR_ONLY: &str =
     "Send the operator's token in `Authorization: Bearer`. To get the next page, send `next` as `after`.";
 const NO_TOKEN: (u16, &str) =
-    (401, "This needs a token: Authorization: Bearer followed by the content of operator.token.");
+    (401, "A token is required. Send Authorization: Bearer followed by the content of operator.token.");
 const OTHER_CLUSTER: (u16, &str) = (403, "This is a replica of another cluster than the one you named.");
 const NO_CARTS: (u16, &str) = (404, "This shop has no carts and no lists.");
 const MISSING: (u16, &str) = (400, "userid is missing.");
@@ -35,9 +35,9 @@ const NO_BOOK: (u16, &str) = (404, "The shop has no book called Nothing.");
 const NONE_LEFT: (u16, &str) = (409, "No unit of RPCs for Dummies. is left.");
 const TOO_LARGE: (u16, &str) = (413, "The body is larger than this route allows.");
 const UNREADABLE: (u16, &str) = (415, "Send the body as application/json or application/x-www-form-urlencoded.");
-const WRONG: (u16, &str) = (422, "userid must be a text.");
-const UNAVAILABLE: (u16, &str) = (503, "No catalog answers at the moment; try again in a moment.");
-const TOO_OFTEN: (u16, &str) = (429, "That was tried too often; nothing was done. Try again in 1 s.");
+const WRONG: (u16, &str) = (422, "userid must be a text string.");
+const UNAVAILABLE: (u16, &str) = (503, "The catalog is temporarily unavailable. Try again in a moment.");
+const TOO_OFTEN: (u16, &str) = (429, "There have been too many attempts; nothing was done. Try again in 1 s.");
 
 fn object(fields: &[(&str, RefOr<Schema>)]) -> ObjectBuilder {
     let object = ObjectBuilder::new().schema_type(Type::Object);
@@ -167,7 +167,7 @@ pub(in crate::api) fn products() -> Described {
         (400, "The body is not JSON."),
         TOO_LARGE,
         UNREADABLE,
-        (422, "limit is wrong: a limit is a whole number from 1 to 1000."),
+        (422, "limit is wrong: a limit must be a whole number from 1 to 1000."),
         UNAVAILABLE,
     ])
 }
@@ -182,7 +182,7 @@ pub(in crate::api) fn product() -> Described {
             NO_BOOK,
             TOO_LARGE,
             UNREADABLE,
-            (422, "name must be a text."),
+            (422, "name must be a text string."),
             UNAVAILABLE,
         ])
 }
@@ -236,7 +236,7 @@ pub(in crate::api) fn list_category() -> Described {
             NO_CARTS,
             TOO_LARGE,
             UNREADABLE,
-            (422, "category must be a text."),
+            (422, "category must be a text string."),
             UNAVAILABLE,
         ])
 }
@@ -254,7 +254,7 @@ pub(in crate::api) fn users_list() -> Described {
             NO_CARTS,
             TOO_LARGE,
             UNREADABLE,
-            (422, "after must be a text."),
+            (422, "after must be a text string."),
             UNAVAILABLE,
         ])
 }
@@ -271,13 +271,13 @@ pub(in crate::api) fn create_user() -> Described {
     .answers(201, "Created, and signed in.", &ada(201))
     .refuses_classic(&[
         (400, "email is missing."),
-        (401, "That is not the token of this cluster."),
-        (403, "This request was made by another site; buying starts on a page of this shop."),
+        (401, "That token is not valid for this cluster."),
+        (403, "The request was made by another site. It must come from one of this shop's pages."),
         (404, "This shop has no accounts; customers buy as guests."),
-        (409, "There is an account of this e-mail address."),
+        (409, "An account with this email address already exists."),
         TOO_LARGE,
         UNREADABLE,
-        (422, "email is wrong: an e-mail address is a name, one @ and a domain."),
+        (422, "email is wrong: an email address must have a name, one @ and a domain, with no spaces and at most 254 characters."),
         TOO_OFTEN,
         UNAVAILABLE,
     ])
@@ -294,7 +294,7 @@ pub(in crate::api) fn user() -> Described {
             (404, "There is no account of this e-mail address."),
             TOO_LARGE,
             UNREADABLE,
-            (422, "email is wrong: an e-mail address is a name, one @ and a domain."),
+            (422, "email is wrong: an email address must have a name, one @ and a domain, with no spaces and at most 254 characters."),
             UNAVAILABLE,
         ])
 }

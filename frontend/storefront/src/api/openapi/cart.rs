@@ -42,9 +42,10 @@ const UNREADABLE: ErrorRow =
     (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded.");
 const BROKEN: ErrorRow = (400, ProblemKind::BrokenJson, "The body is not JSON.");
 const OTHER_SITE: ErrorRow =
-    (403, ProblemKind::CrossSite, "This request was made by another site; buying starts on a page of this shop.");
+    (403, ProblemKind::CrossSite, "The request was made by another site. It must come from one of this shop's pages.");
 const TOO_MUCH: ErrorRow = (409, ProblemKind::CartFull, "A cart holds at most 100 of one book.");
-const WRONG: ErrorRow = (422, ProblemKind::Invalid, "quantity is wrong: a quantity is a whole number from 1 to 100.");
+const WRONG: ErrorRow =
+    (422, ProblemKind::Invalid, "quantity is wrong: a quantity must be a whole number from 1 to 100.");
 
 pub(in crate::api) fn show() -> Described {
     Described::new(V1, "cart", "Show the cart", CART_ACCESS).answers(200, "The cart.", &cart()).refuses(&[

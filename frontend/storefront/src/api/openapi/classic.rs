@@ -13,7 +13,7 @@ use web::openapi::{CLASSIC, Described, body, key, quantity_or_null, query, refer
 /// Errors that any endpoint may return.
 const TOO_LARGE: (u16, &str) = (413, "The body is larger than this route allows.");
 const UNREADABLE: (u16, &str) = (415, "Send the body as application/json or application/x-www-form-urlencoded.");
-const UNAVAILABLE: (u16, &str) = (503, "No catalog answers at the moment; try again in a moment.");
+const UNAVAILABLE: (u16, &str) = (503, "The catalog is temporarily unavailable. Try again in a moment.");
 
 /// Schema of a cursor in a list that is sorted by id.
 pub(super) fn cursor() -> ObjectBuilder {
@@ -63,7 +63,7 @@ pub(in crate::api) fn search() -> Described {
         (404, "Item with id 99 not found in the catalog server."),
         TOO_LARGE,
         UNREADABLE,
-        (422, "limit is wrong: a limit is a whole number from 1 to 1000."),
+        (422, "limit is wrong: a limit must be a whole number from 1 to 1000."),
         UNAVAILABLE,
     ])
 }
@@ -77,7 +77,7 @@ pub(in crate::api) fn lookup() -> Described {
             (404, "Item with id 99 not found in the catalog server."),
             TOO_LARGE,
             UNREADABLE,
-            (422, "id is wrong: an item's id is a whole number from 0 to 4294967295."),
+            (422, "id is wrong: an item's id must be a whole number from 0 to 4294967295."),
             UNAVAILABLE,
         ])
 }
@@ -93,13 +93,13 @@ fn bought(operation: Described) -> Described {
     operation.answers(200, "Bought. The same key always returns the same order.", &body).refuses_classic(&[
         (400, "id is missing: give the number of an item, such as id=1."),
         (401, crate::anonymous::CLOSED),
-        (403, "A purchase must be begun on a page of this shop."),
+        (403, "The request was made by another site. It must come from one of this shop's pages."),
         (404, "The item with id 1 is no longer present in the catalog server"),
         (409, "The item with id 1 has only 2 left"),
         TOO_LARGE,
         UNREADABLE,
-        (422, "quantity is wrong: a quantity is a whole number from 1 to 100."),
-        (503, "The item with id 1 is held by catalogB, which does not answer; try again in a moment"),
+        (422, "quantity is wrong: a quantity must be a whole number from 1 to 100."),
+        (503, "The item with id 1 is held by catalogB, which is not responding; try again in a moment"),
         (507, "the disk is full; nothing was written"),
     ])
 }

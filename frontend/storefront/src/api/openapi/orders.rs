@@ -101,18 +101,22 @@ pub(in crate::api) fn create() -> Described {
     .refuses(&[
         (400, ProblemKind::Missing, "lines[0].quantity is missing."),
         (401, ProblemKind::NotSignedIn, "This session ended because the password was changed. Nothing was bought."),
-        (403, ProblemKind::CrossSite, "This request was made by another site; buying starts on a page of this shop."),
+        (
+            403,
+            ProblemKind::CrossSite,
+            "The request was made by another site. It must come from one of this shop's pages.",
+        ),
     ])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1)), short(4_294_967_000, None)]))
     .refuses(&[
         (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
-        (422, ProblemKind::Invalid, "lines: an order names each item once."),
+        (422, ProblemKind::Invalid, "lines: an order must list each item only once."),
         super::v1::TOO_OFTEN,
         (
             503,
             ProblemKind::HeldElsewhere,
-            "The item with id 1 is held by catalogB, which does not answer; try again in a moment",
+            "The item with id 1 is held by catalogB, which is not responding; try again in a moment",
         ),
     ])
 }
@@ -136,7 +140,7 @@ pub(in crate::api) fn list() -> Described {
     .answers(200, "The orders.", &Orders { orders: vec![order()], next: Some(next.clone()) })
     .refuses(&[
         (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-        (422, ProblemKind::Invalid, "limit is wrong: a limit is a whole number from 1 to 1000."),
+        (422, ProblemKind::Invalid, "limit is wrong: a limit must be a whole number from 1 to 1000."),
         (
             503,
             ProblemKind::OrdersUnavailable,

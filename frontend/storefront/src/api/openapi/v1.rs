@@ -69,11 +69,11 @@ const SEARCH_REFUSALS: [ErrorRow; 5] = [
     (400, ProblemKind::Missing, "q is missing: send the text to search for."),
     (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
     (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
-    (422, ProblemKind::Invalid, "q is wrong: that is more than 32 words: try a few of them."),
+    (422, ProblemKind::Invalid, "q is wrong: that is more than 32 words: try a shorter search."),
     (
         503,
         ProblemKind::SearchNotReady,
-        "the search index is not ready: 42 % of the books are in it; try again in a moment",
+        "the search index is not ready: 42 % of the books have been indexed; try again in a moment",
     ),
 ];
 
@@ -124,8 +124,8 @@ pub(in crate::api) fn books() -> Described {
         (400, ProblemKind::BrokenJson, "The body is not JSON."),
         (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
-        (422, ProblemKind::Invalid, "limit is wrong: a limit is a whole number from 1 to 1000."),
-        (503, ProblemKind::CatalogUnavailable, "No catalog answers at the moment; try again in a moment."),
+        (422, ProblemKind::Invalid, "limit is wrong: a limit must be a whole number from 1 to 1000."),
+        (503, ProblemKind::CatalogUnavailable, "The catalog is temporarily unavailable. Try again in a moment."),
     ])
 }
 
@@ -136,14 +136,14 @@ pub(in crate::api) fn book() -> Described {
         .refuses(&[
             (404, ProblemKind::NoSuchItem, "Item with id 99 not found in the catalog server."),
             (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
-            (422, ProblemKind::Invalid, "id is wrong: an item's id is a whole number from 0 to 4294967295."),
-            (503, ProblemKind::CatalogUnavailable, "No catalog answers at the moment; try again in a moment."),
+            (422, ProblemKind::Invalid, "id is wrong: an item's id must be a whole number from 0 to 4294967295."),
+            (503, ProblemKind::CatalogUnavailable, "The catalog is temporarily unavailable. Try again in a moment."),
         ])
 }
 
 const LIST: &str = "7d0c1f7e-9d0f-4b51-9a36-0c9b2f4f5a11";
 pub(super) const TOO_OFTEN: ErrorRow =
-    (429, ProblemKind::RateLimited, "That was tried too often; nothing was done. Try again in 1 s.");
+    (429, ProblemKind::RateLimited, "There have been too many attempts; nothing was done. Try again in 1 s.");
 pub(super) const NO_CARTS: ErrorRow = (
     503,
     ProblemKind::CartReplicasUnavailable,
