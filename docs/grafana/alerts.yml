@@ -11,30 +11,30 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "The replica at {{ $labels.instance }} does not answer Prometheus."
-          description: "Check its machine and the network. `bookend up` starts the replicas that do not run."
+          summary: "The replica at {{ $labels.instance }} is not responding to Prometheus."
+          description: "Check its machine and the network. `bookend up` starts any replicas that are not running."
 
       - alert: BookendNoFrontend
         expr: absent(frontend_alarms)
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "No frontend answers Prometheus."
-          description: "The shop is closed, or no frontend is scraped. Until one answers, most other alerts can't fire."
+          summary: "No frontend is responding to Prometheus."
+          description: "The shop is closed, or no frontend is being scraped. Until one responds, most other alerts can't fire."
 
       - alert: BookendReplicaDown
         expr: max without (instance, replica) (frontend_alarms{kind="replica_down"}) > 0
         labels: { severity: critical }
         annotations:
           summary: "A replica is down."
-          description: "`bookend status` names it, and `bookend up` starts it."
+          description: "`bookend status` shows which one, and `bookend up` starts it."
 
       - alert: BookendStrandedUnits
         expr: max without (instance, replica) (frontend_alarms{kind="stranded_units"}) > 0
         labels: { severity: warning }
         annotations:
-          summary: "Some units can't be sold, because they belong to lost data of a catalog."
-          description: "`bookend status` prints the command that makes them sellable."
+          summary: "Some units can't be sold, because the catalog that held them has lost its data."
+          description: "`bookend status` prints the command that puts them back on sale."
 
       # From the replicas themselves, so that the alert names the replica.
       - alert: BookendDiskNearlyFull
@@ -50,7 +50,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The shop can't send mail."
-          description: "Check the mail server in the settings of the desk."
+          description: "Check the mail server in the desk's settings."
 
       - alert: BookendBackupFailed
         expr: max without (instance, replica) (frontend_alarms{kind="backup_failed"}) > 0
@@ -71,41 +71,41 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The off-site copy is 15 minutes behind."
-          description: "The desk and `bookend status` name the cause."
+          description: "The desk and `bookend status` show the cause."
 
       - alert: BookendCertificate
         expr: max without (instance, replica) (frontend_alarms{kind="certificate"}) > 0
         labels: { severity: warning }
         annotations:
-          summary: "The certificate ends soon, is not valid, or its renewal was rejected."
-          description: "`bookend status` names the cause."
+          summary: "The certificate expires soon or is not valid, or its renewal was rejected."
+          description: "`bookend status` shows the cause."
 
       - alert: BookendClockJumped
         expr: max without (instance, replica) (frontend_alarms{kind="clock"}) > 0
         labels: { severity: critical }
         annotations:
-          summary: "The clock of a machine has jumped ahead."
-          description: "Set it, or confirm the date at the desk under System, Alarms."
+          summary: "A machine's clock has jumped ahead."
+          description: "Correct the clock, or confirm the date at the desk under System, Alarms."
 
       - alert: BookendPaymentFails
         expr: max without (instance, replica) (frontend_alarms{kind="payment"}) > 0
         labels: { severity: critical }
         annotations:
-          summary: "Online payment does not work."
-          description: "Test the key of the payment provider in the settings of the desk."
+          summary: "Online payment is not working."
+          description: "Test the payment provider's key in the desk's settings."
 
       - alert: BookendManyUnpaidOrders
         expr: max without (instance, replica) (frontend_alarms{kind="unpaid_orders"}) > 0
         labels: { severity: warning }
         annotations:
-          summary: "Unpaid orders hold an unusual share of the stock."
+          summary: "Unpaid orders are holding an unusually large share of the stock."
           description: "Look through them at the desk, and cancel the fakes."
 
       - alert: BookendVisitorsShareAnAddress
         expr: max without (instance, replica) (frontend_alarms{kind="shared_address"}) > 0
         labels: { severity: warning }
         annotations:
-          summary: "Customers come from the address of a proxy or a gateway, which has no limits."
+          summary: "Customers share the address of a proxy or gateway, so visitor limits don't apply to them."
           description: "Check trusted_proxies in env.cfg."
 
       - alert: BookendOutOfConnections
@@ -113,4 +113,4 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "A frontend can't accept connections."
-          description: "Add a frontend, allow more open files, or have a flood filtered."
+          description: "Add a frontend, raise the open file limit, or have any flood of traffic filtered."

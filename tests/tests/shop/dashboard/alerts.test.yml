@@ -31,15 +31,15 @@ tests:
           - exp_labels: { severity: critical, job: bookend, kind: replica_down }
             exp_annotations:
               summary: "A replica is down."
-              description: "`bookend status` names it, and `bookend up` starts it."
+              description: "`bookend status` shows which one, and `bookend up` starts it."
       - { alertname: BookendReplicaDown, eval_time: 2m, exp_alerts: [] }
       - alertname: BookendStrandedUnits
         eval_time: 2m
         exp_alerts:
           - exp_labels: { severity: warning, job: bookend, kind: stranded_units }
             exp_annotations:
-              summary: "Some units can't be sold, because they belong to lost data of a catalog."
-              description: "`bookend status` prints the command that makes them sellable."
+              summary: "Some units can't be sold, because the catalog that held them has lost its data."
+              description: "`bookend status` prints the command that puts them back on sale."
       - { alertname: BookendStrandedUnits, eval_time: 3m, exp_alerts: [] }
       - alertname: BookendMailFails
         eval_time: 3m
@@ -47,7 +47,7 @@ tests:
           - exp_labels: { severity: warning, job: bookend, kind: mail }
             exp_annotations:
               summary: "The shop can't send mail."
-              description: "Check the mail server in the settings of the desk."
+              description: "Check the mail server in the desk's settings."
       - { alertname: BookendMailFails, eval_time: 4m, exp_alerts: [] }
       - alertname: BookendBackupFailed
         eval_time: 4m
@@ -70,16 +70,16 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: bookend, kind: certificate }
             exp_annotations:
-              summary: "The certificate ends within two weeks, is not valid, or its renewal was rejected."
-              description: "`bookend status` names the cause."
+              summary: "The certificate expires soon or is not valid, or its renewal was rejected."
+              description: "`bookend status` shows the cause."
       - { alertname: BookendCertificate, eval_time: 7m, exp_alerts: [] }
       - alertname: BookendPaymentFails
         eval_time: 7m
         exp_alerts:
           - exp_labels: { severity: critical, job: bookend, kind: payment }
             exp_annotations:
-              summary: "Online payment does not work."
-              description: "Test the key of the payment provider in the settings of the desk."
+              summary: "Online payment is not working."
+              description: "Test the payment provider's key in the desk's settings."
       - { alertname: BookendPaymentFails, eval_time: 8m, exp_alerts: [] }
 
   - name: disk
@@ -113,8 +113,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: bookend, instance: "a:8010" }
             exp_annotations:
-              summary: "The replica at a:8010 does not answer Prometheus."
-              description: "Check its machine and the network. `bookend up` starts the replicas that do not run."
+              summary: "The replica at a:8010 is not responding to Prometheus."
+              description: "Check its machine and the network. `bookend up` starts any replicas that are not running."
       - { alertname: BookendScrapeFails, eval_time: 6m, exp_alerts: [] }
       - { alertname: BookendNoFrontend, eval_time: 1m, exp_alerts: [] }
       - alertname: BookendNoFrontend
@@ -122,6 +122,6 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical }
             exp_annotations:
-              summary: "No frontend answers Prometheus."
-              description: "The shop is closed, or no frontend is scraped. Until one answers, most other alerts can't fire."
+              summary: "No frontend is responding to Prometheus."
+              description: "The shop is closed, or no frontend is being scraped. Until one responds, most other alerts can't fire."
       - { alertname: BookendNoFrontend, eval_time: 6m, exp_alerts: [] }
