@@ -1,19 +1,19 @@
 //! The current version works with the data of each release.
 
+mod offsite_sample;
+
 use cluster::Tier;
-use minio::Minio;
 use pg_cluster::{Cluster as Database, Server};
 use reqwest::Method;
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::process::Command;
-use tests::commands::{back_up, done, lose_data, output_text, restore};
+use tests::commands::{back_up, done, output_text, restore};
 use tests::counter::{Clerk, list_of};
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::{TASK_TIMEOUT, until_status};
-use tests::{Answer, Cluster, Ports, ShiftedClock, bookend, wait_until};
+use tests::{Answer, Cluster, Ports, ShiftedClock, wait_until};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data");
 
@@ -238,7 +238,7 @@ enum Route<'a> {
     Backup,
     /// The release itself made the backup.
     BackupFile,
-    /// The release opened its data, and sent a base and then an increment to a bucket. The archive has those and the recovery file.
+    /// The release opened its data, and sent a base to a bucket. An increment followed, with one more account.
     OffsiteCopy,
 }
 
@@ -248,25 +248,6 @@ async fn load_dump(shop: &Cluster, database: &Database) {
     let arguments = ["-X", "-q", "-v", "ON_ERROR_STOP=1", "-f", &file.to_string_lossy(), "postgres"];
     database.at(Server::First, "psql", &arguments).await.expect("the dump is loaded");
     shop.stores_in(Some(&format!("postgres://postgres@{}/postgres", database.hosts())));
-}
-
-async fn restore_offsite_copy(shop: &Cluster, commit: &str) {
-    let folder = tempfile::tempdir().expect("a folder");
-    let mut tar = Command::new("tar");
-    tar.args(["-xzvf", &format!("{DATA}/{commit}-offsite.tar.gz")]).current_dir(&folder);
-    let names = output_text(&tar.output().expect("tar can be run"));
-    let minio = Minio::start().await.expect("it starts");
-    for (_, key) in names.lines().filter_map(|name| name.split_once("bucket/")) {
-        let file = fs::File::open(folder.path().join("bucket").join(key)).expect("it was unpacked");
-        minio.client().upload(key, &file, |_, _| ()).await.expect("uploaded");
-    }
-    let recovery_file = folder.path().join("recovery.txt");
-    let text = fs::read_to_string(&recovery_file).expect("it was unpacked");
-    fs::write(&recovery_file, text.replace("http://127.0.0.1:9900", &minio.endpoint())).expect("written");
-    lose_data(shop);
-    // Without the shop's shifted clock, which the bucket would refuse.
-    let output = shop.files().direct(bookend().command()).arg("restore").arg(recovery_file).output().expect("it runs");
-    assert!(output.status.success(), "{}", output_text(&output));
 }
 
 /// Opens the data of a release, and checks what all releases have. Returns the shop and what its data must contain.
@@ -283,7 +264,7 @@ async fn open_release(commit: &str, route: Route<'_>) -> (Cluster, Value) {
         Route::Postgres(database) => load_dump(&shop, database).await,
         Route::Backup => drop(restore(&shop, &[&back_up(&shop).await]).await),
         Route::BackupFile => drop(restore(&shop, &[&format!("{DATA}/{commit}.bookend")]).await),
-        Route::OffsiteCopy => restore_offsite_copy(&shop, commit).await,
+        Route::OffsiteCopy => offsite_sample::restore_into(&shop, &format!("{DATA}/{commit}-offsite.tar.gz")).await,
     }
     shop.opens().await;
     for name in shop.names(Tier::Catalog) {
@@ -395,8 +376,8 @@ async fn data_of_format_5_opens_whole() {
 }
 
 #[tokio::test]
-#[ignore = "needs MinIO"]
-async fn offsite_copy_of_format_5_is_restored_whole_with_minio() {
+#[ignore = "slow"]
+async fn offsite_copy_of_format_5_is_restored_whole() {
     format_5(Route::OffsiteCopy).await;
 }
 
