@@ -52,6 +52,10 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     assert_eq!(output_of(bookend(folder.0.path()).arg("status")).matches(" ready").count(), 8);
     // A container has no other programs.
     assert!(output_of(bookend(folder.0.path()).args(["logs", "orderA"]).env("PATH", "")).contains("listening"));
+    // On a busy machine, there may be warnings about slow replicas.
+    let logs = output_of(bookend(folder.0.path()).arg("logs"));
+    let is_about_start = |line: &str| line.contains("Connection refused") || line.contains("no-layout");
+    assert_eq!(logs.lines().find(|line| line.contains("WARN") && is_about_start(line)), None);
     let last_line = output_of(bookend(folder.0.path()).args(["logs", "orderA", "-n", "1"]));
     assert_eq!(serde_json::from_str::<Value>(&last_line).expect(&last_line)["replica"], "orderA");
     assert_other_folders_lead_to(&folder.0.path().canonicalize().expect("it exists"));

@@ -18,6 +18,7 @@ use actix_web::http::header::{
     CACHE_CONTROL, CONTENT_SECURITY_POLICY, HeaderName, HeaderValue, LOCATION, X_CONTENT_TYPE_OPTIONS,
 };
 use actix_web::{Error, HttpRequest, HttpResponse};
+use domain::ProblemKind;
 use futures::FutureExt as _;
 use futures::future::{LocalBoxFuture, Ready, ready};
 use metrics::{Counter, Histogram};
@@ -176,9 +177,11 @@ fn log(response: &ServiceResponse<BoxBody>, duration: Duration) {
     let problem = explanation.map(|refused| refused.kind.as_str());
     let field = explanation.and_then(|refused| refused.field.as_deref());
     let reason = explanation.and_then(|refused| refused.reason.as_deref());
+    // The cart replicas of a new shop refuse requests until they have found each other. `/readyz` reports that.
+    let is_starting = explanation.is_some_and(|refused| refused.kind == ProblemKind::LayoutUnknown);
     if PROBES.contains(&path) {
         tracing::debug!(%method, route = route(), status, ms = ms(), peer = peer(), "probe");
-    } else if status >= 500 {
+    } else if status >= 500 && !is_starting {
         tracing::warn!(%method, route = route(), status, ms = ms(), peer = peer(), problem, field, why = reason, "request");
     } else if path.starts_with(INTERNAL_PREFIX) || (succeeded && duration < MIN_SLOW && is_frequent()) {
         tracing::debug!(%method, route = route(), status, ms = ms(), peer = peer(), problem, field, why = reason, "request");

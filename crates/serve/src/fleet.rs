@@ -76,6 +76,11 @@ impl Fleet {
         self.0.table.is_down(name)
     }
 
+    /// Whether this member has never been ready, and is not late yet. A failed call to it is no reason for a warning.
+    pub fn is_starting(&self, name: &ReplicaName) -> bool {
+        self.0.table.is_starting(name)
+    }
+
     /// Returns for how long this member has not been ready, whether it is down or starting; zero if it is ready.
     pub fn downtime(&self, name: &ReplicaName) -> Duration {
         self.0.table.downtime(name)

@@ -314,7 +314,9 @@ impl Catalogs {
                     }
                     Err(error) => {
                         self.fleet().failed(&name, &error);
-                        tracing::warn!(peer = %name, %error, "a catalog did not respond");
+                        if !self.fleet().is_starting(&name) {
+                            tracing::warn!(peer = %name, %error, "a catalog did not respond");
+                        }
                         if !error.worth_another_replica() {
                             return perhaps.ok_or_else(|| CatalogsError(error.to_string()));
                         }

@@ -164,6 +164,10 @@ impl Table {
         self.rows.borrow().iter().any(|row| row.seen.member.name == *name && matches!(row.seen.state, State::Down(_)))
     }
 
+    pub(super) fn is_starting(&self, name: &ReplicaName) -> bool {
+        self.rows.borrow().iter().any(|row| row.seen.member.name == *name && row.start_deadline.is_some())
+    }
+
     pub(super) fn downtime(&self, name: &ReplicaName) -> Duration {
         let rows = self.rows.borrow();
         let start = rows.iter().find(|row| row.seen.member.name == *name).and_then(|row| row.outage_start);

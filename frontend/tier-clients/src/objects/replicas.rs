@@ -155,6 +155,10 @@ impl Replicas {
         self.connected().fleet.is_down(name)
     }
 
+    pub(super) fn is_starting(&self, name: &ReplicaName) -> bool {
+        self.connected().fleet.is_starting(name)
+    }
+
     /// Returns the client for requests outside the batch queues.
     pub(super) fn caller(&self) -> Caller {
         self.connected().caller.clone()

@@ -3,6 +3,7 @@
 use super::replicas::{Fanout, KeyReplicas, ReplicaError, Replicas};
 use super::{Copy, ObjectsError};
 use cluster::ReplicaName;
+use domain::ProblemKind;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use quorum::{Found, Read, ReadStep, Write, WriteStep, Written};
 use serve::CallError;
@@ -74,12 +75,16 @@ async fn next_result<F: Future>(
 }
 
 /// Logs why a replica did not answer. A replica that knows newer layouts works; it is asked again under those.
-fn log_failure(replica: &ReplicaName, error: &ReplicaError, call: &'static str) {
-    match error {
-        ReplicaError::Behind => tracing::debug!(peer = %replica, %error, call, "a cart replica did not respond"),
-        ReplicaError::Silent | ReplicaError::Call(_) => {
-            tracing::warn!(peer = %replica, %error, call, "a cart replica did not respond");
-        }
+fn log_failure(replicas: &Replicas, replica: &ReplicaName, error: &ReplicaError, call: &'static str) {
+    let is_expected = match error {
+        ReplicaError::Behind => true,
+        ReplicaError::Call(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::LayoutUnknown => true,
+        ReplicaError::Silent | ReplicaError::Call(_) => replicas.is_starting(replica),
+    };
+    if is_expected {
+        tracing::debug!(peer = %replica, %error, call, "a cart replica did not respond");
+    } else {
+        tracing::warn!(peer = %replica, %error, call, "a cart replica did not respond");
     }
 }
 
@@ -137,7 +142,7 @@ async fn read_once(
             // After the reader has the result, newer layouts no longer matter.
             Some((Err(ReplicaError::Behind), _)) if sender.is_some() => return Err(Behind),
             Some((Err(error), replica)) => {
-                log_failure(&replica, &error, "read");
+                log_failure(replicas, &replica, &error, "read");
                 // The replicas in `spared` may be up again, and now each answer counts.
                 spared.clear();
                 pending.extend(held.drain(..).map(ask));
@@ -208,7 +213,7 @@ async fn write_once(
             Some((Ok(()), replica)) => write.stored(&replica),
             Some((Err(ReplicaError::Behind), _)) if sender.is_some() => return Err(Behind),
             Some((Err(error), replica)) => {
-                log_failure(&replica, &error, "write");
+                log_failure(replicas, &replica, &error, "write");
                 if matches!(&error, ReplicaError::Call(CallError::Refused { problem, .. }) if problem.status == 507) {
                     refusal = ObjectsError::Full;
                 }

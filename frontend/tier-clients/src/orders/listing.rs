@@ -85,7 +85,9 @@ impl Orders {
             }
             Err(error) => {
                 self.fleet().failed(&member.name, &error);
-                tracing::warn!(peer = %member.name, %error, "an order replica did not list orders");
+                if !self.fleet().is_starting(&member.name) {
+                    tracing::warn!(peer = %member.name, %error, "an order replica did not list orders");
+                }
                 None
             }
         }
