@@ -67,7 +67,7 @@ pub(crate) async fn logs(shop: &Shop, arguments: &LogsArgs) -> Result<(), Fatal>
     }
     let lines = arguments.lines.unwrap_or(if follow { 20 } else { 200 });
     let mut tail = Tail::new(selected, lines).map_err(failed)?;
-    print(&mut tail, lines).map_err(failed)?;
+    print(&mut tail, lines, follow).map_err(failed)?;
     if !follow {
         let is_complete = errors.is_empty();
         return if is_complete {
@@ -92,13 +92,13 @@ pub(crate) async fn logs(shop: &Shop, arguments: &LogsArgs) -> Result<(), Fatal>
 
 async fn keep_printing(mut tail: Tail) -> io::Result<()> {
     loop {
-        print(&mut tail, usize::MAX)?;
+        print(&mut tail, usize::MAX, true)?;
         tokio::time::sleep(POLL).await;
     }
 }
 
 /// Prints what is new: at most `limit` readable lines for a person, or the files as they are for a program.
-fn print(tail: &mut Tail, limit: usize) -> io::Result<()> {
+fn print(tail: &mut Tail, limit: usize, follow: bool) -> io::Result<()> {
     let output = &mut Listing::default();
-    if io::stdout().is_terminal() { tail.print_readable(limit, output) } else { tail.print(output) }
+    if io::stdout().is_terminal() { tail.print_readable(limit, follow, output) } else { tail.print(output) }
 }

@@ -42,7 +42,7 @@ pub(crate) async fn run(shop: &Shop, roster: &Roster, frontend: &Member) {
             }
         }
         Some(false) => {
-            say("\nThis shop has its own books, staff or settings, so the sample client will not buy anything.")
+            say("\nThis shop has its own books, staff or settings, so the sample client will not buy anything.");
         }
         None => say("\nThe shop's books and settings can't be read yet, so the sample client will not buy anything."),
     }

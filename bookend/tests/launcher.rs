@@ -54,8 +54,10 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     assert!(output_of(bookend(folder.0.path()).args(["logs", "orderA"]).env("PATH", "")).contains("listening"));
     // On a busy machine, there may be warnings about slow replicas.
     let logs = output_of(bookend(folder.0.path()).arg("logs"));
+    let is_warning = |line: &&str| line.contains(r#""level":"WARN""#) || line.contains(r#""level":"ERROR""#);
+    let was_slow = logs.lines().filter(is_warning).any(|line| line.contains("did not answer within"));
     let is_about_start = |line: &str| line.contains("Connection refused") || line.contains("no-layout");
-    assert_eq!(logs.lines().find(|line| line.contains("WARN") && is_about_start(line)), None);
+    assert_eq!(logs.lines().filter(is_warning).find(|line| !was_slow || is_about_start(line)), None);
     let last_line = output_of(bookend(folder.0.path()).args(["logs", "orderA", "-n", "1"]));
     assert_eq!(serde_json::from_str::<Value>(&last_line).expect(&last_line)["replica"], "orderA");
     assert_other_folders_lead_to(&folder.0.path().canonicalize().expect("it exists"));
@@ -116,6 +118,9 @@ fn habits_from_other_programs_lead_to_the_right_command() {
     ] {
         let error = usage_error(bookend(folder.path()).args(command.split(' ')));
         assert!(error.contains(tip) && error.matches("tip:").count() == 1 && !error.contains("__"), "{error}");
+    }
+    for command in ["secrets new", "host invite -p 9000"] {
+        assert!(!usage_error(bookend(folder.path()).args(command.split(' '))).contains("`bookend up`"), "{command}");
     }
     assert_eq!(output_of(bookend(folder.path()).arg("version")), output_of(bookend(folder.path()).arg("--version")));
     assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 0);

@@ -11,8 +11,6 @@
 # The everyday suite shares the build of the first start, unless TEST_PROFILE names another profile of Cargo.toml.
 TEST_PROFILE=${TEST_PROFILE:-dev}
 
-# The fault tests and the model checks need optimisation, and all cores.
-HEAVY='=(chaos|proof)$'
 REPORTS=target/nextest/${NEXTEST_PROFILE:-default}
 
 # The number of tests that have run, the test runner, and whether missing programs are installed.
@@ -82,20 +80,18 @@ run_slow() {
         [ ! -f "$REPORTS/junit.xml" ] || mv -- "$REPORTS/junit.xml" "$REPORTS/ignored.xml"
         run --include-ignored $(test_programs false) || status=$?
     else
-        run --include-ignored $(test_programs false | grep -Ev "$HEAVY") || status=$?
-        RUST_TEST_THREADS=1 run --include-ignored $(test_programs false | grep -E "$HEAVY") || status=$?
+        run --include-ignored $(test_programs false | grep -Ev '=(chaos|proof)$') || status=$?
+        # The fault tests and the model checks need all cores.
+        RUST_TEST_THREADS=1 run --include-ignored --test chaos --test proof || status=$?
     fi
     check_api && return $status
 }
 
-# shellcheck disable=SC2046 # one word in each line
 run_selection() {
     provide_programs
-    case "$TEST_PROFILE $* " in
-        *" --lib "* | *" --bin"* | *" --doc "* | *" --test"[=\ ]*) ;;
-        "dev "*) set -- --lib --bins $(test_programs true; test_programs false | grep -Ev "$HEAVY") "$@" ;;
-        *) set -- --lib --bins --test '*' "$@" ;;
-    esac
+    case " $* " in *" --lib "* | *" --bin"* | *" --doc "* | *" --test"[=\ ]*) ;; *) set -- --lib --bins --test '*' "$@" ;; esac
+    # The fault tests and the model checks are of no use without optimisation.
+    [ "$TEST_PROFILE" != dev ] || set -- --exclude chaos --exclude proof "$@"
     run --include-ignored "$@"
 }
 

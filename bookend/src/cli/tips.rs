@@ -2,8 +2,9 @@
 //!
 //! Clap suggests whatever is spelt similarly, which would lead from `restart` to `restore`, and from `start` to a hidden command.
 
-use clap::Error;
+use super::Cli;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
+use clap::{CommandFactory as _, Error};
 
 /// Replaces the suggestions of a usage error where we know better.
 pub(super) fn improve(mut error: Error) -> Error {
@@ -18,7 +19,13 @@ pub(super) fn improve(mut error: Error) -> Error {
         ErrorKind::UnknownArgument => error.get(ContextKind::InvalidArg),
         _ => None,
     };
-    if let Some(tip) = word.and_then(|word| tip_for(&word.to_string())) {
+    let matches = Cli::command().ignore_errors(true).try_get_matches().unwrap_or_default();
+    let tip = word.map(ToString::to_string).and_then(|word| match matches.subcommand_name() {
+        None => tip_for_command(&word).or_else(|| tip_for_start_option(&word)),
+        Some("up" | "run") => tip_for_start_option(&word),
+        Some(_) => None,
+    });
+    if let Some(tip) = tip {
         error.remove(ContextKind::SuggestedSubcommand);
         error.remove(ContextKind::SuggestedArg);
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
@@ -26,7 +33,7 @@ pub(super) fn improve(mut error: Error) -> Error {
     error
 }
 
-fn tip_for(word: &str) -> Option<&'static str> {
+fn tip_for_command(word: &str) -> Option<&'static str> {
     Some(match word {
         "start" | "open" | "init" | "new" => "to open the shop, run `bookend up`",
         "stop" | "close" | "shutdown" => "to close the shop, run `bookend down`. All data is kept",
@@ -38,12 +45,17 @@ fn tip_for(word: &str) -> Option<&'static str> {
         "export" => "to export the books, run `bookend catalog export`. To save the whole shop, run `bookend backup`",
         "ps" => "to list the shop's processes, run `bookend status`",
         "update" | "upgrade" => "to update the shop, install the new version and run `bookend up`",
+        _ => return None,
+    })
+}
+
+fn tip_for_start_option(option: &str) -> Option<&'static str> {
+    Some(match option {
         "--port" | "-p" | "--host" | "--bind" => {
             "the shop's address is set in env.cfg, which the first `bookend up` creates. To change it, run `bookend down`, edit \
-             `frontend_port` or `frontend_ip` in that file, and run `bookend up`"
+             `frontend_port` or `frontend_ip` in that file, and run `bookend up`. For a public address, use --url"
         }
         "--detach" | "-d" => "`bookend up` always leaves the shop running in the background",
-        "--tail" => "to see the last 50 lines, run `bookend logs -n 50`",
         _ => return None,
     })
 }

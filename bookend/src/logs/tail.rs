@@ -41,14 +41,16 @@ impl Tail {
     }
 
     /// Prints the last `limit` of the new lines of all files, in time order.
-    pub(super) fn print_readable(&mut self, limit: usize, to: &mut impl Write) -> io::Result<()> {
+    pub(super) fn print_readable(&mut self, limit: usize, follow: bool, to: &mut impl Write) -> io::Result<()> {
         let mut lines = Vec::new();
         for (path, position) in &mut self.files {
             let Some(mut rest) = open_rest(path, position)? else { continue };
             let mut bytes = Vec::new();
             rest.read_to_end(&mut bytes)?;
-            // A line that is still being written is left for the next call.
-            bytes.truncate(bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1));
+            if follow {
+                // A line that is still being written is left for the next call.
+                bytes.truncate(bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1));
+            }
             *position += bytes.len() as u64;
             let modified = rest.get_ref().metadata()?.modified()?.duration_since(UNIX_EPOCH).unwrap_or_default();
             let name = path.file_stem().unwrap_or_default().to_string_lossy();
@@ -117,9 +119,9 @@ mod tests {
         fs::write(&other, line(2) + &line(4)).expect("written");
         let mut tail = Tail::new(vec![one.clone(), other], 3).expect("read");
         let mut output = Vec::new();
-        tail.print_readable(3, &mut output).expect("printed");
+        tail.print_readable(3, true, &mut output).expect("printed");
         fs::write(&one, line(1) + &line(3) + &line(5)).expect("written");
-        tail.print_readable(3, &mut output).expect("printed");
+        tail.print_readable(3, true, &mut output).expect("printed");
         let expected = "2027-01-01 09:00:02.000Z orderB    INFO  sold\n\
                         2027-01-01 09:00:03.000Z orderA    INFO  sold\n\
                         2027-01-01 09:00:04.000Z orderB    INFO  sold\n\

@@ -57,9 +57,7 @@ fn write_frontends(text: &mut ConfigText, site: &Site, network: &Network) {
     text.line("health_uri /readyz");
     text.line("health_interval 1s");
     text.line("health_timeout 2s");
-    text.comment(
-        "Retry requests that never reached a frontend. Otherwise retry only reads: GET /buy makes a purchase.",
-    );
+    text.comment("If a request has reached a frontend, retry it only if it changes nothing. That excludes GET /buy.");
     text.line("lb_try_duration 6s");
     text.block("lb_retry_match", |text| {
         text.line("method GET HEAD");

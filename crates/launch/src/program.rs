@@ -25,7 +25,8 @@ impl Program {
         if path.is_file() {
             return Ok(Self(path));
         }
-        let message = format!("{} does not exist: build it with ./runme.sh build", path.display());
+        let message =
+            format!("{} does not exist: build it first, with `cargo build` for the same profile", path.display());
         Err(io::Error::new(io::ErrorKind::NotFound, message))
     }
 

@@ -56,7 +56,7 @@ impl From<&PurchaseError> for Problem {
             PurchaseError::Uncertain(_) => Self::uncertain(
                 503,
                 ProblemKind::NoAnswer,
-                "The request timed out, but the purchase may have gone through. Retry with the same \
+                "No response was received, but the purchase may have gone through. Retry with the same \
                  Idempotency-Key: the order will only be placed once.",
             ),
         };

@@ -171,7 +171,8 @@ pub(crate) mod tests {
     use crate::request_id;
     use serde_json::Value;
     use std::io;
-    use std::sync::{Arc, Mutex};
+    use std::sync::{Arc, Mutex, OnceLock};
+    use tracing::Dispatch;
     use tracing::subscriber::DefaultGuard;
     use tracing_subscriber::EnvFilter;
 
@@ -196,6 +197,9 @@ pub(crate) mod tests {
 
     impl Captured {
         pub(crate) fn start() -> Self {
+            // With only one dispatcher, `tracing` switches a log statement off if another test's thread reaches it first.
+            static SECOND: OnceLock<Dispatch> = OnceLock::new();
+            SECOND.get_or_init(|| Dispatch::new(subscriber("", EnvFilter::new(DEFAULT_FILTER), io::sink)));
             let buffer = LogBuffer::default();
             let writer = buffer.clone();
             let subscriber = subscriber("catalogA", EnvFilter::new(DEFAULT_FILTER), move || writer.clone());

@@ -149,7 +149,7 @@ pub fn read_json<T: DeserializeOwned>(row: &Row<'_>, column: &str) -> Result<T> 
 pub fn text<'r>(row: &Row<'r>, column: &str) -> Result<&'r str> {
     match row.cell(column)? {
         Cell::Text(text) => Ok(text),
-        _ => Err(damaged(column, "it is no text")),
+        _ => Err(damaged(column, "it is not text")),
     }
 }
 

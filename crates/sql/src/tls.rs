@@ -86,7 +86,7 @@ impl TlsSettings {
         }
         let identity = match (file("sslcert", "postgresql.crt"), file("sslkey", "postgresql.key")) {
             (Some(certificate), Some(key)) => Some((certificate, key)),
-            (Some(_), None) => return refuse("a client certificate needs its key: name the file with sslkey"),
+            (Some(_), None) => return refuse("a client certificate needs its key: set sslkey to its file"),
             (None, _) => None,
         };
         Ok(Self { mode, roots, identity })

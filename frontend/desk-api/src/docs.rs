@@ -140,7 +140,7 @@ fn writing(id: &str, summary: &str, description: &str) -> Described {
             (403, ProblemKind::WrongRole, ONLY_READS),
             (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         ])
-        .refuses_as(Problem::uncertain(503, ProblemKind::NoAnswer, "The request timed out. Send it again."))
+        .refuses_as(Problem::uncertain(503, ProblemKind::NoAnswer, "No response was received. Send it again."))
 }
 
 /// Starts the description of a change of one order.

@@ -127,7 +127,7 @@ impl From<AccountError> for Problem {
             AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => Self::uncertain(
                 503,
                 ProblemKind::NoAnswer,
-                "The request timed out, but it may have succeeded. Try signing in before you send it again.",
+                "No response was received, but it may have succeeded. Try signing in before you send it again.",
             ),
         }
     }

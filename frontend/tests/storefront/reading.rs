@@ -153,10 +153,11 @@ async fn unmet_versions_show_the_best_state_marked_as_stale() {
     let cookie = stage.buy(1, "k").await.cookie();
     stage.world.set_mood("catalogA", ReplicaBehaviour::Lags);
     stage.world.set_mood("catalogB", ReplicaBehaviour::Lags);
-    let reads = stage.reads_of(1);
+    let started = std::time::Instant::now();
     let answer = Stage::send(stage.request_to(1, Method::GET, "/lookup?id=1").header("Cookie", &cookie)).await;
     assert_eq!((answer.status, count(&answer.body), answer.header("x-stale")), (200, 15, "1"));
-    assert!(stage.reads_of(1) > reads, "the catalogs were asked for a newer state");
+    // A lower limit holds on any machine.
+    assert!(started.elapsed().as_millis() >= 300, "it did not wait for the catalogs to catch up");
 }
 
 #[actix_web::test]

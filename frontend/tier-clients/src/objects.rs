@@ -70,7 +70,7 @@ impl From<ObjectsError> for Problem {
             ObjectsError::Uncertain => Self::uncertain(
                 503,
                 ProblemKind::NoAnswer,
-                "The request timed out, but the change may have been made. Check before you try again.",
+                "No response was received, but the change may have been made. Check before you try again.",
             ),
         }
     }

@@ -2,6 +2,7 @@
 
 use super::{cargo, crates, sources};
 use std::collections::BTreeSet;
+use std::fs;
 use tests::repository;
 
 /// Returns the sources of all crates that meet a condition.
@@ -35,6 +36,16 @@ fn no_code_escapes_the_lints() {
     let is_wildcard =
         |line: &str| line.ends_with("::*;") && !line.ends_with("prelude::*;") && !line.ends_with(" super::*;");
     assert_eq!(sources_where(|text| text.lines().any(is_wildcard)), [""; 0], "import each name");
+}
+
+/// The slow suite runs the test programs that have `test = false`. Nothing would run the unit tests of such a library or program.
+#[test]
+fn all_unit_tests_are_in_a_suite() {
+    for (name, member) in crates() {
+        let manifest = fs::read_to_string(member.directory.join("Cargo.toml")).expect("a manifest can be read");
+        let mut sections = manifest.split("\n[").filter(|section| !section.starts_with("[test]]"));
+        assert!(!sections.any(|section| section.contains("\ntest = false")), "{name}: use #[ignore] instead");
+    }
 }
 
 #[test]

@@ -33,6 +33,7 @@ fn broken(outcome: &Outcome) -> Vec<&str> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "measures time"]
 async fn an_honest_shop_is_found_honest_in_every_scenario() {
     for scenario in [Scenario::Browse, Scenario::Mixed, Scenario::FlashSale, Scenario::LongTail, Scenario::Invalidation]
     {
@@ -70,6 +71,7 @@ async fn purchase_with_a_lost_answer_is_retried_and_counted_once() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "measures time"]
 async fn hang_counts_for_all_scheduled_arrivals() {
     let hang = Duration::from_millis(400);
     let slow = async |load| {

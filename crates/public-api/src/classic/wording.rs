@@ -70,7 +70,7 @@ pub const PHRASES: &[(&str, &str)] = &[
         "The shop takes no further unpaid order from you today",
     ),
     (
-        "The request timed out, but the purchase may have gone through. Retry with",
+        "No response was received, but the purchase may have gone through. Retry with",
         "No answer came in time, so the purchase may have gone through. Ask again with",
     ),
     (
@@ -85,12 +85,12 @@ pub const PHRASES: &[(&str, &str)] = &[
         "Carts and lists don't answer at the moment: nothing was changed.",
     ),
     (
-        "The request timed out, but the change may have been made. Check before you try again.",
+        "No response was received, but the change may have been made. Check before you try again.",
         "No answer came in time, so the change may have been made. Look before you try again.",
     ),
     ("An account with this email address already exists.", "There is an account of this e-mail address."),
     (
-        "The request timed out, but it may have succeeded. Try signing in before you send it again.",
+        "No response was received, but it may have succeeded. Try signing in before you send it again.",
         "No answer came in time, so it may have been done. Try to sign in before you try again.",
     ),
     // Replicas and databases

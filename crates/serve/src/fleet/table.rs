@@ -268,10 +268,12 @@ impl Row {
         let peer = self.seen.member.name.as_str();
         let is_overdue = self.start_deadline.take_if(|deadline| *deadline <= Instant::now()).is_some();
         match state {
-            State::Down(why) if is_overdue => tracing::warn!(peer, why, "a peer has not started"),
+            State::Down(why) | State::NotReady(why) if is_overdue => {
+                tracing::warn!(peer, why, "a peer has not become ready");
+            }
             _ if !changed => {}
             State::Down(why) if self.start_deadline.is_some() => {
-                tracing::info!(peer, why, "waiting for a peer to start")
+                tracing::info!(peer, why, "waiting for a peer to start");
             }
             State::Down(why) => tracing::warn!(peer, why, "a peer is down"),
             State::NotReady(why) => tracing::info!(peer, why, "a peer is not ready"),
@@ -368,7 +370,7 @@ mod tests {
             "INFO catalogA waiting for a peer to start orderB",
             "INFO catalogA a peer is ready orderA",
             "WARN catalogA a peer is down orderA",
-            "WARN catalogA a peer has not started orderB",
+            "WARN catalogA a peer has not become ready orderB",
         ];
         assert_eq!(log.lines().iter().map(summary).collect::<Vec<_>>(), expected);
     }

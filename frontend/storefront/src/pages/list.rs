@@ -199,7 +199,7 @@ pub(super) fn in_words(error: ListError) -> Problem {
         ListError::Objects(ObjectsError::Uncertain) => Problem::uncertain(
             503,
             ProblemKind::ListUncertain,
-            "The request timed out. The change may still have been made.",
+            "No response was received. The change may still have been made.",
         ),
         error => error.into(),
     }

@@ -112,7 +112,7 @@ impl Orders {
                 // Probes decide whether it is down: background work must not take a replica away from purchases.
                 Err(error) if error.definite() => continue,
                 Err(error) => {
-                    let detail = "The request timed out. Check the order: the change may have been made.";
+                    let detail = "No response was received. Check the order: the change may have been made.";
                     Problem::uncertain(503, ProblemKind::NoAnswer, detail).because(error.to_string())
                 }
             };

@@ -154,7 +154,7 @@ impl OrderService {
                 self.orders.change_mail_leases(&[LeaseRequest::Defer(claim, delay_ms)]).await;
             }
             Err(error) => {
-                tracing::warn!(number = %order.number, ?task, %error, "an email could not be sent; will retry")
+                tracing::warn!(number = %order.number, ?task, %error, "an email could not be sent; will retry");
             }
         }
     }
