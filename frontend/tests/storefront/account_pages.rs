@@ -6,7 +6,6 @@ use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use reqwest::Method;
-use std::time::Duration;
 
 const GOOD: [(&str, &str); 2] = [("email", "ada@example.org"), ("password", "correct horse")];
 

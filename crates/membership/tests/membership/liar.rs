@@ -4,7 +4,7 @@
 //! a real server.
 
 use crate::server::WAIT_TIMEOUT;
-use crate::tier::{CLUSTER, member, there};
+use crate::tier::{self, CLUSTER, member, there};
 use membership::{Membership, Source, View};
 use std::io;
 use std::path::PathBuf;
