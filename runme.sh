@@ -21,7 +21,7 @@ usage() {
 Usage: ./runme.sh [COMMAND]
 
   (none)         build, open the shop, show how it works, and stay in the foreground; Ctrl-C closes the shop
-  build          build the program bookend with all optimisations, which later starts use
+  build          build bookend with all optimisations; from then on, this script starts that build
   test           run the everyday tests, as `cargo test` does. They need nothing but Rust and a C compiler
   test --slow    run all other tests, in an optimised build: browsers, database servers, model checks and faults. As root, it
                  installs the programs that they need; otherwise it skips the tests whose program is missing

@@ -81,7 +81,8 @@ enum Command {
     },
     /// Show the end of the logs
     ///
-    /// A terminal shows readable lines in time order, with times in UTC. A pipe or a file gets each log as it is stored, in JSON.
+    /// A terminal shows readable lines in time order, with times in UTC. A pipe or a file gets JSON lines, with a
+    /// heading above each log if there are several.
     Logs(logs::LogsArgs),
     /// Kill a replica (SIGKILL); its supervisor restarts it within a second
     Kill {
@@ -274,12 +275,14 @@ pub(crate) fn run() -> ExitCode {
 async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
     match command {
         Command::Up(_) | Command::Run { .. } => wrong_folder::reject_nested_shop(&shop)?,
-        Command::Down { .. }
-        | Command::Reload { .. }
-        | Command::Status { .. }
-        | Command::Logs(_)
-        | Command::Kill { .. }
-        | Command::Backup(_) => wrong_folder::point_to_shop(&shop),
+        Command::Down { .. } | Command::Logs(_) | Command::Kill { .. } => {
+            wrong_folder::directions(&shop).into_iter().for_each(out::warn);
+        }
+        Command::Reload { .. } | Command::Status { .. } | Command::Backup(_) => {
+            if let Some(directions) = wrong_folder::directions(&shop) {
+                return Err(Fatal::Usage(directions));
+            }
+        }
         _ => {}
     }
     if matches!(command, Command::Reload { .. } | Command::Backup(_) | Command::Secrets(_) | Command::Store(_)) {

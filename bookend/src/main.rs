@@ -69,9 +69,9 @@ fn main() -> ExitCode {
         return remote_replica::run_or(tier, arguments);
     }
     match &arguments[1.min(arguments.len())..] {
-        // `bookend serve catalog --name catalogA` is `bookend catalog serve --name catalogA`.
-        [serve, tier, rest @ ..] if serve == "serve" && tier_program(tier).is_some() => {
-            run_tier(tier, [&[OsString::from("serve")], rest].concat())
+        // `bookend serve catalog --name catalogA` is `bookend catalog serve --name catalogA`. The same goes for `help`.
+        [verb, tier, rest @ ..] if (verb == "serve" || verb == "help") && tier_program(tier).is_some() => {
+            run_tier(tier, [std::slice::from_ref(verb), rest].concat())
         }
         [tier, rest @ ..] if tier_program(tier).is_some() => run_tier(tier, rest.to_vec()),
         _ => cli::run(),

@@ -41,15 +41,15 @@ const RECENT_MS: u64 = 5 * 60 * 1000;
 
 const AFTER_RESTORE: &str = "
 What happened after the backup is not in the shop:
-  - Copies that were sold since are in stock again, and deliveries are missing. Count the shelf.
+  - Copies that were sold since are in stock again, and deliveries are missing. Count your stock.
   - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
-  - Changes of books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
+  - Changes to books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
   - The off-site copy uses the bucket and the recovery file from that time. Check both at the desk, under Settings, Backups.
-Until you dismiss the notice on the desk's page Today, no order of the backup is cancelled as overdue, unless it was to be paid online.
+Restored orders are not cancelled as overdue until you dismiss the notice on the desk's Today page, except those to be paid online.
 Order numbers jump ahead, and invoices start a new series, so that no number is issued twice.
 
 Next: bookend up
-Without the Debian package, this opens the shop again after each reboot: bookend host autostart on";
+To open the shop after each reboot, also run `bookend host autostart on`. The Debian package does not need that.";
 
 const AFTER_REHEARSAL: &str = "
 This copy is a rehearsal. It sends no mail and no alarm, moves no money, and makes no backups.

@@ -1,6 +1,5 @@
 //! Leads an operator to the shop when a command is typed in another folder.
 
-use crate::out::warn;
 use crate::shell::quoted_path;
 use crate::shop::Shop;
 use serve::command_line::Fatal;
@@ -21,25 +20,24 @@ pub(crate) fn reject_nested_shop(shop: &Shop) -> Result<(), Fatal> {
 }
 
 /// Says where the shop may be, if a command that needs one finds neither its settings nor its data.
-pub(crate) fn point_to_shop(shop: &Shop) {
-    if shop.env_cfg.exists() || shop.has_secrets() || shop.run_dir.exists() {
-        return;
+pub(crate) fn directions(shop: &Shop) -> Option<String> {
+    if shop.env_cfg.try_exists().unwrap_or(true) || shop.has_secrets() || shop.run_dir.exists() {
+        return None;
     }
-    let folder = shop.env_cfg.parent().unwrap_or(&shop.env_cfg);
-    warn(format_args!("There is no shop in {}.", folder.display()));
-    if let Some(above) = folder.ancestors().skip(1).find(|above| has_shop(&above.join("data"))) {
-        return warn(format_args!("Go to the shop's folder first: cd {}", quoted_path(above)));
+    let mut lines = vec![format!("No shop was found: {} does not exist.", shop.env_cfg.display())];
+    if let Some(above) = shop.env_cfg.ancestors().skip(2).find(|above| has_shop(&above.join("data"))) {
+        lines.push(format!("Go to the shop's folder first: cd {}", quoted_path(above)));
+    } else {
+        lines.push("Go to the folder where you ran `bookend up`, or run that command here to open a new shop.".into());
+        lines.extend(launch::running_shops().iter().map(|(env_cfg, data)| describe_running_shop(env_cfg, data)));
     }
-    warn("Go to the folder where you ran `bookend up`. It contains the file env.cfg and the folder data.");
-    for (env_cfg, data) in launch::running_shops() {
-        match usual_folder(&data).filter(|folder| folder.join("env.cfg") == env_cfg) {
-            Some(folder) => warn(format_args!("A shop is running in {}", quoted_path(folder))),
-            None => warn(format_args!(
-                "A shop is running with --env {} --data {}",
-                quoted_path(&env_cfg),
-                quoted_path(&data)
-            )),
-        }
+    Some(lines.join("\n"))
+}
+
+fn describe_running_shop(env_cfg: &Path, data: &Path) -> String {
+    match usual_folder(data).filter(|folder| folder.join("env.cfg") == env_cfg) {
+        Some(folder) => format!("A shop is running in {}", quoted_path(folder)),
+        None => format!("A shop is running with --env {} --data {}", quoted_path(env_cfg), quoted_path(data)),
     }
 }
 

@@ -91,7 +91,11 @@ fn usage_error(command: &mut Command) -> String {
 fn assert_other_folders_lead_to(open_shop: &Path) {
     let advice = format!("Go to the shop's folder first: cd {}\n", open_shop.display());
     for inside in ["data", "data/logs"].map(|name| open_shop.join(name)) {
-        for output in [usage_error(bookend(&inside).arg("up")), output_of(bookend(&inside).arg("down"))] {
+        for output in [
+            usage_error(bookend(&inside).arg("up")),
+            usage_error(bookend(&inside).arg("status")),
+            output_of(bookend(&inside).arg("down")),
+        ] {
             assert!(output.ends_with(&advice), "{output}");
         }
         assert!(!inside.join("env.cfg").exists() && !inside.join("data").exists());
@@ -114,11 +118,14 @@ fn habits_from_other_programs_lead_to_the_right_command() {
         ("import books.csv", "`bookend catalog import FILE`"),
         ("up --port 9000", "`frontend_port`"),
         ("run --port=9000", "`frontend_port`"),
+        ("logs --tail 3", "-n 50"),
         ("stat", "'status'"),
     ] {
         let error = usage_error(bookend(folder.path()).args(command.split(' ')));
         assert!(error.contains(tip) && error.matches("tip:").count() == 1 && !error.contains("__"), "{error}");
     }
+    let help = output_of(bookend(folder.path()).args(["help", "catalog", "import"]));
+    assert!(help.contains("Usage: bookend catalog import"), "{help}");
     for command in ["secrets new", "host invite -p 9000"] {
         assert!(!usage_error(bookend(folder.path()).args(command.split(' '))).contains("`bookend up`"), "{command}");
     }

@@ -5,6 +5,7 @@
 use super::Cli;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{CommandFactory as _, Error};
+use cluster::ReplicaName;
 
 /// Replaces the suggestions of a usage error where we know better.
 pub(super) fn improve(mut error: Error) -> Error {
@@ -23,6 +24,7 @@ pub(super) fn improve(mut error: Error) -> Error {
     let tip = word.map(ToString::to_string).and_then(|word| match matches.subcommand_name() {
         None => tip_for_command(&word).or_else(|| tip_for_start_option(&word)),
         Some("up" | "run") => tip_for_start_option(&word),
+        Some("logs") if word == "--tail" => Some("to see the last 50 lines, run `bookend logs -n 50`"),
         Some(_) => None,
     });
     if let Some(tip) = tip {
@@ -43,7 +45,8 @@ fn tip_for_command(word: &str) -> Option<&'static str> {
         }
         "import" => "to import books, run `bookend catalog import FILE`",
         "export" => "to export the books, run `bookend catalog export`. To save the whole shop, run `bookend backup`",
-        "ps" => "to list the shop's processes, run `bookend status`",
+        "undo" => "to undo an import, open it at the desk. To undo an update, run `bookend rollback`",
+        "ps" | "check" => "to see whether the shop is healthy, run `bookend status`",
         "update" | "upgrade" => "to update the shop, install the new version and run `bookend up`",
         _ => return None,
     })
@@ -56,6 +59,9 @@ fn tip_for_start_option(option: &str) -> Option<&'static str> {
              `frontend_port` or `frontend_ip` in that file, and run `bookend up`. For a public address, use --url"
         }
         "--detach" | "-d" => "`bookend up` always leaves the shop running in the background",
+        _ if option.parse::<ReplicaName>().is_ok() => {
+            "`bookend up` without a name starts every replica that is not running"
+        }
         _ => return None,
     })
 }

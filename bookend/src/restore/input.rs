@@ -47,7 +47,9 @@ impl Input {
         let file = File::open(path).map_err(unreadable)?;
         let metadata = file.metadata().map_err(unreadable)?;
         if !metadata.is_file() {
-            return Err(Fatal::Usage(format!("{name} is not a file: choose a single backup, such as the newest")));
+            return Err(Fatal::Usage(format!(
+                "{name} is not a file: if it is a folder of backups, choose one of the .bookend files in it"
+            )));
         }
         Ok(Self { file, pieces: vec![Piece { name, bytes: 0..metadata.len() }], keys })
     }

@@ -52,7 +52,7 @@ impl Shortfall {
         match left {
             None => format!("there is no item with id {item}"),
             Some(0) => format!("item {item} is sold out"),
-            Some(left) => format!("item {item} has only {left} left of the {} wanted", requested.units()),
+            Some(left) => format!("item {item} has only {left} left, but {} were requested", requested.units()),
         }
     }
 }
@@ -120,8 +120,8 @@ mod tests {
             serde_json::to_value(problem).expect("JSON"),
             json!({
                 "type": "not-enough", "status": 409, "definite": true, "field": "lines",
-                "detail": "The order can't be supplied in full, so nothing was bought: item 1 is sold out; item 2 has only 2 left of the 3 \
-                           wanted; there is no item with id 99.",
+                "detail": "The order can't be supplied in full, so nothing was bought: item 1 is sold out; item 2 has only 2 left, but 3 \
+                           were requested; there is no item with id 99.",
                 "lines": [
                     {"item": 1, "wanted": 3, "left": 0},
                     {"item": 2, "wanted": 3, "left": 2},

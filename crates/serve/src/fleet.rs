@@ -76,9 +76,9 @@ impl Fleet {
         self.0.table.is_down(name)
     }
 
-    /// Whether this member has never been ready, and is not late yet. A failed call to it is no reason for a warning.
-    pub fn is_starting(&self, name: &ReplicaName) -> bool {
-        self.0.table.is_starting(name)
+    /// Whether this process has only just started. So have the members, usually, and a failed call is no reason for a warning.
+    pub fn is_starting(&self) -> bool {
+        self.0.table.is_starting()
     }
 
     /// Returns for how long this member has not been ready, whether it is down or starting; zero if it is ready.

@@ -145,7 +145,7 @@ impl Readiness {
         let ready = held.is_empty();
         drop(held);
         if released {
-            tracing::info!(topic, ready, "released");
+            tracing::info!(topic, ready, "a condition for accepting traffic is now met");
         }
     }
 

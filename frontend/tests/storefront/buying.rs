@@ -52,12 +52,16 @@ async fn every_form_of_the_request_buys() {
 async fn a_refusal_has_the_published_message() {
     let stage = Stage::open().await;
     let held = Refused::HeldElsewhere { item: ItemId(2), holder: "catalogB".into() };
-    stage.world.refuse(held.clone());
+    stage.world.refuse(held);
     for (query, code, message) in [
         ("id=5", 404, "The item with id 5 is no longer present in the catalog server".to_owned()),
         ("id=99", 404, "Item with id 99 not found in the catalog server.".to_owned()),
         ("id=3&quantity=11", 409, "The item with id 3 has only 10 left".to_owned()),
-        ("id=2", 503, held.problem().detail),
+        (
+            "id=2",
+            503,
+            "The item with id 2 is held by catalogB, which does not answer; try again in a moment".to_owned(),
+        ),
     ] {
         let answer = stage.get(&format!("/buy?{query}")).await;
         assert_eq!((answer.status, answer.body), (code, failed(code, &message)), "{query}");

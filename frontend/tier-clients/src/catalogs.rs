@@ -314,7 +314,7 @@ impl Catalogs {
                     }
                     Err(error) => {
                         self.fleet().failed(&name, &error);
-                        if !self.fleet().is_starting(&name) {
+                        if !self.fleet().is_starting() {
                             tracing::warn!(peer = %name, %error, "a catalog did not respond");
                         }
                         if !error.worth_another_replica() {

@@ -153,7 +153,7 @@ mod slow {
             for _ in 0..=u8::from(round % 8 == 0) {
                 let before = books(&service).await;
                 let check = service.shop.command("catalog", &[&flags[..], &["--check"]].concat()).await;
-                let check = String::from_utf8_lossy(&check.stdout).replace(" (tenfold)", "");
+                let check = String::from_utf8_lossy(&check.stdout).replace(" (a factor of ten or more)", "");
                 let mut shown: Vec<_> = check.lines().filter(|line| line.starts_with("  \"")).map(str::trim).collect();
                 let import = service.shop.command("catalog", &flags).await;
                 assert!(import.status.success(), "{import:?}");

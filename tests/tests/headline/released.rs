@@ -216,7 +216,7 @@ async fn reads_note_and_fake_order(shop: &Cluster, expected: &Value) {
     let desk = at_desk(shop, "Ann").await;
     let path = |order: &str| format!("/desk/orders/{}", expected[order]["number"]);
     desk.wait_for_text(&path("order_note"), &[expected["order_note"]["text"].as_str().expect("a text")]).await;
-    desk.wait_for_text(&path("fake_order"), &["This order is marked as fake"]).await;
+    desk.wait_for_text(&path("fake_order"), &["Marked as a fake order"]).await;
     let number = expected["fake_order"]["short_number"].as_str().expect("a text");
     desk.wait_for_text("/desk/orders/blocked", &[number, "30 Jan", "Unblock"]).await;
 }

@@ -281,7 +281,7 @@ async fn a_file_changes_only_what_it_names_and_never_brings_back_sold_copies() {
     let other = "ID,SKU,Name,Price,Stock\n7,9780306406157,Wax Sun,1,1\n8,9780804429573,Tin Sun,2,2\n";
     let checked = import(&shop, other, &["--check"]).await;
     let output = output_text(&checked);
-    assert!(checked.status.success() && output.contains("1 books are new, 1 existing books would change"), "{output}");
+    assert!(checked.status.success() && output.contains("New books: 1. Books that would change: 1."), "{output}");
     assert!(output.contains("\"Wax Moon\" becomes \"Wax Sun\""), "{output}");
     assert_eq!(export(&shop, "catalogA").await, before);
     let unknown = import(&shop, "isbn,price\n9780804429573,2\n", &["--allow-empty"]).await;

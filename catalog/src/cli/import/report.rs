@@ -13,7 +13,7 @@ const MAX_SHOWN: usize = 50;
 pub(super) fn print_preview(preview: &Preview, is_count: bool) {
     let Preview { new, new_copies, changed, recounted, unusable, retitled, off_sale, copies, covers, .. } = preview;
     println!(
-        "{new} books are new, {changed} existing books would change, {recounted} have a different quantity in the file."
+        "New books: {new}. Books that would change: {changed}. Books with a different quantity in the file: {recounted}."
     );
     let new_book = |NewTitle { title, price, copies, condition, tax_class }: &NewTitle| {
         format!("{title:?}: price {price}, copies {copies}, {condition}, tax class {tax_class}")
@@ -29,7 +29,7 @@ pub(super) fn print_preview(preview: &Preview, is_count: bool) {
         print_list(heading, copies.number, copies.first.iter().map(describe));
     }
     print_list("Stays off sale:", off_sale.number, off_sale.first.iter());
-    let reasons = "are for unknown books without a title or a price, or match two different books";
+    let reasons = "can't be used. A new book needs a title and a price, and a row must not match two different books";
     print_list(&format!("{unusable} rows {reasons}."), *unusable, preview.conflicts.iter());
     print_list(&format!("{retitled} existing books would get a different title:"), *retitled, preview.titles.iter());
     list_deletions(&preview.deletions);
@@ -44,7 +44,7 @@ pub(super) fn print_preview(preview: &Preview, is_count: bool) {
 
 fn describe_change(BookChange { item, title, fields, is_tenfold }: &BookChange) -> String {
     let describe = |FieldChange { field, was, now }: &FieldChange| match field {
-        BookField::Price if *is_tenfold => format!("price {was} → {now} (tenfold)"),
+        BookField::Price if *is_tenfold => format!("price {was} → {now} (a factor of ten or more)"),
         BookField::Price => format!("price {was} → {now}"),
         _ => format!("{} {was:?} → {now:?}", field.name()),
     };

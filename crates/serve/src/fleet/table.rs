@@ -10,8 +10,8 @@ use std::fmt;
 use std::time::{Duration, Instant};
 use tokio::sync::{Notify, watch};
 
-/// How long a member may take to start before its absence is logged as a warning.
-const START_TIME: Duration = Duration::from_secs(30);
+/// How long a member may be away before that is logged as a warning. Replicas miss each other whenever the shop opens or closes.
+const GRACE: Duration = Duration::from_secs(10);
 
 /// The state of a member.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -127,6 +127,7 @@ pub(super) struct Table {
     rows: watch::Sender<Vec<Row>>,
     /// Wakes the prober of each member.
     nudges: Vec<Notify>,
+    start: Instant,
 }
 
 struct Row {
@@ -135,8 +136,8 @@ struct Row {
     marks: u64,
     /// When it stopped being ready, or was first watched; `None` while it is ready.
     outage_start: Option<Instant>,
-    /// Until when it may still be starting; `None` once it was ready, or that time has passed.
-    start_deadline: Option<Instant>,
+    /// Whether the log has a warning about the current outage.
+    has_warning: bool,
 }
 
 impl Table {
@@ -146,10 +147,10 @@ impl Table {
             seen: Seen::unknown(member, since_ms),
             marks: 0,
             outage_start: Some(Instant::now()),
-            start_deadline: Some(Instant::now() + START_TIME),
+            has_warning: false,
         };
         let rows = watch::Sender::new(members.iter().map(unknown).collect());
-        Self { rows, nudges: members.iter().map(|_| Notify::new()).collect() }
+        Self { rows, nudges: members.iter().map(|_| Notify::new()).collect(), start: Instant::now() }
     }
 
     pub(super) fn view(&self) -> Vec<Seen> {
@@ -164,8 +165,8 @@ impl Table {
         self.rows.borrow().iter().any(|row| row.seen.member.name == *name && matches!(row.seen.state, State::Down(_)))
     }
 
-    pub(super) fn is_starting(&self, name: &ReplicaName) -> bool {
-        self.rows.borrow().iter().any(|row| row.seen.member.name == *name && row.start_deadline.is_some())
+    pub(super) fn is_starting(&self) -> bool {
+        self.start.elapsed() < GRACE
     }
 
     pub(super) fn downtime(&self, name: &ReplicaName) -> Duration {
@@ -263,22 +264,20 @@ impl Row {
         changed
     }
 
-    /// Logs a change of state. All replicas start at once, so a member gets some time to start before there is a warning.
+    /// Logs each change of state, and warns once about an outage that lasts.
     fn log(&mut self, state: &State, changed: bool) {
         let peer = self.seen.member.name.as_str();
-        let is_overdue = self.start_deadline.take_if(|deadline| *deadline <= Instant::now()).is_some();
+        let needs_warning = !self.has_warning && self.outage_start.is_some_and(|start| start.elapsed() >= GRACE);
         match state {
-            State::Down(why) | State::NotReady(why) if is_overdue => {
-                tracing::warn!(peer, why, "a peer has not become ready");
+            State::Down(why) | State::NotReady(why) if needs_warning => {
+                self.has_warning = true;
+                tracing::warn!(peer, why, "a peer is still unavailable");
             }
             _ if !changed => {}
-            State::Down(why) if self.start_deadline.is_some() => {
-                tracing::info!(peer, why, "waiting for a peer to start");
-            }
-            State::Down(why) => tracing::warn!(peer, why, "a peer is down"),
+            State::Down(why) => tracing::info!(peer, why, "a peer is not responding"),
             State::NotReady(why) => tracing::info!(peer, why, "a peer is not ready"),
             State::Ready => {
-                self.start_deadline = None;
+                self.has_warning = false;
                 tracing::info!(peer, "a peer is ready");
             }
             State::Unknown => {}
@@ -351,7 +350,7 @@ mod tests {
     }
 
     #[test]
-    fn a_member_that_may_still_be_starting_causes_no_warning() {
+    fn only_an_outage_that_lasts_causes_a_warning() {
         let log = crate::telemetry::tests::Captured::start();
         let table = pair();
         let refuse = |at| table.record(at, Finding::Down { reason: "refused".into() }, 0);
@@ -359,18 +358,18 @@ mod tests {
         refuse(1);
         table.record(0, good(), 0);
         refuse(0);
-        table.rows.send_modify(|rows| rows[1].start_deadline = Some(std::time::Instant::now()));
+        table.rows.send_modify(|rows| rows[1].outage_start = std::time::Instant::now().checked_sub(super::GRACE));
         refuse(1);
         refuse(1);
         let summary = |line: &serde_json::Value| {
             ["level", "replica", "message", "peer"].map(|field| line[field].as_str().expect("a text")).join(" ")
         };
         let expected = [
-            "INFO catalogA waiting for a peer to start orderA",
-            "INFO catalogA waiting for a peer to start orderB",
+            "INFO catalogA a peer is not responding orderA",
+            "INFO catalogA a peer is not responding orderB",
             "INFO catalogA a peer is ready orderA",
-            "WARN catalogA a peer is down orderA",
-            "WARN catalogA a peer has not become ready orderB",
+            "INFO catalogA a peer is not responding orderA",
+            "WARN catalogA a peer is still unavailable orderB",
         ];
         assert_eq!(log.lines().iter().map(summary).collect::<Vec<_>>(), expected);
     }

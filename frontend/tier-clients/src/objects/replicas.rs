@@ -155,8 +155,8 @@ impl Replicas {
         self.connected().fleet.is_down(name)
     }
 
-    pub(super) fn is_starting(&self, name: &ReplicaName) -> bool {
-        self.connected().fleet.is_starting(name)
+    pub(super) fn is_starting(&self) -> bool {
+        self.connected().fleet.is_starting()
     }
 
     /// Returns the client for requests outside the batch queues.

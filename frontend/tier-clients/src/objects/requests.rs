@@ -3,7 +3,6 @@
 use super::replicas::{Fanout, KeyReplicas, ReplicaError, Replicas};
 use super::{Copy, ObjectsError};
 use cluster::ReplicaName;
-use domain::ProblemKind;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use quorum::{Found, Read, ReadStep, Write, WriteStep, Written};
 use serve::CallError;
@@ -78,8 +77,7 @@ async fn next_result<F: Future>(
 fn log_failure(replicas: &Replicas, replica: &ReplicaName, error: &ReplicaError, call: &'static str) {
     let is_expected = match error {
         ReplicaError::Behind => true,
-        ReplicaError::Call(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::LayoutUnknown => true,
-        ReplicaError::Silent | ReplicaError::Call(_) => replicas.is_starting(replica),
+        ReplicaError::Silent | ReplicaError::Call(_) => replicas.is_starting(),
     };
     if is_expected {
         tracing::debug!(peer = %replica, %error, call, "a cart replica did not respond");

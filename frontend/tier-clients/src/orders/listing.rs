@@ -85,7 +85,7 @@ impl Orders {
             }
             Err(error) => {
                 self.fleet().failed(&member.name, &error);
-                if !self.fleet().is_starting(&member.name) {
+                if !self.fleet().is_starting() {
                     tracing::warn!(peer = %member.name, %error, "an order replica did not list orders");
                 }
                 None
