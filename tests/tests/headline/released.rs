@@ -217,6 +217,15 @@ async fn reads_note_and_fake_order(shop: &Cluster, expected: &Value) {
     let path = |order: &str| format!("/desk/orders/{}", expected[order]["number"]);
     desk.wait_for_text(&path("order_note"), &[expected["order_note"]["text"].as_str().expect("a text")]).await;
     desk.wait_for_text(&path("fake_order"), &["Marked as a fake order"]).await;
+}
+
+/// Opens the closed shop as a public one, because only that blocks the senders of fake orders.
+async fn lists_blocked_sender(shop: &Cluster, expected: &Value) {
+    let settings = fs::read_to_string(shop.files().env_cfg()).expect("it can be read");
+    fs::write(shop.files().env_cfg(), format!("{settings}\nurl={}\n", shop.url("frontend")))
+        .expect("it can be written");
+    shop.opens().await;
+    let desk = at_desk(shop, "Ann").await;
     let number = expected["fake_order"]["short_number"].as_str().expect("a text");
     desk.wait_for_text("/desk/orders/blocked", &[number, "30 Jan", "Unblock"]).await;
 }
@@ -337,6 +346,7 @@ async fn format_5(route: Route<'_>) {
     reads_shop_window(&shop, &expected).await;
     reads_note_and_fake_order(&shop, &expected).await;
     works_as_since_format_4(&shop, &expected).await;
+    lists_blocked_sender(&shop, &expected).await;
 }
 
 async fn works_as_since_format_4(shop: &Cluster, expected: &Value) {
