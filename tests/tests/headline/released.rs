@@ -293,12 +293,12 @@ async fn open_release(commit: &str, route: Route<'_>) -> (Cluster, Value) {
     (shop, expected)
 }
 
-async fn sells_and_passes_its_checks(shop: &Cluster) {
+async fn sells_and_passes_its_checks(shop: &Cluster, sample_books: u32) {
     shop.customer().buys(1, 1).await.expect("the shop still sells");
     let (desk, samples) = (at_desk(shop, "Ann").await, "/desk/books/samples");
     sends_from(&desk, samples, samples, &[("what", "archive")]).await.has_status(303);
     let page = desk.opens(samples).await;
-    assert!(page.text.contains("404 sample books are archived."), "{page}");
+    assert!(page.text.contains(&format!("{sample_books} sample books are archived.")), "{page}");
     shop.closes().await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
         for name in shop.names(tier) {
@@ -309,7 +309,7 @@ async fn sells_and_passes_its_checks(shop: &Cluster) {
 
 async fn format_1(route: Route<'_>) {
     let (shop, _) = open_release("98527b8", route).await;
-    sells_and_passes_its_checks(&shop).await;
+    sells_and_passes_its_checks(&shop, 404).await;
 }
 
 async fn format_2(route: Route<'_>) {
@@ -318,7 +318,7 @@ async fn format_2(route: Route<'_>) {
     finds_customers(&shop, &expected["customer_orders"]).await;
     reads_staff_and_settings(&shop, &expected).await;
     corrects_invoices(&shop, &expected["customer_orders"]).await;
-    sells_and_passes_its_checks(&shop).await;
+    sells_and_passes_its_checks(&shop, 404).await;
 }
 
 async fn format_3(route: Route<'_>) {
@@ -328,12 +328,13 @@ async fn format_3(route: Route<'_>) {
     reads_staff_and_settings(&shop, &expected).await;
     reads_desk_orders_and_reports(&shop, &expected).await;
     corrects_invoices(&shop, &expected["customer_orders"]).await;
-    sells_and_passes_its_checks(&shop).await;
+    sells_and_passes_its_checks(&shop, 404).await;
 }
 
 async fn format_4(route: Route<'_>) {
     let (shop, expected) = open_release("1def0d83", route).await;
     works_as_since_format_4(&shop, &expected).await;
+    sells_and_passes_its_checks(&shop, 404).await;
 }
 
 async fn format_5(route: Route<'_>) {
@@ -346,6 +347,7 @@ async fn format_5(route: Route<'_>) {
     reads_shop_window(&shop, &expected).await;
     reads_note_and_fake_order(&shop, &expected).await;
     works_as_since_format_4(&shop, &expected).await;
+    sells_and_passes_its_checks(&shop, 405).await;
     lists_blocked_sender(&shop, &expected).await;
 }
 
@@ -357,7 +359,6 @@ async fn works_as_since_format_4(shop: &Cluster, expected: &Value) {
     exports_books(shop, &expected["books"]).await;
     fills_waiting_order(shop, &expected["waiting"]).await;
     corrects_invoices(shop, &expected["customer_orders"]).await;
-    sells_and_passes_its_checks(shop).await;
 }
 
 #[tokio::test]
