@@ -278,7 +278,11 @@ impl Replicas {
         let calls = fleet.members().iter().map(async |member| {
             let answer = caller.get::<KeyPage>(member, path, REQUEST_TIMEOUT).await;
             answer
-                .inspect_err(|error| tracing::warn!(%error, "a cart replica did not list its keys"))
+                .inspect_err(|error| {
+                    if !self.is_starting() {
+                        tracing::warn!(%error, "a cart replica did not list its keys");
+                    }
+                })
                 .ok()
                 .map(|listed| (&member.name, listed))
         });
