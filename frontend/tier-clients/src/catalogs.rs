@@ -11,6 +11,7 @@ mod retirement;
 pub mod stocking;
 mod supplier_lists;
 
+use crate::failure_log::log_failed_call;
 use crate::replicas::Replicas;
 use crate::round_robin::{RoundRobin, Traffic};
 use cluster::{Member, ReplicaName, Tier};
@@ -314,9 +315,7 @@ impl Catalogs {
                     }
                     Err(error) => {
                         self.fleet().failed(&name, &error);
-                        if !self.fleet().is_starting() {
-                            tracing::warn!(peer = %name, %error, "a catalog did not respond");
-                        }
+                        log_failed_call(self.fleet(), &name, &error, "a catalog did not respond");
                         if !error.worth_another_replica() {
                             return perhaps.ok_or_else(|| CatalogsError(error.to_string()));
                         }

@@ -3,6 +3,7 @@
 pub mod cache;
 pub mod catalogs;
 mod counter;
+mod failure_log;
 pub mod objects;
 pub mod orders;
 pub mod replicas;

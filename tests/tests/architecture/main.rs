@@ -221,6 +221,16 @@ fn the_time_of_day_is_read_in_one_place() {
 }
 
 #[test]
+fn every_source_says_first_why_it_exists() {
+    for (_, member) in crates() {
+        for (path, _) in sources(&member.directory) {
+            let text = fs::read_to_string(&path).expect("a source can be read");
+            assert!(text.starts_with("//! "), "{} does not begin with a header", path.display());
+        }
+    }
+}
+
+#[test]
 fn every_crate_follows_the_lints_of_the_workspace() {
     for (name, member) in crates() {
         let manifest = fs::read_to_string(member.directory.join("Cargo.toml")).expect("a manifest can be read");

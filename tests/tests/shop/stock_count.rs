@@ -72,7 +72,7 @@ async fn imported_count_subtracts_unpacked_orders_and_is_booked_once() {
     assert_eq!(for_sale(&shop).await, [1, 8, 1]);
     let sheet = shop.command("catalog", &["export", "--shelf"]).await;
     let unchanged = imports(&shop, &String::from_utf8_lossy(&sheet.stdout), &["--check"]).await;
-    assert!(unchanged.contains("0 have a different quantity"), "{unchanged}");
+    assert!(unchanged.contains("Books with a different quantity in the file: 0."), "{unchanged}");
 
     let file = "id,title,price,units\n1,Title 1,12.50,3\n2,Title 2,12.50,1\n3,Title 3,12.50,1\n4,New,5,1\n";
     assert_eq!(

@@ -3,6 +3,7 @@
 //! The replicas report their layouts. A request under outdated layouts gets the newer ones instead of an answer, and the caller
 //! repeats it under those.
 
+use crate::failure_log::log_failed_call;
 use cluster::{Member, ReplicaName};
 use crdt::Object;
 use domain::{Problem, ProblemKind};
@@ -279,9 +280,7 @@ impl Replicas {
             let answer = caller.get::<KeyPage>(member, path, REQUEST_TIMEOUT).await;
             answer
                 .inspect_err(|error| {
-                    if !self.is_starting() {
-                        tracing::warn!(%error, "a cart replica did not list its keys");
-                    }
+                    log_failed_call(fleet, &member.name, error, "a cart replica did not list its keys");
                 })
                 .ok()
                 .map(|listed| (&member.name, listed))

@@ -75,14 +75,13 @@ async fn next_result<F: Future>(
 
 /// Logs why a replica did not answer. A replica that knows newer layouts works; it is asked again under those.
 fn log_failure(replicas: &Replicas, replica: &ReplicaName, error: &ReplicaError, call: &'static str) {
-    let is_expected = match error {
-        ReplicaError::Behind => true,
-        ReplicaError::Silent | ReplicaError::Call(_) => replicas.is_starting(),
-    };
-    if is_expected {
-        tracing::debug!(peer = %replica, %error, call, "a cart replica did not respond");
-    } else {
-        tracing::warn!(peer = %replica, %error, call, "a cart replica did not respond");
+    let message = "a cart replica did not respond";
+    match error {
+        ReplicaError::Behind => tracing::debug!(peer = %replica, %error, call, "{message}"),
+        ReplicaError::Silent | ReplicaError::Call(_) if replicas.is_starting() => {
+            tracing::info!(peer = %replica, %error, call, "{message}");
+        }
+        ReplicaError::Silent | ReplicaError::Call(_) => tracing::warn!(peer = %replica, %error, call, "{message}"),
     }
 }
 

@@ -4,6 +4,7 @@
 //! orders overall are among the newest orders of the replicas that have them.
 
 use super::{OrderLookupError, Orders, READ_TIMEOUT};
+use crate::failure_log::log_failed_call;
 use cluster::Member;
 use domain::order::{Latest, ListPosition, OrdersOf, Receipt};
 use futures::future::join_all;
@@ -85,9 +86,7 @@ impl Orders {
             }
             Err(error) => {
                 self.fleet().failed(&member.name, &error);
-                if !self.fleet().is_starting() {
-                    tracing::warn!(peer = %member.name, %error, "an order replica did not list orders");
-                }
+                log_failed_call(self.fleet(), &member.name, &error, "an order replica did not list orders");
                 None
             }
         }
