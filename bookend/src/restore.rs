@@ -274,11 +274,12 @@ async fn reject_running_shop(
 }
 
 fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) {
-    let Loaded { catalog, orders, objects, unusable_objects } = loaded;
+    let Loaded { catalog, orders, objects, unusable_objects, warnings } = loaded;
     say(format_args!(
         "Restored. Titles: {}. Copies in stock: {}. Orders: {orders}. Carts, lists, accounts and settings: {objects}.",
         catalog.titles, catalog.units
     ));
+    warnings.iter().for_each(warn);
     if *unusable_objects > 0 {
         warn(format_args!(
             "{unusable_objects} of the carts, lists, accounts and settings can't be read, and are missing. If a later version of \

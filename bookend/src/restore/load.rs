@@ -28,6 +28,7 @@ pub(super) struct Loaded {
     pub(super) orders: i64,
     pub(super) objects: usize,
     pub(super) unusable_objects: usize,
+    pub(super) warnings: Vec<String>,
 }
 
 /// Returns the replicas of a tier that a restore on this machine can fill.
@@ -126,6 +127,6 @@ impl Targets {
             [order::KIND, catalog::KIND].into_iter().try_for_each(|kind| replica::record_restore(address, kind))?;
         }
         self.target.finish(&secrets.names)?;
-        Ok(Loaded { catalog, orders: orders.orders, objects, unusable_objects })
+        Ok(Loaded { catalog, orders: orders.orders, objects, unusable_objects, warnings: Vec::new() })
     }
 }
