@@ -7,13 +7,15 @@ pub mod stripe;
 pub use domain::online_payment::provider::{
     Failure, Refund, RefundRequest, RefundState, Search, Session, SessionState,
 };
-pub use domain::online_payment::{Dispute, DisputeState, ProviderId};
+pub use domain::online_payment::{Charge, Dispute, DisputeState, ProviderId};
 
 /// A request for the payment page of an order. Equal requests lead to the same session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SessionRequest {
     /// The name of the order at the provider. The idempotency key follows from it.
     pub reference: String,
+    /// Tells the shop's sessions from those of other shops with the same account.
+    pub shop_id: String,
     /// What the owner sees beside the payment at the provider, such as "Order 1042".
     pub description: String,
     /// What the page lists. Their sum is the amount to pay.
@@ -41,6 +43,26 @@ pub struct Item {
     pub quantity: u32,
 }
 
+/// A search for the paid sessions of one shop.
+#[derive(Clone, Copy, Debug)]
+pub struct PaymentQuery<'a> {
+    pub shop_id: &'a str,
+    /// The start of the shop's success addresses. It identifies the sessions of earlier releases, which name no shop.
+    pub url_prefix: &'a str,
+    /// The earliest time of their creation, in Unix milliseconds.
+    pub since_ms: u64,
+}
+
+/// A paid session, with what the provider knows about its customer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PaidSession {
+    pub charge: Charge,
+    pub created_ms: u64,
+    pub success_url: String,
+    pub name: Option<String>,
+    pub email: Option<String>,
+}
+
 /// A provider of hosted payment pages. Every call can be repeated, ends within seconds, and fails with a [`Failure`].
 pub trait Provider: Send + Sync {
     /// Checks that the provider answers, and accepts the key for sessions and refunds. Changes nothing.
@@ -51,6 +73,9 @@ pub trait Provider: Send + Sync {
 
     /// Searches all sessions since this time, in Unix milliseconds, for the one with this reference.
     fn find(&self, reference: &str, since_ms: u64) -> impl Future<Output = Result<Search, Failure>> + Send;
+
+    /// Returns all paid sessions of a shop, oldest first.
+    fn paid_sessions(&self, query: PaymentQuery<'_>) -> impl Future<Output = Result<Vec<PaidSession>, Failure>> + Send;
 
     /// Returns a session as it is now.
     fn read(&self, session: &ProviderId) -> impl Future<Output = Result<Session, Failure>> + Send;

@@ -15,7 +15,10 @@ pub use api::StripeApi;
 pub use currency::{currency_for, minimum_cents};
 pub use key::{KeyMistake, check_key_form, is_test_key};
 
-use crate::{Dispute, Failure, Provider, ProviderId, Refund, RefundRequest, Search, Session, SessionRequest};
+use crate::{
+    Dispute, Failure, PaidSession, PaymentQuery, Provider, ProviderId, Refund, RefundRequest, Search, Session,
+    SessionRequest,
+};
 use key::Key;
 use request::Request;
 use response::{Page, Response};
@@ -51,7 +54,7 @@ impl Stripe {
     async fn check_permission(&self, probe: Request) -> Result<(), Failure> {
         match self.send(&probe).await?.failure() {
             None | Some(Failure::Unknown | Failure::Refused { .. } | Failure::KeyUsed) => Ok(()),
-            Some(failure @ (Failure::BadKey(_) | Failure::Unavailable(_))) => Err(failure),
+            Some(failure @ (Failure::BadKey(_) | Failure::Unavailable(_) | Failure::Unreadable(_))) => Err(failure),
         }
     }
 
@@ -68,17 +71,16 @@ impl Stripe {
         }
     }
 
-    /// Reads all objects of one kind that belong to a payment.
+    /// Reads all pages of a list. `request` asks for the page after a cursor.
     async fn list<T>(
         &self,
-        kind: &str,
-        payment: &ProviderId,
-        read: fn(&Response) -> Result<Page<T>, Failure>,
+        request: impl Fn(Option<&str>) -> Request,
+        read: impl Fn(&Response) -> Result<Page<T>, Failure>,
     ) -> Result<Vec<T>, Failure> {
         let mut items = Vec::new();
         let mut cursor = None;
         loop {
-            let page = read(&self.send(&Request::list(kind, payment, cursor.as_deref())).await?)?;
+            let page = read(&self.send(&request(cursor.as_deref())).await?)?;
             items.extend(page.items);
             cursor = page.cursor;
             if cursor.is_none() {
@@ -116,6 +118,11 @@ impl Provider for Stripe {
         with_list_timeout(self.search_sessions(reference, since_ms)).await
     }
 
+    async fn paid_sessions(&self, query: PaymentQuery<'_>) -> Result<Vec<PaidSession>, Failure> {
+        let request = |cursor: Option<&str>| Request::list_complete_sessions(query.since_ms, cursor);
+        with_list_timeout(self.list(request, |response| response.paid_sessions(query))).await
+    }
+
     async fn read(&self, session: &ProviderId) -> Result<Session, Failure> {
         self.send(&Request::read_session(session)).await?.session(self.api.is_override())
     }
@@ -125,11 +132,11 @@ impl Provider for Stripe {
     }
 
     async fn refunds(&self, payment: &ProviderId) -> Result<Vec<Refund>, Failure> {
-        with_list_timeout(self.list("refunds", payment, Response::refunds)).await
+        with_list_timeout(self.list(|cursor| Request::list("refunds", payment, cursor), Response::refunds)).await
     }
 
     async fn disputes(&self, payment: &ProviderId) -> Result<Vec<Dispute>, Failure> {
-        with_list_timeout(self.list("disputes", payment, Response::disputes)).await
+        with_list_timeout(self.list(|cursor| Request::list("disputes", payment, cursor), Response::disputes)).await
     }
 
     async fn refund(&self, request: &RefundRequest, currency: &str) -> Result<Refund, Failure> {

@@ -91,7 +91,7 @@ impl Double {
     /// Opens the dispute of a payment with this `status` of Stripe, or changes that. Returns `false` if the payment is unknown.
     #[must_use]
     pub fn dispute(&self, payment: &str, status: &str) -> bool {
-        let is_withdrawn = matches!(status, "needs_response" | "under_review" | "lost");
+        let is_withdrawn = matches!(status.trim_start_matches("appeal_"), "needs_response" | "under_review" | "lost");
         self.shared.api().ledger.dispute(payment, status, is_withdrawn).is_some()
     }
 

@@ -1,6 +1,7 @@
 //! `/desk/today`: the first page of the desk, with alarms, the open work, the sales of the last days, and sold-out titles.
 
 mod alarms;
+pub(crate) mod lost_payments;
 mod sold_out;
 mod work;
 

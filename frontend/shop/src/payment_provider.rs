@@ -1,5 +1,8 @@
 //! [`Payments`]: the shop's payment provider, and whether it works. `orders/online_payment.rs` calls it for orders.
 
+pub mod lost;
+pub(crate) mod unreadable;
+
 use crate::currency::Currency;
 use crate::settings::{SettingsStore, ShopSettings};
 use domain::OrderNumber;
@@ -11,6 +14,7 @@ use payments::{Failure, Item, Provider as _, SessionRequest};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use unreadable::UnreadableAnswers;
 use uuid::Uuid;
 
 /// How long a good answer of the provider stands. Providers limit the number of reads.
@@ -67,10 +71,13 @@ pub struct Payments {
     currency: Arc<Currency>,
     /// The shop's address if the settings have none.
     default_url: String,
+    /// The name of the shop in its sessions. Unlike its address, it is the same after any restore.
+    pub(crate) shop_id: String,
     last: Mutex<Option<Observation>>,
     /// Held during a check, so that many pages cause one.
     checking: Arc<tokio::sync::Mutex<()>>,
     troubles: Mutex<BTreeMap<OrderNumber, (Instant, Failure)>>,
+    unreadable: Mutex<UnreadableAnswers>,
 }
 
 impl Payments {
@@ -79,15 +86,22 @@ impl Payments {
         settings: Arc<SettingsStore>,
         currency: Arc<Currency>,
         default_url: String,
+        secret: &str,
     ) -> Self {
         Self {
             api,
             settings,
             currency,
             default_url,
+            shop_id: blake3::Hash::from(blake3::derive_key(
+                "bookend shop at the payment provider v1",
+                secret.as_bytes(),
+            ))
+            .to_string(),
             last: Mutex::default(),
             checking: Arc::default(),
             troubles: Mutex::default(),
+            unreadable: Mutex::default(),
         }
     }
 
@@ -133,6 +147,7 @@ impl Payments {
         let url = self.shop_url(&self.settings.current()).to_owned();
         let request = SessionRequest {
             reference: format!("key-test-{}", Uuid::new_v4()),
+            shop_id: self.shop_id.clone(),
             description: String::new(),
             items: vec![Item { name: "Test of the shop's key".into(), cents: KEY_TEST_CENTS, quantity: 1 }],
             currency: currency_for(&self.currency).unwrap_or("USD").to_owned(),
@@ -185,8 +200,19 @@ impl Payments {
     /// An order whose payment keeps failing for a reason of its own.
     pub fn troubled_order(&self) -> Option<(OrderNumber, Failure)> {
         let troubles = locked(&self.troubles);
-        let (number, (_, failure)) = troubles.iter().find(|(_, (at, _))| at.elapsed() < TROUBLE_LIFETIME)?;
-        Some((*number, failure.clone()))
+        let trouble = troubles.iter().find(|(_, (at, _))| at.elapsed() < TROUBLE_LIFETIME);
+        trouble
+            .map(|(number, (_, failure))| (*number, failure.clone()))
+            .or_else(|| self.unreadable_answers().pop_last())
+    }
+
+    /// The orders about which the provider has sent an answer that is not understood.
+    pub fn unreadable_answers(&self) -> BTreeMap<OrderNumber, Failure> {
+        self.unreadable().warnings(Instant::now())
+    }
+
+    pub(crate) fn unreadable(&self) -> MutexGuard<'_, UnreadableAnswers> {
+        locked(&self.unreadable)
     }
 
     pub(crate) fn provider(&self, key: &str) -> Stripe {
@@ -202,10 +228,15 @@ impl Payments {
     /// Notes the result of a call. An account that can't charge still answers, so only a new session ends its failure.
     pub(crate) fn observe(&self, key: &str, failure: Option<&Failure>) {
         if !self.is_refusing() || matches!(failure, Some(Failure::BadKey(_))) {
-            self.record(key, failure.filter(|failure| matches!(failure, Failure::Unavailable(_) | Failure::BadKey(_))));
+            self.record(
+                key,
+                failure.filter(|failure| {
+                    matches!(failure, Failure::Unavailable(_) | Failure::Unreadable(_) | Failure::BadKey(_))
+                }),
+            );
         } else if let Some(last) = locked(&self.last)
             .as_mut()
-            .filter(|last| last.key == key && matches!(failure, Some(Failure::Unavailable(_))))
+            .filter(|last| last.key == key && matches!(failure, Some(Failure::Unavailable(_) | Failure::Unreadable(_))))
         {
             last.at = Instant::now();
         }
@@ -243,7 +274,9 @@ impl Payments {
                     tracing::warn!(%number, %failure, "an order's online payment failed; will retry");
                 }
             }
-            Some(Failure::Unavailable(_) | Failure::KeyUsed) | None => drop(troubles.remove(&number)),
+            Some(Failure::Unavailable(_) | Failure::Unreadable(_) | Failure::KeyUsed) | None => {
+                troubles.remove(&number);
+            }
         }
     }
 

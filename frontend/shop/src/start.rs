@@ -96,7 +96,8 @@ impl Shop {
         // All frontends have to name the same address to the provider.
         let default_url = config.frontends.first().map(Member::url).unwrap_or_default();
         let stripe_api = if is_rehearsal { StripeApi::disconnected() } else { config.stripe_api };
-        let payments = Arc::new(Payments::new(stripe_api, Arc::clone(&settings), Arc::clone(&currency), default_url));
+        let payments =
+            Arc::new(Payments::new(stripe_api, Arc::clone(&settings), Arc::clone(&currency), default_url, secret));
         let customers = Arc::new(Customers::new(Arc::clone(orders), secret));
         let reader = Arc::new(OrderReader {
             orders: Arc::clone(orders),
@@ -111,9 +112,7 @@ impl Shop {
         let checkout = Arc::new(Checkout::new(&reader, &queues, &currency, &visitor_limits, secrets));
         let changes = ChangeRecord::new(Arc::clone(catalogs));
         let folder = objects.is_none().then(|| config.paths.root());
-        let restore = secrets
-            .restore()
-            .map(|restore| RestoreNotice::new(restore, Arc::clone(&settings), changes.clone(), folder));
+        let restore = RestoreNotice::new(&secrets.restores, Arc::clone(&settings), changes.clone(), folder);
         let order_service = Arc::new(OrderService {
             restore: restore.clone(),
             orders: Arc::clone(orders),

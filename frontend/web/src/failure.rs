@@ -140,7 +140,7 @@ impl PageRefusal {
                 title,
                 help,
                 detail: self.detail(texts),
-                limit: self.limit(request, texts),
+                contact: self.contact(request, texts),
                 retry: self.retry.as_deref(),
                 hint: self.retry.as_ref().filter(|_| self.problem.kind != ProblemKind::OrderLimit).map(|retry| {
                     match retry.hint {
@@ -177,12 +177,18 @@ impl PageRefusal {
             && matches!(self.problem.kind, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow)
     }
 
-    /// Returns the limit and how to reach the shop, if only the shop can help.
-    fn limit(&self, request: &HttpRequest, texts: Texts) -> Option<Limit> {
-        let shop = request.app_data::<Data<Shop>>().filter(|_| self.problem.kind == ProblemKind::OrderLimit)?;
+    /// Returns the reason and how to reach the shop, if only the shop can help.
+    fn contact(&self, request: &HttpRequest, texts: Texts) -> Option<Contact> {
+        let shop = request.app_data::<Data<Shop>>()?;
         let settings = shop.settings.current();
-        let links = settings.contact_links();
-        Some(Limit { rule: texts.failures().order_limit_rule(settings.max_unpaid_copies()), links })
+        let reason = match self.problem.kind {
+            ProblemKind::OrderLimit => texts.failures().order_limit_rule(settings.max_unpaid_copies()),
+            ProblemKind::NoSuchOrder if shop.restore.as_ref()?.is_recent() => {
+                texts.failures().order_may_be_lost().into()
+            }
+            _ => return None,
+        };
+        Some(Contact { reason, links: settings.contact_links() })
     }
 
     /// Returns what is wrong, if the title does not say it.
@@ -191,8 +197,8 @@ impl PageRefusal {
     }
 }
 
-struct Limit {
-    rule: String,
+struct Contact {
+    reason: String,
     /// The links to the shop's phone number and e-mail address.
     links: Vec<Link>,
 }
@@ -205,7 +211,7 @@ struct FailurePage<'a> {
     title: &'static str,
     help: &'static str,
     detail: Option<&'a str>,
-    limit: Option<Limit>,
+    contact: Option<Contact>,
     retry: Option<&'a Retry>,
     hint: Option<&'static str>,
     /// Whether to suggest lists, which work while nothing can be bought.

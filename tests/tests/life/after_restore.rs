@@ -4,13 +4,14 @@ use crate::objection;
 use crate::shop_backups::add_to_env_cfg;
 use std::fs;
 use std::process::Output;
+use stripe_double::{Fault, Operation, Times};
 use tempfile::TempDir;
 use tests::commands::{back_up, beside, output_text, restore};
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::online::{API_URL, PayingShop};
 use tests::service::{STOCK, Service, orders, until_status};
 use tests::trade::{EMAIL, PlacedOrder};
-use tests::{Cluster, Customer, ShiftedClock, assert_has, assert_lacks_wording, bookend, new_gift_list};
+use tests::{Cluster, Customer, ShiftedClock, assert_has, assert_lacks, assert_lacks_wording, bookend, new_gift_list};
 
 #[tokio::test]
 async fn a_restore_keeps_settings_is_shown_on_today_and_refuses_older_data() {
@@ -39,6 +40,39 @@ async fn a_restore_keeps_settings_is_shown_on_today_and_refuses_older_data() {
         &service.follows("/desk/restore/dismiss", &[]).await.text,
         &["The shop has been restored to how it was on"],
     );
+}
+
+#[tokio::test]
+async fn payments_that_a_restore_has_lost_are_listed_for_staff() {
+    const PAGE: &str = "/desk/today/lost-payments";
+    let paying = PayingShop::start_with(Cluster::builder().in_files()).await;
+    let shop = &paying.service.shop;
+    let kept = paying.order(&[(1, 1)]).await;
+    let file = back_up(shop).await;
+    let kept_payment = paying.pay(&kept).await;
+    // The restore also undoes this change of the shop's address.
+    paying.service.submits("/desk/settings", &[("url", "https://new.example")]).await;
+    let lost = paying.order(&[(1, 2)]).await;
+    let lost_payment = paying.pay(&lost).await;
+    let late = paying.order_delivery(&[(1, 1)], "late@example.org").await;
+    paying.session(&late).await;
+    shop.closes().await;
+    restore(shop, &[&file]).await;
+    shop.opens().await;
+
+    shop.customer().wait_for_text(&lost.link, &["please don’t pay again"]).await.has_status(404);
+    let desk = at_desk(shop, "Ann").await;
+    assert_has(&desk.wait_for_text("/desk/today", &["payments without an order"]).await.text, &[PAGE]);
+    paying.wait_for_order(&kept, "the payment is found again", |json| json["paid_cents"] == 1070).await;
+    let page = desk.wait_for_text(PAGE, &["€21.40", EMAIL, &lost_payment, "Not refunded."]).await;
+    assert_lacks(&page.text, &[&kept_payment, "late@example.org"]);
+
+    paying.pay_and_leave(&late).await;
+    paying.stripe.refund_in_dashboard(&lost_payment, 2140).expect("a refund");
+    desk.wait_for_text(PAGE, &["late@example.org", "Total refunded to the card: €21.40"]).await;
+
+    paying.stripe.inject(Fault::RateLimit, Operation::ListSessions, Times::UntilCleared);
+    desk.wait_for_text(PAGE, &["couldn’t get the list of payments from Stripe"]).await;
 }
 
 /// The folder of a rehearsal, and the address at which it could reach the payment provider.

@@ -72,10 +72,14 @@ pub enum RefundState {
 /// Why a call of the provider failed. No text contains the shop's key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum Failure {
-    /// No usable answer: a timeout, a new server error, a rate limit, or a request with the same idempotency key that still runs.
+    /// No answer for now: a timeout, a new server error, a rate limit, or a request with the same idempotency key that still runs.
     /// The request may have been carried out, and can be repeated.
     #[error("the payment provider is not available: {0}")]
     Unavailable(String),
+    /// An answer that the shop does not understand, such as a new status. The request may have been carried out. It can be repeated,
+    /// but will probably get the same answer.
+    #[error("the answer of the payment provider is not understood: {0}")]
+    Unreadable(String),
     /// The shop's key is wrong or revoked, or lacks a permission.
     #[error("the key of the payment provider does not work: {0}")]
     BadKey(String),

@@ -147,7 +147,7 @@ async fn receive(mut incoming: reqwest::Response) -> Result<Response, Failure> {
     };
     while let Some(chunk) = incoming.chunk().await.map_err(|error| network_failure(&error))? {
         if response.body.len() + chunk.len() > MAX_RESPONSE_BYTES {
-            return Err(Failure::Unavailable("Stripe sent too large a response".into()));
+            return Err(Failure::Unreadable("Stripe sent too large a response".into()));
         }
         response.body.extend_from_slice(&chunk);
     }

@@ -23,7 +23,11 @@ impl Response {
             (500.., _) if self.is_replay => Some(Failure::KeyUsed),
             (_, Some(error)) => Some(self.classify(&error)),
             // Something on the way may have answered, so the status says nothing about the request or the key.
-            (status, None) => Some(Failure::Unavailable(format!("status {status} without a Stripe error message"))),
+            (status, None) => {
+                let reason = format!("status {status} without a Stripe error message");
+                let is_outage = matches!(status, 408 | 429 | 500..);
+                Some(if is_outage { Failure::Unavailable(reason) } else { Failure::Unreadable(reason) })
+            }
         }
     }
 
@@ -100,9 +104,12 @@ mod tests {
 
     #[test]
     fn foreign_error_page_says_nothing_about_key_or_payment() {
-        for status in [302, 400, 401, 403, 404, 502] {
-            let response = Response { status, body: b"<h1>No</h1>".to_vec(), ..Response::default() };
-            assert!(matches!(response.failure(), Some(Failure::Unavailable(_))), "{status}");
+        let failure = |status| Response { status, body: b"<h1>No</h1>".to_vec(), ..Response::default() }.failure();
+        for status in [302, 400, 401, 403, 404] {
+            assert!(matches!(failure(status), Some(Failure::Unreadable(_))), "{status}");
+        }
+        for status in [429, 502] {
+            assert!(matches!(failure(status), Some(Failure::Unavailable(_))), "{status}");
         }
     }
 

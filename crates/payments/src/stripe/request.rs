@@ -59,6 +59,7 @@ impl Request {
             // An account's default may make Stripe the seller, which then adds its own taxes.
             .with("managed_payments[enabled]", "false")
             .with("client_reference_id", &session.reference)
+            .with_optional("metadata[bookend_shop]", Some(&session.shop_id))
             .with("expires_at", &(session.expires_ms / 1000))
             .with("success_url", &ascii_url(&session.success_url))
             .with("cancel_url", &ascii_url(&session.cancel_url))
@@ -94,6 +95,10 @@ impl Request {
             .with("created[gte]", &(since_ms / 1000))
             .with("limit", &PAGE_SIZE)
             .with_optional("starting_after", cursor)
+    }
+
+    pub(super) fn list_complete_sessions(since_ms: u64, cursor: Option<&str>) -> Self {
+        Self::list_sessions(since_ms, cursor).with("status", "complete")
     }
 
     pub(super) fn list(kind: &str, payment: &ProviderId, cursor: Option<&str>) -> Self {
@@ -156,6 +161,7 @@ mod tests {
     fn session() -> SessionRequest {
         SessionRequest {
             reference: "order-7".into(),
+            shop_id: "shop-1".into(),
             description: "Order 7".into(),
             items: vec![Item { name: "Kokoro".into(), cents: 150_000, quantity: 2 }],
             currency: "JPY".into(),
@@ -182,6 +188,7 @@ mod tests {
             "adaptive_pricing[enabled]=false",
             "managed_payments[enabled]=false",
             "client_reference_id=order-7",
+            "metadata[bookend_shop]=shop-1",
             "expires_at=1800000000",
             "success_url=https://shop.example/7?paid",
             "cancel_url=https://shop.example/7?unpaid",

@@ -6,7 +6,10 @@ use super::schema::{
     DisputeObject, DisputeStatus, ListObject, PaymentStatus, RefundObject, RefundStatus, SessionObject, SessionStatus,
     known,
 };
-use crate::{Dispute, DisputeState, Failure, ProviderId, Refund, RefundState, Session, SessionState};
+use crate::{
+    Charge, Dispute, DisputeState, Failure, PaidSession, PaymentQuery, ProviderId, Refund, RefundState, Session,
+    SessionState,
+};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use url::Url;
 
@@ -49,6 +52,15 @@ impl Response {
         let cursor = list.cursor(|session| &session.id)?;
         let sessions = list.data.into_iter().filter(|session| session.has_reference(reference));
         let items = sessions.map(|session| session.into_session(is_override)).collect::<Result<_, _>>()?;
+        Ok(Page { items, cursor })
+    }
+
+    /// Reads a page of complete sessions, and keeps the paid ones of a shop.
+    pub(super) fn paid_sessions(&self, query: PaymentQuery<'_>) -> Result<Page<PaidSession>, Failure> {
+        let list: ListObject<SessionObject> = self.object()?;
+        let cursor = list.cursor(|session| &session.id)?;
+        let sessions = list.data.into_iter().filter(|session| session.is_of_shop(query));
+        let items = sessions.filter_map(|session| session.into_paid().transpose()).collect::<Result<_, _>>()?;
         Ok(Page { items, cursor })
     }
 
@@ -100,8 +112,33 @@ impl SessionObject {
         self.client_reference_id.as_deref() == Some(reference) && self.payment_link.is_none()
     }
 
+    fn is_of_shop(&self, query: PaymentQuery<'_>) -> bool {
+        if let Some(shop_id) = self.metadata.as_ref().and_then(|metadata| metadata.bookend_shop.as_deref()) {
+            return shop_id == query.shop_id;
+        }
+        let parse = |url: &str| Url::parse(url).ok().map(String::from);
+        let urls = self.success_url.as_deref().and_then(parse).zip(parse(query.url_prefix));
+        self.payment_link.is_none() && urls.is_some_and(|(url, prefix)| url.starts_with(&prefix))
+    }
+
+    fn into_paid(self) -> Result<Option<PaidSession>, Failure> {
+        let SessionState::Paid { payment, cents } = self.state(false)? else { return Ok(None) };
+        let customer = self.customer_details.unwrap_or_default();
+        Ok(Some(PaidSession {
+            charge: Charge { session: ProviderId(self.id), payment, cents, is_test: !self.livemode },
+            created_ms: self.created.unwrap_or(0).saturating_mul(1000),
+            success_url: self.success_url.unwrap_or_default(),
+            name: customer.name,
+            email: customer.email.or(self.customer_email),
+        }))
+    }
+
     fn into_session(self, is_override: bool) -> Result<Session, Failure> {
-        let state = match (known(self.status.as_deref()), known(self.payment_status.as_deref())) {
+        Ok(Session { state: self.state(is_override)?, id: ProviderId(self.id), is_test: !self.livemode })
+    }
+
+    fn state(&self, is_override: bool) -> Result<SessionState, Failure> {
+        Ok(match (known(self.status.as_deref()), known(self.payment_status.as_deref())) {
             (Some(SessionStatus::Open), _) => {
                 let url = self.url.as_deref().and_then(|url| page_url(url, is_override));
                 SessionState::Open { url: url.ok_or_else(|| unusable("a payment page without a secure address"))? }
@@ -112,8 +149,7 @@ impl SessionObject {
             (Some(SessionStatus::Complete), Some(PaymentStatus::Unpaid)) => SessionState::Processing,
             (Some(SessionStatus::Expired), Some(PaymentStatus::Unpaid)) => SessionState::Expired,
             _ => return Err(unusable("a session in an unknown state")),
-        };
-        Ok(Session { id: ProviderId(self.id), state, is_test: !self.livemode })
+        })
     }
 
     fn paid_state(&self) -> Option<SessionState> {
@@ -143,7 +179,12 @@ impl DisputeObject {
             // The status does not say whether the dispute was blocked, or settled by paying the customer back.
             Some(DisputeStatus::WarningClosed | DisputeStatus::Prevented) if has_taken_money => DisputeState::Refunded,
             Some(DisputeStatus::WarningClosed | DisputeStatus::Prevented) => DisputeState::Dropped,
-            Some(DisputeStatus::NeedsResponse | DisputeStatus::UnderReview) => DisputeState::Open,
+            Some(
+                DisputeStatus::NeedsResponse
+                | DisputeStatus::UnderReview
+                | DisputeStatus::AppealNeedsResponse
+                | DisputeStatus::AppealUnderReview,
+            ) => DisputeState::Open,
             Some(DisputeStatus::Lost) => DisputeState::Lost,
             Some(DisputeStatus::Won) => DisputeState::Won,
             None => return Err(unusable("a dispute in an unknown state")),
@@ -161,7 +202,7 @@ fn page_url(text: &str, is_override: bool) -> Option<String> {
 }
 
 fn unusable(what: &str) -> Failure {
-    Failure::Unavailable(format!("Stripe sent {what}"))
+    Failure::Unreadable(format!("Stripe sent {what}"))
 }
 
 #[cfg(test)]
@@ -213,7 +254,7 @@ mod tests {
             json!("expired"),
         ];
         for session in sessions {
-            assert!(matches!(state(&session), Err(Failure::Unavailable(_))), "{session}");
+            assert!(matches!(state(&session), Err(Failure::Unreadable(_))), "{session}");
         }
     }
 
@@ -240,9 +281,31 @@ mod tests {
     }
 
     #[test]
+    fn paid_session_belongs_to_a_shop_by_its_id_or_else_by_its_address() {
+        let paid = |name: &str, shop_id: Option<&str>, host: &str| {
+            let object = with(session("complete", "paid"), "customer_details", json!({"name": name}));
+            let object = with(object, "metadata", json!({"bookend_shop": shop_id}));
+            with(object, "success_url", format!("https://{host}/orders/7?paid"))
+        };
+        let host = "xn--bcher-kva.example";
+        let data = [
+            paid("former address", Some("ours"), "old.example"),
+            paid("earlier release", None, host),
+            paid("other shop", Some("theirs"), host),
+            with(paid("other program", None, "other.example"), "payment_status", "no_payment_required"),
+            with(paid("payment link", None, host), "payment_link", "plink_1"),
+            with(paid("unpaid", Some("ours"), host), "payment_status", "unpaid"),
+        ];
+        let query = PaymentQuery { shop_id: "ours", url_prefix: "https://bücher.example/orders/", since_ms: 0 };
+        let page = response(&json!({"data": data, "has_more": false})).paid_sessions(query).expect("a page");
+        let names: Vec<String> = page.items.into_iter().filter_map(|session| session.name).collect();
+        assert_eq!(names, ["former address", "earlier release"]);
+    }
+
+    #[test]
     fn list_without_a_clear_end_is_not_empty() {
         for list in [json!({"data": [], "has_more": true}), json!({"data": []}), json!({})] {
-            assert!(matches!(response(&list).refunds(), Err(Failure::Unavailable(_))), "{list}");
+            assert!(matches!(response(&list).refunds(), Err(Failure::Unreadable(_))), "{list}");
         }
     }
 

@@ -34,6 +34,22 @@ pub(super) struct SessionObject {
     pub(super) currency: Option<String>,
     pub(super) client_reference_id: Option<String>,
     pub(super) payment_link: Option<IgnoredAny>,
+    pub(super) created: Option<u64>,
+    pub(super) success_url: Option<String>,
+    pub(super) metadata: Option<SessionMetadata>,
+    pub(super) customer_email: Option<String>,
+    pub(super) customer_details: Option<CustomerDetailsObject>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct SessionMetadata {
+    pub(super) bookend_shop: Option<String>,
+}
+
+#[derive(Default, Deserialize)]
+pub(super) struct CustomerDetailsObject {
+    pub(super) name: Option<String>,
+    pub(super) email: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -94,6 +110,8 @@ pub(super) enum DisputeStatus {
     Prevented,
     NeedsResponse,
     UnderReview,
+    AppealNeedsResponse,
+    AppealUnderReview,
     Won,
     Lost,
 }

@@ -6,7 +6,7 @@
 #[path = "../../src/stripe/schema.rs"]
 mod schema;
 
-use crate::support::{connect, order, pay, refund};
+use crate::support::{OWN_PAYMENTS, connect, order, pay, refund};
 use payments::Provider as _;
 use payments::stripe::API_VERSION;
 use serde::de::{self, DeserializeOwned, Visitor, value};
@@ -85,6 +85,7 @@ async fn record_requests() -> Vec<Value> {
         stripe.close(&session.id).await.expect("it is open");
         assert!(double.refund_in_dashboard(&payment.0, 1).is_some());
     }
+    stripe.paid_sessions(OWN_PAYMENTS).await.expect("the sessions");
     stripe.find("paid", 0).await.expect("a search");
     stripe.refunds(&payment).await.expect("the refunds");
     stripe.disputes(&payment).await.expect("the disputes");
@@ -108,6 +109,7 @@ async fn adapter_uses_only_names_of_the_api_with_stripe_library() {
         "fields": {
             "List": names::<schema::ListObject<Value>>(),
             "Session": names::<schema::SessionObject>(),
+            "CustomerDetails": names::<schema::CustomerDetailsObject>(),
             "Dispute": names::<schema::DisputeObject>(),
             "BalanceTransaction": names::<schema::BalanceTransactionObject>(),
             "Refund": names::<schema::RefundObject>(),

@@ -2,8 +2,11 @@
 
 use domain::online_payment::{PAYMENT_WINDOW_MS, RefundKey};
 use payments::stripe::{Stripe, StripeApi};
-use payments::{Item, Provider as _, ProviderId, RefundRequest, SessionRequest, SessionState};
+use payments::{Item, PaymentQuery, Provider as _, ProviderId, RefundRequest, SessionRequest, SessionState};
 use stripe_double::Double;
+
+pub(crate) const OWN_PAYMENTS: PaymentQuery<'_> =
+    PaymentQuery { shop_id: "shop-1", url_prefix: "https://shop.example/orders/", since_ms: 0 };
 
 pub(crate) fn connect(double: &Double, key: &str) -> Stripe {
     Stripe::new(&StripeApi::from_override(double.url()).expect("a loopback address"), key)
@@ -13,6 +16,7 @@ pub(crate) fn connect(double: &Double, key: &str) -> Stripe {
 pub(crate) fn order(double: &Double, reference: &str) -> SessionRequest {
     SessionRequest {
         reference: reference.into(),
+        shop_id: "shop-1".into(),
         description: "Order 1042".into(),
         items: vec![
             Item { name: "Pride & Prejudice, 100% = «gut»".into(), cents: 1250, quantity: 2 },

@@ -63,14 +63,14 @@ async fn redirect_is_not_followed() {
             response("307 Moved\r\nLocation: /moved", "")
         }
     });
-    let expected = Failure::Unavailable("status 307 without a Stripe error message".into());
+    let expected = Failure::Unreadable("status 307 without a Stripe error message".into());
     assert_eq!(check(&url, "sk_test_a1").await, Err(expected));
 }
 
 #[tokio::test]
 async fn response_has_a_size_limit() {
     let url = serve(None, |_| response("200 OK", &(" ".repeat(5 << 20) + EMPTY_LIST)));
-    assert_eq!(check(&url, "sk_test_a1").await, Err(Failure::Unavailable("Stripe sent too large a response".into())));
+    assert_eq!(check(&url, "sk_test_a1").await, Err(Failure::Unreadable("Stripe sent too large a response".into())));
 }
 
 #[tokio::test]

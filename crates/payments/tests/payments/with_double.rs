@@ -1,6 +1,6 @@
 //! Tests the adapter for Stripe against the double, with its faults.
 
-use crate::support::{connect, order, pay, refund};
+use crate::support::{OWN_PAYMENTS, connect, order, pay, refund};
 use payments::stripe::{API_VERSION, Stripe};
 use payments::{Failure, Item, Provider as _, ProviderId, RefundState, Session, SessionRequest, SessionState};
 use std::time::Duration;
@@ -226,4 +226,17 @@ async fn live_key_is_neither_sent_to_a_simulation_nor_printed() {
     assert_eq!(stripe.check().await, Ok(()));
     let output = format!("{live:?} {stripe:?}");
     assert!(!output.contains("Secret") && !output.contains(KEY), "{output}");
+}
+
+#[tokio::test]
+async fn paid_sessions_are_found_behind_a_page_of_another_shop() {
+    let (double, stripe) = start();
+    let payment = pay(&double, &stripe, &order(&double, "paid")).await;
+    stripe.open(&order(&double, "unpaid")).await.expect("a session");
+    for number in 0..100 {
+        pay(&double, &stripe, &SessionRequest { shop_id: "shop-2".into(), ..order(&double, &number.to_string()) })
+            .await;
+    }
+    let sessions = stripe.paid_sessions(OWN_PAYMENTS).await.expect("the sessions");
+    assert_eq!(sessions.into_iter().map(|session| session.charge.payment).collect::<Vec<_>>(), [payment]);
 }

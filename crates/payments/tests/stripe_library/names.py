@@ -29,6 +29,7 @@ PARAMETERS: dict[str, Any] = {
 OBJECTS: dict[str, Any] = {
     "List": stripe.ListObject,
     "Session": stripe.checkout.Session,
+    "CustomerDetails": stripe.checkout.Session.CustomerDetails,
     "Refund": stripe.Refund,
     "Dispute": stripe.Dispute,
     "BalanceTransaction": stripe.BalanceTransaction,

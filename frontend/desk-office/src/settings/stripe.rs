@@ -88,7 +88,9 @@ const fn failure_label(failure: &Failure, texts: Texts) -> &'static str {
     match failure {
         Failure::BadKey(_) => texts.desk_stripe().key_refused(),
         Failure::Unavailable(_) => texts.desk_stripe().unreachable(),
-        Failure::KeyUsed | Failure::Unknown | Failure::Refused { .. } => texts.desk_stripe().failing(),
+        Failure::Unreadable(_) | Failure::KeyUsed | Failure::Unknown | Failure::Refused { .. } => {
+            texts.desk_stripe().failing()
+        }
     }
 }
 

@@ -28,7 +28,7 @@ pub(super) fn explain(failure: &Failure, texts: Texts) -> String {
         Failure::BadKey(_) => words.bad_key().into(),
         Failure::Unavailable(_) => words.no_answer().into(),
         Failure::Refused { message, .. } => words.refusal(message),
-        Failure::KeyUsed | Failure::Unknown => words.odd_answer().into(),
+        Failure::Unreadable(_) | Failure::KeyUsed | Failure::Unknown => words.odd_answer().into(),
     }
 }
 

@@ -158,6 +158,7 @@ pub(crate) async fn show(
     // A step has just reviewed the payment.
     let is_reviewed = !matches!(done, Some(Done::Step(_))) && shop.online_payments.review(&mut order).await.is_ok();
     let (order, failure) = Box::pin(shop.online_payments.follow_payment(order)).await;
+    let failure = failure.or_else(|| shop.payments.unreadable_answers().remove(&order.number));
     Ok(render(&shop, &request, &session, &order, Occasion::Visit { done, failure, is_reviewed }).await)
 }
 

@@ -104,6 +104,7 @@ pub(crate) fn trouble(texts: Texts, number: &str, failure: &Failure) -> String {
     match failure {
         Failure::BadKey(_) => words.bad_key().into(),
         Failure::Unavailable(_) | Failure::KeyUsed => words.order_delayed(number),
+        Failure::Unreadable(_) => words.order_unreadable(number),
         Failure::Unknown => words.order_unknown(number),
         Failure::Refused { message, .. } => words.order_refused(number, message),
     }
@@ -131,7 +132,7 @@ pub(super) fn dashboard_href(shop: &Shop, order: &Order, reference: &ProviderId)
     (!shop.payments.is_simulated()).then(|| charge_href(charge))
 }
 
-fn charge_href(charge: &Charge) -> String {
+pub(crate) fn charge_href(charge: &Charge) -> String {
     let mode = if charge.is_test { "/test" } else { "" };
     format!("https://dashboard.stripe.com{mode}/payments/{}", utf8_percent_encode(&charge.payment.0, UNSAFE_IN_PATH))
 }

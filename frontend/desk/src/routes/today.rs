@@ -6,6 +6,7 @@ use serve::endpoint::{Endpoint, page_at};
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
         page_at("/desk/today").read(today::show),
+        page_at("/desk/today/lost-payments").read(today::lost_payments::show),
         page_at("/desk/restore/dismiss").post(today::dismiss_restore).example("token=x"),
         page_at("/desk/reports").read(reports::show),
         page_at("/desk/reports/{file}").get(reports::files::download),

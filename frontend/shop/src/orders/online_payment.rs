@@ -7,6 +7,7 @@ mod session_request;
 
 use super::OrderReader;
 use crate::currency::Currency;
+use crate::payment_provider::unreadable::PaymentJob;
 use crate::payment_provider::{PAGE_TIMEOUT, Payments, timeout};
 use crate::queues::Queues;
 use crate::settings::{SettingsStore, ShopSettings};
@@ -23,6 +24,7 @@ use payments::{Failure, Provider};
 use serve::{KeyedLock, clock};
 use session_request::session_request;
 use std::sync::Arc;
+use std::time::Instant;
 use tier_clients::orders::Orders;
 use tokio::sync::Semaphore;
 
@@ -89,6 +91,7 @@ impl OnlinePayments {
     /// what has stopped it.
     pub async fn follow_payment(&self, mut order: Order) -> (Order, Option<Failure>) {
         if steps::first(&order) == PaymentStep::Done && !is_overdue(&order) {
+            self.observe_job(&order, PaymentJob::Settlement, None);
             return (order, None);
         }
         // The lock comes first, so that many requests for one order take one turn.
@@ -150,7 +153,10 @@ impl OnlinePayments {
     /// Does a task of the outbox in the background, so that a slow provider holds up no other task.
     pub(super) fn queue_payment(self: &Arc<Self>, mut order: Order, task: Task) {
         let (service, id) = (Arc::clone(self), order.id);
-        if self.limits.queued.is_under_way(&id) {
+        let job = if task == Task::Review { PaymentJob::Review } else { PaymentJob::Settlement };
+        if self.limits.queued.is_under_way(&id)
+            || self.payments.unreadable().is_paused(order.number, job, Instant::now())
+        {
             return;
         }
         serve::task::spawn(async move {
@@ -173,7 +179,15 @@ impl OnlinePayments {
         // A cancelled order needs no page, so a refusal to open one is no alarm.
         let is_news = |failure: &&Failure| is_awaited(order) || !matches!(failure, Failure::Refused { .. });
         self.payments.observe_order(order.number, result.as_ref().err().filter(is_news));
+        self.observe_job(order, PaymentJob::Settlement, result.as_ref().err());
         result
+    }
+
+    fn observe_job(&self, order: &Order, job: PaymentJob, failure: Option<&Failure>) {
+        if let Some(Failure::Unreadable(reason)) = failure {
+            tracing::warn!(number = %order.number, reason, "an answer about an online payment is not understood");
+        }
+        self.payments.unreadable().observe(order.number, job, failure, Instant::now());
     }
 
     async fn settle(&self, order: &mut Order) -> Result<(), Failure> {
@@ -215,7 +229,8 @@ impl OnlinePayments {
         let answer = match call {
             Call::Open => {
                 let customer = self.reader.customer(order).await;
-                let request = session_request(order, customer.as_ref(), currency, self.payments.shop_url(settings));
+                let shop_url = self.payments.shop_url(settings);
+                let request = session_request(order, customer.as_ref(), currency, shop_url, &self.payments.shop_id);
                 provider.open(&request).await.map(Answer::Session)
             }
             Call::Find { since_ms, .. } | Call::Probe { since_ms } => {
@@ -231,6 +246,8 @@ impl OnlinePayments {
             (Call::Open, Err(failure @ Failure::Refused { .. })) if is_awaited(order) && !failure.is_about_amount() => {
                 Box::pin(self.payments.examine_refusal(key, order.number)).await;
             }
+            // An odd answer about one payment must not stop other customers from paying.
+            (_, Err(Failure::Unreadable(_))) if *call != Call::Open => (),
             _ => self.payments.observe(key, answer.as_ref().err()),
         }
         answer

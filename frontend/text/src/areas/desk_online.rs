@@ -189,6 +189,9 @@ texts! {
         order_unknown(number):
             en "Stripe doesn’t recognise the payment for order {number}: the shop’s Stripe key has been removed or belongs to a different account. Enter the previous key again. Or look up the payment in the previous account, refund it there if the customer paid, and cancel the order.",
             de "Stripe kennt die Zahlung zur Bestellung {number} nicht: Der Stripe-Schlüssel des Shops wurde entfernt oder gehört zu einem anderen Konto. Tragen Sie wieder den früheren Schlüssel ein. Oder sehen Sie im früheren Konto nach, erstatten Sie dort eine etwaige Zahlung und stornieren Sie die Bestellung.";
+        order_unreadable(number):
+            en "The shop doesn’t understand Stripe’s answer about order {number}, so a payment, refund or dispute may be missing here. Check your Stripe dashboard before you hand over books or refund anything. The shop may need an update.",
+            de "Der Shop versteht die Antwort von Stripe zur Bestellung {number} nicht. Daher kann hier eine Zahlung, Erstattung oder Anfechtung fehlen. Sehen Sie im Stripe-Dashboard nach, bevor Sie Bücher herausgeben oder etwas erstatten. Möglicherweise braucht der Shop ein Update.";
         order_delayed(number):
             en "The shop can’t get a clear answer from Stripe about order {number}. It will keep trying, so you don’t need to do anything.",
             de "Stripe liefert zur Bestellung {number} keine eindeutige Antwort. Der Shop versucht es weiter; Sie müssen nichts tun.";

@@ -66,5 +66,30 @@ texts! {
                 "Wenn Sie eine externe Sicherung haben, prüfen Sie in den Einstellungen unter „Datensicherung“, ob sie läuft und ob der Code dort mit dem in Ihrer Wiederherstellungsdatei übereinstimmt.",
             ];
         dismiss_restore: en "All done: hide this notice", de "Alles erledigt: Hinweis ausblenden";
+
+        find_lost_payments:
+            en "Check Stripe for payments without an order",
+            de "Bei Stripe nach Zahlungen ohne Bestellung suchen";
+        lost_payments: en "Payments without an order", de "Zahlungen ohne Bestellung";
+        lost_payments_advice:
+            en "These customers paid through Stripe, but the restored shop has no record of their payments. Your Stripe dashboard shows the order number and what they bought. Unless they already have their books, contact them, and either supply the books or refund the payment in the dashboard. Nothing is refunded automatically.",
+            de "Diese Kunden haben über Stripe bezahlt, doch im wiederhergestellten Shop fehlen ihre Zahlungen. Bestellnummer und Artikel stehen im Stripe-Dashboard. Melden Sie sich bei allen, die ihre Bücher noch nicht haben, und liefern Sie die Bücher oder erstatten Sie die Zahlung im Dashboard. Automatisch wird nichts erstattet.";
+        no_lost_payments:
+            en "No payments without an order were found.",
+            de "Es wurden keine Zahlungen ohne Bestellung gefunden.";
+        late_payments:
+            en "Customers who still have a payment page open can pay even after a restore. Check this list again the next day, before you hide the notice on Today.",
+            de "Wer noch eine Zahlungsseite geöffnet hat, kann auch nach einer Wiederherstellung bezahlen. Prüfen Sie diese Liste am nächsten Tag noch einmal, bevor Sie den Hinweis unter „Heute“ ausblenden.";
+        lost_payments_unknown:
+            en "The shop couldn’t get the list of payments from Stripe, so it can’t tell whether any are missing. Reload this page in a few minutes, or compare your Stripe dashboard with your orders.",
+            de "Der Shop konnte die Zahlungen bei Stripe nicht abrufen und weiß daher nicht, ob welche fehlen. Laden Sie die Seite in einigen Minuten neu, oder gleichen Sie das Stripe-Dashboard mit Ihren Bestellungen ab.";
+        lost_payments_need_key:
+            en "The shop has no working Stripe key, so it can’t tell whether any payments are missing. If you take online payments, an administrator needs to enter your current key in the settings.",
+            de "Der Shop hat keinen gültigen Stripe-Schlüssel und weiß daher nicht, ob Zahlungen fehlen. Wenn Sie Online-Zahlungen annehmen, muss ein Administrator den aktuellen Schlüssel in den Einstellungen eintragen.";
+        order_lacks_payment(number):
+            en "Order {number} still exists, but doesn’t show this payment. Make sure the customer doesn’t pay twice.",
+            de "Bestellung {number} gibt es noch, doch diese Zahlung fehlt dort. Achten Sie darauf, dass der Kunde nicht doppelt zahlt.";
+        not_refunded: en "Not refunded.", de "Nicht erstattet.";
+        refunds_unknown: en "Check in Stripe for refunds.", de "Etwaige Erstattungen sehen Sie bei Stripe.";
     }
 }

@@ -68,6 +68,9 @@ texts! {
                 "Bestellung nicht gefunden",
                 "Bitte prüfen Sie, ob Sie den ganzen Link kopiert haben. Er ist so lang, damit ihn niemand erraten kann. Wenn es trotzdem nicht klappt, wenden Sie sich bitte an uns.",
             );
+        order_may_be_lost:
+            en "We’re sorry: we recently had a technical problem, and may have lost some orders. If you’ve already paid, please don’t pay again. Get in touch, and we’ll either supply your books or refund your money.",
+            de "Es tut uns leid: Durch eine technische Störung können vor Kurzem einzelne Bestellungen verloren gegangen sein. Wenn Sie schon bezahlt haben, zahlen Sie bitte nicht noch einmal. Melden Sie sich bei uns: Sie erhalten dann Ihre Bücher oder Ihr Geld zurück.";
         list_not_found:
             en (
                 "List not found",

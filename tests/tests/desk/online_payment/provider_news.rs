@@ -3,9 +3,9 @@
 use crate::small_shop;
 use serde_json::json;
 use stripe_double::{Fault, Operation, SessionState, Times};
-use tests::ApiClient;
 use tests::online::{Money, PayingShop};
 use tests::trade::{EMAIL, PlacedOrder, api_order};
+use tests::{ApiClient, assert_lacks_wording};
 
 async fn paid_order(shop: &PayingShop) -> (PlacedOrder, String) {
     let order = shop.order(&[(1, 2)]).await;
@@ -132,4 +132,22 @@ async fn a_prevented_dispute_is_a_refund_if_it_has_taken_the_money() {
     page.has_status(409).has_text(&["Refunded to prevent a dispute: €21.40"]);
     refunded.advance(&shop.service, "cancelled").await;
     assert_eq!([balance(&shop, &api, &blocked).await, balance(&shop, &api, &refunded).await], [[0, 0], [2140, 0]]);
+}
+
+#[tokio::test]
+async fn an_unknown_status_warns_staff_and_an_appeal_is_an_open_dispute() {
+    let shop = PayingShop::start_with(small_shop()).await;
+    let desk = &shop.service.desk;
+    let warning = ["The shop doesn’t understand Stripe’s answer about order"];
+    for appeal in ["appeal_needs_response", "appeal_under_review"] {
+        let (order, payment) = paid_order(&shop).await;
+        assert!(shop.stripe.dispute(&payment, "a_new_status"));
+        desk.wait_for_text(&order.desk, &warning).await;
+        desk.wait_for_text("/desk/today", &warning).await;
+
+        assert!(shop.stripe.dispute(&payment, appeal));
+        desk.wait_for_text(&order.desk, &["Charged back by the bank: €21.40", "Respond in your Stripe dashboard"])
+            .await;
+        assert_lacks_wording(&desk.opens("/desk/today").await.text, &warning);
+    }
 }

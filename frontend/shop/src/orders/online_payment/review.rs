@@ -1,8 +1,9 @@
 //! Reads the refunds and disputes of a payment, and records what is new. `order_rules::online_payment::review` decides when.
 //!
-//! A failure here raises no alarm: a key that may not read disputes still takes payments.
+//! Only an answer that is not understood raises a warning: a key that may not read disputes still takes payments.
 
 use super::{OnlinePayments, own_failure};
+use crate::payment_provider::unreadable::PaymentJob;
 use crate::payment_provider::{PAGE_TIMEOUT, timeout};
 use domain::order::Order;
 use order_rules::online_payment::review;
@@ -21,16 +22,22 @@ impl OnlinePayments {
         Box::pin(self.review_within(PAGE_TIMEOUT, order)).await
     }
 
-    /// Only an outage leaves the task open. Other failures would use up the provider's allowance of reads.
+    /// Only an outage or an unreadable answer leaves the task open. Other failures would use up the provider's allowance of reads.
     pub(super) async fn review_on_schedule(&self, order: &mut Order) -> Result<(), Failure> {
         let completion = review::completion(order);
         match self.review_within(TASK_TIMEOUT, order).await {
-            Err(failure @ Failure::Unavailable(_)) => Err(failure),
+            Err(failure @ (Failure::Unavailable(_) | Failure::Unreadable(_))) => Err(failure),
             Ok(()) | Err(_) => self.record(order, completion).await,
         }
     }
 
     async fn review_within(&self, limit: Duration, order: &mut Order) -> Result<(), Failure> {
+        let result = self.record_news(limit, order).await;
+        self.observe_job(order, PaymentJob::Review, result.as_ref().err());
+        result
+    }
+
+    async fn record_news(&self, limit: Duration, order: &mut Order) -> Result<(), Failure> {
         let Some(payment) = review::payment(order) else { return Ok(()) };
         let settings = self.settings.loaded().await.map_err(|error| own_failure(order, &error.into()))?;
         let provider = self.payments.provider(settings.stripe_key().ok_or(Failure::Unknown)?);

@@ -18,11 +18,13 @@ pub(super) fn session_request(
     customer: Option<&Customer>,
     currency: &str,
     shop_url: &str,
+    shop_id: &str,
 ) -> SessionRequest {
     let texts = Texts::for_order(order);
     let order_url = format!("{shop_url}/orders/{}", order.id);
     SessionRequest {
         reference: reference(order),
+        shop_id: shop_id.to_owned(),
         description: texts.orders().title(order.number.short()),
         items: items(order, texts),
         currency: currency.to_owned(),
