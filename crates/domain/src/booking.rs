@@ -224,7 +224,8 @@ impl Order {
         let held_cents = self.paid_cents().saturating_sub(self.refunded_cents() + pending_cents);
         let missing_cents = self.payable_amounts().total_cents().saturating_sub(held_cents);
         // A cancellation can end the free delivery after an earlier one was refunded. The customer owes that rest.
-        let dearer_cents = self.payable().delivery.cents().saturating_sub(terms.delivery.cents());
+        let paid_delivery = self.inherited_delivery().unwrap_or(terms.delivery);
+        let dearer_cents = self.payable().delivery.cents().saturating_sub(paid_delivery.cents());
         if held_cents > 0 && missing_cents <= dearer_cents.into() { 0 } else { missing_cents.min(gone_cents) }
     }
 

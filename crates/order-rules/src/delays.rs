@@ -1,6 +1,7 @@
 //! Decides when an awaited line is overdue, and what follows from the events of [`domain::delay`].
 
 use crate::long_waits::is_later_order_due;
+use crate::split_delivery;
 use crate::tasks::{DAY_MS, Task};
 use domain::calendar::{Date, Zone, add_days};
 use domain::customer::{SealedCustomer, Terms};
@@ -11,7 +12,7 @@ use domain::fulfilment::Remainder;
 use domain::order::{Order, Purchase};
 use domain::sale::{Line, QuoteLine, SoldLine};
 use domain::waiting::{AwaitedLine, Expectation};
-use domain::{Fulfilment, ItemId, Money};
+use domain::{Fulfilment, ItemId};
 use std::collections::BTreeMap;
 
 /// Days after which staff should ask about a book without a date.
@@ -75,7 +76,7 @@ pub fn replacement(order: &Order, copies: &BTreeMap<ItemId, u32>) -> Option<Vec<
     accepts_split(order, &lines).then_some(lines)
 }
 
-fn leaves_copies(order: &Order, lines: &[Reduction]) -> bool {
+pub(crate) fn leaves_copies(order: &Order, lines: &[Reduction]) -> bool {
     let remaining =
         |item| lines.iter().find(|line| line.item == item).map_or(order.wanted_units(item), |line| line.remaining);
     order.lines.iter().any(|line| remaining(line.item) > 0)
@@ -116,7 +117,7 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
     let first = order.terms.as_deref()?.clone();
     let terms = Terms {
         customer: customer.id,
-        delivery: if leaves_copies(order, order.split_lines()) { Money::default() } else { order.ordered().delivery },
+        delivery: split_delivery::charge_of_next_part(order),
         tariff: None,
         follow_up: FollowUp { mails_shop: false, ..first.follow_up },
         no_mail: !order.has_email_address(),
@@ -140,36 +141,6 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
     })
 }
 
-/// The price that the second part of a split order costs for its delivery if this first part is cancelled; `None` if it stays free.
-///
-/// As after any cancellation, the customer pays what the delivery of the remaining books would have cost.
-pub fn delivery_for_rest(order: &Order) -> Option<Money> {
-    let moved = order.split_lines();
-    // Copies from which the customer has withdrawn count: the order is usually cancelled because of that.
-    let kept: Vec<SoldLine> = order.open_lines().collect();
-    let has_kept_copies =
-        kept.iter().any(|line| moved.iter().all(|other| other.item != line.item || other.remaining > 0));
-    if !order.has_moved_copies() || !has_kept_copies {
-        return None;
-    }
-    let cents = |line: &Reduction| {
-        order.lines.iter().find(|sold| sold.item == line.item).map_or(0, |sold| sold.cost.times(line.copies.units()))
-    };
-    // Books that the shop can't supply make the delivery no dearer.
-    let is_given_up = |line: &SoldLine| order.reductions().any(|other| other.item == line.item && other.remaining == 0);
-    let price = match &order.terms.as_ref()?.tariff {
-        Some(tariff) if !kept.iter().all(is_given_up) => tariff.price_for(moved.iter().map(cents).sum()),
-        Some(_) | None => order.ordered().delivery,
-    };
-    (!price.is_zero()).then_some(price)
-}
-
-/// Whether the second part of a split order can still take the price of the delivery over: its customer has not been asked to pay.
-pub(crate) fn accepts_delivery(order: &Order) -> bool {
-    let has_price_to_pay = order.invoice().is_some() || order.pay_by_ms().is_some() || order.paid_cents() > 0;
-    order.split_origin().is_some() && order.fulfilment() == Fulfilment::Placed && !has_price_to_pay
-}
-
 fn last_announcement(order: &Order) -> Option<(u64, usize)> {
     order.events.iter().rev().find_map(|event| match event.kind {
         EventKind::DelayAnnounced(count) => Some((event.at_ms, count)),
@@ -187,8 +158,7 @@ pub(crate) fn task(order: &Order) -> Option<(Task, u64)> {
     if is_later_order_due(order) {
         return Some((Task::PlaceLaterOrder, 0));
     }
-    let is_cancelled = order.fulfilment() == Fulfilment::Cancelled;
-    if is_cancelled && delivery_for_rest(order).is_some() && !order.has_event(&EventKind::DeliveryPassedOn) {
+    if split_delivery::pending_charge(order).is_some() {
         return Some((Task::PassDeliveryOn, 0));
     }
     if let Some(line) = open_reductions(order).first() {

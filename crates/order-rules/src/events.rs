@@ -1,13 +1,15 @@
 //! Decides which events an order accepts. `domain::event` defines them.
 
-use crate::tasks::ToDo;
 use crate::tasks::enclosures::unenclosed;
+use crate::tasks::{ToDo, last_activity_ms};
 use crate::withdrawals::{WithdrawalRequest, undoable};
-use crate::{conflicts, corrections, customer_edits, delays, online_payment, put_aside, uncollected, unpaid};
+use crate::{
+    conflicts, corrections, customer_edits, delays, online_payment, put_aside, split_delivery, uncollected, unpaid,
+};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction, Method};
 use domain::delay::Reduction;
-use domain::event::{EventKind, Return};
+use domain::event::{Event, EventKind, Return};
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::tax::Taxes;
@@ -139,7 +141,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Kept => order.fulfilment() == Fulfilment::Packed && !order.is_delivery(),
         EventKind::Reshelved => ToDo::Reshelve.applies_to(order),
         EventKind::LaterOrderPlaced => order.later_order().is_some(),
-        EventKind::DeliveryInherited(_) => delays::accepts_delivery(order),
+        EventKind::DeliveryInherited(_) => split_delivery::can_inherit(order),
         EventKind::DeliveryPassedOn => order.fulfilment() == Fulfilment::Cancelled,
         EventKind::PutAside(lines) => {
             order.fulfilment() == Fulfilment::Placed && (lines.is_empty() || *lines == put_aside::completion(order))
@@ -149,6 +151,13 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::NoteRemoved(note) => order.has_event(&EventKind::Noted(*note)),
         EventKind::ConflictsChecked(count) => *count == conflicts::conflicts(order).len(),
     }
+}
+
+/// Returns the order as it would be after this event.
+pub fn with_event(order: &Order, kind: EventKind) -> Order {
+    let mut changed = order.clone();
+    changed.events.push(Event { at_ms: last_activity_ms(order), clock_ms: None, kind, by: OperatorName::default() });
+    changed
 }
 
 /// Whether staff can write a note. It is erased with the customer, so the order needs one.

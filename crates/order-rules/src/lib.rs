@@ -25,6 +25,7 @@ pub mod put_aside;
 pub mod report;
 pub mod search;
 pub mod selling;
+pub mod split_delivery;
 pub mod step_obstacle;
 pub mod tasks;
 #[cfg(test)]

@@ -25,6 +25,7 @@ mod reader;
 mod reports;
 mod second_orders;
 mod shop_mails;
+pub(crate) mod split_delivery;
 pub mod withdrawals;
 pub mod without_link;
 

@@ -7,8 +7,8 @@
 mod sweep;
 
 use crate::browse::Browse;
-use crate::orders::OrderReader;
 use crate::orders::listing::Tab;
+use crate::orders::{OrderReader, split_delivery};
 use crate::settings::SettingsStore;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
@@ -85,6 +85,8 @@ impl Queues {
     async fn after_cancellation(&self, order: Order) -> Order {
         // The catalogs push the new stock too, but this is sooner.
         order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
+        // The outbox repeats this if it fails.
+        let order = Box::pin(split_delivery::pass_on(&self.orders, &order)).await.unwrap_or(order);
         let order = self.release(order).await;
         self.allot_books(order.lines.iter().map(|line| line.item).collect()).await;
         order
@@ -167,6 +169,10 @@ impl Queues {
         let books =
             self.browse.known_books(order.open_lines().map(|line| line.item).collect()).await.unwrap_or_default();
         if books.values().any(|book| book.state().embargo(settings.today()).is_some()) {
+            return order;
+        }
+        if let Err(error) = Box::pin(split_delivery::finish_moves(&self.orders, &order)).await {
+            tracing::warn!(number = %order.number, %error, "an order's delivery charge can't be checked now; will retry");
             return order;
         }
         let release =

@@ -4,3 +4,4 @@ mod counter;
 mod model;
 mod promises;
 mod queue;
+mod split_delivery;

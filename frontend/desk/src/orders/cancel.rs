@@ -11,8 +11,8 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::Fulfilment;
 use domain::order::Order;
-use order_rules::delays::delivery_for_rest;
 use order_rules::online_payment;
+use order_rules::split_delivery::Canceller;
 use order_rules::step_obstacle::prohibition;
 use shop::Shop;
 use text::{Link, Texts};
@@ -42,8 +42,7 @@ pub(crate) async fn confirm(
         .desk_orders()
         .cancel_effect(state, order.lines.iter().map(|line| order.held_units(line.item)).sum::<u32>());
     let queues = next_in_queues(&shop, texts, &order).await;
-    let delivery = delivery_for_rest(&order)
-        .map(|price| texts.waiting().delivery_would_move(texts.money(price.cents().into(), &shop.currency)));
+    let delivery = shop.orders.delivery_note(texts, &order, Canceller::from_order(&order)).await?;
     let money = match online_refund::after_cancellation(&order) {
         Some(cents) => Some(texts.desk_online().will_refund(texts.money(cents, &shop.currency))),
         None => online_payment::is_undecided(&order).then(|| texts.desk_online().page_closes().into()),

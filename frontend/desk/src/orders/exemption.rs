@@ -1,8 +1,8 @@
 //! `/desk/orders/{number}/exemption`: staff make an order tax-free before its invoice, or take that back.
 
 use super::detail::show_result;
+use super::load;
 use super::outcome::{Done, Rejection};
-use super::{load, online_refund};
 use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -10,6 +10,7 @@ use domain::event::EventKind;
 use domain::order::Order;
 use domain::tax::{Exemption, Taxes};
 use domain::{Fulfilment, ProblemKind};
+use order_rules::events::with_event;
 use serde::Deserialize;
 use shop::Shop;
 use shop::settings::Setting;
@@ -57,7 +58,7 @@ impl TaxPart {
 
 /// The cents by which an exemption lowers the total of an order that is paid online. Its payment page keeps the old amount.
 fn tax_paid_online(order: &Order) -> Option<u64> {
-    let exempt = || online_refund::with_event(order, EventKind::Exempted(Some(Exemption::Export)));
+    let exempt = || with_event(order, EventKind::Exempted(Some(Exemption::Export)));
     let cents = order.is_paid_online().then(|| order.total_cents().saturating_sub(exempt().total_cents()));
     cents.filter(|cents| *cents > 0)
 }

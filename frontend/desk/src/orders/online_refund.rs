@@ -6,10 +6,11 @@ use super::outcome::Done;
 use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::event::{Event, EventKind};
+use domain::event::EventKind;
 use domain::online_payment::{Obstacle, PaymentEvent};
 use domain::order::Order;
-use domain::{Fulfilment, FulfilmentStep, OperatorName, Problem, ProblemKind};
+use domain::{Fulfilment, FulfilmentStep, Problem, ProblemKind};
+use order_rules::events::with_event;
 use order_rules::online_payment::steps::UNKNOWN_PAYMENT;
 use order_rules::online_payment::{automatic_refund, obstacles, pending_cents, refund_under_way, staff_refund_cents};
 use order_rules::tasks::last_activity_ms;
@@ -89,13 +90,6 @@ fn known_refusal(texts: Texts, code: &str) -> Option<TitledText> {
 pub(super) fn after_event(order: &Order, kind: EventKind) -> Option<u64> {
     order.charges().first()?;
     added_refund(order, &with_event(order, kind))
-}
-
-/// Returns the order as it would be after this event.
-pub(super) fn with_event(order: &Order, kind: EventKind) -> Order {
-    let mut changed = order.clone();
-    changed.events.push(Event { at_ms: last_activity_ms(order), clock_ms: None, kind, by: OperatorName::default() });
-    changed
 }
 
 /// Returns the cents that go back to the card by themselves if the order is cancelled; `None` if none do.

@@ -10,7 +10,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::delay::Reduction;
 use domain::order::Order;
-use domain::{ItemId, OrderNumber};
+use domain::{FulfilmentStep, ItemId, OrderNumber};
 use order_rules::delays::replacement;
 use serde::Deserialize;
 use shop::Shop;
@@ -120,8 +120,14 @@ pub(crate) async fn replace(
 
 /// Whether the order has replaced exactly these copies, so that their form is a repetition.
 fn is_replaced(order: &Order, copies: &BTreeMap<ItemId, u32>) -> bool {
+    // Copies that had not arrived have moved too, but the form does not count them.
+    let written_off = |line: &Reduction| {
+        let fills = order.advances.iter().filter_map(FulfilmentStep::fill).filter(|fill| fill.item == line.item);
+        let arrived = fills.map(|fill| fill.total).max().unwrap_or(u32::MAX);
+        line.copies.units().min(arrived.saturating_sub(line.remaining))
+    };
     let replaced = order.split_lines().iter().filter(|line| line.is_written_off);
-    let replaced: BTreeMap<ItemId, u32> = replaced.map(|line| (line.item, line.copies.units())).collect();
+    let replaced: BTreeMap<ItemId, u32> = replaced.map(|line| (line.item, written_off(line))).collect();
     !replaced.is_empty() && replaced.iter().eq(copies.iter().filter(|(_, copies)| **copies > 0))
 }
 

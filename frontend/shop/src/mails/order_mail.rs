@@ -113,6 +113,7 @@ pub(crate) fn order_mail(
     customer: &Customer,
     mail: Mail,
     without_file: &[usize],
+    delivery_note: Option<String>,
 ) -> Letter {
     let texts = Texts::for_order(order);
     let Opening { subject, text, button } = Opening::new(settings, texts, order, mail);
@@ -121,6 +122,7 @@ pub(crate) fn order_mail(
         text.into(),
         if online::is_test(settings, order) { texts.payments().test_payment().into() } else { String::new() },
         next_step(settings, texts, order, mail),
+        delivery_note.unwrap_or_default(),
     ];
     let contents = vec![
         details(texts, currency, settings.zone(), order, mail).join("\n"),
@@ -290,10 +292,10 @@ fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -
         (Mail::Removed(_), _) => apologies(texts, order),
         (Mail::Cancelled | Mail::Lapsed | Mail::Uncollected, _) => {
             let apologies = if mail == Mail::Cancelled { apologies(texts, order) } else { String::new() };
-            format!("{apologies}\n{}", progress::other_part(texts, order).join(" ")).trim().into()
+            format!("{apologies}\n{}", progress::other_part(texts, order).unwrap_or_default()).trim().into()
         }
         (Mail::Received, _) if order.is_waiting() => progress::outlook(settings, texts, order).join(" "),
-        (Mail::Received, _) => progress::other_part(texts, order).join(" "),
+        (Mail::Received, _) => progress::other_part(texts, order).unwrap_or_default(),
         (Mail::Paid(_) | Mail::Arrived, _) => progress::outlook(settings, texts, order).join(" "),
         _ => String::new(),
     }

@@ -312,7 +312,7 @@ impl Trade {
         let parts: i64 = totals.parts.iter().map(|row| self.cents(&row.amount)).sum();
         assert!(totals.parts.is_empty() || parts == total, "{totals:?}");
 
-        let mail = order_mail(&self.settings, self.currency, &self.order, &self.customer, Mail::Received, &[]);
+        let mail = order_mail(&self.settings, self.currency, &self.order, &self.customer, Mail::Received, &[], None);
         assert!(totals.lines().all(|line| mail.text.contains(&line.replace('\t', ": "))), "{}", mail.text);
 
         let balance = Balance::new(ENGLISH, self.currency, &self.order);

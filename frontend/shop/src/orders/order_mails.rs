@@ -7,8 +7,9 @@ use domain::customer::SealedCustomer;
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::{MailDetail, MailRefusal};
 use domain::order::Order;
-use domain::{OperatorName, Problem, ProblemKind};
+use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
 use mail::{Letter, SendError};
+use order_rules::split_delivery::Canceller;
 use order_rules::tasks::enclosures::{enclosed, is_carrier, to_enclose};
 use order_rules::tasks::{is_repeatable, missed_mails};
 use text::Texts;
@@ -93,8 +94,15 @@ impl OrderService {
                 None => without_file.push(document.index),
             }
         }
+        let is_about_cancellation = order.fulfilment() == Fulfilment::Cancelled
+            && matches!(mail, Mail::Cancelled | Mail::Lapsed | Mail::Unobtainable(_));
+        let note = if is_about_cancellation {
+            self.delivery_note(Texts::for_order(order), order, Canceller::from_order(order)).await?
+        } else {
+            None
+        };
         let mut letter =
-            Letter { pdfs, ..order_mail(&settings, &self.currency, order, &customer, mail, &without_file) };
+            Letter { pdfs, ..order_mail(&settings, &self.currency, order, &customer, mail, &without_file, note) };
         if order.email_edit_number() > 0 {
             // A mail program drops a Message-ID that it has seen, and both addresses may lead to it.
             letter.id = format!("{}-{}", letter.id, order.email_edit_number());

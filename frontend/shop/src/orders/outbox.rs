@@ -8,7 +8,7 @@ mod mail_queue;
 
 pub(crate) use mail_queue::UnfinishedMails;
 
-use super::OrderService;
+use super::{OrderService, split_delivery};
 use domain::event::{EventKind, Return};
 use domain::order::Order;
 use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
@@ -93,7 +93,7 @@ impl OrderService {
                 Box::pin(self.place_second_order(order, long_waits::later_purchase)).await?;
                 EventKind::LaterOrderPlaced
             }
-            Task::PassDeliveryOn => self.pass_delivery_on(order).await.map(|()| EventKind::DeliveryPassedOn)?,
+            Task::PassDeliveryOn => return Box::pin(split_delivery::pass_on(&self.orders, order)).await,
             // `mail_queue` and `queue_payment` do these.
             Task::Mail(_) | Task::ShopMail(_) | Task::Collect | Task::CollectRound | Task::Refund | Task::Review => {
                 return Ok(order.clone());

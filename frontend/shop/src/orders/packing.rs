@@ -1,6 +1,6 @@
 //! Staff pack, ship or cancel an order. The catalog that sold it decides (`crates/stock/src/fulfil.rs`).
 
-use super::OrderService;
+use super::{OrderService, split_delivery};
 use crate::settings::ShopSettings;
 use domain::booking::Booking;
 use domain::calendar::{Date, add_days};
@@ -48,6 +48,9 @@ impl OrderService {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
         let is_reviewed = self.review_payment(step.order, to).await?;
+        if to == Fulfilment::Packed {
+            Box::pin(split_delivery::finish_moves(&self.orders, step.order)).await?;
+        }
         let mut order = self.queues.advance(step.order.number, to, step.by).await?;
         if !is_reviewed {
             let note = PaymentEvent::NotReviewed(to).into();

@@ -9,7 +9,6 @@ use domain::Fulfilment;
 use domain::customer::Payment;
 use domain::event::MailOutcome;
 use domain::order::Order;
-use order_rules::delays::delivery_for_rest;
 use order_rules::listing::Tab;
 use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::tasks::{ToDo, mails};
@@ -117,13 +116,12 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
     std::iter::once(sentence).chain(other_part(texts, order)).collect()
 }
 
-/// Returns what the customer has to know about the orders that were split off from this one.
-pub fn other_part(texts: Texts, order: &Order) -> Vec<String> {
+/// Returns what the customer has to know about the order that the checkout has split off from this one.
+pub fn other_part(texts: Texts, order: &Order) -> Option<String> {
     let words = texts.waiting();
     let is_cancelled = order.fulfilment() == Fulfilment::Cancelled;
     let later = order.later_order().map(|_| if is_cancelled { words.later_stays() } else { words.later_follows() });
-    let delivery = delivery_for_rest(order).filter(|_| is_cancelled).map(|_| words.delivery_moves());
-    later.into_iter().chain(delivery).map(String::from).collect()
+    later.map(String::from)
 }
 
 fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {

@@ -7,6 +7,7 @@ use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OperatorName, Problem};
 use order_rules::events::EventRequest;
+use order_rules::split_delivery::{Canceller, charge_to_move};
 use order_rules::tasks::shop_mails;
 use order_rules::withdrawals::{WithdrawalRequest, withdrawable};
 
@@ -14,12 +15,16 @@ impl OrderService {
     /// Cancels copies of an order. Fails with 409 if it is packed.
     pub async fn cancel_copies(&self, order: &Order, lines: &[Remainder]) -> Result<(), Problem> {
         self.request_shop_mail(order, shop_mails::for_cancellation(order, lines)).await?;
+        let ends_order = !is_past_cancelling(order) && order.with_cancellation(lines).open_lines().next().is_none();
+        if ends_order && charge_to_move(order, Canceller::Customer) != charge_to_move(order, Canceller::Shop) {
+            // Any frontend may move the charge as soon as the order is cancelled, and has to know by whom.
+            self.orders.add_event(order, EventKind::Stepped(Fulfilment::Cancelled), OperatorName::default()).await?;
+        }
         let by = "the customer".parse().expect("it is a short line");
         let changed = self.queues.cancel_lines(order.number, lines, by).await?;
         if changed.fulfilment() == Fulfilment::Cancelled && order.fulfilment() != Fulfilment::Cancelled {
             self.record_author(changed.clone(), OperatorName::default()).await;
         }
-        self.follow_second_orders(&changed).await;
         self.online_payments.follow_payment(changed).await;
         Ok(())
     }

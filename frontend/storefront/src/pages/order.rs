@@ -18,6 +18,7 @@ use domain::tracking::Tracking;
 use domain::{Fulfilment, Problem};
 use futures::future::join3;
 use online::{Arrival, PaymentStage};
+use order_rules::split_delivery::Canceller;
 use order_rules::{advance_payment, online_payment};
 use public_api::customer::Customer;
 use shop::Shop;
@@ -176,6 +177,10 @@ async fn outlook(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
     let mut sentences = progress::outlook(&settings, texts, order);
     let inherited = order.inherited_delivery().map(|price| texts.money(price.cents().into(), &shop.currency));
     sentences.extend(inherited.map(|price| texts.waiting().delivery_inherited(price)));
+    if order.fulfilment() == Fulfilment::Cancelled && !order.has_event(&EventKind::Erased) {
+        sentences
+            .extend(shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await.unwrap_or_default());
+    }
     let is_shown =
         |second: &Order| second.fulfilment() != Fulfilment::Cancelled && !order.has_event(&EventKind::Erased);
     for second in shop.order_reader.second_orders(order).await.into_iter().filter(is_shown) {

@@ -6,9 +6,9 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::fulfilment::Remainder;
 use domain::order::Order;
-use domain::{Fulfilment, ItemId, Problem};
-use order_rules::delays::delivery_for_rest;
+use domain::{ItemId, Problem};
 use order_rules::online_payment;
+use order_rules::split_delivery::Canceller;
 use serve::input::Form;
 use shop::Shop;
 use shop::orders::progress::online::refund_outlook;
@@ -109,7 +109,7 @@ impl Undo {
             Self::Withdraw => true,
         };
         let chosen: Vec<Remainder> = books.into_iter().filter(|_| is_all_chosen).map(Remainder::nothing).collect();
-        Ok(self.dialog(shop, request, &order, &chosen).await.show())
+        Ok(self.dialog(shop, request, &order, &chosen).await?.show())
     }
 
     async fn submit(
@@ -142,7 +142,7 @@ impl Undo {
                 Err(problem) => (status_of(&problem), texts.failures().resend_form()),
             }
         };
-        Ok(self.dialog(shop, request, &order, &chosen).await.refuse(status, Error::in_field("", message)))
+        Ok(self.dialog(shop, request, &order, &chosen).await?.refuse(status, Error::in_field("", message)))
     }
 
     async fn apply(self, shop: &Shop, order: &Order, chosen: &[Remainder]) -> Result<(), Problem> {
@@ -157,7 +157,13 @@ impl Undo {
         if self == Self::Cancel { texts.withdrawal().cancel_too_late() } else { texts.withdrawal().impossible() }
     }
 
-    async fn dialog(self, shop: &Shop, request: &HttpRequest, order: &Order, chosen: &[Remainder]) -> Dialog {
+    async fn dialog(
+        self,
+        shop: &Shop,
+        request: &HttpRequest,
+        order: &Order,
+        chosen: &[Remainder],
+    ) -> Result<Dialog, Problem> {
         let (texts, books) = (visitor::texts(request), self.books(shop, request, order));
         let title = self.title(shop, texts, order);
         let (hint, button) = match self {
@@ -171,29 +177,27 @@ impl Undo {
         let dialog =
             Dialog::new(request, title, Link::new(format!("/orders/{}", order.id), texts.orders().back_to_order()));
         if books.is_empty() {
-            return Dialog { paragraphs: vec![self.refusal(request).into()], ..dialog };
+            return Ok(Dialog { paragraphs: vec![self.refusal(request).into()], ..dialog });
         }
-        let delivery = delivery_for_rest(order)
-            .filter(|_| order.fulfilment() != Fulfilment::Shipped)
-            .map(|price| texts.waiting().delivery_would_move(texts.money(price.cents().into(), &shop.currency)));
+        let delivery = shop.orders.delivery_note(texts, order, Canceller::Customer).await?;
         let other_parts = delivery.into_iter().chain(order.later_order().map(|_| texts.waiting().later_stays().into()));
         if self == Self::Cancel && online_payment::is_awaited(order) {
             // The provider's page would still ask for the books that were cancelled.
             let words = texts.payments();
             let sentences = [words.cancel_unpaid_hint(), words.late_payment_returns()].map(String::from);
-            return Dialog {
+            return Ok(Dialog {
                 paragraphs: std::iter::once(texts.order_name(order)).chain(sentences).chain(other_parts).collect(),
                 hidden: books.iter().map(|item| ("item", item.to_string())).collect(),
                 button: words.cancel_unpaid_button().into(),
                 ..dialog
-            };
+            });
         }
         let customer = shop.order_reader.customer(order).await.filter(|_| shop.settings.current().sender().is_some());
         let receipt = customer.and_then(|customer| {
             Some(texts.withdrawal().receipt_to(customer.name.as_str(), customer.email.as_ref()?.as_str()))
         });
         let lines = OrderLine::all(shop, texts, order).await;
-        Dialog {
+        Ok(Dialog {
             paragraphs: [texts.order_name(order), hint.into()]
                 .into_iter()
                 .chain(other_parts)
@@ -203,7 +207,7 @@ impl Undo {
             copies: CopiesField::all(texts, &lines, |item| self.copies(order, item), chosen),
             button: button.into(),
             ..dialog
-        }
+        })
     }
 }
 

@@ -160,11 +160,11 @@ texts! {
             en "As the first order was cancelled, this order now includes the delivery charge of {price}.",
             de "Weil die erste Bestellung storniert wurde, enthält diese Bestellung nun die Versandkosten von {price}.";
         later_link: en "Later order", de "Spätere Bestellung";
-        delivery_moves:
-            en "The delivery charge now moves to the second order, unless we’ve already asked you to pay for that order.",
-            de "Der Versand wird nun mit der zweiten Bestellung berechnet, sofern wir Sie für diese noch nicht um Zahlung gebeten haben.";
-        delivery_would_move(price):
-            en "This order includes the delivery charge for both parts. If it’s cancelled in full, delivery of the second order will cost {price}.",
-            de "Diese Bestellung enthält die Versandkosten für beide Teile. Wird sie vollständig storniert, kostet der Versand der zweiten Bestellung {price}.";
+        delivery_moved(price, order, total):
+            en "Delivery of the remaining books now costs {price}, so order {order} comes to {total}.",
+            de "Der Versand der übrigen Bücher kostet nun {price}. Bestellung {order} beläuft sich damit auf {total}.";
+        delivery_would_move(price, order, total):
+            en "If this order is cancelled in full, delivery of the remaining books will cost {price}, so order {order} will come to {total}.",
+            de "Wird diese Bestellung vollständig storniert, kostet der Versand der übrigen Bücher {price}. Bestellung {order} beläuft sich dann auf {total}.";
     }
 }

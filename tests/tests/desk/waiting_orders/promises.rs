@@ -128,10 +128,10 @@ async fn the_rest_of_a_split_pays_the_delivery_if_the_first_part_is_cancelled() 
     let first = orders_for(&service, "elif", &[LEDGER, BADGER], &BY_POST).await;
     service.submits(&format!("{first}/split"), &[("copies", "1")]).await;
     assert_eq!(read(&till, "A2").await["total_cents"], 1400);
-    service.desk.opens(&format!("{first}/cancel")).await.has_text(&["delivery of the second order will cost €3.90"]);
+    service.desk.opens(&format!("{first}/cancel")).await.has_text(&["delivery of the remaining books will cost €3.90"]);
     service.submits(&format!("{first}/withdrawal"), &[("item", "1"), ("date", &in_days(0))]).await;
     cancels(&service, &first).await;
-    service.mail("elif@example.org", "The delivery charge now moves to the second order").await;
+    service.mail("elif@example.org", "now costs €3.90, so order A2 comes to €17.90").await;
     let link = service.link(&service.mail("elif@example.org", "This is the rest of order A1").await);
     service.desk.opens(&link).await.has_text(&["this order now includes the delivery charge of €3.90"]);
     receives(&service, &[BADGER]).await;

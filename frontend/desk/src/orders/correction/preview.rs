@@ -1,13 +1,14 @@
 //! What a correction will do to an order, in words.
 
 use super::form::CorrectionForm;
-use crate::orders::online_refund::{added_refund, with_event};
+use crate::orders::online_refund::added_refund;
 use crate::orders::outcome::balance;
 use domain::ItemId;
 use domain::correction::Credit;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
+use order_rules::events::with_event;
 use pricing::Destination;
 use shop::orders::document_text::Addressee;
 use shop::totals::Totals;

@@ -120,7 +120,7 @@ impl CheckoutVisit<'_> {
             Ok(receipt) => receipt.order,
             Err(failure) => return self.explain(failure).await,
         };
-        let order = self.shop.orders.follow_second_orders(&order).await;
+        let order = self.shop.orders.place_later_order(&order).await;
         let is_findable = match &email {
             Some(email) => self.shop.orders.make_findable(&order, email).await,
             None => false,
