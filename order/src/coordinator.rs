@@ -8,7 +8,7 @@ use crate::store::{OrderTables, Store};
 use domain::customer::SealedCustomer;
 use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
-use domain::{ItemId, OrderId, Uncertainty};
+use domain::{ItemId, ItemState, OrderId, Uncertainty};
 use futures::future::join_all;
 use order_rules::{Command, Pace, PurchaseStep, StoredOrder, purchase_step};
 use replica::{Links, ReadError, Replica, WriteError};
@@ -90,14 +90,23 @@ impl Coordinator {
     /// Answers with the stored order, or sells and stores it.
     async fn replay_or_sell(&self, mut purchase: Purchase, stored: Option<StoredOrder>, pace: Pace) -> Outcome {
         let customer = purchase.customer.take();
-        let purchase = match purchase_step(purchase, stored) {
+        let basket = purchase.basket.clone();
+        let (stored, items) = match purchase_step(purchase, stored) {
             PurchaseStep::Refuse(refused) => return Err(refused),
-            PurchaseStep::Show(stored) => return Ok(self.receipt_after_replication(*stored, Vec::new()).await),
-            PurchaseStep::Confirm(placed) => {
-                return Ok(self.receipt_after_replication(self.store_confirmed(*placed).await?, Vec::new()).await);
-            }
-            PurchaseStep::Sell(purchase) => purchase,
+            PurchaseStep::Show(stored) => (*stored, Vec::new()),
+            PurchaseStep::Confirm(placed) => (self.store_confirmed(*placed).await?, Vec::new()),
+            PurchaseStep::Sell(purchase) => self.sell(&purchase, customer, pace).await?,
         };
+        Ok(self.receipt_after_replication(stored.for_basket(&basket)?, items).await)
+    }
+
+    /// Sells and stores an order. Returns it with the states of the sold books.
+    async fn sell(
+        &self,
+        purchase: &Purchase,
+        customer: Option<Box<SealedCustomer>>,
+        pace: Pace,
+    ) -> Result<(StoredOrder, Vec<ItemState>), Refused> {
         if self.full_disk.refuses(Instant::now()) {
             let reason = "the disk of this order replica is full; nothing was bought".into();
             return Err(Refused::NotNow { status: 507, reason });
@@ -105,10 +114,10 @@ impl Coordinator {
         if let Some(customer) = customer {
             self.store_customer(&customer).await?;
         }
-        let CommittedSale { sale, at, items } = self.catalogs.sell(&purchase, pace).await?;
+        let CommittedSale { sale, at, items } = self.catalogs.sell(purchase, pace).await?;
         let stored = self.store_confirmed(RecordedSale::new(sale, at)).await;
         let stored = stored.inspect_err(|_| self.catalogs.not_stored(purchase.order))?;
-        Ok(self.receipt_after_replication(stored, items).await)
+        Ok((stored, items))
     }
 
     /// Stores the data of a customer here and at the peers, so that no sale lacks them.
@@ -211,11 +220,7 @@ impl Coordinator {
     }
 
     /// Returns the receipt. Waits a moment until the other order replicas have a copy of the order.
-    pub(crate) async fn receipt_after_replication(
-        &self,
-        stored: StoredOrder,
-        items: Vec<domain::ItemState>,
-    ) -> Receipt {
+    pub(crate) async fn receipt_after_replication(&self, stored: StoredOrder, items: Vec<ItemState>) -> Receipt {
         let peers = self.links.keeping_up();
         let me = self.replica.published().me;
         // Only entries that were written here have to be pushed.
@@ -241,5 +246,56 @@ impl Coordinator {
         // The writer of an entry has it, even before it reports so.
         let writer = self.replica.actor_of(peer);
         stored.placed.iter().any(|(actor, seq)| writer == Some(*actor) || self.replica.held_by(peer, *actor) >= *seq)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::JOURNALLED;
+    use crate::store::conformance::sale;
+    use cluster::Tier;
+    use domain::sale::Basket;
+    use domain::{Buyer, Quantity};
+    use placement::home::Homes;
+    use replica::Setup;
+    use serve::command_line::ShopArgs;
+    use serve::{Caller, Fleet, Readiness};
+    use std::path::Path;
+
+    /// Starts a replica that has no peers and no catalogs.
+    fn start(directory: &Path) -> Coordinator {
+        let env = directory.join("env.cfg");
+        let text = launch::env_cfg("A shop that does not run.", [("catalogA", 1), ("orderA", 2), ("frontend", 3)]);
+        std::fs::write(&env, text).expect("written");
+        let config = ShopArgs { env, data: directory.join("data") }.config(Tier::Order, "orderA").expect("a replica");
+        let name = &config.member.name;
+        let caller = Caller::new(&config.secrets, name);
+        let setup = Setup::new(&config, JOURNALLED, None);
+        let (replica, _) = Replica::start(setup, OrderTables::new(name.clone()), caller.clone(), Readiness::new(name))
+            .expect("it starts");
+        let links =
+            Links::start(replica.clone(), caller.clone(), Fleet::watch(caller.clone(), Vec::new()), JOURNALLED.pushes);
+        let copies = CustomerCopies::new(&caller, &[]);
+        Coordinator::new(replica, links, Catalogs::new(caller, Vec::new(), Homes::Spread), copies)
+    }
+
+    #[tokio::test]
+    async fn a_purchase_that_another_basket_overtakes_is_refused() {
+        let directory = tempfile::tempdir().expect("a directory");
+        let coordinator = start(directory.path());
+        let own = sale(2, "");
+        let order = own.sale.order;
+        let first_read = coordinator.store_order(own, false).await.expect("written");
+
+        let mut other = sale(1, "");
+        other.sale.order = order;
+        other.sale.lines[0].item = ItemId(2);
+        coordinator.store_order(other, true).await.expect("written");
+
+        let purchase = Purchase::new(order, Buyer::default(), Basket::single(ItemId(1), Quantity::ONE));
+        let outcome = coordinator.replay_or_sell(purchase, first_read, Pace::Quick).await;
+        assert_eq!(outcome.err(), Some(Refused::OtherBasket { order }));
+        coordinator.replica.stop().await;
     }
 }

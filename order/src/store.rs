@@ -4,7 +4,7 @@
 //! `conformance`.
 
 #[cfg(test)]
-mod conformance;
+pub(crate) mod conformance;
 mod tables;
 
 use domain::customer::{Country, CustomerId, SealedCustomer};

@@ -20,17 +20,23 @@ pub enum PurchaseStep {
 
 /// Decides how to answer; `stored` is the order, if any.
 pub fn purchase_step(purchase: Purchase, stored: Option<StoredOrder>) -> PurchaseStep {
-    match stored {
-        None => PurchaseStep::Sell(Box::new(purchase)),
-        Some(stored) if !matches_basket(&stored, &purchase.basket) => {
-            PurchaseStep::Refuse(Refused::OtherBasket { order: purchase.order })
-        }
-        Some(stored) if stored.order.confirmed => PurchaseStep::Show(Box::new(stored)),
-        Some(stored) => PurchaseStep::Confirm(Box::new(sale_of(&stored.order))),
+    let Some(stored) = stored else { return PurchaseStep::Sell(Box::new(purchase)) };
+    match stored.for_basket(&purchase.basket) {
+        Err(refused) => PurchaseStep::Refuse(refused),
+        Ok(stored) if stored.order.confirmed => PurchaseStep::Show(Box::new(stored)),
+        Ok(stored) => PurchaseStep::Confirm(Box::new(sale_of(&stored.order))),
     }
 }
 
-fn matches_basket(stored: &StoredOrder, basket: &Basket) -> bool {
-    let requested = basket.lines().iter().map(|line| (line.item, line.quantity));
-    stored.order.lines.iter().map(|line| (line.item, line.quantity)).eq(requested)
+impl StoredOrder {
+    /// Returns the order as the answer to a purchase of `basket`. Check again after storing a sale: another sale with the same key
+    /// may have arrived meanwhile, and be the one that counts.
+    ///
+    /// # Errors
+    /// [`Refused::OtherBasket`] if the order has other books or quantities.
+    pub fn for_basket(self, basket: &Basket) -> Result<Self, Refused> {
+        let requested = basket.lines().iter().map(|line| (line.item, line.quantity));
+        let is_same = self.order.lines.iter().map(|line| (line.item, line.quantity)).eq(requested);
+        if is_same { Ok(self) } else { Err(Refused::OtherBasket { order: self.order.id }) }
+    }
 }

@@ -100,7 +100,7 @@ fn open(engine: &Engine, directory: &Path) -> Opened {
 }
 
 /// The order with this id and number, sold by entry `number` of the catalog.
-fn sale(number: u64, buyer: &str) -> RecordedSale {
+pub(crate) fn sale(number: u64, buyer: &str) -> RecordedSale {
     let line = SoldLine {
         item: ItemId(1),
         quantity: Quantity::ONE,

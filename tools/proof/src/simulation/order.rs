@@ -173,12 +173,13 @@ impl OrderNode {
         }
         let _order = orders.take(purchase.order).await;
         let stored = self.replica.disk.borrow().fold.orders.get(&purchase.order).cloned();
+        let basket = purchase.basket.clone();
         match purchase_step(purchase, stored) {
             PurchaseStep::Refuse(refused) => Err(refused),
             PurchaseStep::Show(stored) => Ok(self.receipt(world, *stored, Vec::new()).await),
             PurchaseStep::Confirm(placed) => {
                 let stored = self.store_sale(world, *placed, true).await?;
-                Ok(self.receipt(world, stored, Vec::new()).await)
+                Ok(self.receipt(world, stored.for_basket(&basket)?, Vec::new()).await)
             }
             PurchaseStep::Sell(purchase) => {
                 let CommittedSale { sale, at, items } = self.sell(world, &purchase, pace).await?;
@@ -191,7 +192,7 @@ impl OrderNode {
                     let catalogs = world.catalog_nodes().into_iter().map(|(node, _)| node);
                     self.unanswered.borrow().not_stored(purchase.order, catalogs, world.executor.now());
                 })?;
-                Ok(self.receipt(world, stored, items).await)
+                Ok(self.receipt(world, stored.for_basket(&basket)?, items).await)
             }
         }
     }
