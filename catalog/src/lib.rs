@@ -34,6 +34,7 @@ pub use currency::check_currency;
 pub use loader::{CatalogLoader, LaterSales, LoadedCatalog};
 pub use restored::skip_order_numbers;
 pub use store::KIND;
+pub use supplier_lists::SupplierLists;
 pub use transfer::copy_store;
 
 /// Lists all operations of a replica of this tier.

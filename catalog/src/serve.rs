@@ -77,7 +77,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
         finder,
         imports,
         currency: currency.clone(),
-        supplier_lists: crate::supplier_lists::SupplierLists::open(directory.join("suppliers")),
+        supplier_lists: crate::supplier_lists::SupplierLists::open(&directory),
     };
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;
@@ -146,7 +146,7 @@ fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
             units_held: Some(totals.units_held()),
             stranded: Some(stranded.latest()),
             currency: currency.current(),
-            supplier_lists: supplier_lists.import_times(),
+            supplier_lists: supplier_lists.versions(),
         };
         serde_json::json!(detail)
     }));

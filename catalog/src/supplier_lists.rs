@@ -1,30 +1,33 @@
-//! Keeps each [`SupplierList`] as a file. Backups omit them: tomorrow's import brings them again.
+//! Keeps each [`SupplierList`] as a file. Backups omit them: a restore leaves [`SupplierList::lost`] in their place.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use wire::supplier_list::SupplierList;
 
+/// The lists of one catalog replica.
 #[derive(Clone)]
-pub(crate) struct SupplierLists {
+pub struct SupplierLists {
     directory: PathBuf,
-    imported_ms: Arc<Mutex<BTreeMap<String, u64>>>,
+    versions: Arc<Mutex<BTreeMap<String, u64>>>,
 }
 
 impl SupplierLists {
-    pub(crate) fn open(directory: PathBuf) -> Self {
+    pub fn open(replica_directory: &Path) -> Self {
+        let directory = replica_directory.join("suppliers");
         let read = |file: fs::DirEntry| {
             let key = file.file_name().into_string().ok().filter(|key| SupplierList::is_key(key))?;
-            Some((key, SupplierList::from_bytes(fs::read(file.path()).ok()?)?.imported_ms()))
+            Some((key, SupplierList::from_bytes(fs::read(file.path()).ok()?)?.version_ms()))
         };
-        let imported_ms = fs::read_dir(&directory).into_iter().flatten().flatten().filter_map(read).collect();
-        Self { directory, imported_ms: Arc::new(Mutex::new(imported_ms)) }
+        let versions = fs::read_dir(&directory).into_iter().flatten().flatten().filter_map(read).collect();
+        Self { directory, versions: Arc::new(Mutex::new(versions)) }
     }
 
-    pub(crate) fn import_times(&self) -> BTreeMap<String, u64> {
-        self.imported_ms.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    /// The version of each list, by its key.
+    pub fn versions(&self) -> BTreeMap<String, u64> {
+        self.versions.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     pub(crate) async fn read(&self, key: &str) -> io::Result<Vec<u8>> {
@@ -32,17 +35,17 @@ impl SupplierLists {
     }
 
     /// Imports take turns, so one draft is enough.
-    pub(crate) async fn replace(&self, key: String, list: SupplierList) -> io::Result<()> {
-        let Self { directory, imported_ms } = self.clone();
+    pub async fn replace(&self, key: String, list: SupplierList) -> io::Result<()> {
+        let Self { directory, versions } = self.clone();
         tokio::task::spawn_blocking(move || {
-            let (draft, at_ms) = (directory.join("draft"), list.imported_ms());
+            let (draft, at_ms) = (directory.join("draft"), list.version_ms());
             fs::create_dir_all(&directory)?;
             let mut file = fs::File::create(&draft)?;
             file.write_all(&list.into_bytes())
                 .and_then(|()| file.sync_all())
                 .inspect_err(|_| drop(fs::remove_file(&draft)))?;
             fs::rename(draft, directory.join(&key))?;
-            imported_ms.lock().unwrap_or_else(PoisonError::into_inner).insert(key, at_ms);
+            versions.lock().unwrap_or_else(PoisonError::into_inner).insert(key, at_ms);
             Ok(())
         })
         .await?

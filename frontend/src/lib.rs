@@ -12,5 +12,6 @@ mod cli;
 pub mod start;
 
 pub use cli::{execute, run};
+pub use shop::settings::ShopSettings;
 pub use start::endpoints;
 pub use storefront::api::{INVITATION_PATH, SAMPLE_SHOP_PATH};

@@ -22,13 +22,19 @@ pub struct HoldingProxy {
 #[derive(Debug)]
 pub struct HeldRequest {
     release: oneshot::Sender<()>,
-    answered: Arc<AtomicBool>,
+    answer: Arc<AnswerState>,
 }
 
 /// A request that the proxy has forwarded.
 #[derive(Debug)]
 pub struct ReleasedRequest {
-    answered: Arc<AtomicBool>,
+    answer: Arc<AnswerState>,
+}
+
+#[derive(Debug, Default)]
+struct AnswerState {
+    has_begun: AtomicBool,
+    is_lost: AtomicBool,
 }
 
 impl HoldingProxy {
@@ -46,9 +52,9 @@ impl HoldingProxy {
             while let Ok((client, _)) = listener.accept().await {
                 let Ok(server) = TcpStream::connect(&target).await else { continue };
                 let ((from_client, to_client), (from_server, to_server)) = (client.into_split(), server.into_split());
-                let answered = Arc::new(AtomicBool::new(false));
-                tokio::spawn(forward_requests(from_client, to_server, begin, held.clone(), answered.clone()));
-                tokio::spawn(forward_answers(from_server, to_client, answered));
+                let answer = Arc::new(AnswerState::default());
+                tokio::spawn(forward_requests(from_client, to_server, begin, held.clone(), answer.clone()));
+                tokio::spawn(forward_answers(from_server, to_client, answer));
             }
         });
         Self { url, waiting: Mutex::new(waiting) }
@@ -73,14 +79,20 @@ impl HeldRequest {
     pub fn release(self) -> ReleasedRequest {
         // The client may have closed its connection.
         let _ = self.release.send(());
-        ReleasedRequest { answered: self.answered }
+        ReleasedRequest { answer: self.answer }
+    }
+
+    /// Forwards the request, and closes the connection instead of passing the answer on.
+    pub fn lose_answer(self) {
+        self.answer.is_lost.store(true, Ordering::Release);
+        self.release();
     }
 }
 
 impl ReleasedRequest {
     /// Whether the frontend has started to answer.
     pub fn is_answered(&self) -> bool {
-        self.answered.load(Ordering::Acquire)
+        self.answer.has_begun.load(Ordering::Acquire)
     }
 }
 
@@ -89,15 +101,15 @@ async fn forward_requests(
     mut to_server: OwnedWriteHalf,
     begin: &str,
     held: mpsc::UnboundedSender<HeldRequest>,
-    answered: Arc<AtomicBool>,
+    answer: Arc<AnswerState>,
 ) {
     let mut piece = vec![0; MAX_PIECE];
     while let Ok(length @ 1..) = from_client.read(&mut piece).await {
         if piece[..length].starts_with(begin.as_bytes()) {
             let (release, released) = oneshot::channel();
-            answered.store(false, Ordering::Release);
+            answer.has_begun.store(false, Ordering::Release);
             // If the test has ended, the request is forwarded.
-            if held.send(HeldRequest { release, answered: answered.clone() }).is_ok() {
+            if held.send(HeldRequest { release, answer: answer.clone() }).is_ok() {
                 let _ = released.await;
             }
         }
@@ -107,11 +119,11 @@ async fn forward_requests(
     }
 }
 
-async fn forward_answers(mut from_server: OwnedReadHalf, mut to_client: OwnedWriteHalf, answered: Arc<AtomicBool>) {
+async fn forward_answers(mut from_server: OwnedReadHalf, mut to_client: OwnedWriteHalf, answer: Arc<AnswerState>) {
     let mut piece = vec![0; MAX_PIECE];
     while let Ok(length @ 1..) = from_server.read(&mut piece).await {
-        answered.store(true, Ordering::Release);
-        if to_client.write_all(&piece[..length]).await.is_err() {
+        answer.has_begun.store(true, Ordering::Release);
+        if answer.is_lost.load(Ordering::Acquire) || to_client.write_all(&piece[..length]).await.is_err() {
             return;
         }
     }

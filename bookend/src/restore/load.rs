@@ -1,5 +1,7 @@
 //! Loads a checked backup into the replicas of this machine, or into PostgreSQL. Other replicas read from them when they start.
 
+mod lost_lists;
+
 use super::batches::Batches;
 use super::input::Input;
 use crate::back_up::PARTS;
@@ -9,6 +11,7 @@ use backup::{Part, Record};
 use cart::CartLoader;
 use catalog::{CatalogLoader, LaterSales, LoadedCatalog};
 use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
+use lost_lists::ListTraces;
 use order::OrderLoader;
 use replica::{DataPlace, RestoreTarget};
 use serve::command_line::{Fatal, ReplicaConfig};
@@ -96,9 +99,13 @@ impl Targets {
             self.carts.iter().map(|cart| CartLoader::start(&config(cart))).collect::<Result<_, _>>()?;
         let mut unusable_objects = 0;
         let (mut order_entries, mut catalog_entries) = (Batches::default(), Batches::default());
+        let mut traces = ListTraces::default();
         let header = file.load(|record| match record {
             Record::Entries(Part::Order, run) => order.load_entries(order_entries.push(run)),
-            Record::Entries(Part::Catalog, run) => catalog.load_entries(catalog_entries.push(run)),
+            Record::Entries(Part::Catalog, run) => {
+                traces.add_entries(&run);
+                catalog.load_entries(catalog_entries.push(run))
+            }
             Record::Entries(Part::Cart, _) => Err(Fatal::Failed(
                 "the backup contains a journal for the cart tier, which does not use journals".into(),
             )),
@@ -109,6 +116,7 @@ impl Targets {
                 catalog.load_entries(catalog_entries.take()).and_then(|()| catalog.load_rows(&rows))
             }
             Record::Rows(Part::Cart, rows) => {
+                traces.add_objects(&rows);
                 // Each replica gets all objects, so the last count is that of all.
                 unusable_objects += carts.iter().try_fold(0, |_, cart| cart.load_rows(&rows))?;
                 Ok(())
@@ -126,7 +134,8 @@ impl Targets {
             // Replicas on other machines may remember entries that the backup lacks.
             [order::KIND, catalog::KIND].into_iter().try_for_each(|kind| replica::record_restore(address, kind))?;
         }
+        let warnings = traces.mark_lost_lists(shop, &self.roster, header.at_ms)?;
         self.target.finish(&secrets.names)?;
-        Ok(Loaded { catalog, orders: orders.orders, objects, unusable_objects, warnings: Vec::new() })
+        Ok(Loaded { catalog, orders: orders.orders, objects, unusable_objects, warnings })
     }
 }

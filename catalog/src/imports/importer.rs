@@ -9,7 +9,7 @@ mod file;
 use super::Ticket;
 use super::catalogs::Catalogs;
 use super::follow_up::Tags;
-use super::tally::Tally;
+use super::tally::{Effects, Tally, with_effects};
 use book_files::FiledBook;
 use cluster::Member;
 use domain::message::{ImportError, Message, RowRemark, StockRemark};
@@ -52,6 +52,7 @@ pub(crate) struct Importer {
     /// The number of the supplier, if the books are from its list.
     pub(super) list: Option<u32>,
     tally: Tally,
+    effects: Effects,
     /// The highest id in the file.
     named: Option<ItemId>,
     /// The next free id, once one was needed.
@@ -109,6 +110,7 @@ impl Importer {
             count_key,
             list: None,
             tally: Tally::default(),
+            effects: Effects::new(),
             named,
             next: None,
             in_flight: VecDeque::new(),
@@ -249,7 +251,7 @@ impl Importer {
         let answers = part.answers.await.map_err(|error| error.to_string())?;
         let (mut extras, mut counts, mut lost, mut failed) = (part.extras, Vec::new(), Vec::new(), None);
         for Answer { home, batch, shelved } in answers {
-            match shelved {
+            match shelved.map(|shelved| with_effects(shelved, &batch, &self.effects)) {
                 // Count the results even if another replica has failed.
                 Ok(Shelved { added, changed, other_units, brought_back, still_archived, incomplete, taken }) => {
                     self.tally.added += added;

@@ -5,6 +5,7 @@ use super::catalogs::Catalogs;
 use super::list::pass::ListPass;
 use super::matching::{FileKeys, Match};
 use super::preview::PreviewBuilder;
+use super::tally::{Effect, Effects};
 use super::undo::ChangeLog;
 use super::{BATCH, CheckedFile, Stopped};
 use book_files::{FiledBook, is_grade};
@@ -21,6 +22,7 @@ use wire::supplier_list::SupplierList;
 
 pub(crate) struct Plan {
     pub(crate) preview: Preview,
+    pub(super) effects: Effects,
     rows: VecDeque<RowPlan>,
     /// The books that several rows are about, each merged into one. Later rows win.
     pub(super) merged: Vec<FiledBook>,
@@ -144,6 +146,7 @@ struct Pass<'a> {
     file: &'a CheckedFile,
     count_key: Option<&'a IdempotencyKey>,
     preview: PreviewBuilder,
+    effects: Effects,
     log: Option<ChangeLog>,
     list: Option<ListPass<'a>>,
     rows: VecDeque<RowPlan>,
@@ -178,6 +181,7 @@ impl Catalogs {
                 count_key,
                 file,
                 preview,
+                effects: Effects::new(),
                 log,
                 list: file
                     .supplier
@@ -298,15 +302,19 @@ impl Pass<'_> {
             return Ok(Target::None);
         }
         if let Some(stored) = stored {
-            match (self.preview.add_known(book, stored, ordered), &mut self.log) {
-                (Some(change), Some(log)) => log.append(&change).await?,
-                // Most rows of a daily list change nothing, and need not be sent.
-                (None, _) if self.list.is_some() && book.cover.is_none() && !stored.is_archived() => {
-                    return Ok(Target::None);
+            if let Some(change) = self.preview.add_known(book, stored, ordered) {
+                let effect = if change.now.archived == Some(false) { Effect::BringBack } else { Effect::Change };
+                self.effects.insert(stored.id, effect);
+                if let Some(log) = &mut self.log {
+                    log.append(&change).await?;
                 }
-                (Some(_) | None, _) => (),
+            } else if self.list.is_some() && book.cover.is_none() && !stored.is_archived() {
+                // Most rows of a daily list change nothing, and need not be sent.
+                return Ok(Target::None);
             }
-        } else if !self.preview.add_new(book) {
+        } else if self.preview.add_new(book) {
+            self.effects.extend(book.id.map(|id| (id, Effect::Add)));
+        } else {
             return Ok(Target::None);
         }
         if self.file.picture_of(book).is_some() {
@@ -335,6 +343,7 @@ impl Pass<'_> {
         let preview = self.preview.finish(self.file, update.as_ref());
         Ok(Plan {
             preview,
+            effects: self.effects,
             rows: self.rows,
             merged,
             lists: last_list.zip(update).map(|(last, update)| [last, update.list]),

@@ -133,10 +133,13 @@ async fn import(job: &Job, peers: &Peers, importer: &mut Importer, file: &Arc<Ch
         });
         return Ok(());
     }
-    let replaced_list = plan.lists.as_ref().filter(|[last, next]| last.digest() != next.digest());
+    let replaced_list =
+        plan.lists.as_ref().filter(|[last, next]| plan.preview.changed > 0 || last.digest() != next.digest());
     if let Some([last, next]) = replaced_list {
         tokio::fs::write(history::list_path(&file.path), last.clone().into_bytes()).await.map_err(write_error)?;
-        job.update(|status| status.list_digest = next.digest());
+        // An import that changes only books still renews the list's date, which its undo takes back.
+        let digest = if last.digest() == next.digest() { next.dated_digest() } else { next.digest() };
+        job.update(|status| status.list_digest = digest);
     }
     if plan.preview.changed > 0 || replaced_list.is_some() {
         let after_crash = Status {

@@ -1,7 +1,10 @@
 //! The results of an import.
 
 use super::stock_count::CountReport;
+use domain::ItemId;
 use domain::message::{Message, ReadingNote};
+use std::collections::HashMap;
+use stock::command::{NewBook, Shelved};
 use wire::import::{ArchivedBooks, Deletions, Excerpt};
 
 /// The results of an import.
@@ -32,5 +35,38 @@ impl Tally {
         );
         notes.extend_from_slice(&failed.first);
         notes
+    }
+}
+
+/// What an import does to a book.
+#[derive(Clone, Copy)]
+pub(super) enum Effect {
+    Add,
+    Change,
+    /// Offers an archived book again, which is also a change.
+    BringBack,
+}
+
+/// The effects that the plan expects for books whose ids it knows.
+pub(super) type Effects = HashMap<ItemId, Effect>;
+
+/// Completes a home's answer to a batch with what the plan expects. If the first answer was lost, the repeated batch finds its
+/// books imported already, and the home counts none of them.
+pub(super) fn with_effects(shelved: Shelved, batch: &[NewBook], effects: &Effects) -> Shelved {
+    let mut planned = Shelved::default();
+    for book in batch.iter().filter(|book| !shelved.taken.contains(&book.id) && !shelved.incomplete.contains(&book.id))
+    {
+        match if book.drawn { Some(&Effect::Add) } else { effects.get(&book.id) } {
+            Some(Effect::Add) => planned.added += 1,
+            Some(Effect::Change) => planned.changed += 1,
+            Some(Effect::BringBack) => planned.brought_back += 1,
+            None => (),
+        }
+    }
+    Shelved {
+        added: shelved.added.max(planned.added),
+        changed: shelved.changed.max(planned.changed + planned.brought_back),
+        brought_back: shelved.brought_back.max(planned.brought_back),
+        ..shelved
     }
 }

@@ -3,7 +3,6 @@
 //! The changes are written to a file before the first book is sent, so a stopped import can be undone too. The journal would not
 //! do: it cuts long texts. A field gets its former value only while it has the import's, so an undo can be repeated.
 
-use super::list::titles::restored;
 use super::matching::Match;
 use super::run::read_error;
 use super::{Importer, Stopped, job};
@@ -80,11 +79,11 @@ impl Importer {
         let earlier = SupplierList::from_bytes(tokio::fs::read(earlier).await.map_err(read_error)?);
         let earlier = earlier.ok_or_else(|| read_error("a supplier's earlier list is damaged"))?;
         let current = self.catalogs.current_list(names).await?;
-        if current.digest() != digest {
+        if current.digest() != digest && current.dated_digest() != digest {
             // An import that has stopped has stored no list.
-            return Ok(current.imported_ms() == earlier.imported_ms());
+            return Ok(current.version_ms() == earlier.version_ms());
         }
-        self.catalogs.store_list(&names[0], restored(earlier, &current)).await.map(|()| true)
+        self.catalogs.store_list(&names[0], earlier.with_version(current.version_ms() + 1)).await.map(|()| true)
     }
 
     /// Undoes the changes in a log, and reports the results after each batch. They are added to `undo`.

@@ -50,7 +50,7 @@ pub struct CatalogDetail {
     pub stranded: Option<StrandedAlarm>,
     /// The shop's currency, if one is recorded.
     pub currency: Option<ShopCurrency>,
-    /// The time of each supplier's list in Unix milliseconds, by its key.
+    /// The version of each supplier's list in Unix milliseconds, by its key.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub supplier_lists: BTreeMap<String, u64>,
 }

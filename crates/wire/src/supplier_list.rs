@@ -1,9 +1,10 @@
 //! [`SupplierList`]: what a wholesaler says about each of its titles. It changes daily, so it is in no journal.
 //!
-//! Files, requests and memory have the same bytes: the time of the import in 8, then sorted entries of 12. Numbers are big-endian.
+//! Files, requests and memory have the same bytes: the version in 8, then sorted entries of 12. Numbers are big-endian.
 //!
 //! - A title has its ISBN in 8, the year in 2, the month and the day. With the year 0, the last byte is a class.
 //! - A [`ListPrice`] has a mark and the book's id in 8, and the cents in 4. The mark sorts it behind all titles.
+//! - A fact about the whole list has a number below all ISBNs in 8, and its value in 4. Releases up to 0.5.0 skip these entries.
 
 use domain::calendar::Date;
 use domain::supply::Availability;
@@ -11,6 +12,11 @@ use domain::{Isbn, ItemId, Money};
 
 const HEADER_BYTES: usize = 8;
 const ENTRY_BYTES: usize = 12;
+/// The time of the import in Unix seconds, if the version is not that time.
+const IMPORT_TIME: u64 = 0;
+/// Present if the list [lacks titles](SupplierList::is_incomplete).
+const INCOMPLETE: u64 = 1;
+const FACTS: usize = 2;
 const SAME_PRICE: u64 = 1 << 56;
 const OTHER_PRICE: u64 = 2 << 56;
 /// Added to the month of [`Availability::OrderableFrom`].
@@ -31,7 +37,7 @@ pub struct SupplierList(Vec<u8>);
 impl SupplierList {
     /// As many as fit into one answer of a replica.
     pub const MAX_TITLES: usize = 5_000_000;
-    pub const MAX_BYTES: usize = HEADER_BYTES + Self::MAX_TITLES * ENTRY_BYTES;
+    pub const MAX_BYTES: usize = HEADER_BYTES + (FACTS + Self::MAX_TITLES) * ENTRY_BYTES;
     /// A list from further in the future was imported with a wrong clock, and would hide all later ones.
     pub const MAX_AHEAD_MS: u64 = 3_600_000;
 
@@ -61,16 +67,33 @@ impl SupplierList {
         Self(bytes)
     }
 
-    /// The same list, imported at another time.
-    #[must_use]
-    pub fn at_time(mut self, imported_ms: u64) -> Self {
-        self.0[..HEADER_BYTES].copy_from_slice(&imported_ms.to_be_bytes());
-        self
+    /// Stands in for a list that a restore has lost. Any real list has a later version.
+    pub fn lost(imported_ms: u64) -> Self {
+        Self::new(imported_ms, &[], &[]).into_incomplete().with_version(0)
     }
 
-    /// Identifies its content, without its time.
+    #[must_use]
+    pub fn into_incomplete(self) -> Self {
+        self.with_entry(INCOMPLETE, [0; 4])
+    }
+
+    /// The same list under another version. It keeps the time of its import, and so expires on the same day.
+    #[must_use]
+    pub fn with_version(self, version_ms: u64) -> Self {
+        let seconds = u32::try_from(self.imported_ms() / 1000).unwrap_or(u32::MAX);
+        let mut list = self.with_entry(IMPORT_TIME, seconds.to_be_bytes());
+        list.0[..HEADER_BYTES].copy_from_slice(&version_ms.to_be_bytes());
+        list
+    }
+
+    /// Identifies its content, without its times.
     pub fn digest(&self) -> String {
-        blake3::hash(&self.0[HEADER_BYTES..]).to_string()
+        blake3::hash(&self.0[self.start_of(IMPORT_TIME + 1)..]).to_string()
+    }
+
+    /// Tells apart two imports of the same content.
+    pub fn dated_digest(&self) -> String {
+        format!("{}-{}", self.digest(), self.imported_ms() / 1000)
     }
 
     pub fn from_bytes(bytes: Vec<u8>) -> Option<Self> {
@@ -83,6 +106,16 @@ impl SupplierList {
     }
 
     pub fn imported_ms(&self) -> u64 {
+        self.value(IMPORT_TIME).map_or(self.version_ms(), |seconds| u64::from(u32::from_be_bytes(seconds)) * 1000)
+    }
+
+    /// Whether a restore has lost the supplier's whole list. Then this one has at most the changes since.
+    pub fn is_incomplete(&self) -> bool {
+        self.value(INCOMPLETE).is_some()
+    }
+
+    /// Of a supplier's lists, the one with the latest version counts.
+    pub fn version_ms(&self) -> u64 {
         self.0.first_chunk().copied().map_or(0, u64::from_be_bytes)
     }
 
@@ -110,6 +143,21 @@ impl SupplierList {
         })
     }
 
+    /// Adds an entry, unless the list has one with this key.
+    fn with_entry(mut self, key: u64, value: [u8; 4]) -> Self {
+        if self.value(key).is_none() {
+            let start = self.start_of(key);
+            self.0.splice(start..start, key.to_be_bytes().into_iter().chain(value));
+        }
+        self
+    }
+
+    /// The position of the first byte of the entries from this key on.
+    fn start_of(&self, key: u64) -> usize {
+        let entries = self.0[HEADER_BYTES..].as_chunks::<ENTRY_BYTES>().0;
+        HEADER_BYTES + ENTRY_BYTES * entries.partition_point(|&[own @ .., _, _, _, _]| u64::from_be_bytes(own) < key)
+    }
+
     fn value(&self, key: u64) -> Option<[u8; 4]> {
         self.entries_from(key).next().filter(|(found, _)| *found == key).map(|(_, value)| value)
     }
@@ -118,8 +166,7 @@ impl SupplierList {
         let split = |&[key @ .., first, second, third, fourth]: &[u8; ENTRY_BYTES]| {
             (u64::from_be_bytes(key), [first, second, third, fourth])
         };
-        let entries = self.0[HEADER_BYTES..].as_chunks::<ENTRY_BYTES>().0;
-        entries[entries.partition_point(|entry| split(entry).0 < first_key)..].iter().map(split)
+        self.0[self.start_of(first_key)..].as_chunks::<ENTRY_BYTES>().0.iter().map(split)
     }
 }
 
@@ -183,5 +230,16 @@ mod tests {
         assert_eq!((list.imported_ms(), list.availability(isbn(2))), (7, None));
         assert_eq!((list.titles().count(), list.prices().collect()), (6, prices.to_vec()));
         assert_eq!([2, 3, 9].map(|id| list.price(ItemId(id))), [Some(price), None, Some(price)]);
+    }
+
+    #[test]
+    fn new_versions_keep_the_date_and_the_content() {
+        let titles = [(Isbn::of_body(978_000_000_000).expect("an ISBN"), Availability::Available)];
+        let first = SupplierList::new(7000, &titles, &[]).into_incomplete();
+        let bytes = first.clone().with_version(20_000).with_version(30_000).into_bytes();
+        let list = SupplierList::from_bytes(bytes).expect("sorted");
+        assert_eq!((list.version_ms(), list.imported_ms(), list.is_incomplete()), (30_000, 7000, true));
+        assert_eq!(list.dated_digest(), first.dated_digest());
+        assert_eq!((list.titles().collect(), list.prices().count()), (titles.to_vec(), 0));
     }
 }

@@ -57,7 +57,7 @@ pub(super) fn write(
     Ok(())
 }
 
-fn read_item(map: &CounterMap, item: &str) -> String {
+pub(super) fn read_item(map: &CounterMap, item: &str) -> String {
     (0..PARTS).map_while(|part| map.field(item, &part.to_string()).filter(|text| !text.is_empty())).collect()
 }
 

@@ -273,6 +273,6 @@ fn has_entries(object: &Object) -> bool {
     matches!(object, Object::Counters(map) if !map.lines().is_empty())
 }
 
-fn key() -> Key {
+pub(super) fn key() -> Key {
     Key::from_parts("shop", "settings").unwrap_or_else(|_| unreachable!("a kind and a visible name are a key"))
 }

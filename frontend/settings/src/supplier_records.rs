@@ -3,8 +3,11 @@
 //! Each line of [`Setting::SupplierNames`] has a supplier's name, a semicolon and a former name. Each line of
 //! [`Setting::SupplierLayouts`] has any of its names, a semicolon and a [`ListLayout`] as JSON. The latest lines come first.
 
-use crate::{Setting, ShopSettings};
+use crate::{Setting, ShopSettings, record, store};
+use crdt::Object;
 use domain::supplier::Supplier;
+use text::ENGLISH;
+use tier_clients::objects::empty_map;
 use wire::import::ListLayout;
 
 /// Maximum layouts of a supplier. Its whole list and its changes may have different columns.
@@ -67,6 +70,22 @@ pub(crate) fn names_after_change(before: &[Supplier], after: &[Supplier]) -> Str
 }
 
 impl ShopSettings {
+    /// The key of the settings' object in the cart tier, and so in a backup.
+    pub fn object_key() -> String {
+        store::key().to_string()
+    }
+
+    /// Reads only the settings about suppliers, from the states of that object as JSON.
+    pub fn suppliers_from_states(states: &[String]) -> Option<Self> {
+        let mut object = empty_map();
+        for state in states.iter().filter_map(|state| serde_json::from_str::<Object>(state).ok()) {
+            object.merge(&state).ok()?;
+        }
+        let Object::Counters(map) = object else { return None };
+        let settings = [Setting::Suppliers, Setting::SupplierNames, Setting::SupplierLayouts];
+        Self::read(settings.map(|setting| (setting, record::read_item(&map, setting.name()))).into(), ENGLISH).ok()
+    }
+
     /// The layouts of a supplier's lists, the latest first.
     pub fn list_layouts(&self, supplier: &Supplier) -> Vec<ListLayout> {
         let own = pairs(self.text(Setting::SupplierLayouts)).filter(|(name, _)| supplier.is_named(name));
@@ -91,7 +110,6 @@ impl ShopSettings {
 mod tests {
     use super::*;
     use crate::rows::suppliers::read;
-    use text::ENGLISH;
 
     #[test]
     fn a_renamed_supplier_keeps_its_names_and_a_new_one_gets_none() {

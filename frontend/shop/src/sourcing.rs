@@ -37,9 +37,9 @@ impl Sourcing {
             let latest_ms = clock::now_ms() + SupplierList::MAX_AHEAD_MS;
             let mut lists = BTreeMap::new();
             for supplier in self.settings.current().suppliers() {
-                let mut newest = self.list(supplier).filter(|list| list.imported_ms() < latest_ms);
+                let mut newest = self.list(supplier).filter(|list| list.version_ms() < latest_ms);
                 for name in supplier.names() {
-                    let first_ms = newest.as_ref().map_or(0, |list| list.imported_ms() + 1);
+                    let first_ms = newest.as_ref().map_or(0, |list| list.version_ms() + 1);
                     newest = catalogs.supplier_list(name, first_ms..latest_ms).await.map(Arc::new).or(newest);
                 }
                 lists.extend(newest.map(|list| (supplier.name.clone(), list)));
@@ -58,6 +58,12 @@ impl Sourcing {
     pub fn list_day(&self, supplier: &Supplier) -> Option<Date> {
         // The undo of a supplier's first list leaves an empty one.
         let list = self.list(supplier).filter(|list| list.titles().next().is_some())?;
+        Some(self.settings.current().zone().day(list.imported_ms()))
+    }
+
+    /// The day of a supplier's last import, if a restore has lost its whole list.
+    pub fn lost_list_day(&self, supplier: &Supplier) -> Option<Date> {
+        let list = self.list(supplier).filter(|list| list.is_incomplete())?;
         Some(self.settings.current().zone().day(list.imported_ms()))
     }
 

@@ -8,6 +8,7 @@ mod copies;
 mod currency;
 #[cfg(target_os = "linux")]
 mod disk;
+mod imports;
 mod installation;
 mod join;
 #[cfg(target_os = "linux")]

@@ -1,15 +1,20 @@
 //! The steps of a file's import, which the desk and the command share.
 
-use super::{Importer, Stopped};
+use super::{Importer, REQUEST_TIMEOUT, Stopped, with_retries};
 use crate::covers::examined;
 use crate::imports::{BATCH, CheckedFile, Plan, Tally, is_address, part};
 use book_files::Pictures;
-use domain::ItemId;
 use domain::message::{ListNote, Message};
+use domain::note::{ImportName, ImportTotals, Note};
+use domain::{Cause, ChangeKind, ItemId};
 use std::path::Path;
 use std::sync::Arc;
+use wire::change::NoteRequest;
 use wire::import::{Excerpt, MissingCover};
+use wire::paths;
 use wire::supplier_list::SupplierList;
+
+const WEEK_MS: u64 = 7 * 24 * 60 * 60 * 1000;
 
 impl Importer {
     /// Counts the rows of new books without a title or a price as bad.
@@ -42,6 +47,7 @@ impl Importer {
         self.tally.left_out = Excerpt { number: plan.preview.unusable, first: plan.preview.conflicts.clone() };
         self.tally.deletions = plan.preview.deletions.clone();
         self.tally.warnings.clone_from(&plan.preview.warnings);
+        self.effects = std::mem::take(&mut plan.effects);
         self.list = file.supplier.as_ref().map(|supplier| SupplierList::number(supplier.name()));
         let mut batches = file.batches(BATCH * self.catalogs.members.len());
         let mut rows = 0;
@@ -57,8 +63,12 @@ impl Importer {
             self.import(part(&mut merged, BATCH)).await?;
         }
         self.finish().await?;
-        if let Some((supplier, [_, list])) = file.supplier.as_ref().zip(plan.lists) {
-            self.catalogs.store_list(supplier.name(), list).await?;
+        if let Some((supplier, [last, next])) = file.supplier.as_ref().zip(plan.lists) {
+            let is_first_of_week = last.version_ms() / WEEK_MS < next.version_ms() / WEEK_MS;
+            self.catalogs.store_list(supplier.name(), next).await?;
+            if is_first_of_week && self.tally.added + self.tally.changed == 0 {
+                self.note_list(supplier.name(), file.bad.number).await;
+            }
             if !supplier.remember_layout().await {
                 self.tally.warnings.push(ListNote::NotRemembered.into());
             }
@@ -74,6 +84,18 @@ impl Importer {
             }
         }
         self.finish().await
+    }
+
+    /// Records the import of a list that has changed no book. Otherwise a restore could not tell that the shop had this list.
+    async fn note_list(&self, supplier: &str, bad_rows: u64) {
+        let note = Note::ImportEnded(ImportName::new(supplier), ImportTotals::Complete(0, 0, 0, bad_rows));
+        let cause = Cause { by: self.by.clone(), way: ChangeKind::List(SupplierList::number(supplier)) };
+        let request = NoteRequest { cause, item: None, text: note.to_string(), note: Some(note) };
+        let catalog = &self.catalogs.members[0];
+        let send = || self.catalogs.caller.post::<_, ()>(catalog, paths::NOTE_CHANGE, &request, REQUEST_TIMEOUT);
+        if let Err(error) = with_retries(send).await {
+            tracing::warn!(%error, "can't add a supplier's list to the record of changes");
+        }
     }
 
     /// The imported books that have no cover, although the file names one by a web address.

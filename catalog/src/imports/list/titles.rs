@@ -110,7 +110,7 @@ impl ListUpdate {
         let changed =
             titles.iter().filter(|(isbn, answer)| last.availability(*isbn).is_some_and(|last| last != *answer)).count();
         notes.extend((changed > 0).then_some(ListNote::Changed(changed as u64)));
-        let has_gap = last.imported_ms() > 0 && is_outdated(last.imported_ms(), now_ms) && !answers.allow_gap;
+        let has_gap = last.imported_ms() > 0 && last.imported_ms() + LIST_MS < now_ms && !answers.allow_gap;
         let questions = if answers.is_changes {
             has_gap.then_some(Question::MissedChanges).into_iter().collect()
         } else {
@@ -122,33 +122,18 @@ impl ListUpdate {
             .filter(|(isbn, _)| !file.has(*isbn))
             .partition(|(_, answer)| answers.is_changes || *answer == Availability::Discontinued);
         notes.extend((!dropped.is_empty()).then_some(ListNote::Dropped(dropped.len() as u64)));
-        notes.extend((answers.is_changes && last.imported_ms() == 0).then_some(ListNote::NoWholeList));
+        let lacks_whole_list = last.imported_ms() == 0 || last.is_incomplete();
+        notes.extend((answers.is_changes && lacks_whole_list).then_some(ListNote::NoWholeList));
         // A row without a price does not make an outdated one right.
         let prices: BTreeMap<_, _> =
             last.prices().chain(prices.iter().copied()).map(|price| (price.item, price)).collect();
         titles.extend(kept);
         titles.truncate(SupplierList::MAX_TITLES.saturating_sub(prices.len()));
-        let imported_ms = now_ms.max(last.imported_ms() + 1);
-        Self {
-            list: SupplierList::new(imported_ms, &titles, &prices.into_values().collect::<Vec<_>>()),
-            notes,
-            questions,
-        }
+        let imported_ms = now_ms.max(last.version_ms() + 1);
+        let next = SupplierList::new(imported_ms, &titles, &prices.into_values().collect::<Vec<_>>());
+        let next = if answers.is_changes && last.is_incomplete() { next.into_incomplete() } else { next };
+        Self { list: next, notes, questions }
     }
-}
-
-/// The list that takes the place of `current` when its import is undone. An outdated list must not promise anything again.
-pub(crate) fn restored(earlier: SupplierList, current: &SupplierList) -> SupplierList {
-    let imported_ms = current.imported_ms() + 1;
-    if !is_outdated(earlier.imported_ms(), imported_ms) {
-        return earlier.at_time(imported_ms);
-    }
-    let discontinued: Vec<_> = earlier.titles().filter(|(_, answer)| *answer == Availability::Discontinued).collect();
-    SupplierList::new(imported_ms, &discontinued, &[])
-}
-
-const fn is_outdated(imported_ms: u64, now_ms: u64) -> bool {
-    imported_ms + LIST_MS < now_ms
 }
 
 const fn is_deliverable(answer: Availability) -> bool {

@@ -5,7 +5,7 @@ use crate::backup_warnings;
 use crate::orders::{document_warnings, online};
 use crate::setup;
 use domain::ItemState;
-use domain::calendar::add_days;
+use domain::calendar::{Date, add_days};
 use domain::money::currency_code;
 use domain::supplier::Supplier;
 use domain::supply::Availability;
@@ -90,7 +90,7 @@ pub(super) async fn alarms(
         alarms.push(Alarm::with_link(warning.text, setting_href(warning.setting), words.check_setting()));
     }
     alarms.extend(order_payment_alarm(shop, texts));
-    alarms.extend(settings.suppliers().iter().filter_map(|supplier| outdated_list_alarm(shop, texts, supplier)));
+    alarms.extend(settings.suppliers().iter().filter_map(|supplier| list_alarm(shop, texts, supplier)));
     for supplier in settings.suppliers() {
         alarms.extend(other_price_alarm(shop, texts, supplier).await);
     }
@@ -112,11 +112,14 @@ pub(super) async fn alarms(
     alarms
 }
 
-fn outdated_list_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option<Alarm> {
-    let day = shop
-        .sourcing
-        .list_day(supplier)
-        .filter(|day| shop.settings.current().today() < add_days(*day, LIST_WARNING_DAYS))?;
+/// Warns of a supplier's list that a restore has lost, or that has expired.
+fn list_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option<Alarm> {
+    let is_recent = |day: &Date| shop.settings.current().today() < add_days(*day, LIST_WARNING_DAYS);
+    if shop.sourcing.lost_list_day(supplier).as_ref().is_some_and(is_recent) {
+        let words = texts.supplier_lists();
+        return Some(Alarm::with_link(words.list_lost(&supplier.name), "/desk/imports".into(), words.import_list()));
+    }
+    let day = shop.sourcing.list_day(supplier).filter(is_recent)?;
     shop.sourcing
         .is_list_outdated(supplier)
         .then(|| Alarm::new(texts.desk_supply().list_outdated(&supplier.name, texts.day(day))))

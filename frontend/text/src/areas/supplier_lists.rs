@@ -81,6 +81,10 @@ texts! {
             en "The supplier’s availability stays as it is, because a later import has replaced this list.",
             de "Die Lieferbarkeit bleibt, wie sie ist, weil ein späterer Import diese Liste ersetzt hat.";
 
+        list_lost(supplier):
+            en "The list from {supplier} has been missing since the shop was restored. Import their full list again, so that customers can order the titles on it.",
+            de "Seit der Wiederherstellung des Shops fehlt die Liste von {supplier}. Importieren Sie die Gesamtliste noch einmal, damit die Titel darauf wieder bestellbar sind.";
+        import_list: en "Import the list", de "Liste importieren";
         other_price(title, own, supplier, listed):
             en "“{title}” costs {own} in your shop, but {listed} in the list from {supplier}. Change your price to match or, if it’s a special copy such as a signed one, mark it as “No longer available” under “Supplier and availability”.",
             de "„{title}“ kostet bei Ihnen {own}, laut Liste von {supplier} aber {listed}. Übernehmen Sie diesen Preis. Bei einem besonderen, etwa signierten Exemplar wählen Sie stattdessen unter „Lieferant und Lieferbarkeit“ die Angabe „Nicht mehr lieferbar“.";

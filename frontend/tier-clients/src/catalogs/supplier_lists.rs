@@ -10,7 +10,7 @@ use wire::supplier_list::SupplierList;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 impl Catalogs {
-    /// Returns the newest list that a ready catalog has of a supplier, if its import was within `times_ms`.
+    /// Returns the newest list that a ready catalog has of a supplier, if its version is within `times_ms`.
     pub async fn supplier_list(&self, supplier: &str, times_ms: std::ops::Range<u64>) -> Option<SupplierList> {
         let key = SupplierList::key(supplier);
         let view = self.fleet().view();

@@ -122,16 +122,6 @@ proptest! {
 }
 
 #[test]
-fn an_undo_does_not_revive_the_promises_of_an_outdated_list() {
-    let titles = [(isbn(0), Availability::Available), (isbn(1), Availability::Discontinued)];
-    let undone = |current_ms| {
-        let list = restored(SupplierList::new(1, &titles, &[]), &SupplierList::new(current_ms, &[], &[]));
-        list.titles().collect::<Vec<_>>()
-    };
-    assert_eq!([undone(LIST_MS), undone(2 * LIST_MS)], [&titles[..], &titles[1..]]);
-}
-
-#[test]
 fn an_update_of_the_availability_lifts_no_embargo_on_orders_and_a_gap_is_asked_about() {
     let embargo = Availability::OrderableFrom(Date::constant(2029, 6, 28));
     let last = SupplierList::new(
