@@ -25,6 +25,8 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
     crate::other_version::mention_other_program(shop);
     if !all_ready && let Err(error) = shop.reject_lost_data().and_then(|()| serve::fence::check(&shop.paths)) {
         warn(format_args!("bookend: {error}"));
+    } else if !all_ready && ready.is_empty() && !shop.is_running() {
+        warn("To open the shop, run: bookend up");
     }
     shop.describe_offsite_copy(&roster).await;
     // The shop's own alarm comes only after `alarm_after`.

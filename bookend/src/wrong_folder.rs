@@ -28,8 +28,8 @@ pub(crate) fn directions(shop: &Shop) -> Option<String> {
     if let Some(above) = shop.env_cfg.ancestors().skip(2).find(|above| has_shop(&above.join("data"))) {
         lines.push(format!("Go to the shop's folder first: cd {}", quoted_path(above)));
     } else {
-        lines.push("Go to the folder where you ran `bookend up`, or run that command here to open a new shop.".into());
         lines.extend(launch::running_shops().iter().map(|(env_cfg, data)| describe_running_shop(env_cfg, data)));
+        lines.push("Go to the folder where you ran `bookend up`, or run that command here to open a new shop.".into());
     }
     Some(lines.join("\n"))
 }

@@ -32,8 +32,8 @@ pub const HEALTH: &str = "health";
 pub fn tags() -> Vec<Tag> {
     let tag = |name, description| TagBuilder::new().name(name).description(Some(description)).build();
     vec![
-        tag(CLASSIC, "The published bookstore API. Errors use its envelope, with the status in `validation_code`."),
         tag(V1, "The API for new programs. Errors are RFC 9457 problems."),
+        tag(CLASSIC, "The original bookstore API. Errors use its envelope, with the status in `validation_code`."),
         tag(
             DESK,
             "For tills, shipping tools and scripts. Send `Authorization: Bearer` with an API token from `/desk/tokens`. Every request is safe to retry. Errors are RFC 9457 problems.",

@@ -29,7 +29,7 @@ pub enum ImportError {
     Unreadable,
     #[error("The file could not be read to the end.")]
     EndUnreadable,
-    #[error("{0}; every catalog replica must be up for an import")]
+    #[error("{0}; every catalog replica must be up for an import: run `bookend up`")]
     ReplicaDown(String),
     #[error("{0}; this replica manages the import queue")]
     QueueDown(String),

@@ -24,7 +24,7 @@ use utoipa::openapi::{InfoBuilder, LicenseBuilder, OpenApi, OpenApiBuilder, Path
 use web::openapi::{self, NamedSchema};
 use web::static_files::CACHE_ONE_MINUTE;
 
-const DESCRIPTION: &str = "A bookshop with replicated catalogs and orders. \"Classic\" is the published bookstore \
+const DESCRIPTION: &str = "A bookshop with replicated catalogs and orders. \"Classic\" is the original bookstore \
     API. \"v1\" is for new clients, and uses prices in cents, cursors and RFC 9457 problems. Each `Idempotency-Key` \
     makes at most one purchase, so after a timeout or a 503, retry with the same key. While the shop's disk is full, \
     any write may fail with 507, in which case nothing was changed.";
