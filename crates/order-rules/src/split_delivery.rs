@@ -11,7 +11,10 @@ use crate::events::with_event;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
-use domain::{Fulfilment, Money, OperatorName, OrderNumber};
+use domain::{Fulfilment, Money, OrderNumber};
+
+/// A cancellation that comes this long after the customer's request has another cause.
+const MAX_ANSWER_MS: u64 = 10 * 60 * 1000;
 
 /// At whose wish a part is cancelled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,9 +28,14 @@ impl Canceller {
     /// The shop, unless the order records that the customer wants none of its books.
     pub fn from_order(order: &Order) -> Self {
         let has_withdrawn = order.lines.iter().all(|line| order.wanted_units(line.item) == 0);
-        // The customer's request is recorded first, and is then refused if staff have just packed the order.
-        let has_cancelled = order.step_author(Fulfilment::Cancelled).is_some_and(OperatorName::is_anonymous)
-            && order.advances.iter().all(|step| step.to != Fulfilment::Packed);
+        // The customer's request is recorded first. It then fails if staff have just packed the order, or if the catalog is down.
+        let is_answered = |at_ms: u64| {
+            order.fulfilment() == Fulfilment::Cancelled
+                && order.reached_ms() < at_ms + MAX_ANSWER_MS
+                && order.advances.iter().all(|step| step.to != Fulfilment::Packed)
+        };
+        let request = order.events.iter().find(|event| event.kind == EventKind::Stepped(Fulfilment::Cancelled));
+        let has_cancelled = request.is_some_and(|request| request.by.is_anonymous() && is_answered(request.at_ms));
         if has_withdrawn || has_cancelled { Self::Customer } else { Self::Shop }
     }
 }
