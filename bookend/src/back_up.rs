@@ -67,6 +67,11 @@ impl BackupArgs {
     pub(crate) fn from_directory(directory: PathBuf) -> Self {
         Self { directory: Some(directory), only_command: false, attached: false, for_rollback: false }
     }
+
+    /// The options for a backup that the program restores by itself, without a private key.
+    pub(crate) fn unencrypted(directory: PathBuf) -> Self {
+        Self { for_rollback: true, ..Self::from_directory(directory) }
+    }
 }
 
 /// Runs the command.

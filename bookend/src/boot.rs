@@ -55,6 +55,7 @@ async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> 
     shop.check_data(&roster).await?;
     shop.reject_lost_database(&roster).await?;
     shop.reject_second_shop(&roster).await?;
+    shop.reject_lost_changes(&roster).await?;
     start_here(shop, &roster, how, false).await?;
 
     if !script.exists() {

@@ -242,6 +242,11 @@ enum Store {
     /// Skips the order numbers that may have been issued since the backup, starts new invoice series, and clears the alarm. Run
     /// it on one machine after every restore, even if there is no alarm. It is safe to repeat.
     Restored,
+    /// Go on with data that is out of date, such as that of an old snapshot of the server; the shop has to be closed
+    ///
+    /// The rules of a restore apply: order numbers jump ahead, invoices start a new series, and you have to count the stock. To
+    /// get the lost orders back instead, restore the off-site copy. If the command is interrupted, run it again.
+    AcceptLoss,
 }
 
 /// `main` passes these commands on before they are read here; they are listed for `--help`.
@@ -309,6 +314,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Store(Store::Copy { to, from }) => store::copy(&shop, from, to).await?,
         Command::Store(Store::Reopen { .. }) => store::reopen(&shop).await?,
         Command::Store(Store::Restored) => restored::restored(&shop).await?,
+        Command::Store(Store::AcceptLoss) => crate::offsite_copy::accept_loss(&shop).await?,
         Command::Backup(arguments) => crate::back_up::back_up(shop, arguments).await?,
         Command::RecoveryFile { file } => crate::offsite_copy::write_recovery_file(&shop, &file).await?,
         Command::Offsite => crate::offsite_copy::run_job(shop).await?,

@@ -32,6 +32,11 @@ pub(crate) struct MachineFiles {
 impl MachineFiles {
     /// Reads the files of this shop, and creates its secrets if they are missing.
     pub(crate) fn read(shop: &Shop, roster: &Roster) -> Result<Self, Fatal> {
+        Self::with_env_cfg(shop, roster, fs::read_to_string(&shop.env_cfg).map_err(failed_at(&shop.env_cfg))?)
+    }
+
+    /// Like [`Self::read`], with this text in place of the file `env.cfg`.
+    pub(crate) fn with_env_cfg(shop: &Shop, roster: &Roster, env_cfg: String) -> Result<Self, Fatal> {
         let data = shop.paths.root();
         Secrets::open(data).map_err(|error| Fatal::Usage(error.to_string()))?;
         let secrets = SECRET_FILES.into_iter().filter_map(|name| {
@@ -54,7 +59,6 @@ impl MachineFiles {
         if let Some(error) = &error {
             warn(format_args!("{error}. Other machines that have a valid certificate will keep it."));
         }
-        let env_cfg = fs::read_to_string(&shop.env_cfg).map_err(failed_at(&shop.env_cfg))?;
         Ok(Self { env_cfg, secrets: secrets.collect(), beside, is_certificate_unfit: error.is_some() })
     }
 

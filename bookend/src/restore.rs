@@ -4,15 +4,18 @@
 
 mod batches;
 mod from_bucket;
+mod history;
 mod input;
 mod load;
 mod machines;
+mod other_states;
 mod unfinished;
 
 use crate::data_checks::blocking;
 use crate::machine_files::MachineFiles;
 use crate::out::{say, warn};
 use crate::programs::Programs;
+use crate::shell::quoted_path;
 use crate::shop::{Shop, failed, failed_at};
 use crate::store::Location;
 use backup::{Header, PrivateKeys};
@@ -24,6 +27,7 @@ use input::{Input, Summary};
 use load::{Loaded, Targets};
 use machines::Placement;
 use offsite::RecoveryFile;
+use other_states::OtherState;
 use serve::clock;
 use serve::command_line::Fatal;
 use std::fs::{self, File};
@@ -39,10 +43,11 @@ const MAX_RECOVERY_BYTES: u64 = 64 << 10;
 /// A shop whose last file is younger than this may still be open.
 const RECENT_MS: u64 = 5 * 60 * 1000;
 
-const AFTER_RESTORE: &str = "
+pub(crate) const AFTER_RESTORE: &str = "
 What happened after the backup is not in the shop:
   - Copies that were sold since are in stock again, and deliveries are missing. Count your stock.
   - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
+    The notice on the desk's Today page leads to a list of the Stripe payments that have no order.
   - Changes to books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
   - The off-site copy uses the bucket and the recovery file from that time. Check both at the desk, under Settings, Backups.
 Restored orders are not cancelled as overdue until you dismiss the notice on the desk's Today page, except those to be paid online.
@@ -66,6 +71,9 @@ pub(crate) struct RestoreArgs {
     /// with an offset such as +01:00
     #[arg(long, value_name = "TIME", value_parser = offsite::parse_moment)]
     at: Option<u64>,
+    /// With a recovery file: restore one of the other states that this command has listed
+    #[arg(long, value_name = "ID", conflicts_with = "at")]
+    state: Option<String>,
     /// The private key file for an encrypted backup
     #[arg(long, short, value_name = "FILE")]
     identity: Option<PathBuf>,
@@ -83,17 +91,30 @@ pub(crate) struct RestoreArgs {
     store: Option<Location>,
 }
 
+impl RestoreArgs {
+    /// Returns the recovery file as a word of a command that works in any folder.
+    fn recovery_file(&self) -> String {
+        let path = std::path::absolute(&self.file).ok().filter(|path| path.is_file());
+        path.map_or_else(|| other_states::RECOVERY_FILE.to_owned(), |path| quoted_path(&path))
+    }
+}
+
 /// Runs the command.
 pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<(), Fatal> {
+    if shop.interim_backup().exists() && !arguments.check {
+        shop.reject_unfinished_restore()?;
+    }
     // A shop that is there must still open if the restore is killed before its refusal.
     let is_empty = !shop.has_secrets() && shop.databases().is_empty();
     let early_mark = if is_empty && !arguments.check { TentativeMark::set(&shop)? } else { TentativeMark::default() };
     let keys = arguments.identity.as_deref().map(PrivateKeys::from_file).transpose();
     let keys = keys.map_err(|error| Fatal::Usage(error.to_string()))?.unwrap_or_default();
-    let (file, Summary { header, has_objects }) = match read_recovery_file(&arguments.file)? {
+    let (file, summary, mut others) = match read_recovery_file(&arguments.file)? {
         Some((recovery, own_keys)) => open_offsite_copy(&shop, &arguments, &recovery, own_keys, keys).await?,
-        None => open_backup(&arguments, keys)?,
+        None => open_backup(&shop, &arguments, keys).await?,
     };
+    others.extend(other_states::in_folders(&shop, &summary, &arguments.file));
+    let Summary { header, has_objects, .. } = summary;
     if !header.missing.is_empty() {
         warn(format_args!(
             "However, the backup could not read {}, so any changes held only there are missing.",
@@ -101,6 +122,7 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
         ));
     }
     if arguments.check {
+        other_states::warn_of(others);
         return Ok(());
     }
 
@@ -137,6 +159,7 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     placement.add_machines().await;
     report(&shop, &header, &placement, &loaded);
     say(if arguments.rehearsal { AFTER_REHEARSAL } else { AFTER_RESTORE });
+    other_states::warn_of(others);
     Ok(())
 }
 
@@ -155,15 +178,22 @@ fn read_recovery_file(path: &Path) -> Result<Option<(RecoveryFile, PrivateKeys)>
     Ok(recovery.map(|recovery| (recovery, PrivateKeys::from_bytes(&bytes))))
 }
 
-fn open_backup(arguments: &RestoreArgs, keys: PrivateKeys) -> Result<(Input, Summary), Fatal> {
+async fn open_backup(
+    shop: &Shop,
+    arguments: &RestoreArgs,
+    keys: PrivateKeys,
+) -> Result<(Input, Summary, Vec<OtherState>), Fatal> {
     let name = arguments.file.display();
     let input = Input::from_backup(&arguments.file, keys)?;
-    if arguments.at.is_some() {
-        return Err(Fatal::Usage(format!("--at needs the recovery file of an off-site copy, and {name} is not one")));
+    if let Some(option) = arguments.at.map(|_| "--at").or(arguments.state.as_ref().map(|_| "--state")) {
+        return Err(Fatal::Usage(format!(
+            "{option} needs the recovery file of an off-site copy, and {name} is not one"
+        )));
     }
     let summary = input.check(|_, _| true).map_err(|error| input.describe(error))?;
     say(format_args!("{name} is intact. It contains the shop as it was on {}.", moment(summary.header.at_ms)));
-    Ok((input, summary))
+    let others = other_states::in_bucket_of_backup(shop, &summary, &input.keys, arguments.identity.as_deref()).await;
+    Ok((input, summary, others))
 }
 
 async fn open_offsite_copy(
@@ -172,7 +202,7 @@ async fn open_offsite_copy(
     recovery: &RecoveryFile,
     mut keys: PrivateKeys,
     further_keys: PrivateKeys,
-) -> Result<(Input, Summary), Fatal> {
+) -> Result<(Input, Summary, Vec<OtherState>), Fatal> {
     if arguments.at.is_some_and(|at_ms| at_ms > clock::now_ms() + 1000) {
         return Err(Fatal::Usage(
             "the --at time is in the future. It is read as UTC: for local time, add your offset, as in \"2026-12-31 \
@@ -191,8 +221,9 @@ async fn open_offsite_copy(
     // The system's folder for temporary files may be small.
     let data = shop.paths.root();
     let scratch = if data.exists() && !arguments.check { data.to_owned() } else { std::env::temp_dir() };
-    let download = from_bucket::download(recovery, keys, arguments.at, &scratch).await?;
+    let download = from_bucket::download(recovery, keys, arguments, &scratch).await?;
     if arguments.check && download.is_behind {
+        other_states::warn_of(download.others);
         return Err(failed(
             "the off-site copy is damaged or incomplete. To make the running shop send a new full copy, delete its \
              data/offsite folder",
@@ -205,7 +236,7 @@ async fn open_offsite_copy(
              the same copies.",
         );
     }
-    Ok((download.input, download.summary))
+    Ok((download.input, download.summary, download.others))
 }
 
 /// Returns the files of the backup, with the chosen `env.cfg` and the record of this restore.
@@ -216,15 +247,15 @@ fn files_to_store(shop: &Shop, header: &Header, placement: &Placement, is_rehear
     // A rehearsal must never outdate the real shop.
     if !is_rehearsal {
         let lines = files.secrets.entry(Restore::FILE.into()).or_default();
-        *lines = with_restore(lines, header);
+        *lines = with_restore(lines, header.at_ms);
     }
     MachineFiles::from_backup(files)
 }
 
 /// Adds this restore to the lines of [`Restore::FILE`].
-fn with_restore(lines: &str, header: &Header) -> String {
+fn with_restore(lines: &str, backup_ms: u64) -> String {
     let at_ms = clock::now_ms().max(Restore::last_in(lines).map_or(0, |last| last.at_ms + 1));
-    format!("{}\n{}", lines.trim(), Restore { at_ms, backup_ms: header.at_ms }).trim().into()
+    format!("{}\n{}", lines.trim(), Restore { at_ms, backup_ms }).trim().into()
 }
 
 /// Checks a backup that is not encrypted, and returns its header.
@@ -234,12 +265,19 @@ pub(crate) fn check_backup(path: &Path) -> Result<Header, Fatal> {
 }
 
 /// Replaces the data of a closed shop with its own backup. Its secrets stay: one may have been replaced for a reason.
-pub(crate) async fn replace_data(shop: Shop, path: PathBuf, later: LaterSales) -> Result<(), Fatal> {
+/// `lost_from_ms` is the time from which changes are missing, if that is before the backup.
+pub(crate) async fn replace_data(
+    shop: Shop,
+    path: PathBuf,
+    later: LaterSales,
+    lost_from_ms: Option<u64>,
+) -> Result<(), Fatal> {
     let header = check_backup(&path)?;
     let input = Input::from_backup(&path, PrivateKeys::default())?;
     let targets = Targets::choose(&shop, &shop.roster()?)?;
     let lines = fs::read_to_string(shop.paths.root().join(Restore::FILE)).unwrap_or_default();
-    cluster::write_secret(shop.paths.root(), Restore::FILE, &with_restore(&lines, &header)).map_err(failed)?;
+    let lines = with_restore(&lines, lost_from_ms.unwrap_or(header.at_ms));
+    cluster::write_secret(shop.paths.root(), Restore::FILE, &lines).map_err(failed)?;
     let loaded = blocking(move || targets.load(&shop, &input, &later)).await?;
     for (title, copies) in loaded.catalog.shortfalls {
         warn(format_args!(
@@ -292,10 +330,15 @@ fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) 
     }
 }
 
+/// Returns a time such as `2026-12-26 at 19:34:01 UTC`.
+pub(crate) fn time(at_ms: u64) -> String {
+    let time = humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_millis(at_ms)).to_string();
+    time.replace('T', " at ").replace('Z', " UTC")
+}
+
 /// Returns a time such as `2026-12-26 at 19:34:01 UTC, 3h 5m ago`.
 pub(crate) fn moment(at_ms: u64) -> String {
-    let time = humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_millis(at_ms)).to_string();
-    let time = time.replace('T', " at ").replace('Z', " UTC");
+    let time = time(at_ms);
     match clock::now_ms().checked_sub(at_ms) {
         Some(age_ms) if age_ms < 60_000 => format!("{time}, less than a minute ago"),
         Some(age_ms) => format!("{time}, {} ago", humantime::format_duration(Duration::from_mins(age_ms / 60_000))),

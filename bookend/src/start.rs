@@ -117,6 +117,9 @@ async fn check(shop: &mut Shop, how: &Start, opener: Opener) -> Result<(Roster, 
     shop.check_data(&roster).await?;
     let lacks_database = is_lost(shop.reject_lost_database(&roster).await)?;
     shop.reject_second_shop(&roster).await?;
+    if !lacks_database {
+        shop.reject_lost_changes(&roster).await?;
+    }
     if may_need_opening_stock && (lacks_data || lacks_database) {
         shop.remove_mark()?;
     }

@@ -21,6 +21,9 @@ impl Shop {
     }
 
     pub(crate) fn reject_unfinished_restore(&self) -> Result<(), Fatal> {
+        if self.interim_backup().exists() {
+            return Err(Fatal::Usage("`bookend store accept-loss` was interrupted: run it again".into()));
+        }
         if !self.paths.unfinished_restore().exists() {
             return Ok(());
         }

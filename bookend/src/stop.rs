@@ -77,6 +77,9 @@ async fn down_here(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(), Fat
         None if stopped == 0 => say("Nothing is running."),
         _ => {}
     }
+    if replica.is_none() {
+        shop.warn_of_unsent_changes();
+    }
     Ok(())
 }
 

@@ -185,7 +185,7 @@ async fn finish_rollback(shop: &Shop, programs: &Programs) -> Result<(), Fatal> 
     let later = serde_json::from_slice(&fs::read(&plan).map_err(failed_at(&plan))?).map_err(failed)?;
     let _lock = shop.lock_closed(&shop.roster()?).await?;
     say("Restoring the backup from before the update.");
-    let restored = restore::replace_data(shop.clone(), current.backup().unwrap_or_default(), later).await;
+    let restored = restore::replace_data(shop.clone(), current.backup().unwrap_or_default(), later, None).await;
     restored.map_err(|error| failed(format!("{error}. The rollback is unfinished: run `bookend up`")))?;
     // If the file came back after a power cut, the next start would discard later sales.
     fs::remove_file(&plan).and_then(|()| File::open(plan.with_file_name(""))?.sync_all()).map_err(failed_at(&plan))?;

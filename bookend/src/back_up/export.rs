@@ -13,8 +13,8 @@ use crate::out::warn;
 use crate::progress::share;
 use crate::shop::Shop;
 use backup::{Header, Part, Record, Row, ShopFiles};
-use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
-use journal::{ActorId, Heads, Run};
+use cluster::{Member, MembershipSetting, ReplicaName, Roster, Secrets, Tier};
+use journal::{ActorId, Head, Heads, Run};
 use membership::Membership;
 use replica::{ChangesQuery, DataPlace, EntriesQuery, Kind, Overview, OverviewQuery, RowChange, RowsQuery};
 use serve::command_line::Fatal;
@@ -47,6 +47,21 @@ struct TierSources {
     part: Part,
     sources: Vec<(Source, Overview)>,
     journals: BTreeMap<ActorId, JournalPlan>,
+}
+
+impl TierSources {
+    fn has_entry(&self, actor: ActorId, head: Head) -> Result<bool, Fatal> {
+        let query = EntriesQuery { actor, after: head.seq.saturating_sub(1), upto: head.seq };
+        for (source, Overview { held, .. }) in &self.sources {
+            let is_given_up = held.retired.get(&actor).is_some_and(|end| end.seq < head.seq);
+            if is_given_up
+                || held.head(actor).seq >= head.seq && source.query(&query)?.is_some_and(|run| run.head == head)
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
 }
 
 impl Sources {
@@ -99,10 +114,46 @@ impl Sources {
         self.missing.is_empty()
     }
 
+    /// Whether every catalog and order replica was read.
+    pub(crate) fn has_all_journals(&self) -> bool {
+        self.missing.iter().all(|name| name.parse::<ReplicaName>().is_ok_and(|name| matches!(name.tier(), Tier::Cart)))
+    }
+
+    /// Whether the operator has run `store restored` after this time, and so accepted what was lost before.
+    pub(crate) fn is_restored_after(&self, at_ms: u64) -> bool {
+        self.tiers.iter().flat_map(|tier| &tier.sources).any(|(_, overview)| overview.restored_ms > Some(at_ms))
+    }
+
     /// Whether the database is empty, or is known to lack changes that the shop has confirmed.
     pub(crate) fn has_lost_data(&self) -> bool {
         let is_empty = |tier: &TierSources| matches!(tier.part, Part::Catalog) && tier.journals.is_empty();
         self.tiers.iter().any(|tier| is_empty(tier) || tier.sources.iter().any(|(_, overview)| overview.has_loss))
+    }
+
+    /// Whether the shop has the entries up to these heads, and not other ones in their places. Entries after the retirement of
+    /// their actor don't count, because the operator has given them up.
+    pub(crate) fn has_entries(&self, heads: &BTreeMap<Part, Heads>) -> Result<bool, Fatal> {
+        for tier in &self.tiers {
+            for (actor, head) in heads.get(&tier.part).into_iter().flatten() {
+                if !tier.has_entry(*actor, *head)? {
+                    return Ok(false);
+                }
+            }
+        }
+        Ok(true)
+    }
+
+    /// Returns the states that the cart replicas have of one object.
+    pub(crate) fn read_object(&self, key: &str) -> Result<Vec<String>, Fatal> {
+        // A key sorts right after its own beginning.
+        let query = RowsQuery { after: key[..key.len() - 1].to_owned() };
+        let mut states = Vec::new();
+        for (source, _) in
+            self.tiers.iter().filter(|tier| matches!(tier.part, Part::Cart)).flat_map(|tier| &tier.sources)
+        {
+            states.extend(source.query(&query)?.into_iter().filter(|row| row.key == key).map(|row| row.value));
+        }
+        Ok(states)
     }
 
     /// Returns the header of a backup that was begun at this time.

@@ -11,6 +11,10 @@ use std::collections::BTreeMap;
 
 /// A chain with increments gets a new base after this time.
 const MAX_AGE_MS: u64 = 24 * 60 * 60 * 1000;
+/// A chain with fewer files is compared with the bucket before each upload. The list of a longer one would be most of the traffic.
+const SHORT_CHAIN: u32 = 100;
+/// Time between two comparisons of a longer chain.
+const COMPARE_INTERVAL_MS: u64 = 5 * 60 * 1000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct SentChain {
@@ -26,6 +30,15 @@ pub(super) struct SentChain {
     pub(super) sent: ChangeCursors,
     /// Up to these, only carts have changed since.
     pub(super) examined: ChangeCursors,
+    /// The size of all its files; `None` in a record of version 0.5.0.
+    #[serde(default)]
+    bytes: Option<u64>,
+    /// When the record was last compared with the bucket.
+    #[serde(default)]
+    pub(super) compared_ms: u64,
+    /// Whether the bucket lacked one of its files then.
+    #[serde(default)]
+    pub(super) has_gap: bool,
 }
 
 /// How the shop's present journals and files relate to those of a chain.
@@ -40,10 +53,47 @@ pub(super) enum Relation {
 }
 
 impl SentChain {
-    /// The record after the file `last`, which has this header.
-    pub(super) fn new(target: String, version: String, last: FileName, header: &Header, sent: ChangeCursors) -> Self {
-        let journals = header.journals.clone();
-        Self { target, version, last, journals, files: hash_of_files(header), examined: sent.clone(), sent }
+    pub(super) const RECORD: &str = "chain.json";
+
+    /// The record of a base with its size and its header.
+    pub(super) fn new(
+        target: String,
+        version: String,
+        (last, bytes): (FileName, u64),
+        header: &Header,
+        sent: ChangeCursors,
+    ) -> Self {
+        Self {
+            target,
+            version,
+            last,
+            journals: header.journals.clone(),
+            files: hash_of_files(header),
+            examined: sent.clone(),
+            sent,
+            bytes: Some(bytes),
+            compared_ms: last.at_ms,
+            has_gap: false,
+        }
+    }
+
+    /// Returns the record after one more increment.
+    pub(super) fn extended(self, (last, bytes): (FileName, u64), header: &Header, sent: ChangeCursors) -> Self {
+        let next = Self::new(self.target, self.version, (last, bytes), header, sent);
+        Self { bytes: self.bytes.map(|before| before + bytes), compared_ms: self.compared_ms, ..next }
+    }
+
+    pub(super) fn has_size(&self, bytes: u64) -> bool {
+        self.bytes.is_none_or(|sent| sent == bytes)
+    }
+
+    /// Returns the time up to which this machine has seen all files of the bucket.
+    pub(super) fn known_until_ms(&self) -> u64 {
+        self.compared_ms.min(self.last.at_ms)
+    }
+
+    pub(super) const fn is_due_for_comparison(&self, now_ms: u64) -> bool {
+        self.last.number < SHORT_CHAIN || now_ms.abs_diff(self.compared_ms) >= COMPARE_INTERVAL_MS
     }
 
     pub(super) const fn journals(&self) -> &BTreeMap<Part, Heads> {
@@ -110,7 +160,7 @@ mod tests {
 
     fn chain() -> SentChain {
         let base = FileName::new_base(0, 0, blake3::hash(b"").into());
-        SentChain::new("target".into(), "1".into(), base, &header(&["a", "b"]), [].into())
+        SentChain::new("target".into(), "1".into(), (base, 9), &header(&["a", "b"]), [].into())
     }
 
     #[test]

@@ -1,11 +1,13 @@
-//! What `bookend status` and `bookend up` say about the off-site copy.
+//! What `bookend status`, `up` and `down` say about the off-site copy.
 
 use crate::out::warn;
 use crate::restore::moment;
 use crate::shop::Shop;
 use cluster::{Roster, Tier};
 use futures::future::join_all;
+use offsite::Cause;
 use offsite::job::OffsiteDetail;
+use offsite::records::{Backlog, Records};
 use serde::Deserialize as _;
 
 const NO_COPY: &str = "The shop has no off-site copy: if this server's disk is lost, so are the shop and its backups. Set one up at \
@@ -17,6 +19,18 @@ const NO_KEY_HERE: &str = "This machine can't send to the bucket, because its en
     has that line, copy it here and run `bookend reload --here`. If no machine has it, run: bookend recovery-file recovery.txt";
 
 impl Shop {
+    /// Warns if the last upload of a closed shop has failed.
+    pub(crate) fn warn_of_unsent_changes(&self) {
+        let Some(Backlog { since_ms, failure, .. }) = Records::new(&self.paths).read(Backlog::RECORD) else { return };
+        let reason =
+            failure.map_or_else(|| "the last upload was not finished".to_owned(), |failure| failure.to_string());
+        warn(format_args!(
+            "WARNING: the off-site copy may be missing changes, because {reason}. It has been behind since {}.\n\
+             Before you give up this server or its data, run `bookend backup` and take that file with you.",
+            moment(since_ms)
+        ));
+    }
+
     /// Says how current the off-site copy is, or that a public shop has none.
     pub(crate) async fn describe_offsite_copy(&self, roster: &Roster) {
         let frontends: Vec<_> = roster
@@ -30,12 +44,18 @@ impl Shop {
             return;
         }
         let details: Vec<_> = states.iter().filter_map(|(_, state)| state.detail.get("offsite")).collect();
-        let newest = details
-            .iter()
-            .filter_map(|detail| OffsiteDetail::deserialize(*detail).ok())
-            .max_by_key(|detail| detail.stored_ms);
+        let copies: Vec<_> = details.iter().filter_map(|detail| OffsiteDetail::deserialize(*detail).ok()).collect();
+        let newest = copies.iter().copied().max_by_key(|detail| (detail.stored_ms, detail.cause));
         let backups = roster.backups();
         match newest {
+            Some(OffsiteDetail { cause: Some(Cause::LostChanges), .. }) => {
+                return warn(format_args!(
+                    "WARNING: the shop has lost changes that are in its off-site copy, as after a start from an old snapshot. It may \
+                     be selling copies and issuing invoice numbers a second time, and new orders are not being copied. Note down \
+                     the orders that have come in since the start.\n{}",
+                    self.choices_after_loss(roster)
+                ));
+            }
             Some(OffsiteDetail { stored_ms: Some(stored_ms), lacks_replicas, .. }) => {
                 let exception =
                     if lacks_replicas { ", except for changes on replicas that are not responding" } else { "" };
@@ -51,6 +71,9 @@ impl Shop {
             }
             None if self.public_url(roster).is_some() && backups.command.is_none() => warn(NO_COPY),
             None => (),
+        }
+        if copies.iter().any(|detail| detail.needs_recovery_file) {
+            self.ask_for_recovery_file(roster);
         }
         // Without SSH, each machine has an `env.cfg` of its own.
         let unprepared = states.iter().filter(|(_, state)| newest.is_some() && state.detail.get("offsite").is_none());

@@ -3,7 +3,9 @@
 //! Only the content of a file makes it unusable. If the bucket does not answer, the restore fails, and takes no older state.
 
 use super::input::{Input, Piece, ReadError, Summary};
-use super::moment;
+use super::other_states::{self, OtherState, arguments_for, decrypt_manifest};
+use super::{RestoreArgs, moment, time};
+use crate::offsite_copy::folder::Folder;
 use crate::out::{say, warn};
 use crate::progress::{Progress, share};
 use crate::shop::failed;
@@ -30,12 +32,12 @@ pub(super) struct Download {
     pub(super) summary: Summary,
     /// Whether the bucket has a newer file that can't be restored.
     pub(super) is_behind: bool,
+    pub(super) others: Vec<OtherState>,
 }
 
-/// The folder of a shop in its bucket.
-struct ShopFolder {
-    bucket: Bucket,
-    shop: ClusterId,
+/// Downloads the files of a folder into one local file.
+struct Downloader {
+    folder: Folder,
     /// The size of each file.
     sizes: BTreeMap<FileName, u64>,
     /// The files that have been downloaded, with their places in the local file.
@@ -44,11 +46,11 @@ struct ShopFolder {
     end: u64,
 }
 
-/// Downloads the newest state, or the last one up to `until_ms`, into a file without a name in the directory `scratch`.
+/// Downloads the newest state, or the one that `arguments` choose, into a file without a name in the directory `scratch`.
 pub(super) async fn download(
     recovery: &RecoveryFile,
     keys: PrivateKeys,
-    until_ms: Option<u64>,
+    arguments: &RestoreArgs,
     scratch: &Path,
 ) -> Result<Download, Fatal> {
     let unusable = |failure: Failure| failed(format!("the bucket {} can't be read: {failure}", recovery.bucket));
@@ -57,8 +59,13 @@ pub(super) async fn download(
         Some(shop) => shop,
         None => only_shop(&bucket.list("", Depth::Top).await.map_err(unusable)?.folders)?,
     };
-    let mut folder = ShopFolder::list(bucket, shop).await.map_err(unusable)?;
-    let listed = folder.files_until(until_ms)?;
+    let mut downloader = Downloader::list(bucket, shop).await.map_err(unusable)?;
+    let mut listed = downloader.files_until(arguments.at)?;
+    if let Some(state) = &arguments.state {
+        listed = files_of_state(&listed, state)?;
+    }
+    let mut intact: BTreeSet<FileName> = downloader.sizes.keys().copied().collect();
+    let recovery_file = arguments.recovery_file();
     let file = tempfile::tempfile_in(scratch)
         .map_err(|error| failed(format!("{} can't be written: {error}", scratch.display())))?;
     let mut input = Input { file, pieces: Vec::new(), keys };
@@ -66,21 +73,31 @@ pub(super) async fn download(
     let found = loop {
         let path = chains::newest_whole(&usable);
         let Some(last) = path.last().copied() else { break None };
-        let rejection = match folder.fetch(&path, &input.file).await.map_err(unusable)? {
+        let rejection = match downloader.fetch(&path, &input.file).await.map_err(unusable)? {
             Some(rejection) => rejection,
-            None => match folder.check(&path, &mut input, until_ms.is_some())? {
+            None => match downloader.check(&path, &mut input)? {
                 Ok(summary) => break Some((last, summary)),
                 Err(rejection) => rejection,
             },
         };
-        warn(format_args!("{} {}.", folder.key(&rejection.file), rejection.reason));
+        if !rejection.needs_other_key {
+            intact.remove(&rejection.file);
+        } else if arguments.at.is_none() && rejection.file == path[0] {
+            // An old recovery file must not bring back an old state while the right one exists.
+            return Err(downloader
+                .explain_wrong_key(rejection.file, &input.keys, &recovery_file)
+                .await
+                .map_err(unusable)?);
+        }
+        warn(format_args!("{} {}.", downloader.folder.key(rejection.file), rejection.reason));
         usable.remove(&rejection.file);
     };
+    let folder = &downloader.folder;
     let reached = found.as_ref().map(|(last, _)| last);
     for file in chains::after_gaps(&listed, reached) {
         let missing = match file.previous {
-            Some(hash) if file.number > 1 => format!("{}/{:06}_…_{hash}.age", folder.key(&file.chain), file.number - 1),
-            _ => folder.key(&file.chain.base()),
+            Some(hash) if file.number > 1 => format!("{}/{:06}_…_{hash}.age", folder.key(file.chain), file.number - 1),
+            _ => folder.key(file.chain.base()),
         };
         warn(format_args!("{missing} is missing from the bucket, so the files after it can't be used."));
     }
@@ -95,7 +112,25 @@ pub(super) async fn download(
             moment(newest.at_ms)
         ));
     }
-    Ok(Download { input, summary, is_behind: newest.is_some() })
+    let others = other_states::in_bucket(folder, &intact, &summary, &input.keys, &recovery_file).await;
+    let others = others.unwrap_or_else(|failure| {
+        warn(format_args!(
+            "WARNING: the bucket may have states with other orders. They can't be listed, because {failure}."
+        ));
+        Vec::new()
+    });
+    Ok(Download { input, summary, is_behind: newest.is_some(), others })
+}
+
+/// Returns the files of the state whose last file has a hash that begins with `state`.
+fn files_of_state(files: &BTreeSet<FileName>, state: &str) -> Result<BTreeSet<FileName>, Fatal> {
+    let state = state.trim().to_lowercase();
+    match files.iter().filter(|file| file.hash.to_string().starts_with(&state)).collect::<Vec<_>>()[..] {
+        [last] => Ok(chains::path_to(files, last)),
+        _ => Err(Fatal::Usage(format!(
+            "the bucket has no state {state:?}. To list its states, run this command with --check instead of --state"
+        ))),
+    }
 }
 
 fn only_shop(folders: &[String]) -> Result<ClusterId, Fatal> {
@@ -114,9 +149,10 @@ struct Rejection {
     file: FileName,
     /// Continues a sentence that begins with the file's name.
     reason: String,
+    needs_other_key: bool,
 }
 
-impl ShopFolder {
+impl Downloader {
     /// Lists the files, and names those that the shop has not written.
     async fn list(bucket: Bucket, shop: ClusterId) -> Result<Self, Failure> {
         let folder = names::folder(shop);
@@ -135,7 +171,7 @@ impl ShopFolder {
         if foreign.len() > MAX_NAMED {
             warn(format_args!("Other files skipped in that folder: {}.", foreign.len() - MAX_NAMED));
         }
-        Ok(Self { bucket, shop, sizes, downloaded: BTreeMap::new(), end: 0 })
+        Ok(Self { folder: Folder { bucket, shop }, sizes, downloaded: BTreeMap::new(), end: 0 })
     }
 
     /// Returns the files up to a time; at least one.
@@ -143,7 +179,7 @@ impl ShopFolder {
         let Some(first_ms) = self.sizes.keys().map(|file| file.at_ms).min() else {
             return Err(failed(format!(
                 "the bucket has no copy of this shop: its folder {} is empty",
-                names::folder(self.shop)
+                names::folder(self.folder.shop)
             )));
         };
         if until_ms.is_some_and(|until_ms| until_ms < first_ms) {
@@ -155,8 +191,29 @@ impl ShopFolder {
         Ok(self.sizes.keys().filter(|file| until_ms.is_none_or(|until_ms| file.at_ms <= until_ms)).copied().collect())
     }
 
-    fn key(&self, name: &impl std::fmt::Display) -> String {
-        format!("{}{name}", names::folder(self.shop))
+    /// Returns the refusal of a base with another key. It names the states that these keys can decrypt.
+    async fn explain_wrong_key(
+        &self,
+        base: FileName,
+        keys: &PrivateKeys,
+        recovery_file: &str,
+    ) -> Result<Fatal, Failure> {
+        let mut lines = vec![format!(
+            "{} is encrypted with a different key, so the shop was using another recovery file on {}. That file is newer if the \
+             off-site copy was set up again, or older if the shop went back to an earlier state. Use that file.",
+            self.folder.key(base),
+            moment(base.at_ms)
+        )];
+        for end in chains::ends(&self.sizes.keys().copied().collect()) {
+            if decrypt_manifest(&self.folder.read_start(end).await?, keys).is_some() {
+                let arguments = arguments_for(recovery_file, &end);
+                lines.push(format!(
+                    "This file can restore the state of {}: bookend restore {arguments}",
+                    time(end.at_ms)
+                ));
+            }
+        }
+        Ok(Fatal::Usage(lines.join("\n")))
     }
 
     /// Downloads those of these files that `local` does not have yet. Returns the first one whose bytes are wrong.
@@ -169,7 +226,7 @@ impl ShopFolder {
         }
         let total = places.iter().map(|(_, place)| place.end - place.start).sum();
         let progress = std::cell::RefCell::new((Progress::new("Downloading"), 0));
-        let (bucket, folder) = (&self.bucket, names::folder(self.shop));
+        let (bucket, folder) = (&self.folder.bucket, names::folder(self.folder.shop));
         let fetch_one = async |(file, place): (FileName, Range<u64>)| {
             let (mut hasher, mut position) = (blake3::Hasher::new(), place.start);
             let take = |bytes: &[u8]| {
@@ -193,7 +250,7 @@ impl ShopFolder {
                 } else {
                     "is damaged, or was replaced by another file"
                 };
-                return Ok(Some(Rejection { file, reason: reason.into() }));
+                return Ok(Some(Rejection { file, reason: reason.into(), needs_other_key: false }));
             }
             self.downloaded.insert(file, place);
         }
@@ -201,36 +258,26 @@ impl ShopFolder {
     }
 
     /// Makes these downloaded files the input, and checks that each is whole, of this shop, and what its name says.
-    fn check(
-        &self,
-        path: &[FileName],
-        input: &mut Input,
-        has_moment: bool,
-    ) -> Result<Result<Summary, Rejection>, Fatal> {
-        input.pieces =
-            path.iter().map(|file| Piece { name: self.key(file), bytes: self.downloaded[file].clone() }).collect();
+    fn check(&self, path: &[FileName], input: &mut Input) -> Result<Result<Summary, Rejection>, Fatal> {
+        input.pieces = path
+            .iter()
+            .map(|file| Piece { name: self.folder.key(file), bytes: self.downloaded[file].clone() })
+            .collect();
         let is_expected = |index: usize, header: &Header| {
             let (file, previous) = (path[index], index.checked_sub(1).map(|before| path[before].to_string()));
-            header.shop() == Some(self.shop)
+            header.shop() == Some(self.folder.shop)
                 && header.generation() == file.chain.generation
                 && header.at_ms == file.at_ms
                 && header.previous == previous
         };
         match input.check(is_expected) {
             Ok(summary) => Ok(Ok(summary)),
-            // An old recovery file must not bring back an old state while the right one exists.
-            Err(ReadError::Piece(0, FileError::WrongKey)) if !has_moment => Err(Fatal::Usage(format!(
-                "{} is encrypted with a different key, so the shop was using another recovery file on {}. That file is newer if the \
-                 off-site copy was set up again, or older if the shop went back to an earlier state. Use that file. To go \
-                 back to a state that this file can decrypt, give its time with --at",
-                self.key(&path[0]),
-                moment(path[0].at_ms)
-            ))),
             Err(
                 error @ (ReadError::Other(_)
                 | ReadError::Piece(_, FileError::LaterFormat(_) | FileError::Unreadable(_))),
             ) => Err(input.describe(error)),
             Err(ReadError::Piece(index, error)) => {
+                let needs_other_key = matches!(error, FileError::WrongKey);
                 let reason = match error {
                     FileError::WrongKey => {
                         "is encrypted with a different key: add the recovery file from that time with --identity".into()
@@ -238,7 +285,7 @@ impl ShopFolder {
                     FileError::Damaged(how) => format!("is damaged ({how})"),
                     _ => FileError::Foreign.to_string(),
                 };
-                Ok(Err(Rejection { file: path[index], reason }))
+                Ok(Err(Rejection { file: path[index], reason, needs_other_key }))
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The files that a restore reads: one backup, or a base and its increments.
 
+use super::history::History;
 use crate::progress::{Progress, share};
 use backup::{BackupReader, FileError, Header, Part, PrivateKeys, Record};
 use serve::command_line::Fatal;
@@ -30,6 +31,9 @@ pub(super) struct Summary {
     /// The header of its last piece.
     pub(super) header: Header,
     pub(super) has_objects: bool,
+    pub(super) history: History,
+    /// The states of the object with the shop's settings.
+    pub(super) settings: Vec<String>,
 }
 
 /// Why reading has stopped.
@@ -47,8 +51,12 @@ impl Input {
         let file = File::open(path).map_err(unreadable)?;
         let metadata = file.metadata().map_err(unreadable)?;
         if !metadata.is_file() {
+            let files = path.read_dir().into_iter().flatten().flatten().map(|entry| entry.path());
+            let latest =
+                files.filter(|file| file.extension().is_some_and(|kind| kind == "bookend" || kind == "age")).max();
+            let example = latest.map(|file| format!(", such as {}", file.display())).unwrap_or_default();
             return Err(Fatal::Usage(format!(
-                "{name} is not a file: if it is a folder of backups, choose one of the .bookend files in it"
+                "{name} is not a file: if it is a folder of backups, choose one of the .bookend files in it{example}"
             )));
         }
         Ok(Self { file, pieces: vec![Piece { name, bytes: 0..metadata.len() }], keys })
@@ -57,11 +65,21 @@ impl Input {
     /// Reads everything. `is_expected` gets the index and the header of each piece.
     pub(super) fn check(&self, is_expected: impl Fn(usize, &Header) -> bool) -> Result<Summary, ReadError> {
         let mut has_objects = false;
+        let mut history = History::default();
+        let mut settings = Vec::new();
         let header = self.read("Checking", is_expected, |record| {
-            has_objects |= matches!(record, Record::Rows(Part::Cart, _));
+            match record {
+                Record::Entries(part, run) => history.push(part, &run),
+                Record::Rows(Part::Cart, rows) => {
+                    has_objects = true;
+                    settings
+                        .extend(rows.into_iter().filter(|row| row.key == frontend::SETTINGS_KEY).map(|row| row.value));
+                }
+                Record::Rows(Part::Order | Part::Catalog, _) => (),
+            }
             Ok(())
         })?;
-        Ok(Summary { header, has_objects })
+        Ok(Summary { header, has_objects, history, settings })
     }
 
     /// Calls `take` with each record of a checked input, and returns the last header.

@@ -65,8 +65,9 @@ impl Placement {
                 REHEARSAL.to_owned() + &without_keys(&with_free_ports(REHEARSAL_PORT), &["backup_every"]),
             );
         }
-        // A package installs the default file.
-        let own = own.filter(|text| text != DEFAULT);
+        // A package installs the default file, whose comments differ between versions.
+        let is_setting = |line: &&str| !line.is_empty() && !line.starts_with('#');
+        let own = own.filter(|text| text.lines().filter(is_setting).ne(DEFAULT.lines().filter(is_setting)));
         let is_fixed = own.is_some() || arguments.same_machines;
         let can_write = fs::File::options().append(true).open(&shop.env_cfg).is_ok();
         let (text, notes) = with_unattended_settings(own.as_ref().unwrap_or(&files.env_cfg), &files.env_cfg, can_write);

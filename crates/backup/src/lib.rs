@@ -5,12 +5,14 @@
 pub mod directory;
 pub mod folder;
 mod keys;
+mod manifest;
 mod reader;
 mod record;
 pub mod status;
 mod writer;
 
 pub use keys::{KeyError, KeyPair, PrivateKeys, Recipients, readable_text};
+pub use manifest::{Manifest, ManifestKey};
 pub use reader::{BackupReader, FileError, is_backup};
 pub use record::{Header, Part, Record, Row, ShopFiles};
 pub use writer::BackupWriter;

@@ -46,10 +46,27 @@ impl Header {
         self.files.secrets.get("cluster.id")?.trim().parse().ok()
     }
 
+    /// Returns the text of [`cluster::Secrets::names`].
+    pub fn names_secret(&self) -> &str {
+        ["names.token", "cluster.token"]
+            .iter()
+            .find_map(|file| self.files.secrets.get(*file))
+            .map_or("", |text| text.trim())
+    }
+
+    /// Returns the shop's earlier restores, oldest first.
+    pub fn restores(&self) -> impl Iterator<Item = Restore> {
+        self.files
+            .secrets
+            .get(Restore::FILE)
+            .into_iter()
+            .flat_map(|text| text.lines())
+            .filter_map(|line| line.parse().ok())
+    }
+
     /// Returns the time of the shop's last restore; 0 if there was none.
     pub fn generation(&self) -> u64 {
-        let restores = self.files.secrets.get(Restore::FILE);
-        restores.and_then(|lines| Restore::last_in(lines)).map_or(0, |restore| restore.at_ms)
+        self.restores().last().map_or(0, |restore| restore.at_ms)
     }
 }
 

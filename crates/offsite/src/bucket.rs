@@ -1,48 +1,51 @@
 //! The client of an S3 bucket. `rusty_s3` signs each address, so the secret key never travels.
 
-use crate::failure::is_error;
+#[cfg(test)]
+mod fault_tests;
+mod request;
+mod retries;
+
 use crate::{Cause, Failure};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use cluster::{BucketField, BucketSettings};
-use jiff::Timestamp;
-use jiff::fmt::rfc2822::DateTimeParser;
 use md5::{Digest as _, Md5};
-use reqwest::header::{CONTENT_LENGTH, DATE, ETAG};
+use reqwest::header::ETAG;
 use reqwest::redirect::Policy;
-use reqwest::{Client, Method, Response, Url};
+use reqwest::{Client, Method, Url};
+use retries::{RETRY_TIME, SHORT_RETRY_TIME};
 use rusty_s3::actions::{CreateMultipartUpload, ListObjectsV2};
 use rusty_s3::{Credentials, S3Action, UrlStyle};
 use serde::{Deserialize, Serialize};
-use std::error::Error;
 use std::fs::File;
+use std::io::Write as _;
 use std::os::unix::fs::FileExt as _;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
-use tokio::time::{sleep, timeout};
 
-/// How long a signature is valid, and so how far this machine's clock may be behind.
-const SIGNATURE_TTL: Duration = Duration::from_mins(15);
 /// Maximum wait for a response, or for the next bytes of one.
 const TIMEOUT: Duration = Duration::from_secs(20);
 /// The slowest line for which an upload has time, in bytes a second.
 const MIN_SPEED: u64 = 20_000;
 /// Maximum wait while the service joins the parts of a file. It may take minutes.
 const JOIN_TIMEOUT: Duration = Duration::from_mins(10);
-const MAX_ATTEMPTS: u32 = 3;
-const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// A larger file is uploaded in parts, which limits the memory. S3 takes at most 10,000 parts of at least 5 MiB.
 const PART_BYTES: u64 = 8 << 20;
 const MAX_PARTS: u64 = 10_000;
-/// Maximum size of a response that is not a file. A list of 1,000 files has 400 kB.
-const MAX_TEXT_BYTES: usize = 4 << 20;
 const CONTENT_MD5: &str = "content-md5";
+const NAMESPACE: &str = "http://s3.amazonaws.com/doc/2006-03-01/";
 
-/// A bucket. Its methods repeat a request that the service has not answered.
+/// A bucket. Its methods repeat a request for a minute while the service has an outage, but only for some seconds if it has
+/// never answered this client.
+#[derive(Clone)]
 pub struct Bucket {
     http: Client,
     location: rusty_s3::Bucket,
     credentials: Credentials,
     now_ms: fn() -> u64,
+    retry_time: Duration,
+    has_answered: Arc<AtomicBool>,
 }
 
 /// How much of a folder is listed.
@@ -69,6 +72,13 @@ pub struct Upload {
     id: String,
 }
 
+/// What the test of a working bucket has found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TestReport {
+    /// Whether deleted files stay as old versions, which take room and still have erased customers' data.
+    pub keeps_deleted_files: bool,
+}
+
 impl Bucket {
     /// Creates a client, without a request. For HTTPS it reads the certificates of the system, so it blocks.
     pub fn new(settings: &BucketSettings, now_ms: fn() -> u64) -> Result<Self, Failure> {
@@ -80,23 +90,39 @@ impl Bucket {
         };
         let http = http.redirect(Policy::none()).connect_timeout(TIMEOUT / 2).build().map_err(Failure::local)?;
         let credentials = Credentials::new(settings.get(BucketField::KeyId), settings.get(BucketField::Secret));
-        Ok(Self { http, location, credentials, now_ms })
+        Ok(Self { http, location, credentials, now_ms, retry_time: RETRY_TIME, has_answered: Arc::default() })
     }
 
-    /// Checks that the key may list, write, read and delete the files of a folder.
-    pub async fn test(&self, folder: &str) -> Result<(), Failure> {
+    /// Sets for how long a failed request is repeated. Each attempt still has its own timeout of 20 seconds or more.
+    #[must_use]
+    pub fn with_retry_time(self, retry_time: Duration) -> Self {
+        Self { retry_time, ..self }
+    }
+
+    fn with_short_retries(&self) -> Self {
+        self.clone().with_retry_time(self.retry_time.min(SHORT_RETRY_TIME))
+    }
+
+    /// Checks that the key may list, write (also in parts), read and delete the files of a folder.
+    pub async fn test(&self, folder: &str) -> Result<TestReport, Failure> {
         const CONTENT: &[u8] = b"A test. This file can be deleted.";
+        let bucket = self.with_short_retries();
         let key = format!("{folder}{}", crate::names::TEST_FILE);
-        self.list(folder, Depth::Top).await?;
-        self.put(&key, CONTENT).await?;
-        let mut content = Vec::new();
-        self.download(&key, CONTENT.len() as u64, |bytes| {
-            content.extend_from_slice(bytes);
-            Ok(())
-        })
-        .await?;
-        self.delete(&key).await?;
-        if content == CONTENT {
+        bucket.list(folder, Depth::Top).await?;
+        bucket.put(&key, b"A test.").await?;
+        let result = bucket.test_parts(&key, CONTENT).await;
+        let deletion = bucket.delete_file(&key).await;
+        result.and(deletion).map(|keeps_deleted_files| TestReport { keeps_deleted_files })
+    }
+
+    /// Uploads a file as one part, and reads it back. Two parts would need 5 MiB, which takes too long on a slow line.
+    async fn test_parts(&self, key: &str, content: &[u8]) -> Result<(), Failure> {
+        let size = content.len() as u64;
+        let upload = self.upload_in_parts(key, size, |_, _, _| Ok(content.to_vec())).await;
+        upload.map_err(|failure| Failure::new(failure.cause, format!("multipart upload: {}", failure.detail)))?;
+        let mut copy = Vec::new();
+        self.download(key, size, |bytes| copy.write_all(bytes)).await?;
+        if copy == content {
             Ok(())
         } else {
             Err(Failure::new(Cause::Unexpected, "the test file did not read back correctly"))
@@ -116,7 +142,8 @@ impl Bucket {
             if let Some(token) = &token {
                 action.with_continuation_token(token.clone());
             }
-            let text = self.text(Method::GET, self.sign(&action), &[], TIMEOUT).await?;
+            let reply = self.call(Method::GET, &action, &[], TIMEOUT).await?;
+            let text = with_namespace(&reply.text, "ListBucketResult");
             let page = ListObjectsV2::parse_response(&text).map_err(|_| unexpected("the list of files"))?;
             let relative = |key: &str| key.strip_prefix(folder).map(str::to_owned);
             let files = page.contents.iter().filter_map(|file| Some((relative(&file.key)?, file.size.unwrap_or(0))));
@@ -133,77 +160,84 @@ impl Bucket {
 
     /// Uploads a file, which appears in the bucket whole or not at all. For a large one, `on_part` gets the upload and the bytes
     /// that were sent, before each part.
-    pub async fn upload(&self, key: &str, file: &File, on_part: impl FnMut(&Upload, u64)) -> Result<(), Failure> {
+    pub async fn upload(&self, key: &str, file: &File, mut on_part: impl FnMut(&Upload, u64)) -> Result<(), Failure> {
         let size = file.metadata().map_err(Failure::local)?.len();
         if size <= PART_BYTES {
             return self.put(key, &read_part(file, 0, size)?).await;
         }
+        self.upload_in_parts(key, size, |upload, offset, length| {
+            on_part(upload, offset);
+            read_part(file, offset, length)
+        })
+        .await
+    }
+
+    /// `read` gets the offset and the length of each part, and returns its bytes.
+    async fn upload_in_parts(
+        &self,
+        key: &str,
+        size: u64,
+        read: impl FnMut(&Upload, u64, u64) -> Result<Vec<u8>, Failure>,
+    ) -> Result<(), Failure> {
         let action = self.location.create_multipart_upload(Some(&self.credentials), key);
-        let text = self.text(Method::POST, self.sign(&action), &[], TIMEOUT).await?;
+        let reply = self.call(Method::POST, &action, &[], TIMEOUT).await?;
+        let text = with_namespace(&reply.text, "InitiateMultipartUploadResult");
         let response = CreateMultipartUpload::parse_response(&text).map_err(|_| unexpected("the upload ID"))?;
         let upload = Upload { key: key.to_owned(), id: response.upload_id().to_owned() };
-        let result = self.upload_parts(&upload, file, size, on_part).await;
+        let result = self.send_parts(&upload, size, read).await;
         if result.is_err() {
             drop(self.abort(&upload).await);
         }
         result
     }
 
-    async fn upload_parts(
+    async fn send_parts(
         &self,
         upload: &Upload,
-        file: &File,
         size: u64,
-        mut on_part: impl FnMut(&Upload, u64),
+        mut read: impl FnMut(&Upload, u64, u64) -> Result<Vec<u8>, Failure>,
     ) -> Result<(), Failure> {
         let Upload { key, id } = upload;
         let part_bytes = PART_BYTES.max(size.div_ceil(MAX_PARTS));
         let mut tags = Vec::new();
         for (index, number) in (0..size.div_ceil(part_bytes)).zip(1..) {
             let offset = index * part_bytes;
-            on_part(upload, offset);
             let action = self.location.upload_part(Some(&self.credentials), key, number, id);
-            tags.push(self.store(action, &read_part(file, offset, part_bytes.min(size - offset))?).await?);
+            tags.push(self.store(action, &read(upload, offset, part_bytes.min(size - offset))?).await?);
         }
         let tags = tags.iter().map(String::as_str);
         let action = self.location.complete_multipart_upload(Some(&self.credentials), key, id, tags);
-        let url = self.sign(&action);
-        let text = self.text(Method::POST, url, action.body().as_bytes(), JOIN_TIMEOUT).await?;
-        if text.contains("<CompleteMultipartUploadResult") { Ok(()) } else { Err(unexpected("the upload result")) }
+        match self.call(Method::POST, &action, action.clone().body().as_bytes(), JOIN_TIMEOUT).await {
+            Ok(reply) if reply.text.contains("<CompleteMultipartUploadResult") => Ok(()),
+            Ok(_) => Err(unexpected("the upload result")),
+            // An attempt whose response was lost may have completed the upload.
+            Err(failure @ Failure { cause: Cause::NoFile, .. }) => {
+                let is_stored = self.list(key, Depth::All).await?.files.contains(&(String::new(), size));
+                if is_stored { Ok(()) } else { Err(failure) }
+            }
+            Err(failure) => Err(failure),
+        }
     }
 
     /// Deletes the parts of an upload.
     pub async fn abort(&self, upload: &Upload) -> Result<(), Failure> {
         let action = self.location.abort_multipart_upload(Some(&self.credentials), &upload.key, &upload.id);
-        self.text(Method::DELETE, self.sign(&action), &[], TIMEOUT).await.map(drop)
-    }
-
-    /// Calls `take` with the bytes of a file, in order, up to `max_bytes`. It is never called for a file that does not exist.
-    pub async fn download(
-        &self,
-        key: &str,
-        max_bytes: u64,
-        mut take: impl FnMut(&[u8]) -> std::io::Result<()>,
-    ) -> Result<(), Failure> {
-        let url = self.sign(&self.location.get_object(Some(&self.credentials), key));
-        let mut response = match self.send(Method::GET, url, &[], TIMEOUT).await {
-            Err(Failure { cause: Cause::NoFile, .. }) => return Ok(()),
-            response => response?,
-        };
-        let mut room = usize::try_from(max_bytes).unwrap_or(usize::MAX);
-        while room > 0
-            && let Some(bytes) = within(TIMEOUT, response.chunk()).await?
-        {
-            let bytes = &bytes[..bytes.len().min(room)];
-            room -= bytes.len();
-            take(bytes).map_err(Failure::local)?;
-        }
-        Ok(())
+        self.with_short_retries().call(Method::DELETE, &action, &[], TIMEOUT).await.map(drop)
     }
 
     pub async fn delete(&self, key: &str) -> Result<(), Failure> {
-        let url = self.sign(&self.location.delete_object(Some(&self.credentials), key));
-        self.text(Method::DELETE, url, &[], TIMEOUT).await.map(drop)
+        self.delete_file(key).await.map(drop)
+    }
+
+    /// Deletes a file, and returns whether the service has only hidden it.
+    async fn delete_file(&self, key: &str) -> Result<bool, Failure> {
+        let action = self.location.delete_object(Some(&self.credentials), key);
+        match self.call(Method::DELETE, &action, &[], TIMEOUT).await {
+            Ok(reply) => Ok(reply.headers.get("x-amz-delete-marker").is_some_and(|value| value == "true")),
+            // Some services refuse a repeated request.
+            Err(Failure { cause: Cause::NoFile, .. }) => Ok(false),
+            Err(failure) => Err(failure),
+        }
     }
 
     async fn put(&self, key: &str, bytes: &[u8]) -> Result<(), Failure> {
@@ -214,48 +248,9 @@ impl Bucket {
     async fn store<'a>(&self, mut action: impl S3Action<'a>, bytes: &[u8]) -> Result<String, Failure> {
         action.headers_mut().insert(CONTENT_MD5, checksum(bytes));
         let patience = TIMEOUT + Duration::from_secs(bytes.len() as u64 / MIN_SPEED);
-        let response = self.send(Method::PUT, self.sign(&action), bytes, patience).await?;
-        let tag = response.headers().get(ETAG).and_then(|tag| tag.to_str().ok()).map(str::to_owned);
-        read_result(response, TIMEOUT).await?;
+        let reply = self.call(Method::PUT, &action, bytes, patience).await?;
+        let tag = reply.headers.get(ETAG).and_then(|tag| tag.to_str().ok()).map(str::to_owned);
         tag.ok_or_else(|| unexpected("the upload confirmation"))
-    }
-
-    fn sign<'a>(&self, action: &impl S3Action<'a>) -> Url {
-        let now = i64::try_from((self.now_ms)()).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());
-        action.sign_with_time(SIGNATURE_TTL, &now.unwrap_or_default())
-    }
-
-    async fn text(&self, method: Method, url: Url, body: &[u8], patience: Duration) -> Result<String, Failure> {
-        read_result(self.send(method, url, body, patience).await?, patience).await
-    }
-
-    async fn send(&self, method: Method, url: Url, body: &[u8], patience: Duration) -> Result<Response, Failure> {
-        let mut attempt = 1;
-        loop {
-            match self.send_once(method.clone(), url.clone(), body, patience).await {
-                Err(Failure { cause: Cause::Unreachable, .. }) if attempt < MAX_ATTEMPTS => sleep(RETRY_DELAY).await,
-                result => return result,
-            }
-            attempt += 1;
-        }
-    }
-
-    async fn send_once(&self, method: Method, url: Url, body: &[u8], patience: Duration) -> Result<Response, Failure> {
-        let request = match method {
-            // The service refuses bytes that have changed on the way.
-            Method::PUT => self.http.put(url).header(CONTENT_MD5, checksum(body)).body(body.to_vec()),
-            Method::POST => self.http.post(url).header(CONTENT_LENGTH, body.len()).body(body.to_vec()),
-            method => self.http.request(method, url),
-        };
-        let response = within(patience, request.send()).await?;
-        let status = response.status();
-        if status.is_success() {
-            return Ok(response);
-        }
-        let date = response.headers().get(DATE).and_then(|date| DateTimeParser::new().parse_timestamp(date).ok());
-        let clock_offset_ms = date.map_or(0, |date| date.as_millisecond().unsigned_abs().abs_diff((self.now_ms)()));
-        let body = read_text(response, TIMEOUT).await.unwrap_or_default();
-        Err(Failure::from_response(status.as_u16(), &body, clock_offset_ms))
     }
 }
 
@@ -295,40 +290,15 @@ fn read_part(file: &File, offset: u64, length: u64) -> Result<Vec<u8>, Failure> 
     Ok(bytes)
 }
 
-/// Reads the body of a successful response. A service that has sent its status early reports a later error there.
-async fn read_result(response: Response, patience: Duration) -> Result<String, Failure> {
-    let status = response.status().as_u16();
-    let text = read_text(response, patience).await?;
-    if is_error(&text) { Err(Failure::from_response(status, &text, 0)) } else { Ok(text) }
-}
-
-async fn read_text(mut response: Response, patience: Duration) -> Result<String, Failure> {
-    let mut body = Vec::new();
-    while let Some(bytes) = within(patience, response.chunk()).await? {
-        body.extend_from_slice(&bytes);
-        if body.len() > MAX_TEXT_BYTES {
-            return Err(unexpected("the response"));
+/// Puts a document into Amazon's namespace, the only one that `rusty_s3` reads. Google has another, and some services have none.
+fn with_namespace(xml: &str, root: &str) -> String {
+    let tag = xml.split_once(&format!("<{root}")).and_then(|(_, rest)| rest.split_once('>'));
+    match tag {
+        Some((attributes, content)) if !attributes.contains(NAMESPACE) => {
+            format!("<{root} xmlns=\"{NAMESPACE}\">{content}")
         }
+        _ => xml.to_owned(),
     }
-    Ok(String::from_utf8_lossy(&body).into_owned())
-}
-
-async fn within<T>(patience: Duration, step: impl Future<Output = reqwest::Result<T>>) -> Result<T, Failure> {
-    let late = |_| Failure::new(Cause::Unreachable, format!("no answer within {} seconds", patience.as_secs()));
-    timeout(patience, step).await.map_err(late)?.map_err(|error| {
-        // The address has a signature, and the innermost error says most.
-        let error = error.without_url();
-        let innermost = std::iter::successors(error.source(), |&error| error.source()).last();
-        let detail = innermost.map_or_else(|| error.to_string(), ToString::to_string);
-        // This is how rustls describes an answer in plain HTTP.
-        if detail.contains("InvalidContentType") {
-            return Failure::new(
-                Cause::Unexpected,
-                "It does not use HTTPS. If that is intended, begin the endpoint with http://",
-            );
-        }
-        Failure::new(Cause::Unreachable, detail)
-    })
 }
 
 fn unexpected(what: &str) -> Failure {

@@ -1,12 +1,13 @@
 //! Decides from the names of the files which ones a restore reads, and which ones are deleted. Pure.
 
 use crate::names::{Chain, FileHash, FileName};
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// Orders the states of a shop. All that a restored shop sends is newer than the files of the server that it has replaced.
-const fn rank(file: &FileName) -> (u64, u64, u32) {
+pub const fn rank(file: &FileName) -> (u64, u64, u32) {
     (file.chain.generation, file.at_ms, file.number)
 }
 
@@ -30,6 +31,29 @@ pub fn newest_whole(files: &BTreeSet<FileName>) -> Vec<FileName> {
     path
 }
 
+/// Returns `last` and the files before it, back to its base or to a gap. Empty if `last` is not there.
+pub fn path_to(files: &BTreeSet<FileName>, last: &FileName) -> BTreeSet<FileName> {
+    let mut path = BTreeSet::new();
+    let mut next = Some(last.hash);
+    for file in files.range(last.chain.base()..=*last).rev() {
+        if next == Some(file.hash) {
+            next = file.previous;
+            path.insert(*file);
+        }
+    }
+    path
+}
+
+/// Returns the files that no other one follows, latest first. Together, their states have all that the bucket has.
+pub fn ends(files: &BTreeSet<FileName>) -> Vec<FileName> {
+    let followed: BTreeSet<(Chain, FileHash)> =
+        files.iter().filter_map(|file| Some((file.chain, file.previous?))).collect();
+    let mut ends: Vec<FileName> =
+        files.iter().filter(|file| !followed.contains(&(file.chain, file.hash))).copied().collect();
+    ends.sort_by_key(|file| Reverse(file.at_ms));
+    ends
+}
+
 /// Returns the files that are newer than `reached`, and follow a file that is not there.
 pub fn after_gaps(files: &BTreeSet<FileName>, reached: Option<&FileName>) -> Vec<FileName> {
     let present: BTreeSet<(Chain, FileHash)> = files.iter().map(|file| (file.chain, file.hash)).collect();
@@ -39,9 +63,20 @@ pub fn after_gaps(files: &BTreeSet<FileName>, reached: Option<&FileName>) -> Vec
     files.iter().filter(is_after_gap).filter(|file| newest_of_chain(file.chain) > reached.map(rank)).copied().collect()
 }
 
+/// Whether a chain is old enough to be deleted. `bases` are the chains that have their base.
+///
+/// The last chain before a restore may have orders that the restore has left out, so it stays for `keep` days after that restore.
+pub fn is_expired(chain: Chain, bases: &[Chain], keep: usize, now_ms: u64) -> bool {
+    let is_recent_restore = |next: &Chain| {
+        next.generation > chain.generation && now_ms.saturating_sub(next.generation) / DAY_MS < keep as u64
+    };
+    let next = bases.iter().filter(|base| **base > chain).min();
+    chain.began_ms < kept_from_ms(bases, keep, now_ms) && !next.is_some_and(is_recent_restore)
+}
+
 /// Returns the first day that stays in the bucket, as its first millisecond: the bases of the last `keep` days on which there was
 /// one. Counting days keeps the history when a few restarts or updates each make a base.
-pub fn kept_from_ms(bases: &[Chain], keep: usize, now_ms: u64) -> u64 {
+fn kept_from_ms(bases: &[Chain], keep: usize, now_ms: u64) -> u64 {
     let days: BTreeSet<u64> =
         bases.iter().filter(|base| base.began_ms <= now_ms).map(|base| base.began_ms / DAY_MS).collect();
     days.into_iter().rev().nth(keep.saturating_sub(1)).map_or(0, |day| day * DAY_MS)
@@ -93,6 +128,22 @@ mod tests {
         assert_eq!(after_gaps(&files, path.last()), [new[3]]);
         let without_base: BTreeSet<FileName> = new[1..].iter().copied().collect();
         assert_eq!((newest_whole(&without_base), after_gaps(&without_base, None)), (Vec::new(), vec![new[1]]));
+    }
+
+    #[test]
+    fn each_branch_has_an_end_and_a_path() {
+        let (lost, continued) = (chain(0, &[1, 2, 3, 4]), chain(0, &[1, 2, 5]));
+        let files: BTreeSet<FileName> = lost.iter().chain(&continued).copied().collect();
+        assert_eq!(ends(&files), [continued[2], lost[3]]);
+        assert_eq!(Vec::from_iter(path_to(&files, &lost[3])), lost);
+        assert_eq!(path_to(&[lost[0], lost[2], lost[3]].into(), &lost[3]), [lost[2], lost[3]].into());
+    }
+
+    #[test]
+    fn the_last_chain_before_a_restore_outlasts_its_day() {
+        let bases = [(0, 1), (0, 2), (9, 9)].map(|(restored, day)| chain(restored * DAY_MS, &[day * DAY_MS])[0].chain);
+        let expired_on = |day: u64| bases.map(|chain| is_expired(chain, &bases, 1, day * DAY_MS));
+        assert_eq!([expired_on(9), expired_on(10)], [[true, false, false], [true, true, false]]);
     }
 
     #[test]

@@ -6,6 +6,9 @@ use serde::{Deserialize, Serialize};
 const MAX_CLOCK_OFFSET_MS: u64 = 10 * 60 * 1000;
 /// Maximum characters that are quoted from an answer.
 const MAX_QUOTE: usize = 200;
+/// Errors after which the same request may succeed, whatever their status.
+const TRANSIENT_CODES: [&str; 6] =
+    ["InternalError", "SlowDown", "RequestTimeout", "OperationAborted", "IncompleteBody", "BadDigest"];
 
 /// The kind of a failure, from which the advice to the owner follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -23,10 +26,14 @@ pub enum Cause {
     Clock,
     /// The bucket or the account is full.
     NoRoom,
+    /// The account has used up its downloads or requests.
+    UsageLimit,
     /// The answer is none that S3 would give to this request.
     Unexpected,
     /// The bucket has files of a later restore of this shop.
     Outdated,
+    /// The shop runs on older data than the bucket has.
+    LostChanges,
     /// The shop's own data can't be read, or its disk can't be written.
     Shop,
 }
@@ -43,8 +50,10 @@ impl Cause {
             Self::WrongRegion => "the bucket is in another region",
             Self::Clock => "this machine's clock is wrong",
             Self::NoRoom => "the bucket is full",
+            Self::UsageLimit => "the storage account has reached its limit for downloads or requests",
             Self::Unexpected => "the endpoint does not respond like an S3 service",
             Self::Outdated => "the shop was restored on another server, which now uses the bucket",
+            Self::LostChanges => "the bucket has changes that this shop has lost",
             Self::Shop => "the copy can't be made on this machine",
         }
     }
@@ -75,18 +84,23 @@ impl Failure {
         let (code, message) = (element(body, "Code"), element(body, "Message"));
         let is_about =
             |words: &[&str]| words.iter().any(|word| format!("{code} {message}").to_lowercase().contains(word));
+        let is_limit = is_about(&["quota", "cap exceeded", "cap_exceeded", "capexceeded"]);
         let cause = match (status, code) {
             (_, "RequestTimeTooSkewed") => Cause::Clock,
             (400..=403, _) if clock_offset_ms > MAX_CLOCK_OFFSET_MS => Cause::Clock,
             (_, "InvalidAccessKeyId" | "SignatureDoesNotMatch" | "InvalidToken") | (401, _) => Cause::WrongKey,
             (_, "NoSuchBucket" | "InvalidBucketName") => Cause::NoBucket,
-            (_, "NoSuchKey") => Cause::NoFile,
+            (_, "NoSuchKey" | "NoSuchUpload") => Cause::NoFile,
             (_, "PermanentRedirect") => Cause::WrongRegion,
             (400, _) if is_about(&["region"]) => Cause::WrongRegion,
             (400, _) if is_about(&["credential", "access key"]) => Cause::WrongKey,
             (507, _) => Cause::NoRoom,
-            _ if is_about(&["quota", "storagefull", "cap exceeded"]) => Cause::NoRoom,
-            (408 | 429 | 500.., _) | (_, "InternalError" | "SlowDown" | "RequestTimeout") => Cause::Unreachable,
+            _ if status == 429 || TRANSIENT_CODES.contains(&code) => Cause::Unreachable,
+            _ if is_limit && is_about(&["download", "bandwidth", "egress", "transaction"]) => Cause::UsageLimit,
+            _ if is_limit || is_about(&["storagefull"]) => Cause::NoRoom,
+            (501, _) | (_, "InvalidPart" | "EntityTooSmall") => Cause::Unexpected,
+            (_, "AccessDenied") => Cause::Forbidden,
+            (200 | 408 | 500.., _) => Cause::Unreachable,
             (403, _) if !code.is_empty() => Cause::Forbidden,
             _ => Cause::Unexpected,
         };
@@ -98,7 +112,7 @@ impl Failure {
 
 /// Whether a body is an error of S3, which can also come with status 200.
 pub(crate) fn is_error(body: &str) -> bool {
-    body.contains("<Error>") && !element(body, "Code").is_empty()
+    (body.contains("<Error>") || body.contains("<Error ")) && !element(body, "Code").is_empty()
 }
 
 /// Returns the text of the first XML element with this name; empty if there is none.
@@ -122,6 +136,11 @@ mod tests {
             (403, "InvalidAccessKeyId", "", Cause::WrongKey),
             (403, "AccessDenied", "Access Denied", Cause::Forbidden),
             (403, "AccessDenied", "Storage cap exceeded", Cause::NoRoom),
+            (403, "AccessDenied", "download bandwidth or transaction (Class B) cap exceeded", Cause::UsageLimit),
+            (403, "AccessDenied", "Transaction cap exceeded", Cause::UsageLimit),
+            (429, "TooManyRequests", "Request quota exceeded", Cause::Unreachable),
+            (200, "ServiceUnavailable", "", Cause::Unreachable),
+            (501, "NotImplemented", "", Cause::Unexpected),
             (404, "NoSuchBucket", "", Cause::NoBucket),
             (400, "AuthorizationQueryParametersError", "X-Amz-Credential: the region is wrong", Cause::WrongRegion),
             (400, "XMinioAdminBucketQuotaExceeded", "", Cause::NoRoom),

@@ -27,6 +27,8 @@ impl Target {
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Job {
+    /// Compare the shop with the bucket, and then send an increment. A frontend begins with this.
+    Resume,
     /// Send what has changed, if anything has.
     Increment,
     /// Begin a new chain, and delete old ones.
@@ -38,6 +40,8 @@ pub enum Job {
 pub struct Request {
     pub job: Job,
     pub target: Target,
+    /// The last text of `env.cfg` without mistakes. `None` means the file as it is.
+    pub env_cfg: Option<String>,
 }
 
 /// A line of the process's output.
@@ -58,6 +62,9 @@ pub struct Outcome {
     pub needs_base: bool,
     /// Whether some replicas could not be read, so that changes which only they have are missing.
     pub lacks_replicas: bool,
+    /// Whether files are gone from the bucket, so that it no longer has what earlier jobs have reported.
+    #[serde(default)]
+    pub has_gap: bool,
 }
 
 /// The field `offsite` in the details of a frontend's `/readyz`. A shop without a bucket does not have it, and it is `null`
@@ -69,4 +76,7 @@ pub struct OffsiteDetail {
     pub lacks_replicas: bool,
     /// Why the latest changes are not in the bucket.
     pub cause: Option<Cause>,
+    /// Whether the latest recovery file was made for other settings.
+    #[serde(default)]
+    pub needs_recovery_file: bool,
 }

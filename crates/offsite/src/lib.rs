@@ -9,8 +9,11 @@ pub mod chains;
 mod failure;
 pub mod job;
 pub mod names;
+pub mod records;
 mod recovery;
+mod recovery_record;
 
-pub use bucket::{Bucket, Depth, Listing, Upload};
+pub use bucket::{Bucket, Depth, Listing, TestReport, Upload};
 pub use failure::{Cause, Failure};
 pub use recovery::{RecoveryFile, parse_moment};
+pub use recovery_record::RecoveryRecord;

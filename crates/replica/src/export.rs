@@ -66,6 +66,9 @@ pub struct Overview {
     /// Whether a replica has found that these shared tables lack confirmed entries.
     #[serde(default)]
     pub has_loss: bool,
+    /// When these shared tables were last prepared after a restore.
+    #[serde(default)]
+    pub restored_ms: Option<u64>,
 }
 
 /// Asks for the next entries of a journal.
@@ -101,6 +104,7 @@ impl ExportQuery for OverviewQuery {
             holders,
             last_change: RowChange::last(data)?,
             has_loss,
+            restored_ms: Fact::Restored.read(data)?,
         })
     }
 }

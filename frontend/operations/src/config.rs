@@ -23,18 +23,39 @@ struct Inner {
     paths: Paths,
     env_cfg: Option<PathBuf>,
     roster: watch::Sender<Option<Arc<Roster>>>,
+    /// The text of that roster.
+    text: watch::Sender<Option<String>>,
+}
+
+/// Reads `env.cfg`; `None` if it has mistakes.
+fn load(path: &Path) -> Option<(Arc<Roster>, String)> {
+    let text = String::from_utf8_lossy(&std::fs::read(path).ok()?).into_owned();
+    Some((Arc::new(Roster::parse(&text, path).ok()?), text))
 }
 
 impl Config {
     /// Creates the configuration of the frontend `member`, and reads `env_cfg` once.
     pub fn new(member: Member, cluster: ClusterId, paths: Paths, env_cfg: Option<PathBuf>) -> Self {
-        let roster = env_cfg.as_ref().and_then(|path| Roster::load(path).ok()).map(Arc::new);
-        Self(Arc::new(Inner { member, cluster, paths, env_cfg, roster: watch::Sender::new(roster) }))
+        let (roster, text) = env_cfg.as_deref().and_then(load).unzip();
+        Self(Arc::new(Inner {
+            member,
+            cluster,
+            paths,
+            env_cfg,
+            roster: watch::Sender::new(roster),
+            text: watch::Sender::new(text),
+        }))
     }
 
     /// Returns the last valid `env.cfg`; `None` if the frontend was started without the file.
     pub fn roster(&self) -> Option<Arc<Roster>> {
         self.0.roster.borrow().clone()
+    }
+
+    /// Returns the text of `env.cfg`, or its last valid text if it has mistakes.
+    pub(crate) async fn valid_text(&self) -> Option<String> {
+        self.read_again().await;
+        self.0.text.borrow().clone()
     }
 
     /// Returns the path of `env.cfg`; `None` if the frontend was started without the file.
@@ -75,14 +96,18 @@ impl Config {
 
     /// Reads `env.cfg` regularly, as long as the frontend runs.
     pub(crate) async fn keep_current(self) {
-        let Some(path) = self.0.env_cfg.clone() else { return };
-        loop {
+        while self.0.env_cfg.is_some() {
             tokio::time::sleep(READ_INTERVAL).await;
-            let path = path.clone();
-            let Ok(Ok(roster)) = tokio::task::spawn_blocking(move || Roster::load(path)).await else { continue };
-            if self.roster().as_deref() != Some(&roster) {
-                self.0.roster.send_replace(Some(Arc::new(roster)));
-            }
+            self.read_again().await;
+        }
+    }
+
+    async fn read_again(&self) {
+        let path = self.0.env_cfg.clone();
+        let Ok(Some((roster, text))) = tokio::task::spawn_blocking(move || load(&path?)).await else { return };
+        self.0.text.send_replace(Some(text));
+        if self.roster().as_ref() != Some(&roster) {
+            self.0.roster.send_replace(Some(roster));
         }
     }
 }

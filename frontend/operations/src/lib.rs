@@ -87,5 +87,8 @@ async fn mark_shop(shop: Arc<Shop>, mark: ShopMark) {
 
 /// Returns the endpoints for other frontends, within the scope `/internal`. They need [`Operations`] as application data.
 pub fn endpoints() -> Vec<Endpoint> {
-    [alarms::endpoint(), offsite_copy::endpoint()].into_iter().chain(backups::endpoints()).collect()
+    [alarms::endpoint(), offsite_copy::endpoint(), offsite_copy::recovery::endpoint()]
+        .into_iter()
+        .chain(backups::endpoints())
+        .collect()
 }

@@ -4,12 +4,13 @@
 //! believe they are first do no harm: see `offsite::names`. `report.rs` decides what the results mean.
 
 mod child;
+pub(crate) mod recovery;
 mod report;
 
 pub use backup::KeyPair;
 pub use cluster::{BucketField, BucketSettings};
 pub use offsite::job::Target;
-pub use offsite::{Cause, Failure, RecoveryFile};
+pub use offsite::{Cause, Failure, RecoveryFile, TestReport};
 pub use report::{OffsiteFault, Report};
 
 use crate::backups::Backups;
@@ -19,7 +20,8 @@ use actix_web::HttpResponse;
 use actix_web::web::Data;
 use cluster::Member;
 use futures::future::join_all;
-use offsite::job::{Job, OffsiteDetail};
+use offsite::job::{Job, OffsiteDetail, Outcome};
+use offsite::records::{Backlog, Records};
 use offsite::{Bucket, names};
 use serve::endpoint::{Endpoint, internal};
 use serve::{Insider, clock, idle};
@@ -95,7 +97,7 @@ impl OffsiteCopy {
         let of_env_cfg = roster.as_ref().and_then(|roster| {
             Some(Target { bucket: roster.backups().bucket.clone()?, recipients: roster.backups().recipients.clone() })
         });
-        match (of_env_cfg, serde_json::from_str(settings.text(Setting::Offsite)).ok()) {
+        match (of_env_cfg, self.desk_target()) {
             _ if settings.is_rehearsal() => Setup::Rehearsal,
             (Some(target), _) if !target.recipients.is_empty() => Setup::EnvCfg(target),
             (_, Some(target)) => Setup::Desk(target),
@@ -103,6 +105,10 @@ impl OffsiteCopy {
             (Some(_), None) => Setup::LacksKey,
             (None, None) => Setup::None,
         }
+    }
+
+    fn desk_target(&self) -> Option<Target> {
+        serde_json::from_str(self.shop.settings.current().text(Setting::Offsite)).ok()
     }
 
     /// Whether administrators may choose a bucket and get a key for it. With `backup_recipient`, the operator has decided that
@@ -117,7 +123,7 @@ impl OffsiteCopy {
         let target = self.setup().target()?.fingerprint();
         let mut report = self.lock();
         if report.target != target {
-            *report = Report::new(target, clock::now_ms());
+            *report = Report::new(target, Records::new(self.config.paths()).read(Backlog::RECORD), clock::now_ms());
         }
         Some(report.clone())
     }
@@ -131,7 +137,8 @@ impl OffsiteCopy {
         Some(serde_json::json!(OffsiteDetail {
             stored_ms: report.stored_ms,
             lacks_replicas: report.lacks_replicas,
-            cause
+            cause,
+            needs_recovery_file: self.needs_recovery_file(),
         }))
     }
 
@@ -141,7 +148,7 @@ impl OffsiteCopy {
     }
 
     /// Checks that the shop can list, write, read and delete its files in a bucket.
-    pub async fn test(&self, settings: &BucketSettings) -> Result<(), Failure> {
+    pub async fn test(&self, settings: &BucketSettings) -> Result<TestReport, Failure> {
         let settings = settings.clone();
         let bucket = tokio::task::spawn_blocking(move || Bucket::new(&settings, clock::now_ms));
         let bucket = bucket.await.map_err(Failure::local)??;
@@ -156,11 +163,22 @@ impl OffsiteCopy {
 
     /// Sends the changes of the last seconds, when the frontend stops. So a shop that is closed for a move is whole in its bucket.
     pub async fn send_last_increment(&self) {
-        let setup = self.setup();
-        let Some(target) = setup.target().filter(|_| self.frontends.is_first()) else { return };
-        let outcome = timeout(LAST_TIMEOUT, child::run(&self.config, Job::Increment, target, |_| ())).await;
-        if !matches!(outcome, Ok(Ok(outcome)) if outcome.stored_ms.is_some()) {
-            tracing::warn!("the off-site copy may be missing the latest changes until the shop is started again");
+        match self.setup() {
+            Setup::Desk(target) | Setup::EnvCfg(target) if self.frontends.is_first() => {
+                let earlier = self.report().and_then(|report| report.failure().cloned());
+                let result = timeout(LAST_TIMEOUT, child::run(&self.config, Job::Increment, &target, |_| ())).await;
+                let result = result.unwrap_or_else(|_| earlier.map_or(Ok(Outcome::default()), Err));
+                if !result.as_ref().is_ok_and(|outcome| outcome.stored_ms.is_some()) {
+                    tracing::warn!(
+                        "the off-site copy may be missing the latest changes until the shop is started again"
+                    );
+                }
+                self.lock().record(Job::Increment, &result, clock::now_ms());
+                self.store_backlog().await;
+            }
+            // A copy that was switched off is not behind.
+            Setup::None | Setup::LacksKey => self.store_backlog().await,
+            Setup::Desk(_) | Setup::EnvCfg(_) | Setup::Rehearsal | Setup::Unknown => (),
         }
     }
 
@@ -168,6 +186,7 @@ impl OffsiteCopy {
     pub(crate) async fn drive(self: Arc<Self>) {
         let mut first_since = None;
         loop {
+            self.update_recovery_record().await;
             first_since = self.frontends.is_first().then(|| first_since.unwrap_or_else(Instant::now));
             let has_earlier = self.frontends.view().iter().any(|other| other.member.name < *self.config.name());
             let is_in_charge = first_since.is_some_and(|since| !has_earlier || since.elapsed() >= TAKEOVER_DELAY);
@@ -186,15 +205,21 @@ impl OffsiteCopy {
 
     async fn until_relieved(&self, target: &Target) {
         while self.frontends.is_first() && self.setup().target() == Some(target) {
+            self.update_recovery_record().await;
             idle::pause(TICK).await;
         }
     }
 
     async fn keep_sending(&self, target: &Target) -> Infallible {
         let mut next_base = Instant::now();
+        let mut job = Job::Resume;
         loop {
             let began = Instant::now();
-            if self.run(Job::Increment, target).await && began >= next_base {
+            let outcome = self.run(job, target).await;
+            if outcome.is_some() {
+                job = Job::Increment;
+            }
+            if outcome.is_some_and(|outcome| outcome.needs_base) && began >= next_base {
                 let increments = async {
                     loop {
                         sleep(INTERVAL).await;
@@ -213,34 +238,53 @@ impl OffsiteCopy {
         }
     }
 
-    /// Does a job and records its result. Returns whether a base is needed.
-    async fn run(&self, job: Job, target: &Target) -> bool {
+    /// Does a job and records its result. `None` if it has failed.
+    async fn run(&self, job: Job, target: &Target) -> Option<Outcome> {
         // This begins a new report for a new target.
         self.report();
         let on_progress = |percent| match job {
             Job::Base => self.lock().base_percent = Some(percent),
-            Job::Increment => (),
+            Job::Resume | Job::Increment => (),
         };
         let result = child::run(&self.config, job, target, on_progress).await;
         match (job, &result) {
             (_, Err(failure)) => tracing::warn!(?job, %failure, "the off-site copy has failed"),
             (Job::Base, Ok(_)) => tracing::info!("the off-site copy has a new base"),
-            (Job::Increment, Ok(_)) => (),
+            (Job::Resume | Job::Increment, Ok(_)) => (),
         }
         self.lock().record(job, &result, clock::now_ms());
         self.publish();
+        self.store_backlog().await;
         if result.as_ref().is_ok_and(|outcome| outcome.stored_ms.is_some()) {
             add_mark(&self.shop, Mark::BackedUp).await;
         }
-        result.is_ok_and(|outcome| outcome.needs_base)
+        result.ok()
     }
 
     async fn ask_others(&self) {
         let ask =
             async |member: Member| self.frontends.caller().get::<Option<Report>>(&member, PATH, CALL_TIMEOUT).await;
         let answers = join_all(self.frontends.others_up().into_iter().map(ask)).await;
-        self.report();
+        let before = self.report();
         answers.into_iter().flatten().flatten().for_each(|other| self.lock().merge(other));
+        if self.report() != before {
+            self.store_backlog().await;
+        }
+    }
+
+    async fn store_backlog(&self) {
+        let report = self.report();
+        let records = Records::new(self.config.paths());
+        let store = move || {
+            let stored = records.read(Backlog::RECORD);
+            match report.and_then(|report| report.backlog(stored.clone())) {
+                backlog if backlog == stored => (),
+                // A full disk has an alarm of its own.
+                Some(backlog) => drop(records.write(Backlog::RECORD, &backlog)),
+                None => records.remove(Backlog::RECORD),
+            }
+        };
+        drop(tokio::task::spawn_blocking(store).await);
     }
 
     /// Passes the state on to the metrics, and to the reminder of backups that have not left the server.
@@ -269,8 +313,10 @@ pub const fn explain(texts: Texts, cause: Cause) -> &'static str {
         Cause::WrongRegion => words.wrong_region(),
         Cause::Clock => words.clock(),
         Cause::NoRoom => words.no_room(),
+        Cause::UsageLimit => words.usage_limit(),
         Cause::NoFile | Cause::Unexpected => words.unexpected(),
         Cause::Outdated => words.outdated(),
+        Cause::LostChanges => words.lost_changes(),
         Cause::Shop => words.local_failure(),
     }
 }

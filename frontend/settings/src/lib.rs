@@ -48,8 +48,7 @@ pub use mail_texts::{EditableMail, MailTexts};
 pub use orders::{DEFAULT_UNPAID_COPIES, EVERYONE, WITH_TOKEN, YES};
 pub use recipient::{Recipient, RecipientError};
 pub use setting::Setting;
-pub use store::SaveError;
-pub use store::{ChangeError, SettingsStore};
+pub use store::{ChangeError, SETTINGS_KEY, SaveError, SettingsStore, stored_offsite_setting};
 
 /// The value of [`Setting::TaxMode`] for prices that include tax, which is the default.
 pub const TAX_INCLUDED: &str = "included";

@@ -13,6 +13,8 @@ use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use tokio::sync::watch;
 use wire::cart::Key;
 
+/// The key of the object.
+pub const SETTINGS_KEY: &str = "shop/settings";
 /// Time between two reads. A change made at another frontend is visible here after at most this time.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
 /// The recipient of secrets in forms. It differs from those of stored ones, so that neither can stand in for the other.
@@ -273,6 +275,20 @@ fn has_entries(object: &Object) -> bool {
     matches!(object, Object::Counters(map) if !map.lines().is_empty())
 }
 
-pub(super) fn key() -> Key {
-    Key::from_parts("shop", "settings").unwrap_or_else(|_| unreachable!("a kind and a visible name are a key"))
+fn key() -> Key {
+    SETTINGS_KEY.parse().unwrap_or_else(|_| unreachable!("a kind and a visible name are a key"))
+}
+
+/// Returns the text of [`Setting::Offsite`] while no frontend runs. `states` are the JSON texts that replicas or a backup have at
+/// [`SETTINGS_KEY`].
+pub fn stored_offsite_setting(states: &[String], secret: &str) -> Option<String> {
+    record::texts(&merge_states(states)?, &SettingsCipher::new(secret)).remove(&Setting::Offsite)
+}
+
+pub(super) fn merge_states(states: &[String]) -> Option<CounterMap> {
+    let mut merged = empty_map();
+    for state in states.iter().filter_map(|state| serde_json::from_str(state).ok()) {
+        merged.merge(&state).ok()?;
+    }
+    counters(&mut merged).ok().cloned()
 }

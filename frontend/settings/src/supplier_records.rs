@@ -4,10 +4,8 @@
 //! [`Setting::SupplierLayouts`] has any of its names, a semicolon and a [`ListLayout`] as JSON. The latest lines come first.
 
 use crate::{Setting, ShopSettings, record, store};
-use crdt::Object;
 use domain::supplier::Supplier;
 use text::ENGLISH;
-use tier_clients::objects::empty_map;
 use wire::import::ListLayout;
 
 /// Maximum layouts of a supplier. Its whole list and its changes may have different columns.
@@ -70,18 +68,9 @@ pub(crate) fn names_after_change(before: &[Supplier], after: &[Supplier]) -> Str
 }
 
 impl ShopSettings {
-    /// The key of the settings' object in the cart tier, and so in a backup.
-    pub fn object_key() -> String {
-        store::key().to_string()
-    }
-
-    /// Reads only the settings about suppliers, from the states of that object as JSON.
+    /// Reads only the settings about suppliers, from the states of their object as JSON.
     pub fn suppliers_from_states(states: &[String]) -> Option<Self> {
-        let mut object = empty_map();
-        for state in states.iter().filter_map(|state| serde_json::from_str::<Object>(state).ok()) {
-            object.merge(&state).ok()?;
-        }
-        let Object::Counters(map) = object else { return None };
+        let map = store::merge_states(states)?;
         let settings = [Setting::Suppliers, Setting::SupplierNames, Setting::SupplierLayouts];
         Self::read(settings.map(|setting| (setting, record::read_item(&map, setting.name()))).into(), ENGLISH).ok()
     }

@@ -2,6 +2,7 @@
 //! `docs/backups.md`, `docs/recovery.md` and `docs/replicas.md`.
 
 mod after_restore;
+mod as_root;
 mod check;
 mod clock;
 mod copies;

@@ -1,6 +1,9 @@
 //! The off-site copy, against a real S3 server. Most tests start its jobs themselves, so that they need not wait 30 seconds for each.
 
+mod comparison;
+mod mishaps;
 mod random_moment;
+mod recovery_file;
 
 use crate::objection;
 use crate::shop_backups::add_to_env_cfg;
@@ -12,6 +15,7 @@ use rand::rngs::SmallRng;
 use rand::{RngExt as _, SeedableRng as _};
 use std::fs;
 use std::io::Write as _;
+use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 use tests::commands::{beside, lose_data, output_text, restore, succeeds};
@@ -45,6 +49,22 @@ fn write_recovery_file(minio: &Minio, shop: &Cluster) -> String {
     fs::write(&path, RecoveryFile::text(&minio.settings(), shop.secrets().cluster, Some(&minio.keys)))
         .expect("written");
     path
+}
+
+fn copy_folder(from: impl AsRef<Path>, to: impl AsRef<Path>) {
+    assert!(Command::new("cp").arg("-a").arg(from.as_ref()).arg(to.as_ref()).status().expect("cp runs").success());
+}
+
+/// Puts a snapshot in the place of a closed shop's data.
+fn go_back_to(shop: &Cluster, snapshot: &str) {
+    lose_data(shop);
+    copy_folder(snapshot, shop.paths().root());
+}
+
+/// Returns the arguments of each command with which `restore` names another state.
+fn named_states(output: &str) -> Vec<Vec<&str>> {
+    let commands = output.lines().filter_map(|line| line.strip_prefix("      bookend restore "));
+    commands.map(|arguments| arguments.split(' ').collect()).collect()
 }
 
 /// Returns the keys of the shop's files, each after the one that it follows.
@@ -121,6 +141,11 @@ async fn a_shop_is_set_up_at_the_desk_and_restored_from_its_recovery_file_with_m
     desk.at(shop.url("frontendB")).wait_for_text(BACKUPS, &["has been copied off-site"]).await;
     assert_has(&succeeds(shop, &["status"]).await, &["The off-site copy has everything up to"]);
 
+    let backup = tests::commands::back_up(shop).await;
+    shop.kill_all().await;
+    let snapshot = beside(shop, "snapshot");
+    copy_folder(shop.paths().root(), &snapshot);
+    shop.opens().await;
     let order = paying.order(&[(1, 2)]).await;
     paying.pay(&order).await;
     let invoice = invoice_part(&order.pack_and_read_invoice(&paying.service).await).to_owned();
@@ -131,6 +156,10 @@ async fn a_shop_is_set_up_at_the_desk_and_restored_from_its_recovery_file_with_m
     for key in keys(&minio, shop).await {
         assert!(read(&minio, &key).await.starts_with(b"age-encryption.org/v1\n"), "{key}");
     }
+    // Both commands find the desk's bucket while no frontend runs.
+    go_back_to(shop, &snapshot);
+    assert_has(&objection(shop, &["up"]).await, &["has lost changes"]);
+    assert_has(&restore(shop, &[&backup]).await, &["Orders: 0.", "an off-site copy, with orders"]);
     let file = beside(shop, "recovery.txt");
     fs::write(&file, recovery).expect("written");
     assert_has(&restore(shop, &[&file]).await, &["Copies in stock: 38. Orders: 1."]);
@@ -296,7 +325,7 @@ async fn an_earlier_moment_is_restored_and_the_old_server_stays_out_with_minio()
     shop.customer().buys(1, 1).await.expect("bought");
     shop.closes().await;
     let old_data = beside(&shop, "old-data");
-    assert!(Command::new("cp").arg("-a").arg(shop.paths().root()).arg(&old_data).status().expect("cp runs").success());
+    copy_folder(shop.paths().root(), &old_data);
     assert_has(&restore(&shop, &[&file]).await, &["Orders: 1."]);
     assert_has(&restore(&shop, &[&file, "--at", &first]).await, &["Orders: 0."]);
     shop.opens().await;

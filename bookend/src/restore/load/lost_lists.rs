@@ -6,7 +6,7 @@ use catalog::SupplierLists;
 use cluster::{Roster, Tier};
 use domain::ChangeKind;
 use domain::supplier::Supplier;
-use frontend::ShopSettings;
+use frontend::{SETTINGS_KEY, ShopSettings};
 use journal::Run;
 use serve::command_line::Fatal;
 use std::collections::BTreeMap;
@@ -38,8 +38,7 @@ impl ListTraces {
     }
 
     pub(super) fn add_objects(&mut self, rows: &[Row]) {
-        let key = ShopSettings::object_key();
-        self.settings.extend(rows.iter().filter(|row| row.key == key).map(|row| row.value.clone()));
+        self.settings.extend(rows.iter().filter(|row| row.key == SETTINGS_KEY).map(|row| row.value.clone()));
     }
 
     /// Tells this machine's catalogs which lists are lost, so that Today names them. Returns the warnings for the operator. Blocks.

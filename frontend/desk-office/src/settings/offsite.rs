@@ -19,7 +19,9 @@ use desk::page::{DeskFrame, Section, frame};
 use domain::Problem;
 use domain::note::Note;
 use operations::Operations;
-use operations::offsite_copy::{BucketField, BucketSettings, Cause, KeyPair, RecoveryFile, Setup, Target, explain};
+use operations::offsite_copy::{
+    BucketField, BucketSettings, Cause, KeyPair, RecoveryFile, Setup, Target, TestReport, explain,
+};
 use section::FailureText;
 use serde::{Deserialize, Serialize};
 use shop::Shop;
@@ -63,6 +65,7 @@ struct RecoveryPage {
     field: Field,
     /// Whether an earlier recovery file opens the files that the bucket has so far.
     is_copying: bool,
+    keeps_deleted_files: bool,
     /// Why the setting was not stored.
     refusal: Option<String>,
 }
@@ -205,6 +208,7 @@ impl Visit<'_> {
             entry,
             field: Field { hint: words.code_hint().into(), ..field },
             is_copying: self.operations.offsite.setup().target().is_some(),
+            keeps_deleted_files: false,
             refusal: None,
         }
     }
@@ -230,9 +234,13 @@ impl Visit<'_> {
         let mut failure = None;
         let mut is_key_refused = false;
         if fields.iter().all(|field| field.error.is_empty()) {
-            let Err(error) = self.operations.offsite.test(&bucket).await else {
-                let entry = self.seal(&Entry { bucket: bucket.clone(), keys: earlier.keys, is_tested: true });
-                return private_page(StatusCode::OK, &self.second_page(&bucket, entry));
+            let error = match self.operations.offsite.test(&bucket).await {
+                Ok(TestReport { keeps_deleted_files }) => {
+                    let entry = self.seal(&Entry { bucket: bucket.clone(), keys: earlier.keys, is_tested: true });
+                    let page = RecoveryPage { keeps_deleted_files, ..self.second_page(&bucket, entry) };
+                    return private_page(StatusCode::OK, &page);
+                }
+                Err(error) => error,
             };
             is_key_refused = matches!(error.cause, Cause::WrongKey);
             let advice = explain(self.texts, error.cause);
@@ -279,6 +287,7 @@ impl Visit<'_> {
             }
             Ok(false) => (),
         }
+        self.operations.offsite.note_recovery_file(&target);
         let began = Instant::now();
         let is_waiting = || {
             self.operations

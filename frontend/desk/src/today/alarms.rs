@@ -100,6 +100,9 @@ pub(super) async fn alarms(
         if operations.offsite.report().is_some_and(|report| report.upkeep_failure().is_some()) {
             warnings.push(texts.desk_offsite().upkeep_failing().to_owned());
         }
+        if operations.offsite.needs_recovery_file() {
+            warnings.push(texts.desk_offsite().needs_file().to_owned());
+        }
         alarms.extend(
             warnings
                 .into_iter()

@@ -25,7 +25,8 @@ pub(super) async fn run(
     let mut child = tokio::process::Command::from(command).spawn().map_err(not_started)?;
     let (mut input, output) = child.stdin.take().zip(child.stdout.take()).expect("both are pipes");
     // Other users could read the secret key in an argument.
-    let request = serde_json::to_string(&Request { job, target: target.clone() }).expect("texts have a JSON form");
+    let request = Request { job, target: target.clone(), env_cfg: config.valid_text().await };
+    let request = serde_json::to_string(&request).expect("texts have a JSON form");
     input.write_all(format!("{request}\n").as_bytes()).await.map_err(not_started)?;
 
     let mut lines = BufReader::new(output).lines();

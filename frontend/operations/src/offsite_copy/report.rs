@@ -1,7 +1,8 @@
 //! How current the off-site copy is, and when that is a fault. Pure; times are Unix milliseconds.
 
-use offsite::Failure;
 use offsite::job::{Job, Outcome};
+use offsite::records::Backlog;
+use offsite::{Cause, Failure};
 use serde::{Deserialize, Serialize};
 
 /// A copy that is this far behind raises an alarm.
@@ -14,7 +15,7 @@ const MIN_LAG_MS: u64 = 2 * 60 * 1000;
 pub struct Report {
     /// The fingerprint of the target.
     pub(super) target: String,
-    /// When this frontend learnt of the target.
+    /// Since when the copy is behind, as long as there is no `stored_ms`.
     since_ms: u64,
     /// When the last job ended.
     attempt_ms: u64,
@@ -24,6 +25,9 @@ pub struct Report {
     pub lacks_replicas: bool,
     /// Whether the last job has brought the bucket up to date.
     is_current: bool,
+    /// Whether files are gone from the bucket, and no new base has made up for them yet.
+    #[serde(default)]
+    has_gap: bool,
     increment_failure: Option<Failure>,
     base_failure: Option<Failure>,
     /// How far the base is that is being sent.
@@ -39,8 +43,10 @@ pub struct OffsiteFault {
 }
 
 impl Report {
-    pub(super) fn new(target: String, now_ms: u64) -> Self {
-        Self { target, since_ms: now_ms, ..Self::default() }
+    pub(super) fn new(target: String, backlog: Option<Backlog>, now_ms: u64) -> Self {
+        let since_ms =
+            backlog.filter(|backlog| backlog.target == target).map_or(now_ms, |backlog| backlog.since_ms.min(now_ms));
+        Self { target, since_ms, ..Self::default() }
     }
 
     /// Takes the result of a job.
@@ -51,9 +57,13 @@ impl Report {
         if let Ok(outcome @ Outcome { stored_ms: Some(_), .. }) = result {
             self.stored_ms = outcome.stored_ms;
             self.lacks_replicas = outcome.lacks_replicas;
+            self.has_gap = false;
+        }
+        if result.as_ref().is_ok_and(|outcome| outcome.has_gap) {
+            self.note_gap();
         }
         match job {
-            Job::Increment => {
+            Job::Resume | Job::Increment => {
                 self.is_current = stored_ms.is_some();
                 self.increment_failure = failure;
             }
@@ -70,6 +80,28 @@ impl Report {
     pub(super) fn merge(&mut self, other: Self) {
         if other.target == self.target && other.attempt_ms >= self.attempt_ms {
             *self = Self { since_ms: self.since_ms, stored_ms: other.stored_ms.or(self.stored_ms), ..other };
+            if self.has_gap {
+                self.note_gap();
+            }
+        }
+    }
+
+    fn note_gap(&mut self) {
+        self.has_gap = true;
+        self.is_current = false;
+        self.since_ms = self.stored_ms.take().unwrap_or(self.since_ms);
+    }
+
+    /// Returns what this machine's record should be, if it is `stored` now.
+    pub(super) fn backlog(&self, stored: Option<Backlog>) -> Option<Backlog> {
+        let since_ms = self.stored_ms.unwrap_or(self.since_ms);
+        if self.attempt_ms == 0 {
+            stored
+        } else if self.is_current {
+            // Another frontend of this machine may have failed after the success that this one knows of.
+            stored.filter(|stored| stored.since_ms == since_ms)
+        } else {
+            Some(Backlog { target: self.target.clone(), since_ms, failure: self.failure().cloned() })
         }
     }
 
@@ -87,14 +119,15 @@ impl Report {
     pub(crate) fn fault(&self, alarm_after_ms: u64, now_ms: u64) -> Option<OffsiteFault> {
         let lag_ms = now_ms.saturating_sub(self.stored_ms.unwrap_or(self.since_ms));
         let is_behind = lag_ms >= MAX_LAG_MS.saturating_sub(alarm_after_ms).max(MIN_LAG_MS);
-        is_behind.then(|| OffsiteFault { stored_ms: self.stored_ms, failure: self.failure().cloned() })
+        let has_lost_changes = self.failure().is_some_and(|failure| matches!(failure.cause, Cause::LostChanges));
+        (is_behind || has_lost_changes)
+            .then(|| OffsiteFault { stored_ms: self.stored_ms, failure: self.failure().cloned() })
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use offsite::Cause;
 
     const MINUTE_MS: u64 = 60_000;
 
@@ -109,7 +142,7 @@ mod tests {
 
     #[test]
     fn an_alarm_comes_after_fifteen_minutes_with_its_cause_and_ends_with_a_success() {
-        let mut report = Report::new("bucket".into(), 0);
+        let mut report = Report::new("bucket".into(), None, 0);
         assert_eq!(cause_at(&report, 13), [None], "no job has run so far");
         report.record(Job::Increment, &Ok(stored_at(20)), 0);
         report.record(Job::Increment, &Err(Failure::new(Cause::WrongKey, "")), 0);
@@ -119,8 +152,30 @@ mod tests {
     }
 
     #[test]
+    fn a_restart_does_not_put_off_the_alarm() {
+        let mut report = Report::new("bucket".into(), None, 0);
+        report.record(Job::Increment, &Ok(stored_at(20)), 1);
+        report.record(Job::Increment, &Err(Failure::new(Cause::WrongKey, "")), 2);
+        let backlog = report.backlog(None);
+        let mut restarted = Report::new("bucket".into(), backlog.clone(), 30 * MINUTE_MS);
+        assert_eq!([32, 33].map(|minute| cause_at(&restarted, minute).len()), [0, 1]);
+        restarted.record(Job::Resume, &Ok(stored_at(34)), 3);
+        assert_eq!(restarted.backlog(backlog), None);
+    }
+
+    #[test]
+    fn a_gap_takes_back_what_every_frontend_has_reported() {
+        let mut sender = Report::new("bucket".into(), None, 0);
+        sender.record(Job::Increment, &Ok(stored_at(20)), 1);
+        let mut other = sender.clone();
+        sender.record(Job::Increment, &Ok(Outcome { has_gap: true, ..Outcome::default() }), 2);
+        other.merge(sender.clone());
+        assert_eq!([sender.stored_ms, other.stored_ms], [None, None]);
+    }
+
+    #[test]
     fn a_failed_base_is_the_cause_only_while_increments_need_it() {
-        let (mut report, full) = (Report::new("bucket".into(), 0), Failure::new(Cause::NoRoom, ""));
+        let (mut report, full) = (Report::new("bucket".into(), None, 0), Failure::new(Cause::NoRoom, ""));
         report.record(Job::Base, &Err(full.clone()), 0);
         report.record(Job::Increment, &Ok(Outcome { needs_base: true, ..Outcome::default() }), 0);
         assert_eq!((report.failure(), report.upkeep_failure()), (Some(&full), None));
@@ -131,7 +186,7 @@ mod tests {
     #[test]
     fn only_a_later_report_for_the_same_bucket_is_taken() {
         let sent = |target: &str, minute| {
-            let mut report = Report::new(target.into(), 0);
+            let mut report = Report::new(target.into(), None, 0);
             report.record(Job::Increment, &Ok(stored_at(minute)), minute * MINUTE_MS);
             report
         };

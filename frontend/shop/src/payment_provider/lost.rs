@@ -12,8 +12,9 @@ use payments::{Failure, PaidSession, PaymentQuery, Provider, Refund, RefundState
 use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 
-/// How long before the loss the search begins, in milliseconds. A session can be paid for up to a day, and clocks differ.
-const MARGIN_MS: u64 = 2 * DAY_MS;
+/// How long before the loss the search begins, in milliseconds. A session can be paid for up to a day, and the age of a
+/// server's snapshot is not always known.
+const MARGIN_MS: u64 = 14 * DAY_MS;
 /// Maximum orders that are looked up at once.
 const MAX_LOOKUPS: usize = 4;
 /// A session leads back to its order's page. Only that address has the whole id of the order.

@@ -37,6 +37,15 @@ texts! {
         current_code(code):
             en "Your current recovery file has the code {code}. If you’ve lost that file, set up the off-site copy again.",
             de "Die gültige Datei hat den Code {code}. Haben Sie diese Datei verloren, richten Sie die externe Sicherung neu ein.";
+        needs_file:
+            en "You need a new recovery file. The off-site copy’s bucket, access key or encryption key has changed, so the file you saved may no longer restore the shop.",
+            de "Sie brauchen eine neue Wiederherstellungsdatei. Bucket, Zugangsschlüssel oder Verschlüsselung der externen Sicherung haben sich geändert, daher lässt sich der Shop mit der bisherigen Datei womöglich nicht mehr wiederherstellen.";
+        new_file_at_desk:
+            en "Press “Change or stop” and set up the off-site copy again. Keep the old file too.",
+            de "Wählen Sie „Ändern oder beenden“, und richten Sie die externe Sicherung neu ein. Behalten Sie auch die bisherige Datei.";
+        new_file_on_server:
+            en "Keep the old file too, and ask the person who runs your server to run this command:",
+            de "Behalten Sie auch die bisherige Datei, und bitten Sie Ihre Serverbetreuung, diesen Befehl auszuführen:";
         in_env_cfg:
             en "The bucket is set in the env.cfg file on the shop’s server.",
             de "Der Bucket ist in der Datei env.cfg auf dem Server des Shops eingetragen.";
@@ -96,6 +105,9 @@ texts! {
 
         step_two: en "Step 2 of 2: your recovery file", de "Schritt 2 von 2: Ihre Wiederherstellungsdatei";
         test_passed(bucket): en "The bucket {bucket} passed the check.", de "Der Bucket {bucket} funktioniert.";
+        keeps_deleted_files:
+            en "This bucket keeps deleted files as old versions. You pay for their storage, and they still contain customer data that you’ve erased. If you haven’t already, add a lifecycle rule on your provider’s website so that old versions expire after a few days.",
+            de "Dieser Bucket bewahrt gelöschte Dateien als alte Versionen auf. Sie kosten Speicherplatz und enthalten auch Kundendaten, die Sie gelöscht haben. Falls noch nicht geschehen, legen Sie bei Ihrem Anbieter eine Lebenszyklusregel an, die alte Versionen nach einigen Tagen entfernt.";
         step_two_about:
             en "The off-site copy can only be read with this file. The shop doesn’t keep the file, so you won’t be able to download it again later.",
             de "Nur mit dieser Datei lässt sich die externe Sicherung lesen. Der Shop bewahrt sie nicht auf und kann sie Ihnen später nicht noch einmal geben.";
@@ -152,12 +164,18 @@ texts! {
         no_room:
             en "The bucket is full. Increase its storage limit with your provider.",
             de "Der Bucket ist voll. Erhöhen Sie das Speicherlimit bei Ihrem Anbieter.";
+        usage_limit:
+            en "Your storage account has reached its limit for downloads or requests. Increase the limit with your provider, or wait until it’s reset.",
+            de "Ihr Speicherkonto hat sein Limit für Downloads oder Anfragen erreicht. Erhöhen Sie das Limit bei Ihrem Anbieter, oder warten Sie, bis es zurückgesetzt wird.";
         unexpected:
             en "This endpoint doesn’t appear to be S3 storage. Check that you’ve entered the address of the S3 service rather than the provider’s website.",
             de "Der Endpunkt scheint kein S3-Speicher zu sein. Prüfen Sie, ob Sie die Adresse des S3-Dienstes eingetragen haben und nicht die Website des Anbieters.";
         outdated:
             en "The shop has been restored on another server, which is now using the bucket. Shut down one of the two shops immediately, or both may sell the same copies. See “An old machine returns” in docs/backups.md.",
             de "Der Shop wurde auf einem anderen Server wiederhergestellt, der jetzt den Bucket nutzt. Schalten Sie sofort einen der beiden Shops ab, sonst verkaufen womöglich beide dieselben Exemplare. Siehe „An old machine returns“ in docs/backups.md.";
+        lost_changes:
+            en "The shop is running on older data than its off-site copy, for example because the server was started from an old snapshot. Orders may be missing, and their numbers may be issued again. Nothing is being copied now. Ask the person who runs your server to run “bookend status” straight away, which explains the choices.",
+            de "Der Shop arbeitet mit älteren Daten als seine externe Sicherung, etwa weil der Server von einem alten Snapshot gestartet wurde. Bestellungen können fehlen und ihre Nummern erneut vergeben werden. Zurzeit wird nichts gesichert. Bitten Sie Ihre Serverbetreuung, sofort „bookend status“ auszuführen. Der Befehl erklärt, welche Möglichkeiten es gibt.";
         local_failure:
             en "The shop couldn’t prepare the copy on its own server. Pass this message on to the person who runs your server.",
             de "Der Shop konnte die Kopie auf dem eigenen Server nicht erstellen. Geben Sie diese Meldung an Ihre Serverbetreuung weiter.";

@@ -92,7 +92,7 @@ impl Minio {
         launch::attach(bookend.arg(COMMAND));
         let mut child = Command::from(bookend).stdout(Stdio::piped()).kill_on_drop(true).spawn()?;
         let (mut input, mut output) = child.stdin.take().zip(child.stdout.take()).expect("both are pipes");
-        let request = serde_json::to_string(&Request { job, target: self.target() })?;
+        let request = serde_json::to_string(&Request { job, target: self.target(), env_cfg: None })?;
         input.write_all(format!("{request}\n").as_bytes()).await?;
         let mut lines = String::new();
         output.read_to_string(&mut lines).await?;

@@ -15,6 +15,7 @@ pub(in crate::settings) struct OffsiteSection {
     /// Up to when the bucket has everything.
     stored: Option<String>,
     lacks_replicas: bool,
+    needs_recovery_file: bool,
     base_percent: Option<u8>,
     failure: Option<FailureText>,
 }
@@ -43,6 +44,7 @@ impl OffsiteSection {
             is_open: offsite.is_open_to_desk(),
             stored: report.stored_ms.map(|at_ms| texts.moment(at_ms, shop.settings.current().zone()).shown),
             lacks_replicas: report.lacks_replicas,
+            needs_recovery_file: offsite.needs_recovery_file(),
             base_percent: report.base_percent,
             failure: failure
                 .or_else(|| report.upkeep_failure().map(|failure| describe(words.upkeep_failing(), failure))),
