@@ -1,6 +1,6 @@
 //! `bookend backup`: writes the whole shop into one file while it sells, and checks the file.
 //!
-//! How a shop is backed up and restored (`docs/decisions/0022`):
+//! How a shop is backed up and restored (`docs/design/decisions/0022`):
 //!
 //! 1. The first frontend that is up starts `bookend backup` when a backup is due (`frontend/operations/src/backups/schedule.rs`).
 //! 2. `back_up/export.rs` notes the head of every journal, and reads up to those heads. It runs the queries of
@@ -13,7 +13,7 @@
 //!    carts and gift lists.
 //!
 //! The off-site copy uses the same code to read and to restore. `frontend/operations/src/offsite_copy.rs` starts
-//! `offsite_copy/sender.rs` every 30 seconds, and `restore/from_bucket.rs` downloads a chain of files (`docs/decisions/0027`).
+//! `offsite_copy/sender.rs` every 30 seconds, and `restore/from_bucket.rs` downloads a chain of files (decision 27).
 
 mod copy_command;
 mod export;

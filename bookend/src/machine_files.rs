@@ -15,7 +15,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Component, Path};
 
 const OUTDATED_SENDER: &str = "the shop was restored from a backup, but the machine sending these files has data from before the restore: \
-    see \"An old machine returns\" in docs/backups.md";
+    see \"An old machine returns\" in docs/server/restore.md";
 
 /// The files, by name.
 #[derive(Debug, Default, Serialize, Deserialize)]

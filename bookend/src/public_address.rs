@@ -83,7 +83,7 @@ fn describe_change(old: &Roster, new: &Roster, is_behind_proxy: bool) {
         }
         Some(acme) => say(format_args!("Its certificate comes from {}, under the terms given there.", acme.directory)),
         None if is_behind_proxy || new.spans_machines() => {
-            say("A proxy has to pass requests on to the shop: see docs/proxy.md.");
+            say("A proxy has to pass requests on to the shop: see docs/server/https.md.");
         }
         None if new.certificate().is_some() => (),
         None => say(

@@ -52,7 +52,7 @@ impl Shop {
             Ok(state) if state.replica != member.name.as_str() => Some(format!("{} is responding at that address", state.replica)),
             Ok(state) if self.is_from_before_restore(&state) => Some(
                 "its data is from before the restore, so it is locked out: run `bookend down --here` on its machine, and see \
-                 \"An old machine returns\" in docs/backups.md"
+                 \"An old machine returns\" in docs/server/restore.md"
                     .into(),
             ),
             Ok(state) if state.ready => None,

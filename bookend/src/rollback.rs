@@ -48,7 +48,7 @@ pub(crate) async fn rollback(mut shop: Shop, arguments: &RollbackArgs) -> Result
 fn nothing_to_undo() -> Fatal {
     Fatal::Usage(format!(
         "there is no update to undo. You can roll back only once, within {ROLLBACK_DAYS} days, and not after an \
-         update from 0.3.0 or with --no-backup. For an older state, see docs/backups.md"
+         update from 0.3.0 or with --no-backup. For an older state, see docs/server/restore.md"
     ))
 }
 
@@ -77,7 +77,7 @@ async fn plan(shop: &mut Shop, programs: &Programs, arguments: &RollbackArgs) ->
     }
     let directory = shop.paths.root().join("before-rollback");
     match back_up(shop.clone(), BackupArgs::from_directory(directory)).await {
-        Ok(()) => say("To look at the lost orders, open that file: see \"Go back\" in docs/updates.md."),
+        Ok(()) => say("To look at the lost orders, open that file: see \"Go back\" in docs/server/update.md."),
         Err(error) if arguments.no_backup => warn(error),
         Err(error) => {
             return Err(failed(format!(
@@ -98,7 +98,7 @@ fn check(shop: &Shop, previous: &KeptProgram) -> Result<Header, Fatal> {
     let backup = previous.backup().unwrap_or_default();
     if shop.roster()?.spans_machines() {
         return Err(Fatal::Usage(format!(
-            "to roll back a shop on several machines, follow the steps in docs/updates.md. The earlier program is \
+            "to roll back a shop on several machines, follow the steps in docs/server/update.md. The earlier program is \
              {}, and its backup is {}",
             previous.file().display(),
             backup.display()

@@ -69,7 +69,7 @@ impl SampleClient<'_> {
         for catalog in self.roster.in_tier(Tier::Catalog) {
             self.show_count_at(catalog, &book, count).await?;
         }
-        say("To try each step yourself, see docs/how-it-works.md.");
+        say("To try each step yourself, see docs/design/how-it-works.md.");
         Ok(())
     }
 

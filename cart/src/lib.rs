@@ -8,8 +8,8 @@
 //! How a cart is written:
 //!
 //! 1. `frontend/shop/src/cart.rs` changes the cart through `frontend/tier-clients/src/objects.rs`, which reads the cart from a
-//!    quorum, edits it, and writes it to all the replicas that hold it. A write that is not urgent joins the next call
-//!    (`docs/decisions/0023`).
+//!    quorum, edits it, and writes it to all the replicas that hold it. A write that is not urgent joins the next call,
+//!    because a call costs far more than its data. Lists, accounts and settings are read from all replicas, which repairs every copy.
 //! 2. `store/writer.rs` merges the new state with the stored one. `heal.rs` later updates any replica that was down.
 //! 3. A checkout first records its attempt in the cart, and records the order once the order tier has responded. If a process fails
 //!    in between, the customer's next visit records the order if it exists, and the next checkout completes the attempt

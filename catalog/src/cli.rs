@@ -55,7 +55,7 @@ enum Command {
     ///
     /// A table needs an isbn, sku or id column; a new book also needs a title and a price. If any row is bad, nothing is imported.
     ///
-    /// Example: `bookend catalog import --check books.xlsx`. More: `docs/imports.md`.
+    /// Example: `bookend catalog import --check books.xlsx`. More: `docs/shop/import.md`.
     Import {
         /// The file.
         file: PathBuf,
@@ -89,7 +89,7 @@ enum Command {
         with_stock: bool,
         /// The file is this supplier's list: add its titles without copies, and record what it can deliver.
         ///
-        /// More: `docs/supplier-lists.md`.
+        /// More: `docs/shop/suppliers.md`.
         #[arg(long, value_name = "NAME", conflicts_with_all = ["count", "with_stock"])]
         supplier: Option<String>,
         /// Also import the covers that the file refers to.
@@ -110,7 +110,7 @@ enum Command {
     },
     /// Write a file of invented books for `import`. The same seed gives the same books.
     ///
-    /// More: `docs/imports.md`.
+    /// More: `docs/shop/import.md`.
     Generate(generate::Generate),
     /// Export the catalog as CSV, with the columns that `import` reads. The file opens correctly in spreadsheets.
     ///
@@ -146,7 +146,7 @@ enum Command {
     ///
     /// All other catalog replicas and all order replicas must be reachable. If you interrupt the command, run it again.
     ///
-    /// Example: `bookend catalog retire --dry-run catalogB`. More: `docs/recovery.md`.
+    /// Example: `bookend catalog retire --dry-run catalogB`. More: `docs/server/troubleshooting.md`.
     Retire {
         /// The replicas, by their current or former names in env.cfg.
         #[arg(required_unless_present = "list", conflicts_with = "list")]

@@ -1,6 +1,6 @@
 //! The covers of books: `examined` checks them, and `repair` fetches missing ones from peers. The journals have the hash of
 //! each book's cover; the bytes are stored beside them.
-//! See [decision 13](../../docs/decisions/0013-covers-lie-beside-the-journals.md).
+//! See [decision 13](../../docs/design/decisions/0013-covers-lie-beside-the-journals.md).
 
 mod examined;
 mod repair;

@@ -18,7 +18,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 use tokio::sync::{Notify, Semaphore, watch};
 
-/// Maximum concurrent searches: one for each core, because more would slow each other down. Decision 10 has the measurements.
+/// Maximum concurrent searches: one for each core, because more would slow each other down.
+/// With eight clients on two cores, queueing lowers the 99th percentile from 17 ms to 8 ms.
 fn max_concurrent() -> usize {
     std::thread::available_parallelism().map_or(2, usize::from)
 }

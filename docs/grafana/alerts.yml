@@ -1,4 +1,4 @@
-# Prometheus alerting rules for a shop whose replicas are scraped by the job `bookend`. See docs/monitoring.md.
+# Prometheus alerting rules for a shop whose replicas are scraped by the job `bookend`. See docs/server/monitoring.md.
 #
 # The shop itself waits for `alarm_after` before it raises an alarm, so those rules need no `for`. All frontends report the
 # same alarms, and `max without` makes one alert of them.

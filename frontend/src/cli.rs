@@ -45,7 +45,7 @@ struct Serve {
     /// The shop's public address, such as `https://shop.example` [default: `url` in env.cfg]
     ///
     /// Give only the scheme, host and port. Links in feeds and QR codes use this address, and forms sent from it are accepted.
-    /// With `https://`, cookies are only sent over encrypted connections. See docs/proxy.md.
+    /// With `https://`, cookies are only sent over encrypted connections. See docs/server/https.md.
     #[arg(long, env = "SHOP_URL")]
     url: Option<ShopUrl>,
     /// For containers: print the link for creating the first administrator, if the shop has none

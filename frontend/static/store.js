@@ -1,6 +1,7 @@
 // @ts-check
 // The lists that this browser knows, in IndexedDB. Each change reads, edits and writes in one transaction, and the transactions
 // of all tabs run one after the other. So all tabs can write as one actor without using a number twice.
+// An actor per tab would use up a list's 512 actors. Two copies of a browser profile share an actor, and can lose an edit.
 
 import { empty } from './crdt.js';
 

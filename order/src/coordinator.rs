@@ -1,4 +1,7 @@
 //! Executes a purchase: returns a stored order, or sells through a catalog, then stores the order and copies it to the peers.
+//!
+//! The customer's data is copied before the sale. Sending it with the order would save a call, but the sale alone creates an order,
+//! so losing a machine in between would leave an order without a name.
 
 use crate::catalogs::Catalogs;
 use crate::closed_actors::ClosedActors;

@@ -5,7 +5,7 @@
 # The shop is at http://127.0.0.1:8010. `--scale cart=2` adds two cart replicas to the three that have names; the others find them
 # in ZooKeeper. Before you take them away again, `bookend cart layout --remove cartD --remove cartE` gives their share to the others.
 # All containers share a volume with the data and the secrets, as processes on one machine do. On several machines,
-# use `bookend up` (docs/machines.md).
+# use `bookend up` (docs/server/machines.md).
 
 x-replica: &replica
   restart: unless-stopped

@@ -42,7 +42,7 @@ pub(crate) async fn write_recovery_file(shop: &Shop, path: &Path) -> Result<(), 
     let roster = shop.roster()?;
     let Some(settings) = &roster.backups().bucket else {
         return Err(Fatal::Usage(format!(
-            "{} has no bucket settings. Add them as shown in docs/backups.md, or set up the off-site copy at the desk, under \
+            "{} has no bucket settings. Add them as shown in docs/server/backup.md, or set up the off-site copy at the desk, under \
              Settings, Backups",
             shop.env_cfg.display()
         )));

@@ -47,7 +47,7 @@ impl SharedAddress {
         let peers = network.other_ips();
         if peers.is_empty() || network.machines.len() < 2 {
             return Err(
-                "the shop has only one machine, so there is no other to take over its address: see docs/machines.md"
+                "the shop has only one machine, so there is no other to take over its address: see docs/server/machines.md"
                     .into(),
             );
         }

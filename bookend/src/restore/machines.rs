@@ -20,7 +20,7 @@ use serve::command_line::Fatal;
 use std::fs;
 use std::path::Path;
 
-const OLD_MACHINES: &str = "Old machines are locked out if they come back. Before you start one, read \"An old machine returns\" in docs/backups.md.";
+const OLD_MACHINES: &str = "Old machines are locked out if they come back. Before you start one, read \"An old machine returns\" in docs/server/restore.md.";
 /// The first line of a rehearsal's `env.cfg`.
 const REHEARSAL: &str = "# A rehearsal of a restore.\n";
 /// The lowest port of a rehearsal. It is above those of new shops, so that no proxy leads customers there.
@@ -156,7 +156,7 @@ impl Placement {
                 Some(ShopData::Present) if self.roster.store().is_none() => {
                     return Err(Fatal::Usage(format!(
                         "{} still has data for this shop, which is probably newer than the backup. To keep it, \
-                         rejoin this machine to the shop instead: see \"A disk is lost\" in docs/recovery.md. To go \
+                         rejoin this machine to the shop instead: see \"A disk is lost\" in docs/server/troubleshooting.md. To go \
                          back to the backup, move the shop's folder out of {SHOPS} there",
                         machine.ip
                     )));

@@ -98,7 +98,8 @@ pub(crate) const JOURNALLED: Journalled = Journalled {
     kind: KIND,
     // Orders refer to the sales in this journal.
     evidence: Some(Tier::Order),
-    // No customer waits for another catalog's copy.
+    // No customer waits for another catalog's copy. Without the interval, 1,000 sales a second cause 300 more commits. Sales that
+    // are lost with a disk before their push are still known to the order replicas.
     pushes: Pushes { path: "/item/propagate", min_interval: Duration::from_millis(10) },
 };
 

@@ -1,4 +1,5 @@
-//! Reads what a supplier says about a title, in each [`Vocabulary`]. `docs/supplier-lists.md` names the sources of the codes.
+//! Reads what a supplier says about a title, in each [`Vocabulary`].
+//! `docs/reference/file-formats.md` names the sources of the codes.
 
 use crate::values;
 use domain::calendar::Date;

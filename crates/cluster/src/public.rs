@@ -74,8 +74,9 @@ impl PublicSettings {
         } else if has_certificate {
             Some("remove either that line, or frontend_cert and frontend_key")
         } else {
-            spans_machines
-                .then_some("a shop on several machines needs a proxy to handle its certificate: see docs/proxy.md")
+            spans_machines.then_some(
+                "a shop on several machines needs a proxy to handle its certificate: see docs/server/https.md",
+            )
         }
     }
 

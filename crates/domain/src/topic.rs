@@ -2,6 +2,8 @@
 //!
 //! A topic stays one text, so code that does not know trees can still read and write it. A slash without blanks around it is
 //! part of a name: `TCP/IP` is one topic.
+//!
+//! The tree is not stored, because concurrent changes to it would need merging. A book has one topic, as in the classic API.
 
 /// The separator between a topic and its child.
 pub const SEPARATOR: &str = " / ";

@@ -7,7 +7,7 @@
 //! 1. The transaction that stores an order also updates its lists, counts and sums (`order/src/store/tables/listing.rs`). So
 //!    neither the Today page nor a list ever has to count orders.
 //! 2. Customers' details are encrypted. To make them searchable, frontends give the order replicas keyed hashes of the words in
-//!    them. The hashes are erased with the customer (`docs/decisions/0020`).
+//!    them. The hashes are erased with the customer (`docs/design/decisions/0020`).
 //! 3. The desk's pages and its API read both lists and search results through `frontend/shop/src/orders/listing.rs`.
 
 pub mod cursor;

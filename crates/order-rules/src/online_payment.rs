@@ -3,7 +3,7 @@
 //! This file says what an order waits for. [`steps`] decides the calls of the provider; frontends make them, and
 //! `tools/proof` checks them.
 //!
-//! How an order is paid online (`docs/decisions/0021`):
+//! How an order is paid online (`docs/design/decisions/0021`):
 //!
 //! 1. The sale commits as usual, with a deadline in its terms. From then on, the order has the task `Collect`.
 //! 2. `frontend/shop/src/orders/online_payment.rs` does that task: at once when the order's page is opened, and every 15 seconds

@@ -6,7 +6,7 @@
 //!    such a line.
 //! 2. Anything that frees a copy or reduces an order passes through `frontend/shop/src/queues.rs`, which then allots the free
 //!    copies to the book's queue. `assign` in this file decides which order gets a copy, also when staff scan a delivery.
-//! 3. The catalog that sold the order fills and releases it (`crates/stock/src/waiting_actions.rs`, `docs/decisions/0024`).
+//! 3. The catalog that sold the order fills and releases it (`crates/stock/src/waiting_actions.rs`, `docs/design/decisions/0024`).
 //!
 //! With each purchase, the order replica tells the catalog how many copies earlier orders still lack, and the sale leaves that
 //! many. So a copy that is added directly at a catalog is safe until the next sweep allots it. If a stock count does not find

@@ -71,7 +71,7 @@ impl Standing {
             Ordering::Equal => Ok(()),
             Ordering::Less => Err(Fatal::Usage(format!(
                 "the data in {place} is from before the restore recorded in {}, so the same copies could be sold \
-                 twice. Move the data away, or see \"An old machine returns\" in docs/backups.md. If you only \
+                 twice. Move the data away, or see \"An old machine returns\" in docs/server/restore.md. If you only \
                  restored to recover lost secrets, delete that file",
                 file.display()
             ))),

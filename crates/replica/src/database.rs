@@ -28,6 +28,7 @@ pub const SHARED_JOURNAL_TABLES: &str = include_str!("../tables/postgres/1_journ
 const DURABLE: &str = "pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0;
     pragma journal_size_limit = 33554432; pragma secure_delete = on";
 /// The page size of a new database. A sale changes a few bytes in each of several pages, and a commit writes whole pages.
+/// With 4 KiB, imports are a tenth faster, but purchases a seventh slower. Pages of 1 KiB need more system calls.
 const PAGE_BYTES: u32 = 2048;
 /// Maximum time that a connection waits for a lock. Only a checkpoint or an operator's tool ever holds one.
 pub(crate) const LOCKED: Duration = Duration::from_secs(5);

@@ -2,7 +2,7 @@
 //!
 //! [`text`] splits texts into words, [`Query`] parses what a customer types, [`Document`] is the indexed data of a book,
 //! [`IndexRequest`] is a complete search request, [`Index`] searches, and [`Writer`] updates. [`oracle`] gives the same results by
-//! scanning all documents, for tests of the index. The engine is tantivy (`docs/decisions/0010`); [`Engine`] runs its own
+//! scanning all documents, for tests of the index. The engine is tantivy (`docs/design/decisions/0010`); [`Engine`] runs its own
 //! queries for benchmarks. This crate has no HTTP, and does not load the documents.
 //!
 //! How a customer finds a book:
@@ -10,7 +10,7 @@
 //! 1. `query.rs` parses the words, `variants.rs` adds other ways to type them, and `rank.rs` scores each match.
 //! 2. The pages of searches, topics, authors and series all send the same kind of request to the index, and share
 //!    `frontend/storefront/src/pages/listing.rs`. Frontends cache the results of requests that have no typed words.
-//! 3. `crates/domain/src/work.rs` decides which names are equal, and which books are formats of one work (`docs/decisions/0017`).
+//! 3. `crates/domain/src/work.rs` decides which names are equal, and which books are formats of one work.
 
 mod ask;
 mod bits;

@@ -47,7 +47,7 @@ pub fn refusal(paths: &Paths) -> Fatal {
          copies could be sold twice.\nTo see the orders it took after the backup, run `bookend backup ~/old-shop` on \
          its machine. Then open that file in an empty folder, with `bookend restore --rehearsal FILE` and `bookend \
          up`, and look at the orders at the desk.\nTo reuse the machine, move that directory away and join the shop \
-         again: see \"An old machine returns\" in docs/backups.md",
+         again: see \"An old machine returns\" in docs/server/restore.md",
         paths.root().display()
     ))
 }

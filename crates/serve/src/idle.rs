@@ -2,6 +2,9 @@
 //!
 //! A request from outside wakes its process, whose calls then wake the replicas that it probes. Those don't pass it on, or they would
 //! keep each other awake. A process also wakes when it stores an entry, and while a replica that it watches is not ready.
+//!
+//! While idle, a hanging replica is noticed after up to 1.4 s instead of 0.65 s, and scheduled work begins up to 3 s later. Settings
+//! and sign-outs keep their full rate, for the first visitor. A successful call can't replace a probe, which carries what alarms need.
 
 use crate::clock;
 use std::sync::OnceLock;

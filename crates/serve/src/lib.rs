@@ -62,6 +62,7 @@ pub use shared_addresses::SharedAddresses;
 pub use task;
 
 /// The allocator of every server. The C library's allocator does not return the memory of a burst: a catalog that has imported
-/// a million titles would stay at four times the size of its data (decision 16).
+/// a million titles would stay at four times the size of its data. jemalloc returns it too, but takes a minute to build.
+/// Huge pages are turned off (`no_thp`), because they double the memory of an idle catalog.
 #[global_allocator]
 static MEMORY: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -166,6 +166,9 @@ pub enum Op {
 }
 
 /// The cause of an entry. Entries that follow from sales have none, and neither have old entries.
+///
+/// It is part of the entry, because a separate record could be lost, or be written for a change that failed. Entries also hold the
+/// previous value, which disconnected replicas would each compute differently.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Provenance {
     /// The operator and the kind of change.

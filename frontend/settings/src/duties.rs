@@ -1,4 +1,4 @@
-//! What the law of its country asks of a web shop, and the settings for that. `docs/duties.md` names the sources.
+//! What the law of its country asks of a web shop, and the settings for that. `docs/shop/legal-duties.md` names the sources.
 
 use crate::reader::Reader;
 use crate::{Setting, ShopSettings};

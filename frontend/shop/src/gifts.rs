@@ -2,7 +2,13 @@
 //!
 //! The id of that order is derived from the list, the book and the number of the copy. So if two visitors give the same copy,
 //! one buys it and the other one is told. A copy is given if its order exists. A copy that a giver has bought elsewhere has no
-//! order: it is marked, see `marks`. The list itself stores neither, because its owner would see it. See docs/decisions/0009.
+//! order: it is marked, see `marks`. The list itself stores neither, because its owner would see it.
+//!
+//! Purchases have no marks, because a mark could disagree with its order. The limits:
+//!
+//! - An owner who opens the list's read-only link sees the gifts.
+//! - Disconnected order replicas may confirm one copy to two givers. It is sold once, and both have a link to the same order.
+//! - If a mark is made between a purchase's check of the marks and its sale, both succeed.
 
 mod marks;
 

@@ -170,7 +170,7 @@ impl VisitorLimits {
         let earlier = orders.filter(|orders| now_ms < orders.last_ms + SHARED_ORDER_MS);
         let count = earlier.map_or(1, |orders| orders.count.saturating_add(1));
         if count == MIN_SHARED_ORDERS {
-            tracing::warn!(%ip, "customers share one address, so it has no limits: see trusted_proxies in docs/proxy.md");
+            tracing::warn!(%ip, "customers share one address, so it has no limits: see trusted_proxies in docs/server/https.md");
         }
         *orders = Some(SharedOrders { count, last_ip: ip, last_ms: now_ms });
     }

@@ -7,7 +7,17 @@ use tests::repository;
 /// Returns the paths and texts of the manual, the decisions and the pages at the top of the repository.
 fn pages() -> Vec<(PathBuf, String)> {
     let root = repository();
-    let folders = [root.join("docs"), root.join("docs/decisions"), root];
+    let folders = [
+        "",
+        "docs",
+        "docs/shop",
+        "docs/server",
+        "docs/reference",
+        "docs/design",
+        "docs/design/decisions",
+        "tools/bench",
+    ]
+    .map(|folder| root.join(folder));
     let entries = folders.into_iter().flat_map(|folder| fs::read_dir(folder).expect("a folder of the repository"));
     let paths =
         entries.flatten().map(|entry| entry.path()).filter(|path| path.extension().is_some_and(|kind| kind == "md"));
@@ -64,4 +74,19 @@ fn every_link_has_its_target() {
         }
     }
     assert!(seen > 100 && broken.is_empty(), "{broken:#?}");
+}
+
+#[test]
+fn every_page_that_the_code_names_exists() {
+    let (mut seen, mut missing) = (0, Vec::new());
+    for (file, text) in super::crates().values().flat_map(|member| super::sources(&member.directory)) {
+        let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"/._-".contains(letter));
+        for page in words.filter(|word| word.starts_with("docs/") && word.contains(".md")) {
+            seen += 1;
+            if !repository().join(page.trim_end_matches('.')).exists() {
+                missing.push(format!("{}: {page}", file.display()));
+            }
+        }
+    }
+    assert!(seen > 20 && missing.is_empty(), "{missing:#?}");
 }

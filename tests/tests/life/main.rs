@@ -1,5 +1,5 @@
 //! An operator's work on replicas: backup, restore, join, retire and check. These tests run the commands in
-//! `docs/backups.md`, `docs/recovery.md` and `docs/replicas.md`.
+//! `docs/server`.
 
 mod after_restore;
 mod as_root;

@@ -1,4 +1,4 @@
-//! `bookend proxy`: the configurations that it prints, and shops behind the real programs. These tests follow `docs/proxy.md`.
+//! `bookend proxy`: the configurations that it prints, and shops behind the real programs. These tests follow `docs/server/https.md`.
 
 mod configs;
 mod nginx;

@@ -1,4 +1,4 @@
-//! Runs the commands of `docs/how-it-works.md` in a sandbox, and compares their output with the page.
+//! Runs the commands of `docs/design/how-it-works.md` in a sandbox, and compares their output with the page.
 
 use std::fs;
 use std::process::Command;
@@ -32,7 +32,7 @@ fn line_matches(expected: &str, line: &str) -> bool {
 
 #[test]
 fn the_commands_print_what_the_page_shows_with_curl() {
-    let page = fs::read_to_string(repository().join("docs/how-it-works.md")).expect("it is in the repository");
+    let page = fs::read_to_string(repository().join("docs/design/how-it-works.md")).expect("it is in the repository");
     let steps = steps(&page);
     let script: Vec<_> = steps.iter().map(|(command, _)| format!("printf %s '{SEPARATOR}'\n{command}\n")).collect();
     let mut sandbox = Command::new(repository().join("runme.sh"));

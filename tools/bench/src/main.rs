@@ -1,7 +1,7 @@
 //! The benchmark: measures the shop and its references in the same run.
 //!
 //! Absolute times on a shared machine vary. So most figures have a reference that is measured in the same rounds, and the
-//! result is the median of the ratios. `README.md` beside the manifest has the method of each part.
+//! result is the median of the ratios. `README.md` beside the manifest has the methods that the parts share.
 
 mod bare;
 mod comparison;

@@ -214,7 +214,7 @@ async fn start_copy(shop: &Shop, run_context: &RunContext, replica: Replica) -> 
 
 /// Restarts a replica whose journal is frozen, so that it comes back as a new actor.
 ///
-/// The data of a catalog is removed first, as `docs/monitoring.md` says: otherwise its history differs from that of the
+/// The data of a catalog is removed first, as `docs/server/troubleshooting.md` says: otherwise its history differs from that of the
 /// other catalog, and its former units can't be retired.
 async fn restart_frozen(shop: &Shop, replica: Replica) -> Result<(), ChaosError> {
     shop.replica(replica).hold().await;

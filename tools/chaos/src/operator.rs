@@ -1,6 +1,6 @@
 //! The operator of the shop: delivers units of titles that are sold out, and retires the actors of catalogs that lost data.
 //!
-//! The operator uses `catalog retire` as `docs/recovery.md` says, and only while the plan has no faults at the catalogs: a
+//! The operator uses `catalog retire` as `docs/server/troubleshooting.md` says, and only while the plan has no faults at the catalogs: a
 //! catalog that is merely unreachable must not be retired.
 
 use crate::customer::{FINISHES, INSISTS, PAUSES_MS};

@@ -9,12 +9,12 @@ use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener};
 pub enum PublicPortError {
     #[error(
         "port {0} is used by another program, such as a web server. Either stop that program (`sudo ss -ltnp` shows \
-         which), or have it forward requests and add --behind-proxy to `bookend up --url`: see docs/proxy.md"
+         which), or have it forward requests and add --behind-proxy to `bookend up --url`: see docs/server/https.md"
     )]
     Taken(u16),
     #[error(
         "this user is not allowed to listen on port {0}. With the Debian package, put `sudo` before the command. \
-         Otherwise allow it: see \"Without the package\" in docs/public-shop.md"
+         Otherwise allow it: see \"Without the package\" in docs/server/install.md"
     )]
     Forbidden(u16),
     #[error("port {0} can't be used: {1}")]

@@ -1,4 +1,4 @@
-//! `/desk/scan/phone`: the customer of an order that staff enter, and its total. The form has the checkout's fields and its script.
+//! `/desk/scan/phone`: the customer of an order that staff enter, and its total. The form uses the checkout's script.
 
 use super::line::ScanLine;
 use super::list::{Mode, ScanList};

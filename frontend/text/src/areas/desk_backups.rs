@@ -130,11 +130,11 @@ texts! {
         restore_manual:
             en {
                 before: "If the backup file’s name ends in .age, add ",
-                after: ", where key.txt is the file with your secret key. For details, see docs/backups.md in the manual.",
+                after: ", where key.txt is the file with your secret key. For details, see docs/server/restore.md in the manual.",
             },
             de {
                 before: "Bei einer Sicherungsdatei mit der Endung .age ergänzen Sie ",
-                after: ", wobei key.txt die Datei mit Ihrem geheimen Schlüssel ist. Einzelheiten stehen im Handbuch unter docs/backups.md.",
+                after: ", wobei key.txt die Datei mit Ihrem geheimen Schlüssel ist. Einzelheiten stehen im Handbuch unter docs/server/restore.md.",
             };
 
         confirm_hint:

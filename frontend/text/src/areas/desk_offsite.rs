@@ -171,8 +171,8 @@ texts! {
             en "This endpoint doesn’t appear to be S3 storage. Check that you’ve entered the address of the S3 service rather than the provider’s website.",
             de "Der Endpunkt scheint kein S3-Speicher zu sein. Prüfen Sie, ob Sie die Adresse des S3-Dienstes eingetragen haben und nicht die Website des Anbieters.";
         outdated:
-            en "The shop has been restored on another server, which is now using the bucket. Shut down one of the two shops immediately, or both may sell the same copies. See “An old machine returns” in docs/backups.md.",
-            de "Der Shop wurde auf einem anderen Server wiederhergestellt, der jetzt den Bucket nutzt. Schalten Sie sofort einen der beiden Shops ab, sonst verkaufen womöglich beide dieselben Exemplare. Siehe „An old machine returns“ in docs/backups.md.";
+            en "The shop has been restored on another server, which is now using the bucket. Shut down one of the two shops immediately, or both may sell the same copies. See “An old machine returns” in docs/server/restore.md.",
+            de "Der Shop wurde auf einem anderen Server wiederhergestellt, der jetzt den Bucket nutzt. Schalten Sie sofort einen der beiden Shops ab, sonst verkaufen womöglich beide dieselben Exemplare. Siehe „An old machine returns“ in docs/server/restore.md.";
         lost_changes:
             en "The shop is running on older data than its off-site copy, for example because the server was started from an old snapshot. Orders may be missing, and their numbers may be issued again. Nothing is being copied now. Ask the person who runs your server to run “bookend status” straight away, which explains the choices.",
             de "Der Shop arbeitet mit älteren Daten als seine externe Sicherung, etwa weil der Server von einem alten Snapshot gestartet wurde. Bestellungen können fehlen und ihre Nummern erneut vergeben werden. Zurzeit wird nichts gesichert. Bitten Sie Ihre Serverbetreuung, sofort „bookend status“ auszuführen. Der Befehl erklärt, welche Möglichkeiten es gibt.";

@@ -237,7 +237,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
     fs::write(&env_cfg, correct).expect("written");
 }
 
-/// Follows the steps of `docs/machines.md`.
+/// Follows the steps of `docs/server/machines.md`.
 #[test]
 fn the_first_machine_is_replaced_with_namespaces_with_ssh() {
     let shop = Shop::on_three_machines();

@@ -13,7 +13,7 @@ use tests::{Cluster, assert_has, between, hidden, wait_until};
 async fn wait_for_warning(service: &Service, expected: bool) {
     wait_until(Duration::from_mins(1), &format!("a new file is needed: {expected}"), async || {
         let status = output_text(&service.shop.bookend(&["status"]).await);
-        let texts = [status, service.desk.opens(BACKUPS).await.text, service.desk.opens("/desk").await.text];
+        let texts = [status, service.desk.opens(BACKUPS).await.text, service.desk.opens("/desk/today").await.text];
         let warnings = texts.map(|text| text.contains("need a new recovery file"));
         if warnings == [expected; 3] { Ok(()) } else { Err(format!("status, Backups, Today: {warnings:?}")) }
     })

@@ -1,4 +1,7 @@
 //! Replicas that are killed under load, and a replica that catches up after a long absence.
+//!
+//! The load is half of what 64 clients can reach. The shop has recovered after the last second that has a failure, or a 99th
+//! percentile above both 10 ms and twice the usual one.
 
 use super::Setting;
 use crate::error::BenchError;

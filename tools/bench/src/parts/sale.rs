@@ -1,6 +1,7 @@
 //! Anonymous purchases of one title, and of any of 10,000, compared with the same sale in PostgreSQL.
 //!
-//! PostgreSQL has a synchronous standby, because an order of the shop has two copies.
+//! PostgreSQL has a synchronous standby, because an order of the shop has two copies. pgbench takes a copy and inserts an order
+//! over a Unix socket, in one statement or in a transaction, whichever is faster. It has no HTTP and no idempotency keys.
 
 use super::Setting;
 use crate::error::BenchError;

@@ -1,4 +1,7 @@
 //! Sends the mails of orders, apart from their other tasks: a mail server can take minutes, or fail for days.
+//!
+//! A shop without a mail server still records a result for each mail. A purchase can't skip its mail, because another frontend may
+//! just have set up a server.
 
 use super::POLL_INTERVAL;
 use crate::mails::{ConnectionPermit, Failure, Verdict};
