@@ -3,22 +3,24 @@
 //!
 //! The addresses come from other people's files, so they must not lead into the operator's own network. This module resolves
 //! the host name, requires every address of it to be public, and connects to the address that it checked, even if the name
-//! resolves to another one later. The same holds for redirects. `curl` makes the requests.
+//! resolves to another one later. The same holds for redirects.
 
-use domain::Cover;
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use domain::{Cover, CoverError};
+use reqwest::ClientBuilder;
+use reqwest::header::{ACCEPT, LOCATION};
+use reqwest::redirect::Policy;
+use std::error::Error;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::path::{Component, Path, PathBuf};
-use std::process::Stdio;
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
 use tokio::net::lookup_host;
-use tokio::process::Command;
 use url::{Host, Url};
 
 const MAX_REDIRECTS: usize = 3;
-/// Maximum seconds for one answer, and for its connection.
-const TIMEOUT_S: &str = "20";
-const CONNECT_S: &str = "5";
+/// Maximum time for one request, up to the last byte of its response.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum time to resolve a host name.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -57,7 +59,7 @@ impl Source {
                 }
                 read_limited(tokio::fs::File::open(path).await.map_err(|error| error.to_string())?).await
             }
-            Self::Address(url) => fetched(url.clone()).await,
+            Self::Address(url) => download(url.clone(), request_by_https).await,
         }
     }
 }
@@ -83,12 +85,16 @@ fn allowed(url: Url) -> Result<Url, String> {
     Ok(url)
 }
 
-async fn fetched(mut url: Url) -> Result<Vec<u8>, String> {
+/// Follows redirects until it has the cover. `send` is only called with a URL and an address that have passed the checks.
+async fn download(
+    mut url: Url,
+    send: impl AsyncFn(Url, IpAddr) -> Result<Response, String>,
+) -> Result<Vec<u8>, String> {
     for _ in 0..=MAX_REDIRECTS {
         let address = public_address(&url).await?;
-        match request_from(&url, address).await? {
+        match send(url, address).await? {
             Response::Bytes(bytes) => return Ok(bytes),
-            Response::Redirect(next) => url = allowed(Url::parse(&next).map_err(|error| error.to_string())?)?,
+            Response::Redirect(next) => url = allowed(next)?,
         }
     }
     Err("too many redirects".into())
@@ -113,50 +119,63 @@ async fn public_address(url: &Url) -> Result<IpAddr, String> {
     addresses.first().copied().ok_or_else(|| "the host name has no address".into())
 }
 
+#[derive(Debug, PartialEq, Eq)]
 enum Response {
     Bytes(Vec<u8>),
-    Redirect(String),
+    Redirect(Url),
 }
 
-/// Sends one request to this address only.
-async fn request_from(url: &Url, address: IpAddr) -> Result<Response, String> {
-    let port = url.port_or_known_default().unwrap_or(443);
-    let (host, most) = (url.host_str().unwrap_or_default(), Cover::MAX_PHOTO_BYTES.to_string());
-    let address = if address.is_ipv6() { format!("[{address}]") } else { address.to_string() };
-    let mut curl = Command::new("curl");
-    // `-q` has to be the first argument: it ignores the operator's own configuration file.
-    curl.args(["-q", "--silent", "--show-error", "--proto", "=https", "--noproxy", "*", "--globoff"])
-        .args(["--max-time", TIMEOUT_S, "--connect-timeout", CONNECT_S, "--max-filesize", &most])
-        .args(["--user-agent", "bookend"])
-        // A server that has a choice should not send WebP, which can't be reduced.
-        .args(["--header", "Accept: image/jpeg, image/png, */*;q=0.1"])
-        .args(["--write-out", "%{stderr}%{http_code} %{redirect_url}"]);
-    if matches!(url.host(), Some(Host::Domain(_))) {
-        // Connect to the checked address, even if the name resolves to another one now.
-        curl.args(["--resolve", &format!("{host}:{port}:{address}")]);
+async fn request_by_https(url: Url, address: IpAddr) -> Result<Response, String> {
+    let client =
+        tokio::task::spawn_blocking(web_client::with_system_roots).await.map_err(|error| error.to_string())??;
+    request(client.https_only(true), &url, address, REQUEST_TIMEOUT).await
+}
+
+/// Sends one request to this address only. A second DNS lookup, a proxy or an automatic redirect would each evade the checks.
+async fn request(client: ClientBuilder, url: &Url, address: IpAddr, timeout: Duration) -> Result<Response, String> {
+    let client = client
+        // Port 0 stands for the URL's port.
+        .resolve(url.host_str().unwrap_or_default(), SocketAddr::new(address, 0))
+        .no_proxy()
+        .redirect(Policy::none())
+        .connect_timeout(CONNECT_TIMEOUT)
+        .timeout(timeout)
+        .user_agent("bookend")
+        .build()
+        .map_err(|error| root_cause(&error))?;
+    // A server that has a choice should not send WebP, which can't be reduced.
+    let request = client.get(url.clone()).header(ACCEPT, "image/jpeg, image/png, */*;q=0.1");
+    let response = request.send().await.map_err(|error| root_cause(&error))?;
+    match (response.status().as_u16(), response.headers().get(LOCATION)) {
+        (200, _) => read_body(response).await.map(Response::Bytes),
+        (301 | 302 | 303 | 307 | 308, Some(location)) if !location.is_empty() => {
+            let next = url.join(&String::from_utf8_lossy(location.as_bytes()));
+            next.map(Response::Redirect).map_err(|error| error.to_string())
+        }
+        (status @ (404 | 410), _) => Err(format!("the picture is no longer at that address ({status})")),
+        (status, _) => Err(format!("the server responded with status {status}")),
     }
-    curl.args(["--", url.as_str()]);
-    let curl = curl.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true).spawn();
-    let mut curl = curl.map_err(|error| format!("curl can't be started: {error}"))?;
-    let (Some(out), Some(stderr)) = (curl.stdout.take(), curl.stderr.take()) else {
-        return Err("the output of curl can't be read".into());
-    };
-    let (bytes, stderr_output) = futures::try_join!(read_limited(out), read_limited(stderr))?;
-    if bytes.len() > Cover::MAX_PHOTO_BYTES {
-        // The caller rejects a cover that is too large. Do not wait for the rest.
-        return Ok(Response::Bytes(bytes));
+}
+
+/// Reads a picture, and stops as soon as it is known to be too large. A server need not announce the length.
+async fn read_body(mut response: reqwest::Response) -> Result<Vec<u8>, String> {
+    let too_large = || CoverError::PhotoTooLarge(Cover::MAX_PHOTO_BYTES >> 20).to_string();
+    if response.content_length().is_some_and(|length| length > Cover::MAX_PHOTO_BYTES as u64) {
+        return Err(too_large());
     }
-    let ended = curl.wait().await.map_err(|error| error.to_string())?;
-    let stderr_output = String::from_utf8_lossy(&stderr_output);
-    let last = stderr_output.lines().last().unwrap_or_default();
-    let (status, next) = last.split_once(' ').unwrap_or((last, ""));
-    match (ended.success(), status) {
-        (false, _) => Err(stderr_output.lines().next().unwrap_or("curl failed").to_owned()),
-        (true, "200") => Ok(Response::Bytes(bytes)),
-        (true, "301" | "302" | "303" | "307" | "308") if !next.is_empty() => Ok(Response::Redirect(next.to_owned())),
-        (true, "404" | "410") => Err(format!("the picture is no longer at that address ({status})")),
-        (true, status) => Err(format!("the server responded with status {status}")),
+    let mut bytes = Vec::new();
+    while let Some(chunk) = response.chunk().await.map_err(|error| root_cause(&error))? {
+        if bytes.len() + chunk.len() > Cover::MAX_PHOTO_BYTES {
+            return Err(too_large());
+        }
+        bytes.extend_from_slice(&chunk);
     }
+    Ok(bytes)
+}
+
+/// Returns the innermost error. The outer ones only say that the request failed.
+fn root_cause(error: &dyn Error) -> String {
+    error.source().map_or_else(|| error.to_string(), root_cause)
 }
 
 /// Whether this is a public address, not one of this machine, a private network or a reserved range.
@@ -189,6 +208,89 @@ fn is_public_v6(address: Ipv6Addr) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::cell::Cell;
+    use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
+    use tokio::net::TcpListener;
+
+    /// Requests a cover from a local server, which sends `head` and `body` and leaves the connection open.
+    ///
+    /// The host name does not exist, and the client's proxy never responds, so only a direct connection to the given address works.
+    async fn request_from_mock(head: &str, body: &[u8], timeout: Duration) -> Result<Response, String> {
+        let server = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let address = server.local_addr().expect("an address");
+        let proxy = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let proxy_url = format!("http://{}", proxy.local_addr().expect("an address"));
+        let client = web_client::plain().proxy(reqwest::Proxy::all(proxy_url).expect("a proxy"));
+        let url = Url::parse(&format!("http://covers.invalid:{}/old/7.png", address.port())).expect("a URL");
+        let respond = async {
+            let mut lines = BufReader::new(server.accept().await.expect("a connection").0).lines();
+            while lines.next_line().await.is_ok_and(|line| line.is_some_and(|line| !line.is_empty())) {}
+            let response = [b"HTTP/1.1 ".as_slice(), head.as_bytes(), b"\r\n\r\n", body].concat();
+            drop(lines.get_mut().write_all(&response).await);
+            std::future::pending().await
+        };
+        tokio::select! {
+            response = request(client, &url, address.ip(), timeout) => response,
+            never = respond => never,
+        }
+    }
+
+    #[tokio::test]
+    async fn only_status_200_brings_a_cover() {
+        for (head, expected) in [
+            ("200 OK\r\nContent-Length: 5", Ok(Response::Bytes(b"cover".to_vec()))),
+            ("404 Not Found", Err("the picture is no longer at that address (404)")),
+            ("206 Partial Content", Err("the server responded with status 206")),
+            ("302 Found", Err("the server responded with status 302")),
+        ] {
+            assert_eq!(request_from_mock(head, b"cover", REQUEST_TIMEOUT).await, expected.map_err(String::from));
+        }
+    }
+
+    #[tokio::test]
+    async fn the_client_does_not_follow_a_redirect_by_itself() {
+        let response = request_from_mock("302 Found\r\nLocation: ../new/7.png", b"", REQUEST_TIMEOUT).await;
+        assert!(matches!(&response, Ok(Response::Redirect(url)) if url.path() == "/new/7.png"), "{response:?}");
+    }
+
+    #[tokio::test]
+    async fn a_large_cover_is_refused_before_its_end() {
+        let length = Cover::MAX_PHOTO_BYTES + 1;
+        let refusal = Some(CoverError::PhotoTooLarge(25).to_string());
+        let head = format!("200 OK\r\nContent-Length: {length}");
+        assert_eq!(request_from_mock(&head, b"", REQUEST_TIMEOUT).await.err(), refusal);
+        assert_eq!(request_from_mock("200 OK", &vec![0; length], REQUEST_TIMEOUT).await.err(), refusal);
+    }
+
+    #[tokio::test]
+    async fn an_unfinished_response_times_out() {
+        let response = request_from_mock("200 OK", b"cov", Duration::from_millis(200)).await;
+        assert_eq!(response, Err("operation timed out".into()));
+    }
+
+    #[tokio::test]
+    async fn every_redirect_is_checked() {
+        // `send` is a fake, so nothing connects to these addresses.
+        let start = Url::parse("https://93.184.216.34/start").expect("a URL");
+        for (location, expected_requests, expected) in [
+            ("/cover", 2, Ok(vec![7])),
+            ("/start", 4, Err("too many redirects")),
+            ("https://127.0.0.1/cover", 1, Err("127.0.0.1 is not a public address")),
+            ("http://93.184.216.34/cover", 1, Err("only addresses that begin with https:// are fetched")),
+            ("https://me@93.184.216.34/cover", 1, Err("addresses with a user name or password are not fetched")),
+        ] {
+            let requests = Cell::new(0);
+            let send = async |url: Url, _: IpAddr| {
+                requests.set(requests.get() + 1);
+                Ok(match url.path() {
+                    "/cover" => Response::Bytes(vec![7]),
+                    _ => Response::Redirect(url.join(location).expect("a URL")),
+                })
+            };
+            assert_eq!(download(start.clone(), send).await, expected.map_err(String::from), "{location}");
+            assert_eq!(requests.get(), expected_requests, "{location}");
+        }
+    }
 
     #[test]
     fn only_public_addresses_are_allowed() {
@@ -247,7 +349,7 @@ mod tests {
 
     #[tokio::test]
     async fn no_connection_is_made_to_an_address_that_is_not_public() {
-        let here = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let here = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let port = here.local_addr().expect("an address").port();
         for host in ["127.0.0.1", "localhost", "[::1]", "[::ffff:127.0.0.1]", "0x7f000001", "2130706433"] {
             let source = Source::read(&format!("https://{host}:{port}/x.png"), Path::new("/")).expect(host);

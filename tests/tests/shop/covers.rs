@@ -2,20 +2,15 @@
 
 use reqwest::Method;
 use rusqlite::Connection;
-use std::fs::{self, Permissions};
-use std::os::unix::fs::PermissionsExt as _;
-use std::sync::{Arc, Mutex};
+use std::fs;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_file, sends_from, with_file};
 use tests::imports::{start_import, wait_for_import};
 use tests::{Answer, Cluster, Customer, hidden, repository, wait_until};
-use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::TcpListener;
 
 /// Time limit until a replica has a cover from another one.
 const TIMEOUT: Duration = Duration::from_secs(15);
-/// An address that counts as public. No test connects to it.
-const PUBLIC: &str = "93.184.216.34";
 
 /// Returns a valid picture.
 fn picture(name: &str) -> Vec<u8> {
@@ -271,72 +266,27 @@ async fn import_fetches_covers_on_request_and_lists_failures() {
     .await;
 }
 
-/// Serves a picture at `/cover.png`, a page at `/page`, and at `/inside` a redirect to itself. Returns its port and the requested paths.
-async fn picture_server() -> (u16, Arc<Mutex<Vec<String>>>) {
-    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-    let (port, requests) = (listener.local_addr().expect("an address").port(), Arc::new(Mutex::new(Vec::new())));
-    let recorded = Arc::clone(&requests);
-    tokio::spawn(async move {
-        while let Ok((stream, _)) = listener.accept().await {
-            let (mut stream, mut head) = (BufReader::new(stream), String::new());
-            while !head.ends_with("\r\n\r\n") && stream.read_line(&mut head).await.is_ok_and(|bytes| bytes > 0) {}
-            let path = head.split(' ').nth(1).unwrap_or_default();
-            let (status, body) = match path {
-                "/cover.png" => ("200 OK".to_owned(), picture("icon-192.png")),
-                "/page" => ("200 OK".to_owned(), b"<!doctype html>".to_vec()),
-                "/inside" => (format!("302 Found\r\nLocation: https://127.0.0.1:{port}/secret"), Vec::new()),
-                _ => ("404 Not Found".to_owned(), Vec::new()),
-            };
-            recorded.lock().expect("no panic").push(path.to_owned());
-            let head = format!("HTTP/1.1 {status}\r\nContent-Length: {}\r\nConnection: close\r\n\r\n", body.len());
-            drop(stream.write_all(&[head.as_bytes(), &body].concat()).await);
-        }
-    });
-    (port, requests)
-}
-
+/// The shop only asks public hosts, so downloads are tested beside the code, in `catalog/src/cli/cover_source.rs`.
 #[tokio::test]
-async fn the_desk_fetches_the_covers_of_an_export_from_public_addresses_with_curl() {
-    // The shop asks only public hosts. The one `curl` that it can find takes every request to our server instead.
-    let ((port, requests), programs) = (picture_server().await, tempfile::tempdir().expect("a directory"));
-    let script = format!(
-        r#"#!/bin/sh
-        for word; do
-          case $word in =https) word==http ;; https://*) word=http://127.0.0.1:{port}/${{word#https://*/}} ;; esac
-          shift; set -- "$@" "$word"
-        done
-        PATH='{}' exec curl "$@""#,
-        std::env::var("PATH").expect("a search path")
-    );
-    let curl = programs.path().join("curl");
-    fs::write(&curl, script).and_then(|()| fs::set_permissions(&curl, Permissions::from_mode(0o755))).expect("written");
-    let stock = "id,sku,title,topic,price,units\n1,A,A,novels,9,1\n";
-    let shop = Cluster::pairs().stock(stock).variable("PATH", &programs.path().display().to_string()).start().await;
+async fn the_desk_reports_refused_cover_addresses_and_tries_again() {
+    let server = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let address = server.local_addr().expect("an address");
+    let shop = Cluster::pairs().stock("id,sku,title,topic,price,units\n1,A,A,novels,9,1\n").start().await;
 
     let desk = at_desk(&shop, "Ann").await;
     let file = format!(
-        "Handle,Title,Variant SKU,Variant Price,Image Src\na,A,A,9,https://{PUBLIC}/cover.png\nb,B,B,9,https://{PUBLIC}/page\n\
-         c,C,C,9,https://{PUBLIC}/gone\nd,D,D,9,https://{PUBLIC}/inside\ne,E,E,9,https://127.0.0.1:{port}/secret\n"
+        "Handle,Title,Variant SKU,Variant Price,Image Src\na,A,A,9,https://{address}/a.png\nb,B,B,9,https://{address}/b.png\n"
     );
     let path = start_import(&desk, &[("what", "import")], file).await;
-    wait_for_import(&desk, &path, "Imported").await.has_text(&["links to covers for 5 books"]);
-    assert!(requests.lock().expect("no panic").is_empty());
+    wait_for_import(&desk, &path, "Imported").await.has_text(&["links to covers for 2 books"]);
     sends_from(&desk, &path, &format!("{path}/covers"), &[]).await.has_status(303);
-    let result = desk.wait_for_page(&path, "Covers fetched: 1 of 5").await;
-    result.has_text(&[
-        "no longer at that address",
-        "127.0.0.1 is not a public address",
-        "Try the missing covers again",
-    ]);
-    shop.customer().wait_for_page("/books/1", ".png?of=1").await;
-    let mut paths = requests.lock().expect("no panic").clone();
-    paths.sort();
-    assert_eq!(paths, ["/cover.png", "/gone", "/inside", "/page"]);
+    let result = desk.wait_for_page(&path, "Try the missing covers again").await;
+    result.has_text(&["Covers fetched: 0 of 2", "127.0.0.1 is not a public address"]);
 
     // A second try leaves a cover alone that staff have uploaded meanwhile.
-    let item = desk.opens("/products/c").await.has_status(301).header("location")["/books/".len()..].parse();
+    let item = desk.opens("/products/b").await.has_status(301).header("location")["/books/".len()..].parse();
     upload_at_desk(&desk, item.expect("an id"), "cover", &picture("icon-512.png")).await.has_status(303);
     sends_from(&desk, &path, &format!("{path}/covers"), &[]).await.has_status(303);
-    desk.wait_for_page(&path, "Covers fetched: 2 of 5").await;
-    assert_eq!(requests.lock().expect("no panic").iter().filter(|path| *path == "/gone").count(), 1);
+    desk.wait_for_page(&path, "Covers fetched: 1 of 2").await;
+    assert!(tokio::time::timeout(Duration::ZERO, server.accept()).await.is_err(), "there was a connection");
 }
