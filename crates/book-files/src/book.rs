@@ -36,70 +36,15 @@ pub struct FiledBook {
 impl FiledBook {
     /// A book of the shop, as an export has it.
     pub fn from_state(state: &ItemState) -> Self {
-        let text = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
-        let fields = Fields {
-            title: text(&state.title.value),
-            subtitle: text(&state.subtitle.value),
-            series: text(&state.series.value),
-            volume: text(&state.volume.value),
-            authors: text(&state.authors.value),
-            year: state.year.value,
-            language: text(&state.language.value),
-            topic: text(&state.topic.value),
-            cost: Some(state.cost.value),
-            isbn: state.isbn.value,
-            publisher: text(&state.publisher.value),
-            published: state.published.value,
-            format: state.format.value,
-            description: text(&state.description.value),
-            sku: text(&state.sku.value),
-            tax_class: Some(state.tax_class.value.clone()),
-            shelf: text(&state.shelf.value),
-            condition: Some(state.condition.value),
-            condition_note: text(&state.condition_note.value),
-            manufacturer: text(&state.manufacturer.value),
-            supply: text(&state.supply.value),
-            expected: state.expected.value.map(Some),
-            on_sale: state.on_sale.value.map(Some),
-            ..Fields::default()
-        };
+        let fields = Fields { cover: None, archived: None, handle: None, ..Fields::from_state(state) };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }
     }
 
     /// Takes what a later row or record says about the same book.
     #[must_use]
     pub fn revise(self, later: Self) -> Self {
-        let (old, new) = (self.fields, later.fields);
-        let fields = Fields {
-            title: new.title.or(old.title),
-            subtitle: new.subtitle.or(old.subtitle),
-            series: new.series.or(old.series),
-            volume: new.volume.or(old.volume),
-            authors: new.authors.or(old.authors),
-            year: new.year.or(old.year),
-            language: new.language.or(old.language),
-            topic: new.topic.or(old.topic),
-            cost: new.cost.or(old.cost),
-            isbn: new.isbn.or(old.isbn),
-            publisher: new.publisher.or(old.publisher),
-            published: new.published.or(old.published),
-            format: new.format.or(old.format),
-            description: new.description.or(old.description),
-            cover: old.cover,
-            sku: new.sku.or(old.sku),
-            condition: new.condition.or(old.condition),
-            condition_note: new.condition_note.or(old.condition_note),
-            manufacturer: new.manufacturer.or(old.manufacturer),
-            handle: new.handle.or(old.handle),
-            supply: new.supply.or(old.supply),
-            expected: new.expected.or(old.expected),
-            on_sale: new.on_sale.or(old.on_sale),
-            tax_class: new.tax_class.or(old.tax_class),
-            shelf: new.shelf.or(old.shelf),
-            ..old
-        };
         Self {
-            fields,
+            fields: later.fields.or(self.fields),
             units: later.units.or(self.units),
             cover: later.cover.or(self.cover),
             withdrawn: later.withdrawn,

@@ -6,7 +6,6 @@ use domain::supply::Availability;
 use domain::{Isbn, ItemId};
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
-use stock::Fields;
 
 /// Maximum books that a later record of the same message changes. These records stay in memory.
 const MAX_REVISED: usize = 10_000;
@@ -52,43 +51,8 @@ impl Repeated {
 
 /// Returns a hash of what a record says.
 fn content_hash(book: &FiledBook) -> u64 {
-    let Fields {
-        title,
-        subtitle,
-        series,
-        volume,
-        authors,
-        year,
-        language,
-        topic,
-        cost,
-        isbn: _,
-        publisher,
-        published,
-        format,
-        description,
-        cover: _,
-        sku: _,
-        tax_class,
-        shelf,
-        archived: _,
-        condition: _,
-        condition_note: _,
-        manufacturer,
-        handle: _,
-        supply: _,
-        expected: _,
-        on_sale,
-        clears_isbn: _,
-        clears_year: _,
-        clears_published: _,
-        clears_format: _,
-    } = &book.fields;
     let mut hasher = DefaultHasher::new();
-    (title, authors, year, language, topic, cost, publisher, description, manufacturer).hash(&mut hasher);
-    (subtitle, series, volume).hash(&mut hasher);
-    (published.map(|date| date.to_string()), format.as_ref().map(std::mem::discriminant)).hash(&mut hasher);
-    (tax_class, shelf, book.units, &book.cover, book.withdrawn, book.availability, on_sale).hash(&mut hasher);
+    (&book.fields, book.units, &book.cover, book.withdrawn, book.availability).hash(&mut hasher);
     hasher.finish()
 }
 

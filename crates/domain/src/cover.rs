@@ -4,7 +4,7 @@ use journal::Hash;
 use serde::{Deserialize, Deserializer, Serialize, de};
 
 /// The image types of covers. SVG is not one, because it may contain scripts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Media {
     /// Portable Network Graphics.
@@ -48,7 +48,7 @@ impl Media {
 }
 
 /// An image, identified by its hash.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Cover {
     /// The BLAKE3 hash of its bytes.

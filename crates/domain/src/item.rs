@@ -4,45 +4,11 @@
 //! to which its journal was read. [`ItemState::join`] merges them, in any order. So a late, outdated answer does no harm in a
 //! cache.
 
-/// Calls the macro `$do` with the names of all fields that have a stamp.
-macro_rules! with_registers {
-    ($do:ident) => {
-        $do!(
-            title,
-            authors,
-            year,
-            language,
-            topic,
-            cost,
-            isbn,
-            publisher,
-            published,
-            format,
-            description,
-            cover,
-            sku,
-            tax_class,
-            shelf,
-            archived,
-            condition,
-            condition_note,
-            supply,
-            expected,
-            on_sale,
-            manufacturer,
-            subtitle,
-            series,
-            volume,
-            handle
-        )
-    };
-}
-
 mod written;
 
 use crate::calendar::Date;
 use crate::tax::TaxClass;
-use crate::{Condition, Cover, Format, Isbn, ItemId, Money, Published};
+use crate::{BookField, ItemId, with_book_fields};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -94,63 +60,40 @@ pub struct Part {
 /// How much of each journal a state of one book contains: the last entry about this book.
 pub type Versions = BTreeMap<ActorId, u64>;
 
-/// A book and its stock, as one replica knows them.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ItemState {
-    pub id: ItemId,
-    pub title: Register<String>,
-    /// Empty if it has none.
-    pub subtitle: Register<String>,
-    /// The name of its series; empty if it is in none.
-    pub series: Register<String>,
-    /// Its number in the series, such as `4` or `2.5`; empty if it has none.
-    pub volume: Register<String>,
-    /// Authors, separated by `; `; empty if unknown.
-    pub authors: Register<String>,
-    /// Year of first publication; negative for years BC.
-    pub year: Register<Option<i16>>,
-    /// ISO 639-1 code of the original language; empty if unknown.
-    pub language: Register<String>,
-    /// Topic: a path, see [`crate::topic`].
-    pub topic: Register<String>,
-    /// Price of one unit.
-    pub cost: Register<Money>,
-    /// The ISBN of this edition.
-    pub isbn: Register<Option<Isbn>>,
-    /// The publisher of this edition; empty if unknown.
-    pub publisher: Register<String>,
-    /// The publication date of this edition.
-    pub published: Register<Option<Published>>,
-    /// The format of this edition.
-    pub format: Register<Option<Format>>,
-    /// The description, as plain text with line breaks; empty if unknown.
-    pub description: Register<String>,
-    /// The book's own cover, if it has one.
-    pub cover: Register<Option<Cover>>,
-    /// The shop's own number (stock keeping unit), by which imports find books without an ISBN; empty if it has none.
-    pub sku: Register<String>,
-    /// The class by which a sale is taxed.
-    pub tax_class: Register<TaxClass>,
-    /// Where its copies stand in the shop; empty if unknown.
-    pub shelf: Register<String>,
-    /// Whether the shop has stopped offering it. It keeps its units, and its place in orders.
-    pub archived: Register<bool>,
-    pub condition: Register<Condition>,
-    /// What customers should know about a used copy; may be empty.
-    pub condition_note: Register<String>,
-    /// The name of the supplier that has it, or [`NO_SUPPLIER`](crate::supply::NO_SUPPLIER); empty if staff have said nothing.
-    pub supply: Register<String>,
-    /// When that supplier expects it, if it has none now.
-    pub expected: Register<Option<Date>>,
-    /// The first day on which it may be sold.
-    pub on_sale: Register<Option<Date>>,
-    /// The manufacturer's name, postal address and e-mail address, in one line.
-    pub manufacturer: Register<String>,
-    /// The last part of its address in the shop from which it was imported, in lower case.
-    pub handle: Register<String>,
-    /// How each actor changed the stock.
-    pub parts: BTreeMap<ActorId, Part>,
+macro_rules! define_state {
+    ($($(#[$doc:meta])* $name:ident: $type:ty => $field:ident $(| $flag:ident)?,)*) => {
+        /// A book and its stock, as one replica knows them. [`with_book_fields`] lists its fields.
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        pub struct ItemState {
+            pub id: ItemId,
+            $($(#[$doc])* pub $name: Register<$type>,)*
+            /// How each actor changed the stock.
+            pub parts: BTreeMap<ActorId, Part>,
+        }
+
+        impl ItemState {
+            /// The fields that have a register.
+            pub const FIELDS: &[BookField] = &[$(BookField::$field),*];
+
+            /// A book without any data.
+            pub fn unknown(id: ItemId) -> Self {
+                Self { id, $($name: Register::default(),)* parts: BTreeMap::new() }
+            }
+
+            /// Merges another state of the same book: the later value of each field, and for each actor the part with the
+            /// later entry. Commutative, associative and idempotent.
+            pub fn join(&mut self, other: Self) {
+                $(self.$name.join(other.$name);)*
+                self.join_parts(other.parts);
+            }
+
+            fn stamps(&self) -> [Stamp; Self::FIELDS.len()] {
+                [$(self.$name.stamp),*]
+            }
+        }
+    };
 }
+with_book_fields!(define_state);
 
 impl ItemState {
     pub fn tax_class(&self) -> TaxClass {
@@ -187,14 +130,6 @@ impl ItemState {
         self.isbn.value.filter(|_| self.is_new()).map_or_else(|| self.sku.value.clone(), String::from)
     }
 
-    /// A book without any data.
-    pub fn unknown(id: ItemId) -> Self {
-        macro_rules! unset {
-            ($($name:ident),*) => { Self { id, $($name: Register::default(),)* parts: BTreeMap::new() } };
-        }
-        with_registers!(unset)
-    }
-
     /// The authors one by one, in the order of the title page.
     pub fn author_names(&self) -> impl Iterator<Item = &str> {
         self.authors.value.split(';').map(str::trim).filter(|author| !author.is_empty())
@@ -202,10 +137,7 @@ impl ItemState {
 
     /// The latest stamp of any field, in milliseconds of the hybrid clock; 0 if no field was written.
     pub fn latest(&self) -> u64 {
-        macro_rules! stamps {
-            ($($name:ident),*) => { [$(self.$name.stamp),*] };
-        }
-        with_registers!(stamps).into_iter().map(|stamp| stamp.0).max().unwrap_or(0)
+        self.stamps().into_iter().map(|stamp| stamp.0).max().unwrap_or(0)
     }
 
     /// The number of units in the whole shop, as far as this state knows. It is never negative, and never decides a sale.
@@ -215,14 +147,8 @@ impl ItemState {
         u64::try_from(net.max(0)).unwrap_or(u64::MAX)
     }
 
-    /// Merges another state of the same book: the later value of each field, and for each actor the part with the later entry.
-    /// Commutative, associative and idempotent.
-    pub fn join(&mut self, other: Self) {
-        macro_rules! join {
-            ($($name:ident),*) => { $(self.$name.join(other.$name);)* };
-        }
-        with_registers!(join);
-        for (actor, part) in other.parts {
+    fn join_parts(&mut self, parts: BTreeMap<ActorId, Part>) {
+        for (actor, part) in parts {
             let mine = self.parts.entry(actor).or_default();
             if part.seq > mine.seq {
                 *mine = part;
@@ -256,6 +182,7 @@ pub struct TopicCount {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::{Isbn, Money};
     use proptest::prelude::*;
 
     fn register<T>(value: T, time: u64, actor: u128) -> Register<T> {

@@ -6,7 +6,7 @@
 pub mod account;
 pub mod address;
 pub mod billing;
-mod book_field;
+pub mod book_field;
 pub mod booking;
 pub mod calendar;
 mod cancellation;

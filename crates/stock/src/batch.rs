@@ -126,7 +126,8 @@ impl Batch {
                 *provenance = Some(Box::new(Provenance { units: Some(units), ..record }));
             }
             Op::Set { item, fields, provenance, .. } => {
-                record.fields = self.shelf.book(*item).filter(|book| book.exists()).map(|book| book.before(fields));
+                record.fields =
+                    self.shelf.book(*item).filter(|book| book.exists()).map(|book| fields.former_values(&book.state));
                 *provenance = Some(Box::new(record));
             }
             Op::Advance { provenance, .. } | Op::Retire { provenance, .. } => {

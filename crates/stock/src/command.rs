@@ -1,12 +1,10 @@
 //! The commands of a catalog's writer, and their replies.
 
 use domain::fulfilment::Remainder;
-use domain::message::ValueError;
 use domain::note::Note;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
-use domain::supplier::Supplier;
 use domain::waiting::WaitingRequest;
-use domain::{Cause, Condition, Cover, Fulfilment, ItemId, ItemState, OrderId, OrderNumber};
+use domain::{Cause, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Head};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -14,6 +12,8 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::{AdjustError, AdvanceError, ConservationError, Fields, Text, TransferRequest};
+
+pub use domain::book_field::{MAX_DESCRIPTION, MAX_LANGUAGE, MAX_PUBLISHER, MAX_SHELF, MAX_SKU, MAX_TITLE, MAX_TOPIC};
 
 /// One command. Commands of a batch are executed in their order.
 #[derive(Clone, Debug)]
@@ -172,22 +172,8 @@ pub struct NewBook {
 /// Maximum units of one title. More is a typing error, and far below the range of the database.
 pub const MAX_UNITS: u64 = 1_000_000_000;
 
-/// Maximum characters of a title, or of all authors.
-pub const MAX_TITLE: usize = 1000;
-/// Maximum characters of a topic, parents included.
-pub const MAX_TOPIC: usize = 100;
 /// The topic of a new book without one.
 pub const UNSORTED: &str = "unsorted";
-/// Maximum characters of a language code.
-pub const MAX_LANGUAGE: usize = 35;
-/// Maximum characters of a publisher's name.
-pub const MAX_PUBLISHER: usize = 200;
-/// Maximum characters of the shop's own number of a book.
-pub const MAX_SKU: usize = 60;
-/// Maximum characters of the name of a shelf.
-pub const MAX_SHELF: usize = 40;
-/// Maximum bytes of a description. It limits how many books fit into one message.
-pub const MAX_DESCRIPTION: usize = 4000;
 
 /// Whether a row with these units brings an archived book back. Only copies do: a supplier's prices or descriptions say nothing
 /// about what the shop wants to offer.
@@ -209,43 +195,6 @@ impl NewBook {
         }
         if self.units.is_some_and(|units| units > MAX_UNITS) {
             return Err(("units", format!("units must be at most {MAX_UNITS}")));
-        }
-        Ok(())
-    }
-}
-
-impl Fields {
-    /// Checks the lengths of all texts. Omitted fields are valid.
-    pub fn check(&self) -> Result<(), (&'static str, ValueError)> {
-        let long = |name: &'static str, text: Option<&str>, most: usize| {
-            // A text has at most as many characters as bytes, so most need no counting.
-            match text.filter(|text| text.len() > most).map_or(0, |text| text.chars().count()) {
-                length if length > most => Err((name, ValueError::Length(length, most))),
-                _ => Ok(()),
-            }
-        };
-        for (name, text) in [("title", &self.title), ("topic", &self.topic)] {
-            if text.as_ref().is_some_and(String::is_empty) {
-                return Err((name, ValueError::Empty));
-            }
-        }
-        long("title", self.title.as_deref(), MAX_TITLE)?;
-        long("subtitle", self.subtitle.as_deref(), MAX_TITLE)?;
-        long("series", self.series.as_deref(), domain::work::MAX_SERIES)?;
-        long("volume", self.volume.as_deref(), domain::work::MAX_VOLUME)?;
-        long("authors", self.authors.as_deref(), MAX_TITLE)?;
-        long("language", self.language.as_deref(), MAX_LANGUAGE)?;
-        long("topic", self.topic.as_deref(), MAX_TOPIC)?;
-        long("publisher", self.publisher.as_deref(), MAX_PUBLISHER)?;
-        long("sku", self.sku.as_deref(), MAX_SKU)?;
-        long("supply", self.supply.as_deref(), Supplier::MAX_NAME)?;
-        long("shelf", self.shelf.as_deref(), MAX_SHELF)?;
-        long("manufacturer_contact", self.manufacturer.as_deref(), ItemState::MAX_MANUFACTURER)?;
-        long("handle", self.handle.as_deref(), ItemState::MAX_HANDLE)?;
-        long("condition_note", self.condition_note.as_deref(), Condition::MAX_NOTE)?;
-        let bytes = self.description.as_ref().map_or(0, String::len);
-        if bytes > MAX_DESCRIPTION {
-            return Err(("description", ValueError::TooManyBytes(bytes, MAX_DESCRIPTION)));
         }
         Ok(())
     }

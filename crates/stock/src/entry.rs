@@ -1,17 +1,13 @@
 //! The operations in a catalog's journal.
 
-use domain::calendar::Date;
+use crate::Fields;
 use domain::note::Note;
 use domain::sale::{Sale, SaleRef};
 use domain::shortage::Shortage;
-use domain::tax::TaxClass;
 use domain::waiting::{Fill, Release, WaitingStep};
-use domain::{
-    Cause, Condition, Cover, Format, Fulfilment, FulfilmentStep, Isbn, ItemId, Money, NotValid, OrderId, Published,
-    range,
-};
+use domain::{Cause, Fulfilment, FulfilmentStep, ItemId, NotValid, OrderId, range};
 use journal::{ActorId, Head, Operation};
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 
 /// One operation, the body of a journal entry.
 ///
@@ -220,95 +216,6 @@ impl From<Text> for String {
     fn from(text: Text) -> Self {
         text.0
     }
-}
-
-/// The fields of a book that a [`Op::Set`] changes. Omitted fields keep their values.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-#[expect(clippy::struct_excessive_bools, reason = "each clears another field")]
-pub struct Fields {
-    /// Title, never empty.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub title: Option<String>,
-    /// Authors, `; ` between them.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub authors: Option<String>,
-    /// Year of first publication.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub year: Option<i16>,
-    /// ISO 639-1 code.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub language: Option<String>,
-    /// Topic, never empty: a path of the tree that [`domain::topic`] reads.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub topic: Option<String>,
-    /// Price of one unit.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub cost: Option<Money>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub isbn: Option<Isbn>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub publisher: Option<String>,
-    /// The publication date of this edition.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub published: Option<Published>,
-    /// The format of this edition.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub format: Option<Format>,
-    /// The description, as plain text.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
-    /// The book's own cover; `null` removes it. The entry has the hash of the image. The image itself is in no journal.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "given")]
-    pub cover: Option<Option<Cover>>,
-    /// The shop's own number.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub sku: Option<String>,
-    /// The class by which a sale is taxed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub tax_class: Option<TaxClass>,
-    /// Where its copies stand in the shop; an empty text removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub shelf: Option<String>,
-    /// Whether the shop has stopped offering it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub archived: Option<bool>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub condition: Option<Condition>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub condition_note: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub supply: Option<String>,
-    /// `null` removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "given")]
-    pub expected: Option<Option<Date>>,
-    /// `null` removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "given")]
-    pub on_sale: Option<Option<Date>>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub manufacturer: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub subtitle: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub series: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub volume: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub handle: Option<String>,
-    /// A flag, because an earlier release would read `null` as an omitted field, and silently keep the value.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub clears_isbn: bool,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub clears_year: bool,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub clears_published: bool,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub clears_format: bool,
-}
-
-/// Distinguishes `null` from an omitted field.
-fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(from: D) -> Result<Option<T>, D::Error> {
-    T::deserialize(from).map(Some)
 }
 
 impl Operation for Op {

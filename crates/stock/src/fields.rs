@@ -1,47 +1,178 @@
-//! Compares the fields of a change with a book.
+//! A change to the fields of a book: how it is checked, compared with the book, applied and taken back.
+//!
+//! The macro repeats what is the same for every row of [`with_book_fields`]. Rules about single fields follow below it.
 
-use crate::Fields;
-use domain::ItemState;
+use domain::book_field::{FieldValue, MAX_DESCRIPTION};
+use domain::message::ValueError;
+use domain::{BookField, ItemState, Register, Stamp, with_book_fields};
+use serde::{Deserialize, Deserializer, Serialize};
+use std::borrow::Cow;
+
+/// Maximum characters of a long text in the record of a change. The entry that wrote it has the whole text.
+const MAX_RECORDED_CHARS: usize = 200;
+
+/// The type of a field in a change, where `None` means "unchanged". A field that a flag clears needs no second `Option`.
+macro_rules! change_of {
+    ($type:ty) => { Option<$type> };
+    ($type:ty, $flag:ident) => { $type };
+}
+
+macro_rules! define_fields {
+    ($($(#[$doc:meta])* $name:ident: $type:ty => $field:ident $(| $flag:ident)?,)*) => {
+        /// The fields of a book that an [`Op::Set`](crate::Op::Set) changes. Omitted fields keep their values.
+        #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+        #[serde(deny_unknown_fields)]
+        pub struct Fields {
+            $(
+                #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "read_value")]
+                pub $name: change_of!($type $(, $flag)?),
+            )*
+            // Journal entries have the flags in this order, which is not that of the list.
+            #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+            pub clears_isbn: bool,
+            #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+            pub clears_year: bool,
+            #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+            pub clears_published: bool,
+            #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+            pub clears_format: bool,
+        }
+
+        impl Fields {
+            /// Whether this change sets or clears a field.
+            fn has(&self, field: BookField) -> bool {
+                match field {
+                    $(BookField::$field => self.$name.is_some() $(|| self.$flag)?,)*
+                    BookField::Id | BookField::Units => false,
+                }
+            }
+
+            /// The new value of a field; empty if the field is cleared.
+            pub fn text(&self, field: BookField) -> Option<Cow<'_, str>> {
+                match field {
+                    $(BookField::$field => self.has(field).then(|| self.$name.to_text()),)*
+                    BookField::Id | BookField::Units => None,
+                }
+            }
+
+            /// The values of a book that are not blank.
+            pub fn from_state(book: &ItemState) -> Self {
+                Self { $($name: copy_if(!book.$name.value.is_blank(), &book.$name.value), $($flag: false,)?)* }
+            }
+
+            /// The change that takes this one back, if it is applied to `book`.
+            #[must_use]
+            pub fn inverse(&self, book: &ItemState) -> Self {
+                Self {$(
+                    $name: copy_if(self.has(BookField::$field), &book.$name.value),
+                    $($flag: self.has(BookField::$field) && book.$name.value.is_none(),)?
+                )*}
+            }
+
+            /// Omits the fields that `other` sets or clears.
+            #[must_use]
+            pub fn except(self, other: &Self) -> Self {
+                Self {$(
+                    $name: if other.has(BookField::$field) { None } else { self.$name },
+                    $($flag: self.$flag && !other.has(BookField::$field),)?
+                )*}
+            }
+
+            /// Takes the fields that this change omits from an earlier one.
+            #[must_use]
+            pub fn or(self, earlier: Self) -> Self {
+                let earlier = earlier.except(&self);
+                Self { $($name: self.$name.or(earlier.$name), $($flag: self.$flag || earlier.$flag,)?)* }
+            }
+
+            /// Applies this change to a book. A field with a later stamp stays.
+            pub(crate) fn write_to(self, book: &mut ItemState, stamp: Stamp) {
+                $(if let Some(value) = self.$name $(.map(Some).or(self.$flag.then_some(None)))? {
+                    book.$name.join(Register { value, stamp });
+                })*
+            }
+
+            fn unequal_values(&self, book: &ItemState) -> Self {
+                Self {$(
+                    $name: copy_if_unequal(self.$name.as_ref(), &book.$name.value),
+                    $($flag: self.$flag && book.$name.value.is_some(),)?
+                )*}
+            }
+
+            fn overwritten_values(&self, book: &ItemState) -> Self {
+                Self {$(
+                    $name: copy_if(self.has(BookField::$field) && !book.$name.is_unset(), &book.$name.value),
+                    $($flag: false,)?
+                )*}
+            }
+        }
+    };
+}
+with_book_fields!(define_fields);
+
+/// Distinguishes `null` from an omitted field, where `null` is a value.
+fn read_value<'de, T: FieldValue + Deserialize<'de>, D: Deserializer<'de>>(from: D) -> Result<Option<T>, D::Error> {
+    Ok(Option::<T>::deserialize(from)?.or(T::NULL))
+}
+
+/// Copies a book's value into a change. `stored` is a `&T`, or an `&Option<T>` if a flag clears the field.
+fn copy_if<'a, T: Clone + 'a>(is_needed: bool, stored: impl Into<Option<&'a T>>) -> Option<T> {
+    if is_needed { stored.into().cloned() } else { None }
+}
+
+fn copy_if_unequal<'a, T: Clone + PartialEq>(new: Option<&'a T>, stored: impl Into<Option<&'a T>>) -> Option<T> {
+    let new = new?;
+    (Some(new) != stored.into()).then(|| new.clone())
+}
 
 impl Fields {
     /// The fields whose values differ from those of a book.
     #[must_use]
-    pub fn differing_from(&self, state: &ItemState) -> Fields {
-        fn other<T: Clone + PartialEq>(now: &T, target: Option<&T>) -> Option<T> {
-            target.filter(|target| *target != now).cloned()
+    pub fn differing_from(&self, book: &ItemState) -> Self {
+        let mut fields = self.unequal_values(book);
+        // A first price is a change even if it is zero.
+        if book.cost.is_unset() {
+            fields.cost = self.cost;
         }
+        fields
+    }
+
+    /// The values that this change replaces in a book, for the record of the change. Long texts are cut.
+    pub(crate) fn former_values(&self, book: &ItemState) -> Self {
+        let former = self.overwritten_values(book);
         Self {
-            title: other(&state.title.value, self.title.as_ref()),
-            subtitle: other(&state.subtitle.value, self.subtitle.as_ref()),
-            series: other(&state.series.value, self.series.as_ref()),
-            volume: other(&state.volume.value, self.volume.as_ref()),
-            authors: other(&state.authors.value, self.authors.as_ref()),
-            year: self.year.filter(|year| state.year.value != Some(*year)),
-            language: other(&state.language.value, self.language.as_ref()),
-            topic: other(&state.topic.value, self.topic.as_ref()),
-            cost: self.cost.filter(|cost| state.cost.value != *cost || state.cost.is_unset()),
-            isbn: self.isbn.filter(|isbn| state.isbn.value != Some(*isbn)),
-            publisher: other(&state.publisher.value, self.publisher.as_ref()),
-            published: self.published.filter(|date| state.published.value != Some(*date)),
-            format: self.format.filter(|format| state.format.value != Some(*format)),
-            description: other(&state.description.value, self.description.as_ref()),
-            cover: other(&state.cover.value, self.cover.as_ref()),
-            sku: other(&state.sku.value, self.sku.as_ref()),
-            tax_class: other(&state.tax_class.value, self.tax_class.as_ref()),
-            shelf: other(&state.shelf.value, self.shelf.as_ref()),
-            clears_isbn: self.clears_isbn && state.isbn.value.is_some(),
-            clears_year: self.clears_year && state.year.value.is_some(),
-            clears_published: self.clears_published && state.published.value.is_some(),
-            clears_format: self.clears_format && state.format.value.is_some(),
-            archived: self.archived.filter(|archived| *archived != state.is_archived()),
-            condition: other(&state.condition.value, self.condition.as_ref()),
-            condition_note: other(&state.condition_note.value, self.condition_note.as_ref()),
-            manufacturer: other(&state.manufacturer.value, self.manufacturer.as_ref()),
-            handle: other(&state.handle.value, self.handle.as_ref()),
-            supply: other(&state.supply.value, self.supply.as_ref()),
-            expected: other(&state.expected.value, self.expected.as_ref()),
-            on_sale: other(&state.on_sale.value, self.on_sale.as_ref()),
+            description: former.description.map(|text| text.chars().take(MAX_RECORDED_CHARS).collect()),
+            // These three have a value even if they were never set.
+            tax_class: self.tax_class.is_some().then(|| book.tax_class()),
+            archived: self.archived.map(|_| book.is_archived()),
+            condition: self.condition.map(|_| book.condition.value),
+            ..former
         }
+    }
+
+    /// Checks the lengths of all texts. Omitted fields are valid.
+    pub fn check(&self) -> Result<(), (&'static str, ValueError)> {
+        for (name, text) in [("title", &self.title), ("topic", &self.topic)] {
+            if text.as_ref().is_some_and(String::is_empty) {
+                return Err((name, ValueError::Empty));
+            }
+        }
+        let errors = ItemState::FIELDS.iter().filter_map(|field| Some((*field, self.length_error(*field)?)));
+        if let Some((field, error)) = errors.min_by_key(|(field, _)| *field) {
+            return Err((field.name(), error));
+        }
+        let bytes = self.description.as_ref().map_or(0, String::len);
+        if bytes > MAX_DESCRIPTION {
+            return Err(("description", ValueError::TooManyBytes(bytes, MAX_DESCRIPTION)));
+        }
+        Ok(())
+    }
+
+    fn length_error(&self, field: BookField) -> Option<ValueError> {
+        let limit = field.max_chars()?;
+        // A text has at most as many characters as bytes, so most need no counting.
+        let length = self.text(field).filter(|text| text.len() > limit)?.chars().count();
+        (length > limit).then_some(ValueError::Length(length, limit))
     }
 
     /// Whether they describe a used or damaged copy.
@@ -63,83 +194,39 @@ impl Fields {
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
+}
 
-    /// The change that takes this one back, if it is applied to `book`.
-    #[must_use]
-    pub fn inverse(&self, book: &ItemState) -> Self {
-        let all = Self {
-            title: Some(book.title.value.clone()),
-            subtitle: Some(book.subtitle.value.clone()),
-            series: Some(book.series.value.clone()),
-            volume: Some(book.volume.value.clone()),
-            authors: Some(book.authors.value.clone()),
-            language: Some(book.language.value.clone()),
-            topic: Some(book.topic.value.clone()),
-            cost: Some(book.cost.value),
-            publisher: Some(book.publisher.value.clone()),
-            description: Some(book.description.value.clone()),
-            cover: Some(book.cover.value),
-            sku: Some(book.sku.value.clone()),
-            tax_class: Some(book.tax_class.value.clone()),
-            shelf: Some(book.shelf.value.clone()),
-            archived: Some(book.archived.value),
-            condition: Some(book.condition.value),
-            condition_note: Some(book.condition_note.value.clone()),
-            manufacturer: Some(book.manufacturer.value.clone()),
-            handle: Some(book.handle.value.clone()),
-            supply: Some(book.supply.value.clone()),
-            expected: Some(book.expected.value),
-            on_sale: Some(book.on_sale.value),
-            isbn: book.isbn.value,
-            clears_isbn: book.isbn.value.is_none(),
-            year: book.year.value,
-            clears_year: book.year.value.is_none(),
-            published: book.published.value,
-            clears_published: book.published.value.is_none(),
-            format: book.format.value,
-            clears_format: book.format.value.is_none(),
-        };
-        all.clone().except(&all.except(self))
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use domain::ItemId;
+    use journal::ActorId;
+
+    fn read(json: &str) -> Fields {
+        serde_json::from_str(json).expect("fields")
     }
 
-    /// Omits the fields that `other` sets or clears.
-    #[must_use]
-    pub fn except(self, other: &Self) -> Self {
-        let keeps_isbn = other.isbn.is_none() && !other.clears_isbn;
-        let keeps_year = other.year.is_none() && !other.clears_year;
-        let keeps_published = other.published.is_none() && !other.clears_published;
-        let keeps_format = other.format.is_none() && !other.clears_format;
-        Self {
-            title: self.title.filter(|_| other.title.is_none()),
-            subtitle: self.subtitle.filter(|_| other.subtitle.is_none()),
-            series: self.series.filter(|_| other.series.is_none()),
-            volume: self.volume.filter(|_| other.volume.is_none()),
-            authors: self.authors.filter(|_| other.authors.is_none()),
-            language: self.language.filter(|_| other.language.is_none()),
-            topic: self.topic.filter(|_| other.topic.is_none()),
-            cost: self.cost.filter(|_| other.cost.is_none()),
-            publisher: self.publisher.filter(|_| other.publisher.is_none()),
-            description: self.description.filter(|_| other.description.is_none()),
-            cover: self.cover.filter(|_| other.cover.is_none()),
-            sku: self.sku.filter(|_| other.sku.is_none()),
-            tax_class: self.tax_class.filter(|_| other.tax_class.is_none()),
-            shelf: self.shelf.filter(|_| other.shelf.is_none()),
-            archived: self.archived.filter(|_| other.archived.is_none()),
-            condition: self.condition.filter(|_| other.condition.is_none()),
-            condition_note: self.condition_note.filter(|_| other.condition_note.is_none()),
-            manufacturer: self.manufacturer.filter(|_| other.manufacturer.is_none()),
-            handle: self.handle.filter(|_| other.handle.is_none()),
-            supply: self.supply.filter(|_| other.supply.is_none()),
-            expected: self.expected.filter(|_| other.expected.is_none()),
-            on_sale: self.on_sale.filter(|_| other.on_sale.is_none()),
-            isbn: self.isbn.filter(|_| keeps_isbn),
-            clears_isbn: self.clears_isbn && keeps_isbn,
-            year: self.year.filter(|_| keeps_year),
-            clears_year: self.clears_year && keeps_year,
-            published: self.published.filter(|_| keeps_published),
-            clears_published: self.clears_published && keeps_published,
-            format: self.format.filter(|_| keeps_format),
-            clears_format: self.clears_format && keeps_format,
-        }
+    #[test]
+    fn fields_keep_their_names_and_order_in_the_journal() {
+        let json = concat!(
+            r#"{"title":"a","authors":"b","year":1,"language":"c","topic":"d","cost":2,"isbn":"9780306406157","#,
+            r#""publisher":"e","published":"2024","format":"paperback","description":"f","cover":null,"sku":"g","#,
+            r#""tax_class":"books","shelf":"h","archived":false,"condition":"new","condition_note":"i","supply":"j","#,
+            r#""expected":null,"on_sale":"2024-05-17","manufacturer":"k","subtitle":"l","series":"m","volume":"n","#,
+            r#""handle":"o","clears_isbn":true,"clears_year":true,"clears_published":true,"clears_format":true}"#,
+        );
+        assert_eq!(serde_json::to_string(&read(json)).expect("JSON"), json);
+        assert!(read(r#"{"title":null,"year":null}"#).is_empty());
+    }
+
+    #[test]
+    fn a_change_is_compared_recorded_and_taken_back() {
+        let mut book = ItemState::unknown(ItemId(1));
+        read(r#"{"title":"Emma","year":1815,"on_sale":null}"#).write_to(&mut book, Stamp(1, ActorId::from_bits(1)));
+        let change = read(r#"{"title":"Emma","cost":0,"published":"2024","on_sale":"2024-05-17","clears_year":true}"#);
+        assert_eq!(change.differing_from(&book), Fields { title: None, ..change.clone() });
+        let former = read(r#"{"title":"Emma","year":1815,"on_sale":null}"#);
+        assert_eq!(change.former_values(&book), former);
+        assert_eq!(change.inverse(&book), Fields { cost: change.cost, clears_published: true, ..former });
     }
 }

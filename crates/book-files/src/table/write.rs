@@ -3,7 +3,7 @@
 use super::columns::COLUMNS;
 use crate::FiledBook;
 use domain::csv::{BYTE_ORDER_MARK, Dialect, isbn_cell};
-use domain::{ItemState, Money};
+use domain::{BookField, ItemState, Money};
 use std::io::{self, BufWriter, Write};
 
 #[derive(Clone, Copy, Debug)]
@@ -66,35 +66,12 @@ pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
     fn any<T: ToString>(value: Option<T>) -> String {
         value.map(|value| value.to_string()).unwrap_or_default()
     }
-    let text = |text: &Option<String>| text.clone().unwrap_or_default();
-    let fields = &book.fields;
-    match column {
-        "id" => any(book.id),
-        "title" => text(&fields.title),
-        "subtitle" => text(&fields.subtitle),
-        "series" => text(&fields.series),
-        "volume" => text(&fields.volume),
-        "authors" => text(&fields.authors),
-        "year" => any(fields.year),
-        "language" => text(&fields.language),
-        "topic" => text(&fields.topic),
-        "price" => fields.cost.map(price).unwrap_or_default(),
-        "units" => any(book.units),
-        "isbn" => any(fields.isbn),
-        "publisher" => text(&fields.publisher),
-        "published" => any(fields.published),
-        "format" => any(fields.format),
-        "description" => text(&fields.description),
-        "sku" => text(&fields.sku),
-        "tax_class" => any(fields.tax_class.as_ref()),
-        "condition" => any(fields.condition),
-        "condition_note" => text(&fields.condition_note),
-        "manufacturer_contact" => text(&fields.manufacturer),
-        "supply" => text(&fields.supply),
-        "expected" => any(fields.expected.flatten()),
-        "on_sale" => any(fields.on_sale.flatten()),
-        "shelf" => text(&fields.shelf),
-        _ => String::new(),
+    match BookField::from_name(column) {
+        Some(BookField::Id) => any(book.id),
+        Some(BookField::Units) => any(book.units),
+        Some(BookField::Price) => book.fields.cost.map(price).unwrap_or_default(),
+        Some(field) => book.fields.text(field).unwrap_or_default().into_owned(),
+        None => String::new(),
     }
 }
 

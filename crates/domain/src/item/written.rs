@@ -7,9 +7,7 @@
 //! That form can still be read.
 
 use super::{ItemState, Part, Register, Stamp};
-use crate::calendar::Date;
-use crate::tax::TaxClass;
-use crate::{Condition, Cover, Format, Isbn, ItemId, Money, Published};
+use crate::{ItemId, with_book_fields};
 use journal::ActorId;
 use serde::de::{self, MapAccess, SeqAccess, Visitor};
 use serde::ser::{SerializeSeq as _, SerializeStruct as _};
@@ -37,10 +35,7 @@ impl<T: Serialize> Serialize for FieldWithCommonStamp<'_, T> {
 impl ItemState {
     /// Returns the stamp that most fields have.
     fn common_stamp(&self) -> Stamp {
-        macro_rules! stamps {
-            ($($name:ident),*) => { [$(self.$name.stamp),*] };
-        }
-        let stamps = with_registers!(stamps);
+        let stamps = self.stamps();
         let written = stamps.iter().filter(|stamp| stamp.0 > 0);
         if self.title.stamp.0 > 0 && written.clone().all(|stamp| *stamp == self.title.stamp) {
             return self.title.stamp;
@@ -53,11 +48,11 @@ impl ItemState {
 impl Serialize for ItemState {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let common = self.common_stamp();
-        let mut state = to.serialize_struct("ItemState", 29)?;
+        let mut state = to.serialize_struct("ItemState", Self::FIELDS.len() + 3)?;
         state.serialize_field("id", &self.id)?;
         state.serialize_field("t", &common)?;
         macro_rules! fields {
-            ($($name:ident),*) => { $(
+            ($($(#[$doc:meta])* $name:ident: $type:ty => $field:ident $(| $flag:ident)?,)*) => { $(
                 if self.$name == Register::default() {
                     state.skip_field(stringify!($name))?;
                 } else {
@@ -65,7 +60,7 @@ impl Serialize for ItemState {
                 }
             )* };
         }
-        with_registers!(fields);
+        with_book_fields!(fields);
         state.serialize_field("parts", &self.parts)?;
         state.end()
     }
@@ -117,71 +112,25 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for FieldVisitor<T> {
     }
 }
 
-#[derive(Deserialize)]
-struct Read {
-    id: ItemId,
-    #[serde(default)]
-    t: Option<Stamp>,
-    #[serde(default)]
-    title: Field<String>,
-    #[serde(default)]
-    authors: Field<String>,
-    #[serde(default)]
-    year: Field<Option<i16>>,
-    #[serde(default)]
-    language: Field<String>,
-    #[serde(default)]
-    topic: Field<String>,
-    #[serde(default)]
-    cost: Field<Money>,
-    #[serde(default)]
-    isbn: Field<Option<Isbn>>,
-    #[serde(default)]
-    publisher: Field<String>,
-    #[serde(default)]
-    published: Field<Option<Published>>,
-    #[serde(default)]
-    format: Field<Option<Format>>,
-    #[serde(default)]
-    description: Field<String>,
-    #[serde(default)]
-    cover: Field<Option<Cover>>,
-    #[serde(default)]
-    sku: Field<String>,
-    #[serde(default)]
-    tax_class: Field<TaxClass>,
-    #[serde(default)]
-    shelf: Field<String>,
-    #[serde(default)]
-    archived: Field<bool>,
-    #[serde(default)]
-    condition: Field<Condition>,
-    #[serde(default)]
-    condition_note: Field<String>,
-    #[serde(default)]
-    supply: Field<String>,
-    #[serde(default)]
-    expected: Field<Option<Date>>,
-    #[serde(default)]
-    on_sale: Field<Option<Date>>,
-    #[serde(default)]
-    manufacturer: Field<String>,
-    #[serde(default)]
-    subtitle: Field<String>,
-    #[serde(default)]
-    series: Field<String>,
-    #[serde(default)]
-    volume: Field<String>,
-    #[serde(default)]
-    handle: Field<String>,
-    parts: BTreeMap<ActorId, Part>,
+macro_rules! define_read {
+    ($($(#[$doc:meta])* $name:ident: $type:ty => $field:ident $(| $flag:ident)?,)*) => {
+        #[derive(Deserialize)]
+        struct Read {
+            id: ItemId,
+            #[serde(default)]
+            t: Option<Stamp>,
+            $(#[serde(default)] $name: Field<$type>,)*
+            parts: BTreeMap<ActorId, Part>,
+        }
+    };
 }
+with_book_fields!(define_read);
 
 impl<'de> Deserialize<'de> for ItemState {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let read = Read::deserialize(from)?;
         macro_rules! state {
-            ($($name:ident),*) => {
+            ($($(#[$doc:meta])* $name:ident: $type:ty => $field:ident $(| $flag:ident)?,)*) => {
                 Self {
                     id: read.id,
                     $($name: {
@@ -192,6 +141,6 @@ impl<'de> Deserialize<'de> for ItemState {
                 }
             };
         }
-        Ok(with_registers!(state))
+        Ok(with_book_fields!(state))
     }
 }
