@@ -1,72 +1,72 @@
-//! All texts, with a file for each area of the shop. `macros.rs` describes their syntax.
+//! All texts in English and German, with a file for each area of the shop. `macros.rs` describes their syntax.
 
-mod accounts;
-mod addresses;
-mod alarms;
-mod book;
-mod browse;
-mod cart;
-mod checkout;
-mod corrections;
-mod desk;
-mod desk_access;
-mod desk_appearance;
-mod desk_backups;
-mod desk_badges;
-mod desk_books;
-mod desk_bulk;
-mod desk_changes;
-mod desk_checklist;
-mod desk_collections;
-mod desk_customers;
-mod desk_documents;
-mod desk_failures;
-mod desk_fakes;
-mod desk_imports;
-mod desk_lists;
-mod desk_offsite;
-mod desk_online;
-mod desk_order_page;
-mod desk_orders;
-mod desk_outcomes;
-mod desk_pages;
-mod desk_payments;
-mod desk_person;
-mod desk_plans;
-mod desk_reports;
-mod desk_scan;
-mod desk_settings;
-mod desk_stripe;
-mod desk_supply;
-mod desk_system;
-mod desk_today;
-mod desk_waiting;
-mod desk_withdrawals;
-mod documents;
-mod duties;
-mod failures;
-mod formats;
-mod gifts;
-mod invalid;
-mod layout;
-mod legal;
-mod lists;
-mod mail_errors;
-mod mails;
-mod offline;
-mod order_page;
-mod orders;
-mod payments;
-mod scripts;
-mod search;
-mod setup;
-mod shop_mails;
-mod status;
-mod supplier_lists;
-mod tax;
-mod used_books;
-mod waiting;
-mod withdrawal;
+pub(crate) mod accounts;
+pub(crate) mod addresses;
+pub(crate) mod alarms;
+pub(crate) mod book;
+pub(crate) mod browse;
+pub(crate) mod cart;
+pub(crate) mod checkout;
+pub(crate) mod corrections;
+pub(crate) mod desk;
+pub(crate) mod desk_access;
+pub(crate) mod desk_appearance;
+pub(crate) mod desk_backups;
+pub(crate) mod desk_badges;
+pub(crate) mod desk_books;
+pub(crate) mod desk_bulk;
+pub(crate) mod desk_changes;
+pub(crate) mod desk_checklist;
+pub(crate) mod desk_collections;
+pub(crate) mod desk_customers;
+pub(crate) mod desk_documents;
+pub(crate) mod desk_failures;
+pub(crate) mod desk_fakes;
+pub(crate) mod desk_imports;
+pub(crate) mod desk_lists;
+pub(crate) mod desk_offsite;
+pub(crate) mod desk_online;
+pub(crate) mod desk_order_page;
+pub(crate) mod desk_orders;
+pub(crate) mod desk_outcomes;
+pub(crate) mod desk_pages;
+pub(crate) mod desk_payments;
+pub(crate) mod desk_person;
+pub(crate) mod desk_plans;
+pub(crate) mod desk_reports;
+pub(crate) mod desk_scan;
+pub(crate) mod desk_settings;
+pub(crate) mod desk_stripe;
+pub(crate) mod desk_supply;
+pub(crate) mod desk_system;
+pub(crate) mod desk_today;
+pub(crate) mod desk_waiting;
+pub(crate) mod desk_withdrawals;
+pub(crate) mod documents;
+pub(crate) mod duties;
+pub(crate) mod failures;
+pub(crate) mod formats;
+pub(crate) mod gifts;
+pub(crate) mod invalid;
+pub(crate) mod layout;
+pub(crate) mod legal;
+pub(crate) mod lists;
+pub(crate) mod mail_errors;
+pub(crate) mod mails;
+pub(crate) mod offline;
+pub(crate) mod order_page;
+pub(crate) mod orders;
+pub(crate) mod payments;
+pub(crate) mod scripts;
+pub(crate) mod search;
+pub(crate) mod setup;
+pub(crate) mod shop_mails;
+pub(crate) mod status;
+pub(crate) mod supplier_lists;
+pub(crate) mod tax;
+pub(crate) mod used_books;
+pub(crate) mod waiting;
+pub(crate) mod withdrawal;
 
 pub use accounts::AccountTexts;
 pub use addresses::AddressTexts;
@@ -119,3 +119,26 @@ pub use status::StatusTexts;
 pub use supplier_lists::SupplierListTexts;
 pub use tax::TaxTexts;
 pub use withdrawal::WithdrawalTexts;
+
+/// Declares [`Phrasebook`]. An area that is missing here does not compile. The modules stay outside, where `rustfmt` finds them.
+macro_rules! areas {
+    ($($area:ident,)+) => {
+        /// The forms of all texts in one language.
+        pub(crate) struct Phrasebook {
+            $(pub(crate) $area: &'static $area::Forms,)+
+        }
+
+        pub(crate) static ENGLISH: Phrasebook = Phrasebook { $($area: &$area::ENGLISH),+ };
+        pub(crate) static GERMAN: Phrasebook = Phrasebook { $($area: &$area::GERMAN),+ };
+    };
+}
+
+areas! {
+    accounts, addresses, alarms, book, browse, cart, checkout, corrections, desk, desk_access, desk_appearance,
+    desk_backups, desk_badges, desk_books, desk_bulk, desk_changes, desk_checklist, desk_collections, desk_customers,
+    desk_documents, desk_failures, desk_fakes, desk_imports, desk_lists, desk_offsite, desk_online, desk_order_page,
+    desk_orders, desk_outcomes, desk_pages, desk_payments, desk_person, desk_plans, desk_reports, desk_scan,
+    desk_settings, desk_stripe, desk_supply, desk_system, desk_today, desk_waiting, desk_withdrawals, documents, duties,
+    failures, formats, gifts, invalid, layout, legal, lists, mail_errors, mails, offline, order_page, orders, payments,
+    scripts, search, setup, shop_mails, status, supplier_lists, tax, used_books, waiting, withdrawal,
+}

@@ -92,11 +92,16 @@ impl Texts {
         self.formats().date(day.day(), self.month(day.month().unsigned_abs()), day.year())
     }
 
+    /// Formats the time of day of a time in Unix milliseconds: `17:37`.
+    pub fn time(self, ms: u64, zone: &Zone) -> String {
+        zone.local_time(ms).strftime(self.formats().time_pattern()).to_string()
+    }
+
     /// Formats a time in Unix milliseconds, with the abbreviation of its zone.
     pub fn moment(self, ms: u64, zone: &Zone) -> Moment {
         let local = zone.local_time(ms);
         Moment {
-            shown: self.formats().moment(self.day(local.date()), local.strftime("%H:%M"), local.strftime("%Z")),
+            shown: self.formats().moment(self.day(local.date()), self.time(ms, zone), local.strftime("%Z")),
             machine: local.timestamp().strftime("%Y-%m-%dT%H:%M:%SZ").to_string(),
         }
     }

@@ -1,72 +1,117 @@
-//! The list of the shop's languages.
+//! The list of the shop's languages, and how a tag selects one.
+
+#[cfg(test)]
+mod tests;
 
 use crate::Texts;
+use crate::areas::{self, Phrasebook};
 use crate::plural::{self, PluralCategory};
 use domain::NotValid;
 use std::str::FromStr;
 
 /// Declares [`Language`] from a list of rows.
 macro_rules! languages {
-    ($($variant:ident { tag: $tag:ident, name: $name:literal, direction: $direction:literal, plural: $rule:expr },)+) => {
+    ($($(#[$condition:meta])? $variant:ident {
+        tag: $tag:literal, name: $name:literal, direction: $direction:literal, plural: $rule:path,
+        base: $base:ident, texts: $phrasebook:path,
+    },)+) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Language {
-            $(#[doc = $name] $variant,)+
+            $($(#[$condition])? #[doc = $name] $variant,)+
         }
 
-        /// The languages under their tags, by which `texts!` matches them.
-        pub(crate) mod tag {
-            $(pub(crate) use super::Language::$variant as $tag;)+
-        }
-
-        const UNKNOWN_LANGUAGE: NotValid = NotValid(languages!(@unknown $($tag)+));
+        const UNKNOWN_LANGUAGE: NotValid = NotValid(languages!(@unknown $([$tag $($condition)?])+));
 
         impl Language {
             /// All languages of the shop.
-            pub const ALL: [Self; [$($name),+].len()] = [$(Self::$variant),+];
+            pub const ALL: [Self; [$($(#[$condition])? $tag),+].len()] = [$($(#[$condition])? Self::$variant),+];
 
-            /// Returns the language tag (BCP 47): `de`.
+            /// Returns the language tag (BCP 47): `de`, `en-US`.
             pub const fn tag(self) -> &'static str {
-                match self {
-                    $(Self::$variant => stringify!($tag),)+
-                }
+                match self { $($(#[$condition])? Self::$variant => $tag,)+ }
             }
 
             /// Returns the language's own name for itself.
             pub const fn name(self) -> &'static str {
-                match self {
-                    $(Self::$variant => $name,)+
-                }
+                match self { $($(#[$condition])? Self::$variant => $name,)+ }
             }
 
             /// Returns the writing direction: `ltr` or `rtl`.
             pub const fn direction(self) -> &'static str {
-                match self {
-                    $(Self::$variant => $direction,)+
-                }
+                match self { $($(#[$condition])? Self::$variant => $direction,)+ }
+            }
+
+            /// Returns the language that supplies whatever this one lacks.
+            pub const fn base(self) -> BaseLanguage {
+                match self { $($(#[$condition])? Self::$variant => BaseLanguage::$base,)+ }
             }
 
             /// Returns the plural form that goes with a number.
-            pub(crate) fn plural_category(self, number: u64) -> PluralCategory {
-                match self {
-                    $(Self::$variant => $rule(number),)+
-                }
+            pub(crate) const fn plural_category(self, number: u64) -> PluralCategory {
+                match self { $($(#[$condition])? Self::$variant => $rule(number),)+ }
+            }
+
+            pub(crate) const fn phrasebook(self) -> &'static Phrasebook {
+                match self { $($(#[$condition])? Self::$variant => &$phrasebook,)+ }
             }
         }
     };
-    (@unknown $first:ident $($other:ident)*) => {
-        concat!("a language of the shop: ", stringify!($first), $(" or ", stringify!($other)),*)
+    (@unknown [$first:literal] $($other:tt)*) => {
+        concat!("a language of the shop: ", $first, $(languages!(@or $other)),*)
     };
+    (@or [$tag:literal]) => { concat!(" or ", $tag) };
+    (@or $only_in_tests:tt) => { "" };
 }
 
 // The first language is the default.
 languages! {
-    English { tag: en, name: "English", direction: "ltr", plural: plural::one_or_other },
-    German { tag: de, name: "Deutsch", direction: "ltr", plural: plural::one_or_other },
+    English {
+        tag: "en", name: "English", direction: "ltr", plural: plural::one_or_other,
+        base: English, texts: areas::ENGLISH,
+    },
+    German {
+        tag: "de", name: "Deutsch", direction: "ltr", plural: plural::one_or_other,
+        base: German, texts: areas::GERMAN,
+    },
+    #[cfg(test)]
+    Test {
+        tag: "de-XA", name: "Deutsch (Test)", direction: "ltr", plural: tests::one_two_or_other,
+        base: German, texts: tests::PHRASEBOOK,
+    },
+}
+
+/// A language that has every text. Match on this and not on [`Language`], so that a new language needs no new case.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BaseLanguage {
+    English,
+    German,
+}
+
+impl BaseLanguage {
+    pub const ALL: [Self; 2] = [Self::English, Self::German];
+
+    pub const fn language(self) -> Language {
+        match self {
+            Self::English => Language::English,
+            Self::German => Language::German,
+        }
+    }
 }
 
 impl Language {
     pub const fn texts(self) -> Texts {
         Texts { language: self }
+    }
+
+    /// Returns the closest language to a tag (RFC 4647, "lookup"): that of `de-CH-1996`, else of `de-CH`, else of `de`.
+    pub fn lookup(tag: &str) -> Option<Self> {
+        let mut prefixes = std::iter::successors(Some(tag), |tag| Some(tag.rsplit_once('-')?.0));
+        prefixes.find_map(|prefix| prefix.parse().ok())
+    }
+
+    /// Returns the language of which this one is a regional variety: `en` for `en-US`.
+    pub fn without_region(self) -> Option<Self> {
+        Self::lookup(self.tag().rsplit_once('-')?.0)
     }
 }
 

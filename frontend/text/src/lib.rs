@@ -2,9 +2,9 @@
 //!
 //! [`Texts`] has a method for each [area](areas), and each area has one for each of its texts: `texts.layout().skip()`.
 //!
-//! - To add a text, write it in every language into the file of its area. `macros.rs` describes the syntax.
-//! - To add a language, add a row to the list in `language.rs`. The compiler then names every text that lacks it, and a
-//!   test asks for its columns in `countries.txt`, `currencies.txt` and `languages.txt`.
+//! - To add a text, write it in English and German into the file of its area. `macros.rs` describes the syntax.
+//! - To add a language, add a row to the list in `language.rs`, and a file with the texts in which it differs from English or
+//!   German. `translation.rs` describes that file.
 
 pub mod areas;
 pub mod countries;
@@ -19,10 +19,11 @@ mod names;
 mod parts;
 mod plural;
 mod stock;
+mod translation;
 pub mod typed_amounts;
 mod waiting;
 
-pub use language::Language;
+pub use language::{BaseLanguage, Language};
 pub use mail_wording::MailWording;
 pub use parts::{Fact, Link, MarkedText, SurroundingText, TitledText};
 pub use plural::{Plural, PluralCategory};

@@ -1,8 +1,11 @@
-//! The macro that declares texts.
+//! The macros that declare texts.
+//!
+//! Each area has a struct `Forms` with a field for each text, and one value of it for English and one for German. A text with
+//! parameters is a function. A translation is a further value, which takes the fields that it omits from one of those two.
 
 /// Declares an area: a type with a method for each text, and the method of [`Texts`](crate::Texts) that returns it.
 ///
-/// A text has a name, and a form for every language after that language's tag. The shape of the forms decides what its method
+/// A text has a name, an English form after `en` and a German one after `de`. The shape of the forms decides what its method
 /// returns:
 ///
 /// ```text
@@ -25,8 +28,8 @@
 ///
 /// An area that is declared `as json` also gets the method `to_json`. Its texts have no parameters.
 macro_rules! texts {
-    ($area:ident: $type:ident as json { $($name:ident: $($tag:ident $form:tt),+;)+ }) => {
-        texts! { $area: $type { $($name: $($tag $form),+;)+ } }
+    ($area:ident: $type:ident as json { $($name:ident: en $en:tt, de $de:tt;)+ }) => {
+        texts! { $area: $type { $($name: en $en, de $de;)+ } }
 
         impl $type {
             /// Returns the texts as JSON that is safe inside a script element.
@@ -36,7 +39,7 @@ macro_rules! texts {
             }
         }
     };
-    ($area:ident: $type:ident { $($name:ident $(($($parameter:ident),+))?: $($tag:ident $form:tt),+;)+ }) => {
+    ($area:ident: $type:ident { $($name:ident $(($($parameter:ident),+))?: en $en:tt, de $de:tt;)+ }) => {
         #[doc = concat!("The texts of the area `", stringify!($area), "` in one language.")]
         #[derive(Clone, Copy, Debug)]
         pub struct $type($crate::Language);
@@ -49,90 +52,101 @@ macro_rules! texts {
         }
 
         impl $type {
-            $(texts! {
-                @text #[doc = concat!("```text\n", $(stringify!($tag $form), "\n",)+ "```")]
-                $name ($($($parameter),+)?) $($tag $form),+
+            $($crate::macros::method! {
+                #[doc = concat!("```text\nen ", stringify!($en), "\nde ", stringify!($de), "\n```")]
+                $area $name ($($($parameter),+)?) $en
             })+
         }
-    };
 
-    (@text #[$doc:meta] $name:ident () $($tag:ident $form:literal),+) => {
-        #[$doc]
-        pub const fn $name(self) -> &'static str {
-            texts!(@select $name self.0, $($tag $form),+)
+        /// The parameters of each text. Forms get them by name, so that a translation can't confuse their order.
+        #[allow(non_camel_case_types, reason = "each struct has the name of its text")]
+        pub(crate) mod parameters {
+            $($(pub(crate) struct $name<'a> { $(pub(crate) $parameter: &'a dyn std::fmt::Display),+ })?)+
         }
-    };
-    (@text #[$doc:meta] $name:ident () $($tag:ident [$($part:literal),+ $(,)?]),+) => {
-        #[$doc]
-        pub const fn $name(self) -> [&'static str; [$([$($part),+].len()),+][0]] {
-            texts!(@select $name self.0, $($tag [$($part),+]),+)
+
+        pub(crate) struct Forms {
+            $(pub(crate) $name: $crate::macros::form_type!($name ($($($parameter),+)?) $en),)+
         }
+
+        pub(super) static ENGLISH: Forms =
+            Forms { $($name: $crate::macros::form!(English $name ($($($parameter),+)?) $en)),+ };
+        pub(super) static GERMAN: Forms =
+            Forms { $($name: $crate::macros::form!(German $name ($($($parameter),+)?) $de)),+ };
     };
-    (@text #[$doc:meta] $name:ident () $($tag:ident ($title:literal, $help:literal $(,)?)),+) => {
-        #[$doc]
-        pub const fn $name(self) -> $crate::TitledText {
-            texts!(@select $name self.0, $($tag $crate::TitledText { title: $title, help: $help }),+)
-        }
-    };
-    // The next two rules must come before that of plurals, which would take the names of the parts for categories.
-    (@text #[$doc:meta] $name:ident ()
-        $($tag:ident { before: $before:literal, marked: $marked:literal, after: $after:literal $(,)? }),+
-    ) => {
-        #[$doc]
-        pub const fn $name(self) -> $crate::MarkedText {
-            texts!(@select $name self.0,
-                $($tag $crate::MarkedText { before: $before, marked: $marked, after: $after }),+)
-        }
-    };
-    (@text #[$doc:meta] $name:ident () $($tag:ident { before: $before:literal, after: $after:literal $(,)? }),+) => {
-        #[$doc]
-        pub const fn $name(self) -> $crate::SurroundingText {
-            texts!(@select $name self.0, $($tag $crate::SurroundingText { before: $before, after: $after }),+)
-        }
-    };
-    (@text #[$doc:meta] $name:ident () $($tag:ident { $($category:ident: $form:literal),+ $(,)? }),+) => {
+}
+
+/// Declares the method that returns a text.
+macro_rules! method {
+    (#[$doc:meta] $area:ident $name:ident () { One: $($forms:tt)+ }) => {
         #[$doc]
         pub const fn $name(self) -> $crate::Plural {
-            texts!(@select $name self.0, $($tag $crate::Plural {
-                language: self.0,
-                forms: &[$(($crate::PluralCategory::$category, $form)),+],
-            }),+)
+            $crate::Plural { reader: self.0, ..self.0.phrasebook().$area.$name }
         }
     };
-    (@text #[$doc:meta] $name:ident $parameters:tt $($tag:ident $form:literal),+) => {
-        texts! { @with_parameters #[$doc] $name $parameters $($tag texts!(@format $form $parameters)),+ }
-    };
-    (@text #[$doc:meta] $name:ident ($number:ident $(, $parameter:ident)*)
-        $($tag:ident { $($category:ident: $form:literal),+ $(,)? }),+
-    ) => {
+    (#[$doc:meta] $area:ident $name:ident () $form:tt) => {
         #[$doc]
-        pub fn $name(self, $number: u64 $(, $parameter: impl std::fmt::Display)*) -> String {
-            texts!(@select $name self.0, $($tag {
-                let forms = [$(($crate::PluralCategory::$category, format!($form))),+];
-                $crate::plural::select(self.0, &forms, $number)
-            }),+)
+        pub const fn $name(self) -> $crate::macros::form_type!($name () $form) {
+            self.0.phrasebook().$area.$name
         }
     };
-
-    (@with_parameters #[$doc:meta] $name:ident ($($parameter:ident),+) $($tag:ident $value:expr),+) => {
+    (#[$doc:meta] $area:ident $name:ident ($($parameter:ident),+) $form:literal) => {
         #[$doc]
         pub fn $name(self, $($parameter: impl std::fmt::Display),+) -> String {
-            texts!(@select $name self.0, $($tag $value),+)
+            (self.0.phrasebook().$area.$name)(parameters::$name { $($parameter: &$parameter),+ })
         }
     };
-    // Named arguments, because `format!` rejects those that a form does not use.
-    (@format $form:literal ($($parameter:ident),+)) => {
-        format!($form, $($parameter = $parameter),+)
+    (#[$doc:meta] $area:ident $name:ident ($number:ident $(, $parameter:ident)*) $forms:tt) => {
+        #[$doc]
+        pub fn $name(self, $number: u64 $(, $parameter: impl std::fmt::Display)*) -> String {
+            (self.0.phrasebook().$area.$name)($number, parameters::$name { $number: &$number $(, $parameter: &$parameter)* })
+        }
     };
-    (@select $name:ident $language:expr, $($tag:ident $value:expr),+) => {{
-        #[expect(non_camel_case_types, reason = "the error for a missing language names this type, and thus the text")]
-        struct $name {
-            language: $crate::Language,
+}
+
+/// The type of a text's field in `Forms`, by the shape of its English form.
+macro_rules! form_type {
+    ($name:ident () $text:literal) => { &'static str };
+    ($name:ident () [$($parts:tt)+]) => { [&'static str; [$($parts)+].len()] };
+    ($name:ident () ($($parts:tt)+)) => { $crate::TitledText };
+    ($name:ident () { before: $before:literal, marked: $($rest:tt)+ }) => { $crate::MarkedText };
+    ($name:ident () { before: $($rest:tt)+ }) => { $crate::SurroundingText };
+    ($name:ident () { One: $($rest:tt)+ }) => { $crate::Plural };
+    ($name:ident $parameters:tt $text:literal) => { fn(parameters::$name<'_>) -> String };
+    ($name:ident $parameters:tt { One: $($rest:tt)+ }) => { fn(u64, parameters::$name<'_>) -> String };
+}
+
+/// The value of a text's field in `Forms`, in one language.
+macro_rules! form {
+    ($language:ident $name:ident () $text:literal) => { $text };
+    ($language:ident $name:ident () [$($part:literal),+ $(,)?]) => { [$($part),+] };
+    ($language:ident $name:ident () ($title:literal, $help:literal $(,)?)) => {
+        $crate::TitledText { title: $title, help: $help }
+    };
+    // The next two rules must come before that of plurals, which would take the names of the parts for categories.
+    ($language:ident $name:ident () { before: $before:literal, marked: $marked:literal, after: $after:literal $(,)? }) => {
+        $crate::MarkedText { before: $before, marked: $marked, after: $after }
+    };
+    ($language:ident $name:ident () { before: $before:literal, after: $after:literal $(,)? }) => {
+        $crate::SurroundingText { before: $before, after: $after }
+    };
+    ($language:ident $name:ident () { $($category:ident: $text:literal),+ $(,)? }) => {
+        $crate::Plural::new($crate::Language::$language, &[$(($crate::PluralCategory::$category, $text)),+])
+    };
+    ($language:ident $name:ident ($($parameter:ident),+) $text:literal) => {{
+        fn form(parameters::$name { $($parameter),+ }: parameters::$name<'_>) -> String {
+            // Named arguments, because `format!` rejects those that a form does not use.
+            format!($text, $($parameter = $parameter),+)
         }
-        match ($name { language: $language }) {
-            $($name { language: $crate::language::tag::$tag } => $value,)+
+        form
+    }};
+    ($language:ident $name:ident ($($parameter:ident),+) { $($category:ident: $text:literal),+ $(,)? }) => {{
+        #[allow(unused_variables, reason = "plural forms may omit a parameter")]
+        fn form(number: u64, parameters::$name { $($parameter),+ }: parameters::$name<'_>) -> String {
+            let forms = [$(($crate::PluralCategory::$category, format!($text))),+];
+            $crate::plural::select($crate::Language::$language, &forms, number)
         }
+        form
     }};
 }
 
-pub(crate) use texts;
+pub(crate) use {form, form_type, method, texts};

@@ -1,11 +1,12 @@
-//! The desk's words for the messages of catalogs, and for the notes in the record of changes.
+//! The desk's words for the messages of catalogs, and for the notes in the record of changes. They exist only in the
+//! base languages.
 
 mod file;
 mod import;
 mod note;
 mod value;
 
-use crate::{Language, Texts};
+use crate::{BaseLanguage, Language, Texts};
 use domain::message::{FieldName, Message, Position};
 use domain::note::Note;
 use domain::{BookField, Isbn, ItemId, Money, OperatorName};
@@ -46,9 +47,9 @@ macro_rules! wording {
                     $(Self::$variant $(($($value),+))? => {
                         // A form may omit a value.
                         $($(let $value = $value.wording(language); let _ = &$value;)+)?
-                        match language {
-                            Language::English => wording!(@first $(format!($en),)? self.to_string()),
-                            Language::German => format!($de),
+                        match language.base() {
+                            $crate::BaseLanguage::English => wording!(@first $(format!($en),)? self.to_string()),
+                            $crate::BaseLanguage::German => format!($de),
                         }
                     })+
                 }
@@ -110,11 +111,11 @@ wording! {
 
 impl Wording for Position {
     fn wording(&self, language: Language) -> String {
-        match (language, self) {
-            (Language::English, _) => self.to_string(),
-            (Language::German, Self::Line(line)) => format!("Zeile {line}"),
-            (Language::German, Self::Record(number, name)) if name.is_empty() => format!("Datensatz {number}"),
-            (Language::German, Self::Record(number, name)) => format!("Datensatz {number} ({name})"),
+        match (language.base(), self) {
+            (BaseLanguage::English, _) => self.to_string(),
+            (BaseLanguage::German, Self::Line(line)) => format!("Zeile {line}"),
+            (BaseLanguage::German, Self::Record(number, name)) if name.is_empty() => format!("Datensatz {number}"),
+            (BaseLanguage::German, Self::Record(number, name)) => format!("Datensatz {number} ({name})"),
         }
     }
 }
@@ -123,10 +124,10 @@ impl Wording for FieldName {
     fn wording(&self, language: Language) -> String {
         let label =
             BookField::from_name(&self.name).map_or(self.name.as_str(), |field| language.texts().book_field(field));
-        match (language, self.column) {
-            (Language::English, _) => self.to_string(),
-            (Language::German, Some(column)) => format!("Spalte {column} ({label})"),
-            (Language::German, None) => label.into(),
+        match (language.base(), self.column) {
+            (BaseLanguage::English, _) => self.to_string(),
+            (BaseLanguage::German, Some(column)) => format!("Spalte {column} ({label})"),
+            (BaseLanguage::German, None) => label.into(),
         }
     }
 }

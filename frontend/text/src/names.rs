@@ -9,16 +9,21 @@ pub(crate) const CURRENCIES: NameTable = NameTable(include_str!("currencies.txt"
 /// The languages of books, by their codes in ISO 639.
 pub(crate) const LANGUAGES: NameTable = NameTable(include_str!("languages.txt"));
 
-/// A line for each code, with a column for each language of the shop. The first line has the tags of these languages.
+/// A line for each code, with a column for each language that has names of its own. The first line has their tags.
 pub(crate) struct NameTable(&'static str);
 
 impl NameTable {
+    /// Returns the column of a language, or else that of its base.
+    fn column(&self, language: Language) -> Option<usize> {
+        let tags = self.0.lines().next()?;
+        let position = |language: Language| tags.split('|').position(|tag| tag == language.tag());
+        position(language).or_else(|| position(language.base().language()))
+    }
+
     /// Returns the name for a code, if the table has one.
     pub(crate) fn name(&self, code: &str, language: Language) -> Option<&'static str> {
-        let mut lines = self.0.lines();
-        let column = lines.next()?.split('|').position(|tag| tag == language.tag())?;
-        let line = lines.find(|line| line.split('|').next() == Some(code))?;
-        line.split('|').nth(column)
+        let line = self.0.lines().skip(1).find(|line| line.split('|').next() == Some(code))?;
+        line.split('|').nth(self.column(language)?)
     }
 
     /// Returns the code for a name in any language and letter case.
@@ -30,9 +35,8 @@ impl NameTable {
 
     /// Returns every code with its name.
     pub(crate) fn all(&self, language: Language) -> impl Iterator<Item = (&'static str, &'static str)> {
-        let mut lines = self.0.lines();
-        let column = lines.next().and_then(|tags| tags.split('|').position(|tag| tag == language.tag()));
-        lines.filter_map(move |line| Some((line.split('|').next()?, line.split('|').nth(column?)?)))
+        let column = self.column(language);
+        self.0.lines().skip(1).filter_map(move |line| Some((line.split('|').next()?, line.split('|').nth(column?)?)))
     }
 }
 
@@ -48,8 +52,9 @@ mod tests {
     fn every_code_has_a_name_in_each_language() {
         for table in [COUNTRIES, CURRENCIES, LANGUAGES] {
             assert!(codes(&table).is_sorted_by(|first, second| first < second));
+            let tags = table.0.lines().next().expect("a first line");
             for line in table.0.lines() {
-                assert_eq!(line.split('|').count(), 1 + Language::ALL.len(), "{line}");
+                assert_eq!(line.split('|').count(), tags.split('|').count(), "{line}");
             }
             for code in codes(&table) {
                 for language in Language::ALL {

@@ -48,14 +48,21 @@ pub(crate) fn select<T: Clone + Default>(language: Language, forms: &[(PluralCat
 /// A text that depends on a number, which replaces `{n}`. As JSON, it is an object with its [forms](Self::forms).
 #[derive(Clone, Copy, Debug)]
 pub struct Plural {
+    /// The language of the forms, whose rule chooses among them. It is the reader's language or its base.
     pub(crate) language: Language,
+    /// The language that formats the number.
+    pub(crate) reader: Language,
     pub(crate) forms: &'static [(PluralCategory, &'static str)],
 }
 
 impl Plural {
+    pub(crate) const fn new(language: Language, forms: &'static [(PluralCategory, &'static str)]) -> Self {
+        Self { language, reader: language, forms }
+    }
+
     /// Inserts a number into the form that goes with it: `1 title`, `1,200 titles`.
     pub fn format(self, number: u64) -> String {
-        select(self.language, self.forms, number).replace("{n}", &self.language.texts().number(number))
+        select(self.language, self.forms, number).replace("{n}", &self.reader.texts().number(number))
     }
 
     /// Returns each form with the name of its category, for scripts.

@@ -1,6 +1,6 @@
 //! Checks that the compiler can't do: words in templates, unused texts, plural forms, and the texts of scripts.
 
-use crate::{ENGLISH, Language};
+use crate::{BaseLanguage, ENGLISH, Language};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -83,11 +83,11 @@ fn parse_area(source: &str) -> Vec<Form> {
     forms
 }
 
-/// Returns all texts in all languages.
+/// Returns all texts in the base languages.
 fn forms() -> Vec<Form> {
     let forms: Vec<Form> =
         files("frontend/text/src/areas", "rs").iter().flat_map(|path| parse_area(&read(path))).collect();
-    assert!(forms.len() > 700 * Language::ALL.len(), "{} forms", forms.len());
+    assert!(forms.len() > 700 * BaseLanguage::ALL.len(), "{} forms", forms.len());
     forms
 }
 

@@ -16,6 +16,8 @@ texts! {
                 "November", "Dezember",
             ];
         date(day, month, year): en "{day} {month} {year}", de "{day}. {month} {year}";
+        // The time of day, as a pattern for `strftime`.
+        time_pattern: en "%H:%M", de "%H:%M";
         moment(day, time, zone): en "{day}, {time} {zone}", de "{day}, {time} Uhr ({zone})";
         money(sign, amount): en "{sign}{amount}", de "{amount}\u{a0}{sign}";
         money_with_letters(letters, amount): en "{letters}\u{a0}{amount}", de "{amount}\u{a0}{letters}";
