@@ -20,7 +20,7 @@ use serve::server::Bound;
 use serve::{
     Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, SharedAddresses, ShopUrl, clock, task,
 };
-use shop::accounts::invitation;
+use shop::people::accounts::invitation;
 use shop::{Shop, ShopConfig};
 use std::fs;
 use std::net::SocketAddr;
@@ -260,7 +260,7 @@ pub fn bind(
 async fn release_readiness(shop: Arc<Shop>, clients: Clients, readiness: Readiness) {
     let (catalogs, orders) = (clients.catalogs.fleet(), clients.orders.fleet());
     let settings = tokio::time::timeout(MAX_STARTUP_WAIT, shop.settings.refresh());
-    let sign_outs = tokio::time::timeout(MAX_STARTUP_WAIT, shop.desk.sign_outs.exchange());
+    let sign_outs = tokio::time::timeout(MAX_STARTUP_WAIT, shop.people.staff.sign_outs.exchange());
     let tiers =
         futures::future::join(catalogs.until_any_ready(MAX_STARTUP_WAIT), orders.until_any_ready(MAX_STARTUP_WAIT));
     // The pages come after the catalogs, which tell whether the shop has its sample pages.

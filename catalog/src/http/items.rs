@@ -3,13 +3,13 @@
 //! How a price changes (the code calls a book's price `cost`, as the classic API does):
 //!
 //! 1. A program or the desk sends `PUT /item/{id}`. At the desk, `frontend/desk-office/src/books.rs` calls `Inventory::set_price`
-//!    in `frontend/shop/src/inventory.rs`.
+//!    in `frontend/shop/src/stock/inventory.rs`.
 //! 2. `stock::Shelf::set` returns a `Set` entry with a hybrid timestamp. `stock::Batch` adds the operator's name and writes the
 //!    entry.
 //! 3. `crates/replica/src/link.rs` pushes the entry to the other catalogs. `catalog/src/frontend_updates.rs` sends the book's new
 //!    state to the frontends, which receive it in `frontend/storefront/src/api/push.rs`.
 //! 4. `frontend/tier-clients/src/cache.rs` merges that state into the cache, so an older state that arrives late changes nothing. A
-//!    page can't buy at a price that the frontend knows to be outdated (`frontend/shop/src/checkout/total.rs`).
+//!    page can't buy at a price that the frontend knows to be outdated (`frontend/shop/src/buying/checkout/total.rs`).
 
 use super::AppState;
 use actix_web::web::{Bytes, Data, Path};

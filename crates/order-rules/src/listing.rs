@@ -8,7 +8,7 @@
 //!    neither the Today page nor a list ever has to count orders.
 //! 2. Customers' details are encrypted. To make them searchable, frontends give the order replicas keyed hashes of the words in
 //!    them. The hashes are erased with the customer (`docs/design/decisions/0020`).
-//! 3. The desk's pages and its API read both lists and search results through `frontend/shop/src/orders/listing.rs`.
+//! 3. The desk's pages and its API read both lists and search results through `frontend/shop/src/order_reader/listing.rs`.
 
 pub mod cursor;
 pub mod entry;

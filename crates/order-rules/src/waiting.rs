@@ -4,7 +4,7 @@
 //!
 //! 1. `crates/domain/src/supply.rs` decides whether a book can be ordered, and when it is expected. The sale takes no units for
 //!    such a line.
-//! 2. Anything that frees a copy or reduces an order passes through `frontend/shop/src/queues.rs`, which then allots the free
+//! 2. Anything that frees a copy or reduces an order passes through `frontend/shop/src/stock/queues.rs`, which then allots the free
 //!    copies to the book's queue. `assign` in this file decides which order gets a copy, also when staff scan a delivery.
 //! 3. The catalog that sold the order fills and releases it (`crates/stock/src/waiting_actions.rs`, `docs/design/decisions/0024`).
 //!
@@ -16,7 +16,7 @@
 //! A supplier's list of available titles is in no journal. Each catalog keeps it in a file, and each frontend in memory
 //! (`crates/wire/src/supplier_list.rs`). `catalog/src/imports/list.rs` decides what an import changes in that list, and in books
 //! that staff have edited. The copies that the shop has ordered from its suppliers are stored in the cart tier
-//! (`frontend/shop/src/purchasing/on_order.rs`).
+//! (`frontend/shop/src/stock/on_order.rs`).
 
 use crate::delays::open_reductions;
 use crate::ledger::StoredOrder;

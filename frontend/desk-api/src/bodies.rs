@@ -16,7 +16,7 @@ use public_api::waiting::AwaitedBook;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 use shop::Shop;
-use shop::orders::listing::{HandoverFilter, ListedOrder, PaymentFilter, Tab};
+use shop::order_reader::listing::{HandoverFilter, ListedOrder, PaymentFilter, Tab};
 use shop::orders::packing::copies_to_pack;
 use utoipa::ToSchema;
 

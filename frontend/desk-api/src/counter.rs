@@ -11,10 +11,11 @@ use futures::{StreamExt as _, TryStreamExt as _, stream};
 use serve::Refusal;
 use serve::input::Json;
 use serve::params::idempotency_key;
+use session::Seen;
 use shop::Shop;
-use shop::cart::basket_problem;
-use shop::counter::{HandOverError, MAX_COPIES, MAX_RECEIVED_TITLES, derived_key};
-use shop::session::Seen;
+use shop::buying::cart::basket_problem;
+use shop::buying::counter::{HandOverError, MAX_COPIES, MAX_RECEIVED_TITLES};
+use shop::common::derived_key;
 use std::collections::BTreeMap;
 use web::bearer::SellerToken;
 use wire::book::CodeMatch;
@@ -49,14 +50,14 @@ async fn choose_offer(
     purpose: Purpose<'_>,
     field: &str,
 ) -> Result<Option<ItemId>, Problem> {
-    let books = shop.browse.books_by_id(items.iter().copied()).await?;
+    let books = shop.books.browse.books_by_id(items.iter().copied()).await?;
     let books = books.iter().map(|book| book.state());
     let new = offers::new_book(books.clone()).map(|book| book.id);
     match purpose {
         Purpose::Sale(key) if items.len() > 1 => {
-            let mut stocked = shop.counter.stocked_offers(items).await?;
+            let mut stocked = shop.buying.counter.stocked_offers(items).await?;
             // The first attempt may have sold the last copy of an offer. Its repetition must not mean another one.
-            if let Some(order) = shop.counter.earlier_sale(key).await? {
+            if let Some(order) = shop.buying.counter.earlier_sale(key).await? {
                 for offer in &mut stocked {
                     offer.copies = order.lines.iter().any(|line| line.item == offer.book.id).into();
                 }
@@ -93,19 +94,19 @@ pub(super) async fn find_book(
         Ok::<_, Problem>((field, choose_offer(shop, &items, purpose, &format!("{path}{field}")).await?))
     };
     let (field, found) = match (isbn, sku.map(str::trim), item) {
-        (Some(isbn), None, None) => choose("isbn", shop.inventory.by_isbn(read_isbn(isbn, path)?).await?).await?,
+        (Some(isbn), None, None) => choose("isbn", shop.stock.inventory.by_isbn(read_isbn(isbn, path)?).await?).await?,
         (None, Some(sku), None) if sku.is_empty() || sku.chars().count() > MAX_SKU_LENGTH => ("sku", None),
-        (None, Some(sku), None) => match shop.inventory.by_sku(sku).await? {
+        (None, Some(sku), None) => match shop.stock.inventory.by_sku(sku).await? {
             Some(item) => ("sku", Some(item)),
             None if Code::read(sku).has_other_layout() => {
                 return Err(Problem::invalid(&format!("{path}sku"), OTHER_LAYOUT));
             }
-            None => match shop.browse.by_code(sku).await? {
+            None => match shop.books.browse.by_code(sku).await? {
                 CodeMatch::OwnNumber(item) => ("sku", Some(item)),
                 offers => choose("sku", offers.items()).await?,
             },
         },
-        (None, None, Some(item)) => match shop.browse.book(item, &Seen::default()).await.map_err(Problem::from) {
+        (None, None, Some(item)) => match shop.books.browse.book(item, &Seen::default()).await.map_err(Problem::from) {
             Ok(_) => ("item", Some(item)),
             Err(problem) if problem.status == 404 => ("item", None),
             Err(problem) => return Err(problem),
@@ -182,7 +183,7 @@ pub(super) async fn hand_over(
     let key = key(&request, &by)?;
     let basket = basket(copies_by_book(&shop, lines, Purpose::Sale(&key)).await?)
         .map_err(|error| Problem::named(format!("lines: {error}.")))?;
-    let order = shop.counter.hand_over(&key, basket, &by).await.map_err(|error| match error {
+    let order = shop.buying.counter.hand_over(&key, basket, &by).await.map_err(|error| match error {
         HandOverError::Purchase(error) => basket_problem(&error),
         HandOverError::Step(problem) => problem,
     })?;
@@ -200,7 +201,7 @@ pub(super) async fn receive(
     let copies = copies_by_book(&shop, lines, Purpose::Delivery).await?;
     let mut books = Vec::new();
     let mut failures = Vec::new();
-    for (item, result) in shop.counter.receive(&key, &copies, &by).await {
+    for (item, result) in shop.buying.counter.receive(&key, &copies, &by).await {
         match result {
             Ok(book) => {
                 let available = book.count();

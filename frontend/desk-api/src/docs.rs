@@ -13,7 +13,7 @@ use domain::{Fulfilment, ItemId, OrderNumber, Problem, ProblemKind};
 use public_api::tax::OrderTax;
 use public_api::v1::OrderTracking;
 use serde_json::json;
-use shop::orders::listing::{HandoverFilter, PaymentFilter};
+use shop::order_reader::listing::{HandoverFilter, PaymentFilter};
 use utoipa::openapi::Required;
 use utoipa::openapi::path::Parameter;
 use utoipa::openapi::request_body::RequestBody;

@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serve::Refusal;
 use serve::input::Query;
 use shop::Shop;
-use shop::orders::listing::{
+use shop::order_reader::listing::{
     ChangeCursor, HandoverFilter, ListedOrder, OrderFilter, OrderPage, Page, PaymentFilter, Tab, WorkPosition,
 };
 use web::bearer::ReaderToken;

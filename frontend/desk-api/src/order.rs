@@ -15,7 +15,7 @@ use serde::de::DeserializeOwned;
 use serve::Refusal;
 use serve::input::{Json, parse_json};
 use shop::Shop;
-use shop::orders::OrderLookupError;
+use shop::order_reader::OrderLookupError;
 use shop::orders::packing::StaffStep;
 use uuid::Uuid;
 use web::bearer::{ReaderToken, SellerToken};
@@ -95,7 +95,7 @@ pub(super) async fn document(
     path: Path<(String, String)>,
 ) -> Result<HttpResponse, Refusal> {
     let (number, document) = path.into_inner();
-    let text = shop.documents.document_text(&load(&shop, &number).await?, &document).await?;
+    let text = shop.orders.documents.document_text(&load(&shop, &number).await?, &document).await?;
     let file = text.to_pdf().await.map_err(|_| {
         let detail = "The shop's server has no font for one of the characters in this document. Print it from the \
             desk instead.";

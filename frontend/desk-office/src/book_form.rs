@@ -23,11 +23,11 @@ use domain::code::Code;
 use domain::tax::TaxClass;
 use domain::{BookField, Condition, Format, Isbn, ItemId, ItemState, Problem};
 use serve::input::parse_pairs;
+use session::Seen;
+use settings::duties::Duty;
 use shop::Shop;
-use shop::browse::Book;
-use shop::desk::OperatorSession;
-use shop::session::Seen;
-use shop::settings::duties::Duty;
+use shop::books::browse::Book;
+use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeMap;
 use text::{Link, Texts};
 use used_copy::StockedIsbn;
@@ -287,7 +287,7 @@ impl<'a> BookForm<'a> {
 
     /// Stores the book, and returns the address of its page.
     async fn store(&self, entry: BookEntry) -> Result<String, Problem> {
-        let inventory = &self.shop.inventory;
+        let inventory = &self.shop.stock.inventory;
         let (item, done) = match self.edited {
             Some(item) => {
                 (inventory.edit_book(&BookEdit { item, details: entry.details, by: entry.by }).await?.id, "saved")
@@ -368,7 +368,7 @@ pub(super) async fn show(
     let (texts, edited) = (form.texts, form.edited);
     form.values = match edited {
         Some(id) => {
-            values_of(shop.browse.book(id, &Seen::default()).await.map_err(Problem::from)?.value.state().clone())
+            values_of(shop.books.browse.book(id, &Seen::default()).await.map_err(Problem::from)?.value.state().clone())
         }
         None => parse_pairs(request.query_string().as_bytes())?,
     };
@@ -377,24 +377,24 @@ pub(super) async fn show(
     }
     form.values.remove("original");
     if let Some(id) = form.values.remove("format_of") {
-        let book = shop.browse.book(parse_book_id(&id)?, &Seen::default()).await.map_err(Problem::from)?;
+        let book = shop.books.browse.book(parse_book_id(&id)?, &Seen::default()).await.map_err(Problem::from)?;
         let details = values_of(book.value.state().clone()).into_iter();
         form.values.extend(details.filter(|(name, _)| FIELDS_OF_WORK.iter().any(|field| field.name() == name)));
     }
     if let Some(typed) = form.values.remove("code") {
-        if let CodeMatch::OwnNumber(item) = shop.browse.by_code(&typed).await? {
+        if let CodeMatch::OwnNumber(item) = shop.books.browse.by_code(&typed).await? {
             return Ok(see_other(&format!("/desk/books/{item}")));
         }
         let code = Code::read(&typed);
         let field = if code.isbn().is_some() || code.is_misread_isbn() { "isbn" } else { "sku" };
         form.values.extend([(field.into(), code.to_string()), ("units".into(), "1".into())]);
     }
-    let last = shop.browse.books_by_id(form.entered().pop()).await.unwrap_or_default().pop();
+    let last = shop.books.browse.books_by_id(form.entered().pop()).await.unwrap_or_default().pop();
     if let Some(last) = last.as_deref().map(Book::state) {
         form.values
             .extend([("condition".into(), last.condition.value.to_string()), ("shelf".into(), last.shelf().into())]);
     }
-    let number = shop.inventory.free_number().await.unwrap_or_default();
+    let number = shop.stock.inventory.free_number().await.unwrap_or_default();
     form.values.insert("proposed".into(), number.clone());
     if let Some(stocked) = StockedIsbn::load(&shop, form.isbn().filter(|_| edited.is_none())).await? {
         if form.next().is_none() && form.condition() != Some(Condition::New) {

@@ -12,10 +12,10 @@ use domain::{Isbn, ItemId, ItemState, Problem};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::input::parse_pairs;
+use session::Seen;
 use shop::Shop;
-use shop::browse::Book;
-use shop::desk::OperatorSession;
-use shop::session::Seen;
+use shop::books::browse::Book;
+use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
 use web::failure::PageRefusal;
 use web::field::Choice;
@@ -164,7 +164,7 @@ impl ListView {
             offset,
             limit: PAGE,
         };
-        shop.inventory.list(&request).await
+        shop.stock.inventory.list(&request).await
     }
 
     fn filters(&self, texts: Texts, list: &BookListPage) -> Vec<FilterLink> {
@@ -258,7 +258,7 @@ pub(crate) async fn render(
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
     let DoneQuery { done, books } = parse_pairs(request.query_string().as_bytes())?;
-    let (list, samples) = futures::join!(view.load(shop), shop.inventory.samples());
+    let (list, samples) = futures::join!(view.load(shop), shop.stock.inventory.samples());
     let mut list = match list {
         Err(problem) if problem.field.as_deref() == Some("sort") => {
             notice = Some(Notice::refusal(texts.desk_books().too_many_to_sort()));
@@ -314,10 +314,10 @@ async fn exact_match(shop: &Shop, view: &ListView) -> Result<Option<ItemId>, Pro
     // A barcode with leading zeros is no id.
     let id = query.parse::<ItemId>().ok().filter(|id| id.to_string() == query);
     if let Some(id) = id
-        && shop.browse.book(id, &Seen::default()).await.is_ok()
+        && shop.books.browse.book(id, &Seen::default()).await.is_ok()
     {
         return Ok(Some(id));
     }
-    let items = shop.browse.by_code(query).await?.items();
+    let items = shop.books.browse.by_code(query).await?.items();
     Ok(items.first().copied().filter(|_| items.len() == 1))
 }

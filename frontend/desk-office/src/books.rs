@@ -20,10 +20,10 @@ use desk::price::parse_price;
 use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem, ProblemKind, offers};
 use serde::Deserialize;
 use serve::input::parse_pairs;
+use session::Seen;
 use shop::Shop;
-use shop::desk::OperatorSession;
-use shop::inventory::{HolderState, Holding};
-use shop::session::Seen;
+use shop::people::staff_sessions::OperatorSession;
+use shop::stock::inventory::{HolderState, Holding};
 use text::{Fact, Texts};
 use uuid::Uuid;
 use web::failure::PageRefusal;
@@ -105,8 +105,9 @@ impl BookChangeForm {
             return Some((texts.desk_books().price_jump(money(old), money(new)), new.cents()));
         }
         let seen = Seen::default();
-        let copy = shop.browse.book(id, &seen).await.ok().filter(|copy| new > old && !copy.value.state().is_new())?;
-        let usual = offers::new_book(shop.browse.title(&copy.value, &seen).await.offers())?.cost.value;
+        let copy =
+            shop.books.browse.book(id, &seen).await.ok().filter(|copy| new > old && !copy.value.state().is_new())?;
+        let usual = offers::new_book(shop.books.browse.title(&copy.value, &seen).await.offers())?.cost.value;
         offers::is_far_above_new(new, usual).then(|| (texts.used_books().far_above_new(money(usual)), new.cents()))
     }
 }
@@ -267,7 +268,7 @@ async fn apply(
     by: &OperatorName,
     texts: Texts,
 ) -> Result<String, Problem> {
-    let inventory = &shop.inventory;
+    let inventory = &shop.stock.inventory;
     let key = form.key.parse::<IdempotencyKey>();
     let key = key.map_err(|_| Problem::missing("key", texts.desk_books().no_form_key()));
     match change {
@@ -306,8 +307,11 @@ async fn render(
     typed: Option<Typed>,
 ) -> Result<HttpResponse, PageRefusal> {
     let seen = Seen::default();
-    let (found, holdings, shelf) =
-        futures::join!(shop.browse.book(id, &seen), shop.inventory.holdings(id), shop.inventory.shelf_stock(id));
+    let (found, holdings, shelf) = futures::join!(
+        shop.books.browse.book(id, &seen),
+        shop.stock.inventory.holdings(id),
+        shop.stock.inventory.shelf_stock(id)
+    );
     let found = found.map_err(Problem::from)?;
     let state = found.value.state();
     let texts = visitor::texts(request);

@@ -45,8 +45,8 @@ pub(super) async fn change(
     };
     check_token(&shop, &session, &token)?;
     let changed = match (remove, picture.is_empty()) {
-        (true, _) => shop.inventory.remove_cover(item, session.who()).await,
-        (false, false) => shop.inventory.set_cover(item, picture.into(), session.who()).await,
+        (true, _) => shop.stock.inventory.remove_cover(item, session.who()).await,
+        (false, false) => shop.stock.inventory.set_cover(item, picture.into(), session.who()).await,
         (false, true) => Err(Problem::missing("cover", texts.desk_books().choose_cover())),
     };
     match changed {

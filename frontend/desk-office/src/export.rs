@@ -27,13 +27,13 @@ pub(super) async fn download(
     let options =
         ExportOptions { units: query.units.is_some(), semicolons: csv::dialect(&request)? == Dialect::Semicolon };
     // Read first, so that an outage shows a page and no broken download.
-    let first = shop.imports.export_page(None).await?;
+    let first = shop.books.imports.export_page(None).await?;
     let rows = stream::try_unfold((shop, first), move |(shop, books)| async move {
         let Some(last) = books.last() else { return Ok(None) };
-        let next = shop.imports.export_page(Some(last.id)).await.map_err(io::Error::other)?;
+        let next = shop.books.imports.export_page(Some(last.id)).await.map_err(io::Error::other)?;
         // With the copies of unpacked orders, because a count that is imported subtracts them.
         let items: Vec<_> = books.iter().filter(|_| options.units).map(|book| book.id).collect();
-        let shelves = shop.counter.shelves(&items).await.map_err(io::Error::other)?;
+        let shelves = shop.buying.counter.shelves(&items).await.map_err(io::Error::other)?;
         let rows: String = books
             .iter()
             .map(|book| options.row(book, shelves.get(&book.id).map_or(book.count(), |shelf| shelf.copies())))

@@ -26,7 +26,7 @@ use example::Example;
 use futures::stream;
 use progress::{Progress, translate_row};
 use shop::Shop;
-use shop::desk::OperatorSession;
+use shop::people::staff_sessions::OperatorSession;
 use status_text::{file_name, state};
 use std::collections::BTreeMap;
 use text::Texts;
@@ -132,7 +132,7 @@ async fn page(
     refused: Option<Problem>,
 ) -> HttpResponse {
     let texts = visitor::texts(request);
-    let imports = shop.imports.list().await;
+    let imports = shop.books.imports.list().await;
     let page = ImportsPage {
         frame: frame(request, texts.desk_imports().title()),
         desk: DeskFrame::new(shop, session, Section::Books),
@@ -211,7 +211,7 @@ pub(super) async fn cancel(
     AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
     let (catalog, id) = parse_place(&request, &place)?;
-    shop.imports.cancel(catalog, id).await.map_err(|problem| back(&request, problem))?;
+    shop.books.imports.cancel(catalog, id).await.map_err(|problem| back(&request, problem))?;
     tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "an import was cancelled at the desk");
     Ok(see_other(&href(catalog, id)))
 }
@@ -228,7 +228,7 @@ pub(super) async fn undo(
     AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
     let (catalog, id) = parse_place(&request, &place)?;
-    shop.imports.undo(catalog, id, session.who()).await.map_err(|problem| back(&request, problem))?;
+    shop.books.imports.undo(catalog, id, session.who()).await.map_err(|problem| back(&request, problem))?;
     Ok(see_other(&href(catalog, id)))
 }
 
@@ -241,7 +241,7 @@ pub(super) async fn import_again(
 ) -> Result<HttpResponse, PageRefusal> {
     let value = |name: &str| form.get(name).map(String::as_str).unwrap_or_default();
     let (catalog, id) = parse_place(&request, &place)?;
-    let status = shop.imports.status(catalog, id).await.map_err(|problem| back(&request, problem))?;
+    let status = shop.books.imports.status(catalog, id).await.map_err(|problem| back(&request, problem))?;
     let has_columns = form.keys().any(|name| name.starts_with("column-"));
     let map = match (status.export.is_empty(), has_columns) {
         (false, _) => export_mapping(&status, &form),
@@ -259,7 +259,7 @@ pub(super) async fn import_again(
         digest: value("digest").into(),
         ..status.options
     };
-    if let Err(problem) = shop.imports.import_again(catalog, id, &options).await {
+    if let Err(problem) = shop.books.imports.import_again(catalog, id, &options).await {
         return Ok(import_page(&shop, &request, &session, (catalog, id), Some(problem)).await);
     }
     tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file is being imported with different options");
@@ -305,8 +305,8 @@ pub(super) async fn events(
 ) -> Result<HttpResponse, PageRefusal> {
     let (catalog, id) = parse_place(&request, &place).map(|(catalog, id)| (catalog.to_owned(), id))?;
     // An unknown import is an error, not an empty stream.
-    shop.imports.status(&catalog, id).await.map_err(|problem| back(&request, problem))?;
-    let Some(place) = shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    shop.books.imports.status(&catalog, id).await.map_err(|problem| back(&request, problem))?;
+    let Some(place) = shop.people.staff.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     let texts = visitor::texts(&request);
     let mut over = false;
     Ok(going_on(place, async move || {
@@ -331,7 +331,7 @@ pub(super) async fn bad_rows(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let (catalog, id) = parse_place(&request, &place)?;
-    let rows = shop.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(|problem| back(&request, problem))?;
+    let rows = shop.books.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(|problem| back(&request, problem))?;
     let dialect = csv::dialect(&request)?;
     let mut text = dialect.row(["place", "field", "why"]);
     let rows = rows.iter().map(|row| translate_row(visitor::texts(&request), row));

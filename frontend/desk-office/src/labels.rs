@@ -8,11 +8,11 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use desk::access::Seller;
 use desk::page::{DeskFrame, Notice, Section, frame};
+use document_text::labels::{Label, Paper, write_pdf};
 use domain::{ItemId, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::labels::{Label, Paper, write_pdf};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
 use web::visitor;
@@ -60,7 +60,7 @@ pub(super) async fn show(
     if items.len() > MAX_LABELS {
         return Err(Problem::invalid("books", words.too_many_labels(MAX_LABELS)).into());
     }
-    let books = shop.browse.books_by_id(items).await?;
+    let books = shop.books.browse.books_by_id(items).await?;
     let rows: Vec<_> = books
         .iter()
         .map(|book| (book.id(), texts.offer_title(book.state()), Label::new(texts, &shop.currency, book.state())))

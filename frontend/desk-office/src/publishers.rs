@@ -8,11 +8,11 @@ use desk::access::{Administrator, AdministratorForm};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use domain::{ItemId, Problem};
 use serve::input::parse_pairs;
+use settings::checklist::Mark;
 use shop::Shop;
-use shop::customers::email;
-use shop::desk::OperatorSession;
-use shop::publishers::{PublisherContact, name_key};
-use shop::settings::checklist::Mark;
+use shop::books::publishers::{PublisherContact, name_key};
+use shop::people::customers::email;
+use shop::people::staff_sessions::OperatorSession;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use web::failure::PageRefusal;
@@ -51,6 +51,7 @@ struct Census {
 impl Census {
     async fn take(shop: &Shop) -> Result<Self, Problem> {
         let mut publishers: BTreeMap<_, _> = shop
+            .books
             .publishers
             .all()
             .await?
@@ -58,7 +59,7 @@ impl Census {
             .map(|contact| (name_key(&contact.publisher), (contact, 0)))
             .collect();
         let mut census = Self::default();
-        let mut books = shop.counter.stocked_books(None).await?;
+        let mut books = shop.buying.counter.stocked_books(None).await?;
         while let Some(last) = books.last().map(|book| book.id) {
             for book in books.into_iter().filter(|book| !book.is_archived() && book.manufacturer.value.is_empty()) {
                 let key = name_key(&book.publisher.value);
@@ -77,7 +78,7 @@ impl Census {
                         .1 += 1;
                 }
             }
-            books = shop.counter.stocked_books(Some(last)).await?;
+            books = shop.buying.counter.stocked_books(Some(last)).await?;
         }
         census.publishers = publishers.into_values().collect();
         census
@@ -142,7 +143,7 @@ pub(crate) async fn save(
     if !errors.is_empty() {
         return Ok(render(&shop, &request, &session, contact, Census::take(&shop).await?, errors));
     }
-    shop.publishers.save(&contact).await?;
+    shop.books.publishers.save(&contact).await?;
     Ok(see_other("/desk/publishers?saved"))
 }
 

@@ -8,8 +8,8 @@ use actix_web::http::header::CONTENT_LENGTH;
 use domain::{Problem, ProblemKind};
 use futures::TryStreamExt as _;
 use shop::Shop;
-use shop::desk::OperatorSession;
-use shop::imports::Sending;
+use shop::books::imports::Sending;
+use shop::people::staff_sessions::OperatorSession;
 use std::time::Duration;
 use text::Texts;
 use uuid::Uuid;
@@ -51,7 +51,7 @@ pub(super) async fn receive(
         let Some(field) = form.try_next().await.map_err(|error| unreadable(texts, &error))? else { break };
         match field.name().unwrap_or_default() {
             "token" => {
-                let_in = shop.desk.gate.is_form_token(session, text(texts, field).await?.trim());
+                let_in = shop.people.staff.gate.is_form_token(session, text(texts, field).await?.trim());
             }
             "map" => options.map = text(texts, field).await?,
             "currency" => text(texts, field).await?.trim().clone_into(&mut options.currency),
@@ -86,7 +86,7 @@ async fn send(shop: &Shop, texts: Texts, options: &ImportOptions, mut file: Fiel
     let Some(first) = first.filter(|first| !first.is_empty()) else {
         return Err(Problem::missing("file", texts.desk_imports().choose_file()));
     };
-    let mut sending = shop.imports.begin_upload(options).await?;
+    let mut sending = shop.books.imports.begin_upload(options).await?;
     if let Err(problem) = send_all(&mut sending, texts, &first, file).await {
         sending.give_up().await;
         return Err(problem);

@@ -50,7 +50,7 @@ impl System {
         loop {
             seconds.tick().await;
             let tally = self.clients.cache.tally();
-            let buys = self.shop.checkout.purchase_count();
+            let buys = self.shop.buying.checkout.purchase_count();
             self.counters.record(Counts { buys, hits: tally.hits, misses: tally.misses });
         }
     }

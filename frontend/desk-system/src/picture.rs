@@ -23,8 +23,8 @@ use operations::Operations;
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use serve::{Fleet, Seen, State, clock};
-use shop::about::{Replica, replicas, stranded};
-use shop::accounts::staff::Role;
+use shop::people::accounts::staff::Role;
+use shop::system::health::{Replica, replicas, stranded};
 use spread::Spread;
 use std::collections::BTreeMap;
 use text::Texts;
@@ -139,7 +139,7 @@ impl Picture {
             texts,
             faults: operations.alarms.overview(texts).faults.into_iter().map(|fault| fault.title).collect(),
             stranded: stranded(catalogs.fleet()),
-            map: Map::from_tiers(texts, system.shop.about.name(), &tiers),
+            map: Map::from_tiers(texts, system.shop.system.health.name(), &tiers),
             spread: Spread::from_trails(texts, &system.trails.latest(), &names, clock::now_ms()),
             buys: Curve::from_values(seconds.iter().map(|second| Some(second.buys)), None),
             hits: Curve::from_values(seconds.iter().map(share), Some(100)),
@@ -206,7 +206,9 @@ pub(crate) async fn events(
 ) -> Result<HttpResponse, PageRefusal> {
     let book = PictureQuery::read(&request)?;
     let texts = visitor::texts(&request);
-    let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    let Some(place) = system.shop.people.staff.watchers.place(visitor::address(&request)) else {
+        return Ok(no_place());
+    };
     Ok(going_on(place, async move || {
         if role(&system.shop, &session).is_none() {
             return LiveUpdate::Over;

@@ -17,7 +17,7 @@ pub(crate) use leaving::{
 use domain::NotValid;
 use placement::Moves;
 use serve::State;
-use shop::desk::ReplicaStatus;
+use shop::system::census::ReplicaStatus;
 use std::fmt;
 use std::str::FromStr;
 use text::areas::DeskPlanTexts;

@@ -17,8 +17,8 @@ use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use serve::{Fleet, clock};
-use shop::about::{MachineText, Replica, describe_machines, for_operators};
-use shop::desk::ReplicaStatus;
+use shop::system::census::ReplicaStatus;
+use shop::system::health::{MachineText, Replica, describe_machines, for_operators};
 use text::{Link, Texts};
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
@@ -101,7 +101,7 @@ pub(super) const fn tier_name(texts: Texts, tier: Tier) -> &'static str {
 }
 
 async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
-    system.shop.desk.census.statuses(tier, &fleet(system, tier)).await
+    system.shop.system.census.statuses(tier, &fleet(system, tier)).await
 }
 
 /// Parses the name of a replica in an address.
@@ -138,7 +138,7 @@ pub(crate) async fn list(
             next: next_name(tier, &statuses),
         });
     }
-    let written = system.shop.desk.census.written().await;
+    let written = system.shop.system.census.written().await;
     let members = written.as_deref().unwrap_or_default();
     let page = ReplicasPage {
         frame: frame(&request, texts.desk().replicas()),
@@ -175,7 +175,7 @@ pub(crate) async fn show(
     let name = named(&request, &name)?;
     let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));
     let live = Live::from_statuses(texts, &name, &statuses, layouts.as_ref());
-    let written = system.shop.desk.census.written().await;
+    let written = system.shop.system.census.written().await;
     let status = statuses.iter().find(|status| status.name() == name.as_str());
     let (is_there, is_in) = (status.is_some(), status.is_some_and(|status| status.in_fleet && status.written));
     let mut links = Vec::new();
@@ -211,7 +211,9 @@ pub(crate) async fn events(
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
     let name = named(&request, &name)?;
-    let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    let Some(place) = system.shop.people.staff.watchers.place(visitor::address(&request)) else {
+        return Ok(no_place());
+    };
     Ok(going_on(place, async move || {
         if role(&system.shop, &session).is_none() {
             return LiveUpdate::Over;

@@ -6,7 +6,7 @@
 use askama::Template;
 use domain::ItemId;
 use shop::Shop;
-use shop::inventory::{HolderState, Holding};
+use shop::stock::inventory::{HolderState, Holding};
 use text::Texts;
 
 /// Width of the drawing, in SVG units.
@@ -67,7 +67,7 @@ impl Holder {
 impl Rights {
     /// Returns what each catalog holds of this book, and the copies that no catalog can sell.
     pub(crate) async fn load(shop: &Shop, texts: Texts, item: ItemId) -> Self {
-        let holdings = shop.inventory.holdings(item).await;
+        let holdings = shop.stock.inventory.holdings(item).await;
         Self::drawn(holdings.into_iter().map(|holding| Holder::from_holding(texts, holding)).collect())
     }
 

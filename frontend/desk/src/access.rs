@@ -14,8 +14,8 @@ use serde::de::DeserializeOwned;
 use serve::input::{Form, parse_pairs};
 use serve::{ErrorStyle, clock};
 use shop::Shop;
-use shop::accounts::staff::{self as staff_accounts, Role};
-use shop::desk::{COOKIE, OperatorSession};
+use shop::people::accounts::staff::{self as staff_accounts, Role};
+use shop::people::staff_sessions::{COOKIE, OperatorSession};
 use std::future::{Ready, ready};
 use web::failure::PageRefusal;
 use web::page::see_other;
@@ -78,7 +78,7 @@ extractor!(AdministratorUpload, form_session, Role::Administrator);
 
 /// Returns the role of a session; `None` if it has expired or was ended, or if its staff account was changed or removed.
 pub fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
-    if session.has_ended(clock::now_ms() / 1000) || shop.desk.sign_outs.refuses(session) {
+    if session.has_ended(clock::now_ms() / 1000) || shop.people.staff.sign_outs.refuses(session) {
         return None;
     }
     let Some(version) = session.staff else { return Some(Role::Administrator) };
@@ -87,7 +87,7 @@ pub fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
 
 /// Returns the operator's session and role, if the session is valid.
 pub(crate) fn signed_in(shop: &Shop, request: &HttpRequest) -> Option<(OperatorSession, Role)> {
-    let session = shop.desk.gate.open(request.cookie(COOKIE)?, clock::now_ms() / 1000)?;
+    let session = shop.people.staff.gate.open(request.cookie(COOKIE)?, clock::now_ms() / 1000)?;
     role(shop, &session).map(|role| (session, role))
 }
 
@@ -96,7 +96,7 @@ pub(crate) fn signed_in(shop: &Shop, request: &HttpRequest) -> Option<(OperatorS
 /// # Errors
 /// 403 if it does not.
 pub fn check_token(shop: &Shop, session: &OperatorSession, token: &str) -> Result<(), PageRefusal> {
-    if shop.desk.gate.is_form_token(session, token) { Ok(()) } else { Err(wrong_token()) }
+    if shop.people.staff.gate.is_form_token(session, token) { Ok(()) } else { Err(wrong_token()) }
 }
 
 /// For a page that sellers share with administrators, but may not use in every way.

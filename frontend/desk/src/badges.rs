@@ -5,7 +5,7 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use operations::Operations;
 use shop::Shop;
-use shop::orders::listing::Tab;
+use shop::order_reader::listing::Tab;
 use web::page::no_store;
 use web::visitor;
 
@@ -15,7 +15,7 @@ pub(super) async fn show(
     operations: Data<Operations>,
     request: HttpRequest,
 ) -> HttpResponse {
-    let (counts, to_order) = futures::join!(shop.order_reader.counts(), shop.purchasing.titles_to_order());
+    let (counts, to_order) = futures::join!(shop.order_reader.counts(), shop.stock.purchasing.titles_to_order());
     let to_pack = counts.ok().map(|counts| counts.get(Tab::ToPack).orders);
     let alarms = operations.alarms.overview(visitor::texts(&request)).faults.len();
     no_store(

@@ -5,7 +5,7 @@ use crate::icons::Icon;
 use actix_web::HttpRequest;
 use askama::Template;
 use shop::Shop;
-use shop::desk::OperatorSession;
+use shop::people::staff_sessions::OperatorSession;
 use std::fmt::Display;
 use text::Texts;
 use web::page::Frame;
@@ -130,17 +130,18 @@ enum PaymentTrial {
 impl DeskFrame {
     /// Returns the frame of a page in this section.
     pub fn new(shop: &Shop, session: &OperatorSession, section: Section) -> Self {
-        let trial = if shop.payments.is_simulated() { PaymentTrial::Simulation } else { PaymentTrial::TestMode };
+        let trial = if shop.orders.payments.is_simulated() { PaymentTrial::Simulation } else { PaymentTrial::TestMode };
         let settings = shop.settings.current();
-        let is_trial = settings.is_payment_test() || shop.payments.is_simulated() && settings.stripe_key().is_some();
+        let is_trial =
+            settings.is_payment_test() || shop.orders.payments.is_simulated() && settings.stripe_key().is_some();
         let is_administrator = is_administrator(shop, session);
         Self {
-            token: shop.desk.gate.form_token(session),
+            token: shop.people.staff.gate.form_token(session),
             section,
             who: session.who().to_string(),
             is_administrator,
             may_add_copies: is_administrator || settings.sellers_may_add_copies(),
-            has_pages: shop.carts.are_enabled(),
+            has_pages: shop.buying.carts.are_enabled(),
             payment_trial: is_trial.then_some(trial),
         }
     }

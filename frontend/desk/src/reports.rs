@@ -22,7 +22,7 @@ use period::{ReportQuery, presets};
 use sellers::SoldTitle;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::orders::listing::DaySales;
+use shop::order_reader::listing::DaySales;
 use std::collections::BTreeMap;
 use std::iter::successors;
 use text::{Fact, Texts};

@@ -8,7 +8,7 @@
 //! 1. `crates/domain/src/code.rs` reads each scanned code, and `crates/domain/src/offers.rs` chooses among the books that share an
 //!    ISBN.
 //! 2. The form carries the list and its random key; the server stores neither.
-//! 3. `frontend/shop/src/counter.rs` saves the list with operations that are safe to repeat. A sale is a purchase by the buyer
+//! 3. `frontend/shop/src/buying/counter.rs` saves the list with operations that are safe to repeat. A sale is a purchase by the buyer
 //!    `counter`, which is packed and shipped at once. A delivery or a count is one change of stock for each title, with an
 //!    idempotency key.
 //!
@@ -28,8 +28,8 @@ mod page;
 pub(crate) mod phone;
 mod row;
 mod sale;
-pub(crate) mod set_aside;
 mod stock;
+pub(crate) mod unrecognised;
 
 use crate::access::{Seller, SellerForm, needs_administrator, role};
 use actix_web::http::StatusCode;
@@ -43,9 +43,9 @@ use page::{Button, ButtonLink, Report};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::accounts::staff::Role;
-use shop::desk::OperatorSession;
-use shop::purchasing::OrderBook;
+use shop::people::accounts::staff::Role;
+use shop::people::staff_sessions::OperatorSession;
+use shop::stock::order_book::OrderBook;
 use std::collections::BTreeMap;
 use text::Texts;
 use uuid::Uuid;

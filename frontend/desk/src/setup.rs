@@ -4,8 +4,8 @@
 
 mod checklist;
 
-use shop::settings::proposals::Proposal;
-use shop::settings::{Setting, SettingError, ShopSettings};
+use settings::proposals::Proposal;
+use settings::{Setting, SettingError, ShopSettings};
 use text::Texts;
 
 pub use checklist::{Checklist, ChecklistItem, checklist};

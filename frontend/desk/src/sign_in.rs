@@ -16,8 +16,8 @@ use serde::Deserialize;
 use serve::clock;
 use serve::input::{Form, Query};
 use shop::Shop;
-use shop::accounts::{is_common_password, staff};
-use shop::desk::{DeskSignInError, Gate, OperatorSession};
+use shop::people::accounts::{is_common_password, staff};
+use shop::people::staff_sessions::{DeskSignInError, Gate, OperatorSession};
 use text::Texts;
 use uuid::Uuid;
 use web::failure::PageRefusal;
@@ -119,7 +119,7 @@ pub fn parse_name(texts: Texts, name: &str, max_length: usize) -> Result<Operato
 /// Redirects to `next` with the cookie of a new session.
 pub fn enter(shop: &Shop, request: &HttpRequest, session: &OperatorSession, next: &str) -> HttpResponse {
     tracing::info!(operator = session.name(), who = %session.who(), "signed in at the desk");
-    visitor::with_cookie(see_other(next), &shop.desk.gate.seal(session, visitor::is_https(request)))
+    visitor::with_cookie(see_other(next), &shop.people.staff.gate.seal(session, visitor::is_https(request)))
 }
 
 fn render(request: &HttpRequest, status: StatusCode, name: &str, next: &str, error: FormError) -> HttpResponse {
@@ -151,11 +151,11 @@ async fn authenticate(
     let from = visitor::address(request);
     let id = Uuid::new_v4();
     let now_ms = clock::now_ms();
-    let session = shop.desk.gate.sign_in(secret, who.clone(), from, id, now_ms, clock::steady_ms());
+    let session = shop.people.staff.gate.sign_in(secret, who.clone(), from, id, now_ms, clock::steady_ms());
     if session == Err(DeskSignInError::Wrong)
         && let Some(account) = staff::verify(shop, who, secret).await?
     {
-        return Ok(Ok(shop.desk.gate.admit_staff(account, from, id, now_ms)));
+        return Ok(Ok(shop.people.staff.gate.admit_staff(account, from, id, now_ms)));
     }
     Ok(session)
 }
@@ -195,7 +195,7 @@ pub(crate) async fn sign_out(
     request: HttpRequest,
     SellerForm(session, _): SellerForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
-    shop.desk.sign_outs.end(&session).await;
+    shop.people.staff.sign_outs.end(&session).await;
     tracing::info!(operator = session.name(), "signed out of the desk");
     Ok(visitor::with_cookie(see_other(PATH), &Gate::ended(visitor::is_https(&request))))
 }

@@ -17,7 +17,7 @@ use page::View;
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::purchasing::{OrderBook, Wish};
+use shop::stock::order_book::{OrderBook, Wish};
 use std::collections::BTreeMap;
 use text::Texts;
 use uuid::Uuid;
@@ -113,26 +113,26 @@ async fn act(shop: &Shop, texts: Texts, view: &mut View) -> Result<Option<HttpRe
             view.form.code.clear();
             view.form.copies.remove(&item);
         }
-        Action::Drop(item) => shop.on_order.change(|book| drop(book.wishes.remove(item))).await?,
+        Action::Drop(item) => shop.stock.on_order.change(|book| drop(book.wishes.remove(item))).await?,
         Action::Download => return Ok(Some(files::order_file(shop, &chosen(shop, texts, form).await?).await?)),
         Action::Mail => {
             view.mail = Some(files::order_mail(shop, texts, &form.supplier, &chosen(shop, texts, form).await?).await?);
         }
         Action::Mark => {
             let titles = chosen(shop, texts, form).await?;
-            if shop.on_order.order_book().await?.open_lines().count() + titles.len() > OrderBook::MAX_LINES {
+            if shop.stock.on_order.order_book().await?.open_lines().count() + titles.len() > OrderBook::MAX_LINES {
                 return Err(FormFailure::Mistake(texts.desk_supply().too_many_lines(OrderBook::MAX_LINES)));
             }
             let today = shop.settings.current().today();
-            shop.on_order.change(|book| book.mark_ordered(form.key, &form.supplier, &titles, today)).await?;
+            shop.stock.on_order.change(|book| book.mark_ordered(form.key, &form.supplier, &titles, today)).await?;
             return Ok(Some(see_other(&format!("{PATH}?marked={}", form.key))));
         }
         Action::Undo => {
-            shop.on_order.change(|book| book.undo_order(form.key)).await?;
+            shop.stock.on_order.change(|book| book.undo_order(form.key)).await?;
             return Ok(Some(see_other(PATH)));
         }
         Action::Remove(item, key) => {
-            shop.on_order.change(|book| book.remove_line(*item, key)).await?;
+            shop.stock.on_order.change(|book| book.remove_line(*item, key)).await?;
             return Ok(Some(see_other(SupplyTab::OnOrder.href())));
         }
     }
@@ -140,11 +140,11 @@ async fn act(shop: &Shop, texts: Texts, view: &mut View) -> Result<Option<HttpRe
 }
 
 async fn add_title(shop: &Shop, texts: Texts, form: &SupplyForm) -> Result<ItemId, FormFailure> {
-    let books = shop.browse.books_by_id(shop.browse.by_code(&form.code).await?.items()).await?;
+    let books = shop.books.browse.books_by_id(shop.books.browse.by_code(&form.code).await?.items()).await?;
     let book = offers::new_book(books.iter().map(|book| book.state()));
     let item = book.ok_or_else(|| FormFailure::Mistake(texts.desk_supply().unknown_code(&form.code)))?.id;
     let wish = Wish { supplier: form.supplier.clone(), copies: 1 };
-    shop.on_order.change(|book| drop(book.wishes.insert(item, wish))).await?;
+    shop.stock.on_order.change(|book| drop(book.wishes.insert(item, wish))).await?;
     Ok(item)
 }
 

@@ -17,9 +17,9 @@ use alarms::{Alarm, alarms};
 use askama::Template;
 use operations::Operations;
 use shop::Shop;
-use shop::orders::listing::DaySales;
-use shop::restore_notice::RestoreNotice;
-use shop::totals::TotalsRow;
+use shop::order_reader::listing::DaySales;
+use shop::orders::totals::TotalsRow;
+use shop::system::restore_notice::RestoreNotice;
 use sold_out::SoldOut;
 use text::{Link, Texts};
 use web::failure::PageRefusal;
@@ -74,25 +74,25 @@ pub(super) async fn show(
     let texts = visitor::texts(&request);
     let settings = shop.settings.current();
     let period = last_days(&settings, CHART_DAYS);
-    let (work, sales, sold_out, checklist, set_aside, _) = futures::join!(
+    let (work, sales, sold_out, checklist, unrecognised, _) = futures::join!(
         Work::load(&shop, texts),
         shop.order_reader.daily_sales(period.first, period.last),
         SoldOut::load(&shop, texts, request.query_string() == "titles=all"),
         setup::checklist(&shop, texts),
-        shop.set_aside.list(),
+        shop.stock.unrecognised.list(),
         // Staff may be looking because a customer could not pay.
-        shop.payments.current_status(),
+        shop.orders.payments.current_status(),
     );
     let mut alarms = alarms(&shop, &operations, texts, work.as_ref().ok(), checklist.is_some()).await;
     if work.is_err() || sales.is_err() {
         alarms.push(Alarm::new(texts.desk_today().orders_unavailable()));
     }
-    if let copies @ 1.. = set_aside.iter().flatten().map(|entry| u64::from(entry.copies)).sum::<u64>() {
-        let link = Some(Link::new(crate::scan::set_aside::PATH, texts.desk_scan().show_aside()));
+    if let copies @ 1.. = unrecognised.iter().flatten().map(|entry| u64::from(entry.copies)).sum::<u64>() {
+        let link = Some(Link::new(crate::scan::unrecognised::PATH, texts.desk_scan().show_aside()));
         alarms.push(Alarm { text: texts.desk_scan().were_set_aside(copies), link });
     }
     let weekday = texts.weekday(period.last);
-    let restored_ms = shop.restore.as_ref().and_then(RestoreNotice::shown_ms);
+    let restored_ms = shop.system.restore.as_ref().and_then(RestoreNotice::shown_ms);
     let page = TodayPage {
         frame: frame(&request, texts.desk().today()),
         desk: DeskFrame::new(&shop, &session, Section::Today),
@@ -111,7 +111,7 @@ pub(super) async fn dismiss_restore(
     shop: Data<Shop>,
     AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
-    if let Some(notice) = &shop.restore {
+    if let Some(notice) = &shop.system.restore {
         notice.dismiss(session.who()).await?;
     }
     Ok(see_other("/desk/today"))

@@ -216,7 +216,7 @@ impl Alarms {
     async fn keep_rechecking(self: Arc<Self>) {
         loop {
             self.pause(RECHECK_INTERVAL).await;
-            self.shop.payments.status();
+            self.shop.orders.payments.status();
             self.shop.mailer.recheck().await;
         }
     }
@@ -276,7 +276,7 @@ impl Alarms {
         replicas.sort_by(|one, other| one.name.cmp(&other.name));
         let backup = self.backups.fault();
         let offsite = self.offsite.report().and_then(|report| report.fault(self.after_ms(), clock::now_ms()));
-        let stranded = shop::about::stranded(catalogs.fleet());
+        let stranded = shop::system::health::stranded(catalogs.fleet());
         let state = self.state();
         Observation {
             replicas,

@@ -7,8 +7,8 @@
 //!
 //! 1. `crates/serve/src/shared_addresses.rs` decides whether a request's address stands for a single visitor. In the same folder,
 //!    `connection_slots.rs` limits the connections from such an address, and `head_timeout.rs` closes connections that stall.
-//! 2. `frontend/shop/src/checkout/limits.rs` has each purchase counted here before it is sent. The lookup for a visitor at a limit
-//!    is in `frontend/shop/src/visitor_limits.rs`.
+//! 2. `frontend/shop/src/buying/checkout/limits.rs` has each purchase counted here before it is sent. The lookup for a visitor at a limit
+//!    is in `frontend/shop/src/orders/visitor_limits.rs`.
 //! 3. Staff mark a fake order with an event before they cancel it, so that it sends no emails (`crates/order-rules/src/unpaid.rs`).
 
 use domain::OrderId;

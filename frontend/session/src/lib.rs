@@ -2,7 +2,7 @@
 //!
 //! The whole session is in one signed cookie, so any frontend can serve any request and none keeps a table. The cookie is
 //! signed but not encrypted, so it contains no e-mail address and no password. This module does no I/O, and only the id of a
-//! new session is random. The crate `web` adds the cookie to answers; `shop::accounts` checks whether the member has signed out
+//! new session is random. The crate `web` adds the cookie to answers; `shop::people::accounts` checks whether the member has signed out
 //! or changed the password since.
 
 pub mod allowances;

@@ -1,54 +1,49 @@
-//! Writes the shop's mails, which [`Mailer`] sends. `orders/outbox.rs` decides which mails about orders are due.
+//! Lays out the shop's mails, which [`Mailer`] sends. The mails about orders are written in `orders`.
 
 mod backoff;
 mod book_request;
 mod layout;
 mod limits;
 mod mailer;
-mod order_mail;
-mod shop_mail;
-mod typed_text;
+pub(crate) mod typed_text;
 
 pub(crate) use backoff::{Failure, Verdict};
 pub use book_request::{BookRequest, BookRequestError};
 pub(crate) use limits::mailbox;
 pub(crate) use mailer::ConnectionPermit;
 pub use mailer::{MailStatus, Mailer};
-pub(crate) use order_mail::order_mail;
-pub(crate) use shop_mail::shop_mail;
 
-use crate::orders::lookups::FoundOrder;
-use crate::settings::ShopSettings;
-use crate::settings::appearance::{Accent, Logo};
-use crate::settings::legal_text::Paragraph;
 use mail::Letter;
+use settings::ShopSettings;
+use settings::appearance::{Accent, Logo};
+use settings::legal_text::Paragraph;
 use text::{Language, Link, Texts};
 use uuid::Uuid;
 
 /// The content of a mail. `layout.rs` arranges it, and describes the headings and tables that paragraphs can have.
-struct Draft {
-    language: Language,
-    subject: String,
+pub(crate) struct Draft {
+    pub(crate) language: Language,
+    pub(crate) subject: String,
     /// The subject without the shop's name.
-    heading: String,
-    paragraphs: Vec<String>,
-    link: Link,
+    pub(crate) heading: String,
+    pub(crate) paragraphs: Vec<String>,
+    pub(crate) link: Link,
     /// A less important link, such as that to track a parcel.
-    second_link: Option<Link>,
+    pub(crate) second_link: Option<Link>,
     /// The title and the content of each legal text at its end.
-    appendices: Vec<(&'static str, Vec<Paragraph>)>,
-    signature: String,
+    pub(crate) appendices: Vec<(&'static str, Vec<Paragraph>)>,
+    pub(crate) signature: String,
     /// The shop's name, and the address of its home page.
-    shop: String,
-    home: String,
+    pub(crate) shop: String,
+    pub(crate) home: String,
     /// [`Mailer`] attaches its picture.
-    logo: Option<Logo>,
-    accent: Accent,
+    pub(crate) logo: Option<Logo>,
+    pub(crate) accent: Accent,
 }
 
 impl Draft {
     /// `link` has a path in the shop.
-    fn new(settings: &ShopSettings, texts: Texts, subject: &str, link: Link) -> Self {
+    pub(crate) fn new(settings: &ShopSettings, texts: Texts, subject: &str, link: Link) -> Self {
         let signature: Vec<&str> =
             std::iter::once(settings.name()).chain(settings.contact()).chain(settings.register()).collect();
         Self {
@@ -68,7 +63,7 @@ impl Draft {
     }
 
     /// Returns the mail, with a random id.
-    fn letter(self, to: &str) -> Letter {
+    pub(crate) fn letter(self, to: &str) -> Letter {
         Letter {
             id: Uuid::new_v4().to_string(),
             to: to.into(),
@@ -93,18 +88,4 @@ fn password_mail(settings: &ShopSettings, texts: Texts, to: &str, path: &str) ->
         vec![settings.mails().get("password", texts.language).unwrap_or(texts.mails().password_reset_text()).into()];
     let title = texts.accounts().reset_password();
     Draft { paragraphs, ..Draft::new(settings, texts, title, Link::new(path, title)) }.letter(to)
-}
-
-/// Returns the mail with the link of an order that a visitor has looked up.
-pub(crate) fn order_link_mail(
-    settings: &ShopSettings,
-    texts: Texts,
-    found: &FoundOrder,
-    subject: &str,
-    paragraph: &str,
-) -> Letter {
-    let subject = texts.mails().subject_with_order(subject, found.order.number.short());
-    let link = Link::new(format!("/orders/{}", found.order.id), texts.mails().order_link());
-    let draft = Draft::new(settings, texts, &subject, link);
-    Draft { paragraphs: vec![paragraph.into()], ..draft }.letter(&found.mailbox)
 }

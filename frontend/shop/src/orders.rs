@@ -8,44 +8,43 @@ pub mod balance;
 pub mod corrections;
 pub mod customer_edits;
 mod delays;
+mod delivery_note;
 mod documents;
 pub mod fakes;
-pub mod listing;
 pub(crate) mod lookups;
 pub mod notes;
 mod online_payment;
+mod order_mail_text;
 mod order_mails;
 mod outbox;
 pub mod packing;
+pub mod payment_provider;
 mod payments;
-pub mod person;
 mod personal_data;
 pub mod progress;
-mod reader;
-mod reports;
 mod second_orders;
+mod shop_mail_text;
 mod shop_mails;
-pub(crate) mod split_delivery;
+pub mod totals;
+pub mod visitor_limits;
 pub mod withdrawals;
 pub mod without_link;
 
-pub use document_text;
 pub use documents::Documents;
 pub use online_payment::OnlinePayments;
 pub(crate) use outbox::UnfinishedMails;
-pub use reader::OrderReader;
-pub use tier_clients::orders::{OrderLookupError, OrdersPart};
 
-use crate::browse::Browse;
-use crate::change_record::ChangeRecord;
-use crate::currency::Currency;
-use crate::customers::Customers;
-use crate::inventory::Inventory;
+use crate::books::browse::Browse;
+use crate::common::change_record::ChangeRecord;
+use crate::common::currency::Currency;
 use crate::mails::Mailer;
-use crate::queues::Queues;
-use crate::restore_notice::RestoreNotice;
-use crate::settings::SettingsStore;
+use crate::order_reader::OrderReader;
+use crate::people::customers::Customers;
+use crate::stock::inventory::Inventory;
+use crate::stock::queues::Queues;
+use crate::system::restore_notice::RestoreNotice;
 use lookups::Lookups;
+use settings::SettingsStore;
 use std::sync::Arc;
 use tier_clients::orders::Orders;
 
@@ -66,6 +65,8 @@ pub struct OrderService {
     pub(crate) mailer: Arc<Mailer>,
     pub(crate) unfinished_mails: UnfinishedMails,
     pub(crate) reader: Arc<OrderReader>,
-    pub(crate) documents: Arc<Documents>,
-    pub(crate) online_payments: Arc<OnlinePayments>,
+    pub documents: Arc<Documents>,
+    pub online_payments: Arc<OnlinePayments>,
+    pub payments: Arc<payment_provider::Payments>,
+    pub visitor_limits: Arc<visitor_limits::VisitorLimits>,
 }

@@ -1,42 +1,50 @@
 //! Creates the services from the clients of the other tiers, and starts their background tasks.
 
-use crate::about::About;
-use crate::accounts::Accounts;
-use crate::browse::Browse;
-use crate::cart::Carts;
-use crate::change_record::ChangeRecord;
-use crate::checkout::Checkout;
-use crate::counter::Counter;
-use crate::cover::PngCovers;
-use crate::currency::Currency;
-use crate::customers::Customers;
-use crate::desk::{Census, Desk, SignOuts};
-use crate::gifts::Marks;
-use crate::imports::Imports;
-use crate::inventory::Inventory;
-use crate::lists::{Links, Lists};
+use crate::Shop;
+use crate::books::BookServices;
+use crate::books::browse::Browse;
+use crate::books::imports::Imports;
+use crate::books::publishers::Publishers;
+use crate::books::sourcing::Sourcing;
+use crate::buying::BuyingServices;
+use crate::buying::cart::Carts;
+use crate::buying::checkout::Checkout;
+use crate::buying::counter::Counter;
+use crate::buying::gifts::Marks;
+use crate::common::change_record::ChangeRecord;
+use crate::common::currency::Currency;
+use crate::common::watchers::{Most, Watchers};
 use crate::mails::Mailer;
+use crate::order_reader::OrderReader;
 use crate::orders::lookups::Lookups;
-use crate::orders::{Documents, OnlinePayments, OrderReader, OrderService, UnfinishedMails};
-use crate::payment_provider::Payments;
-use crate::publishers::Publishers;
-use crate::purchasing::{OnOrder, Purchasing};
-use crate::queues::Queues;
-use crate::restore_notice::RestoreNotice;
-use crate::session::Signer;
-use crate::session::contexts::Contexts;
-use crate::session::rate_limiter::RateLimiter;
-use crate::set_aside::SetAside;
-use crate::settings::SettingsStore;
-use crate::sourcing::Sourcing;
-use crate::visitor_limits::VisitorLimits;
-use crate::watchers::{Most, Watchers};
-use crate::{ServedBy, Shop};
+use crate::orders::payment_provider::Payments;
+use crate::orders::visitor_limits::VisitorLimits;
+use crate::orders::{Documents, OnlinePayments, OrderService, UnfinishedMails};
+use crate::people::PeopleServices;
+use crate::people::accounts::Accounts;
+use crate::people::customers::Customers;
+use crate::people::staff_sessions::{SignOuts, StaffSessions};
+use crate::stock::StockServices;
+use crate::stock::inventory::Inventory;
+use crate::stock::on_order::OnOrder;
+use crate::stock::purchasing::Purchasing;
+use crate::stock::queues::Queues;
+use crate::stock::unrecognised::UnrecognisedBooks;
+use crate::system::SystemServices;
+use crate::system::census::Census;
+use crate::system::health::ReplicaHealth;
+use crate::system::restore_notice::RestoreNotice;
+use crate::system::served_by::ServedBy;
 use cluster::{Member, Paths, ReplicaName, Secrets};
+use covers::PngCovers;
+use lists::{Links, Lists};
 use own_pages::PageStore;
 use payments::stripe::StripeApi;
 use serve::{Caller, Readiness, task};
-use settings::Deployment;
+use session::Signer;
+use session::contexts::Contexts;
+use session::rate_limiter::RateLimiter;
+use settings::{Deployment, SettingsStore};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -127,6 +135,8 @@ impl Shop {
             unfinished_mails: UnfinishedMails::new(),
             documents: Arc::new(Documents::new(&reader, &currency)),
             online_payments: Arc::new(OnlinePayments::new(&reader, &currency, &payments, &queues)),
+            payments,
+            visitor_limits,
             queues,
             reader,
         });
@@ -143,49 +153,47 @@ impl Shop {
         let census = Census::new(caller.clone(), config.env_cfg);
         let sign_outs = SignOuts::open(config.name.clone(), config.frontends, config.sign_outs, caller, census.clone());
         let members = if secrets.encrypt { config.members } else { Vec::new() };
+        let health = ReplicaHealth::new(config.name.clone(), members, clients.clone());
         Self {
-            carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
-            sourcing,
-            checkout,
+            buying: BuyingServices {
+                carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
+                checkout,
+                counter,
+                lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
+                marks: Marks::new(objects.clone(), secret),
+                contexts,
+            },
             order_reader: Arc::clone(&order_service.reader),
-            documents: Arc::clone(&order_service.documents),
-            online_payments: Arc::clone(&order_service.online_payments),
             orders: order_service,
-            payments,
-            counter,
-            purchasing,
-            on_order,
-            inventory,
-            libraries: isbn_lookup::Libraries::new(config.library_api_url.as_ref()),
-            publishers: Publishers::new(objects),
-            set_aside: SetAside::new(objects.clone()),
-            imports: Imports::new(Arc::clone(catalogs)),
-            changes,
-            restore,
-            browse,
-            lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
-            marks: Marks::new(objects.clone(), secret),
-            accounts: Accounts::new(objects.clone(), secret),
+            stock: StockServices { inventory, on_order, purchasing, unrecognised: UnrecognisedBooks::new(objects) },
+            mailer,
+            people: PeopleServices {
+                accounts: Accounts::new(objects.clone(), secret),
+                staff: StaffSessions::new(secrets, readiness.clone(), sign_outs),
+                signer: Signer::new(secrets.signing.expose()),
+                newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
+            },
+            books: BookServices {
+                browse,
+                imports: Imports::new(Arc::clone(catalogs)),
+                publishers: Publishers::new(objects),
+                sourcing,
+                libraries: isbn_lookup::Libraries::new(config.library_api_url.as_ref()),
+                png_covers: PngCovers::default(),
+                watchers: Watchers::new(MAX_WATCHERS, readiness.clone()),
+                feed_ids: Uuid::new_v5(&Uuid::NAMESPACE_OID, secrets.cluster.to_string().as_bytes()),
+            },
+            system: SystemServices { health, census, served_by: ServedBy::new(config.name.as_str()), restore },
             pages: PageStore::new(objects.clone(), Arc::clone(catalogs), Arc::clone(&settings), secret),
             settings,
-            contexts,
-            mailer,
-            newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
-            visitor_limits,
-            served_by: ServedBy::new(config.name.as_str()),
-            about: About::new(config.name, members, clients.clone()),
-            watchers: Watchers::new(MAX_WATCHERS, readiness.clone()),
-            desk: Desk::new(secrets, readiness.clone(), census, sign_outs),
-            signer: Signer::new(secrets.signing.expose()),
+            changes,
             currency,
-            feed_ids: Uuid::new_v5(&Uuid::NAMESPACE_OID, secrets.cluster.to_string().as_bytes()),
-            png_covers: PngCovers::default(),
         }
     }
 
     /// Starts the tasks that run as long as the frontend does.
     pub fn spawn_tasks(self: &Arc<Self>) {
-        crate::payment_provider::report_failing(false);
+        crate::orders::payment_provider::report_failing(false);
         let currency = Arc::clone(&self.currency);
         task::spawn(async move { currency.keep_current().await });
         let settings = Arc::clone(&self.settings);
@@ -193,10 +201,10 @@ impl Shop {
         let shop = Arc::clone(self);
         task::spawn(async move { shop.pages.keep_current().await });
         let shop = Arc::clone(self);
-        task::spawn(async move { shop.desk.sign_outs.keep_current().await });
+        task::spawn(async move { shop.people.staff.sign_outs.keep_current().await });
         task::spawn(Arc::clone(&self.orders).run_outbox());
-        task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.on_order.clone()));
-        task::spawn(self.sourcing.clone().keep_lists_current(Arc::clone(&self.counter.catalogs)));
+        task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.stock.on_order.clone()));
+        task::spawn(self.books.sourcing.clone().keep_lists_current(Arc::clone(&self.buying.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());
     }
 }

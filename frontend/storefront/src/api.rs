@@ -24,7 +24,7 @@ use openapi::{by_title, classic as docs};
 use serve::ClassicRefusal;
 use serve::endpoint::{self, Endpoint, at, classic, internal};
 use shop::Shop;
-use shop::browse::Found;
+use shop::books::browse::Found;
 use std::pin::Pin;
 use web::{headers, visitor};
 use wire::paths;
@@ -132,7 +132,7 @@ fn ready(shop: &Shop, found: Found<Bytes>) -> HttpResponse {
     let mut answer = HttpResponse::Ok();
     answer
         .insert_header((header::CONTENT_TYPE, header::HeaderValue::from_static("application/json")))
-        .insert_header((headers::SERVED_BY, shop.served_by.header_value(found.hit)));
+        .insert_header((headers::SERVED_BY, shop.system.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
     answer.body(found.value)
 }
@@ -142,7 +142,7 @@ async fn with_replica_header(
     shop: &Shop,
     handler: Pin<&mut impl Future<Output = Result<HttpResponse, ClassicRefusal>>>,
 ) -> HttpResponse {
-    let (result, replica) = shop.served_by.track_replica(handler).await;
+    let (result, replica) = shop.system.served_by.track_replica(handler).await;
     let mut response = result.unwrap_or_else(HttpResponse::from_error);
     response.headers_mut().insert(headers::REPLICA, replica);
     response

@@ -6,10 +6,10 @@
 
 use actix_web::cookie::Cookie;
 use actix_web::{HttpRequest, HttpResponse};
+use lists::ListError;
 use serve::clock;
+use session::{LISTS_COOKIE, ListCookie, Member};
 use shop::Shop;
-use shop::lists::ListError;
-use shop::session::{LISTS_COOKIE, ListCookie, Member};
 use uuid::Uuid;
 use web::visitor;
 
@@ -28,7 +28,7 @@ pub(crate) struct Change {
 /// [`ListError::Objects`] if a member's lists can't be read now.
 pub(crate) async fn show(shop: &Shop, request: &HttpRequest) -> Result<Vec<Uuid>, ListError> {
     let mut lists = match member(shop, request).await? {
-        Some(member) => shop.lists.of_account(member.account).await?,
+        Some(member) => shop.buying.lists.of_account(member.account).await?,
         None => Vec::new(),
     };
     let mut others = in_cookie(shop, request);
@@ -80,13 +80,13 @@ pub(crate) async fn join(shop: &Shop, request: &HttpRequest, member: &Member, an
 
 /// Returns the signed-in member, if the account's password has not changed since they signed in.
 async fn member(shop: &Shop, request: &HttpRequest) -> Result<Option<Member>, ListError> {
-    let session = visitor::session(request, &shop.signer);
+    let session = visitor::session(request, &shop.people.signer);
     let member = session.and_then(|session| session.member().copied());
-    Ok(if shop.accounts.session_is_valid(member.as_ref()).await? { member } else { None })
+    Ok(if shop.people.accounts.session_is_valid(member.as_ref()).await? { member } else { None })
 }
 
 fn in_cookie(shop: &Shop, request: &HttpRequest) -> ListCookie {
-    request.cookie(LISTS_COOKIE).map(|cookie| shop.signer.open_lists(cookie)).unwrap_or_default()
+    request.cookie(LISTS_COOKIE).map(|cookie| shop.people.signer.open_lists(cookie)).unwrap_or_default()
 }
 
 fn of_guest(shop: &Shop, request: &HttpRequest, change: &Change) -> Changed {
@@ -104,7 +104,7 @@ async fn of_member(shop: &Shop, request: &HttpRequest, member: &Member, change: 
     let mut now = before.clone();
     now.remove(&change.remove);
     change.add.iter().for_each(|list| now.add(*list));
-    let there = shop.lists.change_of_account(member.account, now.lists(), &change.remove).await?;
+    let there = shop.buying.lists.change_of_account(member.account, now.lists(), &change.remove).await?;
     now.remove(&there);
     Ok(changed_cookie(shop, request, &before, &now))
 }
@@ -113,5 +113,5 @@ async fn of_member(shop: &Shop, request: &HttpRequest, member: &Member, change: 
 fn changed_cookie(shop: &Shop, request: &HttpRequest, before: &ListCookie, now: &ListCookie) -> Changed {
     let now_s = clock::now_ms() / 1000;
     let is_due = before != now || now.is_due(now_s);
-    Changed(is_due.then(|| shop.signer.seal_lists(now, visitor::is_https(request), now_s)))
+    Changed(is_due.then(|| shop.people.signer.seal_lists(now, visitor::is_https(request), now_s)))
 }

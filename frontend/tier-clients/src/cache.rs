@@ -3,7 +3,7 @@
 //! It stores the *mergeable* state of each book. All states (answers, pushes, receipts) go through [`Cache::absorb`], which
 //! merges old and new under the key's lock. So a late, outdated answer does no harm, and only a retirement clears the cache.
 //! Lists store the books as they were fetched, and a rendered body that is rendered again after one of them has changed.
-//! `shop::browse` asks the catalogs.
+//! `shop::books::browse` asks the catalogs.
 
 mod book;
 pub mod freshness;

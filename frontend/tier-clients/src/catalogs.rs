@@ -1,7 +1,7 @@
 //! The client of the catalog tier: asks the ready replicas in turn, and the next one if one does not answer.
 //!
 //! Each request has a timeout, and a retry costs a part of the retry budget, so that callers do not keep an overloaded tier
-//! down. `shop::browse` interprets and caches the answers.
+//! down. `shop::books::browse` interprets and caches the answers.
 
 mod archive;
 mod covers;

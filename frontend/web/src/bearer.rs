@@ -8,7 +8,7 @@ use domain::{OperatorName, Problem, ProblemKind};
 use futures::future::LocalBoxFuture;
 use serve::{ClassicRefusal, Operator, Refusal};
 use shop::Shop;
-use shop::accounts::tokens::{self, TokenRole};
+use shop::people::accounts::tokens::{self, TokenRole};
 
 /// The author of changes with the operators' token.
 const OPERATOR: &str = "Operator (API)";

@@ -8,8 +8,8 @@ use actix_web::HttpResponse;
 use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use actix_web::web::{Bytes, Data, Path};
 use domain::{Problem, ProblemKind};
+use settings::appearance::{Accent, Logo, LogoHash, Rendition, Rgb};
 use shop::Shop;
-use shop::settings::appearance::{Accent, Logo, LogoHash, Rendition, Rgb};
 
 /// The addresses of the logo as the icon of a browser's tab, and of a phone's home screen.
 #[derive(Debug)]

@@ -10,7 +10,7 @@ use domain::customer::{Country, Handover};
 use public_api::customer::Customer;
 use serde::de::DeserializeOwned;
 use serve::input::parse_pairs;
-use shop::customers::email::{self, Doubt};
+use shop::people::customers::email::{self, Doubt};
 use text::{Texts, countries};
 
 /// A customer as typed. The names of the fields are those in the form.

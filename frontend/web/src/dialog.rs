@@ -7,9 +7,9 @@ use crate::page::{Frame, private_page};
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use session::Session;
 use shop::Shop;
-use shop::session::Session;
-use shop::totals::TotalsRow;
+use shop::orders::totals::TotalsRow;
 use text::Link;
 
 /// A page with one question.
@@ -79,7 +79,7 @@ impl Dialog {
     /// Binds the form to a customer's session.
     #[must_use]
     pub fn with_session(mut self, shop: &Shop, session: &Session) -> Self {
-        self.hidden.push(("token", shop.signer.form_token(session)));
+        self.hidden.push(("token", shop.people.signer.form_token(session)));
         Self { frame: self.frame.with_session(shop, session), ..self }
     }
 

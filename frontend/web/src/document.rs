@@ -8,12 +8,12 @@ use actix_web::http::StatusCode;
 use actix_web::http::header::ContentDisposition;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use document_text::{DocumentText, PlainDocument, Sheet};
 use domain::billing::Document;
 use domain::billing::content::Paper;
 use domain::order::Order;
+use settings::appearance::Rendition;
 use shop::Shop;
-use shop::orders::document_text::{self, DocumentText, PlainDocument, Sheet};
-use shop::settings::appearance::Rendition;
 use text::{Link, Texts};
 
 #[derive(Template)]
@@ -75,7 +75,7 @@ pub async fn render(
     name: &str,
 ) -> Result<HttpResponse, PageRefusal> {
     let number = name.strip_suffix(".pdf").unwrap_or(name);
-    let text = shop.documents.document_text(order, number).await?;
+    let text = shop.orders.documents.document_text(order, number).await?;
     if number != name {
         let Ok(file) = text.to_pdf().await else { return Ok(see_other(&format!("{base}/documents/{number}"))) };
         let disposition = ContentDisposition::attachment(name);

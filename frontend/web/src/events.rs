@@ -7,7 +7,7 @@ use actix_web::web::Bytes;
 use domain::{Problem, ProblemKind};
 use futures::stream;
 use serve::reply;
-use shop::watchers::WatcherPermit;
+use shop::common::watchers::WatcherPermit;
 use std::convert::Infallible;
 use std::fmt::Write as _;
 use std::time::Duration;

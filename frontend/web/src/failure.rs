@@ -14,7 +14,7 @@ use askama::Template;
 use domain::{Problem, ProblemKind};
 use serve::{reply, request_id};
 use shop::Shop;
-use shop::checkout::PurchaseError;
+use shop::buying::checkout::PurchaseError;
 use std::num::NonZeroU16;
 use text::{Link, Texts, TitledText};
 
@@ -183,7 +183,7 @@ impl PageRefusal {
         let settings = shop.settings.current();
         let reason = match self.problem.kind {
             ProblemKind::OrderLimit => texts.failures().order_limit_rule(settings.max_unpaid_copies()),
-            ProblemKind::NoSuchOrder if shop.restore.as_ref()?.is_recent() => {
+            ProblemKind::NoSuchOrder if shop.system.restore.as_ref()?.is_recent() => {
                 texts.failures().order_may_be_lost().into()
             }
             _ => return None,
@@ -299,7 +299,7 @@ pub fn wrong(texts: Texts, problem: &Problem) -> Option<&'static str> {
 }
 
 fn has_lists(request: &HttpRequest) -> bool {
-    request.app_data::<Data<Shop>>().is_some_and(|shop| shop.carts.are_enabled())
+    request.app_data::<Data<Shop>>().is_some_and(|shop| shop.buying.carts.are_enabled())
 }
 
 /// Whether a page can say more than its title. If the shop is unavailable or broken, it can't.

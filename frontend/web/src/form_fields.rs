@@ -4,7 +4,7 @@ use crate::field::{Control, Field};
 use crate::form_error::Error;
 use askama::Template;
 use domain::customer::PersonalText;
-use shop::customers::one_line;
+use shop::people::customers::one_line;
 use text::Texts;
 
 /// Fields with their errors, as a part of a page: `{{ fields|safe }}`.

@@ -9,13 +9,13 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemId, Problem, ProblemKind};
-use shop::browse::Book;
-use shop::own_pages::{Page, Site, markdown};
-use shop::session::{Seen, Session};
-use shop::settings::appearance::Rendition;
-use shop::settings::duties::WithdrawalWording;
-use shop::settings::{Setting, ShopSettings};
-use shop::{Shop, cover};
+use own_pages::{Page, Site, markdown};
+use session::{Seen, Session};
+use settings::appearance::Rendition;
+use settings::duties::WithdrawalWording;
+use settings::{Setting, ShopSettings};
+use shop::Shop;
+use shop::books::browse::Book;
 use std::fmt;
 use std::sync::Arc;
 use text::{ENGLISH, Language, Link, Texts};
@@ -65,7 +65,7 @@ impl Frame {
         let here = here.map(ToString::to_string).unwrap_or_default();
         let services = request.app_data::<Data<Shop>>();
         let shop = services.map(|shop| shop.settings.current()).unwrap_or_default();
-        let has_topics = !services.is_some_and(|shop| shop.browse.has_no_topics());
+        let has_topics = !services.is_some_and(|shop| shop.books.browse.has_no_topics());
         let site = services.map(|shop| shop.pages.current()).unwrap_or_default();
         let title = format!("{what} · {}", shop.name());
         Self { texts: visitor::texts(request), here, shop, site, has_topics, ..Self::new(title) }
@@ -100,9 +100,9 @@ impl Frame {
     pub fn with_session(mut self, shop: &Shop, session: &Session) -> Self {
         self.in_cart = session.in_cart().filter(|units| *units > 0).map(format_units).unwrap_or_default();
         self.member = Some(session.member().is_some());
-        self.carts = shop.carts.are_enabled();
+        self.carts = shop.buying.carts.are_enabled();
         if self.carts {
-            self.token = shop.signer.form_token(session);
+            self.token = shop.people.signer.form_token(session);
         }
         self
     }
@@ -242,7 +242,7 @@ pub fn unnamed(item: ItemId) -> String {
 
 /// Returns the title of a book, which may be slightly out of date, or a replacement if no catalog answers.
 pub async fn title_of(shop: &Shop, texts: Texts, item: ItemId) -> String {
-    let book = shop.browse.book(item, &Seen::default()).await.ok();
+    let book = shop.books.browse.book(item, &Seen::default()).await.ok();
     book.map_or_else(|| texts.unnamed_book(item), |found| texts.offer_title(found.value.state()))
 }
 
@@ -251,5 +251,5 @@ pub fn cover_href(book: &Book) -> String {
     if let Some(cover) = book.state().cover.value {
         return format!("/covers/{}.{}?of={}", cover.hash, cover.media.extension(), book.id());
     }
-    format!("/covers/{}.svg?v={}", book.id(), cover::version(book.state()))
+    format!("/covers/{}.svg?v={}", book.id(), covers::version(book.state()))
 }

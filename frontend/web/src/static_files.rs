@@ -17,9 +17,9 @@ use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse, http::StatusCode};
 use compression::Coding;
 use serve::endpoint::{Endpoint, classic, page_at};
+use settings::Setting;
+use settings::appearance::Rendition;
 use shop::Shop;
-use shop::settings::Setting;
-use shop::settings::appearance::Rendition;
 use std::sync::{LazyLock, OnceLock};
 
 /// `Cache-Control` for content that never changes at its address.

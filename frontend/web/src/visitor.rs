@@ -1,6 +1,6 @@
 //! Identifies the visitor of a request: the session in the cookie, the language, and the network address.
 //!
-//! This module connects actix with [`shop::session`], which does no I/O.
+//! This module connects actix with [`session`], which does no I/O.
 
 use crate::bearer::seller;
 use crate::language;
@@ -12,9 +12,9 @@ use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder};
 use serve::forwarded::{network, visitor_ip};
 pub use serve::origin::{VARIES_BY as ORIGIN_VARIES, is_https, public_origin as origin};
 use serve::{SharedAddresses, clock};
-use shop::cart::CartMerge;
-use shop::session::rate_limiter::{Address, RateLimited};
-use shop::session::{COOKIE, Member, Seen, Session, Signer};
+use session::rate_limiter::{Address, RateLimited};
+use session::{COOKIE, Member, Seen, Session, Signer};
+use shop::buying::cart::CartMerge;
 use shop::{ObjectsError, Shop};
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
@@ -34,8 +34,8 @@ pub fn session(request: &HttpRequest, signer: &Signer) -> Option<Session> {
 /// into the account's cart, if the cart tier is available. If the result differs from [`session`], the caller must set the
 /// cookie.
 pub async fn owner(request: &HttpRequest, shop: &Shop) -> Option<Session> {
-    let session = session(request, &shop.signer)?;
-    let holds = shop.accounts.session_is_valid_or_unknown(session.member()).await;
+    let session = session(request, &shop.people.signer)?;
+    let holds = shop.people.accounts.session_is_valid_or_unknown(session.member()).await;
     Some(owned(shop, session, holds).await)
 }
 
@@ -44,31 +44,31 @@ pub async fn owner(request: &HttpRequest, shop: &Shop) -> Option<Session> {
 /// # Errors
 /// [`ObjectsError`] if no quorum can tell whether a member's session is still valid.
 pub async fn certain_owner(request: &HttpRequest, shop: &Shop) -> Result<Option<Session>, ObjectsError> {
-    let Some(session) = session(request, &shop.signer) else { return Ok(None) };
-    let holds = shop.accounts.session_is_valid(session.member()).await?;
+    let Some(session) = session(request, &shop.people.signer) else { return Ok(None) };
+    let holds = shop.people.accounts.session_is_valid(session.member()).await?;
     Ok(Some(owned(shop, session, holds).await))
 }
 
 async fn owned(shop: &Shop, session: Session, holds: bool) -> Session {
     if holds {
-        shop.carts.joined(session, clock::now_ms() / 1000).await.0
+        shop.buying.carts.joined(session, clock::now_ms() / 1000).await.0
     } else {
-        session.signed_out(shop::session::new_id())
+        session.signed_out(session::new_id())
     }
 }
 
 /// Like [`owner`], but returns a new session if the request has none.
 pub async fn owner_or_new(request: &HttpRequest, shop: &Shop) -> Session {
-    owner(request, shop).await.unwrap_or_else(|| Session::new(shop::session::new_id()))
+    owner(request, shop).await.unwrap_or_else(|| Session::new(session::new_id()))
 }
 
 /// Returns the session of a customer who has just signed in, and the result of merging the guest's cart into the member's cart.
 pub async fn sign_in_session(request: &HttpRequest, shop: &Shop, member: Member) -> (Session, CartMerge) {
-    let session = match session(request, &shop.signer) {
-        Some(session) => session.signed_in(shop::session::new_id(), member),
-        None => Session::of_member(shop::session::new_id(), member),
+    let session = match session(request, &shop.people.signer) {
+        Some(session) => session.signed_in(session::new_id(), member),
+        None => Session::of_member(session::new_id(), member),
     };
-    shop.carts.joined(session, member.since_s).await
+    shop.buying.carts.joined(session, member.since_s).await
 }
 
 /// Returns the language of the answer to this request.
@@ -103,7 +103,7 @@ pub fn texts(request: &HttpRequest) -> Texts {
 /// Applies the rate limit for permanent objects that unknown visitors create. Without it, they could fill the disk.
 pub fn limit_new_objects(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
     let from = address(request);
-    shop.newcomers.take_from(from, &from, clock::steady_ms())
+    shop.people.newcomers.take_from(from, &from, clock::steady_ms())
 }
 
 /// Like [`limit_new_objects`], for a visitor who puts a book into a cart. A member and a guest with books in the cart create no new
@@ -116,7 +116,7 @@ pub fn newcomer_with_cart(request: &HttpRequest, shop: &Shop, session: &Session)
 /// Applies the rate limit for orders with a customer, each of which causes a mail. They are counted apart from new objects.
 pub fn limit_orders(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
     let from = address(request);
-    shop.newcomers.take_from(from, &("orders", from), clock::steady_ms())
+    shop.people.newcomers.take_from(from, &("orders", from), clock::steady_ms())
 }
 
 /// Returns the visitor's address: the other end of the connection. If that is a local or trusted proxy, the address that
@@ -155,16 +155,16 @@ pub fn seen(request: &HttpRequest, signer: &Signer) -> Seen {
 
 /// Returns the visitor's session, or a new one.
 pub fn session_or_new(request: &HttpRequest, signer: &Signer) -> Session {
-    session(request, signer).unwrap_or_else(|| Session::new(shop::session::new_id()))
+    session(request, signer).unwrap_or_else(|| Session::new(session::new_id()))
 }
 
 /// Adds the visitor's session cookie to a finished answer. An unchanged cookie of a member is not sent again: if the member
 /// signs out meanwhile, the late answer would sign them in again.
 pub fn with_session(shop: &Shop, request: &HttpRequest, session: &Session, answer: HttpResponse) -> HttpResponse {
-    if session.member().is_some() && self::session(request, &shop.signer).as_ref() == Some(session) {
+    if session.member().is_some() && self::session(request, &shop.people.signer).as_ref() == Some(session) {
         return answer;
     }
-    with_cookie(answer, &shop.signer.seal(session, is_https(request)))
+    with_cookie(answer, &shop.people.signer.seal(session, is_https(request)))
 }
 
 /// Adds the cookie to a finished answer.

@@ -28,6 +28,13 @@ const LAYERS: [(&str, &[&str]); 17] = [
     ("text", &[]),
 ];
 
+/// The crates whose types appear in the services of `shop`. A crate that may use `shop` may use these too.
+const BESIDE_SHOP: [&str; 6] = ["covers", "document-text", "lists", "own-pages", "session", "settings"];
+
+/// The groups of `shop` from the top down. Each may use only those after it.
+const SHOP_GROUPS: [&str; 10] =
+    ["admin", "buying", "orders", "stock", "order_reader", "mails", "people", "books", "system", "common"];
+
 /// Returns the paths and texts of a crate's sources, without tests.
 fn product_sources(directory: &Path) -> Vec<(PathBuf, String)> {
     let is_test = |path: &Path| {
@@ -59,7 +66,31 @@ fn imports_run_downwards() {
             None => &[],
         };
         for (layer, _) in LAYERS {
-            assert!(!member.needs.contains(layer) || allowed.contains(&layer), "{name} depends on {layer}");
+            let is_allowed = allowed.contains(&layer) || allowed.contains(&"shop") && BESIDE_SHOP.contains(&layer);
+            assert!(!member.needs.contains(layer) || is_allowed, "{name} depends on {layer}");
+        }
+    }
+}
+
+#[test]
+fn no_two_groups_of_the_shop_use_each_other() {
+    let directory = &crates()["shop"].directory;
+    for (path, source) in sources(directory) {
+        let module = path.strip_prefix(directory.join("src")).expect("in its crate").with_extension("");
+        if module == Path::new("lib") || module == Path::new("start") {
+            continue;
+        }
+        let file = path.display();
+        let rank = SHOP_GROUPS.iter().position(|group| module.starts_with(group));
+        let rank = rank.unwrap_or_else(|| panic!("{file} is in no group"));
+        let code: String = source.split_whitespace().collect();
+        assert!(!code.contains("crate::{"), "{file} has to import each group on a line of its own");
+        for group in &SHOP_GROUPS[..rank] {
+            // A function that takes the whole `Shop` could reach a group without importing it.
+            let field = if *group == "mails" { "mailer" } else { group };
+            for usage in [format!("crate::{group}"), format!("super::{group}::"), format!("shop.{field}")] {
+                assert!(!code.contains(&usage), "{file} uses {usage}");
+            }
         }
     }
 }

@@ -128,7 +128,7 @@ fn what_judges_and_plans_chaos_touches_nothing_but_its_arguments() {
 #[test]
 fn what_decides_about_a_checkout_touches_nothing_but_its_arguments() {
     const FORBIDDEN: [&str; 6] = ["async", "Instant", "clock", "Objects", "tokio", "new_v4"];
-    let source = crates()["shop"].directory.join("src/cart");
+    let source = crates()["shop"].directory.join("src/buying/cart");
     for file in ["cart_orders.rs", "purchase.rs"] {
         let text = code_of(&source.join(file));
         let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| text.contains(**word)).collect();

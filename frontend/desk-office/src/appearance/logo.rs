@@ -8,9 +8,9 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
 use desk::access::{AdministratorUpload, check_token};
 use futures::TryStreamExt as _;
+use settings::appearance::{Logo, Photo, PictureError, UploadError};
+use settings::{Setting, SettingsForm};
 use shop::Shop;
-use shop::settings::appearance::{Logo, Photo, PictureError, UploadError};
-use shop::settings::{Setting, SettingsForm};
 use std::time::Duration;
 use text::Texts;
 

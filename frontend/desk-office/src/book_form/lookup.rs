@@ -2,7 +2,7 @@
 
 use super::BookForm;
 use isbn_lookup::Lookup;
-use shop::settings::Setting;
+use settings::Setting;
 
 impl BookForm<'_> {
     /// Returns what the page says about the lookup; `None` if the form needs none.
@@ -13,7 +13,7 @@ impl BookForm<'_> {
         if !settings.looks_up_isbns() {
             return Some(words.lookup_off().into());
         }
-        Some(match self.shop.libraries.look_up(isbn, settings.text(Setting::Email)).await {
+        Some(match self.shop.books.libraries.look_up(isbn, settings.text(Setting::Email)).await {
             Lookup::Found(library, record) => {
                 let values = [
                     ("title", record.title),

@@ -5,11 +5,11 @@ use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use desk::page::{DeskFrame, Notice, Section, frame};
+use document_text::labels::Barcode;
 use domain::{BookField, Condition, Isbn, ItemState, Problem, offers};
 use shop::Shop;
-use shop::browse::Book;
-use shop::desk::OperatorSession;
-use shop::labels::Barcode;
+use shop::books::browse::Book;
+use shop::people::staff_sessions::OperatorSession;
 use std::sync::Arc;
 use text::Texts;
 use web::field::Field;
@@ -70,7 +70,7 @@ struct UsedCopyPage<'a> {
 impl StockedIsbn {
     pub(super) async fn load(shop: &Shop, isbn: Option<Isbn>) -> Result<Option<Self>, Problem> {
         let Some(isbn) = isbn else { return Ok(None) };
-        let offers = shop.browse.books_by_id(shop.inventory.by_isbn(isbn).await?).await?;
+        let offers = shop.books.browse.books_by_id(shop.stock.inventory.by_isbn(isbn).await?).await?;
         Ok((!offers.is_empty()).then_some(Self { isbn, offers }))
     }
 

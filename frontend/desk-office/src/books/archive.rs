@@ -110,7 +110,7 @@ pub(crate) async fn change(
     let changed = if books.is_empty() {
         Err(Problem::invalid("book", texts.desk_books().none_selected()))
     } else {
-        shop.inventory.set_archived(BookSelection::Ids(books), action.archives(), session.who()).await
+        shop.stock.inventory.set_archived(BookSelection::Ids(books), action.archives(), session.who()).await
     };
     match (changed, own_page) {
         (Ok(_), Some(id)) => Ok(see_other(&format!("/desk/books/{id}?done={}", action.name()))),

@@ -11,7 +11,7 @@ use desk::page::{DeskFrame, Notice, Section, frame};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::desk::OperatorSession;
+use shop::people::staff_sessions::OperatorSession;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, status_of};
 use web::visitor;
@@ -71,7 +71,7 @@ pub(crate) async fn change(
     request: HttpRequest,
     AdministratorForm(session, form): AdministratorForm<SamplesForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    match shop.inventory.set_archived(BookSelection::Samples, form.what.archives(), session.who()).await {
+    match shop.stock.inventory.set_archived(BookSelection::Samples, form.what.archives(), session.who()).await {
         Ok(_) => {
             shop.pages.recount_samples().await;
             Ok(see_other(&format!("/desk/books/samples?done={}", form.what.name())))
@@ -94,7 +94,7 @@ async fn render(
         frame: frame(request, visitor::texts(request).desk_books().samples()),
         desk: DeskFrame::new(shop, session, Section::Books),
         notice,
-        samples: shop.inventory.count_samples().await?,
+        samples: shop.stock.inventory.count_samples().await?,
     };
     Ok(private_page(status, &page))
 }

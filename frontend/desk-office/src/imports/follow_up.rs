@@ -7,8 +7,8 @@ use actix_web::{HttpRequest, HttpResponse};
 use desk::access::{AdministratorForm, NoFields};
 use domain::{Problem, ProblemKind};
 use operations::Operations;
+use own_pages::{PageForm, PageId, slug};
 use shop::Shop;
-use shop::own_pages::{PageForm, PageId, slug};
 use std::collections::BTreeMap;
 use text::Texts;
 use web::failure::PageRefusal;
@@ -77,7 +77,7 @@ pub(crate) async fn create_pages(
     AdministratorForm(session, form): AdministratorForm<BTreeMap<String, String>>,
 ) -> Result<HttpResponse, PageRefusal> {
     let (texts, (catalog, id)) = (visitor::texts(&request), parse_place(&request, &place)?);
-    let mut tags = shop.imports.tags(catalog, id).await.map_err(|problem| back(&request, problem))?;
+    let mut tags = shop.books.imports.tags(catalog, id).await.map_err(|problem| back(&request, problem))?;
     tags.retain(|tag| form.values().any(|name| *name == tag.name));
     let mut refusal = tags.is_empty().then(|| Problem::missing("tag", texts.desk_imports().no_tag()));
     for Tag { name, books, .. } in tags {

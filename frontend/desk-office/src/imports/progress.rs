@@ -11,7 +11,7 @@ use desk::page::HintedButton;
 use domain::message::ListNote;
 use domain::{BookField, Problem};
 use shop::Shop;
-use shop::desk::OperatorSession;
+use shop::people::staff_sessions::OperatorSession;
 use text::{Fact, Texts};
 use uuid::Uuid;
 use web::field::Choice;
@@ -83,15 +83,15 @@ impl Progress {
         texts: Texts,
         (catalog, id): (&str, Uuid),
     ) -> Result<(Status, Self), Problem> {
-        let status = shop.imports.status(catalog, id).await?;
-        let rows = if status.bad > 0 { shop.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
+        let status = shop.books.imports.status(catalog, id).await?;
+        let rows = if status.bad > 0 { shop.books.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
         // The columns of an export come with their chosen fields.
         let is_export = !status.export.is_empty();
         let map = if is_export { "" } else { &status.options.map };
         let columns = if status.is_kept { chosen_columns(&status.columns, map) } else { Vec::new() };
         // While covers are fetched, the page is drawn again every second, which would clear the ticks.
-        let offers_tags = status.tags > 0 && !status.covers.is_running && shop.carts.are_enabled();
-        let tags = if offers_tags { shop.imports.tags(catalog, id).await? } else { Vec::new() };
+        let offers_tags = status.tags > 0 && !status.covers.is_running && shop.buying.carts.are_enabled();
+        let tags = if offers_tags { shop.books.imports.tags(catalog, id).await? } else { Vec::new() };
         let is_imported = status.phase == Phase::Done && !status.options.check_only;
         let preview = status.preview.as_ref().filter(|_| status.is_kept && status.phase == Phase::Done);
         let questions = preview.map_or(&[][..], |preview| &preview.questions);
@@ -102,7 +102,7 @@ impl Progress {
         let availability = is_list.then(|| Choice::new(AVAILABILITY, texts.supplier_lists().availability()));
         let progress = Self {
             texts,
-            token: shop.desk.gate.form_token(session),
+            token: shop.people.staff.gate.form_token(session),
             href: href(catalog, id),
             state: state(texts, &status),
             failed: matches!(status.phase, Phase::Stopped(_)),
@@ -132,7 +132,7 @@ impl Progress {
             may_be_count: status.options.is_count
                 || !is_list && status.preview.as_ref().is_none_or(|preview| preview.recounted > 0),
             is_imported,
-            has_samples: is_imported && shop.inventory.samples().await.is_ok_and(|samples| samples > 0),
+            has_samples: is_imported && shop.stock.inventory.samples().await.is_ok_and(|samples| samples > 0),
             is_over: status.phase.is_over() && !status.covers.is_running,
             covers: CoverState::new(texts, &status.covers),
             tags: tags.into_iter().map(|tag| describe_tag(texts, tag)).collect(),

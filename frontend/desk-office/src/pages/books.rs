@@ -3,10 +3,10 @@
 use actix_web::http::StatusCode;
 use domain::code::Code;
 use domain::{ItemId, Problem, offers};
+use own_pages::Page;
+use session::Seen;
 use shop::Shop;
-use shop::browse::Book;
-use shop::own_pages::Page;
-use shop::session::Seen;
+use shop::books::browse::Book;
 use std::collections::HashMap;
 use text::Texts;
 use web::page::{cover_href, status_of};
@@ -50,7 +50,7 @@ impl BookRow {
 /// Returns a row for each book of a page, also for one that can't be read, so that its note can be edited.
 pub(super) async fn book_rows(shop: &Shop, texts: Texts, page: &Page) -> Vec<BookRow> {
     let items: Vec<ItemId> = page.books.iter().map(|pick| pick.item).collect();
-    let books = shop.browse.listed_books(items.clone(), &Seen::default()).await.unwrap_or_default();
+    let books = shop.books.browse.listed_books(items.clone(), &Seen::default()).await.unwrap_or_default();
     let books: HashMap<ItemId, &Book> = books.iter().map(|book| (book.id(), book.as_ref())).collect();
     let row = |id| match books.get(&id) {
         Some(book) => BookRow::from_book(texts, book),
@@ -76,8 +76,8 @@ pub(super) async fn find_book(shop: &Shop, texts: Texts, query: &str) -> Result<
     if query.is_empty() {
         return Err(Unclear::Error(StatusCode::UNPROCESSABLE_ENTITY, words.no_query().into()));
     }
-    let scanned = shop.browse.by_code(query).await.map_err(failure)?.items();
-    let scanned = shop.browse.books_by_id(scanned).await.map_err(failure)?;
+    let scanned = shop.books.browse.by_code(query).await.map_err(failure)?.items();
+    let scanned = shop.books.browse.books_by_id(scanned).await.map_err(failure)?;
     if let Some(lead) = offers::lead(scanned.iter().map(|book| book.state()).filter(|book| !book.is_archived())) {
         return Ok(lead.id);
     }
@@ -85,7 +85,7 @@ pub(super) async fn find_book(shop: &Shop, texts: Texts, query: &str) -> Result<
         return Err(no_book());
     }
     let search = SearchRequest { q: query.into(), limit: MAX_CANDIDATES, by_title: true, ..SearchRequest::default() };
-    let found = shop.browse.search(search, &Seen::default()).await.map_err(failure)?.value;
+    let found = shop.books.browse.search(search, &Seen::default()).await.map_err(failure)?.value;
     match &found.books[..] {
         [] => Err(no_book()),
         [book] if !found.partial && found.meant.is_none() => Ok(book.id()),

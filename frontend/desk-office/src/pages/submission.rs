@@ -17,11 +17,11 @@ use desk::page::Notice;
 use domain::note::Note;
 use domain::{ItemId, Problem, ProblemKind};
 use futures::TryStreamExt as _;
+use own_pages::{Action, MAX_BOOKS, PageField, PageForm, PageId, markdown};
+use session::Seen;
+use settings::appearance::{Logo, Photo, UploadError};
 use shop::Shop;
-use shop::desk::OperatorSession;
-use shop::own_pages::{Action, MAX_BOOKS, PageField, PageForm, PageId, markdown};
-use shop::session::Seen;
-use shop::settings::appearance::{Logo, Photo, UploadError};
+use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeMap;
 use text::Texts;
 use web::page::{see_other, status_of};
@@ -231,7 +231,7 @@ impl Submission<'_> {
             ("delete", _) => Action::Delete,
             ("bring-back", _) => Action::Restore,
             ("add", Ok(item)) => {
-                Action::AddBooks(vec![self.shop.browse.book(item, &Seen::default()).await?.value.id()])
+                Action::AddBooks(vec![self.shop.books.browse.book(item, &Seen::default()).await?.value.id()])
             }
             ("add", Err(_)) => Action::AddBooks(parse_ids(value)),
             ("remove", Ok(item)) => Action::RemoveBook(item),

@@ -20,9 +20,9 @@ use operations::Operations;
 use picture::Picture;
 use serde::Deserialize;
 use serve::input::Query;
+use settings::checklist::Mark;
 use shop::Shop;
-use shop::checklist_marks::add_mark;
-use shop::settings::checklist::Mark;
+use shop::admin::checklist_marks::add_mark;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::headers::NOT_KEPT;
@@ -95,7 +95,7 @@ pub(crate) async fn events(
     operations: Data<Operations>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(place) = shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    let Some(place) = shop.people.staff.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     let texts = visitor::texts(&request);
     let mut is_over = false;
     Ok(going_on(place, async move || {

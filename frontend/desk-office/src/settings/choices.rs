@@ -3,8 +3,8 @@
 use domain::address::{AddressPart, has_regions, regions};
 use domain::calendar::Zone;
 use domain::customer::Country;
-use shop::settings::address::format_of;
-use shop::settings::proposals::Proposal;
+use settings::address::format_of;
+use settings::proposals::Proposal;
 use std::collections::BTreeMap;
 use text::{Texts, countries, currencies};
 use web::field::{Choice, ChoiceGroup, ungrouped};

@@ -1,7 +1,7 @@
 //! The field of each setting, with its label and its hint.
 
-use shop::settings::accepted_payments::{DEFAULT_ADVANCE_DAYS, DEFAULT_COLLECTION_DAYS};
-use shop::settings::{DEFAULT_UNPAID_COPIES, Draft, Setting, SettingError};
+use settings::accepted_payments::{DEFAULT_ADVANCE_DAYS, DEFAULT_COLLECTION_DAYS};
+use settings::{DEFAULT_UNPAID_COPIES, Draft, Setting, SettingError};
 use text::Texts;
 use web::field::{Control, Field};
 

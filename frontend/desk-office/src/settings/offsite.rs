@@ -24,11 +24,11 @@ use operations::offsite_copy::{
 };
 use section::FailureText;
 use serde::{Deserialize, Serialize};
+use settings::checklist::Mark;
+use settings::{SaveError, Setting, SettingsForm};
 use shop::Shop;
-use shop::checklist_marks::set_mark;
-use shop::desk::OperatorSession;
-use shop::settings::checklist::Mark;
-use shop::settings::{SaveError, Setting, SettingsForm};
+use shop::admin::checklist_marks::set_mark;
+use shop::people::staff_sessions::OperatorSession;
 use std::time::{Duration, Instant};
 use text::Texts;
 use web::failure::PageRefusal;

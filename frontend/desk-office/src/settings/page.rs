@@ -16,17 +16,15 @@ use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use desk::page::{DeskFrame, Notice, Section, frame};
+use settings::accepted_payments::STAFF;
+use settings::duties::Duty;
+use settings::proposals::Proposal;
+use settings::rows::Table;
+use settings::{Deployment, Draft, EVERYONE, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN};
 use shop::Shop;
-use shop::currency_lock::CurrencyLock;
-use shop::desk::OperatorSession;
-use shop::payment_provider::Status;
-use shop::settings::accepted_payments::STAFF;
-use shop::settings::duties::Duty;
-use shop::settings::proposals::Proposal;
-use shop::settings::rows::Table;
-use shop::settings::{
-    Deployment, Draft, EVERYONE, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN,
-};
+use shop::admin::currency_lock::CurrencyLock;
+use shop::orders::payment_provider::Status;
+use shop::people::staff_sessions::OperatorSession;
 use std::num::NonZeroU16;
 use std::time::Duration;
 use text::{Language, Link, Texts};
@@ -120,7 +118,7 @@ impl SettingsPage {
     pub(super) async fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, entries: &Entries) -> Self {
         let texts = visitor::texts(request);
         let lock = tokio::time::timeout(LOCK_TIMEOUT, CurrencyLock::find(shop));
-        let (lock, status) = futures::join!(lock, shop.payments.current_status());
+        let (lock, status) = futures::join!(lock, shop.orders.payments.current_status());
         let lock = lock.ok().and_then(Result::ok).flatten();
         let sections =
             SettingsSection::ALL.map(|section| SectionView::new(section, shop, entries, lock, &status, texts));

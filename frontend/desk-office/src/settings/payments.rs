@@ -6,8 +6,8 @@
 use super::page::Entries;
 use super::stripe::StripeView;
 use domain::customer::{Handover, Payment};
-use shop::payment_method;
-use shop::settings::accepted_payments::{HANDOVERS, methods_in, methods_text, setting_for, with_online};
+use settings::accepted_payments::{HANDOVERS, methods_in, methods_text, setting_for, with_online};
+use settings::payment_method;
 use std::collections::BTreeMap;
 use text::{Texts, TitledText};
 use web::field::Field;

@@ -5,11 +5,11 @@ use super::page::Entries;
 use super::submission::code_of;
 use domain::address::{AddressPart, region_code};
 use domain::customer::Country;
+use settings::Setting;
+use settings::address::{AddressFields, format_of};
+use settings::proposals::default_country;
 use shop::Shop;
-use shop::currency_lock::CurrencyLock;
-use shop::settings::Setting;
-use shop::settings::address::{AddressFields, format_of};
-use shop::settings::proposals::default_country;
+use shop::admin::currency_lock::CurrencyLock;
 use text::Texts;
 use web::field::{Control, Field};
 

@@ -6,10 +6,10 @@ use super::stripe_key::{self, UNSAVED_KEY};
 use super::submission::CURRENCY_CODE;
 use payments::Failure;
 use payments::stripe::is_test_key;
+use settings::Setting;
+use settings::stripe_key::{can_mean, is_unclear_currency};
 use shop::Shop;
-use shop::payment_provider::Status;
-use shop::settings::Setting;
-use shop::settings::stripe_key::{can_mean, is_unclear_currency};
+use shop::orders::payment_provider::Status;
 use text::Texts;
 use web::field::{Control, Field};
 
@@ -55,7 +55,7 @@ impl StripeView {
         let removal = saved.map(|_| entries.removal(Setting::StripeKey, words.remove_key()));
 
         let is_test = saved.is_some_and(is_test_key);
-        let is_simulated = shop.payments.is_simulated();
+        let is_simulated = shop.orders.payments.is_simulated();
         let (state, alarm) = match status {
             Status::Off => (StripeBadge { label: words.not_set_up(), tone: "" }, None),
             Status::Ready if currency.is_some() => (

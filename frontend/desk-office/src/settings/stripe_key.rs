@@ -4,9 +4,9 @@ use desk::page::Notice;
 use domain::Problem;
 use payments::Failure;
 use payments::stripe::is_test_key;
+use settings::stripe_key::form_error;
+use settings::{Setting, SettingError, SettingsForm};
 use shop::Shop;
-use shop::settings::stripe_key::form_error;
-use shop::settings::{Setting, SettingError, SettingsForm};
 use text::Texts;
 
 /// The hidden field with a key that is entered, but not saved. Stripe shows a live key only once, so a form that comes back keeps
@@ -44,7 +44,7 @@ pub(super) async fn check(shop: &Shop, form: &SettingsForm, texts: Texts) -> (No
         return (Notice::refusal(words.not_checked()), vec![key_error(message)]);
     }
     let name = describe(key, texts);
-    match shop.payments.test_key(key).await {
+    match shop.orders.payments.test_key(key).await {
         Ok(()) => (Notice::done(words.check_passed(name)), Vec::new()),
         Err(failure @ Failure::BadKey(_)) if typed.is_some() => {
             (Notice::refusal(words.check_failed(name)), vec![key_error(explain(&failure, texts))])
@@ -73,18 +73,18 @@ pub(super) async fn obstacle(shop: &Shop, form: &SettingsForm, texts: Texts) -> 
         return Ok(None);
     }
     if let Some(key) = &key
-        && shop.payments.would_break_with(key).await
+        && shop.orders.payments.would_break_with(key).await
     {
         let words = texts.desk_stripe();
         return Ok(Some(key_error(format!("{} {}", words.saved_key_stays(), words.bad_key()))));
     }
-    let order = shop.online_payments.payment_stranded_by(key.as_deref()).await?;
+    let order = shop.orders.online_payments.payment_stranded_by(key.as_deref()).await?;
     Ok(order.map(|number| key_error(texts.desk_stripe().stranded(number))))
 }
 
 /// Returns why this shop would never send a text to its provider.
 fn unusable(shop: &Shop, key: &str, texts: Texts) -> Option<String> {
-    let is_live_in_simulation = shop.payments.is_simulated() && !is_test_key(key);
+    let is_live_in_simulation = shop.orders.payments.is_simulated() && !is_test_key(key);
     let simulation_error = is_live_in_simulation.then(|| texts.desk_stripe().live_in_simulation());
     form_error(key, texts).or(simulation_error).map(str::to_owned)
 }

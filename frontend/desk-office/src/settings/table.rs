@@ -6,8 +6,8 @@ use super::submission::Action;
 use domain::calendar::parse_day;
 use domain::money::currency_sign;
 use domain::tax::Exemption;
-use shop::settings::rows::{CellError, Column, NEW_CLASS, Row, Table};
-use shop::settings::{MailTexts, ShopSettings};
+use settings::rows::{CellError, Column, NEW_CLASS, Row, Table};
+use settings::{MailTexts, ShopSettings};
 use text::{Language, Texts};
 use web::field::{Choice, ChoiceGroup, Control, Field, ungrouped};
 

@@ -2,9 +2,9 @@
 
 use domain::OperatorName;
 use shop::Shop;
-use shop::accounts::staff::is_same_name;
-use shop::accounts::tokens::{self, ApiToken};
-use shop::change_record::BackupDownload;
+use shop::common::change_record::BackupDownload;
+use shop::people::accounts::staff::is_same_name;
+use shop::people::accounts::tokens::{self, ApiToken};
 
 pub(super) struct Leftovers {
     pub(super) name: OperatorName,

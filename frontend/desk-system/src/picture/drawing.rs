@@ -115,7 +115,7 @@ impl Curve {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use shop::about::Replica;
+    use shop::system::health::Replica;
 
     fn replica(name: &str, style: &'static str) -> Replica {
         let state = if style == "up" { "Up" } else { "Not ready: catching up" }.to_owned();

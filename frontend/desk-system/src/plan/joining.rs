@@ -3,7 +3,7 @@
 use super::{Check, OperatorStep, Sign, answers, find, lag, others};
 use cluster::{Member, ReplicaName, Tier};
 use serve::State;
-use shop::desk::ReplicaStatus;
+use shop::system::census::ReplicaStatus;
 use text::areas::DeskPlanTexts;
 use wire::cart::Layouts;
 use wire::readiness::{CartDetail, CatalogDetail};

@@ -3,7 +3,7 @@
 use super::{Act, Check, OperatorStep, Plan, Sign, answers, find, lag, moved, others, taken_out};
 use domain::{ItemId, Problem, ProblemKind};
 use placement::Moves;
-use shop::desk::ReplicaStatus;
+use shop::system::census::ReplicaStatus;
 use std::collections::BTreeSet;
 use text::areas::DeskPlanTexts;
 use wire::cart::{COPIES, Layouts};

@@ -3,7 +3,7 @@
 use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
 use serve::{Seen, State};
-use shop::desk::ReplicaStatus;
+use shop::system::census::ReplicaStatus;
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 use text::areas::DeskPlanTexts;

@@ -20,7 +20,7 @@ use desk::page::{Notice, Section, frame};
 use domain::note::Note;
 use domain::{ItemId, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
-use shop::desk::OperatorSession;
+use shop::people::staff_sessions::OperatorSession;
 use text::areas::DeskPlanTexts;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, status_of};

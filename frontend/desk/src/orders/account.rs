@@ -9,10 +9,10 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
 use serde::Deserialize;
 use serde_json::json;
+use session::Member;
 use shop::Shop;
-use shop::customers::email;
-use shop::privacy::{Deletion, delete_account, export_account_for_staff};
-use shop::session::Member;
+use shop::admin::privacy::{Deletion, delete_account, export_account_for_staff};
+use shop::people::customers::email;
 use web::failure::PageRefusal;
 use web::visitor;
 
@@ -35,8 +35,8 @@ pub(crate) struct AccountForm {
 
 /// Returns the member whose e-mail address a text is.
 pub(super) async fn find(shop: &Shop, text: &str) -> Result<Option<Member>, Problem> {
-    match email::parse(text).filter(|_| shop.carts.are_enabled()) {
-        Some(email) => Ok(shop.accounts.find_member(&email).await?),
+    match email::parse(text).filter(|_| shop.buying.carts.are_enabled()) {
+        Some(email) => Ok(shop.people.accounts.find_member(&email).await?),
         None => Ok(None),
     }
 }

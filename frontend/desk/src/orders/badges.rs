@@ -11,8 +11,7 @@ use order_rules::listing::Tab;
 use order_rules::step_obstacle::{awaits_cancellation, has_test_money};
 use order_rules::{advance_payment, online_payment};
 use serve::clock;
-use shop::payment_method;
-use shop::settings::ShopSettings;
+use settings::{ShopSettings, payment_method};
 use text::Texts;
 
 /// A label in a coloured pill. A template renders it with `{{ badge|safe }}`.
@@ -137,7 +136,7 @@ fn open_payment_badge(texts: Texts, order: &Order, today: Date) -> Badge {
 /// Returns the last day for the payment that the invoice names.
 fn due_day(order: &Order) -> Option<Date> {
     let invoice = order.invoice()?;
-    shop::orders::document_text::due_day(invoice.day?, invoice.printed_due_day()?)
+    document_text::due_day(invoice.day?, invoice.printed_due_day()?)
 }
 
 /// Returns the icon and the name of the way in which the books reach the customer.

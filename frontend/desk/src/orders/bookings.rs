@@ -13,8 +13,8 @@ use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
 use serde::Deserialize;
 use shop::Shop;
-use shop::desk::OperatorSession;
 use shop::orders::packing::StaffStep;
+use shop::people::staff_sessions::OperatorSession;
 use text::typed_amounts::parse_amount;
 use text::{Link, Texts};
 use web::dialog::Dialog;
@@ -180,7 +180,7 @@ fn question(
     Dialog {
         paragraphs: std::iter::once(warning).chain(refund).collect(),
         hidden: vec![
-            ("token", shop.desk.gate.form_token(session)),
+            ("token", shop.people.staff.gate.form_token(session)),
             ("what", what.into()),
             ("before", booking.before.to_string()),
             ("amount", form.amount.clone()),

@@ -57,7 +57,7 @@ pub(crate) async fn confirm(
             .collect(),
         action: href(&order),
         hidden: vec![
-            ("token", shop.desk.gate.form_token(&session)),
+            ("token", shop.people.staff.gate.form_token(&session)),
             ("to", "cancelled".into()),
             ("sure", "yes".into()),
         ],

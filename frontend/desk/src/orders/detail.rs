@@ -33,8 +33,8 @@ use domain::order::Order;
 use domain::tracking::Tracking;
 use order_rules::{corrections, put_aside, uncollected};
 use shop::Shop;
-use shop::desk::OperatorSession;
-use shop::totals::Totals;
+use shop::orders::totals::Totals;
+use shop::people::staff_sessions::OperatorSession;
 use text::Link;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
@@ -156,9 +156,10 @@ pub(crate) async fn show(
     let mut order = load(&shop, &number).await?;
     let done = request.query_string().strip_prefix("done=").and_then(Done::from_name);
     // A step has just reviewed the payment.
-    let is_reviewed = !matches!(done, Some(Done::Step(_))) && shop.online_payments.review(&mut order).await.is_ok();
-    let (order, failure) = Box::pin(shop.online_payments.follow_payment(order)).await;
-    let failure = failure.or_else(|| shop.payments.unreadable_answers().remove(&order.number));
+    let is_reviewed =
+        !matches!(done, Some(Done::Step(_))) && shop.orders.online_payments.review(&mut order).await.is_ok();
+    let (order, failure) = Box::pin(shop.orders.online_payments.follow_payment(order)).await;
+    let failure = failure.or_else(|| shop.orders.payments.unreadable_answers().remove(&order.number));
     Ok(render(&shop, &request, &session, &order, Occasion::Visit { done, failure, is_reviewed }).await)
 }
 

@@ -1,12 +1,12 @@
 //! Tells staff why a document waits, or has no PDF file.
 
 use crate::setup;
+use document_text::MissingCharacters;
 use domain::OrderNumber;
 use domain::billing::Hold;
 use domain::order::Order;
+use settings::Setting;
 use shop::Shop;
-use shop::orders::document_text::MissingCharacters;
-use shop::settings::Setting;
 use text::Texts;
 
 /// Maximum characters that a warning names.
@@ -35,7 +35,7 @@ pub(super) async fn for_order(shop: &Shop, texts: Texts, order: &Order) -> Vec<D
     warnings.extend(
         address_warning(shop, texts, order).await.map(|text| DocumentWarning { text: text.into(), setting: None }),
     );
-    if let Some(missing) = shop.documents.missing_characters(order).await {
+    if let Some(missing) = shop.orders.documents.missing_characters(order).await {
         warnings.push(DocumentWarning { text: font_warning(texts, &[order.number], &missing), setting: None });
     }
     warnings
@@ -50,14 +50,18 @@ async fn address_warning(shop: &Shop, texts: Texts, order: &Order) -> Option<&'s
             .lacks_buyer_address(&shop.order_reader.customer(order).await?, cents)
             .then(|| texts.duties().add_address());
     }
-    let recipient =
-        shop.documents.recipient(order_rules::corrections::open_invoice(order).ok()?.letterhead.address).await.ok()?;
+    let recipient = shop
+        .orders
+        .documents
+        .recipient(order_rules::corrections::open_invoice(order).ok()?.letterhead.address)
+        .await
+        .ok()?;
     (!recipient.has_postal_address()).then(|| texts.duties().correct_address())
 }
 
 /// Returns the alarm about all orders whose documents lack a font.
 pub(crate) async fn font_alarm(shop: &Shop, texts: Texts) -> Option<String> {
-    let (numbers, missing) = shop.documents.orders_without_font().await?;
+    let (numbers, missing) = shop.orders.documents.orders_without_font().await?;
     Some(font_warning(texts, &numbers, &missing))
 }
 

@@ -12,8 +12,8 @@ use domain::tax::{Exemption, Taxes};
 use domain::{Fulfilment, ProblemKind};
 use order_rules::events::with_event;
 use serde::Deserialize;
+use settings::Setting;
 use shop::Shop;
-use shop::settings::Setting;
 use text::Texts;
 use web::failure::PageRefusal;
 use web::field::Choice;
@@ -107,7 +107,7 @@ pub(crate) async fn submit(
     {
         Err(Rejection::conflict(texts.tax().needs_vat_number()))
     } else {
-        shop.documents.exempt(&order, reason, session.who()).await.map_err(|problem| match problem.kind {
+        shop.orders.documents.exempt(&order, reason, session.who()).await.map_err(|problem| match problem.kind {
             ProblemKind::OrderChanged => Rejection::conflict(texts.tax().has_invoice()),
             _ => problem.into(),
         })

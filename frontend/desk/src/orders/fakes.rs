@@ -18,10 +18,10 @@ use order_rules::unpaid::{is_fake, may_be_fake};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::parse_pairs;
+use settings::blocked_senders::BLOCK_DAYS;
 use shop::Shop;
+use shop::order_reader::listing::{ListedOrder, OrderFilter, Page, Tab};
 use shop::orders::fakes::{block_email, block_networks, common_email};
-use shop::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
-use shop::settings::blocked_senders::BLOCK_DAYS;
 use std::collections::{BTreeMap, BTreeSet};
 use text::{Link, Texts};
 use web::failure::PageRefusal;
@@ -197,7 +197,7 @@ pub(super) async fn can_block_sender(shop: &Shop, order: &Order) -> bool {
 }
 
 fn can_block(shop: &Shop) -> bool {
-    shop.settings.current().deployment().is_public && shop.carts.are_enabled()
+    shop.settings.current().deployment().is_public && shop.buying.carts.are_enabled()
 }
 
 /// Groups orders by their network address, so that a real customer among the fakes stands out. The largest group comes last.

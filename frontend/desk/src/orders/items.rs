@@ -6,7 +6,7 @@ use domain::event::{Disposal, EventKind, Return};
 use domain::order::Order;
 use order_rules::events::returnable;
 use order_rules::put_aside::{units_aside, units_on_shelf};
-use shop::browse::Book;
+use shop::books::browse::Book;
 use std::collections::BTreeSet;
 use text::Texts;
 use web::order_lines::OrderLine;

@@ -24,7 +24,7 @@ use serde::Deserialize;
 use serve::clock;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::orders::listing::{Counts, HandoverFilter, PaymentFilter, Tab};
+use shop::order_reader::listing::{Counts, HandoverFilter, PaymentFilter, Tab};
 use table::{OrderTable, read_page};
 use text::{Texts, TitledText};
 use web::failure::PageRefusal;

@@ -12,7 +12,7 @@ use domain::order::Order;
 use order_rules::events::takes_notes;
 use serde::Deserialize;
 use shop::Shop;
-use shop::orders::notes::{MAX_NOTE_CHARS, NoteText, StaffNote};
+use shop::order_reader::notes::{MAX_NOTE_CHARS, NoteText, StaffNote};
 use text::Texts;
 use text::formats::Moment;
 use uuid::Uuid;

@@ -129,7 +129,7 @@ pub(super) fn remark(texts: Texts, currency: &str, order: &Order) -> Option<Stri
 /// Returns the address of a payment in Stripe's dashboard; `None` for a refund, and in a simulation.
 pub(super) fn dashboard_href(shop: &Shop, order: &Order, reference: &ProviderId) -> Option<String> {
     let charge = order.charges().into_iter().find(|charge| charge.payment == *reference)?;
-    (!shop.payments.is_simulated()).then(|| charge_href(charge))
+    (!shop.orders.payments.is_simulated()).then(|| charge_href(charge))
 }
 
 pub(crate) fn charge_href(charge: &Charge) -> String {

@@ -129,7 +129,7 @@ pub(crate) async fn retry(
     let result = if form.stops.is_some_and(|stops| stops != stop_count(&order)) {
         Err(Problem::definite(409, ProblemKind::OrderChanged, ""))
     } else {
-        Box::pin(shop.online_payments.retry_refund(&order, session.who())).await
+        Box::pin(shop.orders.online_payments.retry_refund(&order, session.who())).await
     };
     show_result(&shop, &request, &session, &number, result, Done::RefundRetried).await
 }

@@ -9,9 +9,10 @@ use domain::event::EventKind;
 use domain::order::Order;
 use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::{advance_payment, online_payment};
+use settings::payment_method;
+use shop::Shop;
 use shop::orders::balance::last_day_to_pay;
 use shop::orders::packing::{copies_to_pack, lapses_uncollected, last_day_to_collect};
-use shop::{Shop, payment_method};
 use text::formats::Moment;
 use text::{Fact, Texts};
 

@@ -19,11 +19,10 @@ use serde::Deserialize;
 use serde_json::json;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::desk::OperatorSession;
-use shop::orders::document_text;
-use shop::orders::listing::ListedOrder;
-use shop::orders::person::{MAX_ORDERS, PersonOrders};
-use shop::totals::Totals;
+use shop::order_reader::listing::ListedOrder;
+use shop::order_reader::person::{MAX_ORDERS, PersonOrders};
+use shop::orders::totals::Totals;
+use shop::people::staff_sessions::OperatorSession;
 use std::collections::BTreeSet;
 use text::Texts;
 use web::copies_form::value;
@@ -222,7 +221,7 @@ async fn describe(shop: &Shop, order: &Order) -> Result<String, Problem> {
         lines.push(format!(
             "{}: {}",
             document_text::title(texts, document),
-            shop.documents.recipient(document.letterhead.address).await?.address()
+            shop.orders.documents.recipient(document.letterhead.address).await?.address()
         ));
     }
     Ok(lines.iter().map(|line| line.trim().replace('\n', ", ")).collect::<Vec<_>>().join("\n  "))

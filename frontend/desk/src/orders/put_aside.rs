@@ -18,7 +18,7 @@ use order_rules::put_aside::{completion, is_due, units_on_shelf};
 use order_rules::tasks::ToDo;
 use serde::Deserialize;
 use shop::Shop;
-use shop::orders::listing::{ListedOrder, Tab};
+use shop::order_reader::listing::{ListedOrder, Tab};
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};

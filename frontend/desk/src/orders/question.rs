@@ -6,7 +6,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::order::Order;
 use shop::Shop;
-use shop::desk::OperatorSession;
+use shop::people::staff_sessions::OperatorSession;
 use web::dialog::Dialog;
 use web::page::{Frame, private_page};
 

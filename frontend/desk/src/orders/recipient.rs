@@ -19,7 +19,7 @@ use order_rules::tasks::{mails, missed_mails};
 use order_rules::unpaid::is_fake;
 use public_api::customer::Customer;
 use shop::Shop;
-use shop::orders::listing::ListedOrder;
+use shop::order_reader::listing::ListedOrder;
 use text::{Fact, Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
@@ -203,7 +203,7 @@ pub(crate) async fn confirm(
             .chain([texts.desk_orders().erase_effect().into()])
             .chain(other_orders(&shop, texts, &order).await)
             .collect(),
-        hidden: vec![("token", shop.desk.gate.form_token(&session))],
+        hidden: vec![("token", shop.people.staff.gate.form_token(&session))],
         button: texts.desk_orders().erase_yes().into(),
         ..Dialog::new(
             &request,

@@ -80,9 +80,9 @@ pub(crate) async fn submit(
         ("repeat", _, Some(mail)) => {
             (Box::pin(orders.repeat_mail(&order, (mail, form.before as usize), by, texts)).await, Done::Resent)
         }
-        ("looked-up", ..) => (shop.online_payments.mark_looked_up(&order, by).await, Done::LookedUp),
+        ("looked-up", ..) => (shop.orders.online_payments.mark_looked_up(&order, by).await, Done::LookedUp),
         ("pay-in-shop", ..) if !order.charges().is_empty() => (Ok(order), Done::Waived),
-        ("pay-in-shop", ..) => (Box::pin(shop.online_payments.waive(&order, by)).await, Done::Waived),
+        ("pay-in-shop", ..) => (Box::pin(shop.orders.online_payments.waive(&order, by)).await, Done::Waived),
         ("checked", ..) => {
             (orders.mark_conflicts_checked(&order, form.before as usize, by).await, Done::ConflictsChecked)
         }

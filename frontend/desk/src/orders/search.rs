@@ -11,11 +11,11 @@ use askama::Template;
 use domain::code::Code;
 use domain::order::Order;
 use domain::{ItemId, OrderNumber, Problem};
+use session::Seen;
 use shop::Shop;
-use shop::browse::Book;
-use shop::desk::OperatorSession;
-use shop::orders::listing::OrderPage;
-use shop::session::Seen;
+use shop::books::browse::Book;
+use shop::order_reader::listing::OrderPage;
+use shop::people::staff_sessions::OperatorSession;
 use text::{Link, Texts};
 use web::page::{Frame, cover_href, private_page, see_other};
 use web::visitor;
@@ -158,8 +158,10 @@ async fn find_books(shop: &Shop, texts: Texts, text: &str) -> Option<BookResults
     let seen = Seen::default();
     let request = SearchRequest { q: Code::read(text).to_string(), limit: MAX_BOOKS, ..SearchRequest::default() };
     // A code also finds an archived book, and needs no search index.
-    let by_code = async { shop.browse.book(*shop.browse.by_code(text).await.ok()?.items().first()?, &seen).await.ok() };
-    let (named, found) = futures::join!(by_code, shop.browse.search(request, &seen));
+    let by_code = async {
+        shop.books.browse.book(*shop.books.browse.by_code(text).await.ok()?.items().first()?, &seen).await.ok()
+    };
+    let (named, found) = futures::join!(by_code, shop.books.browse.search(request, &seen));
     let named = named.map(|found| found.value);
     let mut results = BookResults { rows: named.iter().map(|book| book_row(shop, texts, book)).collect(), more: None };
     match found {

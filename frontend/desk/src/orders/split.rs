@@ -74,7 +74,7 @@ pub(crate) async fn confirm(
     let dialog = Dialog {
         paragraphs: std::iter::once(words.send_ahead_effect().into()).chain(moved).collect(),
         action: format!("{}/split", href(&order)),
-        hidden: vec![("token", shop.desk.gate.form_token(&session)), ("copies", copies(&lines).to_string())],
+        hidden: vec![("token", shop.people.staff.gate.form_token(&session)), ("copies", copies(&lines).to_string())],
         button: words.send_ahead().into(),
         ..Dialog::new(&request, words.send_ahead(), Link::new(href(&order), words.keep_together()))
     };

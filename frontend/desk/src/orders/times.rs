@@ -2,7 +2,7 @@
 
 use super::badges::short_day;
 use domain::calendar::{Date, Zone};
-use shop::settings::ShopSettings;
+use settings::ShopSettings;
 use text::Texts;
 use text::formats::Moment;
 

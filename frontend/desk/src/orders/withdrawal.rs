@@ -16,8 +16,8 @@ use order_rules::tasks::ToDo;
 use order_rules::withdrawals::{Lateness, lateness, undoable, withdrawable};
 use serde::Deserialize;
 use shop::Shop;
-use shop::desk::OperatorSession;
 use shop::orders::packing::copies_to_pack;
+use shop::people::staff_sessions::OperatorSession;
 use text::{Link, Texts};
 use web::copies_form::{CopiesField, parse_remainders, value};
 use web::dialog::{Dialog, Input};
@@ -163,7 +163,7 @@ async fn dialog(
     let lines = OrderLine::all(shop, texts, order).await;
     Dialog {
         paragraphs: vec![words.letter_hint().into()],
-        hidden: vec![("token", shop.desk.gate.form_token(session))],
+        hidden: vec![("token", shop.people.staff.gate.form_token(session))],
         input: Some(Input { kind: "date", label: words.letter_day(), autocomplete: "off", value: day.into() }),
         copies: CopiesField::all(texts, &lines, |item| withdrawable(order, item), chosen),
         button: words.save_letter().into(),

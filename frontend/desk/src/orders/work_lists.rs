@@ -2,7 +2,7 @@
 
 use domain::{Fulfilment, OrderNumber};
 use order_rules::tasks::ToDo;
-use shop::orders::listing::{Tab, WorkPosition};
+use shop::order_reader::listing::{Tab, WorkPosition};
 use text::Texts;
 
 /// Returns the name of a list.

@@ -103,6 +103,6 @@ pub(super) async fn download(
 /// Returns the name and the content of a document's file; no content if a font is missing.
 async fn document(shop: Data<Shop>, order: OrderNumber, number: String) -> Result<(String, Option<Vec<u8>>), Problem> {
     let order = shop.order_reader.by_number(order).await?;
-    let text = shop.documents.document_text(&order, &number).await?;
+    let text = shop.orders.documents.document_text(&order, &number).await?;
     Ok((format!("{number}.pdf"), text.to_pdf().await.ok()))
 }

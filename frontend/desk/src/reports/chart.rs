@@ -4,7 +4,7 @@
 use crate::orders::badges::short_day;
 use askama::Template;
 use domain::calendar::Date;
-use shop::orders::listing::DaySales;
+use shop::order_reader::listing::DaySales;
 use text::Texts;
 
 /// The height of the highest line above the base line, in pixels.

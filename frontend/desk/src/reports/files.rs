@@ -14,9 +14,9 @@ use domain::{Problem, ProblemKind};
 use futures::{StreamExt, TryStreamExt, stream};
 use order_rules::report::{Period, PlaceOfSupply, Report, Takings, TaxedAmount};
 use serve::input::parse_pairs;
-use shop::browse::Book;
-use shop::orders::document_text;
-use shop::{Shop, payment_method};
+use settings::payment_method;
+use shop::Shop;
+use shop::books::browse::Book;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use web::failure::PageRefusal;
@@ -115,7 +115,7 @@ pub(super) async fn invoices(shop: &Shop, dialect: Dialect, report: &Report) -> 
     let mut table =
         dialect.row(columns.chain(["payment_reference", "test", "customer", "vat_number", "due_day", "corrects"]));
     let mut recipients = stream::iter(report.documents.values())
-        .map(|listed| shop.documents.recipient(listed.address))
+        .map(|listed| shop.orders.documents.recipient(listed.address))
         .buffered(MAX_LOOKUPS);
     for (number, listed) in &report.documents {
         let recipient = recipients.try_next().await?.unwrap_or_default();

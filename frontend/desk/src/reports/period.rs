@@ -3,7 +3,7 @@
 use domain::calendar::{Date, add_days, parse_day};
 use order_rules::report::Period;
 use serde::Deserialize;
-use shop::settings::ShopSettings;
+use settings::ShopSettings;
 use text::Texts;
 use web::field::Choice;
 

@@ -1,6 +1,6 @@
 //! A title with its sold copies, for lists of best sellers and of sold-out titles.
 
-use shop::browse::Book;
+use shop::books::browse::Book;
 use web::page::cover_href;
 
 /// A title that was sold in a period.

@@ -44,9 +44,9 @@ pub(super) async fn download(shop: Data<Shop>, dialect: Dialect) -> Result<HttpR
 
 /// Returns the rows of the next books, and the last of them.
 async fn rows(shop: &Shop, dialect: Dialect, after: Option<ItemId>) -> Result<(String, Option<ItemId>), Problem> {
-    let books = shop.counter.stocked_books(after).await?;
+    let books = shop.buying.counter.stocked_books(after).await?;
     let items: Vec<ItemId> = books.iter().map(|book| book.id).collect();
-    let shelves = shop.counter.shelves(&items).await?;
+    let shelves = shop.buying.counter.shelves(&items).await?;
     let settings = shop.settings.current();
     let today = settings.today();
     let mut taxes = settings.pricing.taxes(None, today, &shop.currency);

@@ -2,7 +2,7 @@
 
 use crate::sign_in::{self, welcome};
 use serve::endpoint::{Endpoint, page_at};
-use shop::accounts::invitation;
+use shop::people::accounts::invitation;
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![

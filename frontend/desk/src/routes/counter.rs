@@ -10,9 +10,9 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(scan::show)
             .post(scan::submit)
             .example("token=x&mode=receive&code=9780306406157"),
-        page_at(scan::set_aside::PATH)
-            .read(scan::set_aside::show)
-            .post(scan::set_aside::submit)
+        page_at(scan::unrecognised::PATH)
+            .read(scan::unrecognised::show)
+            .post(scan::unrecognised::submit)
             .example("token=x&entry=x"),
         page_at(scan::new_title::PATH)
             .read(scan::new_title::show)

@@ -15,8 +15,8 @@ use domain::ItemId;
 use domain::order::Order;
 use order_rules::advance_payment::is_deadline_lifted;
 use order_rules::waiting::{assign, missing_lines};
-use shop::counter::{Earmark, EarmarkOutcome};
-use shop::orders::listing::ListedOrder;
+use shop::buying::counter::{Earmark, EarmarkOutcome};
+use shop::order_reader::listing::ListedOrder;
 use text::Texts;
 
 pub(super) struct EarmarkRow {

@@ -4,7 +4,7 @@ use super::code::is_keepable;
 use super::list::INVALID;
 use domain::{ItemId, NotValid, OrderNumber};
 use order_rules::waiting::share_out;
-use shop::counter::Earmark;
+use shop::buying::counter::Earmark;
 use std::fmt;
 use std::str::FromStr;
 

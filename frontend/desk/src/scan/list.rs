@@ -7,7 +7,7 @@ use super::line::{Article, ScanLine};
 use domain::order::Order;
 use domain::sale::{Basket, Line};
 use domain::{IdempotencyKey, ItemId, ItemState, NotValid, Quantity};
-use shop::counter::{MAX_COPIES, MAX_RECEIVED_TITLES};
+use shop::buying::counter::{MAX_COPIES, MAX_RECEIVED_TITLES};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 

@@ -10,7 +10,7 @@ use actix_web::http::StatusCode;
 use domain::code::Code;
 use domain::{ItemId, Problem};
 use futures::StreamExt as _;
-use shop::session::Seen;
+use session::Seen;
 use web::page::title_of;
 use wire::search::SearchRequest;
 
@@ -56,7 +56,7 @@ impl Visit<'_> {
             let Article::Unknown(code) = &line.article else { return None };
             let Ok(Meaning::Book(item)) = visit.meaning(code).await else { return None };
             // A question stays, even if a sale has meanwhile left only one offer.
-            if visit.list.mode != Mode::Receive && visit.shop.browse.by_code(code).await.ok()?.items().len() > 1 {
+            if visit.list.mode != Mode::Receive && visit.shop.books.browse.by_code(code).await.ok()?.items().len() > 1 {
                 return None;
             }
             let stock = visit.stock_of(item).await.ok()??;
@@ -113,7 +113,7 @@ impl Visit<'_> {
 
     /// Returns the `stock` of a new line; `None` if the shop does not have the book.
     async fn stock_of(&self, item: ItemId) -> Result<Option<u64>, Problem> {
-        let standing = self.shop.counter.shelves(&[item]).await?.remove(&item);
+        let standing = self.shop.buying.counter.shelves(&[item]).await?.remove(&item);
         Ok(standing.map(|standing| if self.list.mode.is_count() { standing.copies() } else { standing.for_sale }))
     }
 
@@ -138,13 +138,14 @@ impl Visit<'_> {
     async fn refuses(&self, item: ItemId, lacks_copies: bool) -> bool {
         let Some(book) = self.book(Some(item)).await else { return lacks_copies };
         let can_wait = self.list.mode == Mode::Phone && book.state().can_be_reordered();
-        !can_wait && (lacks_copies || book.state().is_archived() || self.shop.sourcing.embargo(book.state()).is_some())
+        !can_wait
+            && (lacks_copies || book.state().is_archived() || self.shop.books.sourcing.embargo(book.state()).is_some())
     }
 
     /// Offers the books with these words, and returns whether there are any.
     async fn offer_titles(&mut self, words: &str) -> Result<bool, Problem> {
         let request = SearchRequest { q: words.into(), limit: MAX_CHOICES, ..SearchRequest::default() };
-        let results = match self.shop.browse.search(request, &Seen::default()).await {
+        let results = match self.shop.books.browse.search(request, &Seen::default()).await {
             Ok(found) => found.value,
             Err(problem) if problem.status < 500 => return Ok(false),
             Err(problem) => return Err(problem),

@@ -14,9 +14,9 @@ use domain::{BookField, Isbn, ItemId, ItemState, OperatorName, Problem};
 use isbn_lookup::Lookup;
 use serde::Deserialize;
 use serve::input::parse_pairs;
+use settings::Setting;
 use shop::Shop;
-use shop::desk::OperatorSession;
-use shop::settings::Setting;
+use shop::people::staff_sessions::OperatorSession;
 use text::Texts;
 use web::failure::PageRefusal;
 use web::field::Field;
@@ -78,7 +78,7 @@ pub(crate) async fn show(
     let Ok(isbn) = form.isbn.parse() else { return Ok(see_other(&form.list_href()?)) };
     let settings = shop.settings.current();
     if settings.looks_up_isbns()
-        && let Lookup::Found(_, record) = shop.libraries.look_up(isbn, settings.text(Setting::Email)).await
+        && let Lookup::Found(_, record) = shop.books.libraries.look_up(isbn, settings.text(Setting::Email)).await
     {
         // This short form has one field for all that tells the book from similar ones.
         let mut book = ItemState::unknown(ItemId(0));
@@ -100,7 +100,7 @@ pub(crate) async fn submit(
     let back = form.list_href()?;
     let isbn = form.isbn.parse().map_err(|_| Problem::invalid("isbn", ""))?;
     let error = match form.entry(isbn, texts, &shop.currency, session.who()) {
-        Ok(entry) => match shop.inventory.enter_book(&entry).await {
+        Ok(entry) => match shop.stock.inventory.enter_book(&entry).await {
             Ok(_) => return Ok(see_other(&back)),
             Err(problem) => Error::in_field("", refusal(texts, &problem)),
         },

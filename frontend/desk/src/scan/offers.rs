@@ -19,14 +19,14 @@ pub(super) enum Meaning {
 
 impl Visit<'_> {
     pub(super) async fn meaning(&self, code: &str) -> Result<Meaning, Problem> {
-        let items = match self.shop.browse.by_code(code).await? {
+        let items = match self.shop.books.browse.by_code(code).await? {
             CodeMatch::None => return Ok(Meaning::Unknown),
             CodeMatch::OwnNumber(item) => return Ok(Meaning::Book(item)),
             CodeMatch::Isbn(items) => Vec::from_iter(items),
         };
         match self.list.mode {
             Mode::Receive => {
-                let books = self.shop.browse.books_by_id(items).await?;
+                let books = self.shop.books.browse.books_by_id(items).await?;
                 let new: Vec<ItemState> =
                     books.iter().map(|book| book.state().clone()).filter(ItemState::is_new).collect();
                 Ok(match offers::new_book(&new) {
@@ -36,7 +36,7 @@ impl Visit<'_> {
                 })
             }
             Mode::Phone => {
-                let stocked = self.shop.counter.stocked_offers(&items).await?;
+                let stocked = self.shop.buying.counter.stocked_offers(&items).await?;
                 let new = offers::new_book(stocked.iter().map(|offer| &offer.book)).map(|book| book.id);
                 let wanted = stocked.into_iter().filter(|offer| offer.copies > 0 || Some(offer.book.id) == new);
                 let books: Vec<ItemState> = wanted.map(|offer| offer.book).collect();
@@ -47,7 +47,7 @@ impl Visit<'_> {
                 })
             }
             Mode::HandOver | Mode::Count => {
-                let stocked = self.shop.counter.stocked_offers(&items).await?;
+                let stocked = self.shop.buying.counter.stocked_offers(&items).await?;
                 let choice = || Meaning::Choice(offers::candidates(&stocked).cloned().collect());
                 Ok(offers::copy_in_hand(&stocked).map_or_else(choice, Meaning::Book))
             }
@@ -61,7 +61,7 @@ impl Visit<'_> {
         }
         for line in self.list.lines.iter().filter(|line| line.copies > 0) {
             if let Article::Unknown(code) = &line.article
-                && matches!(self.shop.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)) | Err(_))
+                && matches!(self.shop.books.browse.by_code(code).await, Ok(CodeMatch::Isbn(_)) | Err(_))
             {
                 return true;
             }

@@ -12,7 +12,7 @@ use actix_web::http::StatusCode;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OrderNumber};
 use order_rules::step_obstacle::{has_test_money, step_obstacle};
-use shop::orders::listing::{ListedOrder, Tab};
+use shop::order_reader::listing::{ListedOrder, Tab};
 use shop::orders::packing::{StaffStep, copies_to_pack};
 
 impl Visit<'_> {
@@ -66,7 +66,7 @@ impl Visit<'_> {
         let mut lines = Vec::new();
         for line in self.list.lines.iter().filter(|line| line.sellable() < line.copies) {
             let Some(item) = line.item() else { continue };
-            let orders = self.shop.counter.orders_at_counter(item).await.unwrap_or_default();
+            let orders = self.shop.buying.counter.orders_at_counter(item).await.unwrap_or_default();
             if orders.iter().any(|listed| Tab::ToCollect.contains(&listed.order)) {
                 lines.push(ScanLine { copies: line.copies - line.sellable(), stock: Some(0), ..line.clone() });
             }

@@ -10,9 +10,9 @@ use actix_web::http::StatusCode;
 use askama::Template;
 use domain::{ItemId, OrderNumber, Shortfall};
 use futures::future::join_all;
-use shop::browse::Book;
-use shop::counter::UnscannedQuery;
-use shop::session::Seen;
+use session::Seen;
+use shop::books::browse::Book;
+use shop::buying::counter::UnscannedQuery;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use text::Texts;
@@ -179,7 +179,7 @@ impl Visit<'_> {
         self.view.is_review &= mode.is_count() && !self.list.is_sent;
         self.assign_new_copies().await;
         if self.list.lines.iter().any(|line| !line.earmarks.is_empty()) {
-            self.ordered = self.shop.on_order.order_book().await.unwrap_or_default();
+            self.ordered = self.shop.stock.on_order.order_book().await.unwrap_or_default();
         }
         let shelves = self.read_shelves().await;
         if mode.is_sale() && !self.list.is_sent {
@@ -224,14 +224,14 @@ impl Visit<'_> {
 
     async fn total(&self) -> Option<String> {
         let basket = self.list.basket().filter(|_| self.list.mode.is_sale())?;
-        let lines = self.shop.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
+        let lines = self.shop.buying.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
         let settings = self.shop.settings.current();
         let amounts = settings.pricing.quote(None, &lines, settings.today(), &self.shop.currency).ok()?;
         Some(self.texts.money(amounts.total_cents(), &self.shop.currency))
     }
 
     pub(super) async fn book(&self, item: Option<ItemId>) -> Option<Arc<Book>> {
-        Some(self.shop.browse.book(item?, &Seen::default()).await.ok()?.value)
+        Some(self.shop.books.browse.book(item?, &Seen::default()).await.ok()?.value)
     }
 
     /// Returns the shelves that the page depends on; none if no catalog answers.
@@ -243,12 +243,12 @@ impl Visit<'_> {
             let shown = lines.iter().skip(page_start(self.view.from, lines.len())).take(PAGE_SIZE);
             shown.filter_map(ScanLine::item).collect()
         };
-        self.shop.counter.shelves(&items).await.unwrap_or_default()
+        self.shop.buying.counter.shelves(&items).await.unwrap_or_default()
     }
 
     async fn refresh_sale(&mut self, shelves: &Shelves) {
         let books = join_all(shelves.keys().map(|item| self.book(Some(*item)))).await;
-        let sourcing = &self.shop.sourcing;
+        let sourcing = &self.shop.books.sourcing;
         let for_sale = |((item, shelf), book): ((&ItemId, &ShelfStock), Option<Arc<Book>>)| {
             (
                 *item,
@@ -321,7 +321,7 @@ impl Visit<'_> {
             return Footer { lead, hint: texts.send_again_hint(), button, is_ready: true };
         }
         let items = self.texts.checkout().items().format(copies);
-        let sets_aside = self.list.lines.iter().any(|line| self.code_to_set_aside(line).is_some());
+        let sets_aside = self.list.lines.iter().any(|line| self.unrecognised_code(line).is_some());
         let earmarked: u64 = self.list.lines.iter().map(|line| u64::from(line.earmarked())).sum();
         let lead = match left_out {
             0 if earmarked > 0 => {
@@ -359,7 +359,7 @@ impl Visit<'_> {
         let scanned = self.list.items().into_iter().collect();
         let query =
             UnscannedQuery { scanned: &scanned, shelf: &view.shelf, after: view.after, limit: UNSCANNED_PAGE_SIZE };
-        let Ok(found) = self.shop.counter.unscanned(query).await else {
+        let Ok(found) = self.shop.buying.counter.unscanned(query).await else {
             return UnscannedPart { hint: texts.no_catalog(), ..UnscannedPart::default() };
         };
         let rows = found.books.iter().map(|(book, shelf)| UnscannedRow {

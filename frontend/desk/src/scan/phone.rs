@@ -18,13 +18,13 @@ use pricing::Destination;
 use public_api::customer::Customer;
 use serde::Deserialize;
 use serve::input::parse_pairs;
-use shop::checkout::PurchaseError;
-use shop::counter::derived_key;
-use shop::desk::OperatorSession;
-use shop::session::Seen;
-use shop::settings::{Recipient, RecipientError, ShopSettings};
-use shop::totals::Totals;
-use shop::{Shop, payment_method};
+use session::Seen;
+use settings::{Recipient, RecipientError, ShopSettings, payment_method};
+use shop::Shop;
+use shop::buying::checkout::PurchaseError;
+use shop::common::derived_key;
+use shop::orders::totals::Totals;
+use shop::people::staff_sessions::OperatorSession;
 use std::sync::Arc;
 use text::{Language, Texts};
 use web::customer_form::{ContactHints, CustomerForm, EmailRule};
@@ -159,7 +159,7 @@ impl<'a> PhoneOrder<'a> {
         }
         recipient.awaited = self.awaited().await;
         let result = match self.form.amount.parse() {
-            Ok(cents) => self.shop.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,
+            Ok(cents) => self.shop.buying.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,
             Err(_) => Ok(None),
         };
         let (status, reason) = match result {
@@ -170,7 +170,7 @@ impl<'a> PhoneOrder<'a> {
                 let mut do_all_wait = true;
                 for line in lines {
                     self.list.set_stock(line.item, line.left.unwrap_or(0));
-                    let book = self.shop.browse.book(line.item, &Seen::default()).await;
+                    let book = self.shop.books.browse.book(line.item, &Seen::default()).await;
                     do_all_wait &= book.is_ok_and(|found| self.list.decide_wait(found.value.state()));
                     titles.push(title_of(self.shop, self.texts, line.item).await);
                 }
@@ -195,9 +195,11 @@ impl<'a> PhoneOrder<'a> {
 
     async fn awaited(&self) -> Vec<AwaitedLine> {
         let items = self.list.lines.iter().filter(|line| line.waits).filter_map(ScanLine::item);
-        let books = self.shop.browse.known_books(items.clone().collect()).await.unwrap_or_default();
+        let books = self.shop.books.browse.known_books(items.clone().collect()).await.unwrap_or_default();
         let expectation = |item| {
-            books.get(&item).map_or(Expectation::NoDate, |book| self.shop.sourcing.staff_expectation(book.state()))
+            books
+                .get(&item)
+                .map_or(Expectation::NoDate, |book| self.shop.books.sourcing.staff_expectation(book.state()))
         };
         items.map(|item| AwaitedLine { item, expectation: expectation(item) }).collect()
     }
@@ -251,7 +253,7 @@ impl<'a> PhoneOrder<'a> {
     /// Returns the lines of the page, and the amounts of the order.
     async fn quote(&self) -> Option<(Vec<SummaryLine>, Amounts)> {
         let (basket, currency) = (self.list.basket()?, &self.shop.currency);
-        let quoted = self.shop.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
+        let quoted = self.shop.buying.checkout.quote_lines(basket.lines(), &Seen::default()).await?;
         let awaited = self.awaited().await;
         let mut lines = Vec::new();
         for line in quoted.iter().map(|quote| quote.line) {

@@ -12,9 +12,9 @@ use domain::code::Code;
 use domain::supply::Supply;
 use domain::waiting::Expectation;
 use domain::{Fulfilment, Isbn, ItemId, ItemState};
-use shop::accounts::staff::Role;
-use shop::browse::Book;
-use shop::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
+use shop::books::browse::Book;
+use shop::order_reader::listing::{ListedOrder, OrderFilter, Page, Tab};
+use shop::people::accounts::staff::Role;
 use web::page::cover_href;
 use wire::count::ShelfStock;
 
@@ -107,7 +107,7 @@ impl Visit<'_> {
             return Row { stock: self.texts.desk_scan().awaits_confirmation().into(), ..row };
         }
         let is_archived = book.is_some_and(|book| book.state().is_archived());
-        let embargo = book.and_then(|book| self.shop.sourcing.embargo(book.state()));
+        let embargo = book.and_then(|book| self.shop.books.sourcing.embargo(book.state()));
         let row = match (self.list.mode, standing) {
             _ if is_archived && line.for_shelf() > 0 && !line.earmarks.is_empty() => {
                 self.earmarked_row(item, line, self.archived_row(item, row).await).await
@@ -130,7 +130,7 @@ impl Visit<'_> {
     }
 
     fn awaited_row(&self, book: Option<&Book>, row: Row) -> Row {
-        let sourcing = &self.shop.sourcing;
+        let sourcing = &self.shop.books.sourcing;
         let remark = match book.map(Book::state) {
             Some(book) if sourcing.supply(book) == Supply::Unobtainable => self.texts.waiting().unobtainable().into(),
             book => self.texts.wait_date(book.map_or(Expectation::NoDate, |book| sourcing.staff_expectation(book))),
@@ -184,7 +184,7 @@ impl Visit<'_> {
         } else if may_enter {
             advice.text = texts.enter_hint().into();
             advice.links.push(self.link_to_new_book(if is_isbn { "isbn" } else { "sku" }, code));
-        } else if self.list.mode == Mode::Receive && self.shop.set_aside.is_possible() {
+        } else if self.list.mode == Mode::Receive && self.shop.stock.unrecognised.is_possible() {
             advice.text = texts.put_aside().into();
         } else {
             advice.text = texts.ask_to_enter().into();
@@ -215,8 +215,11 @@ impl Visit<'_> {
         let link = ButtonLink { href: format!("/desk/books/{item}"), label: texts.open_book().into(), new_tab: true };
         let text = if is_sale { texts.archived_sale() } else { texts.archived_delivery() };
         let advice = Advice { text: text.into(), links: vec![link], ..Advice::default() };
-        let orders =
-            if self.list.mode == Mode::HandOver { self.shop.counter.orders_at_counter(item).await } else { None };
+        let orders = if self.list.mode == Mode::HandOver {
+            self.shop.buying.counter.orders_at_counter(item).await
+        } else {
+            None
+        };
         let advice = self.advice_on_packed(item, &orders.unwrap_or_default(), text).unwrap_or(advice);
         Row { stock: texts.archived().into(), is_marked: true, is_void: is_sale, advice: Some(advice), ..row }
     }
@@ -225,7 +228,7 @@ impl Visit<'_> {
         let texts = self.texts.desk_scan();
         let Some(for_sale) = line.stock else { return row };
         let has_copy_in_hand = self.list.mode == Mode::HandOver;
-        let packed = if has_copy_in_hand { self.shop.counter.orders_at_counter(item).await } else { None };
+        let packed = if has_copy_in_hand { self.shop.buying.counter.orders_at_counter(item).await } else { None };
         if let Some(left) = for_sale.checked_sub(line.copies.into()) {
             let collections: Vec<_> =
                 packed.into_iter().flatten().filter(|listed| !listed.order.is_delivery()).collect();
@@ -239,7 +242,7 @@ impl Visit<'_> {
             _ if !has_copy_in_hand => None,
             _ if on_packed.is_some() => on_packed,
             Some(standing) if standing.ordered > 0 => Some(self.advice_on_orders(item).await),
-            Some(_) if packed.is_some() && self.shop.counter.knows_all_stock() => {
+            Some(_) if packed.is_some() && self.shop.buying.counter.knows_all_stock() => {
                 let found = Button { value: format!("found {item} {}", fresh_key()), label: texts.add_found().into() };
                 let text = texts.found_hint().into();
                 Some(Advice { lead: texts.nobody_waits(), text, buttons: vec![found], links: Vec::new() })
@@ -289,7 +292,7 @@ impl Visit<'_> {
         }
         let (counted, expected) = (u64::from(line.copies), standing.copies());
         let mut stock = self.expected_copies(standing);
-        let orders = if counted > expected { self.shop.counter.orders_at_counter(item).await } else { None };
+        let orders = if counted > expected { self.shop.buying.counter.orders_at_counter(item).await } else { None };
         let on_packed = self.advice_on_packed(item, &orders.unwrap_or_default(), texts.packed_not_counted());
         if !self.view.is_review {
             return Row { stock, is_marked: on_packed.is_some(), advice: on_packed, ..row };

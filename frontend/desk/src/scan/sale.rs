@@ -7,8 +7,9 @@ use actix_web::http::StatusCode;
 use domain::order::Order;
 use domain::sale::{Line, Refused, SoldLine};
 use domain::{Fulfilment, IdempotencyKey, ItemId, OrderId, OrderNumber, Problem, Shortfall};
-use shop::checkout::PurchaseError;
-use shop::counter::{HandOverError, derived_key};
+use shop::buying::checkout::PurchaseError;
+use shop::buying::counter::HandOverError;
+use shop::common::derived_key;
 use web::page::title_of;
 
 impl Visit<'_> {
@@ -16,7 +17,7 @@ impl Visit<'_> {
     pub(super) async fn hand_over(&mut self, found: Option<(ItemId, &IdempotencyKey)>) {
         let found = found.and_then(|(item, attempt)| Some((self.include_all_copies(item)?, attempt)));
         let Some(basket) = self.list.basket() else { return };
-        let (counter, key, by) = (&self.shop.counter, &self.list.key, self.session.who());
+        let (counter, key, by) = (&self.shop.buying.counter, &self.list.key, self.session.who());
         let result = match found {
             Some(found) => counter.hand_over_found(key, basket, found, by).await,
             None => counter.hand_over(key, basket, by).await,
@@ -83,7 +84,7 @@ impl Visit<'_> {
 
     /// Leaves on the list what the sale lacks that its key has already made. Staff have changed an old copy of the page.
     async fn subtract_earlier_sale(&mut self, order: OrderId) {
-        let Ok(order) = self.shop.counter.complete_earlier(order, self.session.who()).await else {
+        let Ok(order) = self.shop.buying.counter.complete_earlier(order, self.session.who()).await else {
             return self.postpone_sale();
         };
         self.list.subtract(&order);
@@ -110,7 +111,7 @@ impl Visit<'_> {
 
     pub(super) async fn undo_sale(&mut self, number: OrderNumber) {
         let result = match self.shop.order_reader.by_number(number).await {
-            Ok(order) => self.shop.counter.undo_hand_over(order, self.session.who()).await,
+            Ok(order) => self.shop.buying.counter.undo_hand_over(order, self.session.who()).await,
             Err(error) => Err(Problem::from(error)),
         };
         let texts = self.texts.desk_scan();

@@ -7,7 +7,8 @@ use super::page::{Button, ButtonLink, Report};
 use actix_web::http::StatusCode;
 use domain::ItemId;
 use futures::future::join_all;
-use shop::counter::{DeliveredTitle, derived_key};
+use shop::buying::counter::DeliveredTitle;
+use shop::common::derived_key;
 use std::collections::{BTreeMap, BTreeSet};
 use web::page::title_of;
 use wire::count::{BookCount, CountOutcome};
@@ -24,7 +25,7 @@ impl Visit<'_> {
         let texts = self.texts.desk_scan();
         let items: Vec<ItemId> = lines.keys().copied().collect();
         // If no catalog can tell, none books a title either.
-        if self.shop.counter.is_receipt_undone(&self.list.key, &items).await.unwrap_or(false) {
+        if self.shop.buying.counter.is_receipt_undone(&self.list.key, &items).await.unwrap_or(false) {
             return self.offer_undone_delivery();
         }
         let aside = self.set_unknown_aside().await;
@@ -34,7 +35,7 @@ impl Visit<'_> {
             Ok(copies) => Some(texts.were_set_aside(copies)),
             Err(_) => Some(texts.not_set_aside().into()),
         };
-        let results = self.shop.counter.receive_with_earmarks(&self.list.key, &lines, self.session.who()).await;
+        let results = self.shop.buying.counter.receive_with_earmarks(&self.list.key, &lines, self.session.who()).await;
         let (mut booked, mut rejected, mut waiting) = (BTreeSet::new(), Vec::new(), 0);
         let mut earmarks = Vec::new();
         for (item, result) in results {
@@ -57,7 +58,7 @@ impl Visit<'_> {
         let received = texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64));
         let mut sentences: Vec<_> = (!lines.is_empty()).then_some(received).into_iter().chain(remark).collect();
         sentences.extend(self.describe_earmarks(&earmarks));
-        if self.shop.on_order.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
+        if self.shop.stock.on_order.record_receipt(&delivery.key, &delivery.copies_by_book()).await.is_err() {
             sentences.push(self.texts.desk_waiting().still_on_order().into());
         }
         if !rejected.is_empty() {
@@ -68,7 +69,7 @@ impl Visit<'_> {
         self.report.is_problem |=
             !rejected.is_empty() || aside.is_err() || earmarks.iter().any(|(_, outcome)| outcome.surplus > 0);
         self.report.link = aside.is_ok_and(|copies| copies > 0).then(|| ButtonLink {
-            href: super::set_aside::PATH.into(),
+            href: super::unrecognised::PATH.into(),
             label: texts.show_aside().into(),
             new_tab: false,
         });
@@ -95,7 +96,7 @@ impl Visit<'_> {
         let has_earmarks = delivery.lines.iter().any(|line| !line.earmarks.is_empty());
         delivery.lines.retain(|line| line.for_shelf() > 0);
         let lines = delivery.lines.iter().filter_map(|line| Some((line.item()?, line.for_shelf()))).collect();
-        let results = self.shop.counter.undo_receipt(&delivery.key, &lines, self.session.who()).await;
+        let results = self.shop.buying.counter.undo_receipt(&delivery.key, &lines, self.session.who()).await;
         let failed: Vec<ItemId> = results.iter().filter(|(_, result)| result.is_err()).map(|(item, _)| *item).collect();
         if self.list.lines.is_empty() {
             self.list.key = derived_key(&delivery.key, "again");
@@ -110,7 +111,7 @@ impl Visit<'_> {
             self.change(|list| list.add(ScanLine::new(line.article.clone(), line.for_shelf(), line.stock)));
             kept.extend(line.item().map(|item| (item, line.earmarked())));
         }
-        if let Err(error) = self.shop.on_order.record_receipt(&delivery.key, &kept).await {
+        if let Err(error) = self.shop.stock.on_order.record_receipt(&delivery.key, &kept).await {
             tracing::warn!(%error, "the copies from an undone delivery could not be put back on order");
         }
         delivery.lines.retain(has_failed);
@@ -129,7 +130,7 @@ impl Visit<'_> {
         if counts.is_empty() {
             return;
         }
-        let mut outcomes = self.shop.inventory.count_shelves(&self.list.key, &counts, self.session.who()).await;
+        let mut outcomes = self.shop.stock.inventory.count_shelves(&self.list.key, &counts, self.session.who()).await;
         let (mut booked, mut short, mut corrected, mut waiting) = (BTreeSet::new(), Vec::new(), 0, 0);
         for (item, count) in counts {
             match outcomes.remove(&item) {

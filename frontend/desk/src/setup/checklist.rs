@@ -1,7 +1,7 @@
 //! The checklist of a new shop, from its settings and its books. Both are cached, because Today shows it.
 
+use settings::checklist::{Mark, SetupStep, StepState, TitleCounts};
 use shop::Shop;
-use shop::settings::checklist::{Mark, SetupStep, StepState, TitleCounts};
 use text::{Texts, TitledText};
 
 /// The steps of the set-up.
@@ -25,7 +25,7 @@ pub struct ChecklistItem {
 impl Checklist {
     /// Reads the state of every step. Also returns whether the books could be counted.
     pub async fn read(shop: &Shop, texts: Texts) -> (Self, bool) {
-        let (topics, samples) = futures::join!(shop.browse.topics(), shop.inventory.samples());
+        let (topics, samples) = futures::join!(shop.books.browse.topics(), shop.stock.inventory.samples());
         let all = topics.ok().map(|topics| topics.value.iter().map(|topic| topic.titles).sum());
         let titles = all.zip(samples.ok()).map(|(all, samples)| TitleCounts { all, samples });
         let settings = shop.settings.current();

@@ -8,7 +8,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::csv::{Dialect, isbn_cell};
 use domain::{ItemId, Problem};
 use shop::Shop;
-use shop::purchasing::{WaitingLine, lines_by_book};
+use shop::stock::purchasing::{WaitingLine, lines_by_book};
 use std::collections::BTreeMap;
 use text::Texts;
 use web::failure::PageRefusal;
@@ -32,7 +32,7 @@ pub(super) async fn order_file(shop: &Shop, titles: &BTreeMap<ItemId, u32>) -> R
     let queue = shop.order_reader.queue(None).await?;
     let waiting = lines_by_book(&queue, settings.zone());
     let mut rows = Dialect::Comma.row(["isbn", "quantity", "reference"]);
-    for (item, book) in shop.browse.known_books(titles.keys().copied().collect()).await? {
+    for (item, book) in shop.books.browse.known_books(titles.keys().copied().collect()).await? {
         let orders: Vec<_> =
             waiting.get(&item).into_iter().flatten().map(|line| line.listed.order.number.short()).collect();
         rows += &Dialect::Comma.row([book.state().number(), titles[&item].to_string(), orders.join(" ")]);
@@ -48,7 +48,7 @@ pub(super) async fn order_mail(
 ) -> Result<OrderMail, Problem> {
     let settings = shop.settings.current();
     let words = texts.desk_supply();
-    let books = shop.browse.known_books(titles.keys().copied().collect()).await?;
+    let books = shop.books.browse.known_books(titles.keys().copied().collect()).await?;
     let lines: Vec<_> = books
         .values()
         .map(|book| book.state())

@@ -2,7 +2,7 @@
 
 use domain::supplier::Supplier;
 use domain::{ItemId, Problem};
-use shop::counter::MAX_COPIES;
+use shop::buying::counter::MAX_COPIES;
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 

@@ -12,9 +12,9 @@ use askama::Template;
 use domain::calendar::add_days;
 use domain::{ItemId, Problem};
 use shop::Shop;
-use shop::desk::OperatorSession;
-use shop::purchasing::SupplierLine;
-use shop::purchasing::{OverdueTitle, lines_by_book};
+use shop::people::staff_sessions::OperatorSession;
+use shop::stock::order_book::SupplierLine;
+use shop::stock::purchasing::{OverdueTitle, lines_by_book};
 use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
@@ -77,11 +77,11 @@ pub(super) async fn render(
     let texts = visitor::texts(request);
     let settings = shop.settings.current();
     let today = settings.today();
-    let ordered = shop.on_order.order_book().await?;
+    let ordered = shop.stock.on_order.order_book().await?;
     let (proposals, queue) =
-        futures::try_join!(Box::pin(shop.purchasing.proposals(&ordered)), shop.order_reader.queue(None))?;
+        futures::try_join!(Box::pin(shop.stock.purchasing.proposals(&ordered)), shop.order_reader.queue(None))?;
     let waiting = lines_by_book(&queue, settings.zone());
-    let late = shop.purchasing.overdue(&waiting).await;
+    let late = shop.stock.purchasing.overdue(&waiting).await;
     let source = RowSource { shop, texts, ordered: &ordered, waiting: &waiting, form: &form };
     let (alarms, cards, on_order) = match tab {
         SupplyTab::ToOrder if settings.suppliers().is_empty() => {
@@ -135,7 +135,7 @@ pub(super) async fn render(
 async fn on_order_rows<'a>(source: &RowSource<'a>) -> Result<Vec<OnOrderRow<'a>>, Problem> {
     let mut lines: Vec<_> = source.ordered.open_lines().collect();
     lines.sort_by_key(|(.., line)| (line.day, &line.supplier));
-    let books = source.shop.browse.known_books(lines.iter().map(|(item, ..)| *item).collect()).await?;
+    let books = source.shop.books.browse.known_books(lines.iter().map(|(item, ..)| *item).collect()).await?;
     let rows = lines.into_iter().filter_map(|(item, key, line)| {
         Some(OnOrderRow {
             book: BookCell::new(source.texts, books.get(&item)?),

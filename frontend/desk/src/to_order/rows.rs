@@ -8,8 +8,9 @@ use domain::supply::Supply;
 use domain::waiting::Expectation;
 use domain::{ItemId, ItemState, Money};
 use shop::Shop;
-use shop::browse::Book;
-use shop::purchasing::{OrderBook, Proposal, WaitingLine};
+use shop::books::browse::Book;
+use shop::stock::order_book::OrderBook;
+use shop::stock::purchasing::{Proposal, WaitingLine};
 use std::collections::BTreeMap;
 use text::Texts;
 use uuid::Uuid;
@@ -125,7 +126,7 @@ impl<'a> RowSource<'a> {
         } else {
             words.order_for(day)
         };
-        match self.shop.sourcing.list_day(supplier) {
+        match self.shop.books.sourcing.list_day(supplier) {
             Some(day) => format!("{delivery} · {}", words.list_of(self.texts.day(day))),
             None => delivery,
         }
@@ -134,7 +135,7 @@ impl<'a> RowSource<'a> {
     fn availability(&self, book: &ItemState) -> Badge {
         let words = self.texts.desk_supply();
         let settings = self.shop.settings.current();
-        match Supply::new(book, self.shop.sourcing.source(book, &settings), &settings.now()) {
+        match Supply::new(book, self.shop.books.sourcing.source(book, &settings), &settings.now()) {
             Supply::Orderable(Expectation::By(_)) => Badge::new(words.available(), "badge state good full"),
             Supply::Unknown | Supply::Orderable(Expectation::Usually(..)) => Badge::new(words.not_known(), "badge"),
             Supply::Orderable(expectation) => Badge::new(self.texts.wait_date(expectation), "badge state wait"),

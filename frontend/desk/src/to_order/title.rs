@@ -16,11 +16,11 @@ use domain::waiting::{AwaitedLine, Expectation};
 use domain::{ItemId, OrderNumber, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::parse_pairs;
+use session::Seen;
 use shop::Shop;
-use shop::desk::OperatorSession;
-use shop::orders::listing::ListedOrder;
-use shop::purchasing::Wish;
-use shop::session::Seen;
+use shop::order_reader::listing::ListedOrder;
+use shop::people::staff_sessions::OperatorSession;
+use shop::stock::order_book::Wish;
 use std::collections::BTreeSet;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, title_of};
@@ -162,7 +162,7 @@ impl<'a> TitleVisit<'a> {
     ) -> Result<Self, Problem> {
         let TitleQuery { what, moved } = parse_pairs(request.query_string().as_bytes())?;
         let item = id.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchItem, ""))?;
-        let embargo = shop.sourcing.embargo(shop.browse.book(item, &Seen::default()).await?.value.state());
+        let embargo = shop.books.sourcing.embargo(shop.books.browse.book(item, &Seen::default()).await?.value.state());
         Ok(Self {
             shop,
             request,
@@ -201,6 +201,7 @@ impl<'a> TitleVisit<'a> {
         let missing: u64 =
             self.queue().await?.iter().map(|listed| u64::from(listed.order.missing_units(self.item))).sum();
         self.shop
+            .stock
             .on_order
             .change(|book| {
                 let for_shelf = u32::try_from(book.on_order(self.item).saturating_sub(missing)).unwrap_or(0);
@@ -254,12 +255,12 @@ impl<'a> TitleVisit<'a> {
         if self.what == Remedy::Unobtainable
             && others.is_empty()
             && failures.is_empty()
-            && shop.purchasing.give_up(item, by).await.is_err()
+            && shop.stock.purchasing.give_up(item, by).await.is_err()
         {
             failures.push(texts.desk_waiting().still_on_order().into());
         }
         if let (Remedy::Date, Expectation::By(day) | Expectation::Month(day)) = (self.what, expectation)
-            && let Err(error) = shop.purchasing.postpone(item, day, by).await
+            && let Err(error) = shop.stock.purchasing.postpone(item, day, by).await
         {
             tracing::warn!(%error, "the storefront still shows the old date for a delayed title");
         }

@@ -11,10 +11,10 @@ use domain::supplier::Supplier;
 use domain::supply::Availability;
 use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver};
+use settings::Setting;
+use settings::checklist::{SetupStep, StepState};
 use shop::Shop;
-use shop::payment_provider::Status;
-use shop::settings::Setting;
-use shop::settings::checklist::{SetupStep, StepState};
+use shop::orders::payment_provider::Status;
 use text::{Link, Texts};
 
 /// The yearly distance sales from which Today warns, in cents of a euro.
@@ -118,23 +118,24 @@ pub(super) async fn alarms(
 /// Warns of a supplier's list that a restore has lost, or that has expired.
 fn list_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option<Alarm> {
     let is_recent = |day: &Date| shop.settings.current().today() < add_days(*day, LIST_WARNING_DAYS);
-    if shop.sourcing.lost_list_day(supplier).as_ref().is_some_and(is_recent) {
+    if shop.books.sourcing.lost_list_day(supplier).as_ref().is_some_and(is_recent) {
         let words = texts.supplier_lists();
         return Some(Alarm::with_link(words.list_lost(&supplier.name), "/desk/imports".into(), words.import_list()));
     }
-    let day = shop.sourcing.list_day(supplier).filter(is_recent)?;
-    shop.sourcing
+    let day = shop.books.sourcing.list_day(supplier).filter(is_recent)?;
+    shop.books
+        .sourcing
         .is_list_outdated(supplier)
         .then(|| Alarm::new(texts.desk_supply().list_outdated(&supplier.name, texts.day(day))))
 }
 
 /// Names a book that has an own number and another price than in a supplier's list, and counts the others.
 async fn other_price_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Option<Alarm> {
-    let prices = shop.sourcing.other_prices(supplier);
-    let books = shop.browse.known_books(prices.keys().copied().take(MAX_COMPARED).collect()).await.ok()?;
+    let prices = shop.books.sourcing.other_prices(supplier);
+    let books = shop.books.browse.known_books(prices.keys().copied().take(MAX_COMPARED).collect()).await.ok()?;
     let settings = shop.settings.current();
     let is_open = |book: &&ItemState| {
-        let source = shop.sourcing.source(book, &settings);
+        let source = shop.books.sourcing.source(book, &settings);
         let is_offered = source.is_some_and(|source| source.availability != Availability::Discontinued);
         is_offered && book.can_be_reordered() && book.differs_from_list(prices[&book.id])
     };
@@ -151,10 +152,10 @@ async fn other_price_alarm(shop: &Shop, texts: Texts, supplier: &Supplier) -> Op
 
 /// Returns the alarm about an order whose payment keeps failing, unless all payments do.
 fn order_payment_alarm(shop: &Shop, texts: Texts) -> Option<Alarm> {
-    if matches!(shop.payments.known_status(), Status::Failing(_)) {
+    if matches!(shop.orders.payments.known_status(), Status::Failing(_)) {
         return None;
     }
-    let (number, failure) = shop.payments.troubled_order()?;
+    let (number, failure) = shop.orders.payments.troubled_order()?;
     let text = online::trouble(texts, &number.short(), &failure);
     Some(Alarm::with_link(text, format!("/desk/orders/{number}"), texts.desk_online().open_order()))
 }

@@ -9,7 +9,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use payments::Failure;
 use shop::Shop;
-use shop::payment_provider::lost::{LostPayment, LostPaymentsError};
+use shop::orders::payment_provider::lost::{LostPayment, LostPaymentsError};
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
@@ -44,7 +44,7 @@ impl PaymentRow {
                 Some(cents) => texts.desk_online().gone_back(texts.money(cents, &shop.currency)),
                 None => texts.desk_today().refunds_unknown().into(),
             },
-            dashboard: (!shop.payments.is_simulated()).then(|| charge_href(charge)),
+            dashboard: (!shop.orders.payments.is_simulated()).then(|| charge_href(charge)),
             payment,
         }
     }
@@ -57,7 +57,7 @@ pub(crate) async fn show(
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
     let words = texts.desk_today();
-    let rows = match Box::pin(shop.lost_payments()).await {
+    let rows = match Box::pin(shop.orders.lost_payments()).await {
         Ok(payments) => Ok(payments.into_iter().map(|payment| PaymentRow::new(&shop, texts, payment)).collect()),
         Err(LostPaymentsError::NoKey | LostPaymentsError::Provider(Failure::BadKey(_))) => {
             Err(words.lost_payments_need_key())

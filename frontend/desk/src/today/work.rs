@@ -8,8 +8,8 @@ use order_rules::online_payment::automatic_refund;
 use order_rules::tasks::ToDo;
 use serve::clock;
 use shop::Shop;
-use shop::orders::listing::{Counts, ListedOrder, OrderFilter, Page, Tab};
-use shop::purchasing::lines_by_book;
+use shop::order_reader::listing::{Counts, ListedOrder, OrderFilter, Page, Tab};
+use shop::stock::purchasing::lines_by_book;
 use text::Texts;
 
 /// The number of orders to pack that the page names.
@@ -145,9 +145,9 @@ impl Lists<'_> {
 async fn supply_lists(shop: &Shop, texts: Texts, has_waiting_orders: bool) -> Vec<WorkList> {
     let settings = shop.settings.current();
     let queue = if has_waiting_orders { shop.order_reader.queue(None).await.unwrap_or_default() } else { Vec::new() };
-    let late = shop.purchasing.overdue(&lines_by_book(&queue, settings.zone())).await.len();
+    let late = shop.stock.purchasing.overdue(&lines_by_book(&queue, settings.zone())).await.len();
     let sizes =
-        [(SupplyTab::ToOrder, shop.purchasing.titles_to_order().await.unwrap_or(0)), (SupplyTab::Overdue, late)];
+        [(SupplyTab::ToOrder, shop.stock.purchasing.titles_to_order().await.unwrap_or(0)), (SupplyTab::Overdue, late)];
     let list = |(tab, titles): (SupplyTab, usize)| WorkList {
         name: tab.label(texts),
         href: tab.href().into(),

@@ -12,7 +12,7 @@ use super::{Alarms, TICK, raised};
 use cluster::{Confidential, Member};
 use serde_json::{Value, json};
 use serve::clock;
-use shop::settings::Setting;
+use settings::Setting;
 use std::sync::Arc;
 use std::time::Duration;
 use text::{Link, Texts};

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use serve::Insider;
 use serve::endpoint::{Endpoint, internal};
 use serve::input::Json;
-use shop::payment_provider::Status;
+use shop::orders::payment_provider::Status;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Write as _};
@@ -90,7 +90,7 @@ impl Alarms {
     /// Reads how mail, payment and visitors fare at this frontend.
     pub(super) fn update_own_status(&self) {
         let settings = self.shop.settings.current();
-        let payments = &self.shop.payments;
+        let payments = &self.shop.orders.payments;
         let payment = match payments.known_status() {
             Status::Off | Status::Ready => None,
             Status::Failing(_) if settings.is_rehearsal() => None,
@@ -105,7 +105,7 @@ impl Alarms {
         let mail_failure = mail.failure.map(|(at_ms, error)| (at_ms, reasons(&error.into())));
         let exhausted_frontend = self.readiness.is_out_of_connections().then(|| self.config.name().to_string());
         let own = &mut self.state().own;
-        own.shared_address = self.shop.visitor_limits.shared_address();
+        own.shared_address = self.shop.orders.visitor_limits.shared_address();
         own.exhausted_frontend = exhausted_frontend;
         own.payment = payment;
         own.mail_failure = mail_failure;

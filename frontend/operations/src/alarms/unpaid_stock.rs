@@ -5,7 +5,7 @@ use domain::Fulfilment;
 use order_rules::unpaid::is_unusual_share;
 use serve::{Fleet, State};
 use shop::Shop;
-use shop::orders::listing::{OrderFilter, Page, PaymentFilter, Tab};
+use shop::order_reader::listing::{OrderFilter, Page, PaymentFilter, Tab};
 use std::collections::BTreeMap;
 use wire::readiness::CatalogDetail;
 

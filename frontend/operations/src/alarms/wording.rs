@@ -6,7 +6,7 @@ use super::observation::Effect;
 use super::record::{News, Notice, Phase};
 use crate::offsite_copy::{OffsiteFault, explain};
 use serve::clock::ClockJump;
-use shop::settings::{Setting, ShopSettings};
+use settings::{Setting, ShopSettings};
 use std::collections::BTreeSet;
 use text::{ENGLISH, Link, Texts};
 

@@ -3,8 +3,8 @@
 use super::schedule::{Job, Schedule, stall_limit};
 use super::{Backups, child};
 use serve::clock;
+use settings::checklist::Mark;
 use shop::Shop;
-use shop::settings::checklist::Mark;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::time::{sleep, timeout};
@@ -94,7 +94,7 @@ impl Backups {
             let copied_ms = self.state().reports(clock::now_ms()).copied_ms();
             if copied_ms > handled_ms && self.frontends.is_first() {
                 handled_ms = copied_ms;
-                shop::checklist_marks::add_mark(&shop, Mark::BackedUp).await;
+                shop::admin::checklist_marks::add_mark(&shop, Mark::BackedUp).await;
             }
         }
     }

@@ -3,12 +3,12 @@
 
 use super::typed_text::with_defused_links;
 use super::{Draft, Mailer};
-use crate::session::rate_limiter::Address;
-use crate::settings::{Setting, ShopSettings};
 use domain::account::Email;
 use mail::Letter;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::clock;
+use session::rate_limiter::Address;
+use settings::{Setting, ShopSettings};
 use text::Link;
 
 #[derive(Debug)]

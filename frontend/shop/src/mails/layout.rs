@@ -4,8 +4,8 @@
 //! The link comes right after the greeting and the first paragraph.
 
 use super::Draft;
-use crate::settings::appearance::{Logo, Rgb};
 use askama::Template;
+use settings::appearance::{Logo, Rgb};
 use text::Link;
 
 /// A part of a mail.
@@ -119,7 +119,7 @@ fn parse<'a>(paragraph: &'a str, home: &str) -> Vec<Block<'a>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::settings::{ShopSettings, legal_text};
+    use settings::{ShopSettings, legal_text};
 
     #[test]
     fn a_paragraph_has_headings_tables_and_links_into_the_shop() {

@@ -3,11 +3,11 @@
 //! Mails about orders and mails with a requested link are counted apart. Otherwise a flood of orders in somebody's name would keep
 //! that person from resetting a password.
 
-use crate::accounts::comparison_form;
-use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited, RateLimiter};
+use crate::people::accounts::comparison_form;
 use domain::account::Email;
 use domain::event::Mail;
 use order_rules::tasks::Task;
+use session::rate_limiter::{Address, GuessLimiter, RateLimited, RateLimiter};
 use std::time::Duration;
 
 /// Rate limit of mails about orders to one mailbox: burst, and interval of one more mail.

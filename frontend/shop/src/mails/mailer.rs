@@ -3,14 +3,14 @@
 use super::backoff::{Backoff, Failure, Verdict};
 use super::limits::RecipientLimits;
 use super::{Draft, password_mail, test_mail};
-use crate::session::rate_limiter::{Address, RateLimited};
-use crate::settings::appearance::Rendition;
-use crate::settings::{Setting, SettingsStore, ShopSettings};
 use domain::OrderNumber;
 use domain::account::Email;
 use domain::event::MailOutcome;
 use mail::{Cause, Connection, Letter, SendError, ServerError, Stage};
 use serve::clock;
+use session::rate_limiter::{Address, RateLimited};
+use settings::appearance::Rendition;
+use settings::{Setting, SettingsStore, ShopSettings};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use text::{Link, Texts};

@@ -2,19 +2,19 @@
 //!
 //! Anybody can order with another person's e-mail address, and mail programs turn even a bare `prize.example` into a link.
 
-use crate::customers::one_line;
+use crate::people::customers::one_line;
 use domain::characters::{is_invisible, to_half_width};
 
 /// The full stops that browsers accept in a host name.
 const DOTS: [char; 4] = ['.', '。', '．', '｡'];
 
 /// Whether a text has a web address. `St.Pauli` and `J.R.R.Tolkien` have none.
-pub(super) fn has_link(text: &str) -> bool {
+pub(crate) fn has_link(text: &str) -> bool {
     text.split_whitespace().any(is_link)
 }
 
 /// Returns a typed line without its links. What only looks like a host name gets spaces: `St.Pauli` becomes `St. Pauli`.
-pub(super) fn without_links(text: &str) -> String {
+pub(crate) fn without_links(text: &str) -> String {
     let clean = |word: &str| if is_link(word) { "[…]".to_owned() } else { with_spaces(word) };
     one_line(text).split_whitespace().map(clean).collect::<Vec<_>>().join(" ")
 }

@@ -6,11 +6,9 @@
 mod corrections;
 
 use super::balance::Balance;
-use super::document_text::wording::Wording;
-use crate::mails::order_mail;
-use crate::payment_method;
-use crate::settings::{Setting, ShopSettings};
-use crate::totals::Totals;
+use crate::orders::order_mail_text::order_mail;
+use crate::orders::totals::Totals;
+use document_text::wording::Wording;
 use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, Letterhead, signed};
 use domain::booking::{Booking, Direction, Method};
@@ -31,6 +29,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use public_api::customer::Customer;
 use serde_json::json;
+use settings::{Setting, ShopSettings, payment_method};
 use std::collections::BTreeMap;
 use text::{ENGLISH, Language};
 

@@ -1,13 +1,12 @@
 //! What is paid and open of an order, and how to pay it, as text for pages and mails. This module does no I/O.
 
 use super::progress::online::invites_payment;
-use crate::payment_method;
-use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
 use domain::billing::Document;
 use domain::calendar::Date;
 use domain::order::Order;
 use order_rules::advance_payment;
+use settings::{Setting, ShopSettings, payment_method};
 use text::{Fact, Texts};
 
 /// The way from an order's total to what is open. Amounts of zero are omitted.

@@ -184,7 +184,8 @@ impl InvoiceChanges {
         if lines.len() > MAX_RECIPIENT_LINES {
             return Err(CorrectionError::Recipient);
         }
-        let number = crate::customers::one_line(self.vat_number.as_deref().or(old.vat_number()).unwrap_or_default());
+        let number =
+            crate::people::customers::one_line(self.vat_number.as_deref().or(old.vat_number()).unwrap_or_default());
         let number =
             PersonalText::<MAX_VAT_NUMBER_CHARS>::from_input(&number).map_err(|_| CorrectionError::VatNumber)?;
         Ok(Addressee::new(lines.join("\n"), number.map(String::from)))

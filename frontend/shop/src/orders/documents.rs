@@ -6,15 +6,13 @@
 
 mod taxes;
 
-use super::OrderReader;
-use super::document_text::wording::{ArticleDetails, Wording};
-use super::document_text::{Addressee, DocumentText, MissingCharacters};
-use super::listing::{Page, Tab};
-use crate::currency::Currency;
-use crate::customers::Customers;
-use crate::settings::SettingsStore;
-use crate::settings::appearance::{Logo, Rendition};
+use crate::common::currency::Currency;
+use crate::order_reader::OrderReader;
+use crate::order_reader::listing::{Page, Tab};
+use crate::people::customers::Customers;
 use bytes::Bytes;
+use document_text::wording::{ArticleDetails, Wording};
+use document_text::{Addressee, DocumentText, MissingCharacters};
 use domain::billing::{Document, DocumentDraft, DocumentKind, Hold, Letterhead};
 use domain::customer::CustomerId;
 use domain::event::EventKind;
@@ -24,6 +22,8 @@ use futures::future::join_all;
 use order_rules::events::EventRequest;
 use order_rules::tasks::ToDo;
 use public_api::customer::Customer;
+use settings::SettingsStore;
+use settings::appearance::{Logo, Rendition};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use text::Texts;

@@ -1,12 +1,11 @@
 //! Staff cancel orders as fakes, and block their senders. `order_rules::unpaid` decides which orders they can.
 
-use super::listing::ListedOrder;
+use super::OrderService;
 use super::packing::StaffStep;
-use super::{OrderLookupError, OrderService};
 use crate::Shop;
 use crate::mails::mailbox;
-use crate::settings::blocked_senders::{self, Block};
-use crate::settings::{SaveError, Setting, SettingsForm};
+use crate::order_reader::OrderLookupError;
+use crate::order_reader::listing::ListedOrder;
 use domain::account::Email;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -14,6 +13,8 @@ use domain::{Fulfilment, OperatorName, OrderNumber, Problem};
 use futures::{StreamExt as _, TryStreamExt as _, future, stream};
 use order_rules::unpaid::is_fake;
 use serve::clock;
+use settings::blocked_senders::{self, Block};
+use settings::{SaveError, Setting, SettingsForm};
 use std::collections::BTreeMap;
 use text::ENGLISH;
 
@@ -76,7 +77,7 @@ pub async fn block_networks(shop: &Shop, orders: &[ListedOrder]) -> Result<(), P
 /// Blocks the [`common_email`] of these orders, if they have one.
 pub async fn block_email(shop: &Shop, orders: &[ListedOrder]) -> Result<(), Problem> {
     let Some((email, first)) = common_email(orders).zip(orders.first()) else { return Ok(()) };
-    let code = shop.visitor_limits.mailbox_code(email).to_string();
+    let code = shop.orders.visitor_limits.mailbox_code(email).to_string();
     change_blocks(shop, |blocks| blocked_senders::add(blocks, code, first.order.number, clock::now_ms())).await
 }
 

@@ -5,13 +5,13 @@
 //! number. The object stores the order's id under a hash of number and address. Both hashes use a key of the cluster, so an object
 //! does not reveal the address.
 
-use crate::accounts::comparison_form;
-use crate::session::rate_limiter::GuessLimiter;
+use crate::people::accounts::comparison_form;
 use crdt::{Line, Object};
 use domain::OrderNumber;
 use domain::account::Email;
 use domain::order::Order;
 use public_api::customer::Customer;
+use session::rate_limiter::GuessLimiter;
 use std::time::Duration;
 use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use unicode_normalization::UnicodeNormalization as _;

@@ -1,25 +1,12 @@
 //! What staff note on an order. A text may name a person, so it is stored and erased like the customer's data.
 
-use super::{OrderReader, OrderService};
-use domain::customer::{CustomerId, PersonalText};
-use domain::event::{Event, EventKind};
+use super::OrderService;
+use crate::order_reader::notes::NoteText;
+use domain::customer::CustomerId;
+use domain::event::EventKind;
 use domain::order::Order;
 use domain::{OperatorName, Problem};
-use futures::future::join_all;
 use uuid::Uuid;
-
-/// Maximum characters of a note.
-pub const MAX_NOTE_CHARS: usize = 1000;
-
-pub type NoteText = PersonalText<MAX_NOTE_CHARS>;
-
-pub struct StaffNote<'a> {
-    pub id: CustomerId,
-    /// When it was written, and by whom.
-    pub event: &'a Event,
-    /// `None` if no replica that answers has it.
-    pub text: Option<NoteText>,
-}
 
 impl OrderService {
     /// Adds a note, once for each random `form` and text.
@@ -38,23 +25,5 @@ impl OrderService {
 
     pub async fn remove_note(&self, order: &Order, id: CustomerId, by: &OperatorName) -> Result<Order, Problem> {
         self.orders.add_event(order, EventKind::NoteRemoved(id), by.clone()).await
-    }
-}
-
-impl OrderReader {
-    /// Returns the text of the note that was removed last, so that staff can take a slip back.
-    pub async fn last_removed_note(&self, order: &Order) -> Option<NoteText> {
-        let id = order.events.iter().rev().find_map(|event| match event.kind {
-            EventKind::NoteRemoved(id) => Some(id),
-            _ => None,
-        });
-        self.customers.load(id?).await.ok()?
-    }
-
-    /// Returns the notes that are neither removed nor erased, by time.
-    pub async fn notes<'a>(&self, order: &'a Order) -> Vec<StaffNote<'a>> {
-        let is_shown = |id| !order.has_event(&EventKind::Erased) && !order.has_event(&EventKind::NoteRemoved(id));
-        let load = async |(id, event)| StaffNote { id, event, text: self.customers.load(id).await.ok().flatten() };
-        join_all(order.notes().into_iter().filter(|(id, _)| is_shown(*id)).map(load)).await
     }
 }

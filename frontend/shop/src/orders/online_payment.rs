@@ -5,12 +5,11 @@
 mod review;
 mod session_request;
 
-use super::OrderReader;
-use crate::currency::Currency;
-use crate::payment_provider::unreadable::PaymentJob;
-use crate::payment_provider::{PAGE_TIMEOUT, Payments, timeout};
-use crate::queues::Queues;
-use crate::settings::{SettingsStore, ShopSettings};
+use crate::common::currency::Currency;
+use crate::order_reader::OrderReader;
+use crate::orders::payment_provider::unreadable::PaymentJob;
+use crate::orders::payment_provider::{PAGE_TIMEOUT, Payments, timeout};
+use crate::stock::queues::Queues;
 use domain::online_payment::PaymentEvent;
 use domain::order::Order;
 use domain::{OperatorName, OrderId, OrderNumber, Problem};
@@ -23,6 +22,7 @@ use payments::stripe::{currency_for, is_test_key};
 use payments::{Failure, Provider};
 use serve::{KeyedLock, clock};
 use session_request::session_request;
+use settings::{SettingsStore, ShopSettings};
 use std::sync::Arc;
 use std::time::Instant;
 use tier_clients::orders::Orders;

@@ -8,7 +8,8 @@ mod mail_queue;
 
 pub(crate) use mail_queue::UnfinishedMails;
 
-use super::{OrderService, split_delivery};
+use super::OrderService;
+use crate::stock::split_delivery;
 use domain::event::{EventKind, Return};
 use domain::order::Order;
 use domain::{Fulfilment, OperatorName, Problem, ProblemKind};

@@ -1,7 +1,7 @@
 //! Staff pack, ship or cancel an order. The catalog that sold it decides (`crates/stock/src/fulfil.rs`).
 
-use super::{OrderService, split_delivery};
-use crate::settings::ShopSettings;
+use super::OrderService;
+use crate::stock::split_delivery;
 use domain::booking::Booking;
 use domain::calendar::{Date, add_days};
 use domain::event::EventKind;
@@ -12,6 +12,7 @@ use domain::{Fulfilment, ItemId, OperatorName, Problem, ProblemKind};
 use order_rules::events::takes_tracking;
 use order_rules::step_obstacle::{StepObstacle, step_obstacle};
 use order_rules::uncollected;
+use settings::ShopSettings;
 
 /// The number of shipped orders in which the usual carrier is looked for.
 const RECENT_ORDERS: u32 = 50;

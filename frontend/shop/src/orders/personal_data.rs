@@ -1,15 +1,30 @@
 //! Exports and erases the personal data of an order.
 
-use super::OrderService;
+use super::{OrderService, progress};
 use domain::event::EventKind;
 use domain::note::Note;
 use domain::online_payment::PaymentEvent;
 use domain::order::{Order, Receipt};
-use domain::{OperatorName, OrderNumber, Problem};
+use domain::{Buyer, OperatorName, OrderNumber, Problem};
+use order_rules::advance_payment;
+use public_api::customer::Customer;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 impl OrderService {
+    /// Returns the customer of the buyer's latest order, if it has one. The data fill in the form of the next order.
+    pub async fn last_customer(&self, buyer: Buyer) -> Option<Customer> {
+        let latest = self.reader.by_buyer(buyer, None, 1).await.ok()?;
+        let order = &latest.receipts.first()?.order;
+        let mut customer = self.reader.customer(order).await?;
+        // They have given this payment up, probably to pay in another way.
+        if progress::online::is_abandoned(order) && !advance_payment::has_lapsed(order) {
+            let methods = self.settings.current().payment_methods(order.terms.as_ref()?.handover);
+            customer.payment = methods.into_iter().find(|method| !method.is_online());
+        }
+        Some(customer)
+    }
+
     /// Erases the customer of an order on all replicas. An invoice keeps its address.
     pub async fn erase_customer(&self, order: &Order, by: &OperatorName) -> Result<(), Problem> {
         self.lookups.forget(order).await?;

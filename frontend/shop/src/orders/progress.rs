@@ -3,8 +3,6 @@
 pub mod online;
 
 use super::packing::{lapses_uncollected, last_day_to_collect};
-use crate::payment_method;
-use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
 use domain::customer::Payment;
 use domain::event::MailOutcome;
@@ -13,6 +11,7 @@ use order_rules::listing::Tab;
 use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::tasks::{ToDo, mails};
 use order_rules::{advance_payment, online_payment, uncollected};
+use settings::{Setting, ShopSettings, payment_method};
 use text::Texts;
 
 /// A step on the way from the order to the books.

@@ -1,6 +1,7 @@
 //! Places the second part of a purchase, which the checkout or staff have split off.
 
-use super::{OrderLookupError, OrderService};
+use super::OrderService;
+use crate::order_reader::OrderLookupError;
 use domain::Problem;
 use domain::customer::SealedCustomer;
 use domain::order::{Order, Purchase};

@@ -3,18 +3,21 @@
 //! Order numbers count up, so a number and an e-mail address prove nothing. With a mail server, the result goes to that address,
 //! and the outcome is the same whether or not there is such an order. Without one, the name has to match too.
 
+use super::OrderService;
 use super::lookups::FoundOrder;
-use super::{OrderLookupError, OrderService};
-use crate::accounts::{comparison_form, is_same_address};
-use crate::customers::email;
-use crate::mails::order_link_mail;
-use crate::session::rate_limiter::Address;
+use crate::mails::Draft;
+use crate::order_reader::OrderLookupError;
+use crate::people::accounts::{comparison_form, is_same_address};
+use crate::people::customers::email;
 use domain::account::Email;
 use domain::order::Order;
 use domain::{OrderId, OrderNumber, Problem};
+use mail::Letter;
 use public_api::customer::Customer;
 use serve::clock;
-use text::Texts;
+use session::rate_limiter::Address;
+use settings::ShopSettings;
+use text::{Link, Texts};
 
 /// What a visitor knows of an order.
 pub struct GuestDetails {
@@ -142,4 +145,18 @@ impl OrderService {
 fn is_meant(stored: &Email, typed: &Email) -> bool {
     let visible = |address: &Email| email::parse(address.as_str()).unwrap_or_else(|| address.clone());
     is_same_address(&visible(stored), &visible(typed))
+}
+
+/// Returns the mail with the link of an order that a visitor has looked up.
+fn order_link_mail(
+    settings: &ShopSettings,
+    texts: Texts,
+    found: &FoundOrder,
+    subject: &str,
+    paragraph: &str,
+) -> Letter {
+    let subject = texts.mails().subject_with_order(subject, found.order.number.short());
+    let link = Link::new(format!("/orders/{}", found.order.id), texts.mails().order_link());
+    let draft = Draft::new(settings, texts, &subject, link);
+    Draft { paragraphs: vec![paragraph.into()], ..draft }.letter(&found.mailbox)
 }

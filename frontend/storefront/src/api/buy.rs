@@ -11,7 +11,7 @@ use public_api::classic::Bought;
 use serve::ErrorStyle;
 use serve::params::Params;
 use shop::Shop;
-use shop::checkout::KeyedPurchase;
+use shop::buying::checkout::KeyedPurchase;
 use std::pin::pin;
 use web::headers::SERVED_BY;
 use web::visitor;
@@ -50,10 +50,11 @@ async fn buy_one(
         quote: Vec::new(),
         from: visitor::limited_buyer(request).await,
     };
-    let mut session = visitor::session_or_new(request, &shop.signer);
-    let receipt = shop.checkout.buy(&purchase, &mut session.seen).await.map_err(|error| Problem::from(&error))?.receipt;
+    let mut session = visitor::session_or_new(request, &shop.people.signer);
+    let receipt =
+        shop.buying.checkout.buy(&purchase, &mut session.seen).await.map_err(|error| Problem::from(&error))?.receipt;
     let answer = HttpResponse::Ok()
-        .insert_header((SERVED_BY, shop.served_by.header_value(false)))
+        .insert_header((SERVED_BY, shop.system.served_by.header_value(false)))
         .json(Bought::new(item, &receipt));
     // The cookie makes the client's next requests show the new stock.
     Ok(visitor::with_session(shop, request, &session, answer))

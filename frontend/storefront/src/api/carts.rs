@@ -11,8 +11,8 @@ use serde::Serialize;
 use serve::params::Params;
 use serve::{ClassicRefusal, Operator, input};
 use shop::Shop;
-use shop::browse::Book;
-use shop::cart::CartError;
+use shop::books::browse::Book;
+use shop::buying::cart::CartError;
 use std::sync::Arc;
 use web::headers::NOT_KEPT;
 use wire::cart::Key;
@@ -50,7 +50,7 @@ pub(super) async fn insert(
 ) -> Result<HttpResponse, actix_web::Error> {
     let (whose, book) = book_of_cart(&shop, &request, &body).await?;
     whose.fills(&shop, &request)?;
-    shop.carts.add_all(&whose.owner, &[(book, Quantity::ONE)]).await.map_err(refused)?;
+    shop.buying.carts.add_all(&whose.owner, &[(book, Quantity::ONE)]).await.map_err(refused)?;
     Ok(whose.answer(&shop, &request, ok(&Done::new("One more is in the cart."))))
 }
 
@@ -61,7 +61,7 @@ pub(super) async fn delete(
     body: Bytes,
 ) -> Result<HttpResponse, actix_web::Error> {
     let (whose, book) = book_of_cart(&shop, &request, &body).await?;
-    shop.carts.take_one(&whose.owner, &book).await.map_err(refused)?;
+    shop.buying.carts.take_one(&whose.owner, &book).await.map_err(refused)?;
     Ok(whose.answer(&shop, &request, ok(&Done::new("One less is in the cart."))))
 }
 
@@ -74,7 +74,7 @@ async fn book_of_cart(
     let params = read_params(request, body, &["userid", "item_name"])?;
     let (user, title) = (needed(&params, "userid")?, needed(&params, "item_name")?);
     let whose = whose(shop, request, user).await?;
-    let book = shop.carts.titled(title, &whose.seen()).await.map_err(refused)?;
+    let book = shop.buying.carts.titled(title, &whose.seen()).await.map_err(refused)?;
     Ok((whose, book))
 }
 
@@ -86,7 +86,7 @@ pub(super) async fn list_all(
 ) -> Result<HttpResponse, actix_web::Error> {
     let params = read_params(&request, &body, &["userid"])?;
     let whose = whose(&shop, &request, needed(&params, "userid")?).await?;
-    let response = shop.carts.lines(&whose.owner, &whose.seen()).await.map_err(refused)?;
+    let response = shop.buying.carts.lines(&whose.owner, &whose.seen()).await.map_err(refused)?;
     Ok(whose.answer(&shop, &request, ok(&CartLines { response })))
 }
 
@@ -100,7 +100,8 @@ pub(super) async fn list_category(
     let params = read_params(&request, &body, &["category", "after"])?;
     let category = needed(&params, "category")?;
     let after = after(&params, "cart")?;
-    let (response, next) = shop.carts.owners_by_category(category, after.as_ref()).await.map_err(Problem::from)?;
+    let (response, next) =
+        shop.buying.carts.owners_by_category(category, after.as_ref()).await.map_err(Problem::from)?;
     Ok(ok(&Owners { response, next: next.map(|key| key.name().to_owned()) }))
 }
 
@@ -124,11 +125,12 @@ pub(super) async fn add_to_cart(
     }
     let mut additions = Vec::with_capacity(cart.len());
     for (title, quantity) in cart {
-        additions.push((shop.carts.titled(&title, &whose.seen()).await.map_err(refused)?, quantity));
+        additions.push((shop.buying.carts.titled(&title, &whose.seen()).await.map_err(refused)?, quantity));
     }
     whose.fills(&shop, &request)?;
-    shop.carts.add_all(&whose.owner, &additions).await.map_err(refused)?;
-    let by_title = shop.carts.by_title(&whose.owner, &whose.seen(), &shop.contexts).await.map_err(refused)?;
+    shop.buying.carts.add_all(&whose.owner, &additions).await.map_err(refused)?;
+    let by_title =
+        shop.buying.carts.by_title(&whose.owner, &whose.seen(), &shop.buying.contexts).await.map_err(refused)?;
     let userid = whose.owner.as_str().to_owned();
     let user = UserState { email, userid, cart: by_title.cart, context: by_title.context };
     Ok(whose.answer(&shop, &request, ok(&User::found(200, user))))

@@ -5,7 +5,7 @@ use actix_web::web::Data;
 use domain::Problem;
 use serve::{Insider, Refusal};
 use shop::Shop;
-use shop::accounts::invitation;
+use shop::people::accounts::invitation;
 use web::headers::NOT_KEPT;
 
 /// Answers with the link's path and query, or with `null` if the shop needs none.

@@ -24,8 +24,8 @@ async fn respond(shop: &Shop, request: &HttpRequest, body: &Bytes) -> Result<Htt
 
 /// Returns the response for one book, also for `/search?id=`.
 pub(super) async fn answer(shop: &Shop, request: &HttpRequest, id: ItemId) -> Result<HttpResponse, ClassicRefusal> {
-    let seen = visitor::seen(request, &shop.signer);
-    let found = shop.browse.offered_book(id, &seen).await?;
+    let seen = visitor::seen(request, &shop.people.signer);
+    let found = shop.books.browse.offered_book(id, &seen).await?;
     Ok(ready(shop, found.map(|book| book.lookup().clone())))
 }
 

@@ -10,9 +10,9 @@ use domain::{ItemState, OperatorName, Problem};
 use public_api::classic::carts::{Product, Products, Stocked};
 use serve::params::{MAX_LIMIT, Params, idempotency_key};
 use serve::{ClassicRefusal, Operator};
+use session::Seen;
 use shop::Shop;
-use shop::inventory::NewBook;
-use shop::session::Seen;
+use shop::stock::inventory::NewBook;
 use std::str::FromStr;
 use web::cursor::Cursor;
 use web::visitor;
@@ -42,7 +42,7 @@ fn found(status: StatusCode, state: &ItemState) -> HttpResponse {
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, ClassicRefusal> {
     let params = read_params(&request, &body, &["limit", "cursor"])?;
     let (limit, after) = (params.limit()?.unwrap_or(MAX_LIMIT), params.parsed("cursor")?.map(|Cursor(id)| id));
-    let part = shop.browse.books(None, after, limit, &visitor::seen(&request, &shop.signer)).await;
+    let part = shop.books.browse.books(None, after, limit, &visitor::seen(&request, &shop.people.signer)).await;
     let part = part.map_err(Problem::from)?;
     let titles = part.value.books.iter().map(|book| book.state().title.value.clone()).collect();
     let mut answer = HttpResponse::Ok();
@@ -57,8 +57,8 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) ->
 /// Returns a book by its title.
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, ClassicRefusal> {
     let params = read_params(&request, &body, &["name"])?;
-    let seen = visitor::seen(&request, &shop.signer);
-    let book = shop.carts.titled(needed(&params, "name")?, &seen).await.map_err(Problem::from)?;
+    let seen = visitor::seen(&request, &shop.people.signer);
+    let book = shop.buying.carts.titled(needed(&params, "name")?, &seen).await.map_err(Problem::from)?;
     Ok(found(StatusCode::OK, book.state()))
 }
 
@@ -73,10 +73,10 @@ pub(super) async fn add(
     let title = needed(&params, "name")?;
     let Units(units) = given(&params, "quantity")?;
     let key = idempotency_key(&request)?;
-    let there = shop.browse.titled(title, &Seen::default()).await.map_err(Problem::from)?;
+    let there = shop.books.browse.titled(title, &Seen::default()).await.map_err(Problem::from)?;
     let state = match there {
-        Some(book) => shop.inventory.add_units(book.id(), units, key.as_ref(), &OperatorName::default()).await?,
-        None => shop.inventory.add_book(&new_book(&params, title, units, &shop.currency)?).await?,
+        Some(book) => shop.stock.inventory.add_units(book.id(), units, key.as_ref(), &OperatorName::default()).await?,
+        None => shop.stock.inventory.add_book(&new_book(&params, title, units, &shop.currency)?).await?,
     };
     Ok(found(StatusCode::CREATED, &state))
 }

@@ -4,7 +4,7 @@ use actix_web::HttpResponse;
 use actix_web::web::Data;
 use serve::{Insider, Refusal};
 use shop::Shop;
-use shop::sample_shop::is_sample_shop;
+use shop::admin::sample_shop::is_sample_shop;
 use web::headers::NOT_KEPT;
 
 pub(super) async fn show(shop: Data<Shop>, _: Insider) -> Result<HttpResponse, Refusal> {

@@ -9,7 +9,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::ClassicRefusal;
 use serve::params::Params;
 use shop::Shop;
-use shop::browse::{Book, list_body};
+use shop::books::browse::{Book, list_body};
 use std::borrow::Cow;
 use std::fmt::Display;
 use std::pin::pin;
@@ -70,14 +70,14 @@ async fn by_topic(
     after: Option<ItemId>,
     limit: Option<usize>,
 ) -> Result<HttpResponse, ClassicRefusal> {
-    let seen = visitor::seen(request, &shop.signer);
+    let seen = visitor::seen(request, &shop.people.signer);
     let (None, None) = (after, limit) else {
         let limit = limit.unwrap_or(MAX_FOUND);
-        let found = shop.browse.books(Some(topic), after, limit, &seen).await.map_err(Problem::from)?;
+        let found = shop.books.browse.books(Some(topic), after, limit, &seen).await.map_err(Problem::from)?;
         let link = next_link("topic", topic, limit, found.value.next.map(Cursor));
         return Ok(linked(ready(shop, found.map(|part| rendered(&part.books))), link));
     };
-    let found = shop.browse.topic_body(topic, &seen).await.map_err(Problem::from)?;
+    let found = shop.books.browse.topic_body(topic, &seen).await.map_err(Problem::from)?;
     Ok(ready(shop, found))
 }
 
@@ -91,11 +91,11 @@ async fn by_words(
     if words.trim().is_empty() {
         return Err(Problem::invalid("q", "q is empty: give at least one word.").into());
     }
-    let seen = visitor::seen(request, &shop.signer);
+    let seen = visitor::seen(request, &shop.people.signer);
     let limit = limit.unwrap_or(MAX_FOUND);
     let query =
         SearchRequest { q: words.to_owned(), limit, cursor: cursor.map(str::to_owned), ..SearchRequest::default() };
-    let found = shop.browse.search(query, &seen).await?;
+    let found = shop.books.browse.search(query, &seen).await?;
     let link = next_link("q", words, limit, found.value.next.as_ref());
     Ok(linked(ready(shop, found.map(|results| rendered(&results.books))), link))
 }

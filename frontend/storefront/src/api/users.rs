@@ -14,8 +14,8 @@ use domain::{Buyer, NotValid, Problem};
 use public_api::classic::carts::{ListedUser, User, UserState, Users};
 use serve::params::Params;
 use serve::{ClassicRefusal, Operator, intent};
+use session::Session;
 use shop::Shop;
-use shop::session::Session;
 use std::collections::BTreeMap;
 use web::visitor;
 
@@ -36,12 +36,12 @@ pub(super) async fn create(
         intent::reject_cross_site(&request).map_err(ClassicRefusal)?;
         visitor::limit_new_objects(&request, &shop).map_err(|error| ClassicRefusal(error.into()))?;
     }
-    let member = shop.accounts.sign_up(email.clone(), None).await.map_err(ClassicRefusal::from)?;
-    let session = match visitor::session(&request, &shop.signer).filter(|_| !operator) {
-        Some(session) => session.signed_in(shop::session::new_id(), member),
-        None => Session::of_member(shop::session::new_id(), member),
+    let member = shop.people.accounts.sign_up(email.clone(), None).await.map_err(ClassicRefusal::from)?;
+    let session = match visitor::session(&request, &shop.people.signer).filter(|_| !operator) {
+        Some(session) => session.signed_in(session::new_id(), member),
+        None => Session::of_member(session::new_id(), member),
     };
-    let (session, _) = shop.carts.joined(session, member.since_s).await;
+    let (session, _) = shop.buying.carts.joined(session, member.since_s).await;
     let answer = private(StatusCode::CREATED, &User::found(201, state(&shop, email, &session.buyer()).await?));
     if operator {
         return Ok(answer);
@@ -51,7 +51,7 @@ pub(super) async fn create(
 }
 
 async fn state(shop: &Shop, email: Email, owner: &Buyer) -> Result<UserState, ClassicRefusal> {
-    let by_title = shop.carts.by_title(owner, &shop::session::Seen::default(), &shop.contexts).await;
+    let by_title = shop.buying.carts.by_title(owner, &session::Seen::default(), &shop.buying.contexts).await;
     // The account exists now, so the request succeeds even if its cart can't be read.
     let (cart, context) =
         by_title.map_or_else(|_| (BTreeMap::new(), String::new()), |found| (found.cart, found.context));
@@ -67,7 +67,7 @@ pub(super) async fn show(
     let params = read_params(&request, &body, &["email"])?;
     let email = email(&params)?;
     let whose = whose(&shop, &request, email.as_str()).await?;
-    let by_title = shop.carts.by_title(&whose.owner, &whose.seen(), &shop.contexts).await;
+    let by_title = shop.buying.carts.by_title(&whose.owner, &whose.seen(), &shop.buying.contexts).await;
     let by_title = by_title.map_err(|error| ClassicRefusal(error.into()))?;
     let userid = whose.owner.as_str().to_owned();
     let user = UserState { email, userid, cart: by_title.cart, context: by_title.context };
@@ -82,7 +82,7 @@ pub(super) async fn list(
     body: Bytes,
 ) -> Result<HttpResponse, ClassicRefusal> {
     let params = read_params(&request, &body, &["after"])?;
-    let (users, next) = shop.accounts.list(after(&params, "account")?.as_ref()).await?;
+    let (users, next) = shop.people.accounts.list(after(&params, "account")?.as_ref()).await?;
     let listed = users.into_iter().map(|(email, id)| ListedUser { email, userid: id.to_string() });
     let next = next.map(|key| key.name().to_owned());
     Ok(private(StatusCode::OK, &Users { response: listed.collect(), next }))

@@ -8,9 +8,9 @@ use actix_web::{FromRequest as _, HttpRequest, HttpResponse};
 use domain::account::Email;
 use domain::{Buyer, NotValid, Problem, ProblemKind};
 use serve::{ClassicRefusal, Operator, intent};
+use session::{Seen, Session};
 use shop::Shop;
-use shop::accounts::is_same_address;
-use shop::session::{Seen, Session};
+use shop::people::accounts::is_same_address;
 use web::visitor;
 
 /// The owner of a cart that this request may access.
@@ -77,7 +77,7 @@ async fn own(shop: &Shop, request: &HttpRequest, user: &str) -> Result<CartOwner
         (false, _) => user == owner.as_str(),
         (true, None) => false,
         (true, Some(member)) => {
-            let visitor = shop.accounts.who(member).await?;
+            let visitor = shop.people.accounts.who(member).await?;
             visitor.email.zip(user.parse().ok()).is_some_and(|(own, named)| is_same_address(&own, &named))
         }
     };
@@ -97,7 +97,7 @@ async fn named(shop: &Shop, user: &str) -> Result<Buyer, Problem> {
         return user.parse().map_err(wrong);
     }
     let email: Email = user.parse().map_err(|error: NotValid| Problem::invalid("email", format!("email: {error}.")))?;
-    let account = shop.accounts.find(&email).await?;
+    let account = shop.people.accounts.find(&email).await?;
     let unknown = || Problem::definite(404, ProblemKind::NoSuchUser, "There is no account of this e-mail address.");
     account.map(|id| id.to_string().parse().unwrap_or_default()).ok_or_else(unknown)
 }

@@ -12,9 +12,9 @@ use domain::{ItemId, ItemState, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::Refusal;
 use serve::input::parse_pairs;
+use session::Seen;
 use shop::Shop;
-use shop::session::Seen;
-use shop::topics::children;
+use shop::books::topics::children;
 use web::cursor::Cursor;
 use web::static_files::CACHE_ONE_MINUTE;
 use web::visitor;
@@ -50,7 +50,7 @@ impl FeedQuery {
 
 /// Returns the start: links to all books, new titles and the top-level topics.
 pub(super) async fn start(shop: Data<Shop>, request: HttpRequest) -> Answer {
-    let topics = shop.browse.topics().await.map_err(Problem::from)?.value;
+    let topics = shop.books.browse.topics().await.map_err(Problem::from)?.value;
     let titles = topics.iter().map(|topic| topic.titles).sum();
     let way = |to, title: &str, titles| Way { to, title: title.into(), titles };
     let mut ways =
@@ -63,7 +63,7 @@ pub(super) async fn start(shop: Data<Shop>, request: HttpRequest) -> Answer {
 
 /// Returns the newest books.
 pub(super) async fn new(shop: Data<Shop>, request: HttpRequest) -> Answer {
-    let books = shop.browse.newest(PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
+    let books = shop.books.browse.newest(PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
     let feed =
         Feed { here: FeedLocation::New, title: "New titles".into(), ways: Vec::new(), books, total: None, next: None };
     Ok(answered(&shop, &request, feed).await)
@@ -72,7 +72,7 @@ pub(super) async fn new(shop: Data<Shop>, request: HttpRequest) -> Answer {
 /// Returns all books, sorted by id.
 pub(super) async fn all(shop: Data<Shop>, request: HttpRequest) -> Answer {
     let after = FeedQuery::read(&request)?.after()?;
-    let part = shop.browse.books(None, after, PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
+    let part = shop.books.browse.books(None, after, PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
     let feed = Feed {
         here: FeedLocation::All(after.map(Cursor)),
         title: "All books".into(),
@@ -90,7 +90,7 @@ pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRe
     let after = FeedQuery::read(&request)?.after()?;
     let seen = Seen::default();
     let (part, topics) =
-        futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, &seen), shop.browse.topics());
+        futures::join!(shop.books.browse.books_below(Some(&topic), after, PAGE, &seen), shop.books.browse.topics());
     let part = part.map_err(Problem::from)?.value;
     if part.books.is_empty() && after.is_none() {
         return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
@@ -120,7 +120,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
     }
     let search =
         SearchRequest { q: words.clone(), limit: PAGE, cursor: query.cursor.clone(), ..SearchRequest::default() };
-    let found = shop.browse.search(search, &Seen::default()).await?.value;
+    let found = shop.books.browse.search(search, &Seen::default()).await?.value;
     let feed = Feed {
         title: words.clone(),
         ways: Vec::new(),
@@ -135,10 +135,10 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
 pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Answer {
     let none = |_| Problem::definite(404, ProblemKind::NoSuchItem, "There is no book at this address.");
     let id: ItemId = id.parse().map_err(none)?;
-    let found = shop.browse.offered_book(id, &Seen::default()).await?;
-    let book = &shop.browse.with_details(found.value).await;
+    let found = shop.books.browse.offered_book(id, &Seen::default()).await?;
+    let book = &shop.books.browse.with_details(found.value).await;
     let origin = visitor::origin(&request).unwrap_or_default();
-    let can_buy = |book: &ItemState| shop.sourcing.stock_words(book).can_buy();
+    let can_buy = |book: &ItemState| shop.books.sourcing.stock_words(book).can_buy();
     let set = setting(&shop, &origin, &can_buy);
     Ok(match version(&request) {
         Version::V1 => cacheable(opds1::ENTRY, opds1::entry(book, set)),
@@ -162,10 +162,11 @@ fn version(request: &HttpRequest) -> Version {
 }
 
 async fn answered(shop: &Shop, request: &HttpRequest, feed: Feed) -> HttpResponse {
-    let books = futures::future::join_all(feed.books.into_iter().map(|book| shop.browse.with_details(book))).await;
+    let books =
+        futures::future::join_all(feed.books.into_iter().map(|book| shop.books.browse.with_details(book))).await;
     let feed = &Feed { books, ..feed };
     let origin = visitor::origin(request).unwrap_or_default();
-    let can_buy = |book: &ItemState| shop.sourcing.stock_words(book).can_buy();
+    let can_buy = |book: &ItemState| shop.books.sourcing.stock_words(book).can_buy();
     let set = setting(shop, &origin, &can_buy);
     match version(request) {
         Version::V1 => {
@@ -177,7 +178,7 @@ async fn answered(shop: &Shop, request: &HttpRequest, feed: Feed) -> HttpRespons
 }
 
 fn setting<'a>(shop: &'a Shop, origin: &'a str, can_buy: &'a dyn Fn(&ItemState) -> bool) -> Setting<'a> {
-    Setting { origin, currency: currency_code(&shop.currency), ids: shop.feed_ids, can_buy }
+    Setting { origin, currency: currency_code(&shop.currency), ids: shop.books.feed_ids, can_buy }
 }
 
 /// Returns a response that caches may store for a minute.

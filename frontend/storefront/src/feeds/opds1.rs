@@ -6,7 +6,7 @@ use super::shelf::{Feed, FeedLocation, Setting, Version, Way, pictures, title};
 use crate::pages::{paragraphs, preview};
 use domain::ItemState;
 use quick_xml::escape::escape;
-use shop::browse::Book;
+use shop::books::browse::Book;
 use std::fmt::{self, Write as _};
 use text::ENGLISH;
 use text::formats::Moment;

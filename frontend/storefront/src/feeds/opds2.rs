@@ -5,7 +5,7 @@ use super::shelf::{Feed, FeedLocation, Picture, Setting, Version, Way, pictures,
 use crate::pages::preview;
 use domain::{ItemState, work};
 use serde_json::{Map, Value, json};
-use shop::browse::Book;
+use shop::books::browse::Book;
 use text::ENGLISH;
 use text::formats::Moment;
 

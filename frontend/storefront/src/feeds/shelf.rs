@@ -2,11 +2,11 @@
 //!
 //! This module does no I/O. `opds2` writes the content as JSON, `opds1` as Atom.
 
+use covers::{PNG_SIZE, png_href};
 use domain::cover::Media;
 use domain::{ItemId, ItemState};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use shop::browse::Book;
-use shop::cover::{PNG_SIZE, png_href};
+use shop::books::browse::Book;
 use std::sync::Arc;
 use uuid::Uuid;
 use web::cursor::Cursor;

@@ -15,9 +15,9 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::item::TopicCount;
 use domain::{ItemId, Problem, ProblemKind, topic};
 use futures::stream;
+use own_pages::Page;
 use serve::Refusal;
 use shop::Shop;
-use shop::own_pages::Page;
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 use web::visitor;
@@ -67,7 +67,7 @@ impl Part {
 /// Lists all parts that are not empty.
 pub(super) async fn index(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
     let origin = origin(&request)?;
-    let ranges = shop.browse.id_ranges(IDS_PER_PART).await?;
+    let ranges = shop.books.browse.id_ranges(IDS_PER_PART).await?;
     let parts = std::iter::once(TOPICS.to_owned()).chain(ranges.into_iter().map(|range| range.to_string()));
     let addresses = parts.take(MAX).map(|part| format!("/sitemap-{part}.xml")).collect();
     Ok(answer(INDEX, &origin, addresses, |address| address))
@@ -79,7 +79,7 @@ pub(super) async fn part(shop: Data<Shop>, file: Path<String>, request: HttpRequ
     let origin = origin(&request)?;
     match Part::read(&file).ok_or_else(none)? {
         Part::Topics => {
-            let topics = shop.browse.topics().await.map_err(Problem::from)?.value;
+            let topics = shop.books.browse.topics().await.map_err(Problem::from)?.value;
             let site = shop.pages.current();
             let own = site.public().filter(|page| !page.is_sample && !page.id.is_about()).map(Page::href);
             let addresses = pages_above_books(&topics).into_iter().chain(own).take(MAX).collect();
@@ -88,7 +88,7 @@ pub(super) async fn part(shop: Data<Shop>, file: Path<String>, request: HttpRequ
         Part::Books(range) => {
             let (from, below) =
                 (u64::from(range) * u64::from(IDS_PER_PART), (u64::from(range) + 1) * u64::from(IDS_PER_PART));
-            let ids = shop.browse.ids(from, below).await?;
+            let ids = shop.books.browse.ids(from, below).await?;
             if ids.is_empty() {
                 return Err(none().into());
             }

@@ -7,12 +7,12 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use own_pages::{Page, PageId};
+use settings::Setting;
+use settings::appearance::PublicStatus;
+use settings::legal_text::{Paragraph, paragraphs};
 use shop::Shop;
-use shop::about::{MachineText, Replica, TierReplicas};
-use shop::own_pages::{Page, PageId};
-use shop::settings::Setting;
-use shop::settings::appearance::PublicStatus;
-use shop::settings::legal_text::{Paragraph, paragraphs};
+use shop::system::health::{MachineText, Replica, TierReplicas};
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -59,7 +59,7 @@ pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> Result<Http
     let (texts, settings) = (visitor::texts(&request), shop.settings.current());
     let is_public = match settings.public_status() {
         PublicStatus::WithSamples => {
-            !settings.deployment().is_public && shop.inventory.samples().await.is_ok_and(|samples| samples > 0)
+            !settings.deployment().is_public && shop.stock.inventory.samples().await.is_ok_and(|samples| samples > 0)
         }
         PublicStatus::Always => true,
         PublicStatus::Never => false,
@@ -92,8 +92,8 @@ pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> Result<Http
 }
 
 fn status(shop: &Shop, texts: Texts) -> Status {
-    let TierReplicas { catalogs, orders, carts } = shop.about.tiers(texts);
-    let tally = shop.about.cache_tally();
+    let TierReplicas { catalogs, orders, carts } = shop.system.health.tiers(texts);
+    let tally = shop.system.health.cache_tally();
     let tiers = [
         ("catalogs", texts.status().catalogs(), catalogs),
         ("orders", texts.status().order_replicas(), orders),
@@ -101,10 +101,10 @@ fn status(shop: &Shop, texts: Texts) -> Status {
     ];
     let tiers = tiers.into_iter().filter(|(_, _, replicas)| !replicas.is_empty());
     Status {
-        name: shop.about.name().to_owned(),
-        up_for: texts.status().uptime(texts.duration(shop.about.up_s())),
+        name: shop.system.health.name().to_owned(),
+        up_for: texts.status().uptime(texts.duration(shop.system.health.up_s())),
         tiers: tiers.map(|(id, name, replicas)| Tier { id, name, replicas }).collect(),
-        machines: shop.about.machines(texts),
+        machines: shop.system.health.machines(texts),
         remembers: texts.status().cache_summary(
             texts.number(tally.items),
             texts.number(tally.hits),

@@ -11,9 +11,9 @@ use domain::Problem;
 use domain::account::{NewPassword, Password};
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
+use session::{Member, Session};
 use shop::Shop;
-use shop::accounts::AccountError;
-use shop::session::{Member, Session};
+use shop::people::accounts::AccountError;
 use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::page::{Frame, private_page, see_other};
@@ -60,7 +60,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         AccountQuery { joined: Some(_), .. } => Some(texts.cart().merged()),
         AccountQuery { .. } => None,
     };
-    let session = visitor::session(&request, &shop.signer);
+    let session = visitor::session(&request, &shop.people.signer);
     shown(&shop, &request, session, StatusCode::OK, Vec::new(), notice).await
 }
 
@@ -81,7 +81,7 @@ async fn shown(
     let Some((session, member)) = session.and_then(member) else {
         return Ok(see_other("/sign-in?next=%2Faccount"));
     };
-    let visitor = match shop.accounts.who(&member).await {
+    let visitor = match shop.people.accounts.who(&member).await {
         Ok(visitor) => visitor,
         Err(AccountError::NotSignedIn) => {
             return Ok(form::signed_out(shop, request, session, "/account"));
@@ -109,8 +109,8 @@ pub(super) async fn sign_out(
     let session = verify_form_session(&shop, &request, out.token.as_deref(), "/account")?;
     let to = see_other("/sign-in?out=1");
     let Some(member) = session.member() else { return Ok(to) };
-    shop.accounts.sign_out(member).await;
-    Ok(visitor::with_session(&shop, &request, &session.signed_out(shop::session::new_id()), to))
+    shop.people.accounts.sign_out(member).await;
+    Ok(visitor::with_session(&shop, &request, &session.signed_out(session::new_id()), to))
 }
 
 pub(super) async fn set_password(
@@ -124,7 +124,7 @@ pub(super) async fn set_password(
     };
     let (status, error, after_s) = match changed(&shop, &request, &member, form).await {
         Ok(member) => {
-            let session = session.renewed(shop::session::new_id(), member);
+            let session = session.renewed(session::new_id(), member);
             return Ok(visitor::with_session(&shop, &request, &session, see_other("/account?changed=1")));
         }
         Err(refused) => refused,
@@ -152,7 +152,7 @@ async fn changed(
         "" => None,
         _ => Some(Password::try_from(given.old).map_err(|_| wrong("old"))?),
     };
-    match shop.accounts.set_password(member, NewPassword { old, new }, visitor::address(request)).await {
+    match shop.people.accounts.set_password(member, NewPassword { old, new }, visitor::address(request)).await {
         Ok(member) => Ok(member),
         Err(AccountError::Wrong) => {
             let text = texts.accounts().wrong_password().to_owned();

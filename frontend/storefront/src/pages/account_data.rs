@@ -8,10 +8,10 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use serde::Deserialize;
 use serve::input::Form;
+use session::Session;
 use shop::Shop;
-use shop::accounts::AccountError;
-use shop::privacy::{Deletion, delete_account, export_account};
-use shop::session::Session;
+use shop::admin::privacy::{Deletion, delete_account, export_account};
+use shop::people::accounts::AccountError;
 use text::Link;
 use web::dialog::{Choices, Dialog, Input};
 use web::failure::PageRefusal;
@@ -34,7 +34,7 @@ fn to_sign_in() -> HttpResponse {
 }
 
 pub(super) async fn export(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let session = visitor::session_or_new(&request, &shop.signer);
+    let session = visitor::session_or_new(&request, &shop.people.signer);
     let Some(member) = session.member() else { return Ok(to_sign_in()) };
     let data = match export_account(&shop, member).await {
         Err(problem) if problem.status == 401 => return Ok(to_sign_in()),
@@ -69,7 +69,7 @@ fn delete_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog 
 }
 
 pub(super) async fn show_delete(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let session = visitor::session(&request, &shop.signer).filter(|session| session.member().is_some());
+    let session = visitor::session(&request, &shop.people.signer).filter(|session| session.member().is_some());
     session.map_or_else(to_sign_in, |session| delete_form(&shop, &request, &session).show())
 }
 
@@ -81,7 +81,8 @@ pub(super) async fn delete(
     let session = verify_form_session(&shop, &request, fields.token.as_deref(), "/account")?;
     let Some(member) = session.member() else { return Ok(to_sign_in()) };
     let (texts, form) = (visitor::texts(&request), delete_form(&shop, &request, &session));
-    if let Err(cause) = shop.accounts.confirm(member, fields.password.try_into().ok(), visitor::address(&request)).await
+    if let Err(cause) =
+        shop.people.accounts.confirm(member, fields.password.try_into().ok(), visitor::address(&request)).await
     {
         let wrong =
             (cause == AccountError::Wrong).then(|| Error::in_field("password", texts.accounts().wrong_password()));
@@ -92,7 +93,7 @@ pub(super) async fn delete(
         Ok(Deletion::Done) => visitor::with_session(
             &shop,
             &request,
-            &session.signed_out(shop::session::new_id()),
+            &session.signed_out(session::new_id()),
             see_other("/sign-in?out=deleted"),
         ),
         Ok(Deletion::OpenOrder(number)) => {

@@ -21,14 +21,14 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::sale::{Basket, Line, Refused};
 use domain::{IdempotencyKey, ItemId, ItemState, Problem, Quantity};
+use own_pages::{Page, Pick};
 use relatives::{Author, FormatTab, Row, SeriesLine};
 use serde::Deserialize;
 use serve::input::Form;
+use session::Session;
 use shop::Shop;
-use shop::browse::{Book, Found, Relatives, Title};
-use shop::checkout::{KeyedPurchase, PurchaseError};
-use shop::own_pages::{Page, Pick};
-use shop::session::Session;
+use shop::books::browse::{Book, Found, Relatives, Title};
+use shop::buying::checkout::{KeyedPurchase, PurchaseError};
 use std::sync::Arc;
 use text::{Fact, StockWords, Texts};
 use uuid::Uuid;
@@ -129,7 +129,7 @@ pub(super) async fn book(
 ) -> Result<HttpResponse, PageRefusal> {
     let id = parse_book_id(&id)?;
     let visit = Visit::begin(&shop, &request);
-    let found = shop.browse.offered_book(id, &visit.session.seen).await?;
+    let found = shop.books.browse.offered_book(id, &visit.session.seen).await?;
     let extras = extras(&shop, &found, &visit.session, &request).await;
     let answer = render(&shop, &request, StatusCode::OK, &found, &visit.session, extras, Attempt::NONE);
     Ok(visit.answered(&shop, &request, answer))
@@ -159,18 +159,18 @@ pub(super) async fn buy(
     let item = parse_book_id(&id)?;
     let Form(order) = form;
     let mut session = verify_form_session(&shop, &request, order.token.as_deref(), &format!("/books/{item}"))?;
-    if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
+    if !shop.people.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(&shop, &request, session, &format!("/books/{item}")));
     }
     check_anonymous_form(&shop, &request, &format!("/books/{item}")).await?;
     let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}"));
     let line = line(item, &order).map_err(back)?;
-    let quote = shop.checkout.quote_at(line, order.price, &session.seen).await;
+    let quote = shop.buying.checkout.quote_at(line, order.price, &session.seen).await;
     let from = visitor::limited_buyer(&request).await;
     let purchase = KeyedPurchase { quote, from, ..purchase(line, &order, &session).map_err(back)? };
     let outcome = match NewPrice::if_changed(&shop, &request, item, order.price, FORM).await {
-        None => shop.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
-        Some(new_price) => match shop.checkout.has_order(&purchase).await {
+        None => shop.buying.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
+        Some(new_price) => match shop.buying.checkout.has_order(&purchase).await {
             Ok(false) => {
                 // Keeps the key: after a double click, the other request may succeed in a moment.
                 let (new_price, key) = (Some(new_price), Some(purchase.key));
@@ -178,7 +178,7 @@ pub(super) async fn buy(
                 return show_again(&shop, &request, StatusCode::CONFLICT, item, &session, attempt).await;
             }
             // Buying again returns the existing order, whatever the book costs now.
-            Ok(true) => shop.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
+            Ok(true) => shop.buying.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
             Err(error) => Err(error),
         },
     };
@@ -225,8 +225,8 @@ async fn refused(
     let (status, notice) = match refused {
         Some(Refused::Short { lines }) => match lines.first().and_then(|line| line.left) {
             None => {
-                shop.browse.refill(item).await;
-                return Err(shop.browse.offered_book(item, &session.seen).await.err().unwrap_or(problem).into());
+                shop.books.browse.refill(item).await;
+                return Err(shop.books.browse.offered_book(item, &session.seen).await.err().unwrap_or(problem).into());
             }
             Some(0) => (StatusCode::CONFLICT, Notice::new(texts.book().just_sold_out())),
             Some(left) => (StatusCode::CONFLICT, Notice::new(texts.book().not_enough_copies(left))),
@@ -243,7 +243,7 @@ async fn refused(
         )
         | None => {
             let mut fields = vec![
-                ("token", shop.signer.form_token(session)),
+                ("token", shop.people.signer.form_token(session)),
                 ("key", key.to_string()),
                 ("quantity", line.quantity.units().to_string()),
             ];
@@ -252,7 +252,7 @@ async fn refused(
             return Err(PageRefusal::from(problem).with_retry(retry).with_way_back(format!("/books/{item}")));
         }
     };
-    shop.browse.refill(item).await;
+    shop.books.browse.refill(item).await;
     let attempt = Attempt { notice: Some(notice), ..Attempt::NONE };
     show_again(shop, request, status, item, session, attempt).await
 }
@@ -266,7 +266,7 @@ async fn show_again(
     session: &Session,
     attempt: Attempt,
 ) -> Result<HttpResponse, PageRefusal> {
-    let found = shop.browse.offered_book(item, &session.seen).await?;
+    let found = shop.books.browse.offered_book(item, &session.seen).await?;
     let extras = extras(shop, &found, session, request).await;
     Ok(render(shop, request, status, &found, session, extras, attempt))
 }
@@ -286,7 +286,7 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
     let (texts, state) = (visitor::texts(request), found.value.state());
     let (manufacturer, (title, relatives), stock) = futures::join!(
         edition::manufacturer(shop, texts, state),
-        shop.browse.title_with_relatives(&found.value, &session.seen),
+        shop.books.browse.title_with_relatives(&found.value, &session.seen),
         stock_of(shop, state)
     );
     PageExtras { manufacturer, title, relatives, stock, origin: visitor::origin(request) }
@@ -294,8 +294,8 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
 
 /// Returns the stock in words. It differs if no catalog with copies of the book answers.
 pub(super) async fn stock_of(shop: &Shop, state: &ItemState) -> StockWords {
-    let stock = shop.sourcing.stock_words(state);
-    let held = stock.can_buy() && stock.expectation().is_none() && shop.browse.is_held_elsewhere(state.id).await;
+    let stock = shop.books.sourcing.stock_words(state);
+    let held = stock.can_buy() && stock.expectation().is_none() && shop.books.browse.is_held_elsewhere(state.id).await;
     if held { StockWords::HeldElsewhere } else { stock }
 }
 
@@ -329,7 +329,7 @@ fn render(
     let Attempt { quantity, notice, new_price, key } = attempt;
     let origin = origin.as_deref();
     let state = title.book.state();
-    let count = if shop.sourcing.awaited_line(state).is_some() { u64::MAX } else { state.count() };
+    let count = if shop.books.sourcing.awaited_line(state).is_some() { u64::MAX } else { state.count() };
     let site = shop.pages.current();
     page(
         status,
@@ -361,11 +361,11 @@ fn render(
             script: &BOOK_SCRIPT_HREF,
             stock,
             most: Some(count.min(Quantity::MAX.into())).filter(|most| *most > 1),
-            cut_off: shop.sourcing.cut_off(state),
+            cut_off: shop.books.sourcing.cut_off(state),
             buy: format!("/books/{}/checkout", state.id),
             put_on_list: format!("/lists?book={}", state.id),
             key: key.map_or_else(|| Uuid::new_v4().to_string(), |key| key.to_string()),
-            token: shop.signer.form_token(session),
+            token: shop.people.signer.form_token(session),
             notice,
             new_price,
             quantity: quantity.units(),
@@ -377,7 +377,8 @@ fn render(
 /// Returns the page's own offer with its stock, and the other offers that can be bought.
 fn offers<'a>(shop: &Shop, title: &'a Title, stock: StockWords) -> Vec<(&'a ItemState, StockWords)> {
     let others = title.offers().filter(|offer| offer.id != title.book.id());
-    let others = others.map(|offer| (offer, shop.sourcing.stock_words(offer))).filter(|(_, stock)| stock.can_buy());
+    let others =
+        others.map(|offer| (offer, shop.books.sourcing.stock_words(offer))).filter(|(_, stock)| stock.can_buy());
     [(title.book.state(), stock)].into_iter().chain(others).collect()
 }
 

@@ -9,9 +9,9 @@ use domain::account::Email;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
+use session::Session;
 use shop::Shop;
 use shop::mails::{BookRequest, BookRequestError};
-use shop::session::Session;
 use text::{Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
@@ -52,7 +52,7 @@ struct RequestQuery {
 
 impl RequestForm {
     pub(super) fn new(shop: &Shop, session: &Session, book: &str) -> Self {
-        Self { token: shop.signer.form_token(session), book: book.into(), ..Self::default() }
+        Self { token: shop.people.signer.form_token(session), book: book.into(), ..Self::default() }
     }
 
     /// Returns the address of the form on a page of its own.

@@ -2,7 +2,7 @@
 
 use domain::{Condition, ItemState, offers};
 use shop::Shop;
-use shop::browse::Title;
+use shop::books::browse::Title;
 use text::{StockWords, Texts};
 use web::page::cover_href;
 
@@ -65,7 +65,11 @@ impl Card {
             language: state.language.value.clone(),
             authors: texts.authors(&state.authors.value),
             price: money(offer),
-            stock: if offer.is_new() { shop.sourcing.stock_words(offer) } else { StockWords::from_units(used_copies) },
+            stock: if offer.is_new() {
+                shop.books.sourcing.stock_words(offer)
+            } else {
+                StockWords::from_units(used_copies)
+            },
             used: used.unwrap_or_default(),
             is_used: !offer.is_new(),
             in_sight: false,

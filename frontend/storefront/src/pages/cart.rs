@@ -20,8 +20,8 @@ use public_api::v1::Cart;
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
 use serve::reply;
-use shop::cart::{CartError, CartSnapshot};
-use shop::session::Session;
+use session::Session;
+use shop::buying::cart::{CartError, CartSnapshot};
 use shop::{ObjectsError, Shop};
 use text::{Texts, countries};
 use web::failure::{PageRefusal, Retry, RetrySafety};
@@ -127,7 +127,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 
 /// Returns the cart of this session, for the page at `href`.
 pub(super) async fn load_cart(shop: &Shop, session: &Session, href: &'static str) -> Result<Cart, PageRefusal> {
-    let cart = shop.carts.show(&session.buyer(), &session.seen).await;
+    let cart = shop.buying.carts.show(&session.buyer(), &session.seen).await;
     cart.map_err(|error| PageRefusal::from(in_words(error)).of_page(href))
 }
 
@@ -170,7 +170,7 @@ pub(super) async fn add(
         }
     };
     let fields = vec![
-        ("token", shop.signer.form_token(&session)),
+        ("token", shop.people.signer.form_token(&session)),
         ("item", item.to_string()),
         ("quantity", quantity.units().to_string()),
     ];
@@ -178,7 +178,7 @@ pub(super) async fn add(
     if let Err(error) = visitor::newcomer_with_cart(&request, &shop, &session) {
         return Err(PageRefusal::from(Problem::from(error)).with_retry(retry));
     }
-    let cart = shop.carts.add_or_wait(&session.buyer(), item, quantity, &session.seen).await;
+    let cart = shop.buying.carts.add_or_wait(&session.buyer(), item, quantity, &session.seen).await;
     let to = format!("/cart?added={item}&copies={}{from}", quantity.units());
     changed(&shop, &request, session, item, cart, &to, retry).await
 }
@@ -204,8 +204,8 @@ pub(super) async fn change(
         }
     };
     let quantities: Vec<_> = changes.iter().map(|change| (change.item, change.quantity)).collect();
-    let cart = shop.carts.set_all(&session.buyer(), &quantities, &session.seen).await;
-    let fields = vec![("token", shop.signer.form_token(&session)), form.again()];
+    let cart = shop.buying.carts.set_all(&session.buyer(), &quantities, &session.seen).await;
+    let fields = vec![("token", shop.people.signer.form_token(&session)), form.again()];
     let retry = Retry { action: "/cart".into(), fields, hint: RetrySafety::NothingChanged };
     let about = match &cart {
         Err(CartError::NotInIt(item)) => *item,
@@ -240,8 +240,8 @@ pub(super) async fn set(
         let text = visitor::texts(&request).cart().invalid_quantity();
         return refused(&shop, &request, &mut session, item, StatusCode::UNPROCESSABLE_ENTITY, text).await;
     };
-    let cart = shop.carts.set(&session.buyer(), item, Some(quantity), &session.seen).await;
-    let fields = vec![("token", shop.signer.form_token(&session)), ("quantity", quantity.units().to_string())];
+    let cart = shop.buying.carts.set(&session.buyer(), item, Some(quantity), &session.seen).await;
+    let fields = vec![("token", shop.people.signer.form_token(&session)), ("quantity", quantity.units().to_string())];
     let retry = Retry { action: format!("/cart/items/{item}"), fields, hint: RetrySafety::NothingChanged };
     let was = form.was.as_deref().and_then(|was| was.parse::<Quantity>().ok()).filter(|was| *was != quantity);
     let undo = was.map(|was| format!("/cart?changed={item}&copies={}", was.units()));
@@ -257,9 +257,9 @@ pub(super) async fn remove(
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
     let item = parse_book_id(&item)?;
-    let cart = shop.carts.set(&session.buyer(), item, None, &session.seen).await;
+    let cart = shop.buying.carts.set(&session.buyer(), item, None, &session.seen).await;
     let was: Quantity = form.was.as_deref().and_then(|was| was.parse().ok()).unwrap_or(Quantity::ONE);
-    let fields = vec![("token", shop.signer.form_token(&session)), ("was", was.units().to_string())];
+    let fields = vec![("token", shop.people.signer.form_token(&session)), ("was", was.units().to_string())];
     let retry = Retry { action: format!("/cart/items/{item}/remove"), fields, hint: RetrySafety::NothingChanged };
     let undo = format!("/cart?removed={item}&copies={}", was.units());
     let to = if next(&form) == "/cart" { &undo } else { next(&form) };

@@ -23,9 +23,9 @@ use domain::{ItemId, Quantity};
 use form::CheckoutForm;
 use notice::Occasion;
 use serve::input::Form;
+use session::Session;
 use shop::Shop;
-use shop::cart::CartError;
-use shop::session::Session;
+use shop::buying::cart::CartError;
 use std::time::Duration;
 use tokio::time::timeout;
 use web::failure::{PageRefusal, Retry, RetrySafety};
@@ -57,7 +57,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     {
         return Ok(visitor::with_session(&shop, &request, &session, response));
     }
-    let last_customer = timeout(MAX_LOOK, shop.order_reader.last_customer(session.buyer())).await.ok().flatten();
+    let last_customer = timeout(MAX_LOOK, shop.orders.last_customer(session.buyer())).await.ok().flatten();
     let form = CheckoutForm::from_customer(last_customer.as_ref(), &shop.settings.current());
     CheckoutVisit { shop: &shop, request: &request, session, source, form }.show(Occasion::Arrival).await
 }
@@ -75,7 +75,7 @@ pub(super) async fn submit(
         Source::Cart => owner(&shop, &request, token, &source.href()).await?,
         Source::Book(_) | Source::Gift(_) => {
             let session = verify_form_session(&shop, &request, token, &source.href())?;
-            if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
+            if !shop.people.accounts.session_is_valid_or_unknown(session.member()).await {
                 return Ok(signed_out(&shop, &request, session, &source.href()));
             }
             session
@@ -102,7 +102,7 @@ impl CheckoutVisit<'_> {
     }
 
     async fn change_cart(&self, item: ItemId, quantity: Option<Quantity>) -> Result<(), PageRefusal> {
-        match self.shop.carts.set(&self.session.buyer(), item, quantity, &self.session.seen).await {
+        match self.shop.buying.carts.set(&self.session.buyer(), item, quantity, &self.session.seen).await {
             // Another tab may have removed it.
             Ok(_) | Err(CartError::NotInIt(_)) => Ok(()),
             Err(error) => Err(PageRefusal::from(in_words(error)).with_retry(self.retry(RetrySafety::NothingChanged))),
@@ -111,7 +111,7 @@ impl CheckoutVisit<'_> {
 
     /// Returns a form that sends this request again, with the same key.
     fn retry(&self, hint: RetrySafety) -> Retry {
-        let form = CheckoutForm { token: self.shop.signer.form_token(&self.session), ..self.form.clone() };
+        let form = CheckoutForm { token: self.shop.people.signer.form_token(&self.session), ..self.form.clone() };
         Retry { action: self.source.href(), fields: form.into_fields(), hint }
     }
 

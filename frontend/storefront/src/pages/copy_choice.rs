@@ -2,7 +2,7 @@
 
 use domain::{ItemId, ItemState};
 use shop::Shop;
-use shop::browse::Title;
+use shop::books::browse::Title;
 use text::Texts;
 
 pub(super) struct CopyChoice {
@@ -18,7 +18,8 @@ impl CopyChoice {
     pub(super) fn all(texts: Texts, title: &Title, shop: &Shop) -> Vec<Self> {
         let currency = &shop.currency;
         let chosen = title.book.state();
-        let orderable = title.offers().filter(|book| book.count() == 0 && shop.sourcing.awaited_line(book).is_some());
+        let orderable =
+            title.offers().filter(|book| book.count() == 0 && shop.books.sourcing.awaited_line(book).is_some());
         let offers: Vec<_> = orderable.chain(title.available()).collect();
         if offers.iter().all(|book| book.id == chosen.id && book.is_new() && book.condition_note.value.is_empty()) {
             return Vec::new();
@@ -30,6 +31,7 @@ impl CopyChoice {
             item: book.id,
             name: if is_ungraded(book) { &book.title.value } else { texts.condition(book.condition.value) }.into(),
             note: shop
+                .books
                 .sourcing
                 .stock_words(book)
                 .expectation()

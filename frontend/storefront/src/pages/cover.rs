@@ -6,8 +6,8 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::cover::Media;
 use domain::{ItemId, ItemState, Problem, ProblemKind};
 use journal::Hash;
-use shop::session::Seen;
-use shop::{Shop, cover};
+use session::Seen;
+use shop::Shop;
 use std::num::NonZeroU16;
 use web::failure::PageRefusal;
 use web::static_files::{CACHE_FOREVER, CACHE_ONE_MINUTE};
@@ -44,11 +44,11 @@ pub(super) async fn cover(
     match File::read(&file).ok_or_else(none)? {
         File::Drawn(id) => {
             let state = load_state(&shop, id).await?;
-            Ok(picture(SVG, lifetime(&request, &state), cover::draw(&state)))
+            Ok(picture(SVG, lifetime(&request, &state), covers::draw(&state)))
         }
         File::DrawnPng(id) => {
             let state = load_state(&shop, id).await?;
-            let png = shop.png_covers.render(&state).await.map_err(|cover::Busy| {
+            let png = shop.books.png_covers.render(&state).await.map_err(|covers::Busy| {
                 let message = "Too many covers are being generated. Try again in a moment.";
                 Problem { after_s: Some(NonZeroU16::MIN), ..Problem::definite(503, ProblemKind::Busy, message) }
             })?;
@@ -56,7 +56,7 @@ pub(super) async fn cover(
         }
         File::Own(hash, media) => {
             // The bytes must have the media type that the address names.
-            let bytes = shop.browse.uploaded_cover(hash).await;
+            let bytes = shop.books.browse.uploaded_cover(hash).await;
             if let Some(bytes) = bytes.filter(|bytes| Media::detect(bytes) == Some(media)) {
                 return Ok(picture(media.media_type(), CACHE_FOREVER, bytes));
             }
@@ -66,20 +66,20 @@ pub(super) async fn cover(
             if state.cover.value.is_none_or(|cover| cover.hash != hash) {
                 return Err(none().into());
             }
-            Ok(picture(SVG, "no-store", cover::draw(&state)))
+            Ok(picture(SVG, "no-store", covers::draw(&state)))
         }
     }
 }
 
 /// Returns how long a drawn cover may be cached: forever with the current `v`, because another drawing has another address.
 fn lifetime(request: &HttpRequest, state: &ItemState) -> &'static str {
-    let is_current = request.query_string().strip_prefix("v=") == Some(cover::version(state).as_str());
+    let is_current = request.query_string().strip_prefix("v=") == Some(covers::version(state).as_str());
     if is_current { CACHE_FOREVER } else { CACHE_ONE_MINUTE }
 }
 
 /// Loads a book. Ignores what the session has seen, because a cover shows neither stock nor price.
 async fn load_state(shop: &Shop, id: ItemId) -> Result<ItemState, Problem> {
-    let found = shop.browse.book(id, &Seen::default()).await.map_err(Problem::from)?;
+    let found = shop.books.browse.book(id, &Seen::default()).await.map_err(Problem::from)?;
     Ok(found.value.state().clone())
 }
 

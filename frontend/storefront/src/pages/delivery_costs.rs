@@ -3,7 +3,7 @@
 use super::checkout::price_or_free;
 use domain::Money;
 use pricing::DeliveryCost;
-use shop::settings::ShopSettings;
+use settings::ShopSettings;
 use text::{Texts, countries};
 
 /// A country with the prices of a delivery there.

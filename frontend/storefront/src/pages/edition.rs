@@ -1,9 +1,9 @@
 //! The edition of a book for people and machines: facts in words, and Open Graph.
 
 use domain::ItemState;
-use shop::browse::Book;
-use shop::settings::duties::Duty;
-use shop::{Shop, cover};
+use settings::duties::Duty;
+use shop::Shop;
+use shop::books::browse::Book;
 use text::{Fact, Texts};
 use web::page::cover_href;
 
@@ -39,7 +39,7 @@ pub(super) async fn manufacturer(shop: &Shop, texts: Texts, state: &ItemState) -
     if !state.manufacturer.value.is_empty() {
         return vec![Fact { label, value: state.manufacturer.value.clone() }];
     }
-    let Some(contact) = shop.publishers.find(&state.publisher.value).await else { return Vec::new() };
+    let Some(contact) = shop.books.publishers.find(&state.publisher.value).await else { return Vec::new() };
     let facts = [
         Fact { label, value: format!("{}, {}", contact.address, contact.email) },
         Fact { label: texts.duties().representative(), value: contact.representative },
@@ -72,7 +72,7 @@ pub(crate) fn preview(texts: Texts, state: &ItemState) -> String {
 
 /// Returns the address of a book's picture for other sites, which do not show SVG.
 pub(super) fn picture_href(book: &Book) -> String {
-    if book.state().cover.value.is_some() { cover_href(book) } else { cover::png_href(book.state()) }
+    if book.state().cover.value.is_some() { cover_href(book) } else { covers::png_href(book.state()) }
 }
 
 /// Returns the properties that other sites show for a link to the page. `origin` is the shop's origin, such as

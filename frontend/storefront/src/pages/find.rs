@@ -63,8 +63,8 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         request_form: None,
     };
     if found.has_query {
-        let results = shop.browse.search(chosen.to_request()?, &visit.session.seen).await?.value;
-        let titles = shop.browse.found_titles(&results, &visit.session.seen).await;
+        let results = shop.books.browse.search(chosen.to_request()?, &visit.session.seen).await?.value;
+        let titles = shop.books.browse.found_titles(&results, &visit.session.seen).await;
         found.listing = Listing::new(&shop, &found.frame, &chosen, &results, &titles);
         let words = results.meant.as_deref().unwrap_or(query);
         found.named = titles.first().and_then(|best| named_page(texts, words, best.book.state()));

@@ -8,8 +8,8 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::{NotValid, Problem, ProblemKind};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::origin::path_in_shop;
+use session::Session;
 use shop::Shop;
-use shop::session::Session;
 use std::fmt;
 use std::str::FromStr;
 use web::failure::PageRefusal;
@@ -26,9 +26,9 @@ pub(super) struct Visit {
 impl Visit {
     /// Returns the visitor. Only the cookie is read; no other tier is asked.
     pub(super) fn begin(shop: &Shop, request: &HttpRequest) -> Self {
-        let existing = visitor::session(request, &shop.signer);
+        let existing = visitor::session(request, &shop.people.signer);
         let is_new = existing.is_none();
-        Self { session: existing.unwrap_or_else(|| Session::new(shop::session::new_id())), is_new }
+        Self { session: existing.unwrap_or_else(|| Session::new(session::new_id())), is_new }
     }
 
     /// Returns the response, with the cookie if the session is new.
@@ -41,7 +41,7 @@ impl Visit {
 /// not buy as a guest instead: on a retry with the same key, another guest would get another order.
 pub(super) fn signed_out(shop: &Shop, request: &HttpRequest, session: Session, next: &str) -> HttpResponse {
     let to = format!("/sign-in?next={}", utf8_percent_encode(next, NON_ALPHANUMERIC));
-    visitor::with_session(shop, request, &session.signed_out(shop::session::new_id()), see_other(&to))
+    visitor::with_session(shop, request, &session.signed_out(session::new_id()), see_other(&to))
 }
 
 /// Returns the session to which the form belongs. `page` has the form, in case the browser does not say from where it was sent.
@@ -76,9 +76,9 @@ pub(super) fn admitted_to_list(
 
 fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: ProblemKind) -> Result<Session, Problem> {
     serve::intent::reject_cross_site(request)?;
-    let session = visitor::session(request, &shop.signer);
+    let session = visitor::session(request, &shop.people.signer);
     let token = token.unwrap_or_default();
-    session.filter(|session| shop.signer.is_form_token(session, token)).ok_or_else(|| {
+    session.filter(|session| shop.people.signer.is_form_token(session, token)).ok_or_else(|| {
         let detail = "This form does not belong to your session, so nothing was bought or changed. Cookies may be \
             disabled, or the page may have expired. Reopen the page and try again.";
         Problem::definite(403, kind, detail)

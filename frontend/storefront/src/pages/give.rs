@@ -15,11 +15,11 @@ use domain::sale::Line;
 use domain::supply::Supply;
 use domain::{ItemId, Problem, ProblemKind, Quantity};
 use futures::future::join_all;
+use lists::edit::{Item, Kind};
+use lists::{Link, ListError, Sheet, SheetLine};
+use session::Session;
 use shop::Shop;
-use shop::gifts::{Gift, GiftError, Giver, Marked};
-use shop::lists::edit::{Item, Kind};
-use shop::lists::{Link, ListError, Sheet, SheetLine};
-use shop::session::Session;
+use shop::buying::gifts::{Gift, GiftError, Giver, Marked};
 use text::{StockWords, Texts};
 use uuid::Uuid;
 use web::failure::{PageRefusal, wrong};
@@ -77,11 +77,11 @@ pub(super) async fn given(
     session: &Session,
 ) -> Vec<GiftProgress> {
     // If the marks are not available, the page omits them. Marking and buying still check them.
-    let marked = &shop.marks.load(list).await.unwrap_or_default();
+    let marked = &shop.buying.marks.load(list).await.unwrap_or_default();
     let describe = async |(at, line): (usize, &SheetLine)| {
         let gift = gift_of(list, line);
-        let given = if at < MAX_ASKED { gift.given(&shop.checkout, marked).await } else { None };
-        let own = shop.marks.is_by(&session.buyer(), &gift, marked);
+        let given = if at < MAX_ASKED { gift.given(&shop.buying.checkout, marked).await } else { None };
+        let own = shop.buying.marks.is_by(&session.buyer(), &gift, marked);
         let left = !own && given.is_none_or(|given| given < gift.requested);
         let offer = match gift.book().filter(|_| left) {
             Some(book) => offer(shop, texts, book, session).await,
@@ -102,7 +102,7 @@ fn given_in_words(texts: Texts, given: Option<u64>, requested: u64) -> String {
 }
 
 async fn offer(shop: &Shop, texts: Texts, book: ItemId, session: &Session) -> Option<Offer> {
-    let found = shop.browse.book(book, &session.seen).await.ok()?;
+    let found = shop.books.browse.book(book, &session.seen).await.ok()?;
     let state = found.value.state();
     Some(Offer::from_state(
         shop,
@@ -161,14 +161,16 @@ impl GiftRefusal {
             Self::WithMessage(status, message) => {
                 shown(shop, request, Link::Read(list), session, status, Some(message)).await
             }
-            Self::Failed(error) => Err(PageRefusal::from(error).with_way_back_to_list(&shop.lists.links.to_read(list))),
+            Self::Failed(error) => {
+                Err(PageRefusal::from(error).with_way_back_to_list(&shop.buying.lists.links.to_read(list)))
+            }
         }
     }
 }
 
 /// Returns the gift of a checkout as the list has it now, with the list's marks.
 pub(super) async fn load_gift(shop: &Shop, texts: Texts, source: &GiftSource) -> Result<(Gift, Marked), GiftRefusal> {
-    let (state, marked) = futures::join!(shop.lists.state(source.list), shop.marks.load(source.list));
+    let (state, marked) = futures::join!(shop.buying.lists.state(source.list), shop.buying.marks.load(source.list));
     let sheet = Sheet::from_map(&state.map_err(|error| GiftRefusal::Failed(in_words(error)))?);
     let gift = gift(texts, source.list, &sheet, Some(&source.item.to_string())).map_err(GiftRefusal::unprocessable)?;
     Ok((gift, marked.map_err(|error| GiftRefusal::Failed(in_words(error.into())))?))
@@ -185,10 +187,10 @@ pub(super) async fn instead_of_checkout(
     let refusal = match load_gift(shop, texts, source).await {
         Ok((gift, marked)) => {
             // If no order replica can tell, the purchase finds out.
-            if let Ok(Some(order)) = gift.order_of(&shop.checkout, &session.buyer()).await {
+            if let Ok(Some(order)) = gift.order_of(&shop.buying.checkout, &session.buyer()).await {
                 return Ok(Some(see_other(&format!("/orders/{order}"))));
             }
-            if gift.given(&shop.checkout, &marked).await.is_none_or(|given| given < gift.requested) {
+            if gift.given(&shop.buying.checkout, &marked).await.is_none_or(|given| given < gift.requested) {
                 return Ok(None);
             }
             GiftRefusal::from_error(texts, GiftError::AllGiven, texts.gifts().all_given())
@@ -207,13 +209,13 @@ pub(super) async fn give(
     request: &HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let mut session = admitted_to_list(shop, request, form.token.as_deref(), address)?;
-    if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
+    if !shop.people.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(shop, request, session, &format!("/lists/{address}")));
     }
     if matches!(action, FormAction::Buy) {
         check_anonymous_form(shop, request, &format!("/lists/{address}")).await?;
     }
-    let sheet = Sheet::from_map(&shop.lists.state(list).await.map_err(Problem::from)?);
+    let sheet = Sheet::from_map(&shop.buying.lists.state(list).await.map_err(Problem::from)?);
     let done = match gift(visitor::texts(request), list, &sheet, form.item.as_deref()) {
         Ok(gift) => perform(shop, request, action, &gift, form.price, &mut session).await,
         Err(error) => Err(GiftRefusal::unprocessable(error)),
@@ -251,11 +253,11 @@ async fn perform(
         }
         FormAction::Review => {
             let item = gift.book().ok_or(GiftRefusal::unprocessable(texts.gifts().not_a_book()))?;
-            let source = GiftSource { list: gift.list, link: shop.lists.links.to_read(gift.list), item };
+            let source = GiftSource { list: gift.list, link: shop.buying.lists.links.to_read(gift.list), item };
             return Ok(Some(see_other(&Source::Gift(source).href())));
         }
-        FormAction::Mark => gift.mark(&shop.checkout, &shop.marks, &buyer).await,
-        FormAction::TakeBack => shop.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
+        FormAction::Mark => gift.mark(&shop.buying.checkout, &shop.buying.marks, &buyer).await,
+        FormAction::TakeBack => shop.buying.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
     };
     done.map(|()| None).map_err(|error| GiftRefusal::from_error(texts, error, texts.gifts().given_by_other()))
 }
@@ -270,16 +272,16 @@ async fn buy_gift(
     let (texts, buyer) = (visitor::texts(request), session.buyer());
     let no = |error: GiftError| GiftRefusal::from_error(texts, error, texts.gifts().all_given());
     let book = gift.book().ok_or(GiftRefusal::unprocessable(texts.gifts().not_a_book()))?;
-    let quote = shop.checkout.quote_at(Line { item: book, quantity: Quantity::ONE }, price, &session.seen).await;
+    let quote = shop.buying.checkout.quote_at(Line { item: book, quantity: Quantity::ONE }, price, &session.seen).await;
     if let Some(new_price) = NewPrice::if_changed(shop, request, book, price, form_of(book)).await {
         // A repeated purchase returns the existing order, whatever the book costs now.
-        let order = gift.order_of(&shop.checkout, &buyer).await.map_err(|error| no(error.into()))?;
+        let order = gift.order_of(&shop.buying.checkout, &buyer).await.map_err(|error| no(error.into()))?;
         if order.is_none() {
             return Err(GiftRefusal::WithMessage(StatusCode::CONFLICT, Notice::NewPrice(new_price)));
         }
     }
-    let marked = shop.marks.load(gift.list).await.map_err(|error| no(ListError::from(error).into()))?;
+    let marked = shop.buying.marks.load(gift.list).await.map_err(|error| no(ListError::from(error).into()))?;
     let giver = Giver { buyer: &buyer, recipient: None, from: visitor::limited_buyer(request).await };
-    let receipt = gift.give(&shop.checkout, &marked, giver, &quote, &mut session.seen).await.map_err(no)?;
+    let receipt = gift.give(&shop.buying.checkout, &marked, giver, &quote, &mut session.seen).await.map_err(no)?;
     Ok(format!("/orders/{}", receipt.order.id))
 }

@@ -13,7 +13,7 @@ use askama::Template;
 use domain::work::author_key;
 use domain::{Problem, ProblemKind};
 use shop::Shop;
-use shop::browse::{Results, Title};
+use shop::books::browse::{Results, Title};
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::visitor;
@@ -39,11 +39,11 @@ struct GroupBooks {
 impl GroupBooks {
     async fn load(shop: &Shop, request: &HttpRequest, listed: ListingPage) -> Result<Self, Problem> {
         let (visit, chosen) = (Visit::begin(shop, request), Chosen::read(listed, request.query_string())?);
-        let results = shop.browse.cached_search(chosen.to_request()?, &visit.session.seen).await?.value;
+        let results = shop.books.browse.cached_search(chosen.to_request()?, &visit.session.seen).await?.value;
         if results.unfiltered == 0 && chosen.cursor.is_none() {
             return Err(Problem::definite(404, ProblemKind::NoSuchItem, "We have no books under this name."));
         }
-        let titles = shop.browse.found_titles(&results, &visit.session.seen).await;
+        let titles = shop.books.browse.found_titles(&results, &visit.session.seen).await;
         Ok(Self { visit, chosen, results, titles })
     }
 

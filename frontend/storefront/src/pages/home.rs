@@ -8,10 +8,10 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
+use own_pages::{Page, Pick};
+use settings::Setting;
 use shop::Shop;
-use shop::own_pages::{Page, Pick};
-use shop::settings::Setting;
-use shop::topics::{children, has_topics, largest};
+use shop::books::topics::{children, has_topics, largest};
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -47,8 +47,8 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let (settings, site, seen) = (shop.settings.current(), shop.pages.current(), &visit.session.seen);
     let pages: Vec<&Page> = site.public().filter(|page| page.is_on_home_page()).collect();
     let (topics, just_in, picked) = futures::join!(
-        shop.browse.topics(),
-        shop.browse.just_in(if pages.is_empty() { 2 * ROW } else { ROW }, settings.today(), seen),
+        shop.books.browse.topics(),
+        shop.books.browse.just_in(if pages.is_empty() { 2 * ROW } else { ROW }, settings.today(), seen),
         PickedTitles::load(&shop, pages.iter().flat_map(|page| candidates(page)), seen)
     );
     let (topics, just_in) = (topics.map_err(Problem::from)?, just_in.map_err(Problem::from)?);

@@ -9,9 +9,9 @@ use domain::{Quantity, Shortfall};
 use futures::future::{OptionFuture, join_all};
 use pricing::QuoteLine;
 use public_api::v1::{Cart, CartLine};
+use session::Seen;
 use shop::Shop;
-use shop::cart::{CartMerge, CartSnapshot, MergedTitle};
-use shop::session::Seen;
+use shop::buying::cart::{CartMerge, CartSnapshot, MergedTitle};
 use text::Texts;
 use web::page::{Frame, cover_href};
 
@@ -149,9 +149,9 @@ impl LineWords {
     ) -> Self {
         let CartLine { item, quantity, put_in_at_cents, ref book, is_archived } = *line;
         // The cover need not be as recent as the session requires.
-        let lookup = shop.browse.book(item, &Seen::default()).await.ok();
+        let lookup = shop.books.browse.book(item, &Seen::default()).await.ok();
         let shown =
-            OptionFuture::from(lookup.as_ref().map(|found| shop.browse.with_details(found.value.clone()))).await;
+            OptionFuture::from(lookup.as_ref().map(|found| shop.books.browse.with_details(found.value.clone()))).await;
         let (price, sum) = book.as_ref().map_or_else(Default::default, |book| {
             let cents = u64::from(book.price_cents);
             let sum =
@@ -160,12 +160,13 @@ impl LineWords {
         });
         let before = book.as_ref().and_then(|book| put_in_at_cents.filter(|cents| *cents != book.price_cents));
         let state = lookup.as_ref().map(|found| found.value.state());
-        let embargo = state.and_then(|state| shop.sourcing.embargo(state));
+        let embargo = state.and_then(|state| shop.books.sourcing.embargo(state));
         let available = book.as_ref().map(|book| book.available);
         let lacks_copies =
             embargo.is_some() || refused.map_or(available, |short| short.left).is_some_and(|left| left < quantity);
-        let expectation =
-            state.filter(|_| may_wait && lacks_copies).and_then(|state| shop.sourcing.supply(state).expectation());
+        let expectation = state
+            .filter(|_| may_wait && lacks_copies)
+            .and_then(|state| shop.books.sourcing.supply(state).expectation());
         Self {
             item: item.to_string(),
             expectation,
@@ -198,7 +199,7 @@ impl LineWords {
 
 /// Returns the lines with their prices and tax classes; `None` if a book can't be loaded, or a line exceeds an order's limit.
 pub(super) async fn quote_lines(shop: &Shop, cart: &Cart, seen: &Seen) -> Option<Vec<QuoteLine>> {
-    shop.checkout.quote_lines(&cart.offered_lines()?, seen).await
+    shop.buying.checkout.quote_lines(&cart.offered_lines()?, seen).await
 }
 
 /// Returns why this number of copies can't be bought: the answer of a catalog, or otherwise the known stock.

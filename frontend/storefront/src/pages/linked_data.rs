@@ -5,7 +5,7 @@ use domain::money::currency_code;
 use domain::waiting::Expectation;
 use domain::{Condition, Format, ItemState};
 use serde_json::{Value, json};
-use shop::browse::Book;
+use shop::books::browse::Book;
 use text::StockWords;
 
 /// Returns the data for a script element. The text has no character that could end the element.

@@ -16,12 +16,12 @@ use askama::Template;
 use crdt::CounterMap;
 use domain::{Problem, ProblemKind, Quantity};
 use futures::future::join_all;
+use lists::edit::{Edit, Item, Kind, ListEditError, NOTE_MOST};
+use lists::{Link, ListError, Sheet, SheetLine};
 use serde::Deserialize;
 use serve::input::Form;
-use shop::browse::BrowseError;
-use shop::lists::edit::{Edit, Item, Kind, ListEditError, NOTE_MOST};
-use shop::lists::{Link, ListError, Sheet, SheetLine};
-use shop::session::{Member, Seen, Session};
+use session::{Member, Seen, Session};
+use shop::books::browse::BrowseError;
 use shop::{ObjectsError, Shop};
 use text::Texts;
 use uuid::Uuid;
@@ -183,7 +183,7 @@ pub(super) async fn edit(
             return shown(&shop, &request, link, &session, status, notice).await;
         }
     };
-    match shop.lists.edit(list, &[edit]).await {
+    match shop.buying.lists.edit(list, &[edit]).await {
         Ok(()) => Ok(no_store(see_other(&format!("/lists/{list}")))),
         Err(error @ ListError::Wrong(_)) => {
             let (status, notice) = describe_problem(error.into())?;
@@ -219,7 +219,7 @@ fn json(state: &CounterMap) -> String {
 /// Parses the last part of a list's address.
 pub(super) fn linked(shop: &Shop, text: &str) -> Result<Link, Problem> {
     let unknown = || Problem::definite(404, ProblemKind::NoSuchList, "There is no such list.");
-    shop.lists.links.open(text).ok_or_else(unknown)
+    shop.buying.lists.links.open(text).ok_or_else(unknown)
 }
 
 /// Returns the edit that a form requests.
@@ -254,9 +254,9 @@ pub(super) async fn add(shop: &Shop, seen: &Seen, what: &str, by: &str) -> Resul
     let by = by.to_owned();
     let item: Item = what.parse().map_err(|error| named(&error))?;
     let found = match &item {
-        Item::Book(number) => Some(shop.browse.book(*number, seen).await.map_err(not_there)?.value),
+        Item::Book(number) => Some(shop.books.browse.book(*number, seen).await.map_err(not_there)?.value),
         // If no catalog answers, the line stays a text. Lists do not depend on the catalogs.
-        Item::Words(words) => shop.browse.titled(words, seen).await.unwrap_or_default(),
+        Item::Words(words) => shop.books.browse.titled(words, seen).await.unwrap_or_default(),
     };
     Ok(match found {
         Some(book) => {
@@ -292,7 +292,7 @@ pub(super) async fn shown(
     notice: Option<Notice>,
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
-    let state = shop.lists.state(link.list()).await.map_err(in_words)?;
+    let state = shop.buying.lists.state(link.list()).await.map_err(in_words)?;
     let sheet = Sheet::from_map(&state);
     let mut rows = join_all(sheet.lines.iter().map(|line| row(shop, texts, &session.seen, line))).await;
     let gives = matches!(link, Link::Read(_)) && sheet.kind == Kind::Gift;
@@ -313,8 +313,8 @@ pub(super) async fn shown(
         Link::Read(id) => ListPage {
             read_only: true,
             gives,
-            action: format!("/lists/{}", shop.lists.links.to_read(id)),
-            token: shop.signer.form_token(session),
+            action: format!("/lists/{}", shop.buying.lists.links.to_read(id)),
+            token: shop.people.signer.form_token(session),
             notice,
             new_price,
             ..page_
@@ -331,7 +331,7 @@ async fn row(shop: &Shop, texts: Texts, seen: &Seen, line: &SheetLine) -> Row {
     let (title, href, is_archived) = match &line.item {
         Item::Words(words) => (words.clone(), String::new(), false),
         Item::Book(number) => {
-            let book = shop.browse.book(*number, seen).await.ok();
+            let book = shop.books.browse.book(*number, seen).await.ok();
             let is_archived = book.as_ref().is_some_and(|found| found.value.state().is_archived());
             let today = book.map(|found| texts.offer_title(found.value.state())).or_else(|| line.title.clone());
             (today.unwrap_or_else(|| texts.unnamed_book(*number)), format!("/books/{number}"), is_archived)
@@ -381,7 +381,7 @@ impl ListPage {
     }
 
     fn writable(self, id: Uuid, shop: &Shop, session: &Session, request: &HttpRequest) -> Self {
-        let (action, read_href) = (format!("/lists/{id}"), format!("/lists/{}", shop.lists.links.to_read(id)));
+        let (action, read_href) = (format!("/lists/{id}"), format!("/lists/{}", shop.buying.lists.links.to_read(id)));
         let origin = visitor::origin(request);
         let code = |path: &str| origin.as_ref().and_then(|origin| Code::encode(&format!("{origin}{path}")));
         Self {
@@ -389,7 +389,7 @@ impl ListPage {
             read_code: code(&read_href),
             action,
             read_href,
-            token: shop.signer.form_token(session),
+            token: shop.people.signer.form_token(session),
             id: id.to_string(),
             ..self
         }

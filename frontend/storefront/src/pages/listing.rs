@@ -10,7 +10,7 @@ use super::card::Card;
 use askama::Template;
 use choices::{Facet, Sorting};
 use shop::Shop;
-use shop::browse::{Results, Title};
+use shop::books::browse::{Results, Title};
 use text::Link;
 use web::page::Frame;
 

@@ -12,12 +12,12 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemId, Problem, ProblemKind};
 use futures::{StreamExt as _, stream};
+use lists::edit::Kind;
+use lists::{Link, Sheet};
 use serde::Deserialize;
 use serve::input::{Form, Query};
+use session::{MAX_LISTS, Session};
 use shop::Shop;
-use shop::lists::edit::Kind;
-use shop::lists::{Link, Sheet};
-use shop::session::{MAX_LISTS, Session};
 use text::Texts;
 use uuid::Uuid;
 use web::failure::{PageRefusal, wrong};
@@ -154,8 +154,8 @@ async fn make(shop: &Shop, request: &HttpRequest, session: &Session, form: &List
         edits.push(add(shop, &session.seen, what, "").await?);
     }
     let id = Uuid::new_v4();
-    shop.lists.make(id, || visitor::limit_new_objects(request, shop)).await?;
-    shop.lists.edit(id, &edits).await?;
+    shop.buying.lists.make(id, || visitor::limit_new_objects(request, shop)).await?;
+    shop.buying.lists.edit(id, &edits).await?;
     Ok(format!("/lists/{id}"))
 }
 
@@ -177,7 +177,7 @@ async fn open(shop: &Shop, session: &Session, form: &ListsForm) -> Result<String
         || Problem::invalid("list", "This is not a link to a list in this shop. Check that you copied the whole link.");
     let link = linked(shop, text).map_err(|_| not_one())?;
     // Checks that the list exists before the redirect.
-    shop.lists.state(link.list()).await?;
+    shop.buying.lists.state(link.list()).await?;
     if let Some(what) = &form.what {
         let Link::Write(id) = link else {
             return Err(Problem::definite(
@@ -188,7 +188,7 @@ async fn open(shop: &Shop, session: &Session, form: &ListsForm) -> Result<String
             .at("list"));
         };
         let edit = add(shop, &session.seen, what, "").await?;
-        shop.lists.edit(id, &[edit]).await?;
+        shop.buying.lists.edit(id, &[edit]).await?;
     }
     Ok(format!("/lists/{text}"))
 }
@@ -214,7 +214,7 @@ async fn shown(
 /// Loads the names of the visitor's lists.
 async fn load_entries(shop: &Shop, texts: Texts, lists: Vec<Uuid>) -> Vec<OwnListEntry> {
     let read = |id: Uuid| async move {
-        let sheet = shop.lists.state(id).await.map(|state| Sheet::from_map(&state)).ok();
+        let sheet = shop.buying.lists.state(id).await.map(|state| Sheet::from_map(&state)).ok();
         let name = sheet.as_ref().map(|sheet| sheet.name.clone()).filter(|name| !name.is_empty());
         OwnListEntry {
             id: id.to_string(),
@@ -249,7 +249,7 @@ impl ListsPage {
             blank: OwnListEntry::default(),
             owner: None,
             kinds: Kind::ALL,
-            token: shop.signer.form_token(session),
+            token: shop.people.signer.form_token(session),
             notice: None,
             typed: Typed::default(),
             script: &LISTS_SCRIPT_HREF,
@@ -261,7 +261,7 @@ impl ListsPage {
 async fn chosen(shop: &Shop, text: &str, session: &Session) -> Result<Chosen, PageRefusal> {
     let no_book = || Problem::definite(404, ProblemKind::NoSuchItem, "There is no such book.");
     let number: ItemId = text.parse().map_err(|_| no_book())?;
-    let found = shop.browse.offered_book(number, &session.seen).await?;
+    let found = shop.books.browse.offered_book(number, &session.seen).await?;
     let title = found.value.state().title.value.clone();
     Ok(Chosen { number, title, href: format!("/books/{number}") })
 }

@@ -53,16 +53,16 @@ pub(super) async fn events(
     id: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let (id, seen) = (parse_book_id(&id)?, visitor::seen(&request, &shop.signer));
+    let (id, seen) = (parse_book_id(&id)?, visitor::seen(&request, &shop.people.signer));
     let texts = visitor::texts(&request);
     // An unknown book is an error, not an empty stream.
-    shop.browse.book(id, &seen).await.map_err(Problem::from)?;
-    let place = shop.watchers.place(visitor::address(&request)).filter(|_| !serve::is_crowded(&request));
+    shop.books.browse.book(id, &seen).await.map_err(Problem::from)?;
+    let place = shop.books.watchers.place(visitor::address(&request)).filter(|_| !serve::is_crowded(&request));
     let Some(place) = place else { return Ok(no_place()) };
     let mut last = None;
     Ok(going_on(place, async move || {
         // A catalog may answer again in a moment.
-        let Ok(found) = shop.browse.book(id, &seen).await else { return LiveUpdate::Nothing };
+        let Ok(found) = shop.books.browse.book(id, &seen).await else { return LiveUpdate::Nothing };
         let state = found.value.state();
         let offer = Offer::from_state(&shop, texts, state, stock_of(&shop, state).await, FORM);
         if last.as_ref() == Some(&offer) {

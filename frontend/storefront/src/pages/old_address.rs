@@ -12,12 +12,12 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemState, Problem, topic};
+use own_pages::slug;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
+use session::Seen;
 use shop::Shop;
-use shop::browse::Title;
-use shop::own_pages::slug;
-use shop::session::Seen;
+use shop::books::browse::Title;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::visitor;
@@ -45,7 +45,7 @@ pub(super) async fn product(
     address: Path<OldAddress>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let books = shop.browse.books_by_id(shop.browse.by_handle(&address.name.to_lowercase()).await?).await?;
+    let books = shop.books.browse.books_by_id(shop.books.browse.by_handle(&address.name.to_lowercase()).await?).await?;
     // The variants of a product share its handle.
     let offers = books.iter().map(|book| book.state()).filter(|book| !book.is_archived());
     if let Some(book) = offers.min_by_key(|book| (book.count() == 0, !book.is_new(), book.id)) {
@@ -78,7 +78,7 @@ pub(super) async fn collection(
     if let Some(page) = shop.pages.current().find(&name) {
         return Ok(moved(&page.href()));
     }
-    let topics = shop.browse.topics().await.map_err(Problem::from)?.value;
+    let topics = shop.books.browse.topics().await.map_err(Problem::from)?.value;
     let topics = topics.iter().flat_map(|count| topic::above(&count.topic).chain([count.topic.as_str()]));
     let has_name = |topic: &&str| !name.is_empty() && [topic::name(topic), topic].map(slug).contains(&name);
     match (topics.filter(has_name).min_by_key(|topic| topic.len()), name.as_str()) {
@@ -110,7 +110,7 @@ async fn search(shop: &Shop, name: &str) -> Result<Vec<Title>, Problem> {
         return Ok(Vec::new());
     }
     let request = SearchRequest { q, limit: MAX_SUGGESTIONS, by_title: true, ..SearchRequest::default() };
-    Ok(shop.browse.found_titles(&shop.browse.search(request, &seen).await?.value, &seen).await)
+    Ok(shop.books.browse.found_titles(&shop.books.browse.search(request, &seen).await?.value, &seen).await)
 }
 
 fn render(shop: &Shop, request: &HttpRequest, name: &str, titles: &[Title]) -> HttpResponse {

@@ -21,12 +21,12 @@ use online::{Arrival, PaymentStage};
 use order_rules::split_delivery::Canceller;
 use order_rules::{advance_payment, online_payment};
 use public_api::customer::Customer;
+use settings::{Setting, ShopSettings};
 use shop::Shop;
 use shop::orders::balance::{Balance, PaymentRequest};
 use shop::orders::progress::online::{is_abandoned, is_test, money_notes};
 use shop::orders::progress::{self, Milestone};
-use shop::settings::{Setting, ShopSettings};
-use shop::totals::Totals;
+use shop::orders::totals::Totals;
 use text::formats::Moment;
 use text::{Fact, Link, Texts};
 use web::failure::PageRefusal;
@@ -101,18 +101,18 @@ pub(super) async fn order(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
-    let (order, failure) = &shop.online_payments.follow_payment(order).await;
+    let (order, failure) = &shop.orders.online_payments.follow_payment(order).await;
     let now_ms = serve::clock::trusted_ms();
     let arrival = Arrival::from_query(request.query_string());
-    let stage = PaymentStage::new(order, arrival, shop.payments.page_url(order), now_ms);
+    let stage = PaymentStage::new(order, arrival, shop.orders.payments.page_url(order), now_ms);
     let handover = if order.is_delivery() { Handover::Delivery } else { Handover::Collection };
     let texts = visitor::texts(&request);
     let (lines, books, customer) =
         join3(OrderLine::all(&shop, texts, order), shop.order_reader.books(order), shop.order_reader.customer(order))
             .await;
-    let cover = async |book: Option<_>| Some(cover_href(&*shop.browse.with_details(book?).await));
+    let cover = async |book: Option<_>| Some(cover_href(&*shop.books.browse.with_details(book?).await));
     let covers = futures::future::join_all(books.into_iter().map(cover)).await;
-    let session = visitor::session(&request, &shop.signer);
+    let session = visitor::session(&request, &shop.people.signer);
     let also: Vec<_> = order.also.iter().map(|number| number.short()).collect();
     let frame = Frame { style: &ORDER_STYLE_HREF, ..Frame::titled(&request, texts.order_name(order)).unlisted() };
     let settings = shop.settings.current();

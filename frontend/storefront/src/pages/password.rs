@@ -8,9 +8,9 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::account::Password;
 use serde::Deserialize;
 use serve::input::Form;
+use session::Session;
 use shop::Shop;
-use shop::accounts::AccountError;
-use shop::session::Session;
+use shop::people::accounts::AccountError;
 use text::Link;
 use web::dialog::{Dialog, Input};
 use web::failure::PageRefusal;
@@ -75,10 +75,10 @@ pub(super) async fn send_link(
     let from = visitor::address(&request);
     let within_limits = async {
         shop.mailer.limit_link_mail(&email, from)?;
-        shop.visitor_limits.take_recipient(from, &email).await
+        shop.orders.visitor_limits.take_recipient(from, &email).await
     };
     let code = match within_limits.await {
-        Ok(()) => shop.accounts.reset_code(&email).await,
+        Ok(()) => shop.people.accounts.reset_code(&email).await,
         Err(limited) => Err(AccountError::RateLimited(limited)),
     };
     match code {
@@ -132,7 +132,7 @@ pub(super) async fn reset(
             Error::in_field("password", texts.accounts().invalid_password()),
         ));
     };
-    Ok(match shop.accounts.reset_password(&code, password).await {
+    Ok(match shop.people.accounts.reset_password(&code, password).await {
         Ok(member) => redirect_member(&shop, &request, &session, member, Some("/account?changed=1")).await,
         Err(AccountError::Wrong) => {
             form.refuse(StatusCode::GONE, Error::in_field("", texts.accounts().reset_link_expired()))

@@ -3,10 +3,10 @@
 use super::card::Card;
 use askama::Template;
 use domain::{ItemId, Problem};
+use own_pages::Pick;
+use session::Seen;
 use shop::Shop;
-use shop::browse::Title;
-use shop::own_pages::Pick;
-use shop::session::Seen;
+use shop::books::browse::Title;
 use std::collections::HashMap;
 use text::Texts;
 use web::page::Frame;
@@ -21,9 +21,9 @@ impl PickedTitles {
         picks: impl Iterator<Item = &'a Pick>,
         seen: &Seen,
     ) -> Result<Self, Problem> {
-        let mut books = shop.browse.listed_books(picks.map(|pick| pick.item).collect(), seen).await?;
+        let mut books = shop.books.browse.listed_books(picks.map(|pick| pick.item).collect(), seen).await?;
         books.retain(|book| !book.state().is_archived());
-        let titles = shop.browse.with_offers(&books, seen).await.into_iter();
+        let titles = shop.books.browse.with_offers(&books, seen).await.into_iter();
         Ok(Self(titles.filter(|title| title.lead().is_some()).map(|title| (title.book.id(), title)).collect()))
     }
 

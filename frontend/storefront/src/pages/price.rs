@@ -34,7 +34,7 @@ impl NewPrice {
         form: impl Into<String>,
     ) -> Option<Self> {
         let shown_cents = shown_cents?;
-        let book = shop.browse.book(item, &visitor::seen(request, &shop.signer)).await.ok()?;
+        let book = shop.books.browse.book(item, &visitor::seen(request, &shop.people.signer)).await.ok()?;
         let (state, texts) = (book.value.state(), visitor::texts(request));
         let now = u64::from(state.cost.value.cents());
         let money = |cents| texts.money(cents, &shop.currency);

@@ -12,7 +12,7 @@ use order_rules::online_payment;
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
-use shop::cart::CartError;
+use shop::buying::cart::CartError;
 use shop::orders::progress::online::is_abandoned;
 use web::failure::PageRefusal;
 use web::page::{no_store, see_other};
@@ -44,7 +44,7 @@ pub(super) async fn submit(
     let mut session = visitor::owner_or_new(&request, &shop).await;
     visitor::newcomer_with_cart(&request, &shop, &session).map_err(|error| refusal(error.into()))?;
     // The customer may have paid in another tab.
-    let (mut order, _) = shop.online_payments.follow_payment(order).await;
+    let (mut order, _) = shop.orders.online_payments.follow_payment(order).await;
     if form.cancel.is_some() && online_payment::is_awaited(&order) {
         order = cancel(&shop, &order).await.map_err(refusal)?;
     }
@@ -52,7 +52,7 @@ pub(super) async fn submit(
     if !is_abandoned(&order) || order.is_gift() {
         return Ok(no_store(see_other(&page)));
     }
-    let refill = match shop.carts.refill(&session.buyer(), &order, &session.seen).await {
+    let refill = match shop.buying.carts.refill(&session.buyer(), &order, &session.seen).await {
         Ok(refill) => refill,
         Err(CartError::TooMuch(_)) => {
             let cart = super::cart::load_cart(&shop, &session, "/cart").await?;

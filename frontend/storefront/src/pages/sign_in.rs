@@ -12,9 +12,9 @@ use domain::Problem;
 use domain::account::{Credentials, Email, Password};
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
-use shop::accounts::AccountError;
-use shop::customers::email;
-use shop::session::Session;
+use session::Session;
+use shop::people::accounts::AccountError;
+use shop::people::customers::email;
 use shop::{ObjectsError, Shop};
 use text::Texts;
 use web::failure::PageRefusal;
@@ -73,7 +73,7 @@ pub(super) async fn show_new(shop: Data<Shop>, request: HttpRequest) -> Result<H
 }
 
 fn form_for(shop: &Shop, request: &HttpRequest, new: bool) -> Result<HttpResponse, PageRefusal> {
-    if !shop.carts.are_enabled() {
+    if !shop.buying.carts.are_enabled() {
         return Err(Problem::from(AccountError::Objects(ObjectsError::None)).into());
     }
     let query: SignInQuery = parse_pairs(request.query_string().as_bytes())?;
@@ -96,7 +96,7 @@ pub(super) async fn sign_in(
             return Ok(again(&shop, &request, &session, false, &form, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
         }
     };
-    match shop.accounts.sign_in(credentials, visitor::address(&request)).await {
+    match shop.people.accounts.sign_in(credentials, visitor::address(&request)).await {
         Ok(member) => Ok(redirect_member(&shop, &request, &session, member, form.next.as_deref()).await),
         Err(error) => refused(&shop, &request, &session, false, &form, error),
     }
@@ -119,7 +119,7 @@ pub(super) async fn sign_up(
     if let Err(error) = visitor::limit_new_objects(&request, &shop) {
         return refused(&shop, &request, &session, true, &form, error.into());
     }
-    match shop.accounts.sign_up(email, Some(password)).await {
+    match shop.people.accounts.sign_up(email, Some(password)).await {
         Ok(member) => Ok(redirect_member(&shop, &request, &session, member, form.next.as_deref()).await),
         Err(error) => refused(&shop, &request, &session, true, &form, error),
     }
@@ -143,13 +143,13 @@ pub(super) async fn redirect_member(
     shop: &Shop,
     request: &HttpRequest,
     guest: &Session,
-    member: shop::session::Member,
+    member: session::Member,
     next: Option<&str>,
 ) -> HttpResponse {
     let joins = has_guests_cart(guest);
     let (mut session, merged) = visitor::sign_in_session(request, shop, member).await;
     // For the page header. If the cart tier does not answer, the number appears after the next visit to the cart.
-    if let Ok(cart) = shop.carts.show(&session.buyer(), &session.seen).await {
+    if let Ok(cart) = shop.buying.carts.show(&session.buyer(), &session.seen).await {
         session.saw_in_cart(cart.units());
     }
     let next: Option<LocalPath> = next.and_then(|next| next.parse().ok());

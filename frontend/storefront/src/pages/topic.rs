@@ -9,9 +9,9 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::item::TopicCount;
 use domain::{Problem, ProblemKind};
+use session::Seen;
 use shop::Shop;
-use shop::session::Seen;
-use shop::topics::children;
+use shop::books::topics::children;
 use text::Texts;
 use web::cursor::Cursor;
 use web::failure::PageRefusal;
@@ -47,7 +47,7 @@ pub(super) async fn topic(
     let frame =
         Frame { listed: chosen.is_plain(), ..Frame::titled(&request, label).with_session(&shop, &visit.session) };
     let (listing, topics) =
-        futures::join!(listing(&shop, &frame, &topic, &chosen, &visit.session.seen), shop.browse.topics());
+        futures::join!(listing(&shop, &frame, &topic, &chosen, &visit.session.seen), shop.books.browse.topics());
     let mut listing = listing?;
     // A topic whose used copies are all sold still has its link on other pages.
     let is_known =
@@ -75,16 +75,16 @@ async fn listing(shop: &Shop, frame: &Frame, topic: &str, chosen: &Chosen, seen:
     let after = chosen.cursor.as_ref().and_then(|text| text.parse::<Cursor>().ok()).map(|cursor| cursor.0);
     if after.is_none() {
         let needs_index = !chosen.is_plain() || chosen.cursor.is_some();
-        match shop.browse.cached_search(chosen.to_request()?, seen).await {
+        match shop.books.browse.cached_search(chosen.to_request()?, seen).await {
             Ok(found) if found.value.total > 0 || needs_index => {
-                let titles = shop.browse.found_titles(&found.value, seen).await;
+                let titles = shop.books.browse.found_titles(&found.value, seen).await;
                 return Ok(Listing::new(shop, frame, chosen, &found.value, &titles));
             }
             Err(problem) if needs_index => return Err(problem),
             Ok(_) | Err(_) => (),
         }
     }
-    let (titles, last) = shop.browse.titles_below(topic, after, PAGE, seen).await?;
+    let (titles, last) = shop.books.browse.titles_below(topic, after, PAGE, seen).await?;
     Ok(Listing::without_choices(shop, frame, chosen, &titles, last.map(|last| Cursor(last).to_string()).as_deref()))
 }
 

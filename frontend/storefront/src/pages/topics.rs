@@ -9,7 +9,7 @@ use askama::Template;
 use domain::Problem;
 use domain::item::TopicCount;
 use shop::Shop;
-use shop::topics::{children, has_topics};
+use shop::books::topics::{children, has_topics};
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -45,7 +45,7 @@ struct TopicsPage {
 
 pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
-    let topics = shop.browse.topics().await.map_err(Problem::from)?;
+    let topics = shop.books.browse.topics().await.map_err(Problem::from)?;
     let frame = Frame::titled(&request, texts.layout().topics()).with_session(&shop, &visit.session);
     let answer = page(
         StatusCode::OK,

@@ -12,10 +12,10 @@ use order_rules::split_delivery::Canceller;
 use serve::input::Form;
 use shop::Shop;
 use shop::orders::progress::online::refund_outlook;
+use shop::orders::totals::{Totals, TotalsRow};
 use shop::orders::withdrawals::{
     cancellable_copies, is_past_cancelling, with_other_delivery_price, withdrawable_copies,
 };
-use shop::totals::{Totals, TotalsRow};
 use text::{Link, Texts};
 use web::copies_form::{CopiesField, keep_value, parse_remainders, value};
 use web::dialog::Dialog;
@@ -72,7 +72,7 @@ pub(super) async fn withdraw(
 /// Order replicas list the ids of anonymous orders to every caller, so only the buyer's own session may change one.
 fn may_change(shop: &Shop, request: &HttpRequest, order: &Order) -> bool {
     order.terms.is_some()
-        || visitor::session(request, &shop.signer).is_some_and(|session| session.buyer() == order.buyer)
+        || visitor::session(request, &shop.people.signer).is_some_and(|session| session.buyer() == order.buyer)
 }
 
 impl Undo {
@@ -102,7 +102,7 @@ impl Undo {
 
     async fn show(self, shop: &Shop, request: &HttpRequest, id: &str) -> Result<HttpResponse, PageRefusal> {
         let order = shop.order_reader.by_link(id).await.map_err(Problem::from)?.order;
-        let (order, _) = shop.online_payments.follow_payment(order).await;
+        let (order, _) = shop.orders.online_payments.follow_payment(order).await;
         let books = self.books(shop, request, &order);
         let is_all_chosen = match self {
             Self::Cancel => books.iter().map(|item| order.open_units(*item)).sum::<u32>() == 1,

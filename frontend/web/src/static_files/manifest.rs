@@ -3,8 +3,8 @@
 use super::address;
 use crate::brand::logo_href;
 use serde_json::{Value, json};
-use shop::settings::ShopSettings;
-use shop::settings::appearance::Rendition;
+use settings::ShopSettings;
+use settings::appearance::Rendition;
 use text::Language;
 
 pub(super) fn manifest(settings: &ShopSettings, language: Language) -> Value {

@@ -5,7 +5,7 @@ use domain::calendar::Zone;
 use operations::backups::{BackupFault, BackupFile, BackupOverview, BackupStage};
 use serve::clock;
 use shop::Shop;
-use shop::desk::OperatorSession;
+use shop::people::staff_sessions::OperatorSession;
 use std::time::Duration;
 use text::Texts;
 use text::formats::Moment;
@@ -43,7 +43,7 @@ impl Picture {
         Self {
             texts,
             zone: shop.settings.current().zone().clone(),
-            token: shop.desk.gate.form_token(session),
+            token: shop.people.staff.gate.form_token(session),
             key: Uuid::new_v4(),
             backups,
             is_awaited,

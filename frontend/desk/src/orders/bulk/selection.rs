@@ -8,7 +8,7 @@ use order_rules::step_obstacle::{Prohibition, StepObstacle, Warning, awaits_canc
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::orders::listing::ListedOrder;
+use shop::order_reader::listing::ListedOrder;
 use text::Texts;
 use web::page::Frame;
 

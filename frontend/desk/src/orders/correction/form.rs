@@ -70,8 +70,8 @@ impl CorrectionForm<'_> {
             CorrectionKind::Reissue => {
                 let invoice = corrections::open_invoice(order)?;
                 let recipient = match shop.order_reader.customer(order).await.filter(|_| is_customer_newer(order)) {
-                    Some(customer) => shop.documents.recipient_for(order, &customer),
-                    None => shop.documents.recipient(invoice.letterhead.address).await?,
+                    Some(customer) => shop.orders.documents.recipient_for(order, &customer),
+                    None => shop.orders.documents.recipient(invoice.letterhead.address).await?,
                 };
                 let mut taxes = order.taxes();
                 let values = [

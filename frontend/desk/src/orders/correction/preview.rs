@@ -3,6 +3,7 @@
 use super::form::CorrectionForm;
 use crate::orders::online_refund::added_refund;
 use crate::orders::outcome::balance;
+use document_text::Addressee;
 use domain::ItemId;
 use domain::correction::Credit;
 use domain::event::EventKind;
@@ -10,8 +11,7 @@ use domain::fulfilment::Remainder;
 use domain::order::Order;
 use order_rules::events::with_event;
 use pricing::Destination;
-use shop::orders::document_text::Addressee;
-use shop::totals::Totals;
+use shop::orders::totals::Totals;
 use std::collections::BTreeSet;
 use text::Texts;
 

@@ -5,8 +5,8 @@ use domain::Problem;
 use domain::order::{Latest, ListPosition, Receipt};
 use futures::{StreamExt as _, stream};
 use shop::Shop;
-use shop::orders::OrdersPart;
-use shop::orders::listing::{ListedOrder, OrderPage, Tab};
+use shop::order_reader::OrdersPart;
+use shop::order_reader::listing::{ListedOrder, OrderPage, Tab};
 
 /// Maximum customers that are read at the same time.
 const CONCURRENCY: usize = 16;

@@ -2,7 +2,7 @@
 
 use super::query::{ListQuery, PAGE_SIZE};
 use domain::order::ListPosition;
-use shop::orders::listing::OrderPage;
+use shop::order_reader::listing::OrderPage;
 use text::Texts;
 use web::page::Frame;
 

@@ -8,7 +8,7 @@ use order_rules::report::Period;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::input::parse_pairs;
-use shop::orders::listing::{HandoverFilter, OrderFilter, Page, PaymentFilter, Tab, WorkPosition};
+use shop::order_reader::listing::{HandoverFilter, OrderFilter, Page, PaymentFilter, Tab, WorkPosition};
 use text::Texts;
 use web::cursor::OrderCursor;
 

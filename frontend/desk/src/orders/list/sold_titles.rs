@@ -4,8 +4,8 @@ use domain::change::Changed;
 use domain::order::Order;
 use domain::{BookField, ItemId};
 use futures::{StreamExt, stream};
+use session::Seen;
 use shop::Shop;
-use shop::session::Seen;
 use std::collections::BTreeMap;
 
 const CONCURRENT_BOOKS: usize = 32;
@@ -39,7 +39,7 @@ impl SoldTitles {
 }
 
 async fn history(shop: &Shop, item: ItemId, since_ms: u64) -> History {
-    let Ok(book) = shop.browse.book(item, &Seen::default()).await else { return History::new() };
+    let Ok(book) = shop.books.browse.book(item, &Seen::default()).await else { return History::new() };
     let title = &book.value.state().title;
     let mut history = History::from([(u64::MAX, title.value.clone())]);
     let mut before = None;

@@ -9,7 +9,7 @@ use domain::Fulfilment;
 use domain::Problem;
 use order_rules::unpaid::may_be_fake;
 use shop::Shop;
-use shop::orders::listing::{OrderPage, Page};
+use shop::order_reader::listing::{OrderPage, Page};
 use text::Texts;
 
 pub(crate) struct OrderTable {

@@ -16,9 +16,9 @@ use futures::future::join_all;
 use order_rules::put_aside::units_on_shelf;
 use order_rules::tasks::ToDo;
 use serve::clock;
+use session::Seen;
 use shop::Shop;
-use shop::orders::listing::{ListedOrder, OrderFilter, OrderPage, Page, Tab};
-use shop::session::Seen;
+use shop::order_reader::listing::{ListedOrder, OrderFilter, OrderPage, Page, Tab};
 use std::collections::BTreeMap;
 use text::Texts;
 use web::failure::PageRefusal;
@@ -135,7 +135,7 @@ async fn picks(shop: &Shop, texts: Texts, orders: &[&ListedOrder]) -> Vec<Pick> 
 }
 
 async fn pick(shop: &Shop, texts: Texts, (item, is_aside): (ItemId, bool), orders: &[(&Order, u32)]) -> Pick {
-    let book = shop.browse.book(item, &Seen::default()).await.ok();
+    let book = shop.books.browse.book(item, &Seen::default()).await.ok();
     let state = book.as_ref().map(|found| found.value.state());
     let share = |(order, copies): &(&Order, u32)| match copies {
         1 => order.number.short(),

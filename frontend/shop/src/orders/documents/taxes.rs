@@ -1,7 +1,6 @@
 //! Brings the tax of an order up to date before its invoice, and lets staff exempt it.
 
 use super::Documents;
-use crate::settings::ShopSettings;
 use domain::calendar::Date;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -9,6 +8,7 @@ use domain::tax::{Exemption, Taxes};
 use domain::{OperatorName, Problem};
 use pricing::Destination;
 use serve::clock;
+use settings::ShopSettings;
 
 impl Documents {
     /// Gives an order the rates of its current address and its day of supply, and returns it. An invoice ends this.

@@ -3,8 +3,8 @@
 //! Only an answer that is not understood raises a warning: a key that may not read disputes still takes payments.
 
 use super::{OnlinePayments, own_failure};
-use crate::payment_provider::unreadable::PaymentJob;
-use crate::payment_provider::{PAGE_TIMEOUT, timeout};
+use crate::orders::payment_provider::unreadable::PaymentJob;
+use crate::orders::payment_provider::{PAGE_TIMEOUT, timeout};
 use domain::order::Order;
 use order_rules::online_payment::review;
 use payments::{Failure, Provider};

@@ -1,6 +1,5 @@
 //! What pages and mails tell a customer about the money of an order that is paid online. This module does no I/O.
 
-use crate::settings::ShopSettings;
 use domain::Fulfilment;
 use domain::booking::Direction;
 use domain::online_payment::{Ending, PaymentEvent};
@@ -8,6 +7,7 @@ use domain::order::Order;
 use order_rules::advance_payment;
 use order_rules::online_payment::{is_awaited, is_payable, is_undecided, refund_under_way};
 use order_rules::step_obstacle::awaits_cancellation;
+use settings::ShopSettings;
 use text::Texts;
 
 /// Whether the shop asks the customer to pay now. It does not ask one who has withdrawn, or whose book is missing.

@@ -2,7 +2,7 @@
 
 use domain::ProblemKind;
 use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
-use shop::settings::ShopSettings;
+use settings::ShopSettings;
 use web::openapi::{Described, V1};
 
 pub(in crate::api) fn show() -> Described {

@@ -8,7 +8,7 @@ use domain::Problem;
 use domain::account::Credentials;
 use serve::{Refusal, input};
 use shop::Shop;
-use shop::customers::request::check_email;
+use shop::people::customers::request::check_email;
 use web::visitor;
 
 pub(super) async fn make(
@@ -20,6 +20,6 @@ pub(super) async fn make(
     let Credentials { email, password } = given.into_inner();
     let email = check_email("email", &email)?;
     visitor::limit_new_objects(&request, &shop).map_err(Problem::from)?;
-    let member = shop.accounts.sign_up(email.clone(), Some(password)).await.map_err(Problem::from)?;
+    let member = shop.people.accounts.sign_up(email.clone(), Some(password)).await.map_err(Problem::from)?;
     Ok(sign_in_session(&shop, &request, StatusCode::CREATED, member, email).await)
 }

@@ -25,9 +25,10 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) ->
         return search(&shop, &request, &params).await;
     }
     let (limit, after) = (params.limit()?.unwrap_or(DEFAULT_LIMIT), params.parsed("cursor")?.map(|Cursor(id)| id));
-    let seen = visitor::seen(&request, &shop.signer);
-    let found = shop.browse.books_below(params.text("topic")?, after, limit, &seen).await.map_err(Problem::from)?;
-    let books = found.value.books.iter().map(|book| shop.sourcing.api_book(book.state())).collect();
+    let seen = visitor::seen(&request, &shop.people.signer);
+    let found =
+        shop.books.browse.books_below(params.text("topic")?, after, limit, &seen).await.map_err(Problem::from)?;
+    let books = found.value.books.iter().map(|book| shop.books.sourcing.api_book(book.state())).collect();
     let next = found.value.next.map(|last| Cursor(last).to_string());
     Ok(response(&shop, found.hit, found.stale, &Books { books, next, ..Books::default() }))
 }
@@ -50,10 +51,10 @@ async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<H
         cursor: text("cursor")?,
         by_title: false,
     };
-    let found = shop.browse.search(query, &visitor::seen(request, &shop.signer)).await?;
+    let found = shop.books.browse.search(query, &visitor::seen(request, &shop.people.signer)).await?;
     let results = found.value;
     let body = Books {
-        books: results.books.iter().map(|book| shop.sourcing.api_book(book.state())).collect(),
+        books: results.books.iter().map(|book| shop.books.sourcing.api_book(book.state())).collect(),
         next: results.next,
         total: Some(results.total),
         facets: Some(results.facets),
@@ -64,7 +65,7 @@ async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<H
 
 fn response(shop: &Shop, hit: bool, stale: bool, body: &Books) -> HttpResponse {
     let mut answer = HttpResponse::Ok();
-    answer.insert_header((web::headers::SERVED_BY, shop.served_by.header_value(hit)));
+    answer.insert_header((web::headers::SERVED_BY, shop.system.served_by.header_value(hit)));
     visitor::mark_stale(&mut answer, stale);
     answer.json(body)
 }
@@ -74,19 +75,19 @@ pub(super) async fn suggest(shop: Data<Shop>, request: HttpRequest, body: Bytes)
     let params = Params::read(&request, &body)?;
     params.only(&["q"])?;
     let typed = params.text("q")?.ok_or_else(|| Problem::missing("q", "q is missing: send the text to search for."))?;
-    let suggestions = shop.browse.suggestions(typed).await?;
+    let suggestions = shop.books.browse.suggestions(typed).await?;
     Ok(HttpResponse::Ok().json(Suggestions { suggestions }))
 }
 
 /// Returns one book with all its fields.
 pub(super) async fn show(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
     let id: ItemId = id.parse().map_err(|error| Problem::invalid("id", format!("id is wrong: {error}.")))?;
-    let seen = visitor::seen(&request, &shop.signer);
-    let found = shop.browse.offered_book(id, &seen).await?;
+    let seen = visitor::seen(&request, &shop.people.signer);
+    let found = shop.books.browse.offered_book(id, &seen).await?;
     let mut answer = HttpResponse::Ok();
-    answer.insert_header((web::headers::SERVED_BY, shop.served_by.header_value(found.hit)));
+    answer.insert_header((web::headers::SERVED_BY, shop.system.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
-    let title = shop.browse.title(&found.value, &seen).await;
+    let title = shop.books.browse.title(&found.value, &seen).await;
     let offers = title.available().into_iter().map(Into::into).collect();
-    Ok(answer.json(Book { offers: Some(offers), ..shop.sourcing.api_book(title.book.state()) }))
+    Ok(answer.json(Book { offers: Some(offers), ..shop.books.sourcing.api_book(title.book.state()) }))
 }

@@ -10,10 +10,10 @@ use public_api::v1::Cart;
 use serve::input::parse_json;
 use serve::params::Params;
 use serve::{ErrorStyle, Refusal, intent};
+use session::Session;
+use settings::Recipient;
 use shop::Shop;
-use shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
-use shop::session::Session;
-use shop::settings::Recipient;
+use shop::buying::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
 use web::headers::NOT_KEPT;
 use web::visitor;
 
@@ -23,7 +23,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let Some(session) = visitor::owner(&request, &shop).await else {
         return Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(Cart { lines: Vec::new() }));
     };
-    let cart = shop.carts.show(&session.buyer(), &session.seen).await;
+    let cart = shop.buying.carts.show(&session.buyer(), &session.seen).await;
     answer(&shop, &request, session, cart)
 }
 
@@ -35,13 +35,13 @@ pub(super) async fn add(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> 
     let item: ItemId = params.parsed("item")?.ok_or_else(missing)?;
     let owner = visitor::owner(&request, &shop).await;
     let is_new = owner.is_none();
-    let session = owner.unwrap_or_else(|| Session::new(shop::session::new_id()));
+    let session = owner.unwrap_or_else(|| Session::new(session::new_id()));
     visitor::newcomer_with_cart(&request, &shop, &session).map_err(Problem::from)?;
     let quantity = params.quantity()?;
     let cart = if is_new {
-        shop.carts.add_to_new(&session, item, quantity).await
+        shop.buying.carts.add_to_new(&session, item, quantity).await
     } else {
-        shop.carts.add(&session.buyer(), item, quantity, &session.seen).await
+        shop.buying.carts.add(&session.buyer(), item, quantity, &session.seen).await
     };
     answer(&shop, &request, session, cart)
 }
@@ -59,7 +59,7 @@ pub(super) async fn set(
     let missing = || Problem::missing("quantity", "quantity is missing: give a number from 1 to 100.");
     let quantity = params.parsed("quantity")?.ok_or_else(missing)?;
     let session = visitor::owner_or_new(&request, &shop).await;
-    let cart = shop.carts.set(&session.buyer(), number(&item)?, Some(quantity), &session.seen).await;
+    let cart = shop.buying.carts.set(&session.buyer(), number(&item)?, Some(quantity), &session.seen).await;
     answer(&shop, &request, session, cart)
 }
 
@@ -71,7 +71,7 @@ pub(super) async fn remove(
     intent::reject_cross_site(&request)?;
     Params::read(&request, &Bytes::new())?.only(&[])?;
     let session = visitor::owner_or_new(&request, &shop).await;
-    let cart = shop.carts.set(&session.buyer(), number(&item)?, None, &session.seen).await;
+    let cart = shop.buying.carts.set(&session.buyer(), number(&item)?, None, &session.seen).await;
     answer(&shop, &request, session, cart)
 }
 
@@ -86,12 +86,16 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         // A visitor without a session has no cart.
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
         if recipient.as_ref().is_some_and(Recipient::pays_online) {
-            let lines = shop.carts.show(&session.buyer(), &session.seen).await?.offered_lines().unwrap_or_default();
-            shop.checkout.check_online_payment(&shop.payments, &lines, recipient.as_ref(), &session.seen).await?;
+            let lines =
+                shop.buying.carts.show(&session.buyer(), &session.seen).await?.offered_lines().unwrap_or_default();
+            shop.buying
+                .checkout
+                .check_online_payment(&shop.orders.payments, &lines, recipient.as_ref(), &session.seen)
+                .await?;
         }
         let from = visitor::limited_buyer(&request).await;
         let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient, from };
-        let bought = shop.carts.checkout(&mut session, &purchase).await?;
+        let bought = shop.buying.carts.checkout(&mut session, &purchase).await?;
         Ok(created_response(&shop, &request, bought, Some(&session)).await)
     };
     keyed(&request, ErrorStyle::Problem, buy).await

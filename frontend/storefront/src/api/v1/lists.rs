@@ -12,15 +12,19 @@ use web::headers::NOT_KEPT;
 use web::visitor;
 
 pub(super) async fn make(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
-    let made =
-        shop.lists.make(Uuid::new_v4(), || visitor::limit_new_objects(&request, &shop)).await.map_err(Problem::from)?;
+    let made = shop
+        .buying
+        .lists
+        .make(Uuid::new_v4(), || visitor::limit_new_objects(&request, &shop))
+        .await
+        .map_err(Problem::from)?;
     let mut answer = HttpResponse::Created();
     answer.insert_header(NOT_KEPT).insert_header((LOCATION, format!("/api/v1/lists/{}", made.id)));
     Ok(answer.json(made))
 }
 
 pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> Result<HttpResponse, Refusal> {
-    let list = shop.lists.show(uuid(&id)?).await.map_err(Problem::from)?;
+    let list = shop.buying.lists.show(uuid(&id)?).await.map_err(Problem::from)?;
     Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(list))
 }
 
@@ -32,7 +36,8 @@ pub(super) async fn put(
     put: input::Json<ListPut>,
 ) -> Result<HttpResponse, Refusal> {
     let limit_new_objects = || visitor::limit_new_objects(&request, &shop);
-    let written = shop.lists.put(uuid(&id)?, &put.into_inner(), limit_new_objects).await.map_err(Problem::from)?;
+    let written =
+        shop.buying.lists.put(uuid(&id)?, &put.into_inner(), limit_new_objects).await.map_err(Problem::from)?;
     Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(written))
 }
 
@@ -45,7 +50,8 @@ pub(super) async fn sync(
     sync: input::Json<ListSync>,
 ) -> Result<HttpResponse, Refusal> {
     let limit_new_objects = || visitor::limit_new_objects(&request, &shop);
-    let synced = shop.lists.sync(uuid(&id)?, &sync.into_inner(), limit_new_objects).await.map_err(Problem::from)?;
+    let synced =
+        shop.buying.lists.sync(uuid(&id)?, &sync.into_inner(), limit_new_objects).await.map_err(Problem::from)?;
     Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(synced))
 }
 

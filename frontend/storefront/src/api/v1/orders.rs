@@ -19,13 +19,13 @@ use public_api::waiting::NewLines;
 use serve::input::Json;
 use serve::params::Params;
 use serve::{ErrorStyle, Refusal};
+use session::{Seen, Session};
+use settings::Recipient;
 use shop::Shop;
-use shop::cart::basket_problem;
-use shop::checkout::{Bought, KeyedPurchase};
-use shop::customers::request::check_customer;
-use shop::orders::OrderLookupError;
-use shop::session::{Seen, Session};
-use shop::settings::Recipient;
+use shop::buying::cart::basket_problem;
+use shop::buying::checkout::{Bought, KeyedPurchase};
+use shop::order_reader::OrderLookupError;
+use shop::people::customers::request::check_customer;
 use web::cursor::OrderCursor;
 use web::headers::{NOT_KEPT, SERVED_BY};
 use web::visitor;
@@ -47,10 +47,10 @@ async fn create_order(
     key: IdempotencyKey,
 ) -> Result<HttpResponse, Problem> {
     serve::intent::reject_cross_site(request)?;
-    let mut session = visitor::session(request, &shop.signer);
+    let mut session = visitor::session(request, &shop.people.signer);
     // The purchase must not continue as a guest's: the order's id depends on the customer, so a retry as another guest would
     // create a second order.
-    if !shop.accounts.session_is_valid_or_unknown(session.as_ref().and_then(Session::member)).await {
+    if !shop.people.accounts.session_is_valid_or_unknown(session.as_ref().and_then(Session::member)).await {
         return Err(Problem::definite(401, ProblemKind::NotSignedIn, SESSION_ENDED));
     }
     let buyer = session.as_ref().map(Session::buyer).unwrap_or_default();
@@ -64,23 +64,27 @@ async fn create_order(
     let from = visitor::limited_buyer(request).await;
     let purchase = KeyedPurchase { basket: order.lines.basket, buyer, key, recipient, quote: Vec::new(), from };
     let check = shop
+        .buying
         .checkout
-        .check_online_payment(&shop.payments, purchase.basket.lines(), purchase.recipient.as_ref(), seen)
+        .check_online_payment(&shop.orders.payments, purchase.basket.lines(), purchase.recipient.as_ref(), seen)
         .await;
     // A repeated purchase returns its order.
-    if check.is_err() && !shop.checkout.has_order(&purchase).await.map_err(|error| basket_problem(&error))? {
+    if check.is_err() && !shop.buying.checkout.has_order(&purchase).await.map_err(|error| basket_problem(&error))? {
         check?;
     }
-    let bought = shop.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
+    let bought = shop.buying.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
     Ok(created_response(shop, request, bought, session.as_ref()).await)
 }
 
 /// Returns the lines that may wait, and have to.
 async fn awaited_lines(shop: &Shop, lines: &NewLines) -> Result<Vec<AwaitedLine>, Problem> {
-    let books = shop.browse.known_books(lines.may_wait.clone()).await?;
+    let books = shop.books.browse.known_books(lines.may_wait.clone()).await?;
     let awaited = lines.basket.lines().iter().filter_map(|line| {
         let book = books.get(&line.item)?.state();
-        shop.sourcing.awaited_line(book).filter(|_| shop.sourcing.copies_for_sale(book) < line.quantity.into())
+        shop.books
+            .sourcing
+            .awaited_line(book)
+            .filter(|_| shop.books.sourcing.copies_for_sale(book) < line.quantity.into())
     });
     Ok(awaited.collect())
 }
@@ -107,7 +111,7 @@ pub(super) async fn created_response(
 ) -> HttpResponse {
     let answer = HttpResponse::Created()
         .insert_header((LOCATION, format!("/api/v1/orders/{}", receipt.order.id)))
-        .insert_header((SERVED_BY, shop.served_by.header_value(false)))
+        .insert_header((SERVED_BY, shop.system.served_by.header_value(false)))
         .json(with_customer(shop, receipt, customer).await);
     session.into_iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer))
 }
@@ -150,7 +154,7 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
 /// is read unless the caller has them.
 async fn with_customer(shop: &Shop, receipt: Receipt, customer: Option<Customer>) -> Order {
     // A failure of the provider only leaves out `payment_url`: the books are sold.
-    let (order, _) = shop.online_payments.follow_payment(receipt.order).await;
+    let (order, _) = shop.orders.online_payments.follow_payment(receipt.order).await;
     let receipt = &Receipt { order, ..receipt };
     let customer =
         async { if customer.is_some() { customer } else { shop.order_reader.customer(&receipt.order).await } };
@@ -161,6 +165,6 @@ async fn with_customer(shop: &Shop, receipt: Receipt, customer: Option<Customer>
 async fn body(shop: &Shop, receipt: &Receipt) -> Order {
     let books = shop.order_reader.books(&receipt.order).await;
     let titles = books.into_iter().map(|book| Some(book?.state().title.value.clone()));
-    let payment_url = shop.payments.page_url(&receipt.order).map(str::to_owned);
+    let payment_url = shop.orders.payments.page_url(&receipt.order).map(str::to_owned);
     Order { payment_url, ..Order::new(receipt, titles) }
 }

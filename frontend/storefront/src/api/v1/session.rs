@@ -10,20 +10,20 @@ use domain::Problem;
 use domain::account::{Credentials, Email, NewPassword, Visitor};
 use serve::params::Params;
 use serve::{Refusal, input};
+use session::{Member, Session};
 use shop::Shop;
-use shop::accounts::AccountError;
-use shop::session::{Member, Session};
+use shop::people::accounts::AccountError;
 use web::headers::NOT_KEPT;
 use web::visitor;
 
 /// Returns the current visitor.
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, Refusal> {
     Params::read(&request, &body)?.only(&[])?;
-    let session = visitor::session(&request, &shop.signer);
+    let session = visitor::session(&request, &shop.people.signer);
     let Some(member) = session.as_ref().and_then(Session::member) else {
         return Ok(answer(StatusCode::OK, &Visitor::GUEST));
     };
-    match shop.accounts.who(member).await {
+    match shop.people.accounts.who(member).await {
         Ok(visitor) => Ok(answer(StatusCode::OK, &visitor)),
         Err(AccountError::NotSignedIn) => Ok(answer(StatusCode::OK, &Visitor::GUEST)),
         Err(error) => Err(Problem::from(error).into()),
@@ -39,7 +39,7 @@ pub(super) async fn begin(
     serve::intent::reject_cross_site(&request)?;
     let given = given.into_inner();
     let email = given.email.clone();
-    let member = shop.accounts.sign_in(given, visitor::address(&request)).await.map_err(Problem::from)?;
+    let member = shop.people.accounts.sign_in(given, visitor::address(&request)).await.map_err(Problem::from)?;
     Ok(sign_in_session(&shop, &request, StatusCode::OK, member, email).await)
 }
 
@@ -48,10 +48,10 @@ pub(super) async fn end(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> 
     serve::intent::reject_cross_site(&request)?;
     Params::read(&request, &body)?.only(&[])?;
     let answer = answer(StatusCode::OK, &Visitor::GUEST);
-    let Some(session) = visitor::session(&request, &shop.signer) else { return Ok(answer) };
+    let Some(session) = visitor::session(&request, &shop.people.signer) else { return Ok(answer) };
     let Some(member) = session.member() else { return Ok(answer) };
-    shop.accounts.sign_out(member).await;
-    Ok(visitor::with_session(&shop, &request, &session.signed_out(shop::session::new_id()), answer))
+    shop.people.accounts.sign_out(member).await;
+    Ok(visitor::with_session(&shop, &request, &session.signed_out(session::new_id()), answer))
 }
 
 /// Sets a new password for the signed-in member.
@@ -61,14 +61,14 @@ pub(super) async fn set_password(
     given: input::Json<NewPassword>,
 ) -> Result<HttpResponse, Refusal> {
     serve::intent::reject_cross_site(&request)?;
-    let session = visitor::session(&request, &shop.signer);
+    let session = visitor::session(&request, &shop.people.signer);
     let session = session.filter(|session| session.member().is_some());
     let session = session.ok_or_else(|| Problem::from(AccountError::NotSignedIn))?;
     let member = session.member().ok_or_else(|| Problem::from(AccountError::NotSignedIn))?;
     let (given, from) = (given.into_inner(), visitor::address(&request));
-    let member = shop.accounts.set_password(member, given, from).await.map_err(Problem::from)?;
-    let visitor = shop.accounts.who(&member).await.map_err(Problem::from)?;
-    let session = session.renewed(shop::session::new_id(), member);
+    let member = shop.people.accounts.set_password(member, given, from).await.map_err(Problem::from)?;
+    let visitor = shop.people.accounts.who(&member).await.map_err(Problem::from)?;
+    let session = session.renewed(session::new_id(), member);
     Ok(visitor::with_session(&shop, &request, &session, answer(StatusCode::OK, &visitor)))
 }
 

@@ -5,8 +5,8 @@ use actix_web::http::header::CACHE_CONTROL;
 use actix_web::web::Data;
 use pricing::DeliveryCost;
 use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
+use settings::Setting;
 use shop::Shop;
-use shop::settings::Setting;
 use web::static_files::CACHE_ONE_MINUTE;
 
 pub(super) async fn show(shop: Data<Shop>) -> HttpResponse {

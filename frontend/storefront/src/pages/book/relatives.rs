@@ -5,7 +5,7 @@ use crate::pages::{author_href, series_href};
 use domain::ItemState;
 use domain::work::{author_key, title_key};
 use shop::Shop;
-use shop::browse::{Relatives, Title};
+use shop::books::browse::{Relatives, Title};
 use text::{Link, StockWords, Texts};
 
 pub(super) struct Author {

@@ -3,8 +3,7 @@
 use super::summary::price_or_free;
 use domain::customer::{Handover, Payment};
 use pricing::DeliveryCost;
-use shop::payment_method;
-use shop::settings::ShopSettings;
+use settings::{ShopSettings, payment_method};
 use text::{Texts, countries};
 
 /// The option of a delivery, for the chosen country.

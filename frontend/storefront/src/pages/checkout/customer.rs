@@ -4,7 +4,7 @@ use super::form::{CheckoutForm, ShownTotal};
 use domain::account::Email;
 use domain::customer::Handover;
 use public_api::customer::Customer;
-use shop::settings::{Recipient, RecipientError, ShopSettings};
+use settings::{Recipient, RecipientError, ShopSettings};
 use text::Texts;
 use web::customer_form::CustomerForm;
 use web::form_error::Error;
@@ -97,7 +97,7 @@ impl CheckoutForm {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use shop::settings::Setting;
+    use settings::Setting;
     use text::ENGLISH;
 
     const ANN: &str = "name=Ann+Lee&email=ann%40example.org";

@@ -6,9 +6,8 @@ use domain::{IdempotencyKey, ItemId, Problem, Quantity};
 use pricing::{DeliveryCost, Destination};
 use public_api::customer::Customer;
 use serde::Deserialize;
-use shop::cart::CartSnapshot;
-use shop::payment_method;
-use shop::settings::ShopSettings;
+use settings::{ShopSettings, payment_method};
+use shop::buying::cart::CartSnapshot;
 use std::collections::BTreeSet;
 use web::customer_form::CustomerForm;
 

@@ -7,9 +7,8 @@ use super::waits::Waits;
 use crate::pages::line::CartWords;
 use actix_web::http::StatusCode;
 use domain::Shortfall;
-use shop::cart::CartSnapshot;
-use shop::payment_method;
-use shop::settings::ShopSettings;
+use settings::{ShopSettings, payment_method};
+use shop::buying::cart::CartSnapshot;
 use text::Texts;
 use web::form_error::Error;
 

@@ -12,11 +12,11 @@ use askama::Template;
 use domain::customer::{Country, Handover};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use public_api::v1::Cart;
+use settings::{Setting, ShopSettings};
 use shop::Shop;
-use shop::cart::CartSnapshot;
+use shop::buying::cart::CartSnapshot;
+use shop::orders::payment_provider::{Status, unmet_minimum};
 use shop::orders::progress::waiting_terms;
-use shop::payment_provider::{Status, unmet_minimum};
-use shop::settings::{Setting, ShopSettings};
 use text::{MarkedText, Texts};
 use uuid::Uuid;
 use web::customer_form::ContactHints;
@@ -168,7 +168,7 @@ impl CheckoutVisit<'_> {
         let obstacle = online_obstacle(self.shop, texts, summary.smallest_payment());
         let provider = ProviderState {
             obstacle: obstacle.as_deref(),
-            is_failing: matches!(self.shop.payments.status(), Status::Failing(_)),
+            is_failing: matches!(self.shop.orders.payments.status(), Status::Failing(_)),
             test_note: if settings.is_payment_test() { test_mode_note(self.shop, texts) } else { "" },
         };
         if occasion.status().is_success() {
@@ -199,7 +199,7 @@ impl CheckoutVisit<'_> {
             source,
             form,
             errors: occasion.errors(),
-            token: shop.signer.form_token(&self.session),
+            token: shop.people.signer.form_token(&self.session),
             key: self.next_key(&occasion),
             notice,
             merge: joined.map(|joined| words.describe_merge(texts, &cart, joined)),
@@ -274,7 +274,7 @@ impl CheckoutVisit<'_> {
 
 /// Returns how to pay in test mode.
 pub(in crate::pages) fn test_mode_note(shop: &Shop, texts: Texts) -> &'static str {
-    if shop.payments.is_simulated() { texts.payments().simulation() } else { texts.payments().test_card() }
+    if shop.orders.payments.is_simulated() { texts.payments().simulation() } else { texts.payments().test_card() }
 }
 
 /// Returns the legal pages that the owner has written, each with the sentence around its link.
@@ -295,7 +295,7 @@ fn legal_notes(settings: &ShopSettings, texts: Texts) -> Vec<LegalNote> {
 
 /// Returns why this total can't be paid online; `None` if it can.
 pub(super) fn online_obstacle(shop: &Shop, texts: Texts, total_cents: Option<u64>) -> Option<String> {
-    if shop.payments.is_refusing() {
+    if shop.orders.payments.is_refusing() {
         return Some(texts.payments().online_unavailable().into());
     }
     let cents = unmet_minimum(total_cents?, &shop.currency)?;

@@ -16,11 +16,11 @@ use domain::order::Receipt;
 use domain::sale::{Basket, Line, Refused};
 use domain::{IdempotencyKey, OrderId, Problem, Quantity, Shortfall};
 use futures::future::join_all;
+use settings::Recipient;
 use shop::ObjectsError;
-use shop::cart::{CartError, CartPurchase, CheckoutError};
-use shop::checkout::{KeyedPurchase, PurchaseError, order_totals};
-use shop::gifts::{GiftError, Giver};
-use shop::settings::Recipient;
+use shop::buying::cart::{CartError, CartPurchase, CheckoutError};
+use shop::buying::checkout::{KeyedPurchase, PurchaseError, order_totals};
+use shop::buying::gifts::{GiftError, Giver};
 use web::failure::{PageRefusal, RetrySafety, of_purchase};
 use web::form_error::Error;
 use web::visitor;
@@ -136,8 +136,8 @@ impl CheckoutVisit<'_> {
             return Ok(true);
         }
         let shop = self.shop;
-        let books = shop.browse.known_books(items).await.map_err(|problem| self.retry_page(problem))?;
-        recipient.awaited = books.values().filter_map(|book| shop.sourcing.awaited_line(book.state())).collect();
+        let books = shop.books.browse.known_books(items).await.map_err(|problem| self.retry_page(problem))?;
+        recipient.awaited = books.values().filter_map(|book| shop.books.sourcing.awaited_line(book.state())).collect();
         let cart = self.source.load(shop, &self.session).await?;
         let waits =
             Waits::new(shop, &cart, recipient.awaited.clone()).await.map_err(|problem| self.retry_page(problem))?;
@@ -146,7 +146,7 @@ impl CheckoutVisit<'_> {
             return Ok(true);
         }
         // A repeated purchase of one book returns its order, whatever has changed since. A cart is empty by then.
-        let order = shop.checkout.order_of_key(&self.session.buyer(), key).await;
+        let order = shop.buying.checkout.order_of_key(&self.session.buyer(), key).await;
         Ok(order.map_err(|error| self.retry_page(of_purchase(&error)))?.is_some())
     }
 
@@ -168,7 +168,7 @@ impl CheckoutVisit<'_> {
     ) -> Result<Receipt, Failure> {
         let from = visitor::limited_buyer(self.request).await;
         let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient, from };
-        Ok(self.shop.carts.checkout(&mut self.session, &purchase).await?.receipt)
+        Ok(self.shop.buying.carts.checkout(&mut self.session, &purchase).await?.receipt)
     }
 
     async fn buy_book(
@@ -178,7 +178,7 @@ impl CheckoutVisit<'_> {
         recipient: Option<Recipient>,
         total: Option<u64>,
     ) -> Result<Receipt, Failure> {
-        let checkout = &self.shop.checkout;
+        let checkout = &self.shop.buying.checkout;
         let basket = Basket::single(line.item, line.quantity);
         let quote = checkout.confirm(&basket, recipient.as_ref(), total, &self.session.seen).await;
         let is_as_seen = quote.is_some();
@@ -206,13 +206,13 @@ impl CheckoutVisit<'_> {
         let (gift, marked) = give::load_gift(shop, texts, &source).await.map_err(refuse)?;
         let giver = self.session.buyer();
         let basket = Basket::single(source.item, Quantity::ONE);
-        let quote = shop.checkout.confirm(&basket, recipient, total, &self.session.seen).await;
-        if quote.is_none() && gift.order_of(&shop.checkout, &giver).await?.is_none() {
+        let quote = shop.buying.checkout.confirm(&basket, recipient, total, &self.session.seen).await;
+        if quote.is_none() && gift.order_of(&shop.buying.checkout, &giver).await?.is_none() {
             return Err(Failure::NotAsSeen);
         }
         let quote = quote.unwrap_or_default();
         let giver = Giver { buyer: &giver, recipient, from: visitor::limited_buyer(self.request).await };
-        let result = gift.give(&shop.checkout, &marked, giver, &quote, &mut self.session.seen).await;
+        let result = gift.give(&shop.buying.checkout, &marked, giver, &quote, &mut self.session.seen).await;
         result.map_err(|error| match error {
             GiftError::Purchase(error) => error.into(),
             GiftError::AllGiven | GiftError::Order(_) | GiftError::Mark(_) => {
@@ -225,7 +225,7 @@ impl CheckoutVisit<'_> {
         match failure {
             Failure::NotAsSeen => self.show(Occasion::Review).await,
             Failure::Short(lines) => {
-                join_all(lines.iter().map(|line| self.shop.browse.refill(line.item))).await;
+                join_all(lines.iter().map(|line| self.shop.books.browse.refill(line.item))).await;
                 self.show(Occasion::Shortage(lines)).await
             }
             Failure::CartFull => {

@@ -8,9 +8,9 @@ use domain::{ItemId, Problem, Quantity};
 use public_api::v1::{Book, Cart, CartLine};
 use serde::Deserialize;
 use serve::input::parse_pairs;
+use session::Session;
 use shop::Shop;
-use shop::browse::BrowseError;
-use shop::session::Session;
+use shop::books::browse::BrowseError;
 use text::Texts;
 use uuid::Uuid;
 use web::failure::PageRefusal;
@@ -53,7 +53,7 @@ impl Source {
             return Ok(Self::Book(Line { item, quantity: parse_quantity(query.quantity.as_deref())? }));
         };
         let list = linked(shop, &link)?.list();
-        Ok(Self::Gift(GiftSource { list, link: shop.lists.links.to_read(list), item }))
+        Ok(Self::Gift(GiftSource { list, link: shop.buying.lists.links.to_read(list), item }))
     }
 
     /// Returns the address of its checkout.
@@ -100,7 +100,7 @@ impl Source {
         let Some(Line { item, quantity }) = self.single_line() else {
             return load_cart(shop, session, "/checkout").await;
         };
-        let book = match shop.browse.book(item, &session.seen).await {
+        let book = match shop.books.browse.book(item, &session.seen).await {
             Ok(found) => Some(Book::from(found.value.state())),
             // The page says that the price is unknown, and keeps what the customer has typed.
             Err(BrowseError::Catalogs(_) | BrowseError::Search(_)) => None,

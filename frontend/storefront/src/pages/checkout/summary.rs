@@ -6,9 +6,9 @@ use domain::billing::Amounts;
 use domain::sale::Line;
 use order_rules::long_waits::divide;
 use pricing::{Destination, QuoteLine};
-use shop::settings::ShopSettings;
-use shop::settings::duties::Duty;
-use shop::totals::{Totals, TotalsRow};
+use settings::ShopSettings;
+use settings::duties::Duty;
+use shop::orders::totals::{Totals, TotalsRow};
 use text::{Texts, countries};
 
 /// The sums of an order that is about to be placed.

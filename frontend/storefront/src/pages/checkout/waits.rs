@@ -21,10 +21,10 @@ impl Waits {
     pub(super) async fn new(shop: &Shop, cart: &Cart, mut awaited: Vec<AwaitedLine>) -> Result<Self, Problem> {
         let lines = cart.offered_lines().unwrap_or_default();
         awaited.retain(|awaited| lines.iter().any(|line| line.item == awaited.item));
-        let books = shop.browse.known_books(awaited.iter().map(|line| line.item).collect()).await?;
+        let books = shop.books.browse.known_books(awaited.iter().map(|line| line.item).collect()).await?;
         let cart_line = |line: Line| CartLine {
             line,
-            for_sale: books.get(&line.item).map_or(0, |book| shop.sourcing.copies_for_sale(book.state())),
+            for_sale: books.get(&line.item).map_or(0, |book| shop.books.sourcing.copies_for_sale(book.state())),
             expectation: awaited.iter().find(|awaited| awaited.item == line.item).map(|awaited| awaited.expectation),
         };
         let later = later_lines(&lines.into_iter().map(cart_line).collect::<Vec<_>>(), shop.settings.current().today());

@@ -1,0 +1,308 @@
+//! Purchases, the same for pages and for the JSON APIs.
+//!
+//! The order's id is computed here from the customer and the key, so a repeated purchase is the same one. The states of the
+//! sold books go into the cache before the response leaves, so the customer's next page does not show the old count.
+//! [`tier_clients::orders`] selects the replicas.
+
+mod later;
+mod limits;
+mod total;
+
+pub use tier_clients::orders::PurchaseError;
+pub use total::order_totals;
+
+use crate::books::browse::Browse;
+use crate::common::currency::Currency;
+use crate::order_reader::OrderReader;
+use crate::orders::visitor_limits::VisitorLimits;
+use crate::people::customers::Customers;
+use crate::stock::queues::Queues;
+use cluster::Secrets;
+use domain::event::EventKind;
+use domain::follow_up::ShopMail;
+use domain::order::{Purchase, Receipt};
+use domain::sale::{Basket, Line, Refused};
+use domain::{Buyer, IdempotencyKey, OperatorName, OrderId, OrderNumber, shortfall};
+use futures::future::join_all;
+use order_rules::events::EventRequest;
+use pricing::QuoteLine;
+use public_api::customer::Customer;
+use serve::clock;
+use serve::request_id::{self, RequestId};
+use session::Seen;
+use session::rate_limiter::Address;
+use settings::{Recipient, SettingsStore};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Instant;
+use tier_clients::orders::{OrderLookupError, Orders};
+use uuid::Uuid;
+
+/// The outcome in the metrics of a purchase that a limit has stopped.
+const OVER_LIMIT: &str = "order-limit";
+
+/// A purchase of a customer, with the key that makes its repetitions harmless.
+#[derive(Clone, Debug)]
+pub struct KeyedPurchase {
+    /// The books and quantities. All of it is sold or nothing.
+    pub basket: Basket,
+    /// The session or account that the key belongs to; empty without a session.
+    pub buyer: Buyer,
+    pub key: IdempotencyKey,
+    /// The customer's personal data, with the shop's terms; `None` for an anonymous order.
+    pub recipient: Option<Recipient>,
+    /// What the customer has confirmed; empty for the current prices.
+    pub quote: Vec<QuoteLine>,
+    /// The address by which the purchase is limited; `None` if it has no limit.
+    pub from: Option<Address>,
+}
+
+/// The result of a purchase.
+#[derive(Clone, Debug)]
+pub struct Bought {
+    pub receipt: Receipt,
+    /// Its customer, if this request has brought them. That saves reading them again.
+    pub customer: Option<Customer>,
+}
+
+impl From<Receipt> for Bought {
+    fn from(receipt: Receipt) -> Self {
+        Self { receipt, customer: None }
+    }
+}
+
+/// Sells books. [`OrderService`](crate::orders::OrderService) handles the orders that result.
+pub struct Checkout {
+    browse: Browse,
+    orders: Arc<Orders>,
+    customers: Arc<Customers>,
+    settings: Arc<SettingsStore>,
+    queues: Arc<Queues>,
+    currency: Arc<Currency>,
+    limits: Arc<VisitorLimits>,
+    /// The namespace of the shop's order ids.
+    shop: Uuid,
+    /// The times of the shop's restores.
+    pub(crate) restores: Vec<u64>,
+    /// The number of successful purchases.
+    purchases: AtomicU64,
+}
+
+impl Checkout {
+    /// Creates a checkout with these order replicas, for the shop with these secrets; see [`domain::ids::shop_namespace`].
+    pub(crate) fn new(
+        reader: &OrderReader,
+        queues: &Arc<Queues>,
+        currency: &Arc<Currency>,
+        limits: &Arc<VisitorLimits>,
+        secrets: &Secrets,
+    ) -> Self {
+        Self {
+            browse: reader.browse.clone(),
+            orders: Arc::clone(&reader.orders),
+            customers: Arc::clone(&reader.customers),
+            settings: Arc::clone(&reader.settings),
+            queues: Arc::clone(queues),
+            currency: Arc::clone(currency),
+            limits: Arc::clone(limits),
+            shop: domain::ids::shop_namespace(secrets.names.expose()),
+            restores: secrets.restores.iter().map(|restore| restore.at_ms).collect(),
+            purchases: AtomicU64::new(0),
+        }
+    }
+
+    /// Returns the number of successful purchases since the process started.
+    pub fn purchase_count(&self) -> u64 {
+        self.purchases.load(Ordering::Relaxed)
+    }
+
+    /// Returns the namespace of the shop's order ids.
+    pub const fn namespace(&self) -> Uuid {
+        self.shop
+    }
+
+    /// Buys everything or nothing. Records the books' new states in `seen`.
+    ///
+    /// # Errors
+    /// [`PurchaseError`] says whether the purchase may have succeeded.
+    pub async fn buy(&self, purchase: &KeyedPurchase, seen: &mut Seen) -> Result<Bought, PurchaseError> {
+        let order = OrderId::from_key(self.shop, &purchase.buyer, &purchase.key);
+        let request = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
+        let request = Purchase { quote: purchase.quote.clone(), ..request };
+        self.buy_with_id(request, purchase.recipient.as_ref(), purchase.from, seen).await
+    }
+
+    /// Returns the price of these books in cents, as far as this frontend knows it; `None` if no catalog answers.
+    async fn price(&self, purchase: &Purchase, seen: &Seen) -> Option<u64> {
+        let price = async |line: &Line| {
+            if let Some(one) = purchase.quoted(line.item) {
+                return Some(one.line.cost.times(line.quantity.units()));
+            }
+            match self.browse.book(line.item, seen).await.map_err(domain::Problem::from) {
+                Ok(found) => Some(found.value.state().cost.value.times(line.quantity.units())),
+                // The catalog refuses an unknown book, and names it.
+                Err(problem) => (problem.status == 404).then_some(0),
+            }
+        };
+        join_all(purchase.basket.lines().iter().map(price)).await.into_iter().sum()
+    }
+
+    /// Buys under the order id in the purchase, which the caller has chosen.
+    ///
+    /// # Errors
+    /// [`PurchaseError`] says whether the purchase may have succeeded.
+    pub async fn buy_with_id(
+        &self,
+        purchase: Purchase,
+        recipient: Option<&Recipient>,
+        from: Option<Address>,
+        seen: &mut Seen,
+    ) -> Result<Bought, PurchaseError> {
+        let Some(recipient) = recipient else {
+            // Unread settings stop no sale. The order is then assessed when it is paid.
+            let settings = self.settings.current();
+            let taxes = Some(settings.pricing.taxes(None, settings.today(), &self.currency));
+            let taxes = taxes.filter(|taxes| !taxes.rates.is_empty()).map(Box::new);
+            let receipt = self.execute_within_limits(Purchase { taxes, ..purchase }, from, None, seen).await?;
+            // A repeated purchase has no `items`. Its order may be older than the owner's wish for mails.
+            if settings.mails_the_shop() && !receipt.items.is_empty() && !receipt.order.is_counter_sale() {
+                self.request_shop_mail(receipt.order.number).await;
+            }
+            return Ok(receipt.into());
+        };
+        match self.orders.order(purchase.order).await {
+            // A repeated purchase keeps the customer of the first one. It names the terms again, because it may reach replicas
+            // that lack the first sale and make another one.
+            Ok(Receipt { order, .. }) => {
+                let basket = later::repeated_basket(&order, purchase.basket);
+                let purchase = Purchase { basket, terms: order.terms, taxes: order.sold_taxes, ..purchase };
+                self.execute(purchase, seen).await.map(Bought::from)
+            }
+            Err(OrderLookupError::Unknown | OrderLookupError::Unreachable) => {
+                self.buy_for(purchase, recipient, from, seen).await
+            }
+        }
+    }
+
+    /// Buys for a customer, whose data travel with the purchase. For an order that no earlier request is known to have made.
+    pub(crate) async fn buy_for(
+        &self,
+        purchase: Purchase,
+        recipient: &Recipient,
+        from: Option<Address>,
+        seen: &mut Seen,
+    ) -> Result<Bought, PurchaseError> {
+        let (purchase, later) = self.set_later_order_apart(purchase, recipient, seen).await?;
+        // Only a delivery has a price that depends on the books.
+        let books_cents = match recipient.tariff {
+            Some(_) => self.price(&purchase, seen).await,
+            None => Some(0),
+        };
+        let books_cents = books_cents.ok_or_else(|| self.unknown_price(purchase.order))?;
+        let sender = from.and_then(|from| self.limits.network_code(from)).map(|code| code.to_string());
+        let sealed = self.customers.seal_with_sender(&recipient.customer, sender.as_deref());
+        let id = sealed.id;
+        let purchase = Purchase {
+            customer: Some(Box::new(sealed)),
+            terms: Some(Box::new(recipient.terms(id, books_cents, &purchase.basket, later))),
+            taxes: Some(Box::new(recipient.taxes.clone())),
+            ..purchase
+        };
+        let receipt = self.execute_within_limits(purchase, from, recipient.customer.email.as_ref(), seen).await?;
+        let customer = (receipt.order.customer_id() == Some(id)).then(|| recipient.customer.clone());
+        Ok(Bought { receipt, customer })
+    }
+
+    fn unknown_price(&self, order: OrderId) -> PurchaseError {
+        self.orders.unsent_purchase_error(order, PurchaseError::Unreachable("a price is not known".into()))
+    }
+
+    /// An anonymous order has no terms that ask for the mail to the shop. A failure here does not undo its sale.
+    async fn request_shop_mail(&self, number: OrderNumber) {
+        let request = EventRequest::Record(EventKind::ShopMailRequested(ShopMail::Placed), OperatorName::default());
+        if let Err(error) = self.orders.record_event(number, request).await {
+            tracing::warn!(%number, %error, "the shop may not be emailed about a new order");
+        }
+    }
+
+    async fn execute(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
+        let asked_at = Instant::now();
+        let request_id = request_id::current().unwrap_or_else(RequestId::fresh).to_string();
+        let purchase = Purchase { request_id, day: Some(self.settings.current().today()), ..purchase };
+        let outcome = self.orders.buy(&purchase).await;
+        metrics::counter!("frontend_buys_total", "outcome" => outcome_name(&outcome)).increment(1);
+        if let Err(PurchaseError::Refused(Refused::Short { lines })) = &outcome {
+            // The cached state of these books is outdated.
+            for line in lines.iter().filter(|line| line.left.is_some()) {
+                drop(self.browse.refill(line.item));
+            }
+        }
+        let receipt = outcome?;
+        self.purchases.fetch_add(1, Ordering::Relaxed);
+        self.browse.absorb_sale(&receipt.items, asked_at);
+        seen.remember_order(&receipt, clock::now_ms() / 1000);
+        self.queues.after_sale(&receipt.order).await;
+        Ok(receipt)
+    }
+
+    /// Returns whether this purchase already has an order.
+    ///
+    /// # Errors
+    /// [`PurchaseError::Unreachable`] if no order replica answers.
+    pub async fn has_order(&self, purchase: &KeyedPurchase) -> Result<bool, PurchaseError> {
+        Ok(self.order_of_key(&purchase.buyer, &purchase.key).await?.is_some())
+    }
+
+    /// Returns the order that this key has made, if any.
+    ///
+    /// # Errors
+    /// [`PurchaseError::Unreachable`] if no order replica answers.
+    pub async fn order_of_key(
+        &self,
+        buyer: &Buyer,
+        key: &IdempotencyKey,
+    ) -> Result<Option<domain::order::Order>, PurchaseError> {
+        match self.orders.order(OrderId::from_key(self.shop, buyer, key)).await {
+            Ok(receipt) => Ok(Some(receipt.order)),
+            Err(OrderLookupError::Unknown) => Ok(None),
+            Err(error @ OrderLookupError::Unreachable) => Err(PurchaseError::Unreachable(error.to_string())),
+        }
+    }
+
+    /// Returns the order that a purchase with this id has made.
+    pub(crate) async fn receipt(&self, order: OrderId) -> Result<Receipt, OrderLookupError> {
+        self.orders.order(order).await
+    }
+
+    /// Returns an order as a successful purchase would, and records it in `seen`.
+    pub async fn load_and_remember_order(&self, order: OrderId, seen: &mut Seen) -> Result<Receipt, OrderLookupError> {
+        let receipt = self.orders.order(order).await?;
+        seen.remember_order(&receipt, clock::now_ms() / 1000);
+        Ok(receipt)
+    }
+}
+
+/// The result of a purchase, for the metrics.
+fn outcome_name(outcome: &Result<Receipt, PurchaseError>) -> &'static str {
+    match outcome {
+        Ok(_) => "sold",
+        Err(PurchaseError::Unreachable(_)) => "unreachable",
+        Err(PurchaseError::Uncertain(_)) => "uncertain",
+        Err(PurchaseError::OverLimit) => OVER_LIMIT,
+        Err(PurchaseError::Refused(refused)) => match refused {
+            Refused::Short { lines } => shortfall::kind(lines),
+            Refused::OtherBasket { .. } => "other-basket",
+            Refused::HeldElsewhere { .. } | Refused::NeedsPatience { .. } => "held-elsewhere",
+            Refused::NotNow { .. } => "not-now",
+            Refused::Unsure { .. } => "uncertain",
+        },
+    }
+}
+
+/// Derives an id or a namespace for the time after a restore.
+///
+/// Carts and gift lists number their orders. So the next one would get the id of one that the restore has lost, and with it that
+/// customer's link, and its session at the payment provider.
+pub(crate) fn after_restore(id: Uuid, restore_ms: Option<u64>) -> Uuid {
+    restore_ms.map_or(id, |at_ms| Uuid::new_v5(&id, format!("restore {at_ms}").as_bytes()))
+}

@@ -1,0 +1,92 @@
+//! Compares the total that a customer saw with what a purchase would cost now.
+
+use super::Checkout;
+use crate::orders::payment_provider::{Payments, unmet_minimum};
+use domain::billing::{Amounts, goods_cents};
+use domain::sale::{Basket, Line, SoldLine};
+use domain::tax::Taxes;
+use domain::{Problem, ProblemKind};
+use futures::future::join_all;
+use order_rules::long_waits::divide;
+use pricing::QuoteLine;
+use session::Seen;
+use settings::Recipient;
+
+impl Checkout {
+    /// Returns the lines with their prices and tax classes, as far as this frontend knows them; `None` if a book can't be
+    /// loaded, or is archived.
+    pub async fn quote_lines(&self, lines: &[Line], seen: &Seen) -> Option<Vec<QuoteLine>> {
+        let quote = async |line: &Line| {
+            let found = self.browse.offered_book(line.item, seen).await.ok()?;
+            Some(QuoteLine::new(found.value.state(), line.quantity))
+        };
+        join_all(lines.iter().map(quote)).await.into_iter().collect()
+    }
+
+    /// Returns the quote with which a purchase has this total in cents, with delivery and tax; `None` if the total is another one
+    /// now, or unknown. Without a total, the quote may be empty.
+    pub async fn confirm(
+        &self,
+        basket: &Basket,
+        recipient: Option<&Recipient>,
+        total_cents: Option<u64>,
+        seen: &Seen,
+    ) -> Option<Vec<QuoteLine>> {
+        let lines = self.quote_lines(basket.lines(), seen).await;
+        let Some(total_cents) = total_cents else { return Some(lines.unwrap_or_default()) };
+        let lines = lines?;
+        let settings = self.settings.current();
+        let cents = match recipient {
+            Some(recipient) => order_totals(recipient, &lines).sum(),
+            None => settings.pricing.quote(None, &lines, settings.today(), &self.currency).ok()?.total_cents(),
+        };
+        (cents == total_cents).then_some(lines)
+    }
+
+    /// Returns the quote for a form that has shown the price of one copy. It is empty unless the book has that price.
+    pub async fn quote_at(&self, line: Line, shown_cents: Option<u64>, seen: &Seen) -> Vec<QuoteLine> {
+        let Some(shown_cents) = shown_cents else { return Vec::new() };
+        let mut quote = self.quote_lines(&[line], seen).await.unwrap_or_default();
+        quote.retain(|one| u64::from(one.line.cost.cents()) == shown_cents);
+        quote
+    }
+
+    /// Fails with 409 if the order is to be paid online, and the provider would refuse the account or so small an amount.
+    pub async fn check_online_payment(
+        &self,
+        payments: &Payments,
+        lines: &[Line],
+        recipient: Option<&Recipient>,
+        seen: &Seen,
+    ) -> Result<(), Problem> {
+        let Some(recipient) = recipient.filter(|recipient| recipient.pays_online() && !lines.is_empty()) else {
+            return Ok(());
+        };
+        let refusal = |reason: &str| {
+            let detail = format!("{reason}: nothing was bought. Choose another way to pay.");
+            Err(Problem::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
+        };
+        if payments.is_refusing() {
+            return refusal("The shop can't take online payments at the moment");
+        }
+        let Some(lines) = self.quote_lines(lines, seen).await else { return Ok(()) };
+        let Some(cents) = unmet_minimum(amounts(recipient, &lines).total_cents(), &self.currency) else {
+            return Ok(());
+        };
+        refusal(&format!("An online payment needs a total of at least {cents} cents"))
+    }
+}
+
+/// Returns the total in cents of each order that a checkout of these lines makes.
+pub fn order_totals(recipient: &Recipient, lines: &[QuoteLine]) -> impl Iterator<Item = u64> {
+    let parts: [Vec<QuoteLine>; 2] = divide(lines, &recipient.later).into();
+    parts.into_iter().filter(|part| !part.is_empty()).map(|part| amounts(recipient, &part).total_cents())
+}
+
+/// Uses the terms that the order gets, not the settings, which may have changed since.
+fn amounts(recipient: &Recipient, lines: &[QuoteLine]) -> Amounts {
+    let classes = lines.iter().map(|one| (one.line.item, one.class.clone())).collect();
+    let lines: Vec<SoldLine> = lines.iter().map(|one| one.line).collect();
+    let delivery = recipient.tariff.as_ref().map(|tariff| tariff.price_for(goods_cents(&lines)));
+    Taxes { classes, ..recipient.taxes.clone() }.amounts(&lines, delivery.unwrap_or_default())
+}

@@ -1,0 +1,15 @@
+//! What several groups of services build on.
+
+pub mod change_record;
+pub(crate) mod claim;
+pub mod currency;
+pub(crate) mod shop_object;
+pub mod watchers;
+
+use domain::IdempotencyKey;
+
+/// Returns the key of one part of what `key` stands for. It is a hash, so that it is short enough for any `key`.
+pub fn derived_key(key: &IdempotencyKey, part: &str) -> IdempotencyKey {
+    let hash = blake3::hash(format!("{part} {key}").as_bytes()).to_hex();
+    hash[..32].parse().unwrap_or_else(|_| unreachable!("a hash is short and visible"))
+}

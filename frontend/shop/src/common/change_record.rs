@@ -1,0 +1,129 @@
+//! [`ChangeRecord`]: who changed which price, stock, setting or access. The journals of the catalogs store it.
+
+mod stored_notes;
+
+use domain::change::{Change, ChangePlace, Changed};
+use domain::note::Note;
+use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem};
+use serve::task;
+use settings::{Draft, change_note};
+use std::sync::Arc;
+use std::time::Duration;
+use tier_clients::catalogs::Catalogs;
+use wire::change::ChangeQuery;
+
+/// Delay before notes are offered to the catalogs again.
+const RETRY_DELAY: Duration = Duration::from_secs(2);
+/// Downloads in one request to a catalog.
+const DOWNLOAD_PAGE: u32 = 500;
+
+/// A backup that has left the shop through the desk.
+#[derive(Clone, Debug)]
+pub struct BackupDownload {
+    /// The operator who downloaded it, and may still have the file.
+    pub by: OperatorName,
+    /// The time of the download, in Unix milliseconds.
+    pub at_ms: u64,
+    pub file: String,
+}
+
+/// Reads the record of changes, and adds changes of settings to it. Catalogs record changes of books themselves.
+#[derive(Clone)]
+pub struct ChangeRecord {
+    catalogs: Arc<Catalogs>,
+}
+
+impl ChangeRecord {
+    pub(crate) fn new(catalogs: Arc<Catalogs>) -> Self {
+        Self { catalogs }
+    }
+
+    /// Returns at most `limit` changes, of one book or of everything, latest first.
+    ///
+    /// # Errors
+    /// 503 if no catalog answers.
+    pub async fn list(
+        &self,
+        item: Option<ItemId>,
+        before: Option<ChangePlace>,
+        limit: usize,
+    ) -> Result<Vec<Change>, Problem> {
+        let limit = u32::try_from(limit).unwrap_or(u32::MAX);
+        self.read(&ChangeQuery { item, before, limit, containing: None }).await
+    }
+
+    async fn read(&self, query: &ChangeQuery) -> Result<Vec<Change>, Problem> {
+        let mut changes = self.catalogs.changes(query).await?;
+        for change in &mut changes {
+            if let (Changed::Note(text), None) = (&change.what, &change.note) {
+                change.note = stored_notes::recognise(text);
+            }
+        }
+        Ok(changes)
+    }
+
+    /// Returns all downloads of backups, latest first. A catalog searches its whole record for them.
+    ///
+    /// # Errors
+    /// 503 if no catalog answers.
+    pub async fn downloads(&self) -> Result<Vec<BackupDownload>, Problem> {
+        let mut query = ChangeQuery {
+            item: None,
+            before: None,
+            limit: DOWNLOAD_PAGE,
+            containing: Some(stored_notes::DOWNLOAD.into()),
+        };
+        let mut downloads = Vec::new();
+        loop {
+            let changes = self.read(&query).await?;
+            query.before = changes.get(DOWNLOAD_PAGE as usize - 1).map(|last| last.place);
+            downloads.extend(changes.into_iter().filter_map(|change| {
+                let Note::BackupDownloaded(file) = change.note? else { return None };
+                Some(BackupDownload { by: change.cause.by, at_ms: change.place.at_ms, file })
+            }));
+            if query.before.is_none() {
+                return Ok(downloads);
+            }
+        }
+    }
+
+    /// Records what a person has done.
+    pub async fn record(&self, by: &OperatorName, note: Note) {
+        self.record_notes(by, vec![note]).await;
+    }
+
+    /// Records the changes of a saved draft.
+    pub async fn record_settings(&self, by: &OperatorName, draft: &Draft) {
+        let note = |setting| change_note(setting, &draft.stored[&setting], &draft.texts[&setting]);
+        self.record_notes(by, draft.changed().map(note).collect()).await;
+    }
+
+    /// While no catalog takes the notes, they are retried in the background.
+    async fn record_notes(&self, by: &OperatorName, mut notes: Vec<Note>) {
+        let cause = Cause { by: by.clone(), way: ChangeKind::Other };
+        self.write_notes(&cause, &mut notes).await;
+        if notes.is_empty() {
+            return;
+        }
+        tracing::warn!(who = %by, ?notes, "changes are waiting for a catalog to record them");
+        let record = self.clone();
+        task::spawn(async move {
+            while !notes.is_empty() {
+                tokio::time::sleep(RETRY_DELAY).await;
+                record.write_notes(&cause, &mut notes).await;
+            }
+        });
+    }
+
+    /// Writes notes, and leaves those that are worth a retry. The last goes first, because the record lists the latest first.
+    async fn write_notes(&self, cause: &Cause, notes: &mut Vec<Note>) {
+        while let Some(note) = notes.last() {
+            match self.catalogs.note(cause, None, note).await {
+                Ok(()) => (),
+                Err(problem) if problem.status >= 500 => return,
+                Err(problem) => tracing::error!(%note, error = problem.detail, "a catalog refused to record a change"),
+            }
+            notes.pop();
+        }
+    }
+}

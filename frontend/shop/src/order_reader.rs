@@ -1,0 +1,76 @@
+//! [`OrderReader`]: single orders with their books and customers. `listing.rs` and `reports.rs` add lists and sums.
+
+pub mod listing;
+pub mod notes;
+pub mod person;
+mod reports;
+
+pub use tier_clients::orders::{OrderLookupError, OrdersPart};
+
+use crate::books::browse::{Book, Browse};
+use crate::people::customers::Customers;
+use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
+use domain::sale::SoldLine;
+use domain::{Buyer, OrderId, OrderNumber};
+use futures::future::join_all;
+use public_api::customer::Customer;
+use session::Seen;
+use settings::SettingsStore;
+use std::sync::Arc;
+use tier_clients::orders::Orders;
+
+/// Reads orders, and changes none. A method fails with 503 if no replica answers.
+pub struct OrderReader {
+    pub(crate) orders: Arc<Orders>,
+    pub(crate) customers: Arc<Customers>,
+    pub(crate) browse: Browse,
+    pub(crate) settings: Arc<SettingsStore>,
+}
+
+impl OrderReader {
+    /// Returns the order of a link. The id in the link is secret. An order number is not, so it opens nothing here.
+    pub async fn by_link(&self, id: &str) -> Result<Receipt, OrderLookupError> {
+        let order: OrderId = id.parse().map_err(|_| OrderLookupError::Unknown)?;
+        self.orders.order(order).await
+    }
+
+    /// Returns the order with this number, for staff.
+    pub async fn by_number(&self, number: OrderNumber) -> Result<Order, OrderLookupError> {
+        Ok(self.orders.numbered(number).await?.order)
+    }
+
+    /// Returns the orders that were split off from this one, as far as a replica that answers has them.
+    pub async fn second_orders(&self, order: &Order) -> Vec<Order> {
+        let receipts = join_all(order.second_orders().map(|id| self.orders.order(id))).await;
+        receipts.into_iter().flatten().map(|receipt| receipt.order).collect()
+    }
+
+    /// Returns orders of this customer, latest first: at most `limit` after `after`.
+    pub async fn by_buyer(
+        &self,
+        buyer: Buyer,
+        after: Option<ListPosition>,
+        limit: u32,
+    ) -> Result<OrdersPart, OrderLookupError> {
+        self.orders.of_buyer(&OrdersOf { buyer, after, limit }).await
+    }
+
+    /// Returns a part of all orders, or of those in one state, latest first.
+    pub async fn latest(&self, query: &Latest) -> Result<OrdersPart, OrderLookupError> {
+        self.orders.latest(query).await
+    }
+
+    /// Returns the book of each line; `None` for one that can't be shown now. An order can be shown without any catalog: it has
+    /// the prices, only the titles are missing.
+    pub async fn books(&self, order: &Order) -> Vec<Option<Arc<Book>>> {
+        // A slightly outdated title does no harm.
+        let seen = Seen::default();
+        let book = async |line: &SoldLine| Some(self.browse.book(line.item, &seen).await.ok()?.value);
+        join_all(order.lines.iter().map(book)).await
+    }
+
+    /// Returns the customer of an order; `None` if it has none, the data were erased, or no replica that answers has them.
+    pub async fn customer(&self, order: &Order) -> Option<Customer> {
+        self.customers.load(order.customer_id()?).await.ok()?
+    }
+}

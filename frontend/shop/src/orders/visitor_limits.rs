@@ -1,0 +1,185 @@
+//! Keeps one visitor of a public shop from reserving its stock, or from making it mail strangers.
+//!
+//! [`Allowances`] does the counting. Networks and mailboxes appear only as keyed hashes, also where they are stored: with the
+//! customer's encrypted data, and in the list of blocked senders.
+
+use crate::mails::mailbox;
+use crate::order_reader::{OrderLookupError, OrderReader};
+use domain::account::Email;
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::{Fulfilment, OrderId};
+use futures::future::join_all;
+use order_rules::unpaid::unpaid_copies;
+use serve::clock;
+use session::allowances::{Allowances, Demand, EntryId, Holding, SenderCode};
+use session::rate_limiter::{Address, RateLimited, RateLimiter};
+use std::net::IpAddr;
+use std::num::NonZeroU16;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+/// How often one visitor at a limit can make the shop look up their orders: burst, and interval of one more time.
+const LOOKUPS: (u32, Duration) = (30, Duration::from_secs(5));
+/// Time after which a purchase without an order is taken to have failed.
+const PURCHASE_MS: u64 = 60_000;
+/// Orders from shared addresses that raise the alarm. One or two may be the operator's own.
+const MIN_SHARED_ORDERS: u32 = 3;
+/// Time for which such an order counts.
+const SHARED_ORDER_MS: u64 = 24 * 60 * 60 * 1000;
+
+/// The orders that have come from shared addresses, without a day's break.
+#[derive(Clone, Copy)]
+struct SharedOrders {
+    count: u32,
+    last_ip: IpAddr,
+    last_ms: u64,
+}
+
+/// The limits of one frontend.
+pub struct VisitorLimits {
+    key: [u8; 32],
+    reader: Arc<OrderReader>,
+    allowances: Mutex<Allowances>,
+    lookups: RateLimiter,
+    shared_orders: Mutex<Option<SharedOrders>>,
+}
+
+impl VisitorLimits {
+    pub(crate) fn new(reader: Arc<OrderReader>, secret: &str) -> Self {
+        Self {
+            key: blake3::derive_key("bookend frontend sender code v1", secret.as_bytes()),
+            reader,
+            allowances: Mutex::default(),
+            lookups: RateLimiter::new(LOOKUPS.0, LOOKUPS.1),
+            shared_orders: Mutex::default(),
+        }
+    }
+
+    /// Counts an order; `None` if it exceeds a limit, or its sender is blocked.
+    pub(crate) async fn take_order(
+        &self,
+        from: Address,
+        email: Option<&Email>,
+        order: OrderId,
+        copies: u32,
+    ) -> Option<EntryId> {
+        if let Address::Shared(ip) = from {
+            self.record_shared_order(ip);
+        }
+        let mailbox = email.map(|email| self.mailbox_code(email));
+        let demand = Demand { network: self.network_code(from), mailbox, order: Some(order), copies };
+        if self.is_blocked(demand.network) || self.is_blocked(mailbox) {
+            return None;
+        }
+        self.take(demand).await
+    }
+
+    /// Ends the count of an order, unless its purchase may have succeeded.
+    pub(crate) fn finish_order(&self, entry: EntryId, may_exist: bool) {
+        if may_exist {
+            self.allowances().keep(entry);
+        } else {
+            self.allowances().give_back(entry);
+        }
+    }
+
+    /// Counts a mail that a visitor of a public shop asks for without an order, such as the link for a new password.
+    pub async fn take_recipient(&self, from: Address, to: &Email) -> Result<(), RateLimited> {
+        const AFTER_AN_HOUR: RateLimited = RateLimited { after_s: NonZeroU16::new(3600).expect("not zero") };
+        let is_public = self.reader.settings.current().deployment().is_public;
+        let Some(network) = self.network_code(from).filter(|_| is_public) else { return Ok(()) };
+        if self.is_blocked(Some(network)) {
+            return Err(AFTER_AN_HOUR);
+        }
+        let demand = Demand { network: Some(network), mailbox: Some(self.mailbox_code(to)), order: None, copies: 0 };
+        let entry = self.take(demand).await.ok_or(AFTER_AN_HOUR)?;
+        self.allowances().keep(entry);
+        Ok(())
+    }
+
+    /// Returns an address that several of the last day's customers have shared.
+    pub fn shared_address(&self) -> Option<IpAddr> {
+        let orders = (*self.shared_orders())?;
+        let is_recent = clock::steady_ms() < orders.last_ms + SHARED_ORDER_MS;
+        (is_recent && orders.count >= MIN_SHARED_ORDERS).then_some(orders.last_ip)
+    }
+
+    /// `None` for a shared address.
+    pub(crate) fn network_code(&self, from: Address) -> Option<SenderCode> {
+        match from {
+            Address::Own(network) => Some(self.code(&format!("network:{network}"))),
+            Address::Shared(_) => None,
+        }
+    }
+
+    pub(crate) fn mailbox_code(&self, email: &Email) -> SenderCode {
+        self.code(&format!("mailbox:{}", mailbox(email)))
+    }
+
+    fn code(&self, text: &str) -> SenderCode {
+        let hash = blake3::keyed_hash(&self.key, text.as_bytes());
+        SenderCode(hash.as_bytes().first_chunk().copied().map_or(0, u64::from_be_bytes) >> 16)
+    }
+
+    fn is_blocked(&self, code: Option<SenderCode>) -> bool {
+        code.is_some_and(|code| self.reader.settings.current().blocks_sender(&code.to_string(), clock::now_ms()))
+    }
+
+    async fn take(&self, demand: Demand) -> Option<EntryId> {
+        let max_copies = self.reader.settings.current().max_unpaid_copies();
+        let take = || self.allowances().take(demand, max_copies, clock::steady_ms());
+        if let Some(entry) = take() {
+            return Some(entry);
+        }
+        self.lookups.take(&demand.network.or(demand.mailbox), clock::steady_ms()).ok()?;
+        let orders = self.allowances().orders_against(&demand);
+        join_all(orders.into_iter().map(|order| self.update(order))).await;
+        take()
+    }
+
+    /// Finds out whether an order still counts. It does while no replica can tell.
+    async fn update(&self, id: OrderId) {
+        match self.reader.orders.order(id).await {
+            Ok(receipt) => {
+                let holding = self.holding(&receipt.order).await;
+                self.allowances().update(id, holding);
+            }
+            Err(OrderLookupError::Unknown) => {
+                self.allowances().forget_unknown(id, clock::steady_ms().saturating_sub(PURCHASE_MS));
+            }
+            Err(OrderLookupError::Unreachable) => (),
+        }
+    }
+
+    /// The orders that were split off count too. Otherwise cancelling the first part would hide the rest.
+    async fn holding(&self, order: &Order) -> Holding {
+        let parts = self.reader.second_orders(order).await;
+        let later = order.later_order().filter(|_| !order.has_event(&EventKind::LaterOrderPlaced));
+        let unplaced = later.into_iter().flat_map(|later| &later.lines).map(|one| one.line.quantity.units());
+        match parts.iter().chain([order]).map(unpaid_copies).chain(unplaced).sum() {
+            0 if order.fulfilment() == Fulfilment::Cancelled => Holding::Cancelled,
+            0 => Holding::Honoured,
+            copies => Holding::Unpaid(copies),
+        }
+    }
+
+    fn record_shared_order(&self, ip: IpAddr) {
+        let now_ms = clock::steady_ms();
+        let mut orders = self.shared_orders();
+        let earlier = orders.filter(|orders| now_ms < orders.last_ms + SHARED_ORDER_MS);
+        let count = earlier.map_or(1, |orders| orders.count.saturating_add(1));
+        if count == MIN_SHARED_ORDERS {
+            tracing::warn!(%ip, "customers share one address, so it has no limits: see trusted_proxies in docs/server/https.md");
+        }
+        *orders = Some(SharedOrders { count, last_ip: ip, last_ms: now_ms });
+    }
+
+    fn allowances(&self) -> MutexGuard<'_, Allowances> {
+        self.allowances.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn shared_orders(&self) -> MutexGuard<'_, Option<SharedOrders>> {
+        self.shared_orders.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

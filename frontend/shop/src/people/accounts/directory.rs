@@ -1,0 +1,255 @@
+//! Where the account of an e-mail address is stored.
+//!
+//! An account is stored in an object that is named after the address as the member typed it at sign-up. The object that is
+//! named after the address's [comparison form](super::spelling) has the account itself, or a *reference* to it: a record with
+//! the account's id and address, but without a password. So an account is found under every spelling, and an address has one
+//! account.
+//!
+//! Frontends of the first release name objects after the typed address, and treat a reference as an account without a password.
+//! They can run beside newer ones: no address gets two accounts, and no member is locked out. The accounts that they create
+//! have no references; [`Directory::add_references`] adds them.
+
+use super::record::{self, Record};
+use super::spelling::comparison_form;
+use super::{AccountError, LOOK_PAUSE, key};
+use crate::common::claim;
+use crdt::{CounterMap, EditError, Object};
+use domain::account::Email;
+use serve::clock;
+use std::time::Duration;
+use tier_clients::objects::{Author, Listing, Objects, ObjectsError, counters, empty_map};
+use uuid::Uuid;
+use wire::cart::Key;
+
+/// Maximum reads of an object while other visitors sign up with the same address.
+const MAX_LOOKS: usize = 20;
+/// The pause before the list of accounts is requested again after a failure.
+const RETRY_PAUSE: Duration = Duration::from_secs(5);
+/// The pause before the second search for accounts without references. By then a rolling update is over, and no older frontend
+/// creates more of them.
+const UPDATE_TIME: Duration = Duration::from_hours(1);
+/// The object that records that all references exist.
+const REFERENCES_DONE: (&str, &str) = ("upkeep", "account-references");
+
+/// The name of an account's object.
+pub(super) type Name = [u8; 32];
+
+/// Finds accounts by e-mail address. Clones share everything.
+#[derive(Clone)]
+pub(super) struct Directory {
+    objects: Objects,
+    names: [u8; 32],
+}
+
+impl Directory {
+    /// Creates the directory of the accounts in these objects. `names` is the key of the hash that names them.
+    pub(super) fn new(objects: Objects, names: [u8; 32]) -> Self {
+        Self { objects, names }
+    }
+
+    /// Returns the name that all spellings of an address share.
+    pub(super) fn common_name(&self, email: &Email) -> Name {
+        self.name(&comparison_form(email))
+    }
+
+    fn name_as_typed(&self, email: &Email) -> Name {
+        self.name(email.as_str())
+    }
+
+    fn name(&self, address: &str) -> Name {
+        blake3::keyed_hash(&self.names, address.as_bytes()).into()
+    }
+
+    /// Returns the account of an address and the name of its object. An account that was created with exactly this spelling
+    /// comes first, because the first release allowed an account for each spelling.
+    pub(super) async fn find(&self, email: &Email) -> Result<Option<(Name, Record)>, AccountError> {
+        let (typed, common) = (self.name_as_typed(email), self.common_name(email));
+        let mut locations = self.locations(typed).await?;
+        if common != typed {
+            locations.extend(self.locations(common).await?);
+        }
+        let home = locations.iter().find(|(at, to)| at == to).or(locations.first()).map_or(typed, |(_, to)| *to);
+        // Always read the object, even if it was read before: the number of reads must not reveal whether there is an account.
+        Ok(self.account_in(home, self.see(home).await?.as_ref()).map(|account| (home, account)))
+    }
+
+    /// Returns, for each account and reference in an object, the name of this object and that of the account's object.
+    async fn locations(&self, name: Name) -> Result<Vec<(Name, Name)>, AccountError> {
+        let object = self.see(name).await?;
+        let accounts = record::accounts(object.as_ref());
+        Ok(accounts.iter().map(|account| (name, self.name_as_typed(&account.email))).collect())
+    }
+
+    /// Returns the account that is stored in the object with this name. References do not count.
+    pub(super) fn account_in(&self, name: Name, object: Option<&Object>) -> Option<Record> {
+        record::accounts(object).into_iter().find(|account| self.name_as_typed(&account.email) == name)
+    }
+
+    /// Returns the account that is stored under this key. References do not count.
+    pub(super) fn account_at(&self, at: &Key, object: Option<&Object>) -> Option<Record> {
+        record::accounts(object).into_iter().find(|account| key(self.name_as_typed(&account.email)) == *at)
+    }
+
+    /// Stores a new account, unless its address has one. Returns the name of its object.
+    pub(super) async fn add(&self, mine: &Record) -> Result<Name, AccountError> {
+        let home = self.name_as_typed(&mine.email);
+        let claimed = match self.claim(home, mine).await {
+            Ok(()) => self.refer_to(mine).await,
+            Err(error) => Err(error),
+        };
+        let Err(error) = claimed else { return Ok(home) };
+        let withdrawn = self.remove(mine).await;
+        // The removal has reached a quorum, so the account certainly does not exist.
+        if error == AccountError::Unsure && withdrawn.is_ok() {
+            Err(ObjectsError::Unreachable.into())
+        } else {
+            Err(error)
+        }
+    }
+
+    /// Stores a reference, so that an account is found under every spelling of its address.
+    ///
+    /// # Errors
+    /// [`AccountError::Taken`] if another account is found under them.
+    pub(super) async fn refer_to(&self, account: &Record) -> Result<(), AccountError> {
+        let common = self.common_name(&account.email);
+        if common == self.name_as_typed(&account.email) {
+            return Ok(());
+        }
+        // The reference is a new attempt, and expires some time after this moment.
+        let reference = Record { password: None, created_ms: clock::now_ms(), sure: false, ..account.clone() };
+        self.claim(common, &reference).await
+    }
+
+    /// Removes an account and its reference. The reference goes first: alone, it would block the address.
+    pub(super) async fn remove(&self, account: &Record) -> Result<(), AccountError> {
+        let (home, common) = (self.name_as_typed(&account.email), self.common_name(&account.email));
+        self.withdraw(common, account.id).await?;
+        if common == home {
+            return Ok(());
+        }
+        self.withdraw(home, account.id).await?;
+        // `add_reference` may have written it again between the two steps.
+        self.withdraw(common, account.id).await
+    }
+
+    async fn withdraw(&self, name: Name, id: Uuid) -> Result<(), AccountError> {
+        self.change(name, |map, author| record::remove(map, author.actor, id, id)).await
+    }
+
+    async fn claim(&self, name: Name, mine: &Record) -> Result<(), AccountError> {
+        for _ in 0..MAX_LOOKS {
+            let seen = record::attempts(self.see(name).await?.as_ref());
+            match claim::next(&seen, mine.id, clock::now_ms()) {
+                claim::ClaimStep::Done => return Ok(()),
+                claim::ClaimStep::Taken => return Err(AccountError::Taken),
+                claim::ClaimStep::Wait => tokio::time::sleep(LOOK_PAUSE).await,
+                claim::ClaimStep::Write => {
+                    // An attempt that is not sure is no account, so a failure here has no effect.
+                    let write = |map: &mut _, Author { actor, stamp }| record::write(map, actor, stamp, mine);
+                    self.change(name, write).await.map_err(|error| match error {
+                        AccountError::Objects(ObjectsError::Full) => ObjectsError::Full,
+                        _ => ObjectsError::Unreachable,
+                    })?;
+                }
+                claim::ClaimStep::Remove(id) => {
+                    let remove = |map: &mut _, author: Author| record::remove(map, author.actor, id, mine.id);
+                    self.change(name, remove).await.map_err(|_| ObjectsError::Unreachable)?;
+                }
+                claim::ClaimStep::Confirm => return self.confirm(name, mine).await,
+            }
+        }
+        Err(AccountError::Busy)
+    }
+
+    /// Marks the attempt as sure. From here on it may be the account, even if this returns an error.
+    async fn confirm(&self, name: Name, mine: &Record) -> Result<(), AccountError> {
+        let confirm = |map: &mut _, Author { actor, stamp }| record::confirm(map, actor, stamp, mine.id);
+        self.change(name, confirm).await?;
+        let seen = self.see(name).await.map_err(|_| AccountError::Unsure)?;
+        match claim::next(&record::attempts(seen.as_ref()), mine.id, clock::now_ms()) {
+            claim::ClaimStep::Done => Ok(()),
+            claim::ClaimStep::Taken | claim::ClaimStep::Remove(_) => Err(AccountError::Taken),
+            claim::ClaimStep::Write | claim::ClaimStep::Confirm | claim::ClaimStep::Wait => Err(AccountError::Busy),
+        }
+    }
+
+    /// Returns an account's object as a quorum knows it.
+    pub(super) async fn see(&self, name: Name) -> Result<Option<Object>, AccountError> {
+        Ok(self.objects.certain(&key(name)).await?)
+    }
+
+    /// Changes an account's object at a quorum.
+    pub(super) async fn change(
+        &self,
+        name: Name,
+        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
+    ) -> Result<(), AccountError> {
+        self.change_key(&key(name), edit).await
+    }
+
+    async fn change_key(
+        &self,
+        key: &Key,
+        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
+    ) -> Result<(), AccountError> {
+        let edit = |object: &mut Object, author: Author| Ok::<_, AccountError>(edit(counters(object)?, author)?);
+        let changed = self.objects.change(key, empty_map, edit).await?;
+        if changed.quorum { Ok(()) } else { Err(AccountError::Unsure) }
+    }
+
+    /// Adds the references that accounts of the first release lack. Ends when all exist, and records that in the cart tier.
+    pub(super) async fn add_references(self) {
+        let Ok(done) = Key::from_parts(REFERENCES_DONE.0, REFERENCES_DONE.1) else { return };
+        for pause in [Duration::ZERO, UPDATE_TIME] {
+            tokio::time::sleep(pause).await;
+            let mut after = None;
+            loop {
+                match self.add_references_after(&done, after.as_ref()).await {
+                    Ok(None) => break,
+                    Ok(next) => after = next,
+                    Err(AccountError::Objects(ObjectsError::None)) => return,
+                    Err(error) => {
+                        tracing::debug!(%error, "accounts can't be listed now; trying again");
+                        tokio::time::sleep(RETRY_PAUSE).await;
+                    }
+                }
+            }
+        }
+        if let Err(error) = self.change_key(&done, |map, author| map.add(author.actor, "done", 1).map(drop)).await {
+            tracing::debug!(%error, "the search for accounts without references could not be marked as done");
+        }
+    }
+
+    /// Adds the references of one page of accounts. Returns the key after which the next page begins; `None` if nothing is
+    /// left.
+    async fn add_references_after(&self, done: &Key, after: Option<&Key>) -> Result<Option<Key>, AccountError> {
+        if self.objects.certain(done).await?.is_some() {
+            return Ok(None);
+        }
+        let page = self.objects.list(Listing::Kind("account"), after).await?;
+        for key in &page.keys {
+            let Some(account) = self.account_at(key, self.objects.certain(key).await?.as_ref()) else { continue };
+            self.add_reference(key, &account).await?;
+        }
+        Ok(page.next)
+    }
+
+    /// Adds the reference of the account under this key, and takes it back if the member has deleted the account meanwhile.
+    async fn add_reference(&self, at: &Key, account: &Record) -> Result<(), AccountError> {
+        let common = self.common_name(&account.email);
+        if key(common) == *at {
+            return Ok(());
+        }
+        let result = self.refer_to(account).await;
+        let current = self.account_at(at, self.objects.certain(at).await?.as_ref());
+        if current.is_none_or(|current| current.id != account.id) {
+            return self.withdraw(common, account.id).await;
+        }
+        match result {
+            // The first release created an account for each spelling. Both stay as they are.
+            Ok(()) | Err(AccountError::Taken) => Ok(()),
+            Err(error) => Err(error),
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! Changes the number of a book's copies. New ones go to waiting orders first, and are no longer on order.
+
+#![expect(clippy::disallowed_methods, reason = "these are the ways that allot copies to waiting orders")]
+
+use super::Inventory;
+use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
+use session::Seen;
+use std::collections::BTreeMap;
+use std::time::Instant;
+use tier_clients::cache::BookUpdate;
+use wire::count::{BookCount, CountOutcome};
+
+impl Inventory {
+    /// Adds copies that have come, or removes copies if `units` is negative. Returns the book.
+    pub async fn add_units(
+        &self,
+        item: ItemId,
+        units: i64,
+        key: Option<&IdempotencyKey>,
+        by: &OperatorName,
+    ) -> Result<ItemState, Problem> {
+        let book = self.book_units(item, units, key, by).await?;
+        let Ok(copies @ 1..) = u32::try_from(units) else { return Ok(book) };
+        let book = self.allot(book).await;
+        let random_key = || uuid::Uuid::new_v4().to_string().parse().expect("a UUID is short and visible");
+        self.on_order.record_arrival(&key.cloned().unwrap_or_else(random_key), &[(item, copies)].into()).await;
+        Ok(book)
+    }
+
+    /// Adds copies that come from no supplier: returned or found ones.
+    pub(crate) async fn restock(
+        &self,
+        item: ItemId,
+        copies: u64,
+        key: &IdempotencyKey,
+        by: &OperatorName,
+    ) -> Result<ItemState, Problem> {
+        let book = self.book_units(item, copies.cast_signed(), Some(key), by).await?;
+        Ok(self.allot(book).await)
+    }
+
+    /// Changes the stock, and nothing else. It is for a delivery, which allots copies to the queue only after those that staff have put aside.
+    pub(crate) async fn book_units(
+        &self,
+        item: ItemId,
+        units: i64,
+        key: Option<&IdempotencyKey>,
+        by: &OperatorName,
+    ) -> Result<ItemState, Problem> {
+        self.change(self.catalogs.add_units(item, units, key, by)).await
+    }
+
+    /// Allots the new copies of a book to its queue, and returns the book as it is then.
+    pub(crate) async fn allot(&self, book: ItemState) -> ItemState {
+        if self.queues.allot_book(book.id).await.is_empty() {
+            return book;
+        }
+        self.browse.book(book.id, &Seen::default()).await.map_or(book, |found| found.value.state().clone())
+    }
+
+    /// Books the count of a book's copies on the shelf. With `force`, it is booked even if a catalog does not answer.
+    pub async fn count_shelf(
+        &self,
+        item: ItemId,
+        count: BookCount,
+        key: IdempotencyKey,
+        force: bool,
+        by: &OperatorName,
+    ) -> Result<CountOutcome, Problem> {
+        let asked_at = Some(Instant::now());
+        let (outcome, state) = self.catalogs.count(item, count, key.clone(), force, by).await?;
+        self.cache.absorb(BookUpdate { state, asked_at });
+        self.follow_count(&key, &[(item, outcome.clone())].into()).await;
+        Ok(outcome)
+    }
+
+    /// Books a count, each title once for this key. Returns the outcome of each title.
+    pub async fn count_shelves(
+        &self,
+        key: &IdempotencyKey,
+        counts: &BTreeMap<ItemId, BookCount>,
+        by: &OperatorName,
+    ) -> BTreeMap<ItemId, CountOutcome> {
+        let outcomes = self.catalogs.count_all(key, counts, by).await;
+        self.follow_count(key, &outcomes).await;
+        outcomes
+    }
+
+    async fn follow_count(&self, key: &IdempotencyKey, outcomes: &BTreeMap<ItemId, CountOutcome>) {
+        let mut found = BTreeMap::new();
+        for (&item, outcome) in outcomes {
+            let CountOutcome::Booked(booked) = outcome else { continue };
+            if booked.missing() > 0 {
+                self.queues.after_shortage(item).await;
+            }
+            if let Ok(copies @ 1..) = u32::try_from(booked.difference()) {
+                found.insert(item, copies);
+            }
+        }
+        self.queues.allot_books(found.keys().copied().collect()).await;
+        self.on_order.record_arrival(key, &found).await;
+    }
+}

@@ -1,0 +1,198 @@
+//! [`Queues`]: gives free copies to the orders that wait for them, the oldest first, and releases the complete orders.
+//!
+//! No handler has to remember that. Whatever frees a copy or shortens an order passes through here or through
+//! [`Inventory`](crate::stock::inventory::Inventory), and `clippy.toml` forbids other ways. A sweep finds the copies that came in at a
+//! catalog. Until a copy has its order, the order tier keeps newcomers from buying it.
+
+mod sweep;
+
+use crate::books::browse::Browse;
+use crate::order_reader::OrderReader;
+use crate::order_reader::listing::Tab;
+use crate::stock::split_delivery;
+use domain::fulfilment::Remainder;
+use domain::order::Order;
+use domain::waiting::WaitingAction;
+use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem};
+use order_rules::waiting::{assign, is_releasable};
+use serve::clock;
+use settings::SettingsStore;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+use tier_clients::catalogs::Catalogs;
+use tier_clients::orders::Orders;
+
+/// Maximum time that a request spends on queues. The sweep does the rest.
+const REQUEST_SHARE: Duration = Duration::from_secs(3);
+
+/// Free copies that an order has just got.
+#[derive(Debug)]
+pub struct Allotment {
+    pub order: Order,
+    pub copies: u32,
+}
+
+pub struct Queues {
+    orders: Arc<Orders>,
+    catalogs: Arc<Catalogs>,
+    reader: Arc<OrderReader>,
+    browse: Browse,
+    settings: Arc<SettingsStore>,
+}
+
+#[expect(clippy::disallowed_methods, reason = "these are the ways that allot copies to waiting orders")]
+impl Queues {
+    /// Packs, ships or cancels an order, and returns it.
+    pub(crate) async fn advance(
+        &self,
+        number: OrderNumber,
+        to: Fulfilment,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
+        let order = self.orders.advance_order(number, to, by).await?.order;
+        Ok(if to == Fulfilment::Cancelled { self.after_cancellation(order).await } else { order })
+    }
+
+    /// Reduces lines of an order that is not packed, and returns it. It is released if it lacked only those copies.
+    pub(crate) async fn cancel_lines(
+        &self,
+        number: OrderNumber,
+        lines: &[Remainder],
+        by: OperatorName,
+    ) -> Result<Order, Problem> {
+        let order = self.orders.cancel_lines(number, lines, by).await?.order;
+        Ok(self.after_cancellation(order).await)
+    }
+
+    /// Cancels an order if it is overdue, and returns it.
+    pub(crate) async fn lapse(&self, number: OrderNumber) -> Result<Order, Problem> {
+        let order = self.orders.lapse_order(number).await?;
+        Ok(self.after_cancellation(order).await)
+    }
+}
+
+impl Queues {
+    pub(crate) fn new(reader: &Arc<OrderReader>, catalogs: Arc<Catalogs>) -> Self {
+        Self {
+            orders: Arc::clone(&reader.orders),
+            catalogs,
+            reader: Arc::clone(reader),
+            browse: reader.browse.clone(),
+            settings: Arc::clone(&reader.settings),
+        }
+    }
+
+    async fn after_cancellation(&self, order: Order) -> Order {
+        // The catalogs push the new stock too, but this is sooner.
+        order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
+        // The outbox repeats this if it fails.
+        let order = Box::pin(split_delivery::pass_on(&self.orders, &order)).await.unwrap_or(order);
+        let order = self.release(order).await;
+        self.allot_books(order.lines.iter().map(|line| line.item).collect()).await;
+        order
+    }
+
+    /// Gives a new order the free copies of its awaited lines, if it is their turn.
+    pub(crate) async fn after_sale(&self, order: &Order) {
+        if order.is_waiting() {
+            self.allot_books(order.awaited_lines().iter().map(|line| line.item).collect()).await;
+        }
+    }
+
+    /// Puts the orders into the queue of a book that have just lost a copy in a count. The order tier would learn of that some
+    /// seconds later by itself.
+    pub(crate) async fn after_shortage(&self, item: ItemId) {
+        within_request_share(async {
+            for listed in self.reader.whole_list(Tab::State(Fulfilment::Placed), Some(item)).await? {
+                self.try_action(listed.order, WaitingAction::Refresh).await;
+            }
+            Ok(())
+        })
+        .await;
+    }
+
+    /// Allots the free copies of a book whose stock has changed to its queue. Returns who got copies.
+    pub(crate) async fn allot_book(&self, item: ItemId) -> Vec<Allotment> {
+        within_request_share(self.allot_to_queue(item)).await
+    }
+
+    /// Like [`Self::allot_book`], for any number of books.
+    pub(crate) async fn allot_books(&self, items: BTreeSet<ItemId>) {
+        if items.is_empty() {
+            return;
+        }
+        within_request_share(async {
+            let demand = self.orders.demand().await?.value;
+            for item in
+                items.into_iter().filter(|item| demand.missing.contains_key(item) || demand.complete.contains(item))
+            {
+                self.allot_to_queue(item).await?;
+            }
+            Ok(())
+        })
+        .await;
+    }
+
+    async fn allot_to_queue(&self, item: ItemId) -> Result<Vec<Allotment>, Problem> {
+        let queue: Vec<Order> = self.reader.queue(Some(item)).await?.into_iter().map(|listed| listed.order).collect();
+        if queue.is_empty() {
+            return Ok(Vec::new());
+        }
+        // Read after the queue, so that a copy which another frontend has just given away does not count twice.
+        let shares = assign(item, self.catalogs.free_copies(item).await, &queue, |_| 0);
+        let mut allotments = Vec::new();
+        for mut order in queue {
+            let before = order.held_units(item);
+            // The share of an order whose catalog is down goes to no later one.
+            if let Some(copies) = shares.get(&order.number) {
+                order = self.try_action(order, WaitingAction::Fill { item, total: before + copies }).await;
+            }
+            let order = self.release(order).await;
+            let copies = order.held_units(item).saturating_sub(before);
+            allotments.extend((copies > 0).then_some(Allotment { order, copies }));
+        }
+        if !allotments.is_empty() {
+            self.browse.refill(item).await;
+        }
+        Ok(allotments)
+    }
+
+    /// Releases an order if it is complete, and returns it.
+    pub(crate) async fn release(&self, order: Order) -> Order {
+        let Some(terms) = order.terms.as_ref().filter(|_| is_releasable(&order)) else { return order };
+        let Ok(settings) = self.settings.loaded().await else { return order };
+        // A clock that has jumped would release preorders early, or set a wrong deadline.
+        if clock::jump().is_some() {
+            return order;
+        }
+        // The catalog would refuse, at every sweep.
+        let books =
+            self.browse.known_books(order.open_lines().map(|line| line.item).collect()).await.unwrap_or_default();
+        if books.values().any(|book| book.state().embargo(settings.today()).is_some()) {
+            return order;
+        }
+        if let Err(error) = Box::pin(split_delivery::finish_moves(&self.orders, &order)).await {
+            tracing::warn!(number = %order.number, %error, "an order's delivery charge can't be checked now; will retry");
+            return order;
+        }
+        let release =
+            WaitingAction::Release { day: settings.today(), pay_by_ms: settings.advance_deadline_ms(terms.payment) };
+        self.try_action(order, release).await
+    }
+
+    async fn try_action(&self, order: Order, action: WaitingAction) -> Order {
+        self.orders.update_waiting_order(order.number, action, &OperatorName::default()).await.unwrap_or_else(|error| {
+            tracing::warn!(number = %order.number, %error, "a waiting order can't be updated now; will retry");
+            order
+        })
+    }
+}
+
+async fn within_request_share<T: Default>(work: impl Future<Output = Result<T, Problem>>) -> T {
+    let result = tokio::time::timeout(REQUEST_SHARE, Box::pin(work)).await;
+    result.ok().and_then(Result::ok).unwrap_or_else(|| {
+        tracing::debug!("waiting orders are left to the next sweep");
+        T::default()
+    })
+}

@@ -1,0 +1,87 @@
+//! Allots copies to all queues at intervals: for copies that came in at a catalog, for first days of sale, and for what a request left undone.
+
+use super::{Allotment, Queues, REQUEST_SHARE};
+use crate::common::derived_key;
+use crate::order_reader::listing::ListedOrder;
+use crate::stock::on_order::OnOrder;
+use domain::calendar::Date;
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::waiting::AwaitedLine;
+use domain::{ItemId, ItemState, OperatorName, Problem};
+use order_rules::delays::changed_sale_day;
+use serve::clock;
+use session::Seen;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+/// Time between two looks for free copies.
+const SWEEP_INTERVAL: Duration = Duration::from_secs(15);
+
+/// The first day of sale of each book, if that is still ahead.
+type Embargoes = BTreeMap<ItemId, Option<Date>>;
+
+impl Queues {
+    /// Runs as long as the frontend.
+    pub(crate) async fn keep_serving(self: Arc<Self>, on_order: OnOrder) {
+        let mut announced = Embargoes::new();
+        loop {
+            tokio::time::sleep(SWEEP_INTERVAL).await;
+            if let Err(error) = self.sweep(&on_order, &mut announced).await {
+                tracing::debug!(%error, "can't allot copies to waiting orders; will retry");
+            }
+        }
+    }
+
+    /// `announced` has the days that the orders know already.
+    async fn sweep(&self, on_order: &OnOrder, announced: &mut Embargoes) -> Result<(), Problem> {
+        let demand = self.orders.demand().await?.value;
+        let books = self.browse.known_books(demand.missing.keys().chain(&demand.complete).copied().collect()).await?;
+        let today = self.settings.current().today();
+        let can_fill = |book: &ItemState| demand.missing.contains_key(&book.id) && book.count() > 0;
+        if books.values().any(|book| can_fill(book.state())) {
+            // A request that has just freed a copy gives it out itself, and knows whether it was on order.
+            tokio::time::sleep(REQUEST_SHARE).await;
+        }
+        for (&item, book) in &books {
+            let can_release = demand.complete.contains(&item) && book.state().embargo(today).is_none();
+            if can_fill(book.state()) || can_release {
+                let is_untouched = self.browse.book(item, &Seen::default()).await?.value.state() == book.state();
+                let allotments = Box::pin(self.allot_to_queue(item)).await?;
+                if let Some(Allotment { order, .. }) = allotments.first().filter(|_| is_untouched) {
+                    record_arrival(on_order, book.state(), order).await;
+                }
+            }
+        }
+        let embargoes: Embargoes = books.iter().map(|(item, book)| (*item, book.state().embargo(today))).collect();
+        if embargoes.iter().any(|(item, day)| announced.get(item) != Some(day)) && clock::jump().is_none() {
+            self.announce_sale_days(&embargoes, today).await?;
+            *announced = embargoes;
+        }
+        Ok(())
+    }
+
+    async fn announce_sale_days(&self, embargoes: &Embargoes, today: Date) -> Result<(), Problem> {
+        for ListedOrder { order, .. } in self.reader.queue(None).await? {
+            for &AwaitedLine { item, .. } in order.awaited_lines() {
+                if let Some(expectation) =
+                    embargoes.get(&item).and_then(|day| changed_sale_day(&order, item, *day, today))
+                {
+                    let event = EventKind::Postponed(AwaitedLine { item, expectation });
+                    self.orders.add_event(&order, event, OperatorName::default()).await?;
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Takes the free copies of a book off those on order. An order was waiting for them, and no request has given them out, so they came
+/// by an import or a catalog's API.
+async fn record_arrival(on_order: &OnOrder, book: &ItemState, first_filled: &Order) {
+    // Every frontend that fills this order has the same key.
+    let key = first_filled.id.without_secret().to_string().parse().expect("a UUID is short and visible");
+    let key = derived_key(&key, &format!("arrival-{}-{}", book.id, first_filled.added_units(book.id, None)));
+    on_order.record_arrival(&key, &[(book.id, book.count().try_into().unwrap_or(u32::MAX))].into()).await;
+}

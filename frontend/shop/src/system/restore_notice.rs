@@ -1,0 +1,106 @@
+//! The notice on Today that the shop went back to a backup, until an administrator dismisses it.
+//!
+//! The dismissal is in the object of the settings, for all frontends. A shop without cart replicas keeps it in a file.
+
+use crate::common::change_record::ChangeRecord;
+use cluster::Restore;
+use crdt::CounterMap;
+use domain::note::Note;
+use domain::order::Order;
+use domain::{OperatorName, Problem, ProblemKind};
+use order_rules::tasks::DAY_MS;
+use settings::SettingsStore;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use tier_clients::objects::Author;
+
+/// How long after a restore customers are told that their order may have been lost, in milliseconds.
+const CUSTOMER_NOTICE_MS: u64 = 90 * DAY_MS;
+
+/// The notice about the last restore.
+#[derive(Clone)]
+pub struct RestoreNotice {
+    restore: Restore,
+    settings: Arc<SettingsStore>,
+    changes: ChangeRecord,
+    earlier_restores: Vec<Restore>,
+    folder: Option<PathBuf>,
+}
+
+impl RestoreNotice {
+    /// `None` without a restore. `folder` takes the dismissal in a shop without cart replicas.
+    pub(crate) fn new(
+        restores: &[Restore],
+        settings: Arc<SettingsStore>,
+        changes: ChangeRecord,
+        folder: Option<&Path>,
+    ) -> Option<Self> {
+        let (&restore, earlier) = restores.split_last()?;
+        Some(Self {
+            restore,
+            settings,
+            changes,
+            earlier_restores: earlier.to_vec(),
+            folder: folder.map(Path::to_owned),
+        })
+    }
+
+    /// Returns the moment from which orders may be missing, in Unix milliseconds. This notice replaces earlier ones that staff had not
+    /// dismissed, so it covers their losses too.
+    pub(crate) fn loss_start_ms(&self) -> u64 {
+        let open = self.earlier_restores.iter().rev().take_while(|restore| self.is_dismissed(**restore) != Some(true));
+        open.map(|restore| restore.backup_ms).fold(self.restore.backup_ms, u64::min)
+    }
+
+    /// Whether customers may still come with the link of an order that the restore has lost.
+    pub fn is_recent(&self) -> bool {
+        serve::clock::trusted_ms() < self.restore.at_ms.max(self.restore.backup_ms) + CUSTOMER_NOTICE_MS
+    }
+
+    /// Returns the moment to which the shop went back, in Unix milliseconds, while Today shows the notice.
+    pub fn shown_ms(&self) -> Option<u64> {
+        let is_shown = self.is_dismissed(self.restore) == Some(false) && !self.settings.current().is_rehearsal();
+        is_shown.then_some(self.restore.backup_ms)
+    }
+
+    /// Whether staff have yet to check this order: the restore may have lost its payment or its collection.
+    pub(crate) fn holds(&self, order: &Order) -> bool {
+        // The clock of a new machine may have been behind.
+        order.created_ms < self.restore.at_ms.max(self.restore.backup_ms)
+            && self.is_dismissed(self.restore) != Some(true)
+    }
+
+    /// `None` until the settings are read.
+    fn is_dismissed(&self, restore: Restore) -> Option<bool> {
+        let item = dismissal_name(restore);
+        let has_file = self.folder.as_ref().map(|folder| folder.join(&item).exists());
+        has_file.or_else(|| self.settings.inspect(|map| Some(map.count(&item) > 0)))
+    }
+
+    /// Takes it off Today.
+    ///
+    /// # Errors
+    /// If that can't be stored. A retry is safe.
+    pub async fn dismiss(&self, by: &OperatorName) -> Result<(), Problem> {
+        if self.is_dismissed(self.restore) == Some(true) {
+            return Ok(());
+        }
+        let item = dismissal_name(self.restore);
+        if let Some(folder) = &self.folder {
+            let file = &folder.join(&item);
+            let problem = Problem::definite(500, ProblemKind::Internal, "The notice can't be dismissed.");
+            tokio::fs::write(file, "")
+                .await
+                .map_err(|error| problem.because(cluster::path_error(file, &error).to_string()))?;
+        } else {
+            let add = |map: &mut CounterMap, author: Author| map.add(author.actor, &item, 1).map(drop);
+            self.settings.edit(add).await?;
+        }
+        self.changes.record(by, Note::RestoreDismissed).await;
+        Ok(())
+    }
+}
+
+fn dismissal_name(restore: Restore) -> String {
+    format!("restore-{}-dismissed", restore.at_ms)
+}
