@@ -5,7 +5,8 @@
 //! the host name, requires every address of it to be public, and connects to the address that it checked, even if the name
 //! resolves to another one later. The same holds for redirects.
 
-use domain::{Cover, CoverError};
+use domain::Cover;
+use domain::message::CoverError;
 use reqwest::ClientBuilder;
 use reqwest::header::{ACCEPT, LOCATION};
 use reqwest::redirect::Policy;
