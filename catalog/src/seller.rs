@@ -1,6 +1,16 @@
-//! Executes sales and stock changes. Fetches units from peers when this replica has too few.
+//! Executes sales and stock changes at a catalog.
 //!
-//! Executes the steps of `stock::peer_sales`.
+//! A catalog may only sell or remove the units that it owns. Usually it owns enough, and [`Seller::sell`] takes one
+//! local commit, with no call to a peer. The writer (`crates/replica/src/writer.rs`) commits what
+//! `crates/stock/src/sell.rs` decides.
+//!
+//! Now suppose a customer wants three copies, and this catalog and its peer own two each. The quick sale is refused
+//! with `NeedsPatience`, so that the rest of its batch need not wait. The purchase comes back on its own to
+//! [`Seller::sell_patiently`], which asks the peer to hand over units. A sale can also be forwarded to a peer that owns
+//! enough. The state machine in [`stock::peer_sales`] chooses these steps.
+//!
+//! If the peer is down, we can't take its units, because it may have sold them. Nor can we say "sold out", because it
+//! may not have. The refusal is then [`Refused::HeldElsewhere`].
 
 mod steps;
 
@@ -28,21 +38,24 @@ pub(crate) struct Seller {
     pub(crate) peers: Peers,
     /// Patient sales of one order run one at a time. A quick sale of that order gets `NeedsPatience` meanwhile.
     locks: KeyedLock<OrderId>,
-    /// Sales that need units of peers run one at a time if their baskets start with the same book.
+    /// Sales that need a peer's units run one at a time if their baskets start with the same book, so that they don't
+    /// compete for the units that arrive.
     gathering: KeyedLock<ItemId>,
 }
 
 impl Seller {
-    /// A seller without any request.
+    /// Creates a seller that fetches missing units from these peers.
     pub(crate) fn new(peers: Peers) -> Self {
         Self { peers, locks: KeyedLock::default(), gathering: KeyedLock::default() }
     }
 
-    /// Sells if this replica can decide at once; otherwise the caller has to ask again in a request of its own.
+    /// Sells from this catalog's own units, without waiting for a peer. After [`Refused::NeedsPatience`], the caller
+    /// should use [`Self::sell_patiently`].
     pub(crate) async fn sell(&self, purchase: Purchase) -> Result<CommittedSale, Refused> {
         let item = purchase.basket.first();
         if self.locks.is_under_way(&purchase.order) {
-            // The same order is being sold with the help of others. A second sale here would have to be cancelled.
+            // A patient sale of this order is in progress, and may have been forwarded to a peer. Selling here too
+            // would create a duplicate.
             return Err(Refused::NeedsPatience { item, unsure: false });
         }
         match self.sell_here(purchase).await? {
@@ -55,7 +68,7 @@ impl Seller {
         }
     }
 
-    /// Sells, and asks other replicas if necessary.
+    /// Sells, with the help of the peers if this catalog owns too few units.
     pub(crate) async fn sell_patiently(&self, purchase: Purchase) -> Result<CommittedSale, Refused> {
         self.locks.run_locked(purchase.order, self.sell_here_or_with_peers(purchase)).await
     }
@@ -71,8 +84,8 @@ impl Seller {
         }
     }
 
-    /// Sells with units of the peers. The time limit counts from `began`, so it includes the wait for the turn, because the
-    /// caller does not wait longer.
+    /// Carries out the steps of a sale that needs a peer's units. The time limit counts from `began`, before the wait
+    /// for the `gathering` lock, because the caller's timeout has been running since then.
     async fn sell_with_peers(&self, purchase: Purchase, began: Instant) -> Result<CommittedSale, Refused> {
         let mut peer_sale = SaleWithPeers::new(purchase);
         let mut step = PeerSaleStep::Decide;
@@ -97,7 +110,8 @@ impl Seller {
         }
     }
 
-    /// Sells from this replica's own units.
+    /// Passes the purchase to the writer and waits for the commit. The outer error is a failed write, and the inner
+    /// error is the decision not to sell.
     async fn sell_here(&self, purchase: Purchase) -> Result<Result<CommittedSale, NotSold>, Refused> {
         let refuse = |error: WriteError| Refused::NotNow { status: error.problem().status, reason: error.to_string() };
         self.peers.replica.execute(Command::Sell(purchase)).await.map(stock::command::Reply::sold).map_err(refuse)

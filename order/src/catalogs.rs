@@ -1,6 +1,15 @@
-//! The client of the catalog tier for sales: asks the basket's home first, then the other catalogs.
+//! The order replica's client of the catalog tier.
 //!
-//! Executes the steps of `order_rules::selling`.
+//! Sales don't use round robin. Each book has a *home* catalog, and every order replica starts at the home of the
+//! basket's first book. So a repeated purchase normally reaches the catalog that has already sold it, whichever order
+//! replica it came through.
+//!
+//! If the home doesn't respond, we ask the next catalog, which keeps the shop selling. The price is that both catalogs
+//! may sell the same order. Each uses its own units, so no copy is sold twice, and `crates/stock/src/fulfil.rs` later
+//! decides which sale stays valid.
+//!
+//! The state machine in [`order_rules::selling`] decides each step, and this module does the calling and waiting. The
+//! purchase continues in `catalog/src/seller.rs`.
 
 use cluster::{Member, ReplicaName};
 use domain::sale::{CommittedSale, Purchase, Refused};
@@ -16,12 +25,12 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use wire::paths;
 
-/// Timeout of a catalog that decides from one commit.
+/// Timeout of a quick sale, which takes the catalog one commit.
 const QUICK_TIMEOUT: Duration = Duration::from_secs(1);
 /// Time after which a quick sale stops waiting for a catalog that is marked down, so that it can sell elsewhere within a
 /// second. It can't be much shorter, because a busy catalog also misses probes.
 const DOWN_TIMEOUT: Duration = Duration::from_millis(600);
-/// Timeout of a catalog that may ask others.
+/// Timeout of a patient sale, for which the catalog may fetch units from its peers.
 const PATIENT_TIMEOUT: Duration = Duration::from_millis(2200);
 
 /// The catalog replicas. Cheap to clone.
@@ -54,7 +63,8 @@ impl Catalogs {
         &self.caller
     }
 
-    /// The catalogs that can be asked, the basket's home first. A catalog with an unanswered request comes before it.
+    /// Returns the ready catalogs in the order in which to ask them: any with an unanswered request, as they may have
+    /// sold the order already, then the basket's home, then the rest.
     fn ranked(&self, purchase: &Purchase, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut members = self.fleet.ready();
         self.homes.rank(&purchase.basket.first().key(), &mut members, |member| member.name.as_str());
@@ -62,14 +72,18 @@ impl Catalogs {
         members
     }
 
-    /// Sells a basket.
+    /// Asks the catalogs to sell a basket. Returns [`Refused::Unsure`] if a catalog may have sold it without our
+    /// knowledge.
     pub(crate) async fn sell(&self, purchase: &Purchase, pace: Pace) -> Result<CommittedSale, Refused> {
         let mut requests = self.unanswered.begin(purchase.order, self.started.elapsed());
+        // The frontend has sent us this purchase before, but we have no record of it, perhaps because we crashed.
+        // Assume that we asked every catalog.
         if purchase.repeated && !requests.has_unanswered() {
             requests.may_have_asked(self.queues.keys().cloned());
         }
         let mut sold = self.sell_anywhere(purchase, pace, &mut requests).await;
-        // Sold out is final only when each catalog that may have sold the order before says so.
+        // The book may be sold out because this very order took the last copy. Before we believe the refusal, ask each
+        // catalog that left a request unanswered.
         while requests.has_unanswered() && matches!(sold, Err(Refused::Short { .. })) {
             let silent = self.ranked(purchase, &requests).into_iter().find(|catalog| requests.is_silent(&catalog.name));
             let Some(catalog) = silent else { break };
@@ -99,7 +113,8 @@ impl Catalogs {
                 SellingStep::Ask(catalog) => match self.ask(&catalog, purchase, pace, began, requests).await {
                     Ok(answer) => selling.answered(answer, began.elapsed()),
                     Err(error) => {
-                        // Each further report would void the running probe, and delay the catalog's return.
+                        // Report an outage only once. Another report would invalidate the probe in progress, and delay
+                        // the catalog's return.
                         if !self.fleet.is_down(&catalog.name) {
                             self.fleet.failed(&catalog.name, &error);
                         }
@@ -134,9 +149,9 @@ impl Catalogs {
                     let detail = format!("{}; it is not responding, so try again when it is up", problem.detail);
                     last_error = Problem::definite(503, ProblemKind::DecidedElsewhere, detail);
                 }
-                // It does not know the sale or its release yet.
+                // This catalog has not yet received the sale or its release. Try the next one.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => (),
-                // It can't write, for example, but the order may be another catalog's.
+                // This catalog has a fault, such as a full disk. That doesn't matter if another catalog sold the order.
                 Err(CallError::Refused { problem, .. }) if problem.status >= 500 => failure = Some(*problem),
                 Err(CallError::Refused { problem, .. }) => return Err(*problem),
                 Err(error) => {
@@ -154,6 +169,8 @@ impl Catalogs {
         Err(failure.filter(|_| last_error.definite).unwrap_or(last_error))
     }
 
+    /// Sends the purchase to one catalog. The outer error is a failed call, and the inner error is the catalog's
+    /// refusal.
     async fn ask(
         &self,
         catalog: &Member,
@@ -181,8 +198,8 @@ impl Catalogs {
         answer
     }
 
-    /// Waits, and returns whether the awaited catalog is ready; `None` if the holder is not a replica name: its units are stranded, so
-    /// waiting can't help.
+    /// Waits for a catalog, and returns whether it became ready. Returns `None` if the units belong to an actor that no
+    /// replica runs any more, so that waiting can't help.
     async fn wait(&self, wait: &Wait) -> Option<bool> {
         let came = match &wait.holder {
             Some(holder) => {

@@ -1,7 +1,16 @@
-//! Executes a purchase: returns a stored order, or sells through a catalog, then stores the order and copies it to the peers.
+//! Turns a purchase into an order, at an order replica.
 //!
-//! The customer's data is copied before the sale. Sending it with the order would save a call, but the sale alone creates an order,
-//! so losing a machine in between would leave an order without a name.
+//! 1. If the order is already stored, the purchase is a repeat, and gets the same order.
+//! 2. The customer's encrypted details are stored here and copied to the peers.
+//! 3. A catalog sells the books (`catalogs.rs`). This is the commit point: from now on, the order exists.
+//! 4. The order is stored here, and the response waits briefly for the peers to store it too.
+//!
+//! Two tiers change, yet there is no two-phase commit. The catalog's `Sell` entry contains the whole order, so if this
+//! replica crashes after step 3, any order replica can complete step 4 from the catalog's journal (`roll_forward.rs`).
+//!
+//! Only the customer's details are missing from that entry, because they may have to be erased. That is why step 2
+//! comes before the sale. Sending the details in step 4 would save a call, but losing this machine in between would
+//! leave an order without a name or address.
 
 use crate::catalogs::Catalogs;
 use crate::closed_actors::ClosedActors;
@@ -19,10 +28,12 @@ use serve::KeyedLock;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-/// Maximum time that an answer waits for copies at the peers. Peers that are down are not waited for.
+/// How long a purchase waits for the peers to store a copy. It then succeeds anyway, so that a slow peer can't stop
+/// sales. The receipt says how many copies exist.
 const REPLICATION_WAIT: Duration = Duration::from_millis(250);
 
-/// Has a catalog decide a purchase or a step of an order, stores the result, and copies it to the peers. Cheap to clone.
+/// Coordinates purchases and the later steps of an order: a catalog decides, and this replica stores and replicates the
+/// result. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Coordinator {
     pub(crate) replica: Replica<OrderTables>,
@@ -31,7 +42,7 @@ pub(crate) struct Coordinator {
     pub(crate) catalogs: Catalogs,
     /// Catalog actors whose sales are refused.
     pub(crate) closed_actors: ClosedActors,
-    /// Repeated purchases wait here for the first one.
+    /// Makes requests for the same order run one at a time, so that a repeat sees the result of the first request.
     pub(crate) locks: KeyedLock<OrderId>,
     full_disk: FullDisk,
     customer_copies: CustomerCopies,
@@ -49,16 +60,21 @@ impl Coordinator {
         Self { replica, store, links, catalogs, closed_actors, locks, full_disk, customer_copies }
     }
 
-    /// Buys a batch: each purchase that a catalog can decide without asking other catalogs. The others get
-    /// [`Refused::NeedsPatience`]. The results are in the order of the purchases.
+    /// Executes a batch of purchases concurrently, and returns their outcomes in the same order.
+    ///
+    /// A batch is as slow as its slowest purchase. So a purchase that would have to wait, such as for units from
+    /// another catalog, is refused with [`Refused::NeedsPatience`]. The frontend then sends it to
+    /// [`Self::buy_patiently`].
     pub(crate) async fn buy_batch(&self, mut purchases: Vec<Purchase>) -> Vec<Outcome> {
-        // One read for the batch. It is safe to miss an order that is stored just afterwards: the catalog returns the same sale.
+        // One read serves the whole batch. It happens outside the locks, and may miss an order that is about to be
+        // stored. That is safe, because the catalog recognises the order's id and returns the same sale.
         let stored = self.prepare(&mut purchases).await;
         let buy = |purchase: Purchase| {
             let stored = stored.as_ref().map(|stored| stored.get(&purchase.order).cloned()).map_err(Clone::clone);
             async move {
                 if self.locks.is_under_way(&purchase.order) {
-                    // The first request may have to wait for other replicas, and a batch must not wait with it.
+                    // Another request for this order holds the lock, perhaps for seconds. The batch must not wait for
+                    // it.
                     return Err(Refused::NeedsPatience { item: purchase.basket.first(), unsure: false });
                 }
                 self.locks.run_locked(purchase.order, self.replay_or_sell(purchase, stored?, Pace::Quick)).await
@@ -67,7 +83,7 @@ impl Coordinator {
         join_all(purchases.into_iter().map(buy)).await
     }
 
-    /// Buys, and may wait for units of other catalogs.
+    /// Executes a single purchase, which may wait for units from other catalogs.
     pub(crate) async fn buy_patiently(&self, mut purchase: Purchase) -> Outcome {
         let order = purchase.order;
         let bought = async {
@@ -77,7 +93,7 @@ impl Coordinator {
         self.locks.run_locked(order, bought).await
     }
 
-    /// Buys in a batch, and again by itself if the sale needs units of other catalogs.
+    /// Tries a quick purchase, and repeats it as a patient one if necessary.
     pub(crate) async fn buy_quickly_or_patiently(&self, purchase: Purchase) -> Outcome {
         let mut doubt = Uncertainty::default();
         match self.buy_batch(vec![purchase.clone()]).await.pop() {
@@ -110,6 +126,8 @@ impl Coordinator {
         customer: Option<Box<SealedCustomer>>,
         pace: Pace,
     ) -> Result<(StoredOrder, Vec<ItemState>), Refused> {
+        // Refuse while we can still say that nothing was bought. After the sale, a failed write makes the outcome
+        // uncertain.
         if self.full_disk.refuses(Instant::now()) {
             let reason = "the disk of this order replica is full; nothing was bought".into();
             return Err(Refused::NotNow { status: 507, reason });
@@ -123,7 +141,7 @@ impl Coordinator {
         Ok((stored, items))
     }
 
-    /// Stores the data of a customer here and at the peers, so that no sale lacks them.
+    /// Stores a customer's details here and at the peers. Only the local write has to succeed.
     async fn store_customer(&self, customer: &SealedCustomer) -> Result<(), Refused> {
         let peers = self.links.keeping_up();
         let copies = self.customer_copies.send(customer, &peers, REPLICATION_WAIT);
@@ -155,15 +173,16 @@ impl Coordinator {
 
     /// Stores the order of a sale before it is confirmed to the customer.
     async fn store_confirmed(&self, placed: RecordedSale) -> Result<StoredOrder, Refused> {
-        // If this write fails, the sale is still in the catalog's journal, and `roll_forward` stores the order.
+        // A failure here is uncertain rather than a refusal. The sale is already in the catalog's journal, from which
+        // `roll_forward` can still store the order.
         let stored = self.store_order(placed, true).await;
         self.full_disk.note(&stored, Instant::now());
         let stored = stored.map_err(|error| Refused::Unsure { reason: error.to_string() })?;
         stored.ok_or_else(|| Refused::Unsure { reason: "the catalog replica that sold it is being retired".into() })
     }
 
-    /// Stores the order of a sale, with its steps; `None` if the catalog that wrote them is being retired, because they may not
-    /// count then.
+    /// Stores the order of a sale, with its steps. Returns `None` if their catalog is being retired and wrote them
+    /// after its cutoff, because the retirement may discard such entries.
     pub(crate) async fn store_order(
         &self,
         recorded: RecordedSale,
@@ -203,8 +222,10 @@ impl Coordinator {
         self.replica.wait_for_standbys(entries).await
     }
 
-    /// Returns the orders that these purchases have made before. Tells each purchase which copies earlier orders wait for: whichever
-    /// way a copy comes into the stock, no newcomer gets it before them.
+    /// Returns the orders that already exist for these purchases.
+    ///
+    /// Also sets each purchase's `reserved` to the copies that earlier orders are waiting for. The catalog holds those
+    /// copies back, so a new customer can't jump the queue when stock arrives.
     async fn prepare(&self, purchases: &mut [Purchase]) -> Result<BTreeMap<OrderId, StoredOrder>, Refused> {
         let unreadable = |error: ReadError| {
             tracing::error!(%error, "the orders can't be read");
@@ -246,7 +267,7 @@ impl Coordinator {
     }
 
     fn peer_has_order(&self, peer: &str, stored: &StoredOrder) -> bool {
-        // The writer of an entry has it, even before it reports so.
+        // A peer that wrote an entry for this order has the order, even if it hasn't reported that yet.
         let writer = self.replica.actor_of(peer);
         stored.placed.iter().any(|(actor, seq)| writer == Some(*actor) || self.replica.held_by(peer, *actor) >= *seq)
     }

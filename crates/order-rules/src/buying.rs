@@ -1,10 +1,13 @@
-//! A purchase as a frontend sees it: asks one order replica after the other.
+//! The frontend's side of a purchase: which order replica to ask next, and when to give up.
 //!
-//! A purchase contains the order's id. So it can be repeated at any replica, and is never bought twice. `R` identifies an order
-//! replica for the driver.
+//! [`Buying`] is a state machine without I/O. It returns a [`BuyingStep`], which its *driver* carries out before
+//! reporting back what happened. The shop's driver is `frontend/tier-clients/src/orders.rs`, and tests can play any
+//! sequence of failures without a network. `R` is whatever the driver uses to identify a replica.
 //!
-//! A refusal is final only if every earlier request was answered. A request without an answer may still be in transit, and buy
-//! after another replica has refused: then the result is uncertain.
+//! A purchase carries its order's id, so it is safe to repeat at any replica. The hard part is to report a failure
+//! truthfully. If a connection was refused, nothing was bought. But a request that timed out may have bought the book,
+//! or may still do so. After such a request, another replica's "sold out" proves nothing, and the result is
+//! [`PurchaseError::Uncertain`].
 
 use crate::{Pace, PurchaseRequests};
 use domain::order::{Outcome, Receipt};
@@ -15,13 +18,13 @@ use std::time::Duration;
 
 /// Maximum time after the start at which a purchase still waits for a replica.
 const MAX_WAIT: Duration = Duration::from_millis(800);
-/// Maximum time after the start at which another replica is asked. A frontend that was suspended must not buy for customers who
-/// have left, and who may have been refused elsewhere.
+/// The age after which a purchase is no longer sent to any replica. Otherwise a frontend that wakes from a long pause
+/// could buy for a customer who has since been refused elsewhere, and has left.
 const MAX_AGE: Duration = Duration::from_secs(10);
 /// HTTP status of a replica whose disk is full.
 const NO_ROOM: u16 = 507;
 
-/// Why there is no receipt.
+/// Why a purchase ended without a receipt.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PurchaseError {
     /// The shop refused. Nothing was bought.
@@ -89,10 +92,10 @@ pub enum BuyingStep<R> {
     /// Ask this order replica.
     Ask {
         replica: R,
-        /// How it is asked.
+        /// Whether the purchase travels in a batch, or alone so that it can wait for units.
         pace: Pace,
-        /// Whether this is a retry; asking another replica because of a full disk is none. If the retry budget is used up,
-        /// call [`Buying::give_up`].
+        /// Whether the request counts against the retry budget. If it does and the budget is used up, call
+        /// [`Buying::give_up`] instead.
         again: bool,
     },
     /// Wait until an order replica is ready, for this time at most.
@@ -100,7 +103,7 @@ pub enum BuyingStep<R> {
     Done(Result<Box<Receipt>, PurchaseError>),
 }
 
-/// A purchase, as the frontend sees it.
+/// The state of one attempt at a purchase.
 #[derive(Clone, Debug)]
 pub struct Buying<R> {
     to_ask: VecDeque<R>,
@@ -109,7 +112,7 @@ pub struct Buying<R> {
     failures: Failures,
 }
 
-/// The failures so far.
+/// The latest failure of each kind. [`Buying::give_up`] chooses which one to report.
 #[derive(Clone, Debug, Default)]
 struct Failures {
     /// A replica's disk is full. It refused at once.
@@ -134,6 +137,7 @@ impl<R: Clone> Buying<R> {
             Err(refused) => refused,
         };
         match (refused, self.pending.take()) {
+            // The sale would have held up its batch. Send it to the same replica again, this time on its own.
             (Refused::NeedsPatience { unsure, .. }, Some((replica, Pace::Quick))) => {
                 if unsure {
                     self.failures.uncertain = Some("a catalog replica did not answer".into());
@@ -143,11 +147,11 @@ impl<R: Clone> Buying<R> {
             }
             (Refused::Unsure { reason }, _) => self.failures.uncertain = Some(reason),
             (Refused::NotNow { status: NO_ROOM, reason }, _) => self.failures.full = Some(reason),
-            // This refusal is final, whatever earlier requests did.
+            // The key already belongs to an order for other books. No unanswered request can change that.
             (refused @ Refused::OtherBasket { .. }, _) => {
                 return BuyingStep::Done(Err(PurchaseError::Refused(refused)));
             }
-            // After a request without an answer, another replica may know the order.
+            // Try the next replica. It may be able to sell, or may have the order that an unanswered request created.
             (refused, _) if elsewhere_may_help(&refused) || self.failures.uncertain.is_some() => {
                 self.failures.refused = Some(refused);
             }
@@ -156,8 +160,8 @@ impl<R: Clone> Buying<R> {
         self.next(elapsed)
     }
 
-    /// Handles a request without an answer. `certain` is whether it surely did not buy; `elsewhere` is whether another replica
-    /// may answer.
+    /// Handles a request that got no response. `certain` means that the request can't have bought anything, for example
+    /// because the connection was refused. `elsewhere` means that another replica is worth trying.
     pub fn unanswered(&mut self, certain: bool, elsewhere: bool, reason: String, elapsed: Duration) -> BuyingStep<R> {
         let slot = if certain { &mut self.failures.unreachable } else { &mut self.failures.uncertain };
         *slot = Some(reason);
@@ -174,8 +178,8 @@ impl<R: Clone> Buying<R> {
         self.next(elapsed)
     }
 
-    /// Ends the purchase. A request without an answer outweighs every refusal: only a repetition with the same key is safe
-    /// after it.
+    /// Ends the purchase with an error. Uncertainty outweighs every refusal: a customer who is wrongly told that
+    /// nothing was bought may order again with a new key, and get the books twice.
     pub fn give_up(&self) -> BuyingStep<R> {
         BuyingStep::Done(Err(match self.failures.clone() {
             Failures { uncertain: Some(error), .. } => PurchaseError::Uncertain(error),
@@ -200,8 +204,8 @@ impl<R: Clone> Buying<R> {
             self.pending = Some((replica.clone(), Pace::Quick));
             return BuyingStep::Ask { replica, pace: Pace::Quick, again };
         }
-        // A replica that refused would refuse again. After a request without an answer, another round is useful: the same
-        // purchase ends the doubt as soon as a replica shows the order.
+        // There is nobody left to ask. Wait for one more round, since a replica may be restarting. Don't wait after a
+        // refusal, which would only be repeated.
         let left = MAX_WAIT.saturating_sub(elapsed);
         if self.rounds > 0 || refused.is_some() || left.is_zero() {
             return self.give_up();

@@ -1,6 +1,11 @@
-//! A sale as an order replica sees it: asks the basket's home among the catalogs first, then the others.
+//! The order replica's side of a purchase: which catalog to ask next, and when to give up.
 //!
-//! A request contains the order's id, so it can be repeated at any catalog. `R` identifies a catalog for the driver.
+//! Like [`crate::buying`], this is a state machine without I/O. Its driver is `order/src/catalogs.rs`, and `R` is
+//! whatever the driver uses to identify a catalog. A request carries its order's id, so it can be repeated at any
+//! catalog.
+//!
+//! A *quick* sale is part of a batch, and delays the whole batch if it waits. It therefore tries the catalogs twice at
+//! most. A *patient* sale travels alone, and can afford to wait while the catalog that owns the last copies restarts.
 
 use crate::Pace;
 use domain::Uncertainty;
@@ -46,10 +51,11 @@ pub struct Wait {
 }
 
 impl Wait {
-    /// Returns how long to wait for a holder that has been away for this time.
+    /// Returns how long to wait for a holder that has already been down for `downtime`.
     ///
-    /// All purchases share one period in which a restart is likely, and which begins with the outage. Later ones only wait for the
-    /// next probe, because the holder may have returned a moment ago.
+    /// A restart is likely in the first seconds of an outage, so the wait counts from the start of the outage.
+    /// Otherwise every customer would wait in full for a machine that is gone. Later purchases only wait for the next
+    /// probe.
     pub fn time_for_restart(&self, downtime: Duration) -> Duration {
         MAX_WAIT.saturating_sub(downtime).max(PROBE_WAIT).min(self.most)
     }
@@ -90,7 +96,7 @@ impl<R> Selling<R> {
         self.next(elapsed)
     }
 
-    /// Handles a request without an answer; `certain` is whether the catalog surely has not sold.
+    /// Handles a request that got no response. `certain` means that the catalog can't have sold anything.
     pub fn unanswered(&mut self, certain: bool, reason: String, elapsed: Duration) -> SellingStep<R> {
         if !certain {
             self.doubt.note(reason);

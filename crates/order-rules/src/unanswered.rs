@@ -1,8 +1,13 @@
-//! Remembers requests without an answer, from one purchase of an order to the next.
+//! Remembers unanswered requests, in order to decide when a refusal is final.
 //!
-//! Such a request may still be in transit, and buy after another replica has refused. So a refusal is final only when each
-//! replica with an unanswered request has refused a later one. Frontends remember their requests to order replicas, and those
-//! remember theirs to catalogs: in memory, for a limited time.
+//! Suppose replica A sells the last copy, but its response is lost. The customer tries again and reaches B, which has
+//! not heard of the order and refuses. It would be wrong to tell the customer that nothing was bought. So we call A
+//! *silent* for this order, and treat refusals as uncertain until some replica returns the order, or every silent
+//! replica has itself said "sold out".
+//!
+//! The retry may be a new HTTP request, so this knowledge has to outlive the purchase. Frontends keep it about order
+//! replicas, and order replicas about catalogs. It is only held in memory, for a limited time and a limited number of
+//! orders.
 
 use domain::OrderId;
 use domain::sale::Refused;
@@ -32,7 +37,7 @@ pub struct PurchaseRequests<'a, R: Ord + Clone> {
     memory: &'a Unanswered<R>,
     order: OrderId,
     now: Duration,
-    /// Whether any were remembered at the start.
+    /// Whether an earlier attempt left a record in `memory`, which this attempt has to update or remove.
     is_repeated: bool,
     silent: Silent<R>,
     /// The replica of the current request.
@@ -54,8 +59,8 @@ impl<R: Ord + Clone> Unanswered<R> {
         PurchaseRequests { memory: self, order, now, is_repeated, silent, current: None }
     }
 
-    /// Records that one of `replicas` sold `order`, but the sale could not be stored here. A later refusal of another one is not
-    /// final.
+    /// Records that one of `replicas` sold `order`, but that the sale could not be stored here. They all count as
+    /// silent, so that a retry doesn't accept a refusal from a replica that hasn't seen the sale.
     pub fn not_stored(&self, order: OrderId, replicas: impl IntoIterator<Item = R>, now: Duration) {
         self.begin(order, now).may_have_asked(replicas);
     }
@@ -78,17 +83,18 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
         self.current = Some(replica);
     }
 
-    /// Records that earlier requests to these replicas may be unanswered, although nothing is remembered.
+    /// Marks these replicas as silent, for when a request may have been sent and forgotten, as before a restart.
     pub fn may_have_asked(&mut self, replicas: impl IntoIterator<Item = R>) {
         for replica in replicas {
             self.note(replica);
         }
     }
 
-    /// Handles an answer.
+    /// Records the response to the current request.
     pub fn answered<T>(&mut self, answer: &Result<T, Refused>) {
         let Some(replica) = self.current.take() else { return };
         match answer {
+            // The order exists, so it no longer matters what became of the other requests.
             Ok(_) | Err(Refused::OtherBasket { .. }) => self.silent.replicas.clear(),
             // A replica handles the requests for an order one by one, so earlier ones are done.
             Err(Refused::Short { .. }) => drop(self.silent.replicas.remove(&replica)),
@@ -98,7 +104,8 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
         }
     }
 
-    /// Handles a request without an answer; `certain` is whether it surely did not reach the replica.
+    /// Records that the current request got no response. The replica becomes silent, unless it is `certain` that the
+    /// request never reached it.
     pub fn unanswered(&mut self, certain: bool) {
         if let Some(replica) = self.current.take().filter(|_| !certain) {
             self.note(replica);
@@ -125,7 +132,7 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
         self.silent.replicas.iter()
     }
 
-    /// Returns the refusal, or that the result is uncertain.
+    /// Turns a refusal into [`Refused::Unsure`] if an unanswered request could still prove it wrong.
     pub fn outcome_of(&self, refused: Refused) -> Refused {
         match refused {
             Refused::Short { .. } | Refused::HeldElsewhere { .. } | Refused::NotNow { .. } if self.has_unanswered() => {
@@ -145,7 +152,7 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
 
 impl<R: Ord + Clone> Drop for PurchaseRequests<'_, R> {
     fn drop(&mut self) {
-        // The caller has left during a request.
+        // If the purchase was cancelled in the middle of a request, that request may still succeed.
         self.unanswered(false);
         if !self.has_unanswered() && !self.is_repeated {
             return;

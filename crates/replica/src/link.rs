@@ -1,6 +1,18 @@
-//! Replication: pushes own entries to each peer, and pulls missing ones.
+//! Replication: copies journal entries between a replica and its peers.
 //!
-//! Pushing makes copies quickly; pulling makes them certain. Each alone would be safe.
+//! Each journal has a single writer and is copied strictly in order, so there is no need for a leader or a vote. A
+//! journal's *head*, its latest entry, says all that a replica holds of it. Two tasks run for each peer:
+//!
+//! - The *push* task sends our own entries once they are committed. The peer responds with its heads, which tell us
+//!   where to continue. This makes replication fast.
+//! - The *pull* task regularly compares heads with the peer, and fetches what we lack of any actor's journal. This
+//!   makes replication complete. If A pushes an entry to B and dies before it reaches C, then C pulls the entry from B.
+//!
+//! The tasks need no coordination, because a replica ignores entries that it already has. Nor is there a queue of
+//! unsent messages to lose in a crash: the journal is the queue. A replica that was down catches up by the same pull.
+//!
+//! If two replicas hold different entries at one position, the journal has forked, and its actor is *frozen*: no more
+//! of its entries are accepted. The pull task spreads that news too.
 
 use crate::http::{HeadsReport, MAX_ENTRIES, Pull, Push, Pushed};
 use crate::{Published, Replica, Stored, WriteError, store};
@@ -27,7 +39,7 @@ pub enum CatchUpError {
     /// Its entries can't be written here.
     #[error(transparent)]
     NotWritten(#[from] WriteError),
-    /// It did not send the entries that it reports, or none was accepted.
+    /// The peer reported entries that it then didn't send, or that we couldn't accept.
     #[error("some of its journal entries are still missing")]
     Incomplete,
 }
@@ -47,7 +59,7 @@ enum PushResult {
 /// How entries are pushed.
 #[derive(Clone, Copy, Debug)]
 pub struct Pushes {
-    /// The address at the peers.
+    /// The route at which the peers receive pushes.
     pub path: &'static str,
     /// Minimum time between two pushes; zero if a customer waits for the copy. Entries that are written meanwhile travel
     /// together and are stored in one commit.
@@ -127,8 +139,11 @@ impl<M: Stored> Links<M> {
         self.catch_up(peer, None).await
     }
 
-    /// Like [`Self::catch_up_with`]. If the peer's own journal has grown here since `earlier`, its pushes arrive, and its newest
-    /// entries are on their way. Pulling them too would make them travel twice.
+    /// Compares heads with `peer`, and pulls the missing entries.
+    ///
+    /// `earlier` is our state after the previous comparison. If our copy of the peer's own journal has grown since
+    /// then, its pushes are getting through. We then don't pull for that journal's sake, or its newest entries would
+    /// travel twice.
     async fn catch_up(&self, peer: &Member, earlier: Option<&Published>) -> Result<(), CatchUpError> {
         let report: HeadsReport = self.caller.get(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;
         // The peer may be back although the fleet has not noticed yet.
@@ -136,7 +151,7 @@ impl<M: Stored> Links<M> {
         let theirs = &report.held.heads;
         self.replica.report(peer.name.as_str(), report.me, theirs);
         let Held { frozen, .. } = &report.held;
-        // Retired actors that wrote after their end.
+        // Freeze any retired actor that has kept on writing.
         self.replica.freeze(self.replica.published().held.written_after_retirement(theirs));
         // Entries of a frozen actor are ignored, so an actor whose entries are still missing is frozen only after the pull.
         self.replica.freeze(self.ready_to_freeze(frozen, theirs));
@@ -153,8 +168,8 @@ impl<M: Stored> Links<M> {
         Ok(())
     }
 
-    /// The `frozen` actors of which nothing more has to be read from a peer with the heads `theirs`. This replica's own actor is
-    /// always among them, so that it stops writing at once.
+    /// Returns the `frozen` actors whose journals we hold at least up to the peer's heads, `theirs`. If our own actor
+    /// is frozen, it is included regardless, so that it stops writing at once.
     fn ready_to_freeze(&self, frozen: &Frozen, theirs: &Heads) -> Frozen {
         let published = self.replica.published();
         let ahead = |actor: &ActorId| theirs.get(actor).is_some_and(|head| head.seq > published.seq(*actor));
@@ -181,6 +196,7 @@ impl<M: Stored> Links<M> {
         }
     }
 
+    /// Runs the pull task for one peer.
     async fn keep_catching_up(self, peer: Member) {
         let mut earlier = None;
         // A closed queue means that the process is stopping.
@@ -190,7 +206,7 @@ impl<M: Stored> Links<M> {
             let pause = match result {
                 // If its entries can't be accepted, an immediate retry would not help.
                 Ok(()) | Err(CatchUpError::NotWritten(_) | CatchUpError::Incomplete) => INTERVAL,
-                // Asked as soon as it is back, because only then is its actor known.
+                // Ask again as soon as the peer is back, because its report tells us which actor it now is.
                 Err(_) if self.fleet.until_ready(&peer.name, INTERVAL).await => PAUSE / 4,
                 Err(_) => PAUSE,
             };
@@ -198,6 +214,8 @@ impl<M: Stored> Links<M> {
         }
     }
 
+    /// Runs the push task for one peer. Only one push is in flight at a time, and entries that are committed meanwhile
+    /// go into the next.
     async fn push(self, peer: Member) {
         let mut follow = self.replica.follow();
         loop {
@@ -214,7 +232,7 @@ impl<M: Stored> Links<M> {
                 Err(error) => {
                     tracing::debug!(peer = %peer.name, %error, "a push failed and will be retried");
                     self.fleet.failed(&peer.name, &error);
-                    // Retried soon, even while the peer is starting: a customer may wait for the copy.
+                    // Retry soon, even if the peer is still starting, because a customer may be waiting for the copy.
                     self.fleet.until_ready(&peer.name, PAUSE / 2).await;
                     tokio::time::sleep(PAUSE / 4).await;
                 }
@@ -241,7 +259,7 @@ impl<M: Stored> Links<M> {
         Ok(if self.replica.held_by(name, me) > held { PushResult::Accepted } else { PushResult::NoProgress })
     }
 
-    /// Returns the own entries after `held`: from memory for a peer that keeps up.
+    /// Returns our own entries after `held`. They come from memory if they are recent, and otherwise from the database.
     async fn own_entries_after(&self, me: ActorId, held: u64, upto: u64) -> Option<Run> {
         let recent = self.replica.tail().as_ref().and_then(|tail| tail.after(held, MAX_ENTRIES as usize));
         if recent.is_some() {

@@ -1,7 +1,22 @@
-//! The writer of a replica: it executes one batch at a time, made of the work that arrived during the last commit.
+//! The writer: the one thread that changes a replica's database.
 //!
-//! A batch accepts entries, loads rows and executes commands; stores rows and entries in one transaction; then writes the
-//! witness; then sends the replies. A batch that can't be committed has changed nothing, and all its callers are told.
+//! Every change waits in one queue, whether it is a local command or a peer's journal entries. Commands run one after
+//! another, and each sees the effects of those before it. If two customers want the last copy, the second finds it
+//! gone, without any lock on the book.
+//!
+//! Syncing to disk is the slow part, so the writer uses group commit: the work that arrives during one commit forms the
+//! next batch. There is no timer. A lone request is committed at once, and batches grow with the load.
+//!
+//! Each batch goes through these steps:
+//!
+//! 1. Accept the peers' entries, load the affected rows, and decide the commands in memory.
+//! 2. Store the new entries and the changed rows in one transaction, so that journals and tables always agree.
+//! 3. Record our latest entry in the *witness*, a file outside the database.
+//! 4. Publish the new state, which lets `link.rs` push the entries, and reply to the callers.
+//!
+//! The witness is written before anyone hears of an entry. If the database is later replaced by an older copy, the
+//! replica notices at its next start, and doesn't sell the same units again. If the transaction fails, every caller in
+//! the batch gets the error.
 
 use crate::Fact;
 use crate::engine::Engine;
@@ -16,7 +31,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, oneshot, watch};
 
-/// Maximum work of one transaction. It limits how long the first caller waits.
+/// Maximum number of work items in one transaction. It limits how long the first caller waits.
 const MAX_BATCH: usize = 1024;
 
 /// Time between two trial writes to a PostgreSQL whose disk was full.
@@ -27,17 +42,17 @@ pub(crate) type Answer<T> = oneshot::Sender<Result<T, WriteError>>;
 /// One item of the writer's queue.
 pub(crate) enum Work<M: Stored> {
     Command(Command<M>, Answer<Reply<M>>),
-    /// Entries of other replicas.
+    /// Store journal entries that were received from a peer.
     Absorb(Vec<Run>, Answer<()>),
-    /// An actor that a peer has found to be forked, and the reason.
+    /// Stop accepting an actor's entries, because its journal has forked. Contains the reason.
     Freeze(ActorId, String),
-    /// A fact about the data, and its value.
+    /// Store a fact about the database, outside the journals.
     Record(Fact, serde_json::Value, Answer<()>),
     /// Stop after all accepted work.
     Stop,
 }
 
-/// The queued work, and the callers that wait.
+/// The work of one transaction. `callers` wait for the `commands`, and `senders` for the `runs`, at the same positions.
 struct Batch<M: Stored> {
     commands: Vec<Command<M>>,
     callers: Vec<Answer<Reply<M>>>,
@@ -57,7 +72,7 @@ struct Answers<M: Stored> {
 pub(crate) struct Writer<M: Stored> {
     pub(crate) tables: M,
     pub(crate) database: Engine,
-    /// The last own entries, for peers that keep up.
+    /// Our latest entries, kept in memory so that most pushes need no database read.
     pub(crate) tail: Arc<Mutex<Option<Tail>>>,
     pub(crate) me: ActorId,
     pub(crate) published: watch::Sender<Arc<Published>>,
@@ -100,8 +115,9 @@ impl<M: Stored> Writer<M> {
     /// Executes one batch in one transaction, writes the witness, and publishes the new state.
     fn commit(&mut self, batch: &mut Batch<M>) -> sql::Result<Answers<M>> {
         let mut before = self.published.borrow().clone();
-        // With shared tables, an empty batch looks for writes of other replicas. News need a transaction, whose commit proves that
-        // the standbys have them. So do the first entry of a new journal, and the end of a failure.
+        // Replicas that share a PostgreSQL database poll for each other's writes with empty batches. If nothing has
+        // changed, a read is enough. Otherwise we need a transaction, whose commit proves that the standbys have those
+        // writes too. We also need one to begin a new journal, or to show that a failure is over.
         let is_poll = batch.is_empty() && before.seq(self.me) > 0 && !before.is_failing;
         if is_poll
             && let Some(SharedState { held, standbys, .. }) = self.database.read_shared_state()?
@@ -115,10 +131,11 @@ impl<M: Stored> Writer<M> {
         let (transaction, held) = self.database.begin()?;
         let data = transaction.data();
         if let Some(held) = held.filter(|held| *held != before.held) {
-            // Another replica has written to the same tables.
+            // Another replica has written to the shared tables, so the rows that we hold in memory may be outdated.
             self.tables.forget();
             before = Arc::new(Published { me: Some(self.me), held, ..*before });
         }
+        // Take the peers' entries first, so that the commands can use any units that those entries hand over.
         let mut draft = Draft::new(self.me, before.held.clone());
         for (actor, reason) in std::mem::take(&mut batch.freezes) {
             draft.freeze(actor, reason);
@@ -128,12 +145,14 @@ impl<M: Stored> Writer<M> {
             accepted.push(accept_runs(&mut draft, data, &runs)?);
         }
         let commands = std::mem::take(&mut batch.commands);
+        // If our own actor has been frozen or retired, it must not write again. Record that, and refuse the batch.
         if let Some((reason, held)) = draft.state_if_actor_ended(&before.held) {
             store::save_ends(data, &before.held, &held)?;
             let standbys = transaction.commit()?;
             self.publish(held, standbys);
             return Ok(Answers::ended(&reason, commands.len(), accepted.len()));
         }
+        // The rules do no I/O: load the rows that they need, let them decide, and store the result.
         let mut machine = self.tables.load(data, self.me, &commands, draft.arrived())?;
         let decided = journal::decide(&mut machine, draft, || self.tables.opening(), commands);
         self.tables.save(data, &machine)?;
@@ -145,6 +164,7 @@ impl<M: Stored> Writer<M> {
             // PostgreSQL may have committed although its answer was lost. The batch's last own entry shows whether it did.
             decided.witness.and_then(|last| self.database.recover_commit(self.me, last.head)).ok_or(error)
         })?;
+        // The batch is durable. Write the witness before a peer or a caller can learn of the new entries.
         if let Some(witness) = &decided.witness {
             self.database.witness(witness);
         }
@@ -250,7 +270,7 @@ impl<M: Stored> Batch<M> {
                 }
                 Work::Record(fact, value, sender) => {
                     batch.facts.push((fact, value));
-                    // It is answered like the sender of no entries.
+                    // An empty run keeps `runs` and `senders` aligned.
                     batch.runs.push(Vec::new());
                     batch.senders.push(sender);
                 }

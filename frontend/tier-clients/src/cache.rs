@@ -28,14 +28,14 @@ use std::time::{Duration, Instant};
 const BOOKS_BYTES: u64 = 16 * 1024 * 1024;
 /// Maximum memory for lists and their rendered bodies, in bytes.
 const LISTS_BYTES: u64 = 16 * 1024 * 1024;
-/// Maximum remembered ids that no catalog knows.
+/// Maximum number of unknown ids to remember. Without them, each lookup of a missing book would reach a catalog.
 const MAX_UNKNOWN: u64 = 10_000;
-/// How long such an id is remembered: the book may be added soon.
+/// How long an unknown id is remembered. This is short, because the book may be added at any time.
 const UNKNOWN_TTL: Duration = Duration::from_secs(1);
 /// How long an unused book or list is kept.
 const IDLE: Duration = Duration::from_mins(15);
 
-/// The mode of the cache. The last two are for measurements.
+/// How the cache is kept up to date. `Off` and `ClearOnBuy` exist for comparison in measurements.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum CacheMode {
     /// Merge old and new states.
@@ -125,6 +125,8 @@ impl Cache {
         }
         let item = news.state.id;
         let mut changed = None;
+        // Merge under moka's lock for this key. With a separate read and write, one of two concurrent updates could be
+        // lost.
         let done = self.books.entry(item).and_compute_with(|old| {
             let old = old.map(moka::Entry::into_value);
             match join(old.clone(), news) {
@@ -152,7 +154,7 @@ impl Cache {
     pub fn absorb_all(&self, states: Vec<ItemState>, asked_at: Instant) -> Vec<Arc<Book>> {
         let mut books = Vec::with_capacity(states.len());
         for state in states {
-            // An answer to a request is always kept.
+            // No book is left out here, because `absorb` only discards pushes.
             books.extend(self.absorb(BookUpdate { state, asked_at: Some(asked_at) }).map(|cached| cached.book));
         }
         books
@@ -185,7 +187,7 @@ impl Cache {
         }
     }
 
-    /// Whether a moment ago no catalog knew this id.
+    /// Whether the catalogs have recently reported that there is no book with this id.
     pub fn is_unknown(&self, item: ItemId) -> bool {
         self.unknown.get(&item).is_some()
     }

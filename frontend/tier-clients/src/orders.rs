@@ -1,7 +1,16 @@
-//! The client of the order tier. Purchases go to the ready replicas in turn, and to the next one if one does not answer.
+//! The frontend's client of the order tier. It sends each purchase to the replica whose turn it is, and fails over to
+//! the others.
 //!
-//! Executes the steps of `order_rules::buying`. An order's id grants access to the order, so it is never logged; the request id
-//! links the logs of the tiers.
+//! Retrying is safe, because a purchase carries its order's id. There are two levels of retries:
+//!
+//! 1. `buy_anywhere` makes one attempt, in which it asks one replica after another. The state machine in
+//!    [`order_rules::buying`] decides each step, and this module does the calling and waiting.
+//! 2. [`Orders::buy`] repeats the attempt for a short time if nobody can say whether the purchase has happened.
+//!
+//! Both draw on a retry budget, so that retries can't multiply the load on a tier that is already struggling. The
+//! purchase continues in `order/src/coordinator.rs`.
+//!
+//! An order's id grants access to the order, so it is never logged. The request id links the logs of the tiers instead.
 
 mod customers;
 mod desk;
@@ -35,13 +44,14 @@ pub use desk::Reading;
 pub use listing::OrdersPart;
 pub use order_rules::buying::PurchaseError;
 
-/// Maximum time after its start at which an uncertain purchase is tried again, and the pause before the first retry. Each
-/// further pause is that much longer, so that a few buyers do not use up the retry budget.
+/// How long after its start an uncertain purchase may still be retried.
 const UNCERTAIN_RETRY_WINDOW: Duration = Duration::from_millis(2_500);
+/// The pause before the first retry. Each further pause is longer by this much, so that a few buyers can't use up the
+/// retry budget.
 const UNCERTAIN_RETRY_DELAY: Duration = Duration::from_millis(50);
-/// Timeout of an order replica that decides from one commit.
+/// Timeout of a quick purchase, which travels in a batch and never waits for units from another catalog.
 const QUICK_TIMEOUT: Duration = Duration::from_millis(1_500);
-/// Timeout of an order replica that may wait for others. It answers within four seconds.
+/// Timeout of a patient purchase, which travels alone and may wait for units. The replica responds within four seconds.
 const PATIENT_TIMEOUT: Duration = Duration::from_millis(4_500);
 /// Timeout for reading an order.
 const READ_TIMEOUT: Duration = Duration::from_millis(400);
@@ -119,13 +129,13 @@ impl Orders {
         self.replicas.served()
     }
 
-    /// Buys. A repeated purchase gets the same answer.
+    /// Places an order, or returns the existing order if the purchase is a repeat.
     ///
-    /// While it is uncertain whether the purchase has happened, this asks again for a limited time: a replica that crashed
-    /// usually restarts within a second, and knows.
+    /// If the outcome is uncertain, this retries for a short time before it tells the customer so. A crashed replica
+    /// usually restarts within a second, and can then settle the question.
     ///
     /// # Errors
-    /// [`PurchaseError`] says whether it may have happened all the same.
+    /// [`PurchaseError`] says whether the purchase may have happened despite the error.
     pub async fn buy(&self, purchase: &Purchase) -> Result<Receipt, PurchaseError> {
         let began = Instant::now();
         let in_progress =
@@ -147,14 +157,16 @@ impl Orders {
         }
     }
 
-    /// The result of a purchase that was not sent: uncertain if an earlier request for the order has no answer.
+    /// Returns the error for a purchase that failed before it was sent. Even that failure is uncertain if an earlier
+    /// request for the same order is unanswered.
     pub fn unsent_purchase_error(&self, order: OrderId, error: PurchaseError) -> PurchaseError {
         error.uncertain_if_unanswered(&self.unanswered.begin(order, self.started.elapsed()))
     }
 
-    /// Waits until one of the replicas with unanswered requests is ready, or all of them after the second try; returns false if that takes too long.
+    /// Waits for the replicas that left a request unanswered. Returns false if they aren't ready in time.
     ///
-    /// One can confirm the purchase. Only all of them together can refuse it.
+    /// Any one of them can confirm the purchase, so the first retry waits for just one. A refusal is only final if it
+    /// comes from all of them, so later retries wait for all.
     async fn wait_for_silent_replicas(
         &self,
         requests: &PurchaseRequests<'_, ReplicaName>,
@@ -169,6 +181,7 @@ impl Orders {
         are_back
     }
 
+    /// Makes one attempt at a purchase, by carrying out the steps that [`Buying`] decides.
     async fn buy_anywhere(
         &self,
         purchase: &Purchase,
@@ -202,16 +215,18 @@ impl Orders {
         }
     }
 
-    /// Returns the ready replicas. For reads, events and tasks, all frontends ask the same one first, so that it decides between two
-    /// of them, and a page shows what the one before has changed.
+    /// Returns the ready replicas in a fixed order, for reads, events and tasks. Every frontend asks the same replica
+    /// first, so that one replica decides between conflicting changes, and a page shows the change that the user has
+    /// just made.
     fn ranked(&self) -> Vec<Member> {
         let mut candidates = self.fleet().ready();
         home::rank(b"", &mut candidates, |member| member.name.as_str());
         candidates
     }
 
-    /// Returns the ready replicas for a purchase, the one whose turn it is first. A replica that owes an answer comes before it, and
-    /// one that has just refused comes last.
+    /// Returns the ready replicas in the order in which a purchase tries them. This is the round robin's order, with
+    /// two exceptions. A replica with an unanswered request comes first, as it may already have the order. A replica
+    /// that has recently refused purchases comes last.
     fn ranked_for(&self, turn: Turn, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut candidates = self.fleet().ready();
         turn.apply(&mut candidates);
@@ -220,8 +235,8 @@ impl Orders {
         candidates
     }
 
-    /// Waits until a replica is ready whose disk is not known to be full; returns false if none comes in time. A full one that
-    /// has restarted may have room.
+    /// Waits for a ready replica whose disk is not known to be full, and returns false on timeout. A full replica that
+    /// is down is worth waiting for, because it may have room after its restart.
     async fn until_any_has_room(&self, most: Duration) -> bool {
         let (now, ready) = (Instant::now(), self.fleet().ready());
         let is_full = |member: &&Member| self.refusals.is_full(&member.name, now) && ready.contains(member);
@@ -236,6 +251,7 @@ impl Orders {
         self.fleet().members().iter().filter(is_other).cloned().collect()
     }
 
+    /// Sends the purchase to one replica, and records in `requests` whether the replica responded.
     async fn buy_at(
         &self,
         member: &Member,
@@ -243,6 +259,8 @@ impl Orders {
         pace: Pace,
         requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Outcome, CallError> {
+        // A replica that crashed has forgotten which catalogs it asked. `repeated` warns it that any of them may have
+        // sold the order.
         let purchase = Purchase { repeated: requests.is_silent(&member.name), ..purchase.clone() };
         requests.record_request(member.name.clone());
         let answer = match pace {
@@ -255,7 +273,7 @@ impl Orders {
         match &answer {
             Ok(outcome) => {
                 self.replicas.answered(&member.name);
-                // After this refusal, the same replica gets the purchase again.
+                // After `NeedsPatience`, the same replica gets the purchase again. Don't count it twice.
                 if !matches!((outcome, pace), (Err(Refused::NeedsPatience { .. }), Pace::Quick)) {
                     self.replicas.count_served(&member.name);
                 }
@@ -281,7 +299,7 @@ impl Orders {
         if candidates.is_empty() && self.fleet().until_any_ready(READ_TIMEOUT).await {
             candidates = self.ranked();
         }
-        // Replicas that count as down are asked if no other answers: their state may be outdated.
+        // As a last resort, ask the replicas that are marked as down. They may have returned since the last probe.
         let (others, ready) = (self.others(&candidates), candidates.len());
         let mut last_error = OrderLookupError::Unreachable;
         for (place, member) in candidates.into_iter().chain(others).enumerate() {

@@ -1,14 +1,22 @@
 //! Round robin: the ready replicas of a tier take turns.
 //!
-//! The requests of a single client alternate strictly: A, B, A, B. Under load, the turn passes with each batch, so that the requests
-//! of a batch still share one commit. Batches differ in size, so a replica that is behind keeps its turn until it has caught up.
+//! A client that sends one request at a time sees strict alternation: A, B, A, B. Under load, that would be wasteful.
+//! Requests that wait for the same replica travel in one batch and share one commit, and alternating would split every
+//! batch in two. So the turn passes from batch to batch instead.
+//!
+//! Batches differ in size, so we count each replica's requests, and a replica that is behind keeps the turn until it
+//! has caught up. If A gets a batch of five, B gets at least the next five requests, even if they travel in several
+//! batches.
+//!
+//! The turn only decides which replica is asked first. `orders.rs` moves on to the others if that replica fails.
 
 use cluster::Member;
 
-/// The number of requests by which a replica can get ahead of the next one. Then its turn ends, even within a batch.
+/// How many requests a replica may get ahead of the next replica. At this lead the turn passes even within a batch, so
+/// that one replica doesn't get the whole of a burst.
 const MAX_LEAD: u64 = 32;
 
-/// Says which replica is asked first.
+/// The position, among the ready replicas, of the replica to ask first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Turn(usize);
 
@@ -24,14 +32,14 @@ impl Turn {
     }
 }
 
-/// What a new request finds.
+/// What the other requests are doing when a new request arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Traffic {
     /// No other request is in progress.
     Alone,
-    /// Others wait for their call to the replica whose turn it is, so it can join their batch.
+    /// A batch is waiting to be sent to the replica whose turn it is, and the new request can join it.
     Gathering,
-    /// Others are in progress, but their batches have left.
+    /// Other requests are in progress, but there is no batch to join.
     Sent,
 }
 
@@ -39,7 +47,7 @@ pub(crate) enum Traffic {
 pub(crate) struct RoundRobin {
     /// `None` before the first request.
     turn: Option<Turn>,
-    /// The requests that each ready replica has got.
+    /// How many requests each ready replica has been given, by position.
     requests: Vec<u64>,
     /// Whether the last request was the only one in progress.
     was_alone: bool,
@@ -51,17 +59,20 @@ impl RoundRobin {
         self.turn
     }
 
-    /// Returns the turn of the next request, while this number of replicas is ready.
+    /// Chooses the replica for a new request. `replicas` is the number of replicas that are ready.
     pub(crate) fn next_turn(&mut self, replicas: usize, traffic: Traffic) -> Turn {
         let replicas = replicas.max(1);
-        // One request by itself may be the first of a new crowd. Two in a row are a single client, who makes up for no earlier batch.
+        // One lone request may be the start of a burst, but two in a row suggest a single client. That client
+        // alternates strictly, even if earlier batches have left the counts uneven.
         let is_single_client = traffic == Traffic::Alone && self.was_alone;
         self.was_alone = traffic == Traffic::Alone;
+        // A replica has failed or returned, so the positions have shifted and the counts no longer apply.
         if self.requests.len() != replicas {
             self.requests = vec![0; replicas];
         }
         let position = self.turn.map_or(0, |Turn(current)| {
             let (current, next) = (current % replicas, (current + 1) % replicas);
+            // Stay with a batch that is still gathering. Otherwise, pass the turn once this replica has caught up.
             let lead_to_pass = if traffic == Traffic::Gathering { MAX_LEAD } else { 0 };
             let is_ahead = self.requests[current] >= self.requests[next] + lead_to_pass;
             if is_single_client || is_ahead { next } else { current }

@@ -1,4 +1,14 @@
 //! `GET /buy` and `POST /buy`: buys one book, once per `Idempotency-Key`.
+//!
+//! A purchase passes through three processes. The frontend gives the order its id, an order replica asks a catalog to
+//! sell, and the catalog commits the sale. The order replica then stores the order and returns a receipt.
+//!
+//! Any response on the way back can be lost, so a purchase has three outcomes: bought, refused or uncertain. After an
+//! uncertain outcome, the client repeats the request with the same key, which can't create a second order. If the
+//! client sends no key, we generate one and return it in the response's header.
+//!
+//! This handler only checks the request and renders the result. The purchase continues in `Checkout::buy`, in the crate
+//! `shop`.
 
 use super::keyed::keyed;
 use super::with_replica_header;
@@ -56,6 +66,7 @@ async fn buy_one(
     let answer = HttpResponse::Ok()
         .insert_header((SERVED_BY, shop.system.served_by.header_value(false)))
         .json(Bought::new(item, &receipt));
-    // The cookie makes the client's next requests show the new stock.
+    // The cookie records what this client has seen. Its next lookup then shows the new stock, even at a frontend whose
+    // cache has not heard of the sale.
     Ok(visitor::with_session(shop, request, &session, answer))
 }

@@ -23,9 +23,11 @@ pub(super) struct PurchaseTurn<'a> {
 }
 
 impl PurchaseTurns {
-    /// Starts a purchase while these replicas are ready. `is_gathering` says whether a batch for a replica can still be joined.
+    /// Gives a purchase its turn among the `ready` replicas. `is_gathering` says whether a replica's next batch can
+    /// still be joined.
     ///
-    /// A purchase that is in progress already, as after a double click, keeps its turn: that replica owes the answer.
+    /// If the same purchase is already in progress, as after a double click, it gets the same turn. Both requests then
+    /// go to one replica, which handles them one after the other.
     pub(super) fn begin(
         &self,
         order: OrderId,
