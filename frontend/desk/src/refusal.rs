@@ -14,7 +14,7 @@ use domain::{Problem, ProblemKind};
 use serve::origin::path_in_shop;
 use serve::request_id;
 use shop::Shop;
-use text::{Language, Link, Texts, TitledText};
+use text::{BaseLanguage, Link, Texts, TitledText};
 use web::failure::{PageRefusal, Retry, with_page_by};
 use web::page::{Frame, private_page, status_of};
 use web::paths::is_under;
@@ -142,7 +142,7 @@ pub fn failure_text(texts: Texts, problem: &Problem) -> TitledText {
 /// Returns the problem's own text, if it says more than [`failure_text`]. Handlers write it in the reader's language for what
 /// staff can get wrong; the rest is in English.
 fn detail(texts: Texts, problem: &Problem) -> Option<&str> {
-    let is_english_reader = texts.language == Language::English;
+    let is_english_reader = texts.language.base() == BaseLanguage::English;
     let is_technical = problem.field.as_deref().is_some_and(|field| TECHNICAL_FIELDS.contains(&field));
     let is_shown = match (problem.status, &problem.kind) {
         (401 | 403 | 500.., _) | (404, ProblemKind::NoSuchOrder | ProblemKind::NoSuchItem | ProblemKind::NoCarts) => {

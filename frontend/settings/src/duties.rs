@@ -6,7 +6,7 @@ use brand::Logo;
 use domain::customer::Country;
 use pricing::is_in_eu;
 use public_api::customer::Customer;
-use text::{Language, MarkedText, Texts};
+use text::{BaseLanguage, Language, MarkedText, Texts};
 
 /// The largest German invoice that needs no address of the buyer.
 const SMALL_INVOICE_CENTS: u64 = 25_000;
@@ -37,11 +37,11 @@ pub struct WithdrawalWording {
     pub checkout_note: MarkedText,
 }
 
-/// The setting with the notice on the legal guarantee in a language.
+/// The setting with the notice on the legal guarantee. A language shares it with its base.
 pub const fn guarantee_setting(language: Language) -> Setting {
-    match language {
-        Language::English => Setting::GuaranteeEnglish,
-        Language::German => Setting::GuaranteeGerman,
+    match language.base() {
+        BaseLanguage::English => Setting::GuaranteeEnglish,
+        BaseLanguage::German => Setting::GuaranteeGerman,
     }
 }
 

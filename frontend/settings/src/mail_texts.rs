@@ -47,9 +47,10 @@ impl MailTexts {
         Self::mails(ENGLISH).into_iter().map(|mail| mail.name).find(|candidate| *candidate == name)
     }
 
-    /// The shop's text for this mail, if it has one.
+    /// The shop's text for this mail, if it has one. A text for `en` also serves `en-US`.
     pub fn get(&self, name: &str, language: Language) -> Option<&str> {
-        self.0.iter().rfind(|text| (text.0, text.1) == (name, language)).map(|(.., text)| text.trim())
+        let find = |language: Language| self.0.iter().rfind(|text| (text.0, text.1) == (name, language));
+        find(language).or_else(|| find(language.without_region()?)).map(|(.., text)| text.trim())
     }
 
     /// The mails, languages and texts, without those that a later one replaces.

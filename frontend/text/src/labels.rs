@@ -48,7 +48,7 @@ impl Texts {
 
     /// The texts for the mails and documents of an order.
     pub fn for_order(order: &Order) -> Self {
-        order.terms.as_ref().and_then(|terms| terms.language.parse::<Language>().ok()).unwrap_or_default().texts()
+        order.terms.as_ref().and_then(|terms| Language::lookup(&terms.language)).unwrap_or_default().texts()
     }
 
     /// Returns `Order B17`.

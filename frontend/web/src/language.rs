@@ -14,14 +14,13 @@ pub(crate) fn negotiate(chosen: Option<&str>, accepted: Option<&AcceptLanguage>)
     chosen.or_else(|| accepted.and_then(preferred)).unwrap_or_default()
 }
 
-/// Returns the supported language that the browser prefers (RFC 4647, "lookup"). Of a range such as `de-AT`, only the language
-/// counts. A range with weight 0 is excluded.
+/// Returns the supported language that the browser prefers. A range with weight 0 is excluded.
 fn preferred(accepted: &AcceptLanguage) -> Option<Language> {
     let mut ranges: Vec<_> = accepted.iter().filter(|range| range.quality > Quality::ZERO).collect();
     ranges.sort_by_key(|range| std::cmp::Reverse(range.quality));
     ranges.iter().find_map(|range| match &range.item {
         Preference::Any => Some(Language::default()),
-        Preference::Specific(tag) => tag.primary_language().parse().ok(),
+        Preference::Specific(tag) => Language::lookup(tag.as_str()),
     })
 }
 

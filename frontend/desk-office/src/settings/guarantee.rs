@@ -1,4 +1,4 @@
-//! `/desk/settings/legal/guarantee`: the owner uploads the EU's notice on the legal guarantee, for each language.
+//! `/desk/settings/legal/guarantee`: the owner uploads the EU's notice on the legal guarantee, for each base language.
 
 use super::{Unsaved, save};
 use crate::appearance::logo::{MAX_UPLOAD_TIME, explain, read_file, read_token};
@@ -17,7 +17,7 @@ use settings::duties::guarantee_setting;
 use settings::{Setting, SettingsForm};
 use shop::Shop;
 use shop::people::staff_sessions::OperatorSession;
-use text::Language;
+use text::{BaseLanguage, Language};
 use web::brand::logo_href;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
@@ -72,7 +72,7 @@ fn render(
             frame: frame(request, visitor::texts(request).duties().guarantee_notice()),
             desk: DeskFrame::new(shop, session, Section::Settings),
             notice,
-            pictures: Language::ALL.map(picture).into(),
+            pictures: BaseLanguage::ALL.map(BaseLanguage::language).map(picture).into(),
         },
     )
 }

@@ -91,7 +91,7 @@ fn outlook(shop: &Shop, texts: Texts, order: &Order) -> String {
             texts.desk_waiting().payable_until(texts.day(shop.settings.current().zone().day(deadline_ms - 1)))
         }
         Some(deadline_ms) if online_payment::is_payable(order, clock::trusted_ms()) => {
-            words.payable_until(shop.settings.current().zone().local_time(deadline_ms).strftime("%H:%M"))
+            words.payable_until(texts.time(deadline_ms, shop.settings.current().zone()))
         }
         _ if online_payment::is_undecided(order) => words.undecided().into(),
         _ => words.about_to_lapse().into(),

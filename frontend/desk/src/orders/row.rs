@@ -76,7 +76,7 @@ impl OrderRow {
             href: href(order),
             datetime: Moment::from_ms(order.created_ms).machine,
             day: day(texts, &settings, order.created_ms),
-            time: settings.zone().local_time(order.created_ms).strftime("%H:%M").to_string(),
+            time: texts.time(order.created_ms, settings.zone()),
             customer: customer.map_or_else(|| missing_name(texts, order).to_owned(), name),
             has_name: customer.is_some(),
             contact: customer.map(contact).unwrap_or_default(),

@@ -20,8 +20,8 @@ impl Times {
 
     /// Formats a time in Unix milliseconds. Only one of another year names its year.
     pub(super) fn at(&self, ms: u64) -> Moment {
-        let local = self.zone.local_time(ms);
-        let (day, time) = (local.date(), local.strftime("%H:%M").to_string());
+        let day = self.zone.day(ms);
+        let time = self.texts.time(ms, &self.zone);
         let shown = if day == self.today {
             self.texts.desk_order_page().today(time)
         } else if day.year() == self.today.year() {

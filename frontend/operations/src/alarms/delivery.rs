@@ -5,6 +5,7 @@
 //! than never.
 
 use super::exchange::reasons;
+use super::fault::translate;
 use super::record::{Channel, Notice, Phase};
 use super::webhook::CallFailure;
 use super::wording::{Message, PAGE, Writer};
@@ -70,7 +71,7 @@ impl Alarms {
         let has_mail = self.shop.settings.current().sender().is_some();
         let state = self.state();
         let notice_failure = state.statuses().find_map(|status| status.notice_failure.as_ref());
-        let mail = state.mail_failure().or(notice_failure).and_then(|reasons| reasons.get(texts.language.tag()));
+        let mail = state.mail_failure().or(notice_failure).and_then(|reasons| translate(reasons, texts.language));
         let url = state.statuses().find_map(|status| status.url_failure);
         let heartbeat = state.statuses().find_map(|status| status.heartbeat_failure);
         let describe = |failure: CallFailure| failure.describe(texts);

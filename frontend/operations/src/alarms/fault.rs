@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serve::clock::ClockJump;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
+use text::Language;
 use wire::alarms::AlarmKind;
 
 /// Something that somebody has to put right. It is an alarm once it has lasted for `alarm_after`.
@@ -58,6 +59,11 @@ pub(super) type Machine = Option<String>;
 
 /// A text in each language, by its tag.
 pub(super) type Translations = BTreeMap<String, String>;
+
+/// Returns the text in a language, or in its base if it comes from a release without that language.
+pub(super) fn translate(translations: &Translations, language: Language) -> Option<&String> {
+    translations.get(language.tag()).or_else(|| translations.get(language.base().language().tag()))
+}
 
 /// Why customers can't pay online.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

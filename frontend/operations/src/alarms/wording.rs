@@ -1,7 +1,7 @@
 //! Puts alarms into words for an owner who is no engineer: for the desk, and for the notices. Pure.
 
 use super::Alarm;
-use super::fault::{Fault, PaymentFault};
+use super::fault::{Fault, PaymentFault, translate};
 use super::observation::Effect;
 use super::record::{News, Notice, Phase};
 use crate::offsite_copy::{OffsiteFault, explain};
@@ -210,7 +210,7 @@ impl Writer<'_> {
                 words.machine_disk_text(machine, megabytes(*free_bytes))
             }
             Fault::Mail(reasons) => {
-                let reason = reasons.get(self.texts.language.tag()).map_or("", String::as_str);
+                let reason = translate(reasons, self.texts.language).map_or("", String::as_str);
                 self.texts.mail_errors().last_failure(reason)
             }
             Fault::BackupFailed { is_command: false, .. } => words.backup_failed_text().into(),

@@ -5,14 +5,16 @@ use text::{ENGLISH, Language};
 
 /// Returns the text that the rows of a text give, which is the same in every language.
 fn round_trip(table: Table, text: &str) -> String {
-    let [english, german] = Language::ALL.map(|language| {
+    let [english, others @ ..] = Language::ALL.map(|language| {
         let rows = table.to_rows(text, "€", language.texts()).expect("rows");
         assert_eq!(table.edit(text, &rows, "€", language.texts()).as_deref(), Ok(text), "untouched rows");
         let written = table.to_text(&rows, "€", language.texts()).expect("a text");
         assert_eq!(table.to_rows(&written, "€", language.texts()), Some(rows));
         written
     });
-    assert_eq!(english, german);
+    for other in others {
+        assert_eq!(english, other);
+    }
     english
 }
 
