@@ -1,4 +1,20 @@
-//! Selling: repeats a known sale, sells from this replica's own units, or reports missing units.
+//! Decides whether a purchase can be sold. This is the rule that prevents overselling.
+//!
+//! Every unit of stock belongs to exactly one actor, and only an entry in that actor's own journal can sell it or hand
+//! it over. A catalog's view of its peers may be out of date, but it never overestimates its own units. So it can sell
+//! those without asking anyone, even while the network is split.
+//!
+//! Suppose this catalog owns two copies of a book, and its peer owns three:
+//!
+//! - A purchase of two is sold here ([`Sold::Now`]).
+//! - A purchase of four needs the peer's help ([`Sold::NeedsUnits`]), which [`crate::peer_sales`] arranges.
+//! - A purchase of six is refused, because the whole shop has too few ([`Sold::Refused`]).
+//!
+//! Only the last two decisions rely on what we know of the peer. Outdated knowledge can therefore cause a needless
+//! request or refusal, but can't sell a copy twice.
+//!
+//! This module does no I/O. It returns the sale as an operation, which `crates/replica/src/writer.rs` commits to the
+//! journal.
 
 use crate::{Account, Op, Shelf};
 use domain::calendar::{Date, Zone};
@@ -13,7 +29,7 @@ pub struct KnownSale {
     /// Its journal entry.
     pub at: SaleRef,
     pub sale: Sale,
-    /// False if its writer has cancelled it.
+    /// False if the actor that made the sale has cancelled it.
     pub live: bool,
 }
 
@@ -21,9 +37,9 @@ pub struct KnownSale {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Missing {
     pub item: ItemId,
-    /// The number of units here.
+    /// The number of units that this replica owns.
     pub held: u64,
-    /// The number of wanted units.
+    /// The number of units that the sale needs in all.
     pub required: u64,
 }
 
@@ -31,9 +47,10 @@ pub struct Missing {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::large_enum_variant, reason = "the large variant is the usual one")]
 pub enum Sold {
-    /// The order was sold before. The answer is the same.
+    /// The purchase is a repeat, and this is its sale. Nothing has to be written.
     Before(KnownSale),
-    /// Sold. This entry is the commit, and has to be written next.
+    /// The sale is possible, and this operation commits it. Apply it before deciding another purchase, which could
+    /// otherwise take the same units.
     Now(Op),
     /// Other replicas have the missing units. Contains each line that is short here.
     NeedsUnits(Vec<Missing>),
@@ -46,6 +63,8 @@ impl Shelf {
     ///
     /// `now_ms` becomes the time of the order, in Unix milliseconds. It affects the sale only if the purchase names no day.
     pub fn sell(&mut self, purchase: &Purchase, now_ms: u64) -> Sold {
+        // Look for a repeat before looking at the stock. Otherwise the buyer of the last copy would be told "sold out"
+        // on a retry.
         if let Some(stored) = self.sale_for_replay(purchase.order) {
             return if stored.sale.matches_basket(&purchase.basket) {
                 Sold::Before(stored.clone())
@@ -53,12 +72,14 @@ impl Shelf {
                 Sold::Refused(Refused::OtherBasket { order: purchase.order })
             };
         }
+        // If the whole shop has too few units, there is no point in asking the peers.
         let missing = self.missing(purchase);
         let shortfalls = self.shortfalls(purchase, now_ms);
         if !shortfalls.is_empty() {
             return Sold::Refused(Refused::Short { lines: shortfalls });
         }
         let Some(lines) = self.price(purchase).filter(|_| missing.is_empty()) else { return Sold::NeedsUnits(missing) };
+        // The sale contains the whole order, so that any order replica can store the order from this entry alone.
         let number = OrderNumber(self.numbers.draw());
         let (order, buyer) = (purchase.order, purchase.buyer.clone());
         let terms =
@@ -95,7 +116,8 @@ impl Shelf {
         basket.lines().iter().filter_map(|line| self.book(line.item)).map(|book| book.state.clone()).collect()
     }
 
-    /// The lines at their confirmed or else current prices; `None` if the shop does not offer one of the books.
+    /// Prices the lines as the customer confirmed them, or at the current prices if there is no quote. Returns `None`
+    /// if the shop does not offer one of the books.
     fn price(&self, purchase: &Purchase) -> Option<Vec<SoldLine>> {
         let lines = purchase.basket.lines().iter().map(|line| {
             let book = self.book(line.item).filter(|book| is_offered(book, purchase))?;
@@ -105,12 +127,14 @@ impl Shelf {
         lines.collect()
     }
 
-    /// The first day of sale of a line that comes too early, and does not wait.
+    /// Returns the book's first day of sale, if that is still to come. A line that waits for its book takes no units
+    /// yet, and is exempt.
     fn embargo(&self, purchase: &Purchase, line: Line, now_ms: u64) -> Option<Date> {
         let book = self.book(line.item).filter(|_| required_units(purchase, line) > 0)?;
         book.state.embargo(purchase.day.unwrap_or_else(|| Zone::UTC.day(now_ms)))
     }
 
+    /// Returns the lines for which this replica owns too few units.
     fn missing(&self, purchase: &Purchase) -> Vec<Missing> {
         let lines = purchase.basket.lines().iter().map(|line| {
             let held = self.book(line.item).map_or(0, |book| book.units_of(self.me));
@@ -119,8 +143,8 @@ impl Shelf {
         lines.filter(|line| line.held < line.required).collect()
     }
 
-    /// Each line that no replica can sell, as far as known here. An archived book counts as one that the shop does not have,
-    /// and copies that earlier orders wait for are not for sale.
+    /// Returns the lines that all catalogs together can't supply, as far as this replica knows. An archived book counts
+    /// as unknown, and copies that earlier orders are waiting for are not for sale.
     fn shortfalls(&self, purchase: &Purchase, now_ms: u64) -> Vec<Shortfall> {
         let short = |line: &Line| {
             let book = self.book(line.item).filter(|book| is_offered(book, purchase));
@@ -137,12 +161,14 @@ impl Shelf {
     }
 }
 
+/// Returns how many units a line takes from the stock now. A line that waits for its book takes none.
 fn required_units(purchase: &Purchase, line: Line) -> u64 {
     let is_awaited = purchase.terms.as_ref().is_some_and(|terms| terms.awaits(line.item));
     if is_awaited { 0 } else { line.quantity.units().into() }
 }
 
-/// The second part of a split order keeps a book that was archived meanwhile.
+/// Whether this purchase may include the book. The second part of a split order may do so even if the book has since
+/// been archived.
 fn is_offered(book: &crate::Book, purchase: &Purchase) -> bool {
     book.is_offered() || book.exists() && purchase.terms.as_ref().is_some_and(|terms| terms.origin.is_some())
 }

@@ -1,9 +1,19 @@
-//! The moka cache of catalog answers. A purchase refreshes it, and it never shows an older state after a newer one.
+//! The frontend's moka cache of books and lists. A purchase refreshes the cached book instead of evicting it.
 //!
-//! It stores the *mergeable* state of each book. All states (answers, pushes, receipts) go through [`Cache::absorb`], which
-//! merges old and new under the key's lock. So a late, outdated answer does no harm, and only a retirement clears the cache.
-//! Lists store the books as they were fetched, and a rendered body that is rendered again after one of them has changed.
-//! `shop::books::browse` asks the catalogs.
+//! A book's state arrives in three ways: in a catalog's response, in a catalog's push, and in the receipt of a
+//! purchase. These can overtake each other. Suppose a lookup reads a stock of 5, a purchase then leaves 4, and the
+//! receipt arrives first. If the last arrival won, the cache would go back to 5. Evicting the book after the purchase
+//! would not help, because the late response would put the 5 back.
+//!
+//! So the cache merges states, and never replaces them. Merging gives the same result in any order, and an outdated
+//! state changes nothing. [`Cache::absorb`] does this for every state that arrives. The cache only needs to be cleared
+//! when an actor is retired.
+//!
+//! A list holds its books as they were fetched, and a rendered body, which is rendered again after one of the books has
+//! changed.
+//!
+//! The cache never decides a sale, so an outdated figure can't oversell a book. [`freshness`] says how long a book may
+//! be shown, and the crate `shop` asks the catalogs after a miss.
 
 mod book;
 pub mod freshness;
