@@ -1,8 +1,14 @@
-//! Purchases, the same for pages and for the JSON APIs.
+//! Prepares a purchase and handles its receipt, for the pages and the JSON APIs alike.
 //!
-//! The order's id is computed here from the customer and the key, so a repeated purchase is the same one. The states of the
-//! sold books go into the cache before the response leaves, so the customer's next page does not show the old count.
-//! [`tier_clients::orders`] selects the replicas.
+//! The order's id is derived from the shop, the buyer and the idempotency key. Every frontend computes the same id for
+//! a repeated request, without a shared table of keys. The other tiers recognise a repeat by that id, which is what
+//! makes their retries safe.
+//!
+//! The frontend doesn't decide whether there is enough stock, because its cache may be out of date.
+//! [`tier_clients::orders`] sends the purchase on, and a catalog decides.
+//!
+//! The receipt contains the new state of each sold book. We merge those states into the cache before responding, so the
+//! customer's next lookup is a cache hit that shows the new stock.
 
 mod later;
 mod limits;
@@ -41,10 +47,10 @@ use uuid::Uuid;
 /// The outcome in the metrics of a purchase that a limit has stopped.
 const OVER_LIMIT: &str = "order-limit";
 
-/// A purchase of a customer, with the key that makes its repetitions harmless.
+/// A customer's purchase, with the idempotency key that makes it safe to repeat.
 #[derive(Clone, Debug)]
 pub struct KeyedPurchase {
-    /// The books and quantities. All of it is sold or nothing.
+    /// The books and quantities. Either the whole basket is sold, or none of it.
     pub basket: Basket,
     /// The session or account that the key belongs to; empty without a session.
     pub buyer: Buyer,
@@ -53,7 +59,7 @@ pub struct KeyedPurchase {
     pub recipient: Option<Recipient>,
     /// What the customer has confirmed; empty for the current prices.
     pub quote: Vec<QuoteLine>,
-    /// The address by which the purchase is limited; `None` if it has no limit.
+    /// The network address whose order limit applies; `None` if the purchase has no limit.
     pub from: Option<Address>,
 }
 
@@ -61,7 +67,7 @@ pub struct KeyedPurchase {
 #[derive(Clone, Debug)]
 pub struct Bought {
     pub receipt: Receipt,
-    /// Its customer, if this request has brought them. That saves reading them again.
+    /// The customer's details, if they came with this request. This saves reading them back from the order tier.
     pub customer: Option<Customer>,
 }
 
@@ -121,7 +127,8 @@ impl Checkout {
         self.shop
     }
 
-    /// Buys everything or nothing. Records the books' new states in `seen`.
+    /// Buys the whole basket or nothing. Records the books' new states in `seen`, so that this customer isn't shown
+    /// older ones afterwards.
     ///
     /// # Errors
     /// [`PurchaseError`] says whether the purchase may have succeeded.
@@ -140,7 +147,7 @@ impl Checkout {
             }
             match self.browse.book(line.item, seen).await.map_err(domain::Problem::from) {
                 Ok(found) => Some(found.value.state().cost.value.times(line.quantity.units())),
-                // The catalog refuses an unknown book, and names it.
+                // Let an unknown book through, so that the catalog's refusal can say which book it is.
                 Err(problem) => (problem.status == 404).then_some(0),
             }
         };
@@ -159,20 +166,22 @@ impl Checkout {
         seen: &mut Seen,
     ) -> Result<Bought, PurchaseError> {
         let Some(recipient) = recipient else {
-            // Unread settings stop no sale. The order is then assessed when it is paid.
+            // An anonymous purchase, as from `/buy`, goes ahead even if the settings have not been loaded. Its tax is
+            // then worked out when it is paid.
             let settings = self.settings.current();
             let taxes = Some(settings.pricing.taxes(None, settings.today(), &self.currency));
             let taxes = taxes.filter(|taxes| !taxes.rates.is_empty()).map(Box::new);
             let receipt = self.execute_within_limits(Purchase { taxes, ..purchase }, from, None, seen).await?;
-            // A repeated purchase has no `items`. Its order may be older than the owner's wish for mails.
+            // Only a new sale has `items`. A repeat sends no email, as its order may date from before the owner turned
+            // these emails on.
             if settings.mails_the_shop() && !receipt.items.is_empty() && !receipt.order.is_counter_sale() {
                 self.request_shop_mail(receipt.order.number).await;
             }
             return Ok(receipt.into());
         };
         match self.orders.order(purchase.order).await {
-            // A repeated purchase keeps the customer of the first one. It names the terms again, because it may reach replicas
-            // that lack the first sale and make another one.
+            // A repeat keeps the original order's customer. Send the original terms and taxes with it, because it may
+            // reach replicas that haven't seen the first sale, and would sell the order again.
             Ok(Receipt { order, .. }) => {
                 let basket = later::repeated_basket(&order, purchase.basket);
                 let purchase = Purchase { basket, terms: order.terms, taxes: order.sold_taxes, ..purchase };
@@ -184,7 +193,8 @@ impl Checkout {
         }
     }
 
-    /// Buys for a customer, whose data travel with the purchase. For an order that no earlier request is known to have made.
+    /// Places an order that is new as far as we know. The customer's details are encrypted here, and travel with the
+    /// purchase.
     pub(crate) async fn buy_for(
         &self,
         purchase: Purchase,
@@ -217,7 +227,8 @@ impl Checkout {
         self.orders.unsent_purchase_error(order, PurchaseError::Unreachable("a price is not known".into()))
     }
 
-    /// An anonymous order has no terms that ask for the mail to the shop. A failure here does not undo its sale.
+    /// Requests the email that tells the shop of an anonymous order. Other orders request it in their terms. A failure
+    /// is only logged, because the sale is already committed.
     async fn request_shop_mail(&self, number: OrderNumber) {
         let request = EventRequest::Record(EventKind::ShopMailRequested(ShopMail::Placed), OperatorName::default());
         if let Err(error) = self.orders.record_event(number, request).await {
@@ -225,6 +236,7 @@ impl Checkout {
         }
     }
 
+    /// Sends the purchase to the order tier, and updates the cache from the outcome.
     async fn execute(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
         let asked_at = Instant::now();
         let request_id = request_id::current().unwrap_or_else(RequestId::fresh).to_string();
@@ -232,7 +244,7 @@ impl Checkout {
         let outcome = self.orders.buy(&purchase).await;
         metrics::counter!("frontend_buys_total", "outcome" => outcome_name(&outcome)).increment(1);
         if let Err(PurchaseError::Refused(Refused::Short { lines })) = &outcome {
-            // The cached state of these books is outdated.
+            // The cache may still show these books as in stock, so fetch them again.
             for line in lines.iter().filter(|line| line.left.is_some()) {
                 drop(self.browse.refill(line.item));
             }
@@ -299,10 +311,10 @@ fn outcome_name(outcome: &Result<Receipt, PurchaseError>) -> &'static str {
     }
 }
 
-/// Derives an id or a namespace for the time after a restore.
+/// Derives a new id or namespace for use after a restore.
 ///
-/// Carts and gift lists number their orders. So the next one would get the id of one that the restore has lost, and with it that
-/// customer's link, and its session at the payment provider.
+/// Carts and gift lists derive their orders' ids from a counter, which a restore winds back. Without this, the next
+/// order would reuse the id of a lost order, and with it that customer's link and payment session.
 pub(crate) fn after_restore(id: Uuid, restore_ms: Option<u64>) -> Uuid {
     restore_ms.map_or(id, |at_ms| Uuid::new_v5(&id, format!("restore {at_ms}").as_bytes()))
 }
