@@ -1,9 +1,9 @@
-//! The ways to pay that the owner offers, and the days for which the shop keeps the books of an order.
+//! The ways to pay that the owner offers, and the deadlines of payments.
 //!
 //! Their texts are checked when they are saved. Reading never fails, because two frontends can each save a valid change whose
 //! merge is not valid.
 
-use super::{Setting, SettingError, SettingTexts, ShopSettings, typed};
+use super::{Setting, SettingError, SettingTexts, ShopSettings};
 use crate::payment_method;
 use domain::calendar::add_days;
 use domain::customer::{Handover, Payment};
@@ -11,11 +11,6 @@ use domain::online_payment::PAYMENT_WINDOW_MS;
 use public_api::shop::PaymentMethods;
 use text::Texts;
 
-/// The days for a payment in advance, unless the owner sets them.
-pub const DEFAULT_ADVANCE_DAYS: u16 = 7;
-/// The days for which packed books are kept, unless the owner sets them.
-pub const DEFAULT_COLLECTION_DAYS: u16 = 14;
-pub(super) const MAX_DAYS: u16 = 365;
 /// The text of a choice without any way to pay. An empty text means that the owner has not chosen.
 const NO_METHOD: &str = "none";
 
@@ -65,10 +60,6 @@ pub(super) fn add_online(texts: &mut SettingTexts) {
 
 fn names(text: &str) -> impl Iterator<Item = &str> {
     text.split([' ', ',', '\n']).filter(|name| !name.is_empty() && *name != NO_METHOD)
-}
-
-pub(super) fn parse_days(text: &str) -> Option<u16> {
-    typed::number(text).filter(|days| (1..=MAX_DAYS).contains(days))
 }
 
 impl ShopSettings {
@@ -140,16 +131,6 @@ impl ShopSettings {
         (!is_left_over).then_some(choice)
     }
 
-    /// The whole days after an order in which its payment in advance has to arrive.
-    pub fn advance_days(&self) -> u16 {
-        parse_days(self.text(Setting::AdvanceDays)).unwrap_or(DEFAULT_ADVANCE_DAYS)
-    }
-
-    /// The whole days for which a packed collection is kept.
-    pub fn collection_days(&self) -> u16 {
-        parse_days(self.text(Setting::CollectionDays)).unwrap_or(DEFAULT_COLLECTION_DAYS)
-    }
-
     /// Returns how a customer pays who made this choice. The error is the choice, if the shop does not accept it.
     pub(super) fn decide_payment(&self, choice: Option<Payment>, handover: Handover) -> Result<Payment, Payment> {
         let methods = self.payment_methods(handover);
@@ -195,11 +176,6 @@ impl ShopSettings {
                 setting: Setting::InvoiceFor,
                 message: texts.desk_payments().only_invoice().into(),
             });
-        }
-        for setting in [Setting::AdvanceDays, Setting::CollectionDays] {
-            if !self.text(setting).is_empty() && parse_days(self.text(setting)).is_none() {
-                errors.push(SettingError { setting, message: texts.desk_payments().invalid_days(MAX_DAYS) });
-            }
         }
         errors
     }
@@ -304,7 +280,7 @@ mod tests {
             (AdvanceDays, "a week"),
         ] {
             let shop = settings(&[(setting, text)]);
-            let errors = shop.payment_mistakes(ENGLISH);
+            let errors = [shop.payment_mistakes(ENGLISH), shop.kind_mistakes(ENGLISH).collect()].concat();
             assert_eq!(errors.iter().map(|error| error.setting).collect::<Vec<_>>(), [setting], "{text}");
             assert_eq!(shop.payment_methods(Collection), [Payment::OnReceipt, Payment::Invoice]);
             assert_eq!(shop.advance_days(), 7);

@@ -1,37 +1,8 @@
 //! The settings of invoices and credit notes.
 
-use super::reader::Reader;
-use super::{Setting, ShopSettings, typed};
-use domain::billing::DEFAULT_RETENTION_YEARS;
-use std::ops::RangeInclusive;
-use text::Texts;
-
-const DEFAULT_PAYMENT_DAYS: u8 = 14;
-const PAYMENT_DAYS: RangeInclusive<u8> = 0..=180;
-const RETENTION_YEARS: RangeInclusive<u8> = 1..=30;
-
-impl Reader<'_> {
-    pub(super) fn check_document_periods(&mut self, texts: Texts) {
-        for (setting, range) in [(Setting::PaymentDays, PAYMENT_DAYS), (Setting::RetentionYears, RETENTION_YEARS)] {
-            self.read(setting, |text| {
-                let number = typed::number::<u8>(text).filter(|number| range.contains(number));
-                number.ok_or_else(|| texts.desk_documents().no_period(range.start(), range.end()))
-            });
-        }
-    }
-}
+use super::{Setting, ShopSettings};
 
 impl ShopSettings {
-    /// The days from the date of an invoice to its due date.
-    pub fn payment_days(&self) -> u8 {
-        typed::number(self.text(Setting::PaymentDays)).unwrap_or(DEFAULT_PAYMENT_DAYS)
-    }
-
-    /// The years for which a new document keeps the customer's name and address.
-    pub fn retention_years(&self) -> u8 {
-        typed::number(self.text(Setting::RetentionYears)).unwrap_or(DEFAULT_RETENTION_YEARS)
-    }
-
     /// The empty settings without which no document is issued.
     pub fn missing_for_documents(&self) -> impl Iterator<Item = Setting> {
         [Setting::Name, Setting::Address, Setting::TaxNumber]

@@ -80,7 +80,7 @@ impl ShopSettings {
 
     /// The title of one of the legal pages in this shop's country.
     pub fn page_title(&self, page: Setting, texts: Texts) -> &'static str {
-        if page == Setting::Withdrawal { self.withdrawal_wording(texts).page_title } else { page.page_label(texts) }
+        if page == Setting::Withdrawal { self.withdrawal_wording(texts).page_title } else { page.label(texts) }
     }
 
     /// The text of a setting; empty if it belongs to a duty that the shop does not have, and so can't be edited.

@@ -14,6 +14,7 @@ mod documents;
 pub mod duties;
 mod edit;
 mod history;
+mod kind;
 pub mod legal_text;
 mod mail_texts;
 mod mistakes;
@@ -25,6 +26,7 @@ mod recipient;
 mod record;
 pub mod rows;
 mod secret;
+mod section;
 mod setting;
 mod store;
 pub mod stripe_key;
@@ -44,9 +46,11 @@ use text::Link;
 
 pub use edit::{Draft, SettingsForm};
 pub use history::change_note;
+pub use kind::Kind;
 pub use mail_texts::{EditableMail, MailTexts};
-pub use orders::{DEFAULT_UNPAID_COPIES, EVERYONE, WITH_TOKEN, YES};
+pub use orders::{EVERYONE, WITH_TOKEN};
 pub use recipient::{Recipient, RecipientError};
+pub use section::SettingsSection;
 pub use setting::Setting;
 pub use store::{ChangeError, SETTINGS_KEY, SaveError, SettingsStore, stored_offsite_setting};
 

@@ -25,7 +25,8 @@ impl ShopSettings {
     pub fn mistakes(&self, day: Date, currency: &str, texts: Texts) -> Vec<SettingError> {
         let mistakes = self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts));
         let mistakes = mistakes.chain(self.payment_mistakes(texts)).chain(self.key_mistakes(currency, texts));
-        mistakes.chain(self.order_mistakes(texts)).chain(self.url_mistake(texts)).collect()
+        let mistakes = mistakes.chain(self.kind_mistakes(texts)).chain(self.reminder_mistake(texts));
+        mistakes.chain(self.url_mistake(texts)).collect()
     }
 
     /// Returns the mistakes that have to do with the changed settings.
@@ -43,6 +44,13 @@ impl ShopSettings {
                 || (changed.contains(&Setting::StripeKey) && KEY_SETTINGS.contains(&error.setting))
         };
         self.mistakes(self.today(), currency, texts).into_iter().filter(is_new).collect()
+    }
+
+    /// Returns the mistakes of the texts that their setting's kind does not accept.
+    pub(super) fn kind_mistakes(&self, texts: Texts) -> impl Iterator<Item = SettingError> {
+        self.texts.iter().filter_map(move |(&setting, text)| {
+            Some(SettingError { setting, message: setting.kind().mistake(text, texts)? })
+        })
     }
 
     fn url_mistake(&self, texts: Texts) -> Option<SettingError> {

@@ -3,7 +3,7 @@
 use crate::delivery::read_costs;
 use crate::supplier_records::with_former_names;
 use crate::tax_rates::read_rates;
-use crate::{Setting, SettingError, SettingTexts, ShopSettings, TAX_ADDED, TAX_INCLUDED, normalise, typed};
+use crate::{Kind, Setting, SettingError, SettingTexts, ShopSettings, TAX_ADDED, TAX_INCLUDED, normalise, typed};
 use domain::address::has_regions;
 use pricing::{Destination, Pricing};
 use serve::ShopUrl;
@@ -21,7 +21,7 @@ impl ShopSettings {
         values.retain(|_, text| !text.is_empty());
         let mut reader = Reader { values: &values, errors: Vec::new() };
         for setting in Setting::ALL {
-            let limit = setting.max_bytes();
+            let limit = setting.kind().max_bytes();
             reader.read(setting, |text| {
                 if text.len() > limit { Err(texts.setup().too_long(text.len(), limit)) } else { Ok(()) }
             });
@@ -46,7 +46,9 @@ impl ShopSettings {
         let suppliers = with_former_names(&suppliers, values.get(&Setting::SupplierNames).map_or("", String::as_str));
         reader.check_mail_server(texts);
         reader.check_delivery_days(texts);
-        reader.check_document_periods(texts);
+        for setting in Setting::ALL.into_iter().filter(|setting| matches!(setting.kind(), Kind::Period(..))) {
+            reader.read(setting, |text| setting.kind().mistake(text, texts).map_or(Ok(()), Err));
+        }
         if !reader.errors.is_empty() {
             return Err(reader.errors);
         }

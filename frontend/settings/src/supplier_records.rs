@@ -20,7 +20,7 @@ fn fit(setting: Setting, lines: impl Iterator<Item = String>) -> String {
     let mut bytes = 0;
     let fits = |line: &String| {
         bytes += line.len() + 1;
-        bytes <= setting.max_bytes()
+        bytes <= setting.kind().max_bytes()
     };
     lines.take_while(fits).collect::<Vec<_>>().join("\n")
 }

@@ -122,7 +122,7 @@ fn order_step(texts: Texts, number: Option<OrderNumber>, to: Fulfilment) -> Stri
 
 fn note_line(texts: Texts, note: Note) -> Line {
     let Note::Setting(name, was, now) = note else { return Line::without_label(texts.note(&note)) };
-    let label = Setting::named(&name).map_or(name.as_str(), |setting| crate::settings::field(texts, setting).label);
+    let label = Setting::named(&name).map_or(name.as_str(), |setting| setting.label(texts));
     let text = |text: String| if text.is_empty() { texts.desk_changes().empty().to_owned() } else { text };
     Line::new(&texts.desk_changes().setting(label), text(was), text(now))
 }

@@ -4,13 +4,12 @@
 //! form, so that both are saved together and no entry is lost.
 
 use super::choices::{self};
-use super::field::{draft_field, field};
+use super::field::draft_field;
 use super::legal::{self, LegalLink};
 use super::payments::{ONLINE_TICKS, PaymentsView};
-use super::section::SettingsSection;
 use super::shop_fields;
 use super::stripe::StripeView;
-use super::submission::{Action, SHOP_TICKS, Submission, removal_name};
+use super::submission::{Action, Submission, removal_name, ticks_name};
 use super::table::TableView;
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
@@ -20,7 +19,10 @@ use settings::accepted_payments::STAFF;
 use settings::duties::Duty;
 use settings::proposals::Proposal;
 use settings::rows::Table;
-use settings::{Deployment, Draft, EVERYONE, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN};
+use settings::{
+    Deployment, Draft, EVERYONE, Setting, SettingError, SettingsForm, SettingsSection, TAX_ADDED, TAX_INCLUDED,
+    WITH_TOKEN,
+};
 use shop::Shop;
 use shop::admin::currency_lock::CurrencyLock;
 use shop::orders::payment_provider::Status;
@@ -131,7 +133,9 @@ impl SettingsPage {
             // A program has sent a setting of another page.
             let settings = entries.errors.iter().map(|error| (error.setting, error.message.as_str()));
             let settings = settings.chain(entries.draft.conflicts.iter().map(|setting| (*setting, "")));
-            let line = |(setting, message)| Link::new("#main", format!("{}: {message}", field(texts, setting).label));
+            let line = |(setting, message): (Setting, &str)| {
+                Link::new("#main", format!("{}: {message}", setting.label(texts)))
+            };
             invalid_fields.extend(settings.map(line));
         }
         Self {
@@ -191,8 +195,6 @@ impl SectionView {
             SettingsSection::Shop => {
                 (view.fields, view.hidden) = shop_fields::fields(shop, entries, lock, texts);
                 view.fields.extend(has_duty(Duty::Register).then(|| entries.field(texts, Setting::Register)));
-                view.fields.extend(SHOP_TICKS.map(|setting| entries.field(texts, setting)));
-                view.hidden.push(("shop.ticks".to_owned(), String::new()));
             }
             SettingsSection::Delivery => {
                 if has_duty(Duty::DeliveryTime) {
@@ -223,10 +225,7 @@ impl SectionView {
                     half(Setting::AdvanceDays),
                 ];
             }
-            SettingsSection::Orders => {
-                view.hidden = vec![("orders.ticks".to_owned(), String::new())];
-                view.fields = order_fields(entries, texts);
-            }
+            SettingsSection::Orders => view.fields = order_fields(entries, texts),
             SettingsSection::Mail => {
                 view.fields = mail_fields(entries, texts);
                 view.add_table(Table::Mails, shop, entries, texts);
@@ -240,6 +239,13 @@ impl SectionView {
                 view.fields = sent.map(|page| entries.field(texts, page)).collect();
             }
         }
+        // The tick boxes that have no place yet come last.
+        for setting in section.ticks() {
+            if view.fields.iter().all(|field| field.name != setting.name()) {
+                view.fields.push(entries.field(texts, setting));
+            }
+        }
+        view.hidden.extend(ticks_name(section).map(|name| (name, String::new())));
         view
     }
 
@@ -286,7 +292,8 @@ fn order_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
     let words = texts.desk_settings();
     let half = |setting| entries.field(texts, setting).with_class("half");
     let mut days = half(Setting::CollectionDays);
-    let mut lapse = Field { name: "lapse_days.tick".into(), ..entries.field(texts, Setting::LapseDays) };
+    let mut lapse =
+        Field { name: "lapse_days.tick".into(), control: Control::Tick, ..entries.field(texts, Setting::LapseDays) };
     if !lapse.value.is_empty() {
         days.value.clone_from(&lapse.value);
     }

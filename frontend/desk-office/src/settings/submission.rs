@@ -4,23 +4,18 @@
 //! whose names begin with that of the setting and a dot: `smtp.port`, `delivery.0.price`. They replace the text.
 
 use super::payments::{self, KeyState};
-use super::section::SettingsSection;
 use super::stripe_key::UNSAVED_KEY;
 use domain::Problem;
 use domain::customer::Country;
 use domain::money::{currency_code, shop_currency};
-use settings::accepted_payments::DEFAULT_COLLECTION_DAYS;
 use settings::address::AddressFields;
 use settings::proposals::Proposal;
 use settings::rows::{CellError, Row, Table};
 use settings::stripe_key::{self, is_unclear_currency};
-use settings::{Setting, SettingError, SettingsForm, ShopSettings, TAX_ADDED};
+use settings::{Kind, Setting, SettingError, SettingsForm, SettingsSection, ShopSettings, TAX_ADDED};
 use shop::Shop;
 use std::collections::BTreeMap;
 use text::{Texts, currencies};
-
-/// The tick boxes of the section "Shop". A browser sends only those that have a tick.
-pub(super) const SHOP_TICKS: [Setting; 2] = [Setting::IsbnLookup, Setting::SellersAddCopies];
 
 /// The field that says which currency the shop's sign means.
 pub(super) const CURRENCY_CODE: &str = "currency.code";
@@ -95,28 +90,11 @@ impl Submission {
         submission.read_currency(&mut fields, currency, texts);
         read_address(&mut fields);
         read_mail_server(&mut fields);
-        read_order_ticks(&mut fields);
-        if fields.remove("shop.ticks").is_some() {
-            for setting in SHOP_TICKS {
-                fields.entry(setting.name().into()).or_default();
-            }
-        }
+        read_ticks(&mut fields);
         let key = submission.read_key(&mut fields, shop, settings);
         payments::read_ticks(&mut fields, key);
         for (name, text) in fields {
-            // These refer to what their own pages have stored.
-            let setting = Setting::named(&name).filter(|setting| {
-                !matches!(
-                    setting,
-                    Setting::Logo
-                        | Setting::Photo
-                        | Setting::Checklist
-                        | Setting::Offsite
-                        | Setting::BlockedSenders
-                        | Setting::SupplierNames
-                        | Setting::SupplierLayouts
-                )
-            });
+            let setting = Setting::named(&name).filter(|setting| !matches!(setting.kind(), Kind::Internal(_)));
             let setting = setting.ok_or_else(|| Problem::invalid(&name, texts.desk_settings().no_setting(&name)))?;
             submission.form.texts.insert(setting, text);
         }
@@ -274,15 +252,29 @@ fn read_mail_server(fields: &mut Fields) {
     fields.insert("smtp".into(), server);
 }
 
-/// A browser sends nothing for a box without a tick, so a hidden field says that the page had the boxes. An order lapses after
-/// the days to collect: the owner enters one number.
-fn read_order_ticks(fields: &mut Fields) {
-    if fields.remove("orders.ticks").is_none() {
-        return;
+/// Returns the name of the hidden field that says that a form had a section's tick boxes; `None` if the section has none.
+/// A browser sends nothing for a box without a tick.
+pub(super) fn ticks_name(section: SettingsSection) -> Option<String> {
+    section.ticks().next().map(|_| format!("{}.ticks", section.name()))
+}
+
+fn read_ticks(fields: &mut Fields) {
+    for section in SettingsSection::ALL {
+        if ticks_name(section).is_some_and(|name| fields.remove(&name).is_some()) {
+            for setting in section.ticks() {
+                fields.entry(setting.name().into()).or_default();
+            }
+            if section == SettingsSection::Orders {
+                read_lapse(fields);
+            }
+        }
     }
-    fields.entry("shop_mails".into()).or_default();
+}
+
+/// An order lapses after the days to collect, so the owner enters one number and ticks a box.
+fn read_lapse(fields: &mut Fields) {
     let days = fields.get("collection_days").filter(|days| !days.trim().is_empty()).cloned();
+    let days = days.unwrap_or_else(|| Setting::CollectionDays.kind().default_text());
     let lapses = fields.remove("lapse_days.tick").is_some();
-    let lapse_days = if lapses { days.unwrap_or_else(|| DEFAULT_COLLECTION_DAYS.to_string()) } else { String::new() };
-    fields.insert("lapse_days".into(), lapse_days);
+    fields.insert("lapse_days".into(), if lapses { days } else { String::new() });
 }

@@ -5,13 +5,13 @@ use crate::macros::texts;
 texts! {
     desk_documents: DeskDocumentTexts {
         payment_days: en "Invoice payment terms (days)", de "Zahlungsziel in Tagen";
-        payment_days_hint:
-            en "Sets the due date shown on invoices. If you leave this empty, payment is due 14 days after the invoice date.",
-            de "Bestimmt das Fälligkeitsdatum auf Rechnungen. Bleibt das Feld leer, gelten 14 Tage ab Rechnungsdatum.";
+        payment_days_hint(days):
+            en "Sets the due date shown on invoices. If you leave this empty, payment is due {days} days after the invoice date.",
+            de "Bestimmt das Fälligkeitsdatum auf Rechnungen. Bleibt das Feld leer, gelten {days} Tage ab Rechnungsdatum.";
         retention_years: en "Years to keep invoice addresses", de "Aufbewahrung von Rechnungsanschriften in Jahren";
-        retention_years_hint:
-            en "After this time, the customer’s name and address are erased from the invoice. If you leave this empty, they’re kept for 11 years. Changes apply to new invoices only. Ask your accountant how long you need to keep them.",
-            de "Danach werden Name und Anschrift aus der Rechnung gelöscht. Bleibt das Feld leer, gelten 11 Jahre. Eine Änderung gilt nur für neue Rechnungen. Fragen Sie Ihre Steuerberatung, welche Frist für Sie gilt.";
+        retention_years_hint(years):
+            en "After this time, the customer’s name and address are erased from the invoice. If you leave this empty, they’re kept for {years} years. Changes apply to new invoices only. Ask your accountant how long you need to keep them.",
+            de "Danach werden Name und Anschrift aus der Rechnung gelöscht. Bleibt das Feld leer, gelten {years} Jahre. Eine Änderung gilt nur für neue Rechnungen. Fragen Sie Ihre Steuerberatung, welche Frist für Sie gilt.";
         no_period(min, max):
             en "Enter a whole number from {min} to {max}.",
             de "Geben Sie eine ganze Zahl von {min} bis {max} ein.";
