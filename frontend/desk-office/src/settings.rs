@@ -18,7 +18,6 @@ mod submission;
 mod table;
 pub(crate) mod test_mail;
 
-pub(crate) use field::field;
 pub(crate) use section::tabs;
 
 use actix_web::http::StatusCode;

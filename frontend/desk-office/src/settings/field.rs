@@ -18,7 +18,7 @@ pub(super) fn draft_field(texts: Texts, setting: Setting, draft: &Draft, errors:
 }
 
 /// Returns the empty field of a setting.
-pub(crate) fn field(texts: Texts, setting: Setting) -> Field {
+fn field(texts: Texts, setting: Setting) -> Field {
     let control = match setting.kind() {
         _ if setting.is_secret() => Control::Password,
         // The page adds the options of a choice, because they can depend on the shop.

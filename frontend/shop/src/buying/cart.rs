@@ -24,9 +24,9 @@ pub use merge::{CartMerge, MergedTitle};
 pub use refill::Refill;
 pub use snapshot::CartSnapshot;
 
+use super::checkout::Checkout;
 use crate::books::browse::{self, Browse};
 use crate::books::sourcing::Sourcing;
-use crate::buying::checkout::Checkout;
 use crdt::{CounterMap, EditError, Object};
 use domain::sale::Basket;
 use domain::{Buyer, ItemId, ItemState, Problem, ProblemKind, Quantity};

@@ -9,8 +9,8 @@ mod stock;
 pub use earmarks::{DeliveredTitle, Earmark, EarmarkOutcome};
 pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
 
+use super::checkout::{Checkout, KeyedPurchase, PurchaseError};
 use crate::books::browse::Book;
-use crate::buying::checkout::{Checkout, KeyedPurchase, PurchaseError};
 use crate::common::derived_key;
 use crate::order_reader::listing::{HandoverFilter, ListedOrder, OrderFilter, Page, Tab};
 use crate::orders::OrderService;

@@ -12,7 +12,7 @@
 
 mod marks;
 
-use crate::buying::checkout::{Checkout, after_restore};
+use super::checkout::{Checkout, after_restore};
 use domain::order::{Purchase, Receipt};
 use domain::sale::Basket;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, Quantity};

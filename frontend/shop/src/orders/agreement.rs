@@ -6,8 +6,8 @@
 mod corrections;
 
 use super::balance::Balance;
-use crate::orders::order_mail_text::order_mail;
-use crate::orders::totals::Totals;
+use super::order_mail_text::order_mail;
+use super::totals::Totals;
 use document_text::wording::Wording;
 use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, Letterhead, signed};

@@ -5,10 +5,10 @@
 mod review;
 mod session_request;
 
+use super::payment_provider::unreadable::PaymentJob;
+use super::payment_provider::{PAGE_TIMEOUT, Payments, timeout};
 use crate::common::currency::Currency;
 use crate::order_reader::OrderReader;
-use crate::orders::payment_provider::unreadable::PaymentJob;
-use crate::orders::payment_provider::{PAGE_TIMEOUT, Payments, timeout};
 use crate::stock::queues::Queues;
 use domain::online_payment::PaymentEvent;
 use domain::order::Order;

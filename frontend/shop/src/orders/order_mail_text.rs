@@ -1,12 +1,12 @@
 //! The texts of the mails about an order. This module does no I/O.
 
+use super::balance::{Balance, PaymentRequest};
+use super::packing::{lapses_uncollected, last_day_to_collect};
+use super::progress;
+use super::progress::online;
+use super::totals::Totals;
 use crate::mails::Draft;
 use crate::mails::typed_text::{has_link, without_links};
-use crate::orders::balance::{Balance, PaymentRequest};
-use crate::orders::packing::{lapses_uncollected, last_day_to_collect};
-use crate::orders::progress;
-use crate::orders::progress::online;
-use crate::orders::totals::Totals;
 use crate::people::customers::one_line;
 use domain::billing::Document;
 use domain::booking::Method;

@@ -1,7 +1,7 @@
-//! Mails a customer about an order, with its invoice or its credit notes as PDF files. `mails/order_mail.rs` has the texts.
+//! Mails a customer about an order, with its invoice or its credit notes as PDF files. `order_mail_text.rs` has the texts.
 
 use super::OrderService;
-use crate::orders::order_mail_text::order_mail;
+use super::order_mail_text::order_mail;
 use domain::account::Email;
 use domain::customer::SealedCustomer;
 use domain::event::{EventKind, Mail, MailOutcome};

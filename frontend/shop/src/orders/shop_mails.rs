@@ -2,7 +2,7 @@
 
 use super::OrderService;
 use super::order_mails::OrderMail;
-use crate::orders::shop_mail_text::shop_mail;
+use super::shop_mail_text::shop_mail;
 use domain::event::{EventKind, MailOutcome};
 use domain::follow_up::ShopMail;
 use domain::order::Order;

@@ -18,7 +18,7 @@ mod spelling;
 pub mod staff;
 pub mod tokens;
 
-use crate::people::customers::email;
+use super::customers::email;
 use crdt::{CounterMap, EditError, Object};
 use directory::Directory;
 use domain::account::{Credentials, Email, NewPassword, Password, Visitor};

@@ -5,9 +5,9 @@ mod copies;
 
 pub use tier_clients::catalogs::stocking::NewBook;
 
+use super::on_order::OnOrder;
+use super::queues::Queues;
 use crate::books::browse::Browse;
-use crate::stock::on_order::OnOrder;
-use crate::stock::queues::Queues;
 use bytes::Bytes;
 use cluster::Member;
 use domain::message::{CoverError, Message};

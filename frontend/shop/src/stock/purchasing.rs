@@ -1,12 +1,12 @@
 //! [`Purchasing`]: what the shop should order from its suppliers, what is on order, and what is overdue.
 
+use super::inventory::Inventory;
 use super::on_order::OnOrder;
 use super::order_book::{OrderBook, SupplierLine, Wish};
 use crate::books::browse::Book;
 use crate::books::sourcing::Sourcing;
 use crate::order_reader::OrderReader;
 use crate::order_reader::listing::{ListedOrder, TopSeller};
-use crate::stock::inventory::Inventory;
 use domain::calendar::{Date, Zone, add_days};
 use domain::supply::Supply;
 use domain::{ItemId, ItemState, OperatorName, Problem};

@@ -6,10 +6,10 @@
 
 mod sweep;
 
+use super::split_delivery;
 use crate::books::browse::Browse;
 use crate::order_reader::OrderReader;
 use crate::order_reader::listing::Tab;
-use crate::stock::split_delivery;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::waiting::WaitingAction;
