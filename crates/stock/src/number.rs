@@ -54,7 +54,8 @@ impl Numbers {
     pub fn highest_after_restore(highest: u64, now_ms: u64) -> u64 {
         let highest_count = highest / Self::LANES;
         let by_clock = now_ms.saturating_sub(EPOCH_MS) / STEP_MS;
-        let n = if by_clock > highest_count { by_clock } else { highest_count + RESTORE_GAP };
+        // Numbers are also ahead of the clock shortly after a restore. Two restores of such data must still differ.
+        let n = if by_clock > highest_count { by_clock } else { highest_count + RESTORE_GAP + by_clock % RESTORE_GAP };
         n.saturating_mul(Self::LANES).min(MAX_FOLLOWED)
     }
 
@@ -92,10 +93,13 @@ mod tests {
 
     #[test]
     fn a_second_restore_of_one_backup_continues_above_the_orders_of_the_first() {
-        let (backup, now_ms) = (260, EPOCH_MS + 86_400_000);
-        let mut first = Numbers::new('Z', Numbers::highest_after_restore(backup, now_ms), false);
-        let last = (0..500).map(|_| first.draw()).max();
-        assert!(Some(Numbers::highest_after_restore(backup, now_ms + 60_000)) > last);
+        let now_ms = EPOCH_MS + 86_400_000;
+        let ahead_of_clock = Numbers::highest_after_restore(0, now_ms + 100_000);
+        for backup in [260, ahead_of_clock] {
+            let mut first = Numbers::new('Z', Numbers::highest_after_restore(backup, now_ms), false);
+            let last = (0..500).map(|_| first.draw()).max();
+            assert!(Some(Numbers::highest_after_restore(backup, now_ms + 60_000)) > last);
+        }
     }
 
     #[test]
