@@ -158,8 +158,12 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     let loaded = loaded.map_err(|error| Fatal::Failed(format!("{error}. The restore is unfinished: run it again")))?;
     placement.add_machines().await;
     report(&shop, &header, &placement, &loaded);
-    say(if arguments.rehearsal { AFTER_REHEARSAL } else { AFTER_RESTORE });
+    let has_others = !others.is_empty();
     other_states::warn_of(others);
+    say(if arguments.rehearsal { AFTER_REHEARSAL } else { AFTER_RESTORE });
+    if has_others && !arguments.rehearsal {
+        warn("Before you open the shop, read the WARNING above: another state may be the better one.");
+    }
     Ok(())
 }
 

@@ -57,6 +57,7 @@ pub(crate) async fn accept_loss(shop: &Shop) -> Result<(), Fatal> {
 async fn make_interim_backup(shop: &Shop, roster: &Roster, secrets: &Secrets) -> Result<(), Fatal> {
     let data = shop.paths.root();
     let folder = tempfile::tempdir_in(data).map_err(failed_at(data))?;
+    say("Making a temporary backup, from which the shop is then restored.");
     back_up(shop.clone(), BackupArgs::unencrypted(folder.path().to_owned())).await?;
     let files = BackupDirectory::new(folder.path(), secrets.cluster).list().map_err(failed_at(folder.path()))?;
     let file = folder.path().join(&files.first().ok_or_else(|| failed("the backup has disappeared"))?.name);

@@ -70,9 +70,10 @@ impl Shop {
             "\n    bookend down\n    bookend store accept-loss".to_owned()
         };
         format!(
-            "To get the changes back, restore the shop with your recovery file:\n    bookend down\n    mv {data} {data}.old{place}\n    \
+            "To get the changes back, restore the shop with your recovery file:\n    bookend down\n    mv {data} {data}.old-$(date +%s){place}\n    \
              bookend restore recovery.txt{store}\n\
-             To go on without them, with new order and invoice numbers and a stock count:{go_on}"
+             To go on without them, with new order and invoice numbers and a stock count:{go_on}\n\
+             In both cases, then run `bookend up`."
         )
     }
 

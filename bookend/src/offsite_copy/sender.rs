@@ -193,9 +193,10 @@ impl Sender {
     fn reject_loss(&self, new: Option<Doubt>) -> Result<(), Failure> {
         let open_sources = || Sources::open_within(&self.shop, &self.roster, &self.secrets, PROBE_TIMEOUT);
         match Doubts::read(&self.records, &self.secrets).settle(new, &self.records, open_sources)?.loss() {
-            Some(loss) => {
-                Err(Failure::new(Cause::LostChanges, format!("they are in its copy of {}", time(loss.file.at_ms))))
-            }
+            Some(loss) => Err(Failure::new(
+                Cause::LostChanges,
+                format!("the newest copy in the bucket is from {}", time(loss.file.at_ms)),
+            )),
             None => Ok(()),
         }
     }

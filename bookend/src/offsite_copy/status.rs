@@ -26,7 +26,8 @@ impl Shop {
             failure.map_or_else(|| "the last upload was not finished".to_owned(), |failure| failure.to_string());
         warn(format_args!(
             "WARNING: the off-site copy may be missing changes, because {reason}. It has been behind since {}.\n\
-             Before you give up this server or its data, run `bookend backup` and take that file with you.",
+             Before you give up this server or its data, open the shop until `bookend status` says that the copy has \
+             everything. Or run `bookend backup`, and take that file with you.",
             moment(since_ms)
         ));
     }
@@ -85,6 +86,13 @@ impl Shop {
         }
         if let Some(cause) = newest.and_then(|detail| detail.cause) {
             warn(format_args!("Warning: the latest changes have not been copied, because {}.", cause.summary()));
+            if cause.is_old_data() {
+                warn(format_args!(
+                    "If that shop is in use, close this one. If there is no other server, this one was started from a snapshot from \
+                     before the restore.\n{}",
+                    self.choices_after_loss(roster)
+                ));
+            }
         }
     }
 }

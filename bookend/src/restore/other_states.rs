@@ -108,6 +108,7 @@ pub(super) async fn in_bucket_of_backup(
     buckets.dedup();
     let mut states = Vec::new();
     let mut searched = BTreeSet::new();
+    let mut failures = BTreeMap::new();
     for bucket in buckets {
         if searched.contains(&bucket.to_string()) {
             continue;
@@ -118,10 +119,12 @@ pub(super) async fn in_bucket_of_backup(
                 searched.insert(bucket.to_string());
                 states.extend(found);
             }
-            Err(failure) => {
-                warn(format_args!("WARNING: it can't be compared with the bucket {bucket}, because {failure}."))
-            }
+            Err(failure) => drop(failures.insert(bucket.to_string(), failure)),
         }
+    }
+    // One access key may have been revoked, while another one works.
+    for (bucket, failure) in failures.iter().filter(|(bucket, _)| !searched.contains(*bucket)) {
+        warn(format_args!("WARNING: it can't be compared with the bucket {bucket}, because {failure}."));
     }
     let condition = if searched.is_empty() { "has an off-site copy" } else { "has used another bucket since" };
     warn(format_args!("If the shop {condition}, look there for later orders: bookend restore --check {RECOVERY_FILE}"));

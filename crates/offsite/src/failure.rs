@@ -39,6 +39,11 @@ pub enum Cause {
 }
 
 impl Cause {
+    /// Whether the shop runs on older data than its bucket has. That does not pass by itself, and every sale makes it worse.
+    pub const fn is_old_data(self) -> bool {
+        matches!(self, Self::LostChanges | Self::Outdated)
+    }
+
     /// Says what is wrong, in English.
     pub const fn summary(self) -> &'static str {
         match self {

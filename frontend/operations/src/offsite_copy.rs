@@ -166,7 +166,7 @@ impl OffsiteCopy {
         match self.setup() {
             Setup::Desk(target) | Setup::EnvCfg(target) if self.frontends.is_first() => {
                 let earlier = self.report().and_then(|report| report.failure().cloned());
-                let result = timeout(LAST_TIMEOUT, child::run(&self.config, Job::Increment, &target, |_| ())).await;
+                let result = timeout(LAST_TIMEOUT, self.catch_up(&target)).await;
                 let result = result.unwrap_or_else(|_| earlier.map_or(Ok(Outcome::default()), Err));
                 if !result.as_ref().is_ok_and(|outcome| outcome.stored_ms.is_some()) {
                     tracing::warn!(
@@ -179,6 +179,19 @@ impl OffsiteCopy {
             // A copy that was switched off is not behind.
             Setup::None | Setup::LacksKey => self.store_backlog().await,
             Setup::Desk(_) | Setup::EnvCfg(_) | Setup::Rehearsal | Setup::Unknown => (),
+        }
+    }
+
+    /// Brings the bucket up to date, with a base if that is needed. Another job may be sending that base already.
+    async fn catch_up(&self, target: &Target) -> Result<Outcome, Failure> {
+        loop {
+            for job in [Job::Increment, Job::Base] {
+                let outcome = child::run(&self.config, job, target, |_| ()).await?;
+                if outcome.stored_ms.is_some() {
+                    return Ok(outcome);
+                }
+            }
+            sleep(TICK).await;
         }
     }
 

@@ -146,6 +146,8 @@ async fn a_shop_is_set_up_at_the_desk_and_restored_from_its_recovery_file_with_m
     let snapshot = beside(shop, "snapshot");
     copy_folder(shop.paths().root(), &snapshot);
     shop.opens().await;
+    // A frontend that has just started accepts older sessions only once it has heard from the other one.
+    paying.service.desk = at_desk(shop, "Ann").await;
     let order = paying.order(&[(1, 2)]).await;
     paying.pay(&order).await;
     let invoice = invoice_part(&order.pack_and_read_invoice(&paying.service).await).to_owned();

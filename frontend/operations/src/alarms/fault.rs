@@ -76,6 +76,11 @@ pub(super) enum PaymentFault {
 }
 
 impl Fault {
+    /// Whether the shop runs on older data than its off-site copy. That alarm does not wait for `alarm_after`.
+    pub(super) const fn is_old_data(&self) -> bool {
+        matches!(self, Self::Offsite(OffsiteFault { failure: Some(failure), .. }) if failure.cause.is_old_data())
+    }
+
     pub(super) const fn kind(&self) -> AlarmKind {
         match self {
             Self::Replica { .. } => AlarmKind::ReplicaDown,

@@ -52,6 +52,9 @@ impl Timers {
             if timer.elapsed_ms == 0 {
                 timer.since_ms = now_ms;
             }
+            if fault.is_old_data() {
+                timer.elapsed_ms = after_ms;
+            }
             timer.last_seen_ms = now_ms;
             timer.fault = Some(fault);
         }

@@ -217,6 +217,7 @@ impl Writer<'_> {
             Fault::BackupFailed { is_command: true, .. } => words.backup_command_text().into(),
             Fault::BackupOverdue { last_ms: Some(last_ms) } => words.backup_overdue_text(self.moment(*last_ms)),
             Fault::BackupOverdue { last_ms: None } => words.no_backup_text().into(),
+            Fault::Offsite(_) if fault.is_old_data() => self.texts.desk_offsite().old_data().into(),
             Fault::Offsite(OffsiteFault { stored_ms: Some(at_ms), .. }) => {
                 self.texts.desk_offsite().behind_since(self.moment(*at_ms))
             }

@@ -1,8 +1,8 @@
 //! How current the off-site copy is, and when that is a fault. Pure; times are Unix milliseconds.
 
+use offsite::Failure;
 use offsite::job::{Job, Outcome};
 use offsite::records::Backlog;
-use offsite::{Cause, Failure};
 use serde::{Deserialize, Serialize};
 
 /// A copy that is this far behind raises an alarm.
@@ -119,8 +119,8 @@ impl Report {
     pub(crate) fn fault(&self, alarm_after_ms: u64, now_ms: u64) -> Option<OffsiteFault> {
         let lag_ms = now_ms.saturating_sub(self.stored_ms.unwrap_or(self.since_ms));
         let is_behind = lag_ms >= MAX_LAG_MS.saturating_sub(alarm_after_ms).max(MIN_LAG_MS);
-        let has_lost_changes = self.failure().is_some_and(|failure| matches!(failure.cause, Cause::LostChanges));
-        (is_behind || has_lost_changes)
+        let has_old_data = self.failure().is_some_and(|failure| failure.cause.is_old_data());
+        (is_behind || has_old_data)
             .then(|| OffsiteFault { stored_ms: self.stored_ms, failure: self.failure().cloned() })
     }
 }
@@ -128,6 +128,7 @@ impl Report {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use offsite::Cause;
 
     const MINUTE_MS: u64 = 60_000;
 

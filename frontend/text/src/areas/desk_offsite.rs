@@ -171,16 +171,19 @@ texts! {
             en "This endpoint doesn’t appear to be S3 storage. Check that you’ve entered the address of the S3 service rather than the provider’s website.",
             de "Der Endpunkt scheint kein S3-Speicher zu sein. Prüfen Sie, ob Sie die Adresse des S3-Dienstes eingetragen haben und nicht die Website des Anbieters.";
         outdated:
-            en "The shop has been restored on another server, which is now using the bucket. Shut down one of the two shops immediately, or both may sell the same copies. See “An old machine returns” in docs/server/restore.md.",
-            de "Der Shop wurde auf einem anderen Server wiederhergestellt, der jetzt den Bucket nutzt. Schalten Sie sofort einen der beiden Shops ab, sonst verkaufen womöglich beide dieselben Exemplare. Siehe „An old machine returns“ in docs/server/restore.md.";
+            en "The shop has been restored on another server, which is now using the bucket, or this server was started from a snapshot from before a restore. If two shops are running, shut one down immediately, or both may sell the same copies. See “An old machine returns” in docs/server/restore.md.",
+            de "Der Shop wurde auf einem anderen Server wiederhergestellt, der jetzt den Bucket nutzt, oder dieser Server wurde von einem Snapshot aus der Zeit vor einer Wiederherstellung gestartet. Laufen zwei Shops, schalten Sie sofort einen ab, sonst verkaufen womöglich beide dieselben Exemplare. Siehe „An old machine returns“ in docs/server/restore.md.";
         lost_changes:
-            en "The shop is running on older data than its off-site copy, for example because the server was started from an old snapshot. Orders may be missing, and their numbers may be issued again. Nothing is being copied now. Ask the person who runs your server to run “bookend status” straight away, which explains the choices.",
-            de "Der Shop arbeitet mit älteren Daten als seine externe Sicherung, etwa weil der Server von einem alten Snapshot gestartet wurde. Bestellungen können fehlen und ihre Nummern erneut vergeben werden. Zurzeit wird nichts gesichert. Bitten Sie Ihre Serverbetreuung, sofort „bookend status“ auszuführen. Der Befehl erklärt, welche Möglichkeiten es gibt.";
+            en "The off-site copy has changes that the shop has lost, for example because the server was started from an old snapshot. Order and invoice numbers may be issued again, and nothing is being copied now. The command “bookend status” explains the choices.",
+            de "Die externe Sicherung enthält Änderungen, die der Shop verloren hat, etwa weil der Server von einem alten Snapshot gestartet wurde. Bestell- und Rechnungsnummern können erneut vergeben werden. Zurzeit wird nichts gesichert. Der Befehl „bookend status“ erklärt, welche Möglichkeiten es gibt.";
         local_failure:
             en "The shop couldn’t prepare the copy on its own server. Pass this message on to the person who runs your server.",
             de "Der Shop konnte die Kopie auf dem eigenen Server nicht erstellen. Geben Sie diese Meldung an Ihre Serverbetreuung weiter.";
 
         alarm: en "Off-site copy out of date", de "Externe Sicherung nicht aktuell";
+        old_data:
+            en "The shop is running on old data, so orders may be missing. Tell the person who runs your server straight away.",
+            de "Der Shop arbeitet mit veralteten Daten, daher können Bestellungen fehlen. Informieren Sie sofort Ihre Serverbetreuung.";
         behind_since(when):
             en "Changes made since {when} aren’t in the off-site copy. If you lost the server, you would lose them too.",
             de "Änderungen seit dem {when} fehlen in der externen Sicherung. Bei einem Verlust des Servers wären auch sie verloren.";

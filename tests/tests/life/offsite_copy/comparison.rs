@@ -14,7 +14,7 @@ use tests::{Cluster, assert_has, assert_lacks, wait_until};
 
 /// Opens a shop whose frontend sends the copy.
 async fn copying_shop(minio: &Minio) -> Cluster {
-    let more = format!("backup_recipient={}\nalarm_after=1s\n", minio.keys.public);
+    let more = format!("backup_recipient={}\n", minio.keys.public);
     let env_cfg: Vec<String> = minio.settings().lines().chain([more]).collect();
     let shop = Cluster::builder().carts(0).in_files().stock(STOCK).env_cfg(&env_cfg.join("\n")).start().await;
     wait_for_status(&shop, "has everything").await;

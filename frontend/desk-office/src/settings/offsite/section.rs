@@ -37,7 +37,9 @@ impl OffsiteSection {
             advice: explain(texts, failure.cause),
             detail: failure.detail.clone(),
         };
-        let failure = report.failure().map(|failure| describe(words.failing(), failure));
+        let failure = report.failure().map(|failure| {
+            describe(if failure.cause.is_old_data() { words.old_data() } else { words.failing() }, failure)
+        });
         Self {
             texts,
             setup: offsite.setup(),
