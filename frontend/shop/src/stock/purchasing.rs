@@ -2,7 +2,7 @@
 
 use super::inventory::Inventory;
 use super::on_order::OnOrder;
-use super::order_book::{OrderBook, SupplierLine, Wish};
+use super::order_book::OrderBook;
 use crate::books::browse::Book;
 use crate::books::sourcing::Sourcing;
 use crate::order_reader::OrderReader;
