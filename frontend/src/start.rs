@@ -212,7 +212,7 @@ pub fn bind(
     let alarms = Arc::clone(&operations.alarms);
     let offsite = Arc::clone(&operations.offsite);
     readiness.set_detail(Arc::new(move || {
-        let mut detail = reporting.about.readiness_detail();
+        let mut detail = reporting.system.health.readiness_detail();
         detail["alarms"] = serde_json::json!(alarms.reports());
         if let Some(offsite) = offsite.detail() {
             detail["offsite"] = offsite;
