@@ -59,7 +59,7 @@ macro_rules! texts {
         }
 
         /// The parameters of each text. Forms get them by name, so that a translation can't confuse their order.
-        #[allow(non_camel_case_types, reason = "each struct has the name of its text")]
+        #[allow(non_camel_case_types, clippy::struct_field_names, reason = "the names are those of the texts")]
         pub(crate) mod parameters {
             $($(pub(crate) struct $name<'a> { $(pub(crate) $parameter: &'a dyn std::fmt::Display),+ })?)+
         }
