@@ -56,6 +56,13 @@ pub fn open_reductions(order: &Order) -> Vec<Remainder> {
     open.map(|line| Remainder { item: line.item, copies: line.remaining }).collect()
 }
 
+/// A number that rises when staff split the order or replace a copy, and again as each line moves. A form that cancels carries it,
+/// because its choice would mean something else afterwards. Unlike the number of copies, it lets the form be sent twice.
+pub fn split_progress(order: &Order) -> usize {
+    let lines = order.split_lines();
+    lines.len() + lines.iter().filter(|line| order.is_reduced(**line)).count()
+}
+
 /// The copies that keep the others from leaving; `None` unless the order can be split.
 pub fn split_proposal(order: &Order, is_on_sale: impl Fn(ItemId) -> bool) -> Option<Vec<Reduction>> {
     let ready = |item| if is_on_sale(item) { order.held_units(item) } else { 0 };

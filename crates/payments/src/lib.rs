@@ -57,6 +57,8 @@ pub struct PaymentQuery<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PaidSession {
     pub charge: Charge,
+    /// The [`SessionRequest::description`]. Sessions of earlier releases have none.
+    pub description: Option<String>,
     pub created_ms: u64,
     pub success_url: String,
     pub name: Option<String>,

@@ -132,6 +132,10 @@ impl PageRefusal {
     fn page(&self, request: &HttpRequest) -> HttpResponse<BoxBody> {
         let (texts, status) = (visitor::texts(request), self.status_code());
         let TitledText { title, help } = failure_text(texts, status, &self.problem.kind);
+        let (help, contact) = match self.contact(request, texts, help) {
+            Some((lede, contact)) => (lede, Some(contact)),
+            None => (help, None),
+        };
         page(
             status,
             &FailurePage {
@@ -140,7 +144,7 @@ impl PageRefusal {
                 title,
                 help,
                 detail: self.detail(texts),
-                contact: self.contact(request, texts),
+                contact,
                 retry: self.retry.as_deref(),
                 hint: self.retry.as_ref().filter(|_| self.problem.kind != ProblemKind::OrderLimit).map(|retry| {
                     match retry.hint {
@@ -177,18 +181,18 @@ impl PageRefusal {
             && matches!(self.problem.kind, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow)
     }
 
-    /// Returns the reason and how to reach the shop, if only the shop can help.
-    fn contact(&self, request: &HttpRequest, texts: Texts) -> Option<Contact> {
+    /// Returns the opening sentences, the reason and how to reach the shop, if only the shop can help.
+    fn contact(&self, request: &HttpRequest, texts: Texts, help: &'static str) -> Option<(&'static str, Contact)> {
         let shop = request.app_data::<Data<Shop>>()?;
         let settings = shop.settings.current();
-        let reason = match self.problem.kind {
-            ProblemKind::OrderLimit => texts.failures().order_limit_rule(settings.max_unpaid_copies()),
+        let (lede, reason) = match self.problem.kind {
+            ProblemKind::OrderLimit => (help, texts.failures().order_limit_rule(settings.max_unpaid_copies())),
             ProblemKind::NoSuchOrder if shop.system.restore.as_ref()?.is_recent() => {
-                texts.failures().order_may_be_lost().into()
+                (texts.failures().order_may_be_lost(), help.into())
             }
             _ => return None,
         };
-        Some(Contact { reason, links: settings.contact_links() })
+        Some((lede, Contact { reason, links: settings.contact_links() }))
     }
 
     /// Returns what is wrong, if the title does not say it.

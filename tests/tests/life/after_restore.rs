@@ -60,11 +60,14 @@ async fn payments_that_a_restore_has_lost_are_listed_for_staff() {
     restore(shop, &[&file]).await;
     shop.opens().await;
 
-    shop.customer().wait_for_text(&lost.link, &["please don’t pay again"]).await.has_status(404);
+    let page = shop.customer().wait_for_text(&lost.link, &["please don’t pay again"]).await;
+    page.has_status(404);
+    assert!(page.text.find("pay again") < page.text.find("copied the whole link"), "the apology comes first");
     let desk = at_desk(shop, "Ann").await;
     assert_has(&desk.wait_for_text("/desk/today", &["payments without an order"]).await.text, &[PAGE]);
     paying.wait_for_order(&kept, "the payment is found again", |json| json["paid_cents"] == 1070).await;
     let page = desk.wait_for_text(PAGE, &["€21.40", EMAIL, &lost_payment, "Not refunded."]).await;
+    page.has_text(&[&format!("Order {}", lost.short_number()), "Payment page opened on"]);
     assert_lacks(&page.text, &[&kept_payment, "late@example.org"]);
 
     paying.pay_and_leave(&late).await;

@@ -60,6 +60,8 @@ impl Request {
             .with("managed_payments[enabled]", "false")
             .with("client_reference_id", &session.reference)
             .with_optional("metadata[bookend_shop]", Some(&session.shop_id))
+            // A list of sessions lacks the descriptions of their payments.
+            .with_optional("metadata[bookend_order]", Some(&description))
             .with("expires_at", &(session.expires_ms / 1000))
             .with("success_url", &ascii_url(&session.success_url))
             .with("cancel_url", &ascii_url(&session.cancel_url))
@@ -189,6 +191,7 @@ mod tests {
             "managed_payments[enabled]=false",
             "client_reference_id=order-7",
             "metadata[bookend_shop]=shop-1",
+            "metadata[bookend_order]=Order 7",
             "expires_at=1800000000",
             "success_url=https://shop.example/7?paid",
             "cancel_url=https://shop.example/7?unpaid",

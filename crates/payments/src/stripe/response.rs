@@ -126,6 +126,7 @@ impl SessionObject {
         let customer = self.customer_details.unwrap_or_default();
         Ok(Some(PaidSession {
             charge: Charge { session: ProviderId(self.id), payment, cents, is_test: !self.livemode },
+            description: self.metadata.and_then(|metadata| metadata.bookend_order),
             created_ms: self.created.unwrap_or(0).saturating_mul(1000),
             success_url: self.success_url.unwrap_or_default(),
             name: customer.name,

@@ -44,6 +44,7 @@ pub(super) struct SessionObject {
 #[derive(Deserialize)]
 pub(super) struct SessionMetadata {
     pub(super) bookend_shop: Option<String>,
+    pub(super) bookend_order: Option<String>,
 }
 
 #[derive(Default, Deserialize)]

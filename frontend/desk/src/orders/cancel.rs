@@ -11,6 +11,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::Fulfilment;
 use domain::order::Order;
+use order_rules::delays::split_progress;
 use order_rules::online_payment;
 use order_rules::split_delivery::Canceller;
 use order_rules::step_obstacle::prohibition;
@@ -60,6 +61,7 @@ pub(crate) async fn confirm(
             ("token", shop.people.staff.gate.form_token(&session)),
             ("to", "cancelled".into()),
             ("sure", "yes".into()),
+            ("split", split_progress(&order).to_string()),
         ],
         button: texts.desk_orders().cancel_yes(order.number.short()),
         ..Dialog::new(

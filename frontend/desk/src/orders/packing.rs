@@ -9,6 +9,7 @@ use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{Fulfilment, Problem, ProblemKind};
+use order_rules::delays::split_progress;
 use serde::Deserialize;
 use shop::Shop;
 use shop::orders::packing::StaffStep;
@@ -26,6 +27,8 @@ pub(crate) struct StepForm {
     copies: Option<u32>,
     /// The [`payment_doubt`] that the page showed.
     doubt: Option<u64>,
+    /// The [`split_progress`] that the page showed.
+    split: Option<usize>,
     /// Present if the operator has confirmed a step that can't be undone.
     sure: Option<String>,
     /// The carrier of a parcel that is shipped.
@@ -52,11 +55,11 @@ pub(crate) async fn advance_order(
     let step = StaffStep { order: &order, shown_lines: form.lines, shown_copies: form.copies, by: session.who() };
     let fields = TrackingFields { carrier: form.carrier, number: form.tracking, ..TrackingFields::default() };
     let reject = |problem| Rejection::Step(to, problem);
+    let is_outdated = form.split.is_some_and(|shown| shown != split_progress(&order))
+        || payment_doubt(&order, to).is_some_and(|cents| form.doubt != Some(cents));
     let result = match (to, fields.read(visitor::texts(&request))) {
         (_, Err(rejection)) => Err(rejection),
-        _ if payment_doubt(&order, to).is_some_and(|cents| form.doubt != Some(cents)) => {
-            Err(reject(Problem::definite(409, ProblemKind::OrderChanged, "")))
-        }
+        _ if is_outdated => Err(reject(Problem::definite(409, ProblemKind::OrderChanged, ""))),
         (Fulfilment::Shipped, Ok(tracking)) => shop.orders.ship_order(step, tracking).await.map_err(reject),
         (_, Ok(_)) => shop.orders.advance_order(step, to).await.map_err(reject),
     };

@@ -181,6 +181,15 @@ async fn outlook(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
         sentences
             .extend(shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await.unwrap_or_default());
     }
+    sentences.extend(describe_second_orders(shop, texts, order).await);
+    let receipt = |(at_ms, withdrawal)| texts.withdrawal_receipt(order.clock_ms(at_ms), withdrawal, settings.zone());
+    sentences.extend(order.withdrawals().map(receipt));
+    sentences
+}
+
+/// Says what each order contains that was split off from this one.
+pub(super) async fn describe_second_orders(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
+    let mut sentences = Vec::new();
     let is_shown =
         |second: &Order| second.fulfilment() != Fulfilment::Cancelled && !order.has_event(&EventKind::Erased);
     for second in shop.order_reader.second_orders(order).await.into_iter().filter(is_shown) {
@@ -188,14 +197,16 @@ async fn outlook(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
             .open_lines()
             .map(|line| format!("{} × {}", line.quantity.units(), texts.sold_title(&second, line.item)));
         let total = texts.money(second.total_cents(), &shop.currency);
+        let total = match second.ordered().delivery.cents() {
+            0 => total,
+            cents => texts.waiting().with_delivery(total, texts.money(cents.into(), &shop.currency)),
+        };
         sentences.push(texts.waiting().other_order_has(
             second.number.short(),
             books.collect::<Vec<_>>().join(", "),
             total,
         ));
     }
-    let receipt = |(at_ms, withdrawal)| texts.withdrawal_receipt(order.clock_ms(at_ms), withdrawal, settings.zone());
-    sentences.extend(order.withdrawals().map(receipt));
     sentences
 }
 

@@ -1,12 +1,14 @@
 //! `/orders/{uuid}/cancel` and `/orders/{uuid}/withdraw`: the customer cancels copies before they are packed, or withdraws from
 //! their purchase afterwards. The order's link is the permission, so the forms need no session.
 
+use super::order::describe_second_orders;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::{ItemId, Problem};
+use order_rules::delays::split_progress;
 use order_rules::online_payment;
 use order_rules::split_delivery::Canceller;
 use serve::input::Form;
@@ -25,7 +27,8 @@ use web::order_lines::OrderLine;
 use web::page::{no_store, private_page, see_other, status_of};
 use web::visitor;
 
-/// The fields of both forms: those of [`web::copies_form`], and the `total` in cents that the customer has confirmed.
+/// The fields of both forms: those of [`web::copies_form`], the `total` in cents that the customer has confirmed, and `split`,
+/// the [`split_progress`] that the page showed.
 type Chosen = Form<Vec<(String, String)>>;
 
 /// A way to undo a purchase.
@@ -129,6 +132,10 @@ impl Undo {
         } else if self == Self::Withdraw && !is_past_cancelling(&order) {
             // With the link, such an order is cancelled instead.
             (StatusCode::CONFLICT, self.refusal(request))
+        } else if value(&form, "split").is_some_and(|shown| shown != split_progress(&order).to_string()) {
+            let mut dialog = self.dialog(shop, request, &order, &[]).await?;
+            dialog.paragraphs.extend(describe_second_orders(shop, texts, &order).await);
+            return Ok(dialog.refuse(StatusCode::CONFLICT, Error::in_field("", texts.withdrawal().order_was_split())));
         } else if chosen.is_empty() {
             (StatusCode::UNPROCESSABLE_ENTITY, texts.withdrawal().choose_a_book())
         } else if let Some(changed) = with_other_delivery_price(&order, &chosen)
@@ -187,7 +194,7 @@ impl Undo {
             let sentences = [words.cancel_unpaid_hint(), words.late_payment_returns()].map(String::from);
             return Ok(Dialog {
                 paragraphs: std::iter::once(texts.order_name(order)).chain(sentences).chain(other_parts).collect(),
-                hidden: books.iter().map(|item| ("item", item.to_string())).collect(),
+                hidden: books.iter().map(|item| ("item", item.to_string())).chain([split_field(order)]).collect(),
                 button: words.cancel_unpaid_button().into(),
                 ..dialog
             });
@@ -204,11 +211,16 @@ impl Undo {
                 .chain(refund)
                 .chain(receipt)
                 .collect(),
+            hidden: vec![split_field(order)],
             copies: CopiesField::all(texts, &lines, |item| self.copies(order, item), chosen),
             button: button.into(),
             ..dialog
         })
     }
+}
+
+fn split_field(order: &Order) -> (&'static str, String) {
+    ("split", split_progress(order).to_string())
 }
 
 /// Shows the `changed` order that a cancellation would leave, with its new price of the delivery, and asks for confirmation.
@@ -238,7 +250,7 @@ async fn ask_about_delivery(
     let dialog = Dialog {
         paragraphs: vec![change, texts.withdrawal().order_would_be().into()],
         amounts,
-        hidden: fields.chain([("total", changed.total_cents().to_string())]).collect(),
+        hidden: fields.chain([("total", changed.total_cents().to_string()), split_field(order)]).collect(),
         button: texts.withdrawal().cancel_for_total(money(changed.total_cents())),
         ..Dialog::new(request, texts.withdrawal().delivery_title(), Link::new(back, texts.withdrawal().keep_order()))
     };

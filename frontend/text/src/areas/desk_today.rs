@@ -89,6 +89,7 @@ texts! {
         order_lacks_payment(number):
             en "Order {number} still exists, but doesn’t show this payment. Make sure the customer doesn’t pay twice.",
             de "Bestellung {number} gibt es noch, doch diese Zahlung fehlt dort. Achten Sie darauf, dass der Kunde nicht doppelt zahlt.";
+        payment_page_opened(time): en "Payment page opened on {time}", de "Zahlungsseite geöffnet am {time}";
         not_refunded: en "Not refunded.", de "Nicht erstattet.";
         refunds_unknown: en "Check in Stripe for refunds.", de "Etwaige Erstattungen sehen Sie bei Stripe.";
     }

@@ -99,8 +99,8 @@ texts! {
             de "Vielleicht können wir das Buch für Sie besorgen. Fragen Sie uns im Laden.";
 
         replacement_text(order):
-            en "We’re sorry, one of the books in order {order} was damaged or missing. We’ve moved it to this new order and are getting you another copy, at no extra cost.",
-            de "Ihre Bestellung {order} ist leider nicht vollständig: Ein Buch war beschädigt oder fehlte. Wir haben es in diese neue Bestellung übernommen und besorgen Ihnen ohne Mehrkosten ein anderes Exemplar.";
+            en "We’re sorry, one of the books in order {order} was damaged or missing. We’ve moved it to this new order and are getting you another copy at the same price.",
+            de "Ihre Bestellung {order} ist leider nicht vollständig: Ein Buch war beschädigt oder fehlte. Wir haben es in diese neue Bestellung übernommen und besorgen Ihnen ein anderes Exemplar zum selben Preis.";
         replacement_subject: en "We’re reordering a book for you", de "Wir bestellen ein Buch für Sie nach";
 
         written_off:

@@ -35,6 +35,9 @@ texts! {
             en "Cancel the books and pay {total} in total",
             de "Bücher stornieren und insgesamt {total} zahlen";
         keep_order: en "Keep the order as it is", de "Bestellung unverändert lassen";
+        order_was_split:
+            en "Your order has changed since you opened this page, so nothing was cancelled. We’ve moved one or more books to a separate order, which you can reach from your order page and cancel separately.",
+            de "Ihre Bestellung hat sich inzwischen geändert, deshalb wurde nichts storniert. Wir haben mindestens ein Buch in eine separate Bestellung übernommen. Diese erreichen Sie über die Seite Ihrer Bestellung und können sie gesondert stornieren.";
         cancel_too_late:
             en "This order can no longer be cancelled online. Please see your order page for other options.",
             de "Diese Bestellung lässt sich online nicht mehr stornieren. Weitere Möglichkeiten finden Sie auf der Seite Ihrer Bestellung.";

@@ -12,7 +12,7 @@ use tests::online::PayingShop;
 use tests::service::{Service, TASK_TIMEOUT, ada, until_status};
 use tests::special_orders::{SUPPLIERS, cancels, in_days};
 use tests::trade::PlacedOrder;
-use tests::{ApiClient, assert_lacks_wording, wait_until};
+use tests::{ApiClient, assert_lacks_wording, hidden, wait_until};
 use uuid::Uuid;
 
 const SEED: u64 = 92;
@@ -322,8 +322,10 @@ impl<'a> Purchase<'a> {
                 .await;
         }
         let question = format!("{}/cancel", if way == Way::Customer { &order.link } else { &order.desk });
+        let mut split = String::new();
         if way != Way::Overdue {
             let page = until_status(200, async || service.desk.opens(&question).await).await;
+            split = hidden(&page.text, "split").expect("a form");
             if let Some((number, total)) = &heir {
                 page.has_text(&[&format!("will cost €3.90, so order {number} will come to {total}.")]);
             } else {
@@ -333,10 +335,15 @@ impl<'a> Purchase<'a> {
         let bulk = [("do", "cancel"), ("sure", "yes"), ("order", order.short_number())];
         for _ in 0..2 {
             match way {
-                Way::Desk | Way::Letter => cancels(service, &order.desk).await,
+                Way::Desk => {
+                    service.submits(&order.desk, &[("to", "cancelled"), ("sure", "yes"), ("split", &split)]).await;
+                }
+                Way::Letter => cancels(service, &order.desk).await,
                 Way::Bulk => drop(service.submits("/desk/orders/bulk", &bulk).await),
                 Way::Api => drop(self.till.repeats(&self.parts[position].api("/cancel"), &json!({})).await),
-                Way::Customer => drop(service.posts_as_guest(303, &question, &items).await),
+                Way::Customer => {
+                    service.posts_as_guest(303, &question, &[items[DEAR], items[CHEAP], ("split", &split)]).await;
+                }
                 Way::Overdue => {
                     self.shop.wait_for_order(order, "it lapses", |json| json["fulfilment"] == "cancelled").await;
                 }
@@ -347,7 +354,11 @@ impl<'a> Purchase<'a> {
             service.desk.wait_for_text(&order.link, &[&sentence]).await;
             service.mail(&self.email, &sentence).await;
             let heir = self.parts.iter().find(|part| part.charge > 0)?;
-            service.desk.wait_for_text(&heir.order.link, &["now includes the delivery charge of €3.90", &total]).await;
+            let page = service
+                .desk
+                .wait_for_text(&heir.order.link, &["now includes the delivery charge of €3.90", &total])
+                .await;
+            assert_lacks_wording(page.text.split("The other books will follow").next()?, &["at no extra cost"]);
             self.moves.push(way);
         } else {
             assert_lacks_wording(&self.shop.page(order).await, &["Delivery of the remaining books"]);
@@ -498,6 +509,53 @@ async fn staff_do_not_end_free_delivery() {
 #[tokio::test]
 async fn a_customer_who_ends_free_delivery_is_told_the_price() {
     assert_eq!(totals_after([1, 1], &[Step::Cancel(0, Way::Customer)]).await, [1390]);
+}
+
+/// Opens the pages that cancel an order whose first book has arrived, and sends their forms after the step.
+async fn assert_earlier_forms_cancel_nothing(copies: Copies, step: Step, second_order: &str) {
+    let shop = start(1).await;
+    let service = &shop.service;
+    let till = ApiClient::new(service, "Till", "seller").await;
+    let mut purchase = Purchase::place(&shop, &till, 0, copies, Payment::InAdvance).await;
+    purchase.plays(&[Step::Receive(DEAR)]).await;
+    let field = async |path: &str, name: &str| {
+        let page = until_status(200, async || service.desk.opens(path).await).await;
+        hidden(&page.text, name).expect("a form")
+    };
+    let order = &purchase.parts[0].order;
+    let action = format!("{}/cancel", order.link);
+    let of_customer = field(&action, "split").await;
+    let of_desk = field(&format!("{}/cancel", order.desk), "split").await;
+    let question = service.submits("/desk/orders/bulk", &[("do", "cancel"), ("order", order.short_number())]).await;
+    let of_bulk = field(question.header("location"), "shown").await;
+    purchase.plays(&[step]).await;
+
+    let order = &purchase.parts[0].order;
+    let form = [("split", of_customer.as_str()), ("item", "1"), ("item", "2")];
+    for fields in [&form[..], &form[..2]] {
+        service.posts_as_guest(409, &action, fields).await.has_text(&["Your order has changed", second_order]);
+    }
+    let form = [("to", "cancelled"), ("sure", "yes"), ("split", &of_desk)];
+    let page = until_status(409, async || service.posts(&order.desk, &form).await).await;
+    page.has_text(&["The order has changed", "Second order"]);
+    let form = [("do", "cancel"), ("sure", "yes"), ("order", order.short_number()), ("shown", &of_bulk)];
+    service.submits("/desk/orders/bulk", &form).await;
+    assert_eq!(purchase.finish().await.iter().sum::<u64>(), value(copies) + tariff(value(copies)));
+}
+
+#[tokio::test]
+async fn a_page_from_before_a_split_cancels_nothing() {
+    assert_earlier_forms_cancel_nothing([1, 1], Step::Split, "1 × Book 1, for €10.00.").await;
+}
+
+#[tokio::test]
+async fn a_page_from_before_a_replacement_cancels_nothing() {
+    assert_earlier_forms_cancel_nothing([1, 1], Step::Replace(DEAR), "1 × Book 0, for €25.00.").await;
+}
+
+#[tokio::test]
+async fn a_page_from_before_a_whole_replacement_names_the_new_order() {
+    assert_earlier_forms_cancel_nothing([1, 0], Step::Replace(DEAR), "for €28.90 including €3.90 delivery.").await;
 }
 
 #[tokio::test]
