@@ -1,7 +1,9 @@
 //! Replication: copies journal entries between a replica and its peers.
 //!
-//! Each journal has a single writer and is copied strictly in order, so there is no need for a leader or a vote. A
-//! journal's *head*, its latest entry, says all that a replica holds of it. Two tasks run for each peer:
+//! Each journal has a single writer, its *actor*, and is copied strictly in order, so there is no need for a leader or
+//! a vote. A journal's *head*, its latest entry, shows how much of the journal a replica has.
+//!
+//! Two tasks run for each peer:
 //!
 //! - The *push* task sends our own entries once they are committed. The peer responds with its heads, which tell us
 //!   where to continue. This makes replication fast.
@@ -142,7 +144,7 @@ impl<M: Stored> Links<M> {
     /// Compares heads with `peer`, and pulls the missing entries.
     ///
     /// `earlier` is our state after the previous comparison. If our copy of the peer's own journal has grown since
-    /// then, its pushes are getting through. We then don't pull for that journal's sake, or its newest entries would
+    /// then, its pushes are getting through. Missing entries of that journal then trigger no pull, or they would
     /// travel twice.
     async fn catch_up(&self, peer: &Member, earlier: Option<&Published>) -> Result<(), CatchUpError> {
         let report: HeadsReport = self.caller.get(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;

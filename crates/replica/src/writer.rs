@@ -17,6 +17,8 @@
 //! The witness is written before anyone hears of an entry. If the database is later replaced by an older copy, the
 //! replica notices at its next start, and doesn't sell the same units again. If the transaction fails, every caller in
 //! the batch gets the error.
+//!
+//! With PostgreSQL, the writers of several replicas take turns at one database, and step 3 is skipped.
 
 use crate::Fact;
 use crate::engine::Engine;

@@ -1,5 +1,7 @@
 //! Decides whether a purchase can be sold. This is the rule that prevents overselling.
 //!
+//! An *actor* is the identity under which a catalog writes. A catalog that loses its data comes back as a new actor.
+//!
 //! Every unit of stock belongs to exactly one actor, and only an entry in that actor's own journal can sell it or hand
 //! it over. A catalog's view of its peers may be out of date, but it never overestimates its own units. So it can sell
 //! those without asking anyone, even while the network is split.

@@ -89,7 +89,7 @@ pub(super) async fn show(
     }
     if let copies @ 1.. = unrecognised.iter().flatten().map(|entry| u64::from(entry.copies)).sum::<u64>() {
         let link = Some(Link::new(crate::scan::unrecognised::PATH, texts.desk_scan().show_aside()));
-        alarms.push(Alarm { text: texts.desk_scan().were_set_aside(copies), link });
+        alarms.push(Alarm { text: texts.desk_scan().listed_unrecognised(copies), link });
     }
     let weekday = texts.weekday(period.last);
     let restored_ms = shop.system.restore.as_ref().and_then(RestoreNotice::shown_ms);

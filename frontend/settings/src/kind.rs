@@ -23,6 +23,8 @@ pub enum Kind {
     /// A line for which a phone shows the keyboard with this `inputmode`.
     Contact(&'static str),
     Paragraph,
+    /// A secret that staff type. It needs an entry in `secret.rs`.
+    Password,
     Table,
     Page,
     /// A tick box in this section. It has no tick by default.
@@ -42,7 +44,7 @@ pub enum Kind {
 impl Kind {
     pub(crate) const fn max_bytes(&self) -> usize {
         match self {
-            Self::Paragraph => PARAGRAPH,
+            Self::Paragraph | Self::Password => PARAGRAPH,
             Self::Table => TABLE,
             Self::Page => PAGE,
             Self::Internal(bytes) => *bytes,
@@ -76,7 +78,13 @@ impl Kind {
                 let is_valid = typed::number::<u8>(text).is_some_and(|number| range.contains(&number));
                 (!is_valid).then(|| texts.desk_documents().no_period(range.start(), range.end()))
             }
-            Self::Line | Self::Contact(_) | Self::Paragraph | Self::Table | Self::Page | Self::Internal(_) => None,
+            Self::Line
+            | Self::Contact(_)
+            | Self::Paragraph
+            | Self::Password
+            | Self::Table
+            | Self::Page
+            | Self::Internal(_) => None,
         }
     }
 }

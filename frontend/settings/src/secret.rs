@@ -3,6 +3,7 @@
 //! A form can't send back what the page did not show. So an empty field keeps a secret, and a box of its own removes it.
 
 use super::{Setting, SettingTexts};
+use crate::kind::Kind;
 
 /// How a secret is stored.
 pub(super) struct Secret {
@@ -36,6 +37,16 @@ pub(super) const SECRETS: [Secret; 3] = [
     },
 ];
 
+// A password without an entry would be stored and shown as plain text.
+const _: () = {
+    let mut index = 0;
+    while index < Setting::ALL.len() {
+        let setting = Setting::ALL[index];
+        assert!(setting.is_secret() || !matches!(setting.kind(), Kind::Password), "a password is missing from SECRETS");
+        index += 1;
+    }
+};
+
 impl Secret {
     /// Returns the text of its recipient among all settings; empty if it has none.
     pub(super) fn recipient_in<'a>(&self, texts: &'a SettingTexts) -> &'a str {
@@ -45,7 +56,11 @@ impl Secret {
 
 impl Setting {
     /// Whether its text is a secret, which no page shows.
-    pub fn is_secret(self) -> bool {
-        SECRETS.iter().any(|secret| secret.setting == self)
+    pub const fn is_secret(self) -> bool {
+        let mut index = 0;
+        while index < SECRETS.len() && SECRETS[index].setting as usize != self as usize {
+            index += 1;
+        }
+        index < SECRETS.len()
     }
 }

@@ -27,7 +27,6 @@ macro_rules! settings {
             }
 
             pub const fn kind(self) -> Kind {
-                use SettingsSection::*;
                 match self { $(Self::$variant => Kind::$kind $(($($detail)+))?,)+ }
             }
 
@@ -51,10 +50,10 @@ macro_rules! settings {
 
 /// Declares the method that returns a setting's value. The kind decides its type.
 macro_rules! getter {
-    ($setting:expr, Tick(Legal) => $name:ident) => {
+    ($setting:expr, Tick(SettingsSection::Legal) => $name:ident) => {
         compile_error!("the section of the legal texts has no form");
     };
-    ($setting:expr, Tick($section:ident) => $name:ident) => {
+    ($setting:expr, Tick(SettingsSection::$section:ident) => $name:ident) => {
         pub fn $name(&self) -> bool {
             self.text($setting) == kind::YES
         }
@@ -121,7 +120,7 @@ settings! {
     AdvanceDays: "advance_days", Days(7) => advance_days,
         desk_payments.advance_days, desk_payments.advance_days_hint(default_text);
     /// The secret key of the shop's Stripe account. It is stored encrypted, and no page shows it.
-    StripeKey: "stripe_key", Paragraph, desk_stripe.key;
+    StripeKey: "stripe_key", Password, desk_stripe.key;
     /// The days for which a packed collection is kept.
     CollectionDays: "collection_days", Days(14) => collection_days,
         desk_payments.collection_days, desk_payments.collection_days_hint(default_text);
@@ -139,11 +138,11 @@ settings! {
     /// The senders of fake orders; see [`blocked_senders`](crate::blocked_senders).
     BlockedSenders: "blocked_senders", Internal(TABLE), desk_fakes.blocked_senders;
     /// Whether the shop gets mails about its orders.
-    ShopMails: "shop_mails", Tick(Orders) => mails_the_shop, desk_settings.shop_mails, desk_settings.shop_mails_hint;
+    ShopMails: "shop_mails", Tick(SettingsSection::Orders) => mails_the_shop, desk_settings.shop_mails, desk_settings.shop_mails_hint;
     /// Whether unknown ISBNs are sent to library catalogues.
-    IsbnLookup: "isbn_lookup", Tick(Shop) => has_isbn_lookup, used_books.lookup, used_books.lookup_hint;
+    IsbnLookup: "isbn_lookup", Tick(SettingsSection::Shop) => has_isbn_lookup, used_books.lookup, used_books.lookup_hint;
     /// Whether sellers may enter used copies.
-    SellersAddCopies: "sellers_add_copies", Tick(Shop) => sellers_may_add_copies,
+    SellersAddCopies: "sellers_add_copies", Tick(SettingsSection::Shop) => sellers_may_add_copies,
         used_books.sellers_add_copies, used_books.sellers_add_copies_hint;
     /// A supplier on each line: `name; e-mail; cut-off; working days`.
     Suppliers: "suppliers", Table, desk_supply.suppliers;
@@ -169,7 +168,7 @@ settings! {
     /// The user name at the mail server.
     SmtpUser: "smtp_user", Line, desk_settings.smtp_user;
     /// The password at the mail server. It is stored encrypted, and no page shows it.
-    SmtpPassword: "smtp_password", Paragraph, desk_settings.smtp_password;
+    SmtpPassword: "smtp_password", Password, desk_settings.smtp_password;
     /// The shop's own texts in mails; see [`MailTexts`](crate::MailTexts).
     Mails: "mails", Table, desk_settings.mails;
     /// Legal notice that names the owner of the shop.

@@ -151,7 +151,8 @@ fn called_methods(source: &str) -> BTreeSet<String> {
     calls.map(|(name, _)| name).filter(|name| name.chars().all(is_in_name)).map(str::to_owned).collect()
 }
 
-/// A text counts as used if one file calls both its area and its name, or if the area's own file calls it.
+/// A text counts as used if one file calls both its area and its name, or if the area's own file calls it. The list of
+/// settings names texts without calling them.
 #[test]
 fn every_text_is_used() {
     let is_test = |path: &PathBuf| {
@@ -165,7 +166,12 @@ fn every_text_is_used() {
         (called_methods(&source), source.contains("use text::areas::"), path)
     };
     let callers: Vec<_> = sources.chain(files("templates", "html")).map(caller).collect();
+    let settings = files("frontend/settings/src", "rs").into_iter().find(|path| path.ends_with("setting.rs"));
+    let settings = read(&settings.expect("the list of settings"));
     let is_used = |form: &Form| {
+        if [',', ';', '('].iter().any(|end| settings.contains(&format!(" {}.{}{end}", form.area, form.name))) {
+            return true;
+        }
         let own_file = format!("areas/{}.rs", form.area);
         let mut callers = callers.iter().filter(|(calls, ..)| calls.contains(&form.name));
         callers.any(|(calls, has_area, path)| *has_area || calls.contains(&form.area) || path.ends_with(&own_file))

@@ -7,7 +7,7 @@
 //!
 //! So the cache merges states, and never replaces them. Merging gives the same result in any order, and an outdated
 //! state changes nothing. [`Cache::absorb`] does this for every state that arrives. The cache only needs to be cleared
-//! when an actor is retired.
+//! when an actor is retired, that is, when a lost catalog's stock passes to another catalog.
 //!
 //! A list holds its books as they were fetched, and a rendered body, which is rendered again after one of the books has
 //! changed.

@@ -6,7 +6,7 @@
 //!
 //! Batches differ in size, so we count each replica's requests, and a replica that is behind keeps the turn until it
 //! has caught up. If A gets a batch of five, B gets at least the next five requests, even if they travel in several
-//! batches.
+//! batches. This holds while the load lasts.
 //!
 //! The turn only decides which replica is asked first. `orders.rs` moves on to the others if that replica fails.
 

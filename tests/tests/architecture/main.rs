@@ -235,7 +235,9 @@ fn every_crate_follows_the_lints_of_the_workspace() {
     for (name, member) in crates() {
         let manifest = fs::read_to_string(member.directory.join("Cargo.toml")).expect("a manifest can be read");
         assert!(manifest.contains("[lints]\nworkspace = true"), "{name} has lints of its own");
-        let allows = sources(&member.directory).into_iter().filter(|(_, text)| text.contains("#[allow("));
+        // A macro can't expect a lint that only some of its uses raise.
+        let has_allow = |text: &str| text.contains("#[allow(") && !text.contains("macro_rules!");
+        let allows = sources(&member.directory).into_iter().filter(|(_, text)| has_allow(text));
         let allows: Vec<_> = allows.map(|(path, _)| path).collect();
         assert!(allows.is_empty(), "write #[expect(…, reason = \"…\")] instead: {allows:?}");
     }

@@ -20,7 +20,7 @@ pub(super) fn draft_field(texts: Texts, setting: Setting, draft: &Draft, errors:
 /// Returns the empty field of a setting.
 fn field(texts: Texts, setting: Setting) -> Field {
     let control = match setting.kind() {
-        _ if setting.is_secret() => Control::Password,
+        Kind::Password => Control::Password,
         // The page adds the options of a choice, because they can depend on the shop.
         Kind::Line | Kind::Choice(_) | Kind::Language | Kind::Internal(_) => Control::Line,
         Kind::Contact(keyboard) => Control::Keyboard(keyboard),

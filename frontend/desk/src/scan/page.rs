@@ -321,20 +321,20 @@ impl Visit<'_> {
             return Footer { lead, hint: texts.send_again_hint(), button, is_ready: true };
         }
         let items = self.texts.checkout().items().format(copies);
-        let sets_aside = self.list.lines.iter().any(|line| self.unrecognised_code(line).is_some());
+        let lists_unrecognised = self.list.lines.iter().any(|line| self.unrecognised_code(line).is_some());
         let earmarked: u64 = self.list.lines.iter().map(|line| u64::from(line.earmarked())).sum();
         let lead = match left_out {
             0 if earmarked > 0 => {
                 self.texts.desk_waiting().aside_and_shelf(earmarked, copies.saturating_sub(earmarked))
             }
             0 => String::new(),
-            _ if sets_aside => texts.will_set_aside().into(),
+            _ if lists_unrecognised => texts.will_list_unrecognised().into(),
             _ if self.list.mode.is_sale() => texts.refused_left_out(left_out),
             _ => texts.unknown_stay(left_out),
         };
         let (hint, button, is_ready) = match self.list.mode {
             Mode::HandOver => (texts.no_money(), book(texts.hand_over_items(items)), copies > 0),
-            Mode::Receive if copies == 0 && sets_aside => ("", book(texts.send_aside().into()), true),
+            Mode::Receive if copies == 0 && lists_unrecognised => ("", book(texts.send_aside().into()), true),
             Mode::Receive if earmarked > 0 => {
                 let hint =
                     self.shop.settings.current().sender().map_or("", |_| self.texts.desk_waiting().mail_follows());

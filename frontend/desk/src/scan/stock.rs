@@ -32,8 +32,8 @@ impl Visit<'_> {
         let remark = match aside {
             Ok(0) if lines.is_empty() => return,
             Ok(0) => None,
-            Ok(copies) => Some(texts.were_set_aside(copies)),
-            Err(_) => Some(texts.not_set_aside().into()),
+            Ok(copies) => Some(texts.listed_unrecognised(copies)),
+            Err(_) => Some(texts.unrecognised_not_listed().into()),
         };
         let results = self.shop.buying.counter.receive_with_earmarks(&self.list.key, &lines, self.session.who()).await;
         let (mut booked, mut rejected, mut waiting) = (BTreeSet::new(), Vec::new(), 0);

@@ -100,7 +100,7 @@ async fn page(
     };
     let rows =
         stream::iter(shop.stock.unrecognised.list().await?).map(row).buffered(CONCURRENT_LOOKUPS).try_collect().await?;
-    let frame = frame(request, visitor::texts(request).desk_scan().set_aside());
+    let frame = frame(request, visitor::texts(request).desk_scan().unrecognised_books());
     Ok(private_page(
         StatusCode::OK,
         &UnrecognisedPage { frame, desk: DeskFrame::new(shop, session, Section::Scan), notice, rows },

@@ -399,16 +399,16 @@ texts! {
             en "Order {number} has changed ({state}). Open it to check.",
             de "Bestellung {number} hat sich geändert ({state}). Bitte öffnen und prüfen Sie sie.";
 
-        set_aside: en "Unrecognised books", de "Unbekannte Titel";
+        unrecognised_books: en "Unrecognised books", de "Unbekannte Titel";
         show_aside: en "Show them", de "Anzeigen";
         put_aside:
             en "Keep this book separate. When you save this list, an administrator will be asked to add it to the catalogue.",
             de "Legen Sie das Buch beiseite. Wenn Sie die Liste buchen, wird ein Administrator gebeten, es anzulegen.";
-        will_set_aside:
+        will_list_unrecognised:
             en "Unrecognised books will be flagged for an administrator.",
             de "Unbekannte Titel werden für einen Administrator vermerkt.";
         send_aside: en "Flag for an administrator", de "Für einen Administrator vermerken";
-        not_set_aside:
+        unrecognised_not_listed:
             en "The unrecognised books couldn’t be flagged for an administrator. Try again later.",
             de "Die unbekannten Titel konnten nicht vermerkt werden. Versuchen Sie es später noch einmal.";
         nothing_aside:
@@ -426,7 +426,7 @@ texts! {
             en "Removed {copies} × {code}. If that was a mistake, scan the copies again under “Receive”.",
             de "{copies} × {code} entfernt. War das ein Versehen, scannen Sie die Exemplare im Wareneingang noch einmal.";
 
-        were_set_aside(copies):
+        listed_unrecognised(copies):
             en {
                 One: "1 delivered copy wasn’t recognised and still needs to be added to the catalogue and received.",
                 Other: "{copies} delivered copies weren’t recognised and still need to be added to the catalogue and received.",
