@@ -1,6 +1,6 @@
 //! Identifies the visitor of a request: the session in the cookie, the language, and the network address.
 //!
-//! This module connects actix with [`session`], which does no I/O.
+//! This module connects actix with [`mod@session`], which does no I/O.
 
 use crate::bearer::seller;
 use crate::language;
@@ -31,7 +31,7 @@ pub fn session(request: &HttpRequest, signer: &Signer) -> Option<Session> {
 
 /// Returns the session for data that only its user may see or change, such as a cart. If the account's password has changed
 /// since the member signed in, this is the new session of a guest. Otherwise the cart that the member had as a guest is merged
-/// into the account's cart, if the cart tier is available. If the result differs from [`session`], the caller must set the
+/// into the account's cart, if the cart tier is available. If the result differs from [`session()`], the caller must set the
 /// cookie.
 pub async fn owner(request: &HttpRequest, shop: &Shop) -> Option<Session> {
     let session = session(request, &shop.people.signer)?;
