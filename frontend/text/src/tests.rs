@@ -167,7 +167,7 @@ fn every_text_is_used() {
     };
     let callers: Vec<_> = sources.chain(files("templates", "html")).map(caller).collect();
     let settings = files("frontend/settings/src", "rs").into_iter().find(|path| path.ends_with("setting.rs"));
-    let settings = read(&settings.expect("the list of settings"));
+    let settings = read(settings.expect("the list of settings"));
     let is_used = |form: &Form| {
         if [',', ';', '('].iter().any(|end| settings.contains(&format!(" {}.{}{end}", form.area, form.name))) {
             return true;
