@@ -83,7 +83,7 @@ pub fn replacement(order: &Order, copies: &BTreeMap<ItemId, u32>) -> Option<Vec<
     accepts_split(order, &lines).then_some(lines)
 }
 
-pub(crate) fn leaves_copies(order: &Order, lines: &[Reduction]) -> bool {
+fn leaves_copies(order: &Order, lines: &[Reduction]) -> bool {
     let remaining =
         |item| lines.iter().find(|line| line.item == item).map_or(order.wanted_units(item), |line| line.remaining);
     order.lines.iter().any(|line| remaining(line.item) > 0)

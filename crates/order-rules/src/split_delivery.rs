@@ -6,7 +6,6 @@
 //!
 //! The move is an event of the heir, so pages, mails, documents and the API find the charge in [`Order::ordered`].
 
-use crate::delays::leaves_copies;
 use crate::events::with_event;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
@@ -42,7 +41,13 @@ impl Canceller {
 
 /// The charge with which the next part is placed. Only the replacement of a whole order has one from the start.
 pub(crate) fn charge_of_next_part(order: &Order) -> Money {
-    if leaves_copies(order, order.split_lines()) { Money::default() } else { order.ordered().delivery }
+    // Withdrawn copies count too: their order stays open, and staff can undo the withdrawal.
+    let remaining = |item| {
+        let moved = order.split_lines().iter().find(|line| line.item == item);
+        moved.map_or(order.open_units(item), |line| line.remaining)
+    };
+    let stays_open = order.lines.iter().any(|line| remaining(line.item) > 0);
+    if stays_open { Money::default() } else { order.ordered().delivery }
 }
 
 /// The charge that the cancellation of this part leaves to the later ones; `None` if it leaves none.

@@ -154,6 +154,7 @@ pub(super) async fn order(
         }),
         // Ordering again would give the awaited copies to the next customer.
         has_other_method: order.awaited_lines().is_empty()
+            && super::refill::may_cancel(order)
             && settings.payment_methods(handover).iter().any(|method| !method.is_online()),
         offers_refill: is_abandoned(order) && !order.is_gift(),
         is_gift: order.is_gift(),

@@ -45,7 +45,7 @@ pub(super) async fn submit(
     visitor::newcomer_with_cart(&request, &shop, &session).map_err(|error| refusal(error.into()))?;
     // The customer may have paid in another tab.
     let (mut order, _) = shop.orders.online_payments.follow_payment(order).await;
-    if form.cancel.is_some() && online_payment::is_awaited(&order) {
+    if form.cancel.is_some() && online_payment::is_awaited(&order) && may_cancel(&order) {
         order = cancel(&shop, &order).await.map_err(refusal)?;
     }
     // The list would not learn of a gift that is ordered from the cart.
@@ -65,6 +65,11 @@ pub(super) async fn submit(
     let short: Vec<String> = refill.short.iter().map(ToString::to_string).collect();
     let response = no_store(see_other(&format!("/cart?refilled={}", short.join("."))));
     Ok(visitor::with_session(&shop, &request, &session, response))
+}
+
+/// Whether an unpaid order may be cancelled without a question. After a split, that could raise the price of the other part.
+pub(super) fn may_cancel(order: &Order) -> bool {
+    order.split_lines().is_empty()
 }
 
 /// Cancels the whole order, and returns it.

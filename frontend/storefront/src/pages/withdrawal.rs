@@ -27,9 +27,12 @@ use web::order_lines::OrderLine;
 use web::page::{no_store, private_page, see_other, status_of};
 use web::visitor;
 
-/// The fields of both forms: those of [`web::copies_form`], the `total` in cents that the customer has confirmed, and `split`,
-/// the [`split_progress`] that the page showed.
+/// The fields of both forms: those of [`web::copies_form`], the `total` in cents that the customer has confirmed, `split`, the
+/// [`split_progress`] that the page showed, and perhaps [`OTHER_PARTS`].
 type Chosen = Form<Vec<(String, String)>>;
+
+/// The field of a page that announced no delivery charge for a later part of a split order.
+const OTHER_PARTS: &str = "other_parts";
 
 /// A way to undo a purchase.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -132,7 +135,7 @@ impl Undo {
         } else if self == Self::Withdraw && !is_past_cancelling(&order) {
             // With the link, such an order is cancelled instead.
             (StatusCode::CONFLICT, self.refusal(request))
-        } else if value(&form, "split").is_some_and(|shown| shown != split_progress(&order).to_string()) {
+        } else if is_outdated(shop, texts, &order, &form).await? {
             let mut dialog = self.dialog(shop, request, &order, &[]).await?;
             dialog.paragraphs.extend(describe_second_orders(shop, texts, &order).await);
             return Ok(dialog.refuse(StatusCode::CONFLICT, Error::in_field("", texts.withdrawal().order_was_split())));
@@ -187,6 +190,10 @@ impl Undo {
             return Ok(Dialog { paragraphs: vec![self.refusal(request).into()], ..dialog });
         }
         let delivery = shop.orders.delivery_note(texts, order, Canceller::Customer).await?;
+        let mut shown = vec![split_field(order)];
+        if order.has_moved_copies() && delivery.is_none() {
+            shown.push((OTHER_PARTS, "unchanged".into()));
+        }
         let other_parts = delivery.into_iter().chain(order.later_order().map(|_| texts.waiting().later_stays().into()));
         if self == Self::Cancel && online_payment::is_awaited(order) {
             // The provider's page would still ask for the books that were cancelled.
@@ -194,7 +201,7 @@ impl Undo {
             let sentences = [words.cancel_unpaid_hint(), words.late_payment_returns()].map(String::from);
             return Ok(Dialog {
                 paragraphs: std::iter::once(texts.order_name(order)).chain(sentences).chain(other_parts).collect(),
-                hidden: books.iter().map(|item| ("item", item.to_string())).chain([split_field(order)]).collect(),
+                hidden: books.iter().map(|item| ("item", item.to_string())).chain(shown).collect(),
                 button: words.cancel_unpaid_button().into(),
                 ..dialog
             });
@@ -211,12 +218,21 @@ impl Undo {
                 .chain(refund)
                 .chain(receipt)
                 .collect(),
-            hidden: vec![split_field(order)],
+            hidden: shown,
             copies: CopiesField::all(texts, &lines, |item| self.copies(order, item), chosen),
             button: button.into(),
             ..dialog
         })
     }
+}
+
+/// Whether staff have split the order, or one of its later parts, so that the form would do more than its page said.
+async fn is_outdated(shop: &Shop, texts: Texts, order: &Order, form: &[(String, String)]) -> Result<bool, Problem> {
+    if value(form, "split").is_some_and(|shown| shown != split_progress(order).to_string()) {
+        return Ok(true);
+    }
+    Ok(value(form, OTHER_PARTS).is_some()
+        && shop.orders.delivery_note(texts, order, Canceller::Customer).await?.is_some())
 }
 
 fn split_field(order: &Order) -> (&'static str, String) {

@@ -471,6 +471,13 @@ async fn random_splits_and_cancellations_agree_with_the_model() {
         }
         purchase.finish().await;
     }
+    let steps = || purchases.iter().flat_map(|purchase| &purchase.steps);
+    let splits = steps().filter(|step| matches!(step, Step::Split)).count();
+    let replacements = steps().filter(|step| matches!(step, Step::Replace(_))).count();
+    assert!(
+        splits > PURCHASES && replacements >= 5,
+        "choose another seed: {splits} splits, {replacements} replacements"
+    );
     let moves: Vec<Way> = purchases.into_iter().flat_map(|purchase| purchase.moves).collect();
     assert!(WAYS.iter().chain(&[Way::Overdue]).all(|way| moves.contains(way)), "choose another seed: {moves:?}");
 }
@@ -556,6 +563,50 @@ async fn a_page_from_before_a_replacement_cancels_nothing() {
 #[tokio::test]
 async fn a_page_from_before_a_whole_replacement_names_the_new_order() {
     assert_earlier_forms_cancel_nothing([1, 0], Step::Replace(DEAR), "for €28.90 including €3.90 delivery.").await;
+}
+
+#[tokio::test]
+async fn a_page_that_named_no_charge_causes_none() {
+    let shop = start(1).await;
+    let till = ApiClient::new(&shop.service, "Till", "seller").await;
+    let mut purchase = Purchase::place(&shop, &till, 0, [1, 1], Payment::InAdvance).await;
+    purchase.plays(&[Step::Receive(DEAR), Step::Split, Step::Receive(CHEAP)]).await;
+    let action = format!("{}/cancel", purchase.parts[0].order.link);
+    let page = until_status(200, async || shop.service.desk.opens(&action).await).await;
+    let [split, other_parts] = ["split", "other_parts"].map(|name| hidden(&page.text, name).expect("a field"));
+
+    // The replacement has not been asked for, so it would get the charge.
+    purchase.plays(&[Step::Replace(CHEAP)]).await;
+    let form = [("split", split.as_str()), ("other_parts", &other_parts), ("item", "1")];
+    shop.service.posts_as_guest(409, &action, &form).await.has_text(&["Your order has changed", "will come to €13.90"]);
+    assert_eq!(purchase.finish().await, [2500, 1000]);
+}
+
+#[tokio::test]
+async fn paying_another_way_does_not_end_free_delivery() {
+    let shop = start(1).await;
+    let till = ApiClient::new(&shop.service, "Till", "seller").await;
+    let mut purchase = Purchase::place(&shop, &till, 0, [1, 1], Payment::Online).await;
+    purchase.splits().await;
+    let link = &purchase.parts[0].order.link;
+    let response = shop.service.posts_as_guest(303, &format!("{link}/cart"), &[("cancel", "yes")]).await;
+    assert_eq!(response.header("location"), link);
+    assert_eq!(purchase.finish().await, [2500, 1000]);
+}
+
+#[tokio::test]
+async fn an_order_with_a_withdrawn_book_keeps_its_charge_alone() {
+    let shop = start(1).await;
+    let service = &shop.service;
+    service.submits("/desk/settings", &[("delivery", "DE 3.90")]).await;
+    let till = ApiClient::new(service, "Till", "seller").await;
+    let mut purchase = Purchase::place(&shop, &till, 0, [1, 1], Payment::Invoice).await;
+    (purchase.parts[0].charge, purchase.qualifying_cents) = (390, 0);
+    purchase.plays(&[Step::Receive(CHEAP)]).await;
+    let letter = [("item", "1"), ("date", &in_days(0))];
+    service.submits(&format!("{}/withdrawal", purchase.parts[0].order.desk), &letter).await;
+    purchase.plays(&[Step::Replace(CHEAP)]).await;
+    assert_eq!(purchase.parts.iter().map(Part::total).collect::<Vec<_>>(), [2890, 1000]);
 }
 
 #[tokio::test]
