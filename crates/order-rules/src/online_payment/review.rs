@@ -13,6 +13,8 @@ use domain::order::Order;
 
 /// How long a refund can fail after its success. Stripe names 30 days: <https://docs.stripe.com/refunds#failed-refunds>.
 const FAILURE_WINDOW_MS: u64 = 35 * DAY_MS;
+/// How long a lost dispute is reviewed, because the shop may still win an appeal.
+const APPEAL_WINDOW_MS: u64 = 365 * DAY_MS;
 /// The shortest and the longest interval while a result is awaited.
 const AWAITED_INTERVALS_MS: (u64, u64) = (15_000, DAY_MS / 2);
 /// The same after the success of a refund.
@@ -45,7 +47,9 @@ pub fn due_ms(order: &Order) -> Option<u64> {
     let (shortest_ms, longest_ms) = if awaits_result(order) {
         AWAITED_INTERVALS_MS
     } else {
-        (age_ms < FAILURE_WINDOW_MS).then_some(SETTLED_INTERVALS_MS)?
+        let has_lost = order.disputes().iter().any(|dispute| dispute.state == DisputeState::Lost);
+        let window_ms = if has_lost { APPEAL_WINDOW_MS } else { FAILURE_WINDOW_MS };
+        (age_ms < window_ms).then_some(SETTLED_INTERVALS_MS)?
     };
     Some(news_ms + age_ms + age_ms.clamp(shortest_ms, longest_ms))
 }

@@ -12,7 +12,8 @@ use domain::event::{EventKind, Mail};
 use domain::fulfilment::Remainder;
 use domain::online_payment::provider::{Failure, Refund, RefundRequest, RefundState, Search};
 use domain::online_payment::{
-    Charge, Ending, Obstacle, OnlineRefund, PAYMENT_WINDOW_MS, PaymentEvent, PaymentPage, ProviderId, RefundKey,
+    Charge, Dispute, DisputeState, Ending, Obstacle, OnlineRefund, PAYMENT_WINDOW_MS, PaymentEvent, PaymentPage,
+    ProviderId, RefundKey,
 };
 use domain::order::Order;
 use domain::{Fulfilment, FulfilmentStep, ItemId};
@@ -187,20 +188,33 @@ fn real_money_in_another_account_is_given_up_only_by_staff() {
     assert!(!ToDo::UnevenPayment.applies_to(&live) && is_completed(&live));
 }
 
+/// Returns the hours from this event of a paid order to each of its scheduled reviews.
+fn reviews_after(event: PaymentEvent) -> impl Iterator<Item = u64> {
+    let mut order = reduced();
+    add(&mut order, event);
+    let start_ms = order.events.last().expect("the event").at_ms;
+    std::iter::from_fn(move || {
+        let due_ms = review::due_ms(&order)?;
+        let completion = review::completion(&order);
+        add(&mut order, completion);
+        order.events.last_mut()?.at_ms = due_ms;
+        Some((due_ms - start_ms) / 3_600_000)
+    })
+}
+
+#[test]
+fn a_lost_dispute_is_reviewed_for_a_year() {
+    let days_to_last_review = |state| {
+        let dispute = Dispute { id: id("dp"), cents: 3400, state };
+        reviews_after(PaymentEvent::Disputed(dispute)).take(100).last().map(|hours| hours / 24)
+    };
+    assert_eq!([DisputeState::Won, DisputeState::Lost].map(days_to_last_review), [Some(36), Some(365)]);
+}
+
 #[test]
 fn a_refund_is_reviewed_ever_more_rarely_until_it_can_no_longer_fail() {
     let hours_of_reviews = |event: fn(OnlineRefund) -> PaymentEvent| {
-        let mut order = reduced();
-        add(&mut order, event(OnlineRefund { id: id("re"), cents: 1000 }));
-        let start_ms = order.events.last().expect("the refund").at_ms;
-        let reviews = std::iter::from_fn(|| {
-            let due_ms = review::due_ms(&order)?;
-            let completion = review::completion(&order);
-            add(&mut order, completion);
-            order.events.last_mut()?.at_ms = due_ms;
-            Some((due_ms - start_ms) / 3_600_000)
-        });
-        reviews.take(15).collect::<Vec<_>>()
+        reviews_after(event(OnlineRefund { id: id("re"), cents: 1000 })).take(15).collect::<Vec<_>>()
     };
     assert_eq!(hours_of_reviews(PaymentEvent::Refunded), [6, 12, 24, 48, 96, 192, 360, 528, 696, 864]);
     assert_eq!(hours_of_reviews(PaymentEvent::RefundPending), [0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 4, 8, 17, 29, 41]);
