@@ -2,7 +2,8 @@
 //! the server takes the record back in time together with the data.
 //!
 //! A file that the record does not have proves nothing. Its sender may have been killed, or run on another machine. But if the
-//! file's manifest names a journal entry that no replica has, the shop has lost that entry.
+//! file's manifest names a journal entry that no replica has, the shop has lost that entry. The same goes for the record's own last
+//! file, because the replicas may be on another disk or machine, and go back in time without the record.
 
 use super::folder::{Chains, Folder};
 use super::sent_chain::SentChain;
@@ -34,7 +35,7 @@ pub(super) struct Comparison {
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct Doubt {
     pub(super) file: FileName,
-    /// The time of the last file that this machine remembered.
+    /// The time of the last file that this machine remembered. If the record is newer than the data, the start of its chain.
     pub(super) remembered_ms: Option<u64>,
     journals: BTreeMap<Part, Heads>,
     /// The shop's last restore at that time. The next restore ends the doubt.
@@ -44,6 +45,18 @@ pub(super) struct Doubt {
 }
 
 impl Doubt {
+    /// The last file that this machine has sent; `None` if the shop was restored since.
+    pub(super) fn from_record(record: &SentChain, secrets: &Secrets) -> Option<Self> {
+        let generation = generation(secrets);
+        (record.last.chain.generation == generation).then(|| Self {
+            file: record.last,
+            remembered_ms: Some(record.last.chain.began_ms),
+            journals: record.journals().clone(),
+            generation,
+            is_proven: false,
+        })
+    }
+
     /// Whether the file is from a server on which the shop was restored later.
     pub(super) const fn is_from_successor(&self) -> bool {
         self.file.chain.generation > self.generation

@@ -113,6 +113,9 @@ fn find_loss(shop: &Shop, roster: &Roster, secrets: &Secrets) -> Result<Option<D
         Doubts::forget(&records);
     }
     let record: Option<SentChain> = records.read(SentChain::RECORD);
+    if let Some(loss) = settle(record.as_ref().and_then(|record| Doubt::from_record(record, secrets)))? {
+        return Ok(Some(loss));
+    }
     let comparison =
         async { compare(&folder, folder.chains().await?, record.as_ref(), secrets, roster.spans_machines()).await };
     settle(Handle::current().block_on(briefly(comparison))?.doubt)

@@ -112,7 +112,13 @@ impl Sender {
         match chain.compare(&header) {
             Relation::Lost => return Err(Failure::local(LOST_DATA)),
             Relation::Diverged => return Ok(NEEDS_BASE),
-            Relation::Same if self.has_only_new_carts(&chain, &sources)? => return Ok(up_to_date),
+            Relation::Same if self.has_only_new_carts(&chain, &sources)? => {
+                // Otherwise a gap before the day's last file would go unnoticed until the next change.
+                if chain.has_uncompared_files() && chain.is_due_for_comparison(now_ms) {
+                    chain = self.compare_with_bucket()?.unwrap_or(chain);
+                }
+                return Ok(if chain.has_gap { HAS_GAP } else { up_to_date });
+            }
             Relation::Same | Relation::Ahead => (),
         }
         if chain.is_due_for_comparison(now_ms) || !self.list_chains()?.bases.contains_key(&chain.last.chain.base()) {
@@ -143,7 +149,11 @@ impl Sender {
             return Ok(Outcome::default());
         }
         // First, so that no base is written for a bucket that does not answer.
-        self.lock_chain().and_then(|_lock| self.compare_with_bucket())?;
+        self.lock_chain().and_then(|_lock| {
+            let record = self.compare_with_bucket()?;
+            // Data that can't continue its chain leads here, and must not become the newest state if it has lost changes.
+            self.reject_loss(record.and_then(|record| Doubt::from_record(&record, &self.secrets)))
+        })?;
         let (sources, header) = self.open_sources(clock::now_ms())?;
         let mut reported = None;
         let draft = self.write_draft(&header, BTreeMap::new(), |write| {

@@ -92,6 +92,11 @@ impl SentChain {
         self.compared_ms.min(self.last.at_ms)
     }
 
+    /// Whether the last file of a long chain was sent without a comparison.
+    pub(super) const fn has_uncompared_files(&self) -> bool {
+        self.last.number >= SHORT_CHAIN && self.compared_ms < self.last.at_ms
+    }
+
     pub(super) const fn is_due_for_comparison(&self, now_ms: u64) -> bool {
         self.last.number < SHORT_CHAIN || now_ms.abs_diff(self.compared_ms) >= COMPARE_INTERVAL_MS
     }

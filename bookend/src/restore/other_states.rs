@@ -137,8 +137,9 @@ async fn search(
     summary: &Summary,
     keys: &PrivateKeys,
 ) -> Result<Vec<OtherState>, Failure> {
-    let folder = Folder::impatient(bucket, shop)?;
-    briefly(folder.chains()).await?;
+    briefly(Folder::impatient(bucket, shop)?.chains()).await?;
+    // A bucket that has answered once is worth waiting for.
+    let folder = Folder::new(bucket, shop)?;
     let files = folder.files_below("").await?.into_keys().collect();
     in_bucket(&folder, &files, summary, keys, RECOVERY_FILE).await
 }

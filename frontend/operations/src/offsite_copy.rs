@@ -166,8 +166,11 @@ impl OffsiteCopy {
         match self.setup() {
             Setup::Desk(target) | Setup::EnvCfg(target) if self.frontends.is_first() => {
                 let earlier = self.report().and_then(|report| report.failure().cloned());
-                let result = timeout(LAST_TIMEOUT, self.catch_up(&target)).await;
-                let result = result.unwrap_or_else(|_| earlier.map_or(Ok(Outcome::default()), Err));
+                let unfinished = earlier.map_or(Ok(Outcome::default()), Err);
+                // First, so that `bookend down` also warns if it has to kill this process.
+                self.lock().record(Job::Increment, &unfinished, clock::now_ms());
+                self.store_backlog().await;
+                let result = timeout(LAST_TIMEOUT, self.catch_up(&target)).await.unwrap_or(unfinished);
                 if !result.as_ref().is_ok_and(|outcome| outcome.stored_ms.is_some()) {
                     tracing::warn!(
                         "the off-site copy may be missing the latest changes until the shop is started again"

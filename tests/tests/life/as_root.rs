@@ -3,7 +3,8 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Output};
+use tempfile::TempDir;
 
 /// A user who can't see the current folder. Prints the arguments, with the content in place of each file, and lists the files on
 /// standard error.
@@ -16,14 +17,43 @@ for word; do
 done
 exit 3"#;
 
-#[test]
-fn restore_reads_files_in_roots_home_and_leaves_no_copy() {
+fn roots_home() -> TempDir {
     let home = tempfile::tempdir().expect("a directory");
     for (program, script) in [("setpriv", SETPRIV), ("chgrp", "")] {
         let path = home.path().join(program);
         fs::write(&path, format!("#!/bin/sh\n{script}\n")).expect("written");
         fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).expect("executable");
     }
+    home
+}
+
+/// Runs `restore` with arguments that are separated by commas.
+fn restore(home: &TempDir, arguments: &str) -> Output {
+    Command::new("sh")
+        .args([concat!(env!("CARGO_MANIFEST_DIR"), "/../packaging/debian/as-root"), "restore"])
+        .args(arguments.split(','))
+        .env("PATH", format!("{}:/usr/bin:/bin", home.path().display()))
+        .current_dir(home)
+        .output()
+        .expect("it runs")
+}
+
+#[test]
+fn restore_names_later_backups_in_roots_home() {
+    let home = roots_home();
+    let names = [("aaaaaaaa", 1), ("aaaaaaaa", 2), ("aaaaaaaa", 3), ("bbbbbbbb", 4)]
+        .map(|(shop, day)| format!("shop-{shop}-2027-01-0{day}-120000Z.bookend"));
+    for name in &names {
+        fs::write(home.path().join(name), "BACKUP").expect("written");
+    }
+    let errors = String::from_utf8(restore(&home, &names[1]).stderr).expect("text");
+    let named: Vec<_> = errors.lines().filter_map(|line| Some(line.split_once("bookend restore ")?.1)).collect();
+    assert_eq!(named, [&names[2]]);
+}
+
+#[test]
+fn restore_reads_files_in_roots_home_and_leaves_no_copy() {
+    let home = roots_home();
     for (name, content) in [("my key", "KEY "), ("a.bookend", "BACKUP "), ("recovery.txt", "backup_s3_bucket=a ")] {
         fs::write(home.path().join(name), content).expect("written");
     }
@@ -33,13 +63,7 @@ fn restore_reads_files_in_roots_home_and_leaves_no_copy() {
         ("-imy key,recovery.txt", "-i KEY backup_s3_bucket=a"),
         ("-i,recovery.txt,missing", "-i backup_s3_bucket=a missing"),
     ] {
-        let output = Command::new("sh")
-            .args([concat!(env!("CARGO_MANIFEST_DIR"), "/../packaging/debian/as-root"), "restore"])
-            .args(arguments.split(','))
-            .env("PATH", format!("{}:/usr/bin:/bin", home.path().display()))
-            .current_dir(&home)
-            .output()
-            .expect("it runs");
+        let output = restore(&home, arguments);
         assert_eq!(String::from_utf8_lossy(&output.stdout), format!("restore {expected} "));
         assert_eq!(output.status.code(), Some(3));
         assert!(String::from_utf8_lossy(&output.stderr).lines().all(|copy| !Path::new(copy).exists()), "{output:?}");

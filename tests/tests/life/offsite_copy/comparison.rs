@@ -6,6 +6,9 @@ use crate::shop_backups::add_to_env_cfg;
 use minio::Minio;
 use offsite::Cause;
 use offsite::job::Job;
+use offsite::names::FileName;
+use offsite::records::Backlog;
+use serde_json::{Value, json};
 use std::fs;
 use std::time::Duration;
 use tests::commands::{back_up, beside, output_text, restore, succeeds};
@@ -86,6 +89,55 @@ async fn an_old_snapshot_opens_only_after_a_choice_with_minio() {
     assert_has(&output, &["Orders: 2.", "an off-site copy, with orders"]);
     assert_has(&restore(&shop, &named_states(&output)[0]).await, &["Orders: 1."]);
     up_and_down(&shop).await;
+}
+
+#[tokio::test]
+async fn replicas_that_go_back_without_the_record_are_noticed_with_minio() {
+    let minio = Minio::start().await.expect("it starts");
+    let shop = copying_shop(&minio).await;
+    shop.kill_all().await;
+    let (snapshot, present) = (beside(&shop, "snapshot"), beside(&shop, "present"));
+    copy_folder(shop.paths().root(), &snapshot);
+    shop.opens().await;
+    sell(&shop).await;
+    shop.closes().await;
+    copy_folder(shop.paths().root(), &present);
+    let go_back = || {
+        go_back_to(&shop, &snapshot);
+        copy_folder(format!("{present}/offsite"), shop.paths().root());
+    };
+
+    go_back();
+    assert_has(&objection(&shop, &["up"]).await, &["has lost changes"]);
+    // On several machines, the shop opens and its sender finds the loss.
+    go_back();
+    let before = keys(&minio, &shop).await;
+    shop.opens().await;
+    wait_for_status(&shop, "the bucket has changes that this shop has lost").await;
+    shop.closes().await;
+    assert_eq!(keys(&minio, &shop).await, before);
+    succeeds(&shop, &["store", "accept-loss"]).await;
+    up_and_down(&shop).await;
+}
+
+#[tokio::test]
+async fn a_long_chain_is_compared_once_more_after_its_last_file_with_minio() {
+    let mut minio = Minio::start().await.expect("it starts");
+    let shop = Cluster::builder().carts(0).in_files().stock(STOCK).start().await;
+    shop.kill_all().await;
+    sends(&minio, &shop, Job::Base).await;
+    let path = shop.paths().offsite().join("chain.json");
+    // The record is changed as if a hundred files had been sent, the last one long ago and without a comparison.
+    let mut record: Value = serde_json::from_slice(&fs::read(&path).expect("read")).expect("JSON");
+    let base: FileName = serde_json::from_value(record["last"].take()).expect("a name");
+    record["last"] = json!((0..100).fold(base, |file, _| file.next(base.at_ms, base.hash)));
+    record["compared_ms"] = json!(0);
+    fs::write(&path, record.to_string()).expect("written");
+
+    assert_eq!(job(&minio, &shop, Job::Increment).await.map(|outcome| outcome.has_gap), Ok(true));
+    sends(&minio, &shop, Job::Base).await;
+    minio.kill().await.expect("killed");
+    sends(&minio, &shop, Job::Increment).await;
 }
 
 #[tokio::test]
@@ -190,6 +242,23 @@ async fn a_chain_that_lacks_a_file_gets_a_new_base_with_minio() {
     }
     shop.kill_all().await;
     assert_has(&restore(&shop, &[&file]).await, &["Orders: 4."]);
+}
+
+#[tokio::test]
+async fn the_last_upload_counts_as_failed_until_it_has_ended_with_minio() {
+    let minio = Minio::start().await.expect("it starts");
+    let shop = copying_shop(&minio).await;
+    // The upload waits for this lock as it would for a bucket that hangs, until `down` kills the frontend.
+    let lock = fs::File::open(shop.paths().offsite().join("chain.lock")).expect("opened");
+    lock.lock().expect("locked");
+    let backlog = shop.paths().offsite().join(Backlog::RECORD);
+    let release = async {
+        let is_recorded = async || fs::metadata(&backlog).map_err(|error| error.to_string());
+        wait_until(Duration::from_secs(30), "the upload is recorded", is_recorded).await;
+        drop(lock);
+    };
+    tokio::join!(shop.stop("frontend"), release);
+    assert!(!backlog.exists());
 }
 
 #[tokio::test]
