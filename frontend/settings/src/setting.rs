@@ -58,6 +58,9 @@ macro_rules! getter {
             self.text($setting) == kind::YES
         }
     };
+    ($setting:expr, Tick($($section:tt)+)) => {
+        compile_error!("a tick box needs a getter, as in `Tick(SettingsSection::Orders) => offers_gift_wrap`");
+    };
     ($setting:expr, Days($default:expr) => $name:ident) => {
         pub fn $name(&self) -> u16 {
             kind::parse_days(self.text($setting)).unwrap_or($default)
