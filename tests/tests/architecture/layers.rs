@@ -84,7 +84,9 @@ fn no_two_groups_of_the_shop_use_each_other() {
         let rank = SHOP_GROUPS.iter().position(|group| module.starts_with(group));
         let rank = rank.unwrap_or_else(|| panic!("{file} is in no group"));
         let code: String = source.split_whitespace().collect();
-        assert!(!code.contains("crate::{"), "{file} has to import each group on a line of its own");
+        // `use crate::{a, b::c};` counts as `crate::a` and `crate::b::c`.
+        let lists = code.split("usecrate::{").skip(1).filter_map(|rest| rest.split(';').next());
+        let code = lists.fold(code.clone(), |code, list| code + ";crate::" + &list.replace(',', ";crate::"));
         for group in &SHOP_GROUPS[..rank] {
             // A function that takes the whole `Shop` could reach a group without importing it.
             let field = if *group == "mails" { "mailer" } else { group };

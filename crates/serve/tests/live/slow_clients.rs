@@ -19,7 +19,11 @@ async fn length(body: Bytes) -> impl Responder {
 }
 
 fn shop(connections: usize) -> Running {
-    let limits = Limits { workers: 1, connections, head: LIMIT, body: LIMIT, ..Limits::default() };
+    shop_with_timeout(connections, LIMIT)
+}
+
+fn shop_with_timeout(connections: usize, timeout: Duration) -> Running {
+    let limits = Limits { workers: 1, connections, head: timeout, body: timeout, ..Limits::default() };
     start_within(limits, member("catalogA", 0), &secrets(), |config: &mut ServiceConfig| {
         config.service(web::resource("/length").route(web::post().to(length)));
         config.service(web::resource("/unread").route(web::post().to(async || "not read")));
@@ -84,7 +88,7 @@ async fn a_body_that_no_handler_reads_is_not_waited_for() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_body_that_arrives_within_the_timeout_is_read() {
-    let shop = shop(100);
+    let shop = shop_with_timeout(100, WAIT_TIMEOUT);
     let mut stream = TcpStream::connect(shop.member.address()).await.unwrap();
     let head = "POST /length HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 4\r\n\r\nab";
     stream.write_all(head.as_bytes()).await.unwrap();
