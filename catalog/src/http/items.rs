@@ -227,7 +227,7 @@ fn problem_from_home(error: &serve::CallError, home: &cluster::ReplicaName) -> P
     match error {
         serve::CallError::Refused { problem, .. } => (**problem).clone(),
         error => {
-            let detail = format!("{home}, the home of this book, does not answer; retry with the same key");
+            let detail = format!("{home}, which manages this book, is not responding; retry with the same key");
             Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, detail) }
                 .because(error.to_string())
         }

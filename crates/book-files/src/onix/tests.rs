@@ -182,10 +182,10 @@ fn a_bad_record_is_reported_and_the_next_one_is_read() {
         )
     };
     let cases = [
-        (record(&numbered("01", "A-17"), "", "", ""), "record 1 (r), ISBN: there is none"),
+        (record(&numbered("01", "A-17"), "", "", ""), "record 1 (r), ISBN: missing"),
         (record(&numbered("02", "0306406153"), "", "", ""), "record 1 (r), ISBN: \"0306406153\""),
         (record("", &titled(" "), "", ""), "record 1 (r), title: is empty"),
-        (record("", "<ProductForm>BB</ProductForm>", "", ""), "record 1 (r), title: there is none"),
+        (record("", "<ProductForm>BB</ProductForm>", "", ""), "record 1 (r), title: missing"),
         (record("", &titled(&"x".repeat(1001)), "", ""), "record 1 (r), title: title has 1001"),
         (record("", "", "", &price.replace('5', "-5")), "record 1 (r), price: \"-5\""),
         (record("", "", "", &price.replace('5', "5.001")), "record 1 (r), price: \"5.001\""),
@@ -366,7 +366,7 @@ fn the_price_is_that_for_consumers_in_this_country_today() {
         (price("02", "0.00", ""), "free of charge"),
         ("<UnpricedItemType>01</UnpricedItemType>".to_owned(), "free of charge"),
         ("<UnpricedItemType>02</UnpricedItemType>".to_owned(), "no price yet"),
-        ("<Stock><OnHand>1</OnHand></Stock>".to_owned(), "there is none"),
+        ("<Stock><OnHand>1</OnHand></Stock>".to_owned(), "missing"),
     ] {
         let message = left_out(&record("", "", "", &supply), Some("DE"));
         assert!(message.starts_with("record 1 (r), price: ") && message.contains(expected), "{message}");
@@ -389,7 +389,7 @@ fn updates_have_only_what_has_changed_and_deletions_only_name_a_book() {
     let deletion = read(&of_kind("05")).remove(0).expect("a deletion");
     assert!(deletion.withdrawn && deletion.fields.cost.is_none());
     assert!(left_out(&of_kind("89"), None).contains("test record"));
-    assert!(bad(&of_kind("03")).contains("title: there is none"));
+    assert!(bad(&of_kind("03")).contains("title: missing"));
     let pack = record("", "<ProductComposition>30</ProductComposition>", "", "");
     assert!(left_out(&pack, None).contains("trade pack"));
 }

@@ -162,9 +162,9 @@ pub enum OnixError {
     TradePack,
     #[error("the number {0} does not identify a book")]
     NoBook(String),
-    #[error("there is none (ProductIDType 15, 03 or 02) to identify the book by")]
+    #[error("missing (ProductIDType 15, 03 or 02), so the book can't be identified")]
     NoIsbn,
-    #[error("there is none")]
+    #[error("missing")]
     Missing,
     #[error("it is free of charge")]
     Free,
@@ -202,9 +202,9 @@ pub enum ReadingNote {
     CoversOnline(u64),
     #[error("Read as an export of {0}")]
     Export(String),
-    #[error("Read the sheet {0:?}, and not {1}")]
+    #[error("Only the sheet {0:?} was read, not {1}")]
     Sheet(String, String),
-    #[error("Read the sheet {0:?}, and not {1} and {2} more")]
+    #[error("Only the sheet {0:?} was read, not {1} or {2} more")]
     SheetAmongMany(String, String, usize),
     #[error(
         "Read as {0}. If any characters look wrong, specify the file's encoding (--encoding, or \"More options\" at the desk)"

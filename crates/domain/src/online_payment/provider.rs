@@ -78,7 +78,7 @@ pub enum Failure {
     Unavailable(String),
     /// An answer that the shop does not understand, such as a new status. The request may have been carried out. It can be repeated,
     /// but will probably get the same answer.
-    #[error("the answer of the payment provider is not understood: {0}")]
+    #[error("the payment provider's response could not be read: {0}")]
     Unreadable(String),
     /// The shop's key is wrong or revoked, or lacks a permission.
     #[error("the key of the payment provider does not work: {0}")]

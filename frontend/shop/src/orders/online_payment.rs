@@ -185,7 +185,7 @@ impl OnlinePayments {
 
     fn observe_job(&self, order: &Order, job: PaymentJob, failure: Option<&Failure>) {
         if let Some(Failure::Unreadable(reason)) = failure {
-            tracing::warn!(number = %order.number, reason, "an answer about an online payment is not understood");
+            tracing::warn!(number = %order.number, reason, "the payment provider's response could not be read");
         }
         self.payments.unreadable().observe(order.number, job, failure, Instant::now());
     }

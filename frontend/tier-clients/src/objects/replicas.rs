@@ -73,7 +73,7 @@ pub(super) enum Fanout {
 #[derive(Debug, thiserror::Error)]
 pub(super) enum ReplicaError {
     /// The replica knows newer layouts. Ask again under those.
-    #[error("the replica knows newer layouts")]
+    #[error("the replica has a newer layout")]
     Behind,
     /// The replica is down, and the caller has stopped waiting for it.
     #[error("the replica is not responding to probes either")]

@@ -122,10 +122,10 @@ fn the_sheet_with_the_books_is_read_and_named() {
     let cover = xlsx_row(&["Our spring list"]).repeat(40);
     let books = xlsx_row(&["sku", "title", "price"]) + &xlsx_row(&["1", "Emma", "9"]);
     let file = xlsx(&[("Read me", &cover), ("Books", &books), ("Terms", &cover)], &[]);
-    assert_eq!(read(&file), ["line 2: Emma 9.00", r#"Read the sheet "Books", and not "Read me", "Terms""#]);
+    assert_eq!(read(&file), ["line 2: Emma 9.00", r#"Only the sheet "Books" was read, not "Read me", "Terms""#]);
 
     let unclear = xlsx(&[("Read me", &cover), ("Liste", &xlsx_row(&["Nr", "Werk"]))], &[]);
-    assert!(read(&unclear)[0].ends_with(r#"it has Nr, Werk. Read the sheet "Liste", and not "Read me""#));
+    assert!(read(&unclear)[0].ends_with(r#"it has Nr, Werk. Only the sheet "Liste" was read, not "Read me""#));
 }
 
 #[test]
