@@ -47,8 +47,8 @@ fn restore_names_later_backups_in_roots_home() {
         fs::write(home.path().join(name), "BACKUP").expect("written");
     }
     let errors = String::from_utf8(restore(&home, &names[1]).stderr).expect("text");
-    let named: Vec<_> = errors.lines().filter_map(|line| Some(line.split_once("bookend restore ")?.1)).collect();
-    assert_eq!(named, [&names[2]]);
+    let later: Vec<_> = errors.lines().filter_map(|line| Some(line.split_once("bookend restore ")?.1)).collect();
+    assert_eq!(later, [&names[2]]);
 }
 
 #[test]
