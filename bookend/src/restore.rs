@@ -26,7 +26,8 @@ use futures::future::join_all;
 use input::{Input, Summary};
 use load::{Loaded, Targets};
 use machines::Placement;
-use offsite::RecoveryFile;
+use offsite::job::Target;
+use offsite::{RecoveryFile, RecoveryRecord};
 use other_states::OtherState;
 use serve::clock;
 use serve::command_line::Fatal;
@@ -46,7 +47,8 @@ const RECENT_MS: u64 = 5 * 60 * 1000;
 pub(crate) const AFTER_RESTORE: &str = "
 What happened after the backup is not in the shop:
   - Copies that were sold since are in stock again, and deliveries are missing. Count your stock.
-  - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
+  - Look for later orders, invoices and payments in your mailbox, on paper, and at your bank or Stripe.
+    If you have a newer recovery file or the old data folder, they may be there too: see docs/server/restore.md.
     The notice on the desk's Today page leads to a list of the Stripe payments that have no order.
   - Changes to books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
   - The off-site copy uses the bucket and the recovery file from that time. Check both at the desk, under Settings, Backups.
@@ -109,7 +111,9 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     let early_mark = if is_empty && !arguments.check { TentativeMark::set(&shop)? } else { TentativeMark::default() };
     let keys = arguments.identity.as_deref().map(PrivateKeys::from_file).transpose();
     let keys = keys.map_err(|error| Fatal::Usage(error.to_string()))?.unwrap_or_default();
-    let (file, summary, mut others) = match read_recovery_file(&arguments.file)? {
+    let recovery = read_recovery_file(&arguments.file)?;
+    let bucket = recovery.as_ref().map(|(recovery, _)| recovery.bucket.clone());
+    let (file, summary, mut others) = match recovery {
         Some((recovery, own_keys)) => open_offsite_copy(&shop, &arguments, &recovery, own_keys, keys).await?,
         None => open_backup(&shop, &arguments, keys).await?,
     };
@@ -151,6 +155,13 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     if placement.env_cfg != header.files.env_cfg {
         let path = shop.paths.root().join(ORIGINAL_ENV_CFG);
         fs::write(&path, &header.files.env_cfg).map_err(failed_at(&path))?;
+    }
+    let backups = placement.roster.backups();
+    if let Some(bucket) =
+        bucket.filter(|bucket| backups.bucket.as_ref() == Some(bucket) && !backups.recipients.is_empty())
+    {
+        // Otherwise the shop would take an earlier file from the desk for the latest one, and ask for a new file.
+        drop(RecoveryRecord::assume(&Target { bucket, recipients: backups.recipients.clone() }).write(&shop.paths));
     }
     let _lock = shop.lock()?;
     let loading = shop.clone();

@@ -22,12 +22,17 @@ impl Shop {
     /// Warns if the last upload of a closed shop has failed.
     pub(crate) fn warn_of_unsent_changes(&self) {
         let Some(Backlog { since_ms, failure, .. }) = Records::new(&self.paths).read(Backlog::RECORD) else { return };
+        let advice = if failure.as_ref().is_some_and(|failure| failure.cause.is_old_data()) {
+            "run `bookend backup ~/old-shop`. That file keeps the orders that were not copied"
+        } else {
+            "open the shop until `bookend status` says that the copy has everything. Or run `bookend backup`, and take that file \
+             with you"
+        };
         let reason =
             failure.map_or_else(|| "the last upload was not finished".to_owned(), |failure| failure.to_string());
         warn(format_args!(
             "WARNING: the off-site copy may be missing changes, because {reason}. It has been behind since {}.\n\
-             Before you give up this server or its data, open the shop until `bookend status` says that the copy has \
-             everything. Or run `bookend backup`, and take that file with you.",
+             Before you give up this server or its data, {advice}.",
             moment(since_ms)
         ));
     }
@@ -52,8 +57,8 @@ impl Shop {
             Some(OffsiteDetail { cause: Some(Cause::LostChanges), .. }) => {
                 return warn(format_args!(
                     "WARNING: the shop has lost changes that are in its off-site copy, as after a start from an old snapshot. It may \
-                     be selling copies and issuing invoice numbers a second time, and new orders are not being copied. Note down \
-                     the orders that have come in since the start.\n{}",
+                     be selling copies and issuing invoice numbers a second time, and new orders are not being copied. Save \
+                     those orders first: bookend backup ~/old-shop\n{}",
                     self.choices_after_loss(roster)
                 ));
             }

@@ -40,6 +40,8 @@ struct Downloader {
     folder: Folder,
     /// The size of each file.
     sizes: BTreeMap<FileName, u64>,
+    /// The times at which the copy went on in another bucket.
+    moves_ms: Vec<u64>,
     /// The files that have been downloaded, with their places in the local file.
     downloaded: BTreeMap<FileName, Range<u64>>,
     /// The end of the local file.
@@ -113,12 +115,13 @@ pub(super) async fn download(
         ));
     }
     let others = other_states::in_bucket(folder, &intact, &summary, &input.keys, &recovery_file).await;
-    let others = others.unwrap_or_else(|failure| {
+    let mut others = others.unwrap_or_else(|failure| {
         warn(format_args!(
             "WARNING: the bucket may have states with other orders. They can't be listed, because {failure}."
         ));
         Vec::new()
     });
+    others.extend(other_states::in_other_buckets(&summary, &downloader.moves_ms));
     Ok(Download { input, summary, is_behind: newest.is_some(), others })
 }
 
@@ -156,13 +159,16 @@ impl Downloader {
     /// Lists the files, and names those that the shop has not written.
     async fn list(bucket: Bucket, shop: ClusterId) -> Result<Self, Failure> {
         let folder = names::folder(shop);
-        let (mut sizes, mut foreign) = (BTreeMap::new(), Vec::new());
+        let (mut sizes, mut moves_ms, mut foreign) = (BTreeMap::new(), Vec::new(), Vec::new());
         for (name, size) in bucket.list(&folder, Depth::All).await?.files {
             match name.parse::<FileName>() {
                 Ok(file) => drop(sizes.insert(file, size)),
                 // Some tools store a folder as an empty file.
                 Err(_) if name == TEST_FILE || name.is_empty() || name.ends_with('/') => (),
-                Err(_) => foreign.push(name),
+                Err(_) => match names::time_of_move_note(&name) {
+                    Some(at_ms) => moves_ms.push(at_ms),
+                    None => foreign.push(name),
+                },
             }
         }
         for name in foreign.iter().take(MAX_NAMED) {
@@ -171,7 +177,7 @@ impl Downloader {
         if foreign.len() > MAX_NAMED {
             warn(format_args!("Other files skipped in that folder: {}.", foreign.len() - MAX_NAMED));
         }
-        Ok(Self { folder: Folder { bucket, shop }, sizes, downloaded: BTreeMap::new(), end: 0 })
+        Ok(Self { folder: Folder { bucket, shop }, sizes, moves_ms, downloaded: BTreeMap::new(), end: 0 })
     }
 
     /// Returns the files up to a time; at least one.

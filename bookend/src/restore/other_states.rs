@@ -93,6 +93,16 @@ pub(super) async fn in_bucket(
     Ok(states)
 }
 
+/// Names the copies that began in other buckets at these times.
+pub(super) fn in_other_buckets(summary: &Summary, moves_ms: &[u64]) -> Vec<OtherState> {
+    let state = |at_ms: &u64| OtherState {
+        at_ms: *at_ms,
+        description: "the off-site copy moved to another bucket, which has all later orders".into(),
+        arguments: Some("NEWER-RECOVERY-FILE".into()),
+    };
+    moves_ms.iter().filter(|at_ms| is_left_out(&summary.header, **at_ms)).map(state).collect()
+}
+
 /// Finds the states in the bucket of a backup's shop. The restore goes on without an answer, because the bucket may be lost too.
 pub(super) async fn in_bucket_of_backup(
     shop: &Shop,

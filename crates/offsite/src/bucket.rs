@@ -240,7 +240,8 @@ impl Bucket {
         }
     }
 
-    async fn put(&self, key: &str, bytes: &[u8]) -> Result<(), Failure> {
+    /// Uploads a small file.
+    pub async fn put(&self, key: &str, bytes: &[u8]) -> Result<(), Failure> {
         self.store(self.location.put_object(Some(&self.credentials), key), bytes).await.map(drop)
     }
 

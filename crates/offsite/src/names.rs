@@ -3,6 +3,7 @@
 //! ```text
 //! bookend-SHOP/TIME_GENERATION_HASH.bookend.age                       a base
 //! bookend-SHOP/TIME_GENERATION_HASH/NUMBER_TIME_PREVIOUS_HASH.age     an increment of that base
+//! bookend-SHOP/moved-MILLISECONDS.txt                                 a note that the copy went on in another bucket
 //! ```
 //!
 //! Each name has the hash of its file. So no upload overwrites another one, even if two senders continue the same chain, or a
@@ -32,6 +33,16 @@ pub fn folder(shop: ClusterId) -> String {
 /// Returns the shop whose folder has this name.
 pub fn shop_of_folder(name: &str) -> Option<ClusterId> {
     name.strip_prefix(FOLDER_PREFIX)?.parse().ok()
+}
+
+/// Returns the name of the note that the copy has moved to another bucket at this time.
+pub fn move_note(at_ms: u64) -> String {
+    format!("moved-{at_ms}.txt")
+}
+
+/// Returns the time of the note with this name.
+pub fn time_of_move_note(name: &str) -> Option<u64> {
+    name.strip_prefix("moved-")?.strip_suffix(".txt")?.parse().ok()
 }
 
 /// The first half of the BLAKE3 hash of an encrypted file.

@@ -62,7 +62,7 @@ pub(crate) fn save_ends(to: &dyn Data, before: &Held, after: &Held) -> sql::Resu
         each(to, FREEZE, [(actor.to_string(), reason)])?;
     }
     for (actor, end) in after.retired.iter().filter(|(actor, end)| before.retired.get(actor) != Some(end)) {
-        tracing::warn!(%actor, end = end.seq, "this actor is retired: its journal ends here");
+        tracing::info!(%actor, end = end.seq, "this actor is retired: its journal ends here");
         each(to, RETIRE, [(actor.to_string(), end.seq, end.hash.to_string())])?;
     }
     Ok(())

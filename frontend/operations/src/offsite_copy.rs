@@ -149,9 +149,7 @@ impl OffsiteCopy {
 
     /// Checks that the shop can list, write, read and delete its files in a bucket.
     pub async fn test(&self, settings: &BucketSettings) -> Result<TestReport, Failure> {
-        let settings = settings.clone();
-        let bucket = tokio::task::spawn_blocking(move || Bucket::new(&settings, clock::now_ms));
-        let bucket = bucket.await.map_err(Failure::local)??;
+        let bucket = connect(settings).await?;
         let late = |_| Failure::new(Cause::Unreachable, format!("no answer within {} seconds", TEST_TIMEOUT.as_secs()));
         timeout(TEST_TIMEOUT, bucket.test(&names::folder(self.config.cluster()))).await.map_err(late)?
     }
@@ -209,7 +207,10 @@ impl OffsiteCopy {
             match self.setup().target() {
                 Some(target) if is_in_charge => tokio::select! {
                     never = self.keep_sending(target) => match never {},
-                    () = self.until_relieved(target) => self.lock().base_percent = None,
+                    () = self.until_relieved(target) => {
+                        self.lock().base_percent = None;
+                        self.leave_note_if_moved(&target.bucket);
+                    }
                 },
                 Some(_) => self.ask_others().await,
                 None => (),
@@ -224,6 +225,21 @@ impl OffsiteCopy {
             self.update_recovery_record().await;
             idle::pause(TICK).await;
         }
+    }
+
+    /// Tells a restore from the `old` bucket that another one has later orders. Its key may be revoked, so nothing waits for this.
+    fn leave_note_if_moved(&self, old: &BucketSettings) {
+        const NOTE: &[u8] =
+            b"The off-site copy has moved to another bucket. Restore the shop with the newer recovery file.";
+        if self.setup().target().is_none_or(|new| new.bucket.to_string() == old.to_string()) {
+            return;
+        }
+        let (old, key) = (old.clone(), names::folder(self.config.cluster()) + &names::move_note(clock::now_ms()));
+        serve::task::spawn(async move {
+            if let Err(failure) = async { connect(&old).await?.put(&key, NOTE).await }.await {
+                tracing::warn!(%failure, "the old bucket could not be told that the off-site copy has moved");
+            }
+        });
     }
 
     async fn keep_sending(&self, target: &Target) -> Infallible {
@@ -316,6 +332,12 @@ impl OffsiteCopy {
     fn lock(&self) -> MutexGuard<'_, Report> {
         self.report.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Makes a client, which reads the system's certificates from the disk.
+async fn connect(settings: &BucketSettings) -> Result<Bucket, Failure> {
+    let settings = settings.clone();
+    tokio::task::spawn_blocking(move || Bucket::new(&settings, clock::now_ms)).await.map_err(Failure::local)?
 }
 
 /// Says what is wrong, and how to put it right.

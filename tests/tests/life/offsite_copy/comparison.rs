@@ -24,7 +24,7 @@ async fn copying_shop(minio: &Minio) -> Cluster {
     shop
 }
 
-async fn wait_for_status(shop: &Cluster, text: &str) -> String {
+pub(super) async fn wait_for_status(shop: &Cluster, text: &str) -> String {
     wait_until(Duration::from_mins(2), text, async || {
         let output = output_text(&shop.bookend(&["status"]).await);
         if output.contains(text) { Ok(output) } else { Err(output) }
@@ -118,6 +118,21 @@ async fn replicas_that_go_back_without_the_record_are_noticed_with_minio() {
     assert_eq!(keys(&minio, &shop).await, before);
     succeeds(&shop, &["store", "accept-loss"]).await;
     up_and_down(&shop).await;
+}
+
+#[tokio::test]
+async fn an_old_bucket_tells_that_the_copy_has_moved_with_minio() {
+    let (old, new) = (Minio::start().await.expect("it starts"), Minio::start().await.expect("it starts"));
+    let shop = copying_shop(&old).await;
+    let env_cfg = shop.files().env_cfg();
+    let text = fs::read_to_string(&env_cfg).expect("read");
+    fs::write(&env_cfg, text.replace(&old.endpoint(), &new.endpoint())).expect("written");
+    let file = write_recovery_file(&old, &shop);
+    wait_until(Duration::from_mins(1), "the restore names the other bucket", async || {
+        let output = output_text(&shop.bookend(&["restore", "--check", &file]).await);
+        if named_states(&output).contains(&vec!["NEWER-RECOVERY-FILE"]) { Ok(()) } else { Err(output) }
+    })
+    .await;
 }
 
 #[tokio::test]

@@ -1,14 +1,15 @@
 //! The warning that the recovery file no longer fits.
 
-use super::{BACKUPS, SETUP};
+use super::comparison::wait_for_status;
+use super::{BACKUPS, SETUP, write_recovery_file};
 use crate::shop_backups::add_to_env_cfg;
 use minio::{BUCKET, KEY_ID, Minio, SECRET};
 use std::fs;
 use std::time::Duration;
-use tests::commands::{beside, output_text, succeeds};
-use tests::desk::sends_form;
+use tests::commands::{beside, output_text, restore, succeeds};
+use tests::desk::{at_desk, sends_form};
 use tests::service::Service;
-use tests::{Cluster, assert_has, between, hidden, wait_until};
+use tests::{Cluster, assert_has, assert_lacks, between, hidden, wait_until};
 
 async fn wait_for_warning(service: &Service, expected: bool) {
     wait_until(Duration::from_mins(1), &format!("a new file is needed: {expected}"), async || {
@@ -23,7 +24,7 @@ async fn wait_for_warning(service: &Service, expected: bool) {
 #[tokio::test]
 async fn changed_settings_ask_for_a_new_recovery_file_until_it_is_made_with_minio() {
     let minio = Minio::start().await.expect("it starts");
-    let service = Service::start_with(Cluster::builder().in_files()).await;
+    let mut service = Service::start_with(Cluster::builder().in_files()).await;
     let Service { shop, desk, .. } = &service;
     let fields = [("endpoint", &*minio.endpoint()), ("bucket", BUCKET), ("key_id", KEY_ID), ("secret", SECRET)];
     let page = sends_form(desk, &desk.opens(SETUP).await, SETUP, &fields).await;
@@ -44,7 +45,14 @@ async fn changed_settings_ask_for_a_new_recovery_file_until_it_is_made_with_mini
     succeeds(shop, &["recovery-file", &beside(shop, "recovery.txt")]).await;
     wait_for_warning(&service, false).await;
 
-    let env_cfg = beside(shop, "env.cfg");
+    // A restored shop knows that the file it came from is the latest one, although the desk has made another.
+    shop.closes().await;
+    restore(shop, &[&write_recovery_file(&minio, shop)]).await;
+    shop.opens().await;
+    assert_lacks(&wait_for_status(shop, "has everything").await, &["need a new recovery file"]);
+    service.desk = at_desk(&service.shop, "Ann").await;
+
+    let env_cfg = beside(&service.shop, "env.cfg");
     fs::write(&env_cfg, fs::read_to_string(&env_cfg).expect("read").replace(SECRET, "another")).expect("written");
     wait_for_warning(&service, true).await;
 }
