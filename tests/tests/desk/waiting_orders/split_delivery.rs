@@ -605,8 +605,12 @@ async fn an_order_with_a_withdrawn_book_keeps_its_charge_alone() {
     purchase.plays(&[Step::Receive(CHEAP)]).await;
     let letter = [("item", "1"), ("date", &in_days(0))];
     service.submits(&format!("{}/withdrawal", purchase.parts[0].order.desk), &letter).await;
-    purchase.plays(&[Step::Replace(CHEAP)]).await;
-    assert_eq!(purchase.parts.iter().map(Part::total).collect::<Vec<_>>(), [2890, 1000]);
+    // The model knows no withdrawn copies, so it can't check this step.
+    purchase.act(Step::Replace(CHEAP)).await.expect("a copy to replace");
+    for (part, cents) in purchase.parts.iter().zip([390, 0]) {
+        let order = until_status(200, async || till.get(&part.api("")).await).await.json();
+        assert_eq!(order["delivery_cents"], cents);
+    }
 }
 
 #[tokio::test]
