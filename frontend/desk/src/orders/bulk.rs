@@ -16,6 +16,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, stream};
+use order_rules::split_delivery::Canceller;
 use outcome::{Change, Outcome};
 use selection::{CONCURRENCY, Omission, OmissionCause, SelectionQuery};
 use shop::Shop;
@@ -36,6 +37,8 @@ struct CancelPage {
     button: String,
     /// How much goes back to the customers' cards.
     refund: Option<String>,
+    /// The delivery charges that move to later parts of split orders.
+    delivery_notes: Vec<String>,
     rows: Vec<OrderRow>,
     omissions: Vec<Omission>,
     back: ListQuery,
@@ -154,6 +157,11 @@ pub(crate) async fn confirm(
     let title =
         if count == 0 { texts.desk_bulk().nothing_to_cancel().into() } else { texts.desk_bulk().cancel_title(count) };
     let refund_cents: u64 = orders.iter().filter_map(|listed| online_refund::after_cancellation(&listed.order)).sum();
+    let mut delivery_notes = Vec::new();
+    for order in orders.iter().map(|listed| &listed.order) {
+        let note = shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await?;
+        delivery_notes.extend(note.map(|note| format!("{}: {note}", texts.order_name(order))));
+    }
     let page = CancelPage {
         frame: frame(&request, &title),
         desk: DeskFrame::new(&shop, &session, Section::Orders),
@@ -161,6 +169,7 @@ pub(crate) async fn confirm(
         button: texts.desk_bulk().cancel_yes(count),
         refund: (refund_cents > 0)
             .then(|| texts.desk_online().will_refund_all(texts.money(refund_cents, &shop.currency))),
+        delivery_notes,
         rows: OrderRow::all(&shop, texts, &orders).await,
         omissions,
         back,

@@ -16,6 +16,7 @@ use order_rules::online_payment;
 use order_rules::split_delivery::Canceller;
 use order_rules::step_obstacle::prohibition;
 use shop::Shop;
+use shop::orders::packing::copies_to_pack;
 use text::{Link, Texts};
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
@@ -62,6 +63,8 @@ pub(crate) async fn confirm(
             ("to", "cancelled".into()),
             ("sure", "yes".into()),
             ("split", split_progress(&order).to_string()),
+            // After a return request, the cancellation counts as the customer's, and can end free delivery.
+            ("copies", copies_to_pack(&order).to_string()),
         ],
         button: texts.desk_orders().cancel_yes(order.number.short()),
         ..Dialog::new(

@@ -123,7 +123,7 @@ async fn respond(
         Some(Ok(correction)) => match shop.orders.plan_correction(order, &correction).await {
             Ok(plan) => {
                 if let Plan::Record(event, recipient) = plan {
-                    preview = Some(Preview::new(&form, &event, recipient.as_ref()));
+                    preview = Some(Preview::new(&form, &event, recipient.as_ref()).await?);
                 }
                 if preview.as_ref().is_none_or(|preview| preview.fingerprint() == form.value("shown")) {
                     let result = shop.orders.correct(order, &correction, session.who()).await;

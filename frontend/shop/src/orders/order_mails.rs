@@ -96,11 +96,10 @@ impl OrderService {
         }
         let is_about_cancellation = order.fulfilment() == Fulfilment::Cancelled
             && matches!(mail, Mail::Cancelled | Mail::Lapsed | Mail::Unobtainable(_));
-        let note = if is_about_cancellation {
-            self.delivery_note(Texts::for_order(order), order, Canceller::from_order(order)).await?
-        } else {
-            None
-        };
+        let canceller = Canceller::from_order(order);
+        let ends_order =
+            is_about_cancellation || matches!((mail, canceller), (Mail::Withdrawn(_), Canceller::Customer));
+        let note = if ends_order { self.delivery_note(Texts::for_order(order), order, canceller).await? } else { None };
         let mut letter =
             Letter { pdfs, ..order_mail(&settings, &self.currency, order, &customer, mail, &without_file, note) };
         if order.email_edit_number() > 0 {

@@ -178,9 +178,11 @@ async fn outlook(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
     let mut sentences = progress::outlook(&settings, texts, order);
     let inherited = order.inherited_delivery().map(|price| texts.money(price.cents().into(), &shop.currency));
     sentences.extend(inherited.map(|price| texts.waiting().delivery_inherited(price)));
-    if order.fulfilment() == Fulfilment::Cancelled && !order.has_event(&EventKind::Erased) {
-        sentences
-            .extend(shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await.unwrap_or_default());
+    let canceller = Canceller::from_order(order);
+    // A customer who has withdrawn from the order hears of the charge before staff cancel it.
+    let is_ending = order.fulfilment() == Fulfilment::Cancelled || canceller == Canceller::Customer;
+    if is_ending && !order.has_event(&EventKind::Erased) {
+        sentences.extend(shop.orders.delivery_note(texts, order, canceller).await.unwrap_or_default());
     }
     sentences.extend(describe_second_orders(shop, texts, order).await);
     let receipt = |(at_ms, withdrawal)| texts.withdrawal_receipt(order.clock_ms(at_ms), withdrawal, settings.zone());

@@ -130,7 +130,7 @@ texts! {
             en "Only pack this order if you have all the books in front of you.",
             de "Packen Sie die Bestellung nur, wenn Ihnen alle Bücher vorliegen.";
         delivery_inherited(price):
-            en "The first order was cancelled, so its delivery charge now applies to this one: {price}",
+            en "The first order was cancelled, so this one now has the delivery charge: {price}",
             de "Die erste Bestellung wurde storniert, daher fallen die Versandkosten bei dieser an: {price}";
         later_stays:
             en "Cancelling this order won’t cancel the customer’s later order.",

@@ -322,10 +322,11 @@ impl<'a> Purchase<'a> {
                 .await;
         }
         let question = format!("{}/cancel", if way == Way::Customer { &order.link } else { &order.desk });
-        let mut split = String::new();
+        let (mut split, mut wanted) = (String::new(), String::new());
         if way != Way::Overdue {
             let page = until_status(200, async || service.desk.opens(&question).await).await;
             split = hidden(&page.text, "split").expect("a form");
+            wanted = hidden(&page.text, "copies").unwrap_or_default();
             if let Some((number, total)) = &heir {
                 page.has_text(&[&format!("will cost €3.90, so order {number} will come to {total}.")]);
             } else {
@@ -336,7 +337,8 @@ impl<'a> Purchase<'a> {
         for _ in 0..2 {
             match way {
                 Way::Desk => {
-                    service.submits(&order.desk, &[("to", "cancelled"), ("sure", "yes"), ("split", &split)]).await;
+                    let form = [("to", "cancelled"), ("sure", "yes"), ("split", &split), ("copies", &wanted)];
+                    service.submits(&order.desk, &form).await;
                 }
                 Way::Letter => cancels(service, &order.desk).await,
                 Way::Bulk => drop(service.submits("/desk/orders/bulk", &bulk).await),
@@ -580,6 +582,41 @@ async fn a_page_that_named_no_charge_causes_none() {
     let form = [("split", split.as_str()), ("other_parts", &other_parts), ("item", "1")];
     shop.service.posts_as_guest(409, &action, &form).await.has_text(&["Your order has changed", "will come to €13.90"]);
     assert_eq!(purchase.finish().await, [2500, 1000]);
+}
+
+#[tokio::test]
+async fn a_withdrawal_announces_the_charge_and_outdates_the_desks_form() {
+    let shop = start(1).await;
+    let service = &shop.service;
+    let till = ApiClient::new(service, "Till", "seller").await;
+    let mut purchase = Purchase::place(&shop, &till, 0, [1, 1], Payment::Invoice).await;
+    purchase.splits().await;
+    let order = &purchase.parts[0].order;
+    let page = until_status(200, async || service.desk.opens(&format!("{}/cancel", order.desk)).await).await;
+    let copies = hidden(&page.text, "copies").expect("a form");
+
+    service.submits(&format!("{}/withdrawal", order.desk), &[("item", "1"), ("date", &in_days(0))]).await;
+    service.desk.wait_for_text(&order.link, &["will come to €13.90"]).await;
+    service.mail(&purchase.email, "will come to €13.90").await;
+    let form = [("to", "cancelled"), ("sure", "yes"), ("copies", &copies)];
+    until_status(409, async || service.posts(&order.desk, &form).await).await.has_text(&["The order has changed"]);
+}
+
+#[tokio::test]
+async fn staff_see_the_charge_move_however_they_cancel() {
+    let shop = start(1).await;
+    let service = &shop.service;
+    let till = ApiClient::new(service, "Till", "seller").await;
+    let mut purchase = Purchase::place(&shop, &till, 0, [0, 2], Payment::Invoice).await;
+    purchase.splits().await;
+    let order = &purchase.parts[0].order;
+    let question = service.submits("/desk/orders/bulk", &[("do", "cancel"), ("order", order.short_number())]).await;
+    service.desk.wait_for_text(question.header("location"), &["will come to €13.90"]).await;
+    let action = format!("{}/cancel-line", order.desk);
+    let page = until_status(200, async || service.desk.opens(&action).await).await;
+    let basis = hidden(&page.text, "basis").expect("a form");
+    let form = [("basis", basis.as_str()), ("keep", "2:0"), ("reason", "customer-wish")];
+    until_status(200, async || service.posts(&action, &form).await).await.has_text(&["will come to €13.90"]);
 }
 
 #[tokio::test]

@@ -4,12 +4,13 @@ use super::form::CorrectionForm;
 use crate::orders::online_refund::added_refund;
 use crate::orders::outcome::balance;
 use document_text::Addressee;
-use domain::ItemId;
 use domain::correction::Credit;
 use domain::event::EventKind;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
+use domain::{ItemId, Problem};
 use order_rules::events::with_event;
+use order_rules::split_delivery::Canceller;
 use pricing::Destination;
 use shop::orders::totals::Totals;
 use std::collections::BTreeSet;
@@ -28,7 +29,11 @@ pub(super) struct Preview {
 }
 
 impl Preview {
-    pub(super) fn new(form: &CorrectionForm<'_>, event: &EventKind, recipient: Option<&Addressee>) -> Self {
+    pub(super) async fn new(
+        form: &CorrectionForm<'_>,
+        event: &EventKind,
+        recipient: Option<&Addressee>,
+    ) -> Result<Self, Problem> {
         let CorrectionForm { shop, texts, order, .. } = *form;
         let words = texts.corrections();
         let currency: &str = &shop.currency;
@@ -48,11 +53,14 @@ impl Preview {
             } else {
                 words.will_restock(copies)
             });
-            paragraphs.extend(changed.open_lines().next().is_none().then(|| words.will_cancel_order().into()));
+            if changed.open_lines().next().is_none() {
+                paragraphs.push(words.will_cancel_order().into());
+                paragraphs.extend(shop.orders.delivery_note(texts, order, Canceller::from_order(order)).await?);
+            }
         }
         let is_told = shop.settings.current().sender().is_some() && !order_rules::tasks::mails(order).is_empty();
         paragraphs.push(if is_told { texts.desk_outcomes().customer_is_told() } else { words.not_told() }.into());
-        Self {
+        Ok(Self {
             paragraphs,
             warnings: recipient.map(|recipient| doubts(form, &changed, recipient)).unwrap_or_default(),
             total_before: texts.money(order.payable_amounts().total_cents(), currency),
@@ -66,7 +74,7 @@ impl Preview {
                 Some(cents) => texts.desk_online().will_refund(texts.money(cents, currency)),
                 None => balance(texts, currency, &changed),
             },
-        }
+        })
     }
 
     pub(super) fn fingerprint(&self) -> String {
