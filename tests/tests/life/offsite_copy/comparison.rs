@@ -145,7 +145,7 @@ async fn a_long_chain_is_compared_once_more_after_its_last_file_with_minio() {
     // The record is changed as if a hundred files had been sent, the last one long ago and without a comparison.
     let mut record: Value = serde_json::from_slice(&fs::read(&path).expect("read")).expect("JSON");
     let base: FileName = serde_json::from_value(record["last"].take()).expect("a name");
-    record["last"] = json!((0..100).fold(base, |file, _| file.next(base.at_ms, base.hash)));
+    record["last"] = json!((0..100).fold(base, |file, _| file.next(base.at_ms, blake3::hash(b"lost").into())));
     record["compared_ms"] = json!(0);
     fs::write(&path, record.to_string()).expect("written");
 
