@@ -47,7 +47,8 @@ impl Shop {
             ))),
             Ok(Some(loss)) => Err(Fatal::Usage(format!(
                 "the shop was not opened, because it has lost changes that are in its off-site copy of {}. This happens when a \
-                 server is started from an old snapshot. The shop would sell copies and issue invoice numbers a second time.\n{}",
+                 server is started from an old snapshot, or a database goes back to older data. The shop would sell copies and \
+                 issue order and invoice numbers a second time.\n{}",
                 time(loss.file.at_ms),
                 shop.choices_after_loss(&roster)
             ))),

@@ -57,8 +57,8 @@ impl Shop {
             Some(OffsiteDetail { cause: Some(Cause::LostChanges), .. }) => {
                 return warn(format_args!(
                     "WARNING: the shop has lost changes that are in its off-site copy, as after a start from an old snapshot. It may \
-                     be selling copies and issuing invoice numbers a second time, and new orders are not being copied. Save \
-                     those orders first: bookend backup ~/old-shop\n{}",
+                     be selling copies and issuing order and invoice numbers a second time, and new orders are not being \
+                     copied. Save those orders first: bookend backup ~/old-shop\n{}",
                     self.choices_after_loss(roster)
                 ));
             }
