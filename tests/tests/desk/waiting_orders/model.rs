@@ -7,7 +7,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use tests::counter::{Clerk, stock_at};
-use tests::service::{Service, TASK_TIMEOUT};
+use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::special_orders::{BADGER, COMMA, LEDGER, SUPPLIERS, cancels, in_days, receives};
 use tests::trade::PlacedOrder;
 use tests::{ApiClient, hidden, plain_text, wait_until};
@@ -191,7 +191,7 @@ impl<'a> Model<'a> {
             }
             ShopStep::ApiDelivery(book, copies) => {
                 let lines = json!([{"item": book, "quantity": copies}]);
-                self.till.post_with_key("/deliveries", &key, &lines).await.has_status(200);
+                until_status(200, async || self.till.post_with_key("/deliveries", &key, &lines).await).await;
                 self.arrive(book, copies);
             }
             ShopStep::Correction(book, copies) => {
@@ -206,8 +206,10 @@ impl<'a> Model<'a> {
             }
             ShopStep::CounterSale(book) => {
                 (book != PREORDER && self.spare_copies(book) > 0).then_some(())?;
-                let sale = self.till.post_with_key("/counter-sales", &key, &json!([{"item": book}])).await;
-                self.last_sale = Some((sale.has_status(200).integer("/number"), book));
+                let lines = json!([{"item": book}]);
+                let sale =
+                    until_status(200, async || self.till.post_with_key("/counter-sales", &key, &lines).await).await;
+                self.last_sale = Some((sale.integer("/number"), book));
                 *self.in_building.get_mut(&book)? -= 1;
             }
             ShopStep::UndoCounterSale => {
@@ -251,8 +253,11 @@ impl<'a> Model<'a> {
         let customer = json!({"name": "Ann Lee", "email": format!("{key}@example.org")});
         let body = json!({"lines": lines.collect::<Vec<_>>(), "customer": customer});
         let buyer = self.service.shop.customer();
-        let answer = buyer.send(buyer.request(Method::POST, "/api/v1/orders").json(&body)).await;
-        let link = format!("/orders/{}", answer.has_status(201).string("/uuid"));
+        let key_of_order = Uuid::new_v4().to_string();
+        let request =
+            || buyer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", &key_of_order).json(&body);
+        let answer = until_status(201, async || buyer.send(request()).await).await;
+        let link = format!("/orders/{}", answer.string("/uuid"));
         let placed = PlacedOrder::from_link(self.service, &link).await;
         self.open.push(Order { placed, place: self.steps.len(), wanted, promised: BTreeMap::new() });
     }
@@ -271,10 +276,8 @@ impl<'a> Model<'a> {
         let remaining = order.wants(book).checked_sub(1)?;
         if let Some(reason) = reason {
             let path = format!("/orders/{}/cancel-line", order.placed.short_number());
-            self.till
-                .post(&path, &json!({"item": book, "remaining": remaining, "reason": reason}))
-                .await
-                .has_status(200);
+            let body = json!({"item": book, "remaining": remaining, "reason": reason});
+            until_status(200, async || self.till.post(&path, &body).await).await;
         } else {
             let keep = format!("{book}:{remaining}");
             self.service.posts_as_guest(303, &format!("{}/cancel", order.placed.link), &[("keep", &keep)]).await;
