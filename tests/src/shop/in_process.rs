@@ -10,6 +10,7 @@ use std::ffi::OsString;
 use std::panic;
 use std::sync::Once;
 use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
 use tokio::sync::oneshot;
 
 /// Executes a command line of a tier. A test program provides it, so that this library does not depend on the tiers.
@@ -58,7 +59,7 @@ impl CommandThread {
             let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
             runtime.expect("a runtime").block_on(async {
                 tokio::select! {
-                    result = tiers(tier, arguments) => result.unwrap_or_else(|error| panic!("{tier}: {error}")),
+                    result = run_when_unlocked(tiers, tier, arguments) => result.unwrap_or_else(|error| panic!("{tier}: {error}")),
                     () = sender.closed() => (),
                 }
             });
@@ -79,6 +80,20 @@ impl Drop for CommandThread {
         self.result.close();
         // A thread that has panicked has printed why.
         drop(self.thread.take().map(JoinHandle::join));
+    }
+}
+
+/// Runs a command, and repeats it for a while if its data is locked. A replica opens its data twice, and a process that another
+/// test is just starting holds on to the first lock until it runs its own program.
+async fn run_when_unlocked(tiers: Tiers, tier: Tier, arguments: Vec<OsString>) -> Result<(), String> {
+    let began = Instant::now();
+    loop {
+        match tiers(tier, arguments.clone()).await {
+            Err(error) if error.contains("is in use by another process") && began.elapsed() < READY_WITHIN => {
+                tokio::time::sleep(Duration::from_millis(20)).await;
+            }
+            result => return result,
+        }
     }
 }
 
