@@ -107,8 +107,14 @@ impl OnlinePayments {
     ///
     /// The returned order says how that has ended: the customer may have paid a moment earlier, or the page may still be open.
     pub async fn waive(&self, order: &Order, by: &OperatorName) -> Result<Order, Problem> {
-        let order = self.orders.add_event(order, PaymentEvent::Waived.into(), by.clone()).await?;
-        Ok(self.follow_payment(order).await.0)
+        match self.orders.add_event(order, PaymentEvent::Waived.into(), by.clone()).await {
+            Ok(order) => Ok(self.follow_payment(order).await.0),
+            // The payment may have been recorded since the order was read.
+            Err(problem) => match self.reader.by_number(order.number).await {
+                Ok(current) if !current.charges().is_empty() => Ok(current),
+                _ => Err(problem),
+            },
+        }
     }
 
     /// Clears what has stopped the automatic refunds of an order, and tries again.
