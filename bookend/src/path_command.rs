@@ -92,19 +92,26 @@ fn add_to_profile(home: &Path) -> io::Result<()> {
 mod tests {
     use super::{COMMAND, HEADER, shop_script};
     use crate::environment::Variables;
-    use crate::shell::write_script;
     use crate::ssh::SHOPS;
     use std::path::{Path, PathBuf};
     use std::process::Command;
+
+    /// Lets another process write a script. A child of another test could inherit this one's open file, which then can't be run.
+    fn write_script(path: &Path, text: &str) {
+        std::fs::create_dir_all(path.parent().expect("a folder")).expect("created");
+        let mut shell = Command::new("/bin/sh");
+        shell.args(["-c", r#"printf %s "$1" > "$0" && chmod 700 "$0""#]).arg(path).arg(text);
+        assert!(shell.status().expect("sh").success());
+    }
 
     /// Creates a shop whose program prints its environment and its argument.
     fn create_shop(home: &Path, name: &str) -> PathBuf {
         let shop = home.join(SHOPS).join(name);
         let program = shop.join("bookend");
-        write_script(&program, "#!/bin/sh\necho \"$ENV_CFG,$SHOP_URL,$1\"").expect("written");
+        write_script(&program, "#!/bin/sh\necho \"$ENV_CFG,$SHOP_URL,$1\"");
         let location = Variables::from([("ENV_CFG".into(), name.into())]);
         let settings = Variables::from([("SHOP_URL".into(), "it's $URL".into())]);
-        write_script(&shop.join("bookend.sh"), &shop_script(&program, &location, &settings)).expect("written");
+        write_script(&shop.join("bookend.sh"), &shop_script(&program, &location, &settings));
         std::fs::write(shop.join("env.cfg"), "").expect("written");
         shop
     }

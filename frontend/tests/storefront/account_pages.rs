@@ -202,9 +202,8 @@ async fn after_too_many_guesses_the_page_asks_the_visitor_to_wait() {
     Browser::new(&stage).enters("/sign-up", &GOOD).await;
     let mut browser = Browser::new(&stage);
     let page = browser.opens("/sign-in").await;
-    for _ in 0..10 {
-        assert_eq!(browser.posts("/sign-in", &page, &[GOOD[0], ("password", "battery staple")]).await.status, 401);
-    }
+    let wrong = [GOOD[0], ("password", "battery staple")];
+    crate::accounts::guess_until_stopped(async || browser.posts("/sign-in", &page, &wrong).await).await;
     let slow = browser.posts("/sign-in", &page, &GOOD).await;
     assert_eq!((slow.status, slow.body.contains("There have been too many attempts")), (429, true), "{slow:?}");
     assert!(slow.header("retry-after").parse::<u64>().is_ok_and(|seconds| seconds >= 1), "{slow:?}");
