@@ -3,9 +3,11 @@
 //! Only the elements that this module writes itself can appear. Raw HTML stays text, and so does a link or a picture whose address
 //! is not allowed.
 
+mod as_typed;
+
 use brand::Photo;
 use linkify::{LinkFinder, LinkKind};
-use pulldown_cmark::{Event, Parser, Tag, TagEnd, TextMergeStream};
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use settings::legal_text::paragraphs;
 use std::fmt::Write as _;
 
@@ -18,7 +20,7 @@ const END_OF_LINK: &str = "</a>";
 
 pub fn to_html(text: &str) -> String {
     let mut writer = HtmlWriter::default();
-    let mut events = TextMergeStream::new(Parser::new(text));
+    let mut events = as_typed::events(text).into_iter();
     while let Some(event) = events.next() {
         match event {
             Event::Start(Tag::Image { dest_url, .. }) => writer.picture(&dest_url, &inner_text(&mut events)),
@@ -43,7 +45,7 @@ pub fn with_links(text: &str) -> String {
 
 /// Returns the first paragraph that has words, without markup.
 pub(crate) fn summary(text: &str) -> String {
-    let mut events = Parser::new(text);
+    let mut events = as_typed::events(text).into_iter();
     let mut words = String::new();
     while words.trim().is_empty() && events.any(|event| event == Event::Start(Tag::Paragraph)) {
         while let Some(event) = events.next().filter(|event| *event != Event::End(TagEnd::Paragraph)) {
@@ -186,7 +188,7 @@ impl HtmlWriter {
             Tag::Heading { level, .. } if self.is_subheading(*level as usize) => (r#"<h3 dir="auto">"#.into(), "</h3>"),
             Tag::Heading { .. } => (r#"<h2 dir="auto">"#.into(), "</h2>"),
             Tag::BlockQuote(_) => ("<blockquote>".into(), "</blockquote>"),
-            Tag::List(Some(first)) => (format!(r#"<ol start="{first}">"#), "</ol>"),
+            Tag::List(Some(_)) => ("<ol>".into(), "</ol>"),
             Tag::List(None) => ("<ul>".into(), "</ul>"),
             Tag::Item => (r#"<li dir="auto">"#.into(), "</li>"),
             Tag::Emphasis => ("<em>".into(), "</em>"),

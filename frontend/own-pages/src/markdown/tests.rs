@@ -15,7 +15,7 @@ fn a_text_gets_headings_lists_links_and_pictures() {
     for (text, expected) in [
         ("### A\n#### B\n## C", "<h2>A</h2><h3>B</h3><h2>C</h2>"),
         ("Mon *9*\nTue **10**", "<p>Mon <em>9</em><br>Tue <strong>10</strong></p>"),
-        ("- a\n- b\n\n3. c", r#"<ul><li>a</li><li>b</li></ul><ol start="3"><li>c</li></ol>"#),
+        ("- a\n- b\n\n1. c\n2. d", "<ul><li>a</li><li>b</li></ul><ol><li>c</li><li>d</li></ol>"),
         ("[Emma](/books/1?a&b)", r#"<p><a href="/books/1?a&amp;b">Emma</a></p>"#),
         ("See www.a.example/x_y_z.", r#"<p>See <a href="https://www.a.example/x_y_z">www.a.example/x_y_z</a>.</p>"#),
         ("Ask a@b.example, Mr.Smith", r#"<p>Ask <a href="mailto:a@b.example">a@b.example</a>, Mr.Smith</p>"#),
@@ -30,6 +30,28 @@ fn a_text_gets_headings_lists_links_and_pictures() {
     assert_eq!(html(&text), image);
     assert_eq!(summary(&format!("# Head\n\n{text}\n\nFog *and*\nsnow.\n\nMore.")), "Fog and snow.");
     assert_eq!(unusable_addresses("[a](events) [b](/events) ![c](/c.png)"), ["events", "/c.png"]);
+}
+
+#[test]
+fn dates_stars_and_addresses_stay_as_typed() {
+    for text in [
+        "18. September: Lesung\n2. Oktober: Lyrik",
+        "1. Mai\n1. Juni",
+        "1. 5. 2027 Lesung",
+        "05) Mai",
+        "Für Schüler*innen und Student*innen, 2*3*4",
+    ] {
+        assert_eq!(html(text), format!("<p>{}</p>", text.replace('\n', "<br>")));
+    }
+    assert_eq!(html("*Für Schüler*innen* **B**ücher"), "<p><em>Für Schüler*innen</em> <strong>B</strong>ücher</p>");
+    let link = |address| format!(r#"<a href="{address}">{address}</a>"#);
+    for address in ["https://a.example/_shop_/", "https://a.example/__a__?b=_c_"] {
+        assert_eq!(html(&format!("See {address} now")), format!("<p>See {} now</p>", link(address)));
+        assert_eq!(html(&format!("[{address}]({address})")), format!("<p>{}</p>", link(address)));
+    }
+    assert_eq!(html("_https://a.example/b_"), format!("<p><em>{}</em></p>", link("https://a.example/b")));
+    assert_eq!(html("_See https://a.example/b_"), format!("<p><em>See {}</em></p>", link("https://a.example/b")));
+    assert_eq!(html("Instagram: @_buchladen_"), "<p>Instagram: @_buchladen_</p>");
 }
 
 #[test]
@@ -67,7 +89,7 @@ fn assert_harmless(html: &str) {
                     assert!(matches!(scheme, Some("http" | "https" | "mailto" | "tel")), "{html}");
                 }
                 "src=" | "srcset=" => assert!(value.starts_with("/static/brand/"), "{html}"),
-                "dir=" | "start=" | "width=" | "height=" | "sizes=" | "alt=" | "loading=" => (),
+                "dir=" | "width=" | "height=" | "sizes=" | "alt=" | "loading=" => (),
                 other => panic!("the attribute {other}: {html}"),
             }
         }
