@@ -1,7 +1,8 @@
 //! Checks the bytes of a cover: a complete PNG, JPEG or WebP of limited size. Pure.
 //!
 //! Images are not decompressed. The check walks the parts of the image to its end, which must be the end of the file, so it
-//! rejects truncated files and files with appended data. Browsers are told the media type and not to guess another one
+//! rejects truncated files and files with appended data. Only a JPEG file is cut at its end, because many cameras append data.
+//! Browsers are told the media type and not to guess another one
 //! (`nosniff`).
 
 use domain::Cover;
@@ -10,7 +11,7 @@ use domain::message::CoverError;
 use stock::command::Image;
 
 /// Checks the bytes and returns them as a cover.
-pub(crate) fn examined(bytes: Vec<u8>) -> Result<Image, CoverError> {
+pub(crate) fn examined(mut bytes: Vec<u8>) -> Result<Image, CoverError> {
     if bytes.is_empty() {
         return Err(CoverError::Empty);
     }
@@ -18,6 +19,10 @@ pub(crate) fn examined(bytes: Vec<u8>) -> Result<Image, CoverError> {
         return Err(CoverError::TooLarge(Cover::MAX_BYTES >> 10));
     }
     let media = Media::detect(&bytes).ok_or(CoverError::OtherKind)?;
+    // A file that was accepted before stays as it is, because replicas know it by its hash.
+    if media == Media::Jpeg && !bytes.ends_with(b"\xff\xd9") {
+        bytes.truncate(brand::jpeg_length(&bytes).ok_or(CoverError::NotWhole)?);
+    }
     let sides = match media {
         Media::Png => png(&bytes),
         Media::Jpeg => jpeg(&bytes),
@@ -58,9 +63,6 @@ fn png(bytes: &[u8]) -> Option<Sides> {
 
 /// Walks the segments to the first scan; one of them has the size (ITU T.81, B.1 and B.2). The scans end with the file.
 fn jpeg(bytes: &[u8]) -> Option<Sides> {
-    if !bytes.ends_with(b"\xff\xd9") {
-        return None;
-    }
     let (mut at, mut sides) = (2, None);
     loop {
         let (0xff, marker) = (*bytes.get(at)?, *bytes.get(at + 1)?) else { return None };
@@ -77,7 +79,7 @@ fn jpeg(bytes: &[u8]) -> Option<Sides> {
                 let side = |at: usize| Some(u32::from(u16::from_be_bytes(*content.get(at..)?.first_chunk()?)));
                 sides = Some((side(3)?, side(1)?));
             }
-            // The first scan. Its pixels follow, up to the end marker that was checked above.
+            // The first scan. Its pixels follow, up to the end marker.
             0xda => return sides,
             // Markers without content, or an end marker before any pixels.
             0x00 | 0x01 | 0xd0..=0xd9 => return None,
@@ -172,13 +174,15 @@ mod tests {
     }
 
     #[test]
-    fn truncated_images_and_appended_data_are_rejected() {
+    fn truncated_images_are_rejected_and_appended_data_is_never_kept() {
         for (bytes, _) in samples() {
             for end in 0..bytes.len() {
                 assert!(examined(bytes[..end].to_vec()).is_err(), "{end} bytes of {bytes:02x?}");
             }
             let more = [&bytes[..], b"<script>alert(1)</script>"].concat();
-            assert_eq!(examined(more), Err(CoverError::NotWhole), "{bytes:02x?}");
+            let is_jpeg = Media::detect(&bytes) == Some(Media::Jpeg);
+            let expected = if is_jpeg { examined(bytes.clone()) } else { Err(CoverError::NotWhole) };
+            assert_eq!(examined(more), expected, "{bytes:02x?}");
         }
     }
 

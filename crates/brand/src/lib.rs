@@ -11,6 +11,6 @@ mod picture;
 
 pub use accent::{Accent, Rgb};
 pub use logo::{Logo, LogoHash, Rendition};
-pub use metadata::without_metadata;
+pub use metadata::{jpeg_length, without_metadata};
 pub use photo::{Photo, fit_cover};
 pub use picture::{Picture, PictureError};

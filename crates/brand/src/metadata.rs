@@ -22,15 +22,21 @@ const WEBP_XMP: u8 = 0x04;
 /// Returns the file without its metadata; `None` if it is damaged or has another format.
 pub fn without_metadata(file: &[u8]) -> Option<Vec<u8>> {
     match file {
-        [0xff, 0xd8, ..] => strip_jpeg(file),
+        [0xff, 0xd8, ..] => strip_jpeg(&mut &*file),
         [0x89, b'P', b'N', b'G', ..] => strip_png(file),
         [b'R', b'I', b'F', b'F', ..] => strip_webp(file),
         _ => None,
     }
 }
 
-/// Copies segments up to the first end marker. Phones append further pictures with Exif data of their own.
-fn strip_jpeg(mut rest: &[u8]) -> Option<Vec<u8>> {
+/// Returns the length of a JPEG file without what cameras and scanners append after its end; `None` if it has no end.
+pub fn jpeg_length(file: &[u8]) -> Option<usize> {
+    let mut rest = file;
+    strip_jpeg(&mut rest).map(|_| file.len() - rest.len())
+}
+
+/// Copies segments up to the first end marker, and leaves the rest. Phones append further pictures with Exif data of their own.
+fn strip_jpeg(rest: &mut &[u8]) -> Option<Vec<u8>> {
     let mut output = rest.split_off(..2)?.to_vec();
     loop {
         // Within the pixels of a scan, 0xff is followed by a zero or a restart marker. It may also fill a gap (ITU T.81, B.1).
@@ -38,7 +44,7 @@ fn strip_jpeg(mut rest: &[u8]) -> Option<Vec<u8>> {
         output.extend(rest.split_off(..next)?);
         let marker = rest[1];
         if marker == 0xd9 {
-            output.extend(&rest[..2]);
+            output.extend(rest.split_off(..2)?);
             return Some(output);
         }
         let length = u16::from_be_bytes(*rest[2..].first_chunk()?);

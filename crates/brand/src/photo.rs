@@ -1,5 +1,6 @@
 //! Reduces a photo until it can be the cover of a book, or a picture on a page.
 
+use crate::picture::colour_profile;
 use crate::{Logo, LogoHash, Picture, PictureError};
 use domain::Cover;
 use domain::message::CoverError;
@@ -11,7 +12,7 @@ use std::str::FromStr;
 const SIDES: [usize; 3] = [1400, 1000, 500];
 const JPEG_QUALITY: u8 = 82;
 
-/// Returns a file that is small enough as it is, and a larger one as an upright JPEG file without metadata.
+/// Returns a file that is small enough as it is, and a larger one as an upright JPEG file with only its colour profile.
 pub fn fit_cover(file: Vec<u8>) -> Result<Vec<u8>, CoverError> {
     if file.len() <= Cover::MAX_BYTES {
         return Ok(file);
@@ -23,7 +24,9 @@ pub fn fit_cover(file: Vec<u8>) -> Result<Vec<u8>, CoverError> {
         PictureError::Damaged | PictureError::Blank => CoverError::NotWhole,
         PictureError::Unsupported(_) | PictureError::TooManyPixels(_) => CoverError::NotReducible,
     })?;
-    let mut files = SIDES.into_iter().filter_map(|side| to_jpeg(&picture.clone().shrunk((side, side))));
+    let profile = colour_profile(&file);
+    let mut files =
+        SIDES.into_iter().filter_map(|side| to_jpeg(&picture.clone().shrunk((side, side)), profile.as_deref()));
     files.find(|file| file.len() <= Cover::MAX_BYTES).ok_or(CoverError::NotReducible)
 }
 
@@ -39,13 +42,15 @@ impl Photo {
     pub const SMALL_WIDTH: u16 = 720;
 
     /// Reads an uploaded file, and returns the photo with the JPEG file to store. That is upright, and has none of the upload's
-    /// metadata.
+    /// metadata but its colour profile.
     pub fn from_upload(file: &[u8]) -> Result<(Self, Vec<u8>), PictureError> {
         let mut picture = Picture::decode(file)?;
+        let profile = colour_profile(file);
         for side in SIDES {
             picture = picture.shrunk((side, side));
             let (width, height) = picture.size();
-            if let Some(jpeg) = to_jpeg(&picture).filter(|jpeg| jpeg.len() <= Logo::MAX_NOTICE_BYTES)
+            if let Some(jpeg) =
+                to_jpeg(&picture, profile.as_deref()).filter(|jpeg| jpeg.len() <= Logo::MAX_NOTICE_BYTES)
                 && let (Ok(width), Ok(height)) = (width.try_into(), height.try_into())
             {
                 return Ok((Self { hash: LogoHash::from_file(&jpeg), size: (width, height) }, jpeg));
@@ -65,7 +70,8 @@ impl Photo {
 
     /// Makes the rendition for phones from a stored file.
     pub fn small_file(stored: &[u8]) -> Option<Vec<u8>> {
-        to_jpeg(&Picture::decode(stored).ok()?.shrunk((Self::SMALL_WIDTH.into(), SIDES[0])))
+        let picture = Picture::decode(stored).ok()?.shrunk((Self::SMALL_WIDTH.into(), SIDES[0]));
+        to_jpeg(&picture, colour_profile(stored).as_deref())
     }
 }
 
@@ -86,10 +92,13 @@ impl FromStr for Photo {
     }
 }
 
-fn to_jpeg(picture: &Picture) -> Option<Vec<u8>> {
+fn to_jpeg(picture: &Picture, profile: Option<&[u8]>) -> Option<Vec<u8>> {
     let (width, height) = picture.size();
     let mut file = Vec::new();
-    let encoder = Encoder::new(&mut file, JPEG_QUALITY);
+    let mut encoder = Encoder::new(&mut file, JPEG_QUALITY);
+    if let Some(profile) = profile {
+        encoder.add_icc_profile(profile).ok()?;
+    }
     encoder.encode(&picture.to_rgb(), width.try_into().ok()?, height.try_into().ok()?, ColorType::Rgb).ok()?;
     Some(file)
 }
@@ -102,11 +111,23 @@ mod tests {
     fn a_grainy_photo_is_reduced_in_proportion() {
         let mut noise = vec![0; 1200 * 1600];
         blake3::Hasher::new().finalize_xof().fill(&mut noise);
-        let photo = to_jpeg(&Picture::from_fn((1200, 1600), |x, y| [noise[y * 1200 + x]; 4])).expect("a file");
+        let photo = to_jpeg(&Picture::from_fn((1200, 1600), |x, y| [noise[y * 1200 + x]; 4]), None).expect("a file");
         assert!(photo.len() > Cover::MAX_BYTES);
         let cover = fit_cover(photo).expect("a cover");
         let (width, height) = Picture::decode(&cover).expect("a picture").size();
         assert_eq!(width * 4, height * 3);
         assert_eq!(fit_cover(cover.clone()), Ok(cover));
+    }
+
+    #[test]
+    fn a_photo_keeps_its_colour_profile() {
+        let profile = [&[0; 16][..], b"RGB ", &[7; 200]].concat();
+        let upload = to_jpeg(&Picture::from_fn((8, 8), |_, _| [200, 0, 0, 255]), Some(&profile)).expect("a file");
+        let (_, stored) = Photo::from_upload(&upload).expect("a photo");
+        let small = Photo::small_file(&stored).expect("a rendition");
+        let cover = fit_cover([upload, vec![0; Cover::MAX_BYTES]].concat()).expect("a cover");
+        for file in [stored, small, crate::without_metadata(&cover).expect("a JPEG file")] {
+            assert_eq!(colour_profile(&file).as_ref(), Some(&profile));
+        }
     }
 }

@@ -5,6 +5,7 @@ mod files;
 
 use crate::accent::{Rgb, blend};
 
+pub(crate) use decode::colour_profile;
 pub use files::PictureError;
 
 /// Red, green, blue and opacity. The colour is not multiplied by the opacity.

@@ -12,6 +12,11 @@ const MAX_PROGRESSIVE_MEGAPIXELS: usize = 13;
 /// Maximum pixels of a decoded picture: the largest file at a quarter of its width and height.
 const MAX_DECODED_PIXELS: usize = MAX_MEGAPIXELS * 1_000_000 / 16;
 
+/// Maximum size of a colour profile that is kept. Those of cameras and screens have a few kilobytes.
+const MAX_PROFILE_BYTES: usize = 64 * 1024;
+/// Maximum memory for what precedes the pixels of a PNG file, and for one row of them.
+const MAX_PNG_HEADER_BYTES: usize = 4 << 20;
+
 /// The passes of an interlaced PNG file: first column and row, and the steps to the next ones (PNG, third edition, 8.1).
 const ADAM7: [[usize; 4]; 7] =
     [[0, 0, 8, 8], [4, 0, 8, 8], [0, 4, 4, 8], [2, 0, 4, 4], [0, 2, 2, 4], [1, 0, 2, 2], [0, 1, 1, 2]];
@@ -104,6 +109,19 @@ pub(super) fn decode_jpeg(file: &[u8]) -> Result<Picture, PictureError> {
     let pixels =
         decoder.decode().map_err(damaged)?.chunks_exact(info.pixel_format.pixel_bytes()).map(convert).collect();
     Picture::from_samples(width.into(), pixels, decoder.exif_data())
+}
+
+/// Returns the ICC profile of a file, if it is one for red, green and blue. Without it, the colours of a phone's photo look dull.
+pub(crate) fn colour_profile(file: &[u8]) -> Option<Vec<u8>> {
+    let profile = if file.starts_with(b"\x89PNG") {
+        let decoder = png::Decoder::new_with_limits(Cursor::new(file), png::Limits { bytes: MAX_PNG_HEADER_BYTES });
+        decoder.read_info().ok()?.info().icc_profile.as_deref()?.to_vec()
+    } else {
+        let mut decoder = jpeg_decoder::Decoder::new(file);
+        decoder.read_info().ok()?;
+        decoder.icc_profile()?
+    };
+    (profile.len() <= MAX_PROFILE_BYTES && profile.get(16..20) == Some(b"RGB ")).then_some(profile)
 }
 
 fn pixel(samples: &[u8]) -> Pixel {
