@@ -111,6 +111,7 @@ fn books() -> Vec<Endpoint> {
         internal(paths::READ_ISBNS).body_up_to(BATCH_BYTES).post(reads::by_isbn).example(r#"["9799999999990"]"#),
         internal(paths::READ_OFFERS).post(reads::offers).example(r#"["9799999999990"]"#),
         internal(paths::READ_CODES).post(reads::by_code).example(r#"["a-17"]"#),
+        internal(paths::READ_PRODUCTS).body_up_to(BATCH_BYTES).post(reads::by_product).example(r#"["emma"]"#),
         internal(paths::READ_HANDLES).post(reads::by_handle).example(r#"["emma"]"#),
         internal(paths::READ_SKUS).body_up_to(BATCH_BYTES).post(reads::by_sku).example(r#"["A-17"]"#),
         internal(paths::FIND).get(reads::find),

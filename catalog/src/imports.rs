@@ -8,6 +8,7 @@
 
 mod catalogs;
 mod deletions;
+mod doubts;
 mod file;
 mod follow_up;
 mod gaps;

@@ -31,7 +31,7 @@ pub(crate) use tables::changes::{NamedChanges, WantedEntry};
 pub(crate) use tables::check::CheckReport;
 pub(crate) use tables::covers::cover;
 pub(crate) use tables::found_by::SharedIsbns;
-pub(crate) use tables::news::BookChanges;
+pub(crate) use tables::news::{BookChanges, described_without_copies};
 pub(crate) use tables::stranded::Rights;
 pub(crate) use tables::unpacked::UnpackedOrders;
 pub(crate) use tables::{CatalogTables, JOURNALLED};
@@ -122,7 +122,11 @@ impl Store {
         after: Option<ItemId>,
         limit: u32,
     ) -> Result<Vec<String>, ReadError> {
-        self.0.read(move |data| books::of_topic(data, topic.as_deref(), after, limit)).await
+        let read = move |data: &dyn Data| match &topic {
+            Some(topic) => topics::of_topic(data, topic, after, limit),
+            None => books::of_spelling(data, None, after, limit),
+        };
+        self.0.read(read).await
     }
 
     /// As [`Self::books_after`], with the books of all topics below this one.
@@ -196,6 +200,11 @@ impl Store {
         self.0.read(move |data| found_by::shared_isbns(data, &isbns)).await
     }
 
+    /// Those of these books of which the shop has ever had a copy.
+    pub(crate) async fn ever_stocked(&self, ids: Vec<ItemId>) -> Result<BTreeSet<ItemId>, ReadError> {
+        self.0.read(move |data| books::ever_stocked(data, &ids)).await
+    }
+
     /// The books with these SKUs. Unknown ones are omitted.
     pub(crate) async fn by_sku(&self, skus: Vec<String>) -> Result<BTreeMap<String, BTreeSet<ItemId>>, ReadError> {
         self.0.read(move |data| found_by::by_sku(data, &skus)).await
@@ -205,8 +214,11 @@ impl Store {
         self.0.read(move |data| found_by::by_code(data, &code)).await
     }
 
-    pub(crate) async fn by_handle(&self, handle: String) -> Result<Vec<ItemId>, ReadError> {
-        self.0.read(move |data| found_by::by_handle(data, &handle)).await
+    pub(crate) async fn by_handle(
+        &self,
+        handles: Vec<String>,
+    ) -> Result<BTreeMap<String, BTreeSet<ItemId>>, ReadError> {
+        self.0.read(move |data| found_by::by_handle(data, &handles)).await
     }
 
     /// A page of the list that staff see, by reading all matching books; `None` if there are too many.

@@ -2,8 +2,6 @@
 
 use crate::api::{DOCUMENT, scopes};
 use acme::Renewer;
-use actix_web::HttpResponse;
-use actix_web::http::StatusCode;
 use actix_web::middleware::from_fn;
 use actix_web::web::{Data, ServiceConfig, scope, to};
 use anstream::println;
@@ -282,7 +280,7 @@ fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, system: &Data<System>) 
             .app_data(system.clone())
             .app_data(ErrorStyle::Classic)
             .configure(|config| endpoint::register(config, page_endpoints(), |resource| resource))
-            .default_service(to(async || HttpResponse::new(StatusCode::NOT_FOUND)))
+            .default_service(to(pages::unknown))
             .wrap(from_fn(desk::as_desk_pages))
             .wrap(from_fn(as_pages))
             .wrap(headers::for_pages())

@@ -7,6 +7,9 @@ use replica::ReadError;
 use search::{Document, IndexRequest, meant};
 use wire::search::{Facets, SearchRequest, SearchResult};
 
+/// Maximum books in which the correction of a query is looked for.
+const MAX_CORRECTING: usize = 6;
+
 /// Maximum topics, and maximum languages, with their numbers of books.
 const MAX_TOPICS: usize = 100;
 
@@ -52,8 +55,9 @@ impl Finder {
         let found: Result<_, ReadError> = self.search(ask, with_states).await?;
         let (found, mut states) = found?;
         let books: Vec<String> = found.ids.iter().filter_map(|id| states.remove(id)).collect();
-        let best = books.first().filter(|_| found.lenient && request.cursor.is_none());
-        let best = best.and_then(|state| serde_json::from_str::<ItemState>(state).ok());
+        // The first books may have the words as typed.
+        let best = books.iter().take(if found.lenient && request.cursor.is_none() { MAX_CORRECTING } else { 0 });
+        let mut best = best.filter_map(|state| serde_json::from_str::<ItemState>(state).ok());
         let rest = SearchResult {
             books: Vec::new(),
             has_single_offers: request.by_title && !found.has_offers,
@@ -61,7 +65,7 @@ impl Finder {
             unfiltered: found.unfiltered,
             facets: facets(found.facets, request.topic.as_deref()),
             next: found.next.map(|next| next.to_string()),
-            meant: best.and_then(|book| meant(&query, &Document::from_state(&book))),
+            meant: best.find_map(|book| meant(&query, &Document::from_state(&book))),
             partial: found.partial,
             unknown: found.unknown,
         };
@@ -72,7 +76,8 @@ impl Finder {
 /// Converts the filter choices with their numbers of books. Always contains the `chosen` topic, so that customers can deselect
 /// it.
 fn facets(mut counted: search::Facets, chosen: Option<&str>) -> Facets {
-    let place = counted.topics.iter().position(|(topic, _)| Some(topic.as_str()) == chosen);
+    let place =
+        counted.topics.iter().position(|(topic, _)| chosen.is_some_and(|chosen| domain::topic::is_same(chosen, topic)));
     if let Some(place) = place.filter(|place| *place >= MAX_TOPICS) {
         counted.topics.swap(place, MAX_TOPICS - 1);
     }

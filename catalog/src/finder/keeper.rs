@@ -7,7 +7,7 @@
 
 use super::document::documents;
 use super::{Finder, Progress, State};
-use crate::store::{BookChanges, CatalogTables, Store};
+use crate::store::{BookChanges, CatalogTables, Store, described_without_copies};
 use domain::{ItemId, ItemState};
 use futures::future::OptionFuture;
 use journal::Heads;
@@ -150,9 +150,10 @@ impl Keeper {
             let books: Vec<ItemState> = page.iter().filter_map(|state| serde_json::from_str(state).ok()).collect();
             let isbns = books.iter().filter_map(|book| book.isbn.value).collect();
             let shared = self.runtime.block_on(self.store.shared_isbns(isbns))?;
+            let sold_out = self.runtime.block_on(self.store.ever_stocked(described_without_copies(&books)))?;
             for book in &books {
                 after = Some(book.id);
-                for document in documents(book, &shared) {
+                for document in documents(book, &shared, &sold_out) {
                     writer.add(&document)?;
                 }
             }
@@ -277,7 +278,7 @@ fn put(index: &Index, writer: &mut Writer, news: &BookChanges) -> Result<usize, 
     let mut changed = 0;
     for state in &news.states {
         let is_described = news.described.contains(&state.id);
-        let documents = documents(state, &news.shared);
+        let documents = documents(state, &news.shared, &news.sold_out);
         let is_current = match documents.as_slice() {
             _ if is_described => false,
             [] => true,

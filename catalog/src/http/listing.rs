@@ -46,7 +46,9 @@ pub(super) async fn list(
         limit: 1,
         ..SearchRequest::default()
     };
-    let search = IndexRequest::try_from(&search).map_err(Refusal)?;
+    let mut search = IndexRequest::try_from(&search).map_err(Refusal)?;
+    // Staff change all ticked books at once. "For fans of Rowling" must not put a book among hers.
+    search.query.skip_descriptions();
     let (hits, states) = if is_from_index {
         let hits = app.finder.page(search, offset as usize, limit as usize).await.map_err(Refusal)?;
         let mut states = app.store.states(hits.ids.clone()).await?;

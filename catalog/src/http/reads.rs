@@ -15,6 +15,8 @@ use wire::book::CodeMatch;
 /// Maximum books in one answer: the largest page, and one more that shows whether there is a next page.
 const MAX_BOOKS: u32 = 1_001;
 const _: () = assert!(MAX_BOOKS as usize == serve::params::MAX_LIMIT + 1);
+/// Maximum books among which an old address finds its own.
+const MAX_VARIANTS: usize = 100;
 /// Maximum titles that a search without the index scans. This takes some milliseconds.
 const MAX_SCANNED: u64 = 20_000;
 
@@ -147,8 +149,17 @@ pub(super) async fn by_handle(
     app: Data<AppState>,
     handles: input::Json<[String; 1]>,
 ) -> Result<Json<Vec<ItemId>>, Refusal> {
-    let [handle] = handles.0;
-    Ok(Json(app.store.by_handle(handle).await?))
+    let found = app.store.by_handle(handles.0.into()).await?;
+    Ok(Json(found.into_values().flatten().take(MAX_VARIANTS).collect()))
+}
+
+/// Returns the books of each product of another shop. Unknown handles are omitted.
+pub(super) async fn by_product(
+    _: Insider,
+    app: Data<AppState>,
+    handles: input::Json<Vec<String>>,
+) -> Result<Json<BTreeMap<String, BTreeSet<ItemId>>>, Refusal> {
+    Ok(Json(app.store.by_handle(handles.0).await?))
 }
 
 /// The units of this book by replica name, as far as this replica knows. Units of replaced actors are listed separately.

@@ -1,7 +1,7 @@
-//! Finds which books of a file the shop has: by id, by the shop's own number, or by ISBN.
+//! Finds which books of a file the shop has: by id, by the shop's own number, by ISBN, or as a variant of a Shopify product.
 
 use super::catalogs::Catalogs;
-use book_files::FiledBook;
+use book_files::{FiledBook, Variant};
 use domain::message::{BookKey, Position, RowRemark};
 use domain::{Condition, Isbn, ItemId, ItemState, offers};
 use serve::CallError;
@@ -25,6 +25,7 @@ pub(super) enum Match {
 pub(super) struct Matches {
     isbns: BTreeMap<Isbn, BTreeSet<ItemId>>,
     skus: BTreeMap<String, BTreeSet<ItemId>>,
+    handles: BTreeMap<String, BTreeSet<ItemId>>,
     /// The states of the books with these numbers, and of those that rows name by id.
     states: BTreeMap<ItemId, ItemState>,
     pub(super) keys: FileKeys,
@@ -49,19 +50,23 @@ impl FileKeys {
 impl Catalogs {
     /// Finds the books of these rows.
     pub(super) async fn find_books(&self, books: &[FiledBook]) -> Result<Matches, CallError> {
-        let isbns = books.iter().filter_map(|book| book.fields.isbn).collect();
-        let skus = books
-            .iter()
-            .filter_map(|book| book.fields.sku.as_deref())
+        let variants = || books.iter().filter_map(|book| Some(&book.variant.as_ref()?.fields));
+        let rows = || books.iter().map(|book| &book.fields).chain(variants());
+        let handles = variants().filter_map(|fields| fields.handle.clone()).collect();
+        let isbns = rows().filter_map(|fields| fields.isbn).collect();
+        let skus = rows()
+            .filter_map(|fields| fields.sku.as_deref())
             .filter(|sku| !sku.is_empty())
             .flat_map(with_zeros)
             .chain(books.iter().filter_map(|book| book.former_sku.clone()))
             .collect();
         let isbns = self.find(paths::READ_ISBNS, &isbns).await?;
         let skus = self.find(paths::READ_SKUS, &skus).await?;
-        let ids = books.iter().filter_map(|book| book.id).chain(isbns.values().chain(skus.values()).flatten().copied());
+        let handles = self.find(paths::READ_PRODUCTS, &handles).await?;
+        let found = isbns.values().chain(skus.values()).chain(handles.values()).flatten().copied();
+        let ids = books.iter().filter_map(|book| book.id).chain(found);
         let states = self.states(&ids.collect()).await?;
-        Ok(Matches { isbns, skus, states, ..Matches::default() })
+        Ok(Matches { isbns, skus, handles, states, ..Matches::default() })
     }
 }
 
@@ -100,8 +105,25 @@ impl Matches {
             (Some(id), ..) => self.match_id(id, &book.fields),
             (None, Some(sku), _) => self.match_sku(sku, book),
             (None, None, Some(isbn)) => self.match_isbn(isbn),
-            (None, None, None) => Match::None,
+            (None, None, None) => book.variant.as_ref().map_or(Match::None, |variant| self.match_variant(variant)),
         }
+    }
+
+    /// Finds the book of a row of an inventory file. The export of the products has given it the same fields.
+    fn match_variant(&self, Variant { fields: row, has_options, .. }: &Variant) -> Match {
+        let of_product = row.handle.iter().filter_map(|handle| self.handles.get(handle)).flatten();
+        let is_same = |book: &&ItemState| {
+            !has_options
+                || row.title.as_ref() == Some(&book.title.value)
+                    && row.format.is_none_or(|format| book.format.value == Some(format))
+                    && row.condition.unwrap_or_default() == book.condition.value
+        };
+        let candidates: Vec<_> = of_product.filter_map(|id| self.states.get(id)).filter(is_same).collect();
+        let by_sku = row.sku.as_ref().and_then(|sku| self.by_sku(sku)).map(|(_, id)| id);
+        let by_isbn = || offers::new_book(self.offers(row.isbn.filter(|_| !row.is_used())?)).map(|book| book.id);
+        let by_handle = if let [book] = candidates[..] { Some(book.id) } else { None };
+        let unknown = || Match::Conflict(RowRemark::UnknownVariant(row.title.clone().unwrap_or_default()));
+        by_sku.or(by_handle).or_else(by_isbn).map_or_else(unknown, Match::Known)
     }
 
     pub(super) fn state(&self, found: &Match) -> Option<&ItemState> {

@@ -17,6 +17,8 @@ pub(crate) fn part(books: &mut impl Iterator<Item = FiledBook>, most: usize) -> 
             &fields.subtitle,
             &fields.series,
             &fields.authors,
+            &fields.translator,
+            &fields.illustrator,
             &fields.topic,
             &fields.publisher,
             &fields.description,

@@ -17,11 +17,13 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::sync::Arc;
 use stock::Fields;
-use wire::import::Preview;
+use wire::import::{Preview, Question};
 use wire::supplier_list::SupplierList;
 
 pub(crate) struct Plan {
     pub(crate) preview: Preview,
+    /// The questions that only a check at the desk asks, so that scripts keep working. The preview warns of the same.
+    pub(super) desk_questions: Vec<Question>,
     pub(super) effects: Effects,
     rows: VecDeque<RowPlan>,
     /// The books that several rows are about, each merged into one. Later rows win.
@@ -45,55 +47,59 @@ enum Target {
 
 /// The fields of a row that depend on what the shop has.
 #[derive(PartialEq)]
-#[expect(clippy::struct_excessive_bools, reason = "each is about another field")]
 struct ResolvedFields {
     sku: Option<String>,
     condition: Option<Condition>,
     tax_class: Option<TaxClass>,
-    has_title: bool,
-    has_subtitle: bool,
-    has_series: bool,
-    has_volume: bool,
-    has_authors: bool,
-    has_topic: bool,
-    has_note: bool,
+    units: Option<u64>,
+    /// Which of the [`droppable_texts`] the row keeps.
+    has_texts: [bool; 11],
     has_on_sale: bool,
     clears_publisher: bool,
 }
 
+/// The texts that the plan may take out of a row.
+fn droppable_texts(fields: &mut Fields) -> [&mut Option<String>; 11] {
+    [
+        &mut fields.title,
+        &mut fields.subtitle,
+        &mut fields.series,
+        &mut fields.volume,
+        &mut fields.authors,
+        &mut fields.translator,
+        &mut fields.illustrator,
+        &mut fields.edition,
+        &mut fields.topic,
+        &mut fields.description,
+        &mut fields.condition_note,
+    ]
+}
+
 impl ResolvedFields {
-    fn from_row(book: &FiledBook) -> Self {
+    fn from_row(book: &mut FiledBook) -> Self {
         Self {
             sku: book.fields.sku.clone(),
             condition: book.fields.condition,
             tax_class: book.fields.tax_class.clone(),
-            has_title: book.fields.title.is_some(),
-            has_subtitle: book.fields.subtitle.is_some(),
-            has_series: book.fields.series.is_some(),
-            has_volume: book.fields.volume.is_some(),
-            has_authors: book.fields.authors.is_some(),
-            has_note: book.fields.condition_note.is_some(),
-            has_topic: book.fields.topic.is_some(),
+            units: book.units,
+            has_texts: droppable_texts(&mut book.fields).map(|text| text.is_some()),
             has_on_sale: book.fields.on_sale.is_some(),
             clears_publisher: book.fields.publisher.as_deref() == Some(""),
         }
     }
 
-    fn apply(self, fields: Fields) -> Fields {
-        Fields {
-            sku: self.sku,
-            condition: self.condition,
-            tax_class: self.tax_class,
-            title: fields.title.filter(|_| self.has_title),
-            subtitle: fields.subtitle.filter(|_| self.has_subtitle),
-            series: fields.series.filter(|_| self.has_series),
-            volume: fields.volume.filter(|_| self.has_volume),
-            authors: fields.authors.filter(|_| self.has_authors),
-            condition_note: fields.condition_note.filter(|_| self.has_note),
-            topic: fields.topic.filter(|_| self.has_topic),
-            on_sale: fields.on_sale.filter(|_| self.has_on_sale),
-            publisher: if self.clears_publisher { Some(String::new()) } else { fields.publisher },
-            ..fields
+    fn apply(self, book: &mut FiledBook) {
+        book.units = self.units;
+        let fields = &mut book.fields;
+        fields.sku = self.sku;
+        fields.condition = self.condition;
+        fields.tax_class = self.tax_class;
+        for (text, is_kept) in droppable_texts(fields).into_iter().zip(self.has_texts) {
+            text.take_if(|_| !is_kept);
+        }
+        fields.on_sale.take_if(|_| !self.has_on_sale);
+        if self.clears_publisher {
+            fields.publisher = Some(String::new());
         }
     }
 }
@@ -108,6 +114,7 @@ fn keep_texts(book: &mut FiledBook, stored: Option<&ItemState>) {
     {
         (row.title, row.subtitle) = (None, None);
     }
+    row.description.take_if(|_| book.has_only_attributes && !stored.description.value.is_empty());
     let stored_note = &stored.condition_note.value;
     row.condition_note.take_if(|note| is_grade(note) && !stored_note.is_empty() && !is_grade(stored_note));
 }
@@ -132,7 +139,7 @@ impl Plan {
                 Target::None => continue,
             };
             if let Some(resolved) = row.resolved {
-                book.fields = resolved.apply(book.fields);
+                resolved.apply(&mut book);
             }
             books.push(book);
         }
@@ -220,7 +227,7 @@ impl Pass<'_> {
         keys: FileKeys,
         repeated: &mut BTreeSet<ItemId>,
     ) -> Result<FileKeys, Stopped> {
-        let originals: Vec<_> = books.iter().map(|book| (checksum(book), ResolvedFields::from_row(book))).collect();
+        let originals: Vec<_> = books.iter_mut().map(|book| (checksum(book), ResolvedFields::from_row(book))).collect();
         let matches = self.catalogs.find_books(&books).await?;
         for book in &mut books {
             matches.correct(book, self.file.reading.answers.same_isbn);
@@ -244,7 +251,13 @@ impl Pass<'_> {
         for ((mut book, found), (checksum, original)) in books.into_iter().zip(found).zip(originals) {
             let stored = matches.state(&found);
             self.keep_tax_class(&mut book, stored);
-            let resolved = Some(ResolvedFields::from_row(&book)).filter(|resolved| *resolved != original).map(Box::new);
+            let is_new = stored.is_none() && book.is_complete() && !matches!(found, Match::Conflict(_));
+            let found = match is_new.then(|| self.preview.doubts.settle(&mut book, self.file)).flatten() {
+                Some(reason) => Match::Conflict(reason),
+                None => found,
+            };
+            let resolved =
+                Some(ResolvedFields::from_row(&mut book)).filter(|resolved| *resolved != original).map(Box::new);
             let target = match found {
                 Match::Conflict(reason) => {
                     self.preview.leave_out(&book, reason);
@@ -340,9 +353,12 @@ impl Pass<'_> {
             log.sync().await?;
         }
         let update = self.list.map(|list| list.finish(self.file));
+        let desk_questions =
+            self.file.author_question.clone().into_iter().chain(self.preview.doubts.questions()).collect();
         let preview = self.preview.finish(self.file, update.as_ref());
         Ok(Plan {
             preview,
+            desk_questions,
             effects: self.effects,
             rows: self.rows,
             merged,

@@ -1,5 +1,6 @@
 //! Sums up what the rows of a file would do to the shop, and decides what has to be asked first. Pure.
 
+use super::doubts::Doubts;
 use super::list::titles::ListUpdate;
 use super::undo::ChangeRecord;
 use super::{CheckedFile, deletions};
@@ -27,6 +28,7 @@ pub(super) struct PreviewBuilder {
     pub(super) used_beside_stock: u64,
     /// The rows of used copies that cost far more than the new book.
     dear_copies: Excerpt<Message>,
+    pub(super) doubts: Doubts,
 }
 
 /// The factor between two prices, in millionths.
@@ -93,7 +95,8 @@ impl PreviewBuilder {
             u64::from(book.fields.isbn.is_none() && book.fields.tax_class.is_none() && condition.is_new());
         self.preview.new_copies += copies;
         if self.preview.new_books.len() < MAX_LISTED {
-            self.preview.new_books.push(NewTitle { title: title.clone(), price, copies, condition, tax_class });
+            let (title, authors, format) = (title.clone(), book.fields.authors.clone(), book.fields.format);
+            self.preview.new_books.push(NewTitle { title, authors, format, price, copies, condition, tax_class });
         }
         true
     }
@@ -181,7 +184,7 @@ impl PreviewBuilder {
                 let has_effect = self.has_known || changes_list || self.preview.new + self.unclear.number > 0;
                 !answers.allow_empty && has_rows && !has_effect
             }
-            Question::AuthorColumn(_) => false,
+            Question::AuthorColumn(_) | Question::MissingQuantities(_) | Question::ZeroPrices(_) => false,
             Question::PriceColumn { .. }
             | Question::Vocabulary { .. }
             | Question::SilentList(_)
@@ -216,7 +219,7 @@ impl PreviewBuilder {
         let warnings = list_notes.map(Message::from).chain(warnings.into_iter().flatten().map(Message::from));
         Preview {
             questions,
-            warnings: warnings.chain(self.dear_copies.first).collect(),
+            warnings: warnings.chain(self.dear_copies.first).chain(self.doubts.warnings()).collect(),
             digest: format!("{} {}", self.digest.finalize(), self.copies_digest.finalize()),
             ..self.preview
         }

@@ -72,7 +72,7 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers, preparation: Preparatio
         if let Ok(importer) = importer
             && let Some(mut plan) = importer.plan(&file, None, |_| !job.is_cancelled()).await?
         {
-            plan.preview.questions.extend(file.author_question.clone());
+            plan.preview.questions.append(&mut plan.desk_questions);
             job.update(|status| status.preview = Some(plan.preview));
         }
         return Ok(());

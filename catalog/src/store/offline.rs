@@ -45,7 +45,7 @@ impl OfflineData {
 
     /// The states of at most `limit` books with ids above `after`, by id.
     pub(crate) fn books_after(&self, after: Option<ItemId>, limit: u32) -> Result<Vec<String>, ReadError> {
-        Ok(self.0.read(|data| books::of_topic(data, None, after, limit))?)
+        Ok(self.0.read(|data| books::of_spelling(data, None, after, limit))?)
     }
 
     /// The copies on the shelf of these books.

@@ -68,6 +68,7 @@ const PHRASES: [(Report, &[&str]); 6] = [
             "discontinued",
             "cancelled",
             "withdrawn",
+            "recalled",
             "remaindered",
             "out of stock indefinitely",
             "no longer available",

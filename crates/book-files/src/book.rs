@@ -8,7 +8,30 @@ use stock::Fields;
 /// Maximum length of a cover's source.
 pub(crate) const MAX_PLACE: usize = 2000;
 
+/// What it means that a row has no quantity. Only a new book is affected.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum MissingQuantity {
+    #[default]
+    Unknown,
+    /// Another shop has sold the book, but its export does not say how many copies it had.
+    NotExported,
+    OneCopy,
+    SoldOut,
+}
+
+/// A variant of a Shopify product, as its inventory file names it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Variant {
+    /// What the rows of all its locations have in common.
+    pub(crate) key: String,
+    /// What the export of the products has given its book.
+    pub fields: Fields,
+    /// Whether its product may have other variants.
+    pub has_options: bool,
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is about another field")]
 pub struct FiledBook {
     pub at: Position,
     /// The id, if the file names one. A book without an id has an ISBN or a number of the shop's own.
@@ -17,6 +40,11 @@ pub struct FiledBook {
     pub fields: Fields,
     /// The number of units, if the file names it.
     pub units: Option<u64>,
+    pub missing_quantity: MissingQuantity,
+    /// Set for a row of an inventory file, which has no `fields`.
+    pub variant: Option<Box<Variant>>,
+    /// Whether the description only lists attributes, and so should not replace a stored one.
+    pub has_only_attributes: bool,
     /// The source of its cover: an address, or the name of another file.
     pub cover: Option<String>,
     /// Its tags in the shop from which the file comes.

@@ -44,6 +44,9 @@ impl Gaps {
     /// Remembers a row if it has a gap. A file without titles is about known books only.
     pub(super) fn add(&mut self, book: &FiledBook) {
         let (Position::Line(line), Some(_)) = (&book.at, &self.title_column) else { return };
+        if book.variant.is_some() {
+            return;
+        }
         let field = match (&book.fields.title, book.fields.cost) {
             (None, _) => Required::Title,
             (Some(_), None) if self.price_column.is_some() || self.price.is_some() => Required::Price,

@@ -29,6 +29,8 @@ pub struct Repeated {
     units: BTreeMap<Isbn, u64>,
     /// The further records of a message, merged.
     revisions: BTreeMap<Isbn, FiledBook>,
+    /// The units of each variant of an inventory file, at all locations together.
+    variants: BTreeMap<String, Option<u64>>,
 }
 
 impl Repeated {
@@ -38,6 +40,9 @@ impl Repeated {
 
     /// Adds the further rows or records to a book.
     pub fn add_to(&self, book: FiledBook) -> FiledBook {
+        if let Some(units) = book.variant.as_ref().and_then(|variant| self.variants.get(&variant.key)) {
+            return FiledBook { units: *units, ..book };
+        }
         let Some(isbn) = book.fields.isbn.filter(|_| book.id.is_none() && book.fields.sku.is_none()) else {
             return book;
         };
@@ -59,6 +64,8 @@ fn content_hash(book: &FiledBook) -> u64 {
 /// Whether a book was read before.
 pub(super) enum Occurrence {
     New,
+    /// The row has the copies of an earlier one's book at another location.
+    Location,
     /// The row was merged into an earlier one; contains the message.
     Merged(Message),
     /// The book duplicates another one; contains the matching field and the message.
@@ -76,6 +83,9 @@ impl SeenIdentifiers {
 
     /// Adds a book. In a table, several rows with one ISBN are copies of one book. In a message, a later record updates it.
     pub(super) fn add(&mut self, book: &FiledBook, at: &Position, is_table: bool) -> Occurrence {
+        if let Some(variant) = &book.variant {
+            return self.add_location(&variant.key, book.units);
+        }
         let (Position::Line(place) | Position::Record(place, _)) = at;
         let place = u32::try_from(*place).unwrap_or(u32::MAX);
         let twice = |what: &dyn std::fmt::Display| RowRemark::Duplicate(what.to_string()).into();
@@ -109,6 +119,15 @@ impl SeenIdentifiers {
         }
     }
 
+    fn add_location(&mut self, key: &str, units: Option<u64>) -> Occurrence {
+        if let Some(sum) = self.repeated.variants.get_mut(key) {
+            *sum = sum.iter().copied().chain(units).reduce(|sum, more| sum + more);
+            return Occurrence::Location;
+        }
+        self.repeated.variants.insert(key.to_owned(), units);
+        Occurrence::New
+    }
+
     fn add_revision(&mut self, isbn: Isbn, book: &FiledBook, first: u32) -> Occurrence {
         let hash = content_hash(book);
         if self.records.insert(isbn.number(), hash) == Some(hash) {
@@ -125,7 +144,10 @@ impl SeenIdentifiers {
     }
 
     fn merge(&mut self, isbn: Isbn, units: Option<u64>, first: u32) -> Occurrence {
-        *self.repeated.units.entry(isbn).or_default() += units.unwrap_or(0);
+        // Rows without a quantity must not add up to a count of zero.
+        if let Some(units) = units {
+            *self.repeated.units.entry(isbn).or_default() += units;
+        }
         let remark = match units {
             Some(1) => RowRemark::FurtherCopy(isbn, first),
             Some(units) => RowRemark::FurtherCopies(isbn, first, units),

@@ -26,7 +26,7 @@ mod values;
 mod writer;
 
 pub use bad_row::BadRow;
-pub use book::FiledBook;
+pub use book::{FiledBook, MissingQuantity, Variant};
 pub use domain::message::Position;
 pub use encoding_rs::Encoding;
 pub use form::{changed_fields, format_by_name, language_code};

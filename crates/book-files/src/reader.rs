@@ -235,6 +235,7 @@ impl Books {
                 self.gaps.add(&book);
                 Some(Ok(book))
             }
+            Occurrence::Location => None,
             Occurrence::Merged(reason) => {
                 self.other_answers.extend(book.fields.isbn.zip(book.availability).filter(|_| is_table));
                 self.left_out.add(|| BadRow::at(at, reason));

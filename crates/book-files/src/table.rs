@@ -1,11 +1,13 @@
 //! Reads the books of a table, row by row: CSV in its many forms, or a workbook. Each error names its line and column.
 
+mod attributes;
 mod authors;
 mod columns;
 mod converter;
 mod delimited;
 mod dropped;
 mod header;
+mod inventory;
 mod list_columns;
 mod list_dates;
 mod names;
@@ -43,6 +45,7 @@ use row::{Layout, LazyOrder};
 use std::collections::VecDeque;
 use std::io::{BufRead, Chain, Cursor, Read};
 use std::sync::Arc;
+use systems::Kind;
 use tax::TaxColumns;
 use wire::import::{FileColumn, Question};
 
@@ -263,14 +266,14 @@ impl Table {
     /// Completes a converted row, and adds what a supplier's list says about its title.
     fn title(&mut self, row: &Row, converted: Found) -> Found {
         let found = self.book(row, converted);
-        let (Some(list), columns) = (&mut self.list, &self.layout.columns) else { return found };
+        let columns = &self.layout.columns;
         let format = products::cell(row, columns, "format");
-        let is_download = names::mentions(format, &["pdf", "epub", "mobi"], &["download", "kindle"])
-            || names::folded(format).starts_with("ebook");
+        // The shop's own files can say `e-book`, because staff can enter that format.
+        let is_own_name = self.list.is_none() && format.parse::<Format>().is_ok();
+        let is_download = matches!(found, Found::Book(..)) && !is_own_name && values::format::is_download(format);
+        let found = if is_download { Found::LeftOut((None, RowRemark::Download.into())) } else { found };
+        let Some(list) = &mut self.list else { return found };
         let refusal = match found {
-            Found::Book(book, _) if is_download || book.fields.format == Some(Format::EBook) => {
-                Found::LeftOut((None, RowRemark::Download.into()))
-            }
             Found::Book(book, _) if book.fields.cost.is_some_and(|price| price.is_zero()) && !book.fields.is_used() => {
                 Found::LeftOut((columns.field_name("price"), RowRemark::ZeroPrice.into()))
             }
@@ -282,7 +285,7 @@ impl Table {
             }
             other => other,
         };
-        let Ok(isbn) = values::isbn(products::cell(row, columns, "isbn")) else { return refusal };
+        let Ok(isbn) = values::isbn(values::barcode(products::cell(row, columns, "isbn"))) else { return refusal };
         let availability = list.read(row, columns, &FiledBook::default(), &mut Vec::new());
         Found::Unlisted(isbn, without_offer(availability), Box::new(refusal))
     }
@@ -334,7 +337,7 @@ impl Table {
     fn is_empty(&self, row: &Row) -> bool {
         let places = ["id", "isbn", "sku", "title", "price"].iter().flat_map(|ours| self.layout.columns.places(ours));
         let is_blank = |place: &usize| row.cells.get(*place).is_none_or(|cell| cell.trim().is_empty());
-        let is_picture = self.layout.columns.has("product");
+        let is_picture = self.layout.columns.has("product") && self.layout.columns.kind() != Some(Kind::Inventory);
         row.cells.iter().all(|cell| cell.trim().is_empty()) || (is_picture && places.into_iter().all(is_blank))
     }
 
@@ -358,7 +361,7 @@ impl Table {
             return Some(match self.fitted(row) {
                 Ok(row) if self.is_empty(&row) => continue,
                 Ok(row) => match self.products.complete(row, &self.layout.columns, &self.names) {
-                    Ok(row) => PendingRow::Cells(row),
+                    Ok((row, attributes)) => PendingRow::Cells(row, attributes),
                     Err(reason) => PendingRow::Refused(line, Found::LeftOut((None, reason.into()))),
                 },
                 Err(found) => {

@@ -4,16 +4,18 @@
 mod condition;
 pub(super) mod currency;
 mod dates;
+pub(super) mod format;
 mod isbn;
 mod language;
 pub(super) mod optional;
 mod price;
+pub(super) mod series;
 mod units;
 
 pub use condition::is_grade;
 pub(super) use condition::{condition, condition_note};
 pub(super) use dates::{DateOrder, common_order};
-pub(super) use isbn::{check_not_rounded, isbn};
+pub(super) use isbn::{barcode, check_not_rounded, isbn};
 pub(super) use language::language;
 pub(super) use price::{computed_price, decimal_sign, price};
 pub(super) use units::units;

@@ -20,7 +20,7 @@ macro_rules! with_book_fields {
     ($do:ident) => {
         $do! {
             title: String => Title,
-            /// Authors, separated by `; `; empty if unknown.
+            /// Names as a file or staff wrote them, see [`crate::people`]; empty if unknown.
             authors: String => Authors,
             /// Year of first publication; negative for years BC.
             year: Option<i16> => Year | clears_year,
@@ -69,6 +69,11 @@ macro_rules! with_book_fields {
             volume: String => Volume,
             /// The last part of its address in the shop from which it was imported, in lower case.
             handle: String => Handle,
+            /// Names, written like the authors; empty if unknown.
+            translator: String => Translator,
+            illustrator: String => Illustrator,
+            /// A number such as `9`, or words such as `Revised edition`; empty if unknown.
+            edition: String => Edition,
         }
     };
 }
@@ -98,6 +103,9 @@ pub enum BookField {
     Series,
     Volume,
     Authors,
+    Translator,
+    Illustrator,
+    Edition,
     Language,
     Topic,
     Publisher,
@@ -155,6 +163,9 @@ impl BookField {
             Self::Series => "series",
             Self::Volume => "volume",
             Self::Handle => "handle",
+            Self::Translator => "translator",
+            Self::Illustrator => "illustrator",
+            Self::Edition => "edition",
         }
     }
 
@@ -165,7 +176,8 @@ impl BookField {
     /// Maximum characters of a line of text. The description is limited in bytes instead.
     pub const fn max_chars(self) -> Option<usize> {
         match self {
-            Self::Title | Self::Subtitle | Self::Authors => Some(MAX_TITLE),
+            Self::Title | Self::Subtitle | Self::Authors | Self::Translator | Self::Illustrator => Some(MAX_TITLE),
+            Self::Edition => Some(work::MAX_EDITION),
             Self::Series => Some(work::MAX_SERIES),
             Self::Volume => Some(work::MAX_VOLUME),
             Self::Language => Some(MAX_LANGUAGE),

@@ -36,3 +36,17 @@ fn is_accent(letter: char) -> bool {
 pub fn is_apostrophe(letter: char) -> bool {
     matches!(letter, '\'' | '’' | '‘' | 'ʼ' | '`')
 }
+
+/// Returns the words of a text in lower case, joined by hyphens: "Children’s Café" becomes `childrens-cafe`. Shopify and
+/// WooCommerce make their addresses in the same way.
+pub fn slug(text: &str) -> String {
+    let letters = text.nfc().filter(|letter| !matches!(letter, '\'' | '’')).map(without_accent);
+    let text = letters.collect::<String>().to_lowercase().replace('ß', "ss");
+    let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-")
+}
+
+/// Other scripts keep their marks, which often make another letter.
+fn without_accent(letter: char) -> char {
+    std::iter::once(letter).nfd().next().filter(char::is_ascii).unwrap_or(letter)
+}

@@ -77,7 +77,7 @@ impl FromStr for Isbn {
                 '0'..='9' => letter.to_digit(10).map(u64::from),
                 'x' | 'X' if digits.len() == 9 => Some(10),
                 // The hyphens, dashes and blanks that word processors write.
-                '-' | ' ' | '\u{a0}' | '\u{2010}'..='\u{2013}' | '\u{2212}' => continue,
+                '-' | ' ' | '\u{a0}' | '\u{2009}' | '\u{202f}' | '\u{2010}'..='\u{2013}' | '\u{2212}' => continue,
                 _ => None,
             };
             digits.push(digit.filter(|_| digits.len() < 13).ok_or(ValueError::Isbn)?);

@@ -130,8 +130,8 @@ impl ItemState {
         self.isbn.value.filter(|_| self.is_new()).map_or_else(|| self.sku.value.clone(), String::from)
     }
 
-    /// The authors one by one, in the order of the title page.
-    pub fn author_names(&self) -> impl Iterator<Item = &str> {
+    /// The text of the authors, divided only at semicolons, as the API has it. Pages use [`Self::people`].
+    pub fn author_entries(&self) -> impl Iterator<Item = &str> {
         self.authors.value.split(';').map(str::trim).filter(|author| !author.is_empty())
     }
 

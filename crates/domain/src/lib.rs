@@ -36,6 +36,7 @@ pub mod note;
 pub mod offers;
 pub mod online_payment;
 pub mod order;
+pub mod people;
 pub mod problem;
 pub mod range;
 pub mod sale;

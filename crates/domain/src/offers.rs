@@ -76,6 +76,9 @@ pub fn with_details<'a>(copy: &ItemState, offers: impl IntoIterator<Item = &'a I
     fill(&mut copy.series, &new.series);
     fill(&mut copy.volume, &new.volume);
     fill(&mut copy.format, &new.format);
+    fill(&mut copy.translator, &new.translator);
+    fill(&mut copy.illustrator, &new.illustrator);
+    fill(&mut copy.edition, &new.edition);
     Some(copy)
 }
 

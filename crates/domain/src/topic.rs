@@ -4,6 +4,13 @@
 //! part of a name: `TCP/IP` is one topic.
 //!
 //! The tree is not stored, because concurrent changes to it would need merging. A book has one topic, as in the classic API.
+//!
+//! Capitals make no difference: `Fiction` and `fiction` are one topic. Each book keeps its own spelling.
+
+use crate::fold::folded;
+use std::borrow::Cow;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 /// The separator between a topic and its child.
 pub const SEPARATOR: &str = " / ";
@@ -26,20 +33,47 @@ pub fn root(topic: &str) -> &str {
 /// The child of `topic` that is `below` or contains it; `None` if `below` is not below `topic`. For `fiction` and `fiction /
 /// crime / cosy` it is `fiction / crime`.
 pub fn child<'a>(topic: &str, below: &'a str) -> Option<&'a str> {
-    let rest = below.strip_prefix(topic)?.strip_prefix(SEPARATOR)?;
+    let own = above(below).find(|parent| is_same(parent, topic))?;
+    let rest = &below[own.len() + SEPARATOR.len()..];
     let length = rest.find(SEPARATOR).unwrap_or(rest.len());
     Some(&below[..below.len() - rest.len() + length])
 }
 
 /// Whether `other` is this topic or below it.
 pub fn holds(topic: &str, other: &str) -> bool {
-    other == topic || child(topic, other).is_some()
+    is_same(other, topic) || child(topic, other).is_some()
 }
 
-/// The range of all topics below `topic`: from the first text, inclusive, to the second, exclusive.
-pub fn below(topic: &str) -> (String, String) {
-    // `!` is the character after the blank, so all texts that start with the topic and the separator sort before this one.
-    (format!("{topic}{SEPARATOR}"), format!("{topic} /!"))
+/// Returns what all spellings of a topic have in common.
+pub fn key(topic: &str) -> Cow<'_, str> {
+    if topic.contains(char::is_uppercase) { topic.chars().flat_map(char::to_lowercase).collect() } else { topic.into() }
+}
+
+pub fn is_same(one: &str, other: &str) -> bool {
+    one == other || one.chars().flat_map(char::to_lowercase).eq(other.chars().flat_map(char::to_lowercase))
+}
+
+/// Adds up the titles of each topic, and sorts the topics as a dictionary would: `Ägypten` is under A.
+///
+/// A topic gets the spelling with the most titles. `Fiction` wins a tie with `fiction` and `FICTION`.
+pub fn merged<'a>(counts: impl IntoIterator<Item = (&'a str, u64)>) -> Vec<(&'a str, u64)> {
+    let mut by_spelling: BTreeMap<&str, u64> = BTreeMap::new();
+    for (topic, titles) in counts {
+        *by_spelling.entry(topic).or_default() += titles;
+    }
+    let order = |(topic, titles): (&'a str, u64)| {
+        let has_only_capitals = !topic.contains(char::is_lowercase);
+        (folded(topic), key(topic), Reverse(titles), has_only_capitals, topic)
+    };
+    let mut spellings: Vec<_> = by_spelling.into_iter().map(order).collect();
+    spellings.sort_unstable();
+    let topics = spellings.chunk_by(|one, other| one.1 == other.1);
+    topics.map(|same| (same[0].4, same.iter().map(|(_, _, Reverse(titles), ..)| titles).sum())).collect()
+}
+
+/// Returns these topics and their parents, [`merged`]. Each number includes the titles of the topics below.
+pub fn with_parents<'a>(counts: impl IntoIterator<Item = (&'a str, u64)>) -> Vec<(&'a str, u64)> {
+    merged(counts.into_iter().flat_map(|(topic, titles)| above(topic).chain([topic]).map(move |topic| (topic, titles))))
 }
 
 /// Whether each part of the path has a name.
@@ -78,11 +112,17 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_range_has_exactly_the_topics_below(topic in "[ab/! ]{1,5}", other in "[ab/! ]{1,9}") {
-            let (from, to) = below(&topic);
+        fn only_a_topic_below_has_a_child(topic in "[ab!]{1,3}", other in "[ab/! ]{1,9}") {
             let is_below = other.starts_with(&format!("{topic}{SEPARATOR}"));
-            prop_assert_eq!((from.as_str()..to.as_str()).contains(&other.as_str()), is_below);
             prop_assert_eq!(child(&topic, &other).is_some(), is_below);
         }
+    }
+
+    #[test]
+    fn spellings_are_one_topic_in_the_order_of_a_dictionary() {
+        let topics = ["Zoology", "nature writing", "NATURE WRITING / Birds", "Ökologie", "Nature Writing"];
+        let all = with_parents(topics.map(|topic| (topic, 1)));
+        assert_eq!(all, [("Nature Writing", 3), ("NATURE WRITING / Birds", 1), ("Ökologie", 1), ("Zoology", 1)]);
+        assert_eq!(child("ökologie", "Ökologie / Wald / Moos"), Some("Ökologie / Wald"));
     }
 }

@@ -5,12 +5,15 @@
 use crate::ItemState;
 use crate::characters::is_stray;
 use crate::fold::{folded, is_apostrophe};
+use crate::people::{Person, Role, is_generation, is_suffix};
 use unicode_normalization::char::is_combining_mark;
 
 /// Maximum characters of the name of a series.
 pub const MAX_SERIES: usize = 200;
 /// Maximum characters of a volume.
 pub const MAX_VOLUME: usize = 40;
+/// Maximum characters of an edition.
+pub const MAX_EDITION: usize = 100;
 /// The [`volume_order`] of a book without a number. It comes last.
 pub const NO_VOLUME: u32 = u32::MAX;
 
@@ -33,13 +36,19 @@ fn words(text: &str) -> Vec<String> {
     text.split(|letter| !is_letter(letter)).filter(|word| !word.is_empty()).map(String::from).collect()
 }
 
-/// Returns the folded words of a person's name, with the surname last.
+/// Returns the folded words of a person's name, with the surname after the given names, and "Jr." last.
 pub fn name_words(name: &str) -> Vec<String> {
-    let is_suffix = |text: &str| matches!(words(text).concat().as_str(), "jr" | "sr" | "ii" | "iii");
-    match name.split_once(',') {
-        Some((surname, given)) if !is_suffix(given) => [words(given), words(surname)].concat(),
-        _ => words(name),
-    }
+    let name = Person::parse(name.trim(), Role::Author).name;
+    let Some((surname, rest)) = name.split_once(',') else { return words(&name) };
+    let has_name = |part: &&str| !is_suffix(part) || words(part).iter().any(|word| is_generation(word));
+    let mut all: Vec<String> = rest.split(',').filter(has_name).chain([surname]).flat_map(words).collect();
+    all.sort_by_key(|word| is_generation(word));
+    all
+}
+
+/// Returns [`name_words`] without "Jr." at their end, so that the last one is the surname.
+pub fn without_generation(words: &[String]) -> &[String] {
+    words.split_last().filter(|(last, name)| is_generation(last) && !name.is_empty()).map_or(words, |(_, name)| name)
 }
 
 /// Returns what all spellings of a name have in common.
@@ -75,16 +84,27 @@ pub fn bare_volume(text: &str) -> &str {
     number.strip_suffix(".0").filter(|whole| whole.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(number)
 }
 
-/// Returns the number of a volume in hundredths, so that 2 comes before 2.5 and 10.
+/// Returns the number of a volume in hundredths, so that 2 comes before 2.5 and 10. A set such as `1-3` follows its last volume.
 pub fn volume_order(volume: &str) -> u32 {
     let Some(start) = volume.find(|letter: char| letter.is_ascii_digit()) else {
         return words(volume).last().and_then(|word| roman_number(word)).map_or(NO_VOLUME, |number| number * 100);
     };
     let rest = volume[start..].trim_start_matches(|letter: char| letter.is_ascii_digit());
     let whole = &volume[start..volume.len() - rest.len()];
+    if let Some(last) = rest.strip_prefix(['-', '–']).and_then(|last| last.parse::<u16>().ok()) {
+        return u32::from(last) * 100 + 99;
+    }
     let decimals = rest.strip_prefix(['.', ',']).unwrap_or_default().chars().take_while(char::is_ascii_digit);
     let hundredths: String = whole.chars().chain(decimals.chain(['0', '0']).take(2)).collect();
     hundredths.parse().unwrap_or(NO_VOLUME)
+}
+
+/// Returns what all spellings of an edition have in common: "9th ed." is also "9". Files seldom name a first edition.
+fn edition_key(edition: &str) -> String {
+    let is_no_digit = |letter: char| !letter.is_ascii_digit();
+    let number = edition.split(is_no_digit).find(|digits| !digits.is_empty());
+    let key = number.map_or_else(|| words(edition).concat(), String::from);
+    if matches!(key.as_str(), "1" | "first" | "firstedition" | "erstausgabe") { String::new() } else { key }
 }
 
 /// Reads a folded Roman number up to twenty.
@@ -96,7 +116,7 @@ impl ItemState {
     /// Returns what the formats of one work have in common. It is `None` where that is in doubt: a missed format is harmless, but
     /// a wrong one sells the wrong book.
     pub fn work_key(&self) -> Option<String> {
-        let author = author_key(self.author_names().next()?);
+        let author = author_key(&self.first_author()?);
         let is_known_edition = self.isbn.value.is_some() || self.format.value.is_some();
         if !is_known_edition || NO_AUTHORS.contains(&author.as_str()) {
             return None;
@@ -105,7 +125,9 @@ impl ItemState {
         let series = if self.volume.value.is_empty() { String::new() } else { title_key(&self.series.value) };
         let [title, subtitle] = [&self.title, &self.subtitle].map(|text| words(&text.value).join(" "));
         let volume = folded(&self.volume.value).replace(',', ".");
-        (!title.is_empty()).then(|| [title, subtitle, series, volume, author, self.language.value.clone()].join("\n"))
+        let translator = self.names(Role::Translator).first().map(|name| author_key(name)).unwrap_or_default();
+        let (language, edition) = (self.language.value.clone(), edition_key(&self.edition.value));
+        (!title.is_empty()).then(|| [title, subtitle, series, volume, author, language, translator, edition].join("\n"))
     }
 
     /// Returns the title with all that tells it from similar ones: `Minecraft: Guide to Redstone`, or `One Piece 3`.
@@ -157,6 +179,10 @@ mod tests {
             assert_eq!(author_key(name), "pgwodehouse", "{name}");
         }
         assert_eq!(author_key("Martin Luther King, Jr."), author_key("Martin Luther King Jr"));
+        for name in ["Crane, Otis, Jr.", "Crane Jr., Otis", "Crane, Otis Jr.", "Otis Crane Jr. (Editor)"] {
+            assert_eq!(author_key(name), "otiscranejr", "{name}");
+        }
+        assert_eq!(author_key("Austen, Jane, 1775-1817"), "janeausten");
         assert_eq!(title_key("The Jeeves & Wooster"), title_key("jeeves and wooster"));
         assert_ne!(title_key("C# in Depth"), title_key("C in Depth"));
     }
@@ -185,6 +211,14 @@ mod tests {
         ] {
             assert_ne!(key(other), work, "{other:?}");
         }
+        let other_book = |edition: &str, translator: &str| {
+            let mut book = book(["Catch-22", "", "Yossarian", "1", "Joseph Heller, Ann Lee"]);
+            (book.edition.value, book.translator.value) = (edition.into(), translator.into());
+            book.work_key()
+        };
+        assert_eq!([other_book("1", ""), other_book("9th ed.", "")], [work, other_book("9", "")]);
+        assert_ne!(other_book("9", ""), other_book("15", ""));
+        assert_ne!(other_book("", "Ben Ray"), other_book("", "Cy Lee"));
         assert_ne!(key(["Tales", "", "", "2.5", "Ann Lee"]), key(["Tales", "", "", "2-5", "Ann Lee"]));
         assert_eq!([key(["Poems", "", "", "", ""]), key(["Poems", "", "", "", "Various"])], [None, None]);
     }

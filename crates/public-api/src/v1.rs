@@ -38,6 +38,12 @@ pub struct Book {
     pub volume: Option<String>,
     /// Authors, in the order shown on the title page; empty if unknown.
     pub authors: Vec<String>,
+    /// The translators, separated by semicolons; `null` if unknown.
+    pub translator: Option<String>,
+    /// The illustrators, separated by semicolons; `null` if unknown.
+    pub illustrator: Option<String>,
+    /// The edition, such as `9` or `Revised edition`; `null` if unknown.
+    pub edition: Option<String>,
     /// Year of first publication; negative for years BC.
     pub year: Option<i16>,
     /// ISO 639-1 code of the original language; `null` if unknown.
@@ -88,7 +94,10 @@ impl From<&ItemState> for Book {
             subtitle: non_empty(&state.subtitle.value),
             series: non_empty(&state.series.value),
             volume: non_empty(&state.volume.value),
-            authors: state.author_names().map(str::to_owned).collect(),
+            authors: state.author_entries().map(str::to_owned).collect(),
+            translator: non_empty(&state.translator.value),
+            illustrator: non_empty(&state.illustrator.value),
+            edition: non_empty(&state.edition.value),
             year: state.year.value,
             language: non_empty(&state.language.value),
             topic: non_empty(&state.topic.value),

@@ -1,9 +1,10 @@
 //! The indexed data of a book: words, filters and sort keys.
 
-use crate::query::is_stop_word;
-use crate::text::{folded, indexed, isbn, umlauts_spelt_out, words};
+use crate::query::{is_common_word, is_stop_word};
+use crate::text::{folded, indexed, isbn, umlauts_spelt_out, without_apostrophes, words};
 use crate::variants::{Variant, variants};
-use crate::{sounds, special_terms};
+use crate::{names, sounds, special_terms};
+use domain::people::{Role, people};
 use domain::{Format, ItemId, ItemState, Money, work};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -20,8 +21,13 @@ pub struct Document {
     pub subtitle: String,
     pub series: String,
     pub volume: String,
-    /// Authors, separated by `;`; empty if unknown.
+    /// Names, as [`domain::people`] reads them; empty if unknown.
     pub authors: String,
+    pub translator: String,
+    pub illustrator: String,
+    pub edition: String,
+    /// Empty if it is not to be searched.
+    pub description: String,
     /// ISBN, with or without hyphens; empty if there is none.
     pub isbn: String,
     /// Publisher; empty if unknown.
@@ -58,7 +64,7 @@ pub enum Scope {
 /// The place of a word in a book. Later variants are more relevant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum WordPosition {
-    /// In the subtitle, the series, a note, the topic, the publisher or the ISBN.
+    /// In another field, such as the subtitle, the series or the publisher, but not only in the description.
     Beside,
     /// In the title or the authors.
     Named,
@@ -93,6 +99,10 @@ fn title_variants(title: &str) -> Vec<String> {
     variants(&words).into_iter().filter(|variant| !is_needless(variant)).map(|variant| variant.text).collect()
 }
 
+fn spellings(text: &str) -> impl Iterator<Item = String> + use<> {
+    indexed(text).into_iter().chain(umlauts_spelt_out(text)).chain(without_apostrophes(text))
+}
+
 pub(crate) fn short_hash(text: &str) -> u32 {
     let hash = *blake3::hash(text.as_bytes()).as_bytes();
     u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]])
@@ -109,6 +119,10 @@ impl Document {
             series: state.series.value.clone(),
             volume: state.volume.value.clone(),
             authors: state.authors.value.clone(),
+            translator: state.translator.value.clone(),
+            illustrator: state.illustrator.value.clone(),
+            edition: state.edition.value.clone(),
+            description: state.description.value.clone(),
             isbn: state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default(),
             publisher: state.publisher.value.clone(),
             notes: state.condition_note.value.clone(),
@@ -126,33 +140,45 @@ impl Document {
     /// Returns the words to index, each with its most relevant place.
     pub(crate) fn words(&self) -> BTreeMap<String, WordPosition> {
         let number = isbn(&self.isbn).map_or_else(|| indexed(&self.isbn), |isbn| vec![isbn]);
-        let spellings = |text: &String| indexed(text).into_iter().chain(umlauts_spelt_out(text));
         let beside = [&self.subtitle, &self.series, &self.volume, &self.notes, &self.topic, &self.publisher];
-        let beside = beside.into_iter().flat_map(spellings).chain(number);
+        let beside = beside.into_iter().chain([&self.translator, &self.illustrator, &self.edition]);
+        let beside = beside.flat_map(|text| spellings(text)).chain(number);
         let beside = beside.map(|word| (word, WordPosition::Beside));
-        let named = [&self.title, &self.authors].into_iter().flat_map(spellings);
+        let named = [&self.title, &self.authors].into_iter().flat_map(|text| spellings(text));
         let named = named.map(|word| (word, WordPosition::Named));
         // The map keeps the last place of each word, which is the most relevant one.
         beside.chain(named).collect()
     }
 
-    /// Returns the terms for its authors, series and format, and for the variants of their words and of the title's.
+    /// Returns the terms for its people, series, format and description, and for the variants of names and titles.
     pub(crate) fn special_terms(&self) -> BTreeSet<String> {
         let variants_of = |text: &str| variants(&words(text)).into_iter().map(|variant| variant.text);
         let mut terms = BTreeSet::new();
-        for name in self.authors.split(';') {
-            let name_words = work::name_words(name);
-            let Some(last) = name_words.len().checked_sub(1) else { continue };
+        for person in
+            [&self.authors, &self.translator, &self.illustrator].into_iter().flat_map(|text| people(text, Role::Author))
+        {
+            let name_words = work::name_words(&person.name);
             let key = name_words.concat();
-            // The term of the whole name serves as its variant too, which keeps the index small.
-            terms.extend(variants_of(name).filter(|text| *text != key).map(|text| special_terms::variant(&text)));
-            terms.extend([special_terms::author(&key), special_terms::surname(&name_words[last])]);
-            // Many surnames have two words: du Maurier, García Márquez.
-            terms.extend((last > 1).then(|| special_terms::surname(&name_words[last - 1..].concat())));
+            if !key.is_empty() {
+                // The term of the whole name serves as its variant too, which keeps the index small.
+                terms.extend(
+                    variants_of(&person.name).filter(|text| *text != key).map(|text| special_terms::variant(&text)),
+                );
+                terms.extend(names::of_person(&name_words));
+            }
         }
+        // Programs filter by the entries of the API's `authors`, which may name several people.
+        let entries = self.authors.split(';').map(work::author_key).filter(|key| !key.is_empty());
+        terms.extend(entries.map(|key| special_terms::author(&key)));
         let titles = [&self.title, &self.series, &self.volume].into_iter().flat_map(|text| title_variants(text));
         terms.extend(titles.map(|text| special_terms::variant(&text)));
-        terms.extend((!self.series.is_empty()).then(|| special_terms::series(&work::title_key(&self.series))));
+        terms.extend(names::of_title(&self.title));
+        if !self.series.is_empty() {
+            terms.insert(special_terms::series(&work::title_key(&self.series)));
+            terms.extend(names::of_series(&self.series, &self.volume));
+        }
+        let described = spellings(&self.description).filter(|word| !is_common_word(word));
+        terms.extend(described.map(|word| special_terms::described(&word)));
         terms.extend(self.format.map(special_terms::format));
         terms
     }

@@ -14,8 +14,9 @@ use crate::columns::{Columns, Dictionary};
 use crate::cursor::{Cursor, Key};
 use crate::facets::Facets;
 use crate::query::{Query, Strictness};
+use crate::rank::Match;
 use crate::segments::{self, Size};
-use crate::{IndexError, Scope, Writer, sounds};
+use crate::{IndexError, Scope, Writer, stages};
 use domain::ItemId;
 pub(crate) use frequent::Frequent;
 pub use groups::RelativeIds;
@@ -35,7 +36,7 @@ use tantivy::{IndexReader, ReloadPolicy, Searcher, SegmentReader, Term};
 pub(crate) use terms::Standings;
 
 /// Version of the index format. Increase it when the fields, the tokenizer or the sort keys change: then the index is rebuilt.
-const VERSION: u32 = 7;
+const VERSION: u32 = 8;
 
 /// The results of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -48,11 +49,15 @@ pub struct IndexHits {
     pub total: u64,
     /// Number of books without any filter.
     pub unfiltered: u64,
+    /// Those of them that match without their descriptions.
+    pub direct: u64,
+    /// The most words that one of them has outside its description.
+    pub most_direct_words: u8,
     /// Numbers of books by filter.
     pub facets: Facets,
     /// The start of the next page; `None` on the last one.
     pub next: Option<Cursor>,
-    /// Whether these books match by similar words or without stop words, because no book has the words as typed.
+    /// Whether these books match by similar words, because no book or hardly any has the words as typed.
     pub lenient: bool,
     /// Whether these books have only some of the words, because no book has all.
     pub partial: bool,
@@ -328,24 +333,8 @@ impl Index {
         if let Some(after) = after {
             return answer(after.strictness());
         }
-        let mut found = answer(Strictness::AsTyped)?;
-        if found.unfiltered == 0 && has_similar_words(&ask.query) {
-            found = answer(Strictness::Misspelt)?;
-        }
-        if found.unfiltered == 0
-            && let Some(how) = ask.query.without_stop_words(&found.unknown)
-        {
-            found = answer(how)?;
-        }
-        match ask.query.with_fewer_words(&found.unknown).filter(|_| found.unfiltered == 0) {
-            Some(how) => Ok(IndexHits { unknown: found.unknown, ..answer(how)? }),
-            None => Ok(found),
-        }
+        stages::search(&ask.query, answer, |term| snapshot.has_term(term, self.0.fields))
     }
-}
-
-fn has_similar_words(query: &Query) -> bool {
-    query.words.iter().any(|word| word.may_be_misspelt() || sounds::query_keys(word).next().is_some())
 }
 
 impl Snapshot {
@@ -376,34 +365,42 @@ impl Snapshot {
             let group = groups.as_ref().map(|by_segment| &by_segment[number]);
             if ask.query.is_everything() {
                 match group {
-                    Some(group) => group.iter().for_each(|doc| part.take(*doc, 0)),
-                    None => segment.doc_ids_alive().for_each(|doc| part.take(doc, 0)),
+                    Some(group) => group.iter().for_each(|doc| part.take(*doc, Match::default())),
+                    None => segment.doc_ids_alive().for_each(|doc| part.take(doc, Match::default())),
                 }
             } else {
                 let (words, beginnings) =
                     (segment.inverted_index(fields.words)?, segment.inverted_index(fields.beginnings)?);
                 let place = SegmentTerms { segment, columns, words: &words, beginnings: &beginnings };
                 let expansion = Expansion::from_query(&ask.query, &place, how)?;
-                let show = |doc, points| {
+                let show = |doc, found| {
                     if group.is_none_or(|group| group.binary_search(&doc).is_ok()) {
-                        part.take(doc, points);
+                        part.take(doc, found);
                     }
                 };
-                match how {
-                    Strictness::Some(enough) => matching::each_with_some(&expansion, enough, &place, show)?,
-                    _ => matching::each(&expansion, &place, show)?,
-                }
+                matching::each(&expansion, &place, show)?;
             }
             part.finish()?;
         }
         let cursor = |key: Key, id: ItemId| Cursor::new(question, how, key, id);
         let mut found = tally.found(ask.limit.min(MAX_HITS), cursor);
-        found.partial = ask.query.is_partial(how) && found.unfiltered > 0;
+        found.partial = ask.query.may_lack(how) > 0 && found.unfiltered > 0;
         found.lenient = how != Strictness::AsTyped && !found.partial && found.unfiltered > 0;
         if found.unfiltered == 0 {
             found.unknown = self.unknown(&ask.query, how, fields)?;
         }
         Ok(found)
+    }
+
+    fn has_term(&self, term: &str, fields: Fields) -> Result<bool, IndexError> {
+        let term = Term::from_field_text(fields.words, term);
+        for segment in self.searcher.segment_readers() {
+            let postings = segment.inverted_index(fields.words)?.read_postings(&term, IndexRecordOption::Basic)?;
+            if postings.is_some_and(|mut postings| matching::first_alive(&mut postings, segment).is_some()) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Returns the words that no book has.

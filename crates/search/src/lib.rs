@@ -7,7 +7,8 @@
 //!
 //! How a customer finds a book:
 //!
-//! 1. `query.rs` parses the words, `variants.rs` adds other ways to type them, and `rank.rs` scores each match.
+//! 1. `query.rs` parses the words, `variants.rs` adds other ways to type them, and `names.rs` what they may name as a whole.
+//!    `stages.rs` decides how strictly books have to match, and `rank.rs` scores each match.
 //! 2. The pages of searches, topics, authors and series all send the same kind of request to the index, and share
 //!    `frontend/storefront/src/pages/listing.rs`. Frontends cache the results of requests that have no typed words.
 //! 3. `crates/domain/src/work.rs` decides which names are equal, and which books are formats of one work.
@@ -20,6 +21,7 @@ mod document;
 mod engine;
 mod facets;
 mod index;
+mod names;
 pub mod oracle;
 mod query;
 mod rank;
@@ -27,6 +29,7 @@ mod segments;
 mod sounds;
 mod special_terms;
 mod spelling;
+mod stages;
 pub mod text;
 mod variants;
 mod writer;

@@ -6,11 +6,13 @@ use crate::document::{Document, WordPosition, title_hash};
 use crate::facets::{BOUNDS, Facets, Fails, band, bands, sorted};
 use crate::index::IndexHits;
 use crate::query::{Query, Strictness, Word};
-use crate::rank::{Fit, Numbers, POINTS_FOR_NAME, number, points_for_title, points_of_some, score};
+use crate::rank::{Fit, Match, Numbers, number, points_for_title};
 use crate::sounds::is_alike;
 use crate::spelling::{begins_close, is_close};
+use crate::stages;
 use domain::{Format, topic, work};
 use std::collections::BTreeMap;
+use std::convert::Infallible;
 
 /// The words of a book, each with its best position, and its special terms.
 type BookWords = BTreeMap<String, WordPosition>;
@@ -24,20 +26,9 @@ pub fn search(books: &[Document], ask: &IndexRequest) -> IndexHits {
     if let Some(after) = &ask.after {
         return answer(books, ask, after.strictness());
     }
-    let mut found = IndexHits::default();
-    for how in [Strictness::AsTyped, Strictness::Misspelt] {
-        found = answer(books, ask, how);
-        if found.unfiltered > 0 {
-            return found;
-        }
-    }
-    if let Some(how) = ask.query.without_stop_words(&found.unknown) {
-        found = answer(books, ask, how);
-    }
-    match ask.query.with_fewer_words(&found.unknown).filter(|_| found.unfiltered == 0) {
-        Some(how) => IndexHits { unknown: found.unknown, ..answer(books, ask, how) },
-        None => found,
-    }
+    let has_term = |term: &str| Ok(books.iter().any(|(_, words)| words.contains_key(term)));
+    let Ok(found) = stages::search::<Infallible>(&ask.query, |how| Ok(answer(books, ask, how)), has_term);
+    found
 }
 
 fn terms(book: &Document) -> BookWords {
@@ -52,7 +43,7 @@ fn answer(books: &[(&Document, BookWords)], ask: &IndexRequest, how: Strictness)
         let is_in_groups = ask.groups.iter().all(|group| words.contains_key(&group.term()));
         Some((*book, book_points.filter(|_| is_in_groups)?))
     });
-    let matching: Vec<(&Document, u32)> = matching.collect();
+    let matching: Vec<(&Document, Match)> = matching.collect();
     let passing = matching.iter().filter(|(book, _)| fails(ask, book).count() == 0);
     let mut hits: Vec<_> = passing.map(|(book, points)| (key(ask, book, *points), book.id)).collect();
     hits.sort();
@@ -71,25 +62,26 @@ fn answer(books: &[(&Document, BookWords)], ask: &IndexRequest, how: Strictness)
         ids: hits.iter().map(|(_, id)| *id).collect(),
         total,
         unfiltered,
+        direct: matching.iter().filter(|(_, found)| found.is_direct).count() as u64,
+        most_direct_words: matching.iter().map(|(_, found)| found.direct_words).max().unwrap_or(0),
         facets: facets(ask, &matching),
         next: hits.last().filter(|_| more).map(cursor),
-        lenient: how != Strictness::AsTyped && !ask.query.is_partial(how) && unfiltered > 0,
-        partial: ask.query.is_partial(how) && unfiltered > 0,
+        lenient: how != Strictness::AsTyped && ask.query.may_lack(how) == 0 && unfiltered > 0,
+        partial: ask.query.may_lack(how) > 0 && unfiltered > 0,
         unknown: if unfiltered == 0 { unknown.collect() } else { Vec::new() },
     }
 }
 
-fn points(query: &Query, book_words: &BookWords, how: Strictness) -> Option<u32> {
+fn points(query: &Query, book_words: &BookWords, how: Strictness) -> Option<Match> {
     if query.meaningless || query.without.iter().any(|word| book_words.contains_key(word)) {
         return None;
     }
-    let mut fits = query.words.iter().map(|word| fit(word, book_words, how));
-    let points = match how {
-        Strictness::Some(enough) => points_of_some(query.weights().into_iter().zip(fits), enough),
-        _ => fits.try_fold(0, |points, fit| Some(points + fit?.points())),
-    };
-    let is_named = query.names.iter().any(|term| book_words.contains_key(term));
-    Some(points? + if is_named { POINTS_FOR_NAME } else { 0 })
+    if query.is_everything() {
+        return Some(Match::default());
+    }
+    let fits = query.weights().into_iter().zip(query.words.iter().map(|word| fit(word, book_words, how)));
+    let namings = query.names_for(how).filter(|(term, _)| book_words.contains_key(term));
+    Match::from_fits(fits, query.may_lack(how), || namings.map(|(_, naming)| *naming).max())
 }
 
 fn is_misspelt(word: &Word, other: &str) -> bool {
@@ -113,16 +105,20 @@ fn fit(word: &Word, book_words: &BookWords, how: Strictness) -> Option<Fit> {
             None
         }
     };
-    book_words.iter().filter_map(fit).max()
+    let described = word.in_description.iter().any(|term| book_words.contains_key(term)).then_some(Fit::Described);
+    book_words.iter().filter_map(fit).max().or(described)
 }
 
-fn key(ask: &IndexRequest, book: &Document, points: u32) -> Key {
+fn key(ask: &IndexRequest, book: &Document, mut found: Match) -> Key {
     let is_title = title_hash(&book.title) == ask.query.title_hash;
-    let points = points + if is_title { points_for_title(!book.subtitle.is_empty()) } else { 0 };
+    found.points += if is_title { points_for_title(!book.subtitle.is_empty()) } else { 0 };
     match ask.sort {
         Sort::Title => Key::Title(book.sort_key()),
         Sort::Relevance if ask.query.words.is_empty() => Key::Number(0),
-        sort => Key::Number(number(sort, score(points, book.title_words()), || numbers(book))),
+        sort => {
+            let score = found.score(|| numbers(book).volume, false, book.title_words());
+            Key::Number(number(sort, score, || numbers(book)))
+        }
     }
 }
 
@@ -142,7 +138,7 @@ fn fails(ask: &IndexRequest, book: &Document) -> Fails {
     }
 }
 
-fn facets(ask: &IndexRequest, matching: &[(&Document, u32)]) -> Facets {
+fn facets(ask: &IndexRequest, matching: &[(&Document, Match)]) -> Facets {
     let among = |ignored: fn(&Fails) -> bool| {
         let kept = move |book: &Document| {
             let fails = fails(ask, book);
@@ -151,12 +147,8 @@ fn facets(ask: &IndexRequest, matching: &[(&Document, u32)]) -> Facets {
         matching.iter().map(|(book, _)| *book).filter(move |book| kept(book))
     };
     let mut facets = Facets::default();
-    let (mut topics, mut languages) = (BTreeMap::new(), BTreeMap::new());
-    for book in among(|fails| fails.topic) {
-        for topic in topic::above(&book.topic).chain([book.topic.as_str()]) {
-            *topics.entry(topic.to_owned()).or_default() += 1;
-        }
-    }
+    let topics = topic::with_parents(among(|fails| fails.topic).map(|book| (book.topic.as_str(), 1)));
+    let mut languages = BTreeMap::new();
     among(|fails| fails.language).for_each(|book| *languages.entry(book.language.clone()).or_default() += 1);
     let mut prices = [0; BOUNDS.len() + 1];
     among(|fails| fails.price).for_each(|book| prices[band(book.price.cents())] += 1);
@@ -170,7 +162,7 @@ fn facets(ask: &IndexRequest, matching: &[(&Document, u32)]) -> Facets {
     let formats = Format::ALL.into_iter().map(|format| (format, with_format(format)));
     Facets {
         formats: formats.filter(|(_, books)| *books > 0).collect(),
-        topics: sorted(topics.into_iter().collect()),
+        topics: sorted(topics.into_iter().map(|(topic, books)| (topic.to_owned(), books)).collect()),
         languages: sorted(languages.into_iter().collect()),
         prices: bands(&prices),
         ..facets

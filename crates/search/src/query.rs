@@ -3,11 +3,10 @@
 //! Pure. Every text is valid unless it is too long.
 
 use crate::document::title_hash;
+use crate::names::{self, Naming};
 use crate::special_terms;
-use crate::text::{folded, isbn, words};
+use crate::text::{folded, isbn, without_apostrophes, words};
 use crate::variants::{named_format, variants};
-use domain::code::Code;
-use domain::work;
 
 /// Maximum length of a query, in bytes.
 pub const MAX_LENGTH: usize = 2_048;
@@ -32,9 +31,9 @@ const STOP_WORDS: [&str; 56] = [
 ];
 
 /// Words that customers put around a name, as in "books by Orwell" and "Discworld volume 4". They count as stop words.
-const FILLERS: [&str; 17] = [
+const FILLERS: [&str; 20] = [
     "book", "books", "novel", "novels", "by", "written", "author", "series", "volume", "vol", "part", "number",
-    "edition", "bucher", "reihe", "teil", "band",
+    "edition", "bucher", "reihe", "teil", "band", "serie", "trilogy", "saga",
 ];
 
 /// Why a query is refused.
@@ -56,12 +55,14 @@ pub struct Word {
     pub exact: bool,
     /// Other terms that match it, such as `mccarthy` for both words of `mc carthy`.
     pub(crate) variants: Vec<String>,
+    /// Its term in descriptions, if they are searched.
+    pub(crate) in_description: Option<String>,
 }
 
 /// How well a book must match a query.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Strictness {
-    /// It has all words as typed.
+    /// It has all words as typed. Stop words are always optional.
     AsTyped,
     /// It has all words, or similar ones.
     Misspelt,
@@ -69,7 +70,7 @@ pub(crate) enum Strictness {
     Some(u8),
 }
 
-/// The role of a word if no book has all of them.
+/// The role of a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Weight {
     /// It is in quotes, so a book must have it.
@@ -80,7 +81,7 @@ pub(crate) enum Weight {
     Common,
 }
 
-/// A parsed query. It matches books that have all of [`Query::words`] and none of [`Query::without`].
+/// A parsed query. It matches books that have all of [`Query::words`], apart from stop words, and none of [`Query::without`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Query {
     /// The words, without duplicates.
@@ -91,8 +92,8 @@ pub struct Query {
     pub meaningless: bool,
     /// The hash of the title that the whole text would be.
     pub(crate) title_hash: u32,
-    /// The terms of the author or the series that the whole text would name.
-    pub(crate) names: Vec<String>,
+    /// The terms of what the whole text would name.
+    pub(crate) names: Vec<(String, Naming)>,
 }
 
 impl Query {
@@ -104,7 +105,7 @@ impl Query {
         if typed.len() > MAX_LENGTH {
             return Err(QueryError::TooLong);
         }
-        if let Some(isbn) = isbn(&Code::read(typed).without_remarks()) {
+        if let Some(isbn) = isbn(typed) {
             return Ok(Self { words: vec![Word::new(isbn, false)], ..Self::default() });
         }
         let mut query = Self::default();
@@ -132,11 +133,18 @@ impl Query {
         Ok(query)
     }
 
+    /// Leaves out the books that match only in their descriptions.
+    pub fn skip_descriptions(&mut self) {
+        for word in &mut self.words {
+            word.in_description = None;
+        }
+    }
+
     fn add_variants(&mut self) {
         let texts: Vec<String> = self.words.iter().map(|word| word.text.clone()).collect();
         let format = |text: &str| named_format(text).map(special_terms::format);
         for word in self.words.iter_mut().filter(|word| !word.exact) {
-            word.variants = vec![special_terms::variant(&word.text), special_terms::author(&word.text)];
+            word.variants.extend([special_terms::variant(&word.text), special_terms::author(&word.text)]);
             word.variants.extend(format(&word.text));
         }
         for variant in variants(&texts) {
@@ -167,13 +175,12 @@ impl Query {
         let is_name = |part: &&str| !part.starts_with('-') && named_format(part).is_none();
         let parts: Vec<&str> = typed.split_whitespace().filter(is_name).collect();
         self.title_hash = title_hash(&parts.join(" "));
-        let name = parts.into_iter().filter(|part| !FILLERS.contains(part)).collect::<Vec<_>>().join(" ");
-        let (person, series) = (work::author_key(&name), work::title_key(&name));
-        self.names =
-            vec![special_terms::author(&person), special_terms::surname(&person), special_terms::series(&series)];
-        // "Discworld 7" names its series also if the shop lacks that volume.
-        self.names.push(special_terms::series(work::without_volume(&series)));
-        self.names.dedup();
+        self.names = names::of_query(&parts);
+    }
+
+    /// The terms of what the whole text would name in a search with this strictness.
+    pub(crate) fn names_for(&self, how: Strictness) -> impl Iterator<Item = &(String, Naming)> {
+        self.names.iter().filter(move |(_, naming)| how != Strictness::AsTyped || !naming.is_similar())
     }
 
     fn add_words(&mut self, piece: &str, exact: bool) {
@@ -182,33 +189,29 @@ impl Query {
                 Some(without) if !without.is_empty() => self.without.extend(without),
                 _ => self.words.extend(words(part).into_iter().map(|text| Word::new(text, exact))),
             }
+            if let Some(last) = self.words.last_mut().filter(|_| !exact && !part.starts_with('-')) {
+                last.variants.extend(without_apostrophes(part));
+            }
         }
     }
 
     /// Returns the weights of the words, in their order.
     pub(crate) fn weights(&self) -> Vec<Weight> {
-        let is_common = Word::is_common;
-        let only_common = self.words.iter().all(|word| word.exact || is_common(word));
+        let only_common = self.words.iter().all(|word| !word.exact && word.is_common());
         let weight = |word: &Word| match word {
             Word { exact: true, .. } => Weight::Required,
-            word if is_common(word) && !only_common => Weight::Common,
+            word if word.is_common() && !only_common => Weight::Common,
             _ => Weight::Counted,
         };
         self.words.iter().map(weight).collect()
     }
 
-    /// Returns the strictness for a search that needs all words but the stop words, as for `emma by austen`. `None` if this can't
-    /// find more.
-    pub(crate) fn without_stop_words(&self, unknown: &[String]) -> Option<Strictness> {
-        let weights = self.weights();
-        let is_missing = |(word, weight): (&Word, &Weight)| *weight != Weight::Common && unknown.contains(&word.text);
-        let may_match = weights.contains(&Weight::Common) && !self.words.iter().zip(&weights).any(is_missing);
-        may_match.then(|| Strictness::Some(self.counted_words()))
-    }
-
-    /// Whether a book that matches with this strictness may lack a word that counts.
-    pub(crate) fn is_partial(&self, how: Strictness) -> bool {
-        matches!(how, Strictness::Some(enough) if enough < self.counted_words())
+    /// The number of counted words that a book may lack.
+    pub(crate) fn may_lack(&self, how: Strictness) -> u8 {
+        match how {
+            Strictness::AsTyped | Strictness::Misspelt => 0,
+            Strictness::Some(enough) => self.counted_words().saturating_sub(enough),
+        }
     }
 
     fn counted_words(&self) -> u8 {
@@ -243,13 +246,22 @@ pub(crate) fn is_stop_word(word: &str) -> bool {
     STOP_WORDS.contains(&word)
 }
 
+pub(crate) fn is_filler(word: &str) -> bool {
+    FILLERS.contains(&word)
+}
+
+pub(crate) fn is_common_word(word: &str) -> bool {
+    is_stop_word(word) || is_filler(word)
+}
+
 impl Word {
     fn new(text: String, exact: bool) -> Self {
-        Self { text, open: false, exact, variants: Vec::new() }
+        let in_description = Some(special_terms::described(&text));
+        Self { text, open: false, exact, variants: Vec::new(), in_description }
     }
 
     fn is_common(&self) -> bool {
-        is_stop_word(&self.text) || FILLERS.contains(&self.text.as_str())
+        is_common_word(&self.text)
     }
 
     /// Whether it matches words with one typing mistake.

@@ -5,12 +5,15 @@
 
 use crate::ask::Sort;
 use crate::document::WordPosition;
+use crate::names::Naming;
 use crate::query::Weight;
 use domain::ItemId;
 
 /// How a word of the query matches a book.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Fit {
+    /// Only the book's description has the word.
+    Described,
     /// The book has a similar word.
     Misspelt,
     /// The book has a longer word that starts with it.
@@ -23,8 +26,9 @@ pub(crate) enum Fit {
 
 impl Fit {
     /// Returns the points of this match.
-    pub(crate) fn points(self) -> u32 {
+    const fn points(self) -> u32 {
         match self {
+            Self::Described => 0,
             Self::Misspelt => 1,
             Self::Begun => 2,
             Self::Whole(WordPosition::Beside) => 3,
@@ -34,10 +38,13 @@ impl Fit {
     }
 }
 
-/// Points for each matching word, if some are enough. It is more than the sum of the other points of a query.
+/// Points for each word outside the description, apart from stop words. It is more than the sum of the other points of a query.
 const POINTS_PER_WORD: u32 = 512;
 /// Points of a book by the author, or in the series, that the whole query names.
-pub(crate) const POINTS_FOR_NAME: u32 = 64;
+const POINTS_FOR_NAME: u32 = 64;
+/// Higher numbers of volumes count as this one.
+const MAX_VOLUME: u32 = (1 << 20) - 1;
+const MAX_SCORE: u64 = (1 << 48) - 1;
 
 /// Returns the points of a book whose title is the whole query. A title with a subtitle gets fewer points than an author's name.
 /// So the query "Dickens" finds the novels by Dickens first, and then the biography "Dickens: A Life".
@@ -45,31 +52,70 @@ pub(crate) const fn points_for_title(has_subtitle: bool) -> u32 {
     if has_subtitle { POINTS_FOR_NAME / 2 } else { POINTS_FOR_NAME * 2 }
 }
 
-/// Returns the points of a book that need not have all words: first by the number of words, then by their matches. `None` if it
-/// lacks a word in quotes, or has fewer than `enough` counted words.
-pub(crate) fn points_of_some(fits: impl Iterator<Item = (Weight, Option<Fit>)>, enough: u8) -> Option<u32> {
-    let (mut counted, mut points) = (0, 0);
-    for (weight, fit) in fits {
-        match (weight, fit) {
-            (Weight::Required, None) => return None,
-            (_, None) => (),
-            (weight, Some(fit)) => {
-                counted += u32::from(weight == Weight::Counted);
-                points += fit.points();
+const fn points_for_naming(naming: Naming) -> u32 {
+    match naming {
+        Naming::PartOfSeries | Naming::SimilarSeries => POINTS_FOR_NAME / 8,
+        Naming::SimilarPerson => POINTS_FOR_NAME * 3 / 8,
+        Naming::MainTitle => points_for_title(true),
+        Naming::Person | Naming::Series => POINTS_FOR_NAME,
+        Naming::Volume => POINTS_FOR_NAME * 3 / 2,
+    }
+}
+
+/// How well a book matches the words of a query.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Match {
+    pub(crate) points: u32,
+    /// Whether it matches without its description.
+    pub(crate) is_direct: bool,
+    /// The words that it has outside its description, apart from stop words.
+    pub(crate) direct_words: u8,
+    /// Whether the query names its series, whose volumes then come in their order.
+    is_in_series: bool,
+}
+
+impl Match {
+    /// Rates a book first by the number of its words, then by their matches. `None` if it lacks a word in quotes, or more than
+    /// `may_lack` counted words.
+    #[inline]
+    pub(crate) fn from_fits(
+        fits: impl Iterator<Item = (Weight, Option<Fit>)>,
+        mut may_lack: u8,
+        naming: impl FnOnce() -> Option<Naming>,
+    ) -> Option<Self> {
+        let (mut words, mut direct_words, mut points, mut is_direct) = (0, 0_u8, 0, true);
+        for (weight, fit) in fits {
+            words += 1;
+            match (weight, fit) {
+                (Weight::Required, None) => return None,
+                (Weight::Counted, None) => may_lack = may_lack.checked_sub(1)?,
+                (Weight::Common, fit) => points += fit.map_or(0, Fit::points),
+                (_, Some(Fit::Described)) => is_direct = false,
+                (_, Some(fit)) => {
+                    direct_words += 1;
+                    points += fit.points();
+                }
             }
         }
+        let naming = naming();
+        let is_in_series = matches!(naming, Some(Naming::PartOfSeries | Naming::SimilarSeries | Naming::Series));
+        // It must not matter which volumes repeat the name of the series in their titles.
+        let points = if is_in_series { words * Fit::Whole(WordPosition::Named).points() } else { points };
+        let points = u32::from(direct_words) * POINTS_PER_WORD + points + naming.map_or(0, points_for_naming);
+        Some(Self { points, is_direct, direct_words, is_in_series })
     }
-    (counted >= enough.into()).then_some(counted * POINTS_PER_WORD + points)
+
+    /// Returns the score of a book: first by points, then by its place in a named series, its stock, and the shortest title.
+    pub(crate) fn score(self, volume: impl FnOnce() -> u32, is_in_stock: bool, title_words: u8) -> u64 {
+        let place = if self.is_in_series { MAX_VOLUME - reading_order(volume()) } else { 0 };
+        let score = u64::from(self.points) * u64::from(MAX_VOLUME + 1) + u64::from(place);
+        (score * 2 + u64::from(is_in_stock)) * 16 + u64::from(15 - title_words.min(15))
+    }
 }
 
-/// Returns the score of a book: first by points, then by the shortest title.
-pub(crate) fn score(points: u32, title_words: u8) -> u32 {
-    points * 16 + u32::from(15 - title_words.min(15))
-}
-
-/// Refines the points for pages: among equal matches, the books in stock come first.
-pub(crate) fn points_on_pages(points: u32, is_in_stock: bool) -> u32 {
-    points * 2 + u32::from(is_in_stock)
+/// Readers begin with volume 1. Stories with a number such as 0.5 were written later, and follow the numbered volumes.
+fn reading_order(volume: u32) -> u32 {
+    if volume < 100 { MAX_VOLUME - 100 + volume } else { volume.min(MAX_VOLUME) }
 }
 
 /// The numeric sort fields of a book.
@@ -90,9 +136,9 @@ pub(crate) fn number_on_shelf(is_in_stock: bool, book: Numbers) -> u64 {
 }
 
 /// Returns the sort key of a book for all orders but the title; the lowest comes first. For relevance, `book` is not called.
-pub(crate) fn number(sort: Sort, score: u32, book: impl FnOnce() -> Numbers) -> u64 {
+pub(crate) fn number(sort: Sort, score: u64, book: impl FnOnce() -> Numbers) -> u64 {
     match sort {
-        Sort::Relevance | Sort::Title => u64::from(u32::MAX - score),
+        Sort::Relevance | Sort::Title => MAX_SCORE - score,
         Sort::PriceUp => book().price.into(),
         Sort::PriceDown => u64::from(u32::MAX - book().price),
         Sort::Newest => {

@@ -100,6 +100,7 @@ fn is_sibilant(letter: Option<&u8>) -> bool {
 
 /// Returns what all spellings of the word have in common.
 fn key(latin: &str) -> Option<String> {
+    let latin = latin.replace("ph", "f");
     let letters = latin.as_bytes();
     let mut key = String::with_capacity(letters.len());
     for (place, letter) in letters.iter().enumerate() {

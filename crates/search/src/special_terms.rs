@@ -28,6 +28,36 @@ pub(crate) fn series(key: &str) -> String {
     format!("~~+{key}")
 }
 
+/// The telling words of a series, as customers type it. The following terms are those of `names` too.
+pub(crate) fn series_name(key: &str) -> String {
+    format!("~~*{key}")
+}
+
+pub(crate) fn part_of_series(key: &str) -> String {
+    format!("~~/{key}")
+}
+
+pub(crate) fn volume(series: &str, number: &str) -> String {
+    format!("~~*{series}/{number}")
+}
+
+pub(crate) fn similar_series(outline: &str) -> String {
+    format!("~~%{outline}")
+}
+
+pub(crate) fn similar_person(outline: &str) -> String {
+    format!("~~^{outline}")
+}
+
+pub(crate) fn main_title(key: &str) -> String {
+    format!("~~!{key}")
+}
+
+/// A word of the description. It is found only as typed.
+pub(crate) fn described(word: &str) -> String {
+    format!("~~:{word}")
+}
+
 pub(crate) fn format(format: Format) -> String {
     format!("~~#{format}")
 }

@@ -4,8 +4,8 @@
 
 pub use domain::fold::folded;
 
+use domain::code::Code;
 use domain::fold::is_apostrophe;
-use std::fmt::Write as _;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
@@ -82,6 +82,15 @@ pub(crate) fn umlauts_spelt_out(text: &str) -> Vec<String> {
     let composed: String = text.to_lowercase().nfc().collect();
     let with_umlauts = composed.split_whitespace().filter(|part| part.contains(['ä', 'ö', 'ü']));
     with_umlauts.flat_map(|part| words(&part.replace('ä', "ae").replace('ö', "oe").replace('ü', "ue"))).collect()
+}
+
+/// Returns the words that an apostrophe hides: `alice` for `Alice's`, and `etranger` for `L'Étranger`.
+pub(crate) fn without_apostrophes(text: &str) -> Vec<String> {
+    let hidden = |(before, after): (&str, &str)| {
+        let (before, after) = (words(before).pop()?, words(after).into_iter().next()?);
+        if after == "s" { Some(before) } else { matches!(before.as_str(), "l" | "d").then_some(after) }
+    };
+    text.split_whitespace().filter_map(|part| part.rsplit_once(is_apostrophe)).filter_map(hidden).collect()
 }
 
 fn tokens(text: &str) -> Vec<Token> {
@@ -170,35 +179,13 @@ impl Tokens {
     }
 }
 
-/// Converts an ISBN-10 or ISBN-13, with or without hyphens, to 13 digits. Returns `None` for other texts.
-///
-/// The check digit of an ISBN-10 must be valid, because ten digits can also be another number.
+/// Returns the 13 digits of a typed or scanned ISBN. One with a wrong check digit counts too, so that a similar one is found.
 pub fn isbn(text: &str) -> Option<String> {
-    let digits: String = text.chars().filter(|letter| !matches!(letter, '-' | '‐' | '‑' | '–' | ' ')).collect();
-    let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    match digits.len() {
-        _ if !digits.is_ascii() => None,
-        13 if is_number(&digits) && (digits.starts_with("978") || digits.starts_with("979")) => Some(digits),
-        10 if is_number(&digits[..9]) => isbn_13_of(&digits),
-        _ => None,
-    }
-}
-
-/// Converts an ISBN-10 to an ISBN-13. By ISO 2108, the sum of ten digits, each times its place from the right, must be
-/// divisible by 11. In an ISBN-13, every second digit counts three times, and the sum must be divisible by 10.
-fn isbn_13_of(ten: &str) -> Option<String> {
-    let value = |byte: u8| if matches!(byte, b'x' | b'X') { 10 } else { u32::from(byte.wrapping_sub(b'0')) };
-    let last = ten.as_bytes()[9];
-    let is_check_digit = last.is_ascii_digit() || matches!(last, b'x' | b'X');
-    let sum: u32 = ten.bytes().zip((1..=10_u32).rev()).map(|(byte, place)| value(byte) * place).sum();
-    if !is_check_digit || !sum.is_multiple_of(11) {
-        return None;
-    }
-    let mut thirteen = format!("978{}", &ten[..9]);
-    let sum: u32 = thirteen.bytes().zip([1, 3].into_iter().cycle()).map(|(byte, weight)| value(byte) * weight).sum();
-    // Writing to a `String` never fails.
-    let _ = write!(thirteen, "{}", (10 - sum % 10) % 10);
-    Some(thirteen)
+    let code = Code::read(text);
+    code.isbn().map(String::from).or_else(|| {
+        let digits = code.without_remarks().replace(|sign: char| sign == '-' || sign.is_whitespace(), "");
+        (digits.len() == 13 && Code::read(&digits).is_misread_isbn()).then_some(digits)
+    })
 }
 
 #[cfg(test)]
@@ -261,7 +248,9 @@ mod tests {
 
     #[test]
     fn an_isbn_is_recognized_with_10_or_13_digits_and_with_or_without_hyphens() {
-        for text in ["978-0-14-143951-8", "9780141439518", "0-14-143951-3", "0141439513", "978 0 14 143951 8"] {
+        for text in
+            ["978-0-14-143951-8", "9780141439518", "0-14-143951-3", "0141439513", "978 0\u{a0}14\u{202f}143951 8"]
+        {
             assert_eq!(isbn(text).as_deref(), Some("9780141439518"), "{text}");
         }
         assert_eq!(isbn("0-8044-2957-X").as_deref(), Some("9780804429573"));

@@ -99,7 +99,7 @@ fn is_initial(word: &str) -> bool {
 
 /// Reads the number at the start of `words`, and returns how many words it has. Years and codes are spoken in parts, as
 /// `nineteen eighty four` and `four five one` are.
-fn spelt_number(words: &[String]) -> Option<(usize, String)> {
+pub(crate) fn spelt_number(words: &[String]) -> Option<(usize, String)> {
     let place =
         |names: &[&str], word: &str| (1..).zip(names).find_map(|(place, name)| (*name == word).then_some(place));
     let first = words.first()?;

@@ -33,6 +33,9 @@ pub enum Detail {
     Volume(String),
     Format(Option<Format>),
     Published(Option<Published>),
+    Translator(String),
+    Illustrator(String),
+    Edition(String),
 }
 
 /// Changes the named fields of a book. The others stay.

@@ -15,6 +15,8 @@ use domain::message::Message;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+/// The [`Status::export`] of Shopify's inventory file, which is of use only as a stock count.
+pub const SHOPIFY_INVENTORY: &str = "shopify-inventory";
 /// Maximum bytes of a file.
 pub const MAX_BYTES: u64 = 256 << 20;
 /// Maximum bytes of a part of the upload, as frontends send it.

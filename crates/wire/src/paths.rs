@@ -33,6 +33,8 @@ pub const READ_SKUS: &str = "/internal/skus/read";
 pub const READ_OFFERS: &str = "/internal/offers/read";
 /// Finds books by the address that they had in another shop.
 pub const READ_HANDLES: &str = "/internal/handles/read";
+/// Like [`READ_HANDLES`], for many products at once.
+pub const READ_PRODUCTS: &str = "/internal/products/read";
 /// The books of a scanned or typed code.
 pub const READ_CODES: &str = "/internal/codes/read";
 /// Lists all books, or those of a topic.

@@ -69,6 +69,9 @@ const CARDS: [&[BookField]; 4] = [
         BookField::Published,
         BookField::Year,
         BookField::Language,
+        BookField::Edition,
+        BookField::Translator,
+        BookField::Illustrator,
         BookField::Description,
         BookField::Manufacturer,
     ],
@@ -76,12 +79,15 @@ const CARDS: [&[BookField]; 4] = [
 ];
 
 /// What "Add another format" takes from a book.
-const FIELDS_OF_WORK: [BookField; 9] = [
+const FIELDS_OF_WORK: [BookField; 12] = [
     BookField::Title,
     BookField::Subtitle,
     BookField::Series,
     BookField::Volume,
     BookField::Authors,
+    BookField::Translator,
+    BookField::Illustrator,
+    BookField::Edition,
     BookField::Language,
     BookField::Year,
     BookField::Topic,
@@ -202,6 +208,7 @@ impl<'a> BookForm<'a> {
             BookField::Title | BookField::Subtitle => ("", "", Control::Line),
             BookField::Series => ("half", words.series_hint(), Control::Line),
             BookField::Volume => ("half", words.volume_hint(), Control::Line),
+            BookField::Edition => ("half", words.edition_hint(), Control::Line),
             BookField::Published => ("half", words.published_hint(), Control::Line),
             BookField::Format => {
                 let formats = Format::ALL.map(|format| Choice::new(format.to_string(), self.texts.format_name(format)));
@@ -341,6 +348,9 @@ fn values_of(book: ItemState) -> Values {
         ("condition", book.condition.value.to_string()),
         ("condition_note", book.condition_note.value),
         ("authors", book.authors.value),
+        ("translator", book.translator.value),
+        ("illustrator", book.illustrator.value),
+        ("edition", book.edition.value),
         ("supply", book.supply.value),
         ("manufacturer_contact", book.manufacturer.value),
         ("expected", book.expected.value.map(|day| day.to_string()).unwrap_or_default()),

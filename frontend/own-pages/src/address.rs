@@ -1,23 +1,9 @@
 //! Turns titles and typed text into the last part of a web address.
 
-use unicode_normalization::UnicodeNormalization as _;
+use domain::fold::slug;
 
 /// Maximum bytes of an address.
 const MAX_BYTES: usize = 120;
-
-/// Returns the words of a text in lower case, joined by hyphens: "Children’s Café" becomes `childrens-cafe`. Shopify and
-/// WooCommerce make their addresses in the same way.
-pub fn slug(text: &str) -> String {
-    let letters = text.nfc().filter(|letter| !matches!(letter, '\'' | '’')).map(without_accent);
-    let text = letters.collect::<String>().to_lowercase().replace('ß', "ss");
-    let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    words.collect::<Vec<_>>().join("-")
-}
-
-/// Other scripts keep their marks, which often make another letter.
-fn without_accent(letter: char) -> char {
-    std::iter::once(letter).nfd().next().filter(char::is_ascii).unwrap_or(letter)
-}
 
 /// Returns the address for what staff have typed, which may be a whole link; empty if it has no letter or digit.
 pub(crate) fn from_typed(text: &str) -> String {

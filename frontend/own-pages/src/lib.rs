@@ -15,7 +15,6 @@ mod site;
 mod slots;
 mod store;
 
-pub use address::slug;
 pub use edit::{Action, EditRefusal, MAX_BOOKS, MAX_PAGES};
 pub use form::{PageDraft, PageField, PageForm};
 pub use page::{Page, PageId, Pick};

@@ -2,8 +2,9 @@
 
 use crate::page::{YES, set_book_order, slot};
 use crate::slots::Slots;
-use crate::{Page, PageField, PageId, slug};
+use crate::{Page, PageField, PageId};
 use domain::ItemId;
+use domain::fold::slug;
 
 /// The ids are those of `catalog/seed/books.csv`.
 const PICKS: [(u32, &str); 3] = [

@@ -1,8 +1,9 @@
 //! All pages of the shop at one moment. Pure.
 
 use crate::page::slot;
-use crate::{Page, PageId, Pick, samples, slug};
+use crate::{Page, PageId, Pick, samples};
 use domain::ItemId;
+use domain::fold::slug;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 

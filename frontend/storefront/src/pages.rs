@@ -50,6 +50,8 @@ mod withdrawal;
 
 pub(crate) use edition::{paragraphs, preview};
 
+pub use old_address::show as unknown;
+
 use crate::CUSTOMER_BODY_BYTES;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::endpoint::{Endpoint, classic, page_at};
@@ -95,17 +97,18 @@ fn books() -> Vec<Endpoint> {
     ]
 }
 
-/// The addresses of Shopify, and those of WooCommerce, which end with a slash.
+/// The usual addresses of Shopify, and those of WooCommerce, which end with a slash. The others reach [`unknown`].
 fn old_addresses() -> Vec<Endpoint> {
-    vec![
-        page_at("/products/{name}").read(old_address::product),
-        page_at("/collections/{parent}/products/{name}").read(old_address::product),
-        page_at("/collections/{name}").read(old_address::collection),
-        page_at("/product/{name}").read(old_address::product),
-        page_at("/product/{name}/").read(old_address::product),
-        page_at("/product-category/{name}/").read(old_address::collection),
-        page_at("/product-category/{parent}/{name}/").read(old_address::collection),
-    ]
+    let paths = [
+        "/products/{name}",
+        "/collections/{parent}/products/{name}",
+        "/collections/{name}",
+        "/product/{name}",
+        "/product/{name}/",
+        "/product-category/{name}/",
+        "/product-category/{parent}/{name}/",
+    ];
+    paths.map(|path| page_at(path).read(old_address::show)).into()
 }
 
 fn purchases() -> Vec<Endpoint> {

@@ -38,7 +38,7 @@ async fn the_record_of_a_book_is_whole_for_programs_alone_and_in_lists() {
         "topic": "fiction / crime / cosy", "isbn": "9780306406157", "publisher": "Lantern & Quay",
         "published": "2024-05", "format": "e-book", "description": "One </script><b> line.\n\nAnother one.",
         "price_cents": 1250, "tax_class": "books", "available": 9, "condition": "new", "condition_note": null,
-        "subtitle": null, "series": null, "volume": null,
+        "subtitle": null, "series": null, "volume": null, "translator": null, "illustrator": null, "edition": null,
     });
 
     assert_eq!(stage.get("/api/v1/books?limit=1").await.json()["books"][0], expected);
@@ -129,7 +129,7 @@ async fn the_page_of_a_book_has_its_record_for_people_and_programs() {
     let others = after.replace("<script type=\"module\" src=\"/static/", "").contains("<script");
     assert!(!others && !data.contains('<'), "{}", page.body);
     let data: serde_json::Value = serde_json::from_str(data).expect("JSON");
-    assert_eq!((&data["@type"], &data["offers"]["@type"]), (&"Book".into(), &"Offer".into()));
+    assert_eq!((&data["@type"], &data["offers"]["@type"]), (&["Book", "Product"].into(), &"Offer".into()));
     assert_eq!(data["description"], "One </script><b> line.\n\nAnother one.");
     assert_eq!(data["offers"]["availability"], "https://schema.org/InStock");
     let bare = browser.opens("/books/5").await;

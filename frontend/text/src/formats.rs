@@ -79,7 +79,12 @@ impl Texts {
 
     /// Formats the stored names `A; B; C` as `A, B and C`.
     pub fn authors(self, stored: &str) -> String {
-        let names: Vec<&str> = stored.split(';').map(str::trim).filter(|name| !name.is_empty()).collect();
+        self.names(&stored.split(';').map(str::trim).filter(|name| !name.is_empty()).collect::<Vec<_>>())
+    }
+
+    /// Formats names as `A, B and C`.
+    pub fn names(self, names: &[impl AsRef<str>]) -> String {
+        let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
         match names.as_slice() {
             [] => String::new(),
             [one] => (*one).to_owned(),

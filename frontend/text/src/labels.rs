@@ -23,6 +23,9 @@ impl Texts {
             BookField::Series => words.series(),
             BookField::Volume => words.volume(),
             BookField::Authors => words.authors(),
+            BookField::Translator => words.translator(),
+            BookField::Illustrator => words.illustrator(),
+            BookField::Edition => words.edition(),
             BookField::Price => words.price(),
             BookField::Units => words.units(),
             BookField::Topic => words.topic(),
@@ -89,6 +92,13 @@ impl Texts {
         let condition = (!condition.is_new()).then(|| self.condition(condition));
         let details: Vec<&str> = self.named_format(format).into_iter().chain(condition).collect();
         if details.is_empty() { title.into() } else { format!("{title} ({})", details.join(" · ")) }
+    }
+
+    /// Returns `9th edition` for `9`. Other texts stay as they are.
+    pub fn edition_name(self, edition: &str) -> String {
+        let Ok(number) = edition.trim_end_matches('.').parse::<usize>() else { return edition.into() };
+        let ending = if number % 10 > 3 || (11..=13).contains(&(number % 100)) { 0 } else { number % 10 };
+        self.book().numbered_edition(format!("{number}{}", self.book().ordinal_endings()[ending]))
     }
 
     /// Returns the name of a format that tells customers something: "Other" does not.

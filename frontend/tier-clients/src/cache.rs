@@ -187,11 +187,11 @@ impl Cache {
     /// Marks the rendered body of the book's topic as outdated, and that of its former topic.
     fn mark_outdated(&self, old: Option<&CachedBook>, new: &CachedBook) {
         let topic = &new.book.state().topic.value;
-        if let Some(list) = self.topics.get(topic.as_str()) {
+        if let Some(list) = self.topic(topic) {
             list.mark_outdated();
         }
         if let Some(before) = old.map(|old| &old.book.state().topic.value).filter(|before| *before != topic)
-            && let Some(list) = self.topics.get(before.as_str())
+            && let Some(list) = self.topic(before)
         {
             list.mark_outdated();
         }
@@ -211,13 +211,13 @@ impl Cache {
 
     /// Returns the list of all books of a topic.
     pub fn topic(&self, topic: &str) -> Option<Arc<BookList>> {
-        self.topics.get(topic)
+        self.topics.get(&*domain::topic::key(topic))
     }
 
     /// Caches the list of all books of a topic.
     pub fn keep_topic(&self, topic: &str, list: Arc<BookList>) {
         if self.mode != CacheMode::Off {
-            self.topics.insert(topic.into(), list);
+            self.topics.insert(domain::topic::key(topic).into(), list);
         }
     }
 

@@ -32,6 +32,11 @@ pub(crate) const PATHS: [&str; 28] = [
     "/api/docs",
 ];
 
+/// Whether a path is among those of the pages for customers.
+pub fn is_for_customers(path: &str) -> bool {
+    path == "/" || is_under(path, &PATHS) && !is_under(path, &["/desk", "/covers", "/static"])
+}
+
 /// Whether a page is only in English: the API documentation.
 pub(crate) fn is_english_only(path: &str) -> bool {
     is_under(path, &["/api/docs"])

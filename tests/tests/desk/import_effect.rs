@@ -36,7 +36,7 @@ async fn questions_stop_an_import_until_they_are_answered() {
             "isbn,sku,title,price\n9780306406157,U5,Worn,4\n",
             "U5 has the same ISBN as",
             ("answer-0", "used"),
-            "Worn Price €4.00 Copies 0 Condition Used",
+            "Worn Price €4.00 Copies 1 Condition Used",
         ),
         (
             "sku,title,price,Aktiv\nA,On,4,ja\nB,Off,4,nein\n",
@@ -63,7 +63,7 @@ async fn questions_stop_an_import_until_they_are_answered() {
             "Tax class Books",
         ),
         (
-            "ID,Typ,Name,Regulärer Preis,Steuerstatus,Steuerklasse,Übergeordnetes Produkt\n1,variable,Cap,,taxable,full,\n2,variation,Red cap,4,taxable,parent,id:1\n",
+            "ID,Typ,Name,Regulärer Preis,Steuerstatus,Steuerklasse,Übergeordnetes Produkt,Bestand\n1,variable,Cap,,taxable,full,,\n2,variation,Red cap,4,taxable,parent,id:1,2\n",
             "“taxable / full”",
             ("tax:taxable / full", "standard"),
             "Tax class Other goods",
@@ -87,7 +87,7 @@ async fn a_saved_rate_names_its_class_and_a_book_keeps_one_with_that_rate() {
     for file in [
         "isbn;sku;title;price;MwSt\n9780306406157;;Emma;14;7%\n;K;Calendar;9;19,0 %\n",
         "sku,title,price,tax_class\nK,Calendar,9,0.19\n",
-        "Token,Item Name,Price,Tax - Low (7%),Tax - Full (19%)\nK,Calendar,9,N,Y\n",
+        "Token,Item Name,Price,Tax - Low (7%),Tax - Full (19%),Current Quantity Shop\nK,Calendar,9,N,Y,2\n",
     ] {
         check(&service, file).await.1.has_text(&["Books with changes 0", "Tax class Other goods", "Import this file"]);
     }

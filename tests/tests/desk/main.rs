@@ -26,6 +26,7 @@ mod own_pages;
 mod page_text;
 mod person;
 mod preorders;
+mod real_catalogues;
 mod reports;
 mod series_and_formats;
 mod settings;

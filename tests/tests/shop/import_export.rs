@@ -8,7 +8,7 @@ use tests::desk::at_desk;
 use tests::{Cluster, seed, wait_until};
 
 /// The columns of an export in addition to [`seed::HEADER`].
-const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note,supply,expected,on_sale,manufacturer_contact,subtitle,series,volume";
+const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note,supply,expected,on_sale,manufacturer_contact,subtitle,series,volume,translator,illustrator,edition";
 
 /// The columns of the sample books.
 const SAMPLES_HEADER: &str = "id,title,authors,year,language,topic,subtitle,series,volume,format,price,units";

@@ -1,5 +1,6 @@
 //! The questions of an import on the command line, and the flags that answer them.
 
+use domain::message::ReadingNote;
 use domain::tax::TaxClass;
 use serve::command_line::Fatal;
 use std::collections::BTreeSet;
@@ -85,6 +86,8 @@ impl From<AnswerFlags> for Answers {
             allow_shrink: flags.allow_shrink,
             allow_gap: flags.allow_gap,
             ignore_layout: flags.forget_answers,
+            has_one_copy: None,
+            skip_free: None,
         }
     }
 }
@@ -156,6 +159,8 @@ pub(super) fn describe(question: &Question) -> String {
                 "No author column was found. If it is one of these, map it as in --map shopify,authors=Vendor:";
             format!("{advice}\n    {}", columns.join("\n    "))
         }
+        Question::MissingQuantities(books) => ReadingNote::WithoutQuantity(*books).to_string(),
+        Question::ZeroPrices(rows) => ReadingNote::FreeBooks(rows.number).to_string(),
         Question::MissedChanges => {
             "The supplier's last file is over a week old. Import its whole list, or every update since then in \
              order. If this is the first of those updates, add --allow-gap."

@@ -15,7 +15,7 @@ pub(super) fn print_preview(preview: &Preview, is_count: bool) {
     println!(
         "New books: {new}. Books that would change: {changed}. Books with a different quantity in the file: {recounted}."
     );
-    let new_book = |NewTitle { title, price, copies, condition, tax_class }: &NewTitle| {
+    let new_book = |NewTitle { title, price, copies, condition, tax_class, .. }: &NewTitle| {
         format!("{title:?}: price {price}, copies {copies}, {condition}, tax class {tax_class}")
     };
     print_list(&format!("New books, with {new_copies} copies:"), *new, preview.new_books.iter().map(new_book));

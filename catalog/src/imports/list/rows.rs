@@ -54,6 +54,9 @@ impl ListRow<'_> {
         restrict(&mut row.volume, changes.volume, writers.volume, book.volume.is_unset());
         restrict(&mut row.authors, changes.authors, writers.authors, book.authors.is_unset());
         restrict(&mut row.topic, changes.topic, writers.topic, book.topic.value == UNSORTED);
+        row.translator = changes.translator.filter(|_| book.translator.is_unset());
+        row.illustrator = changes.illustrator.filter(|_| book.illustrator.is_unset());
+        row.edition = changes.edition.filter(|_| book.edition.is_unset());
         row.on_sale = changes.on_sale.filter(|day| match writers.on_sale {
             writer if book.on_sale.is_unset() || is_own(writer) => true,
             Writer::Staff => false,

@@ -39,6 +39,10 @@ impl TitleRow {
         let is_restricted = |last: &Availability| matches!(last, Availability::OrderableFrom(day) if today < *day);
         match self.answer {
             Some(Availability::NotKnown) => last().filter(|last| *last == Availability::Discontinued),
+            // Such an update does not say that the title is in print again.
+            Some(Availability::NoDate) if self.keeps_restrictions && last() == Some(Availability::Discontinued) => {
+                last()
+            }
             Some(answer) if self.keeps_restrictions => last().filter(is_restricted).max(Some(answer)),
             Some(answer) => Some(answer),
             None => last().or(self.has_price.then_some(Availability::NoDate)),

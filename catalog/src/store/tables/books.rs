@@ -6,7 +6,7 @@ use super::{covers, found_by};
 use domain::{ItemId, ItemState};
 use journal::ActorId;
 use sql::{Data, Params, Row, all, each, json, of_each, only, parsed, read_json, signed};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use stock::{Account, Accounts, Book};
 
 const STATE: &str = "select id, state from item where id = ?1 and words <> ''";
@@ -30,6 +30,7 @@ const STOCKED: &str = "select state from stock cross join item
     where stock.item > ?1 and minted > 0 and id = stock.item and words <> ''
     and not exists (select 1 from stock as other where other.item = id and other.actor < stock.actor and other.minted > 0)
     order by stock.item limit ?2";
+const EVER_STOCKED: &str = "select item from stock where item = ?1 and minted > 0";
 const NEWEST: &str = "select state from item where topic <> '' order by id desc limit ?1";
 const FIND: &str = "select state from item
     where id > ?2 and topic <> '' and not exists (select 1 from json_each(?1) where instr(item.words, value) = 0)
@@ -51,6 +52,7 @@ pub(super) const STATEMENTS: &[&str] = &[
     OF_TOPIC,
     EVERY_TOPIC,
     STOCKED,
+    EVER_STOCKED,
     NEWEST,
     FIND,
     HELD,
@@ -144,8 +146,8 @@ pub(super) fn texts(from: &dyn Data, statement: &'static str, params: impl Param
     all(from, statement, params, |row| row.get("state"))
 }
 
-/// The states, as JSON, of at most `limit` books of `topic` (or of all topics) with ids above `after`, by id.
-pub(crate) fn of_topic(
+/// The states, as JSON, of at most `limit` books with exactly this `topic` (or of all topics) with ids above `after`, by id.
+pub(crate) fn of_spelling(
     from: &dyn Data,
     topic: Option<&str>,
     after: Option<ItemId>,
@@ -160,6 +162,12 @@ pub(crate) fn of_topic(
 
 pub(crate) fn stocked(from: &dyn Data, after: Option<ItemId>, limit: u32) -> sql::Result<Vec<String>> {
     texts(from, STOCKED, (after.map_or(-1, |id| i64::from(id.0)), limit))
+}
+
+/// Those of these books of which the shop has ever had a copy.
+pub(crate) fn ever_stocked(from: &dyn Data, ids: &[ItemId]) -> sql::Result<BTreeSet<ItemId>> {
+    let ids: Vec<u32> = ids.iter().map(|id| id.0).collect();
+    Ok(of_each(from, EVER_STOCKED, &ids, |row| row.get("item").map(ItemId))?.into_iter().collect())
 }
 
 /// The states, as JSON, of the books with the highest ids, highest first.

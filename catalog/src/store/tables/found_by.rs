@@ -14,7 +14,7 @@ const MIN_RELATIVES: usize = 3;
 
 const SET: &str = "insert into found_by (item, isbn, sku, handle) values (?1, ?2, ?3, ?4)
     on conflict (item) do update set isbn = excluded.isbn, sku = excluded.sku, handle = excluded.handle";
-const BY_HANDLE: &str = "select item from found_by where handle = ?1 and handle <> '' order by item limit 100";
+const BY_HANDLE: &str = "select handle, item from found_by where handle = ?1 and handle <> ''";
 const BY_ISBN: &str = "select isbn, item from found_by where isbn = ?1 and isbn <> ''";
 const BY_SKU: &str = "select sku, item from found_by where sku = ?1 and sku <> ''";
 const BY_LOWER_SKU: &str = "select item from found_by where lower(sku) = ?1 and sku <> '' limit 2";
@@ -63,8 +63,10 @@ pub(crate) fn by_sku(from: &dyn Data, skus: &[String]) -> sql::Result<BTreeMap<S
     of_each(from, BY_SKU, skus, |row| Ok((row.get("sku")?, ItemId(row.get("item")?)))).map(by_key)
 }
 
-pub(crate) fn by_handle(from: &dyn Data, handle: &str) -> sql::Result<Vec<ItemId>> {
-    all(from, BY_HANDLE, [handle.replace('\0', "")], |row| row.get("item").map(ItemId))
+/// The books that had each of these addresses in another shop.
+pub(crate) fn by_handle(from: &dyn Data, handles: &[String]) -> sql::Result<BTreeMap<String, BTreeSet<ItemId>>> {
+    let handles: Vec<String> = handles.iter().map(|handle| handle.replace('\0', "")).collect();
+    of_each(from, BY_HANDLE, &handles, |row| Ok((row.get("handle")?, ItemId(row.get("item")?)))).map(by_key)
 }
 
 /// The books that a scanned or typed code names.

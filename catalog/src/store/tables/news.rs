@@ -24,6 +24,8 @@ pub(crate) struct BookChanges {
     /// The current states of all these books, and of the other offers of their present and former ISBNs.
     pub(crate) states: Vec<ItemState>,
     pub(crate) shared: SharedIsbns,
+    /// Those of the books with a description of which the shop has had a copy, but has none now.
+    pub(crate) sold_out: BTreeSet<ItemId>,
     /// The position after these entries.
     pub(crate) read: Heads,
     pub(crate) entries: u64,
@@ -83,7 +85,13 @@ pub(crate) fn changed_since(from: &dyn Data, position: &Heads, held: &Heads) -> 
     changed
         .states
         .extend(changed.shared.values().flatten().filter(|book| ids.binary_search(&book.id).is_err()).cloned());
+    changed.sold_out = books::ever_stocked(from, &described_without_copies(&changed.states))?;
     Ok(changed)
+}
+
+/// The books whose states don't show whether they are the shop's own, although it matters for the index.
+pub(crate) fn described_without_copies(books: &[ItemState]) -> Vec<ItemId> {
+    books.iter().filter(|book| book.count() == 0 && !book.description.value.is_empty()).map(|book| book.id).collect()
 }
 
 fn head_at(from: &dyn Data, actor: ActorId, seq: u64, head: Head) -> sql::Result<Head> {

@@ -1,18 +1,19 @@
 //! Topics: their numbers of titles, and the books of a topic with its subtopics.
 
-use super::books::states;
+use super::books::{of_spelling, states};
 use domain::item::TopicCount;
 use domain::{ItemId, topic};
 use sql::{Data, all, only};
+use std::collections::BTreeSet;
 
 const TOPICS: &str = "select name, titles from topic order by name";
 const TITLES: &str = "select cast(coalesce(sum(titles), 0) as bigint) as titles from topic";
-const BELOW: &str = "select name from topic where name = ?1 or name >= ?2 and name < ?3";
+const BETWEEN: &str = "select name from topic where name >= ?1 and name < ?2";
 const IDS: &str = "select id from item where topic = ?1 and id > ?2 order by id limit ?3";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[TOPICS, TITLES, BELOW, IDS];
+pub(super) const STATEMENTS: &[&str] = &[TOPICS, TITLES, BETWEEN, IDS];
 
 /// All topics by name, with their numbers of titles.
 pub(crate) fn topics(from: &dyn Data) -> sql::Result<Vec<TopicCount>> {
@@ -24,13 +25,37 @@ pub(crate) fn titles(from: &dyn Data) -> sql::Result<u64> {
     only(from, TITLES, (), |row| row.get("titles"))
 }
 
-/// The states, as JSON, of at most `limit` books of `topic` and its subtopics with ids above `after`, by id.
-///
+/// The states, as JSON, of at most `limit` books of `topic` in any spelling with ids above `after`, by id.
+pub(crate) fn of_topic(from: &dyn Data, topic: &str, after: Option<ItemId>, limit: u32) -> sql::Result<Vec<String>> {
+    match &names(from, topic, |name| topic::is_same(topic, name))?[..] {
+        [only] => of_spelling(from, Some(only), after, limit),
+        several => first_books(from, several, after, limit),
+    }
+}
+
+/// Like [`of_topic`], with the books of its subtopics.
+pub(crate) fn below(from: &dyn Data, topic: &str, after: Option<ItemId>, limit: u32) -> sql::Result<Vec<String>> {
+    first_books(from, &names(from, topic, |name| topic::holds(topic, name))?, after, limit)
+}
+
+/// The wanted ones of the topics that begin with the same letter as this one. SQLite knows only the capitals of ASCII.
+fn names(from: &dyn Data, topic: &str, is_wanted: impl Fn(&str) -> bool) -> sql::Result<Vec<String>> {
+    // No topic contains the character 0, and PostgreSQL refuses it.
+    let Some(first) = topic.chars().next().filter(|first| *first != '\0') else { return Ok(Vec::new()) };
+    let mut names: Vec<String> = Vec::new();
+    for letter in
+        first.to_lowercase().take(1).chain(first.to_uppercase().take(1)).chain([first]).collect::<BTreeSet<_>>()
+    {
+        names
+            .extend(all(from, BETWEEN, (letter.to_string(), format!("{letter}{}", char::MAX)), |row| row.get("name"))?);
+    }
+    names.retain(|name| is_wanted(name));
+    Ok(names)
+}
+
 /// Reads the first books of each topic, and returns the first of them all. A single query would have to sort all books of a
 /// large topic for each page.
-pub(crate) fn below(from: &dyn Data, topic: &str, after: Option<ItemId>, limit: u32) -> sql::Result<Vec<String>> {
-    let (first, end) = topic::below(topic);
-    let topics: Vec<String> = all(from, BELOW, (topic, first, end), |row| row.get("name"))?;
+fn first_books(from: &dyn Data, topics: &[String], after: Option<ItemId>, limit: u32) -> sql::Result<Vec<String>> {
     let after = after.map_or(-1, |id| i64::from(id.0));
     let mut ids = Vec::new();
     for topic in topics {
@@ -65,7 +90,7 @@ mod tests {
     #[test]
     fn only_subtopics_are_below_a_topic() {
         let mut books = Shelved::new();
-        let topics = ["fiction / crime", "fiction", "fictional", "fiction / crime / cosy", "fiction/x", "a / fiction"];
+        let topics = ["Fiction / Crime", "fiction", "fictional", "fiction / crime / cosy", "fiction/x", "a / fiction"];
         for (item, topic) in (1..).zip(topics) {
             books.shelve(item, fields("T", "", topic));
         }

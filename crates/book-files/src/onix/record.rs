@@ -4,8 +4,10 @@ use super::price::{later_prices, price};
 use super::{Element, contact, dates, languages, subjects, supply, text, titles};
 use crate::availability::without_offer;
 use crate::optional::{self, Taken};
+use crate::values::series;
 use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
 use domain::message::{FieldName, Message, OnixError, ValueError};
+use domain::people;
 use domain::supply::Availability;
 use domain::work::MAX_SERIES;
 use domain::{Format, Isbn, ItemState, Published};
@@ -87,13 +89,16 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
     let mut lost = Vec::new();
     supply::check_offer(record, taking).map_err(Refused::LeftOut)?;
     let (series, volume) = titles::series(record);
-    let fields = Fields {
+    let mut fields = Fields {
         isbn,
         title,
         subtitle: noted(&mut lost, "Subtitle", optional::short(&titles::subtitle(record), MAX_TITLE)),
         series: noted(&mut lost, "Collection", optional::short(&series, MAX_SERIES)),
         volume: noted(&mut lost, "PartNumber", optional::volume(&volume)),
         authors: noted(&mut lost, "Contributor", optional::names(&authors(record))),
+        translator: noted(&mut lost, "Contributor", optional::names(&contributors(record, |role| role == "B06"))),
+        illustrator: noted(&mut lost, "Contributor", optional::names(&contributors(record, |role| role == "A12"))),
+        edition: noted(&mut lost, "EditionStatement", optional::edition(&edition(record))),
         year: noted(&mut lost, "PublishingDate", first_published(record)),
         language: noted(&mut lost, "Language", language(record)),
         topic: subjects::topic(&record.at(&["DescriptiveDetail", "Subject"])),
@@ -129,6 +134,7 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
         description: noted(&mut lost, "TextContent", optional::description(&description(record))),
         ..Fields::default()
     };
+    series::complete(&mut fields);
     fields.check().map_err(|(field, error)| (field, Message::Named(FieldName::new(field), error)))?;
     let units = if taking.stock { stock(record)? } else { None };
     let availability = if taking.is_supplier_list { supply::availability(record, taking, is_update) } else { None };
@@ -201,7 +207,15 @@ fn contributors(record: &Element, has_role: fn(&str) -> bool) -> String {
         .filter(|(_, name)| !name.is_empty())
         .collect();
     named.sort_by_key(|(number, _)| *number);
-    named.into_iter().map(|(_, name)| name).collect::<Vec<_>>().join("; ")
+    people::joined(&named.into_iter().map(|(_, name)| name).collect::<Vec<_>>())
+}
+
+/// The publisher's words for the edition, or else its number. If the words lack the number, it counts, because it tells editions
+/// apart.
+fn edition(record: &Element) -> String {
+    let Some(detail) = record.all("DescriptiveDetail").next() else { return String::new() };
+    let (number, statement) = (detail.says("EditionNumber"), detail.says("EditionStatement"));
+    text::unescaped_line(if statement.contains(number) { statement } else { number })
 }
 
 fn name(who: &Element) -> String {

@@ -70,8 +70,13 @@ fn is_for_sale(record: &Element, country: Option<&str>) -> bool {
 pub(super) fn availability(record: &Element, taking: &RecordOptions, is_update: bool) -> Option<Availability> {
     let published = publishing_date(record, taking, PUBLICATION).filter(|date| date.has_month());
     let dates = Dates { published: published.and_then(Published::first_day), ..Dates::default() };
+    let status = publishers_report(record, taking);
     let answer = |detail: &Element| {
         let code = Some(detail.says("ProductAvailability")).filter(|code| !code.is_empty())?;
+        // A supplier may still have copies of a title that is out of print, but 97 to 99 only say that it does not know.
+        if is_recalled(record, taking) || status == Report::Gone && matches!(code, "97" | "98" | "99") {
+            return None;
+        }
         let order_time = Some(detail.says("OrderTime")).filter(|days| !days.is_empty());
         let order_days = order_time.and_then(|days| days.parse().ok());
         let report = Report::read(code, Vocabulary::Onix);
@@ -83,16 +88,30 @@ pub(super) fn availability(record: &Element, taking: &RecordOptions, is_update: 
     };
     let details = in_markets(record, &["SupplyDetail"], taking.country.as_deref());
     let best = details.into_iter().filter_map(answer).min();
-    let status = Some(publishers_report(record)).filter(|report| !is_update || *report == Report::Gone);
+    let status = Some(status).filter(|report| !is_update || *report == Report::Gone);
     let best = best.or(status.map(|report| report.availability(dates)));
     let first_order = latest_ahead(record, taking, &[PUBLIC_ANNOUNCEMENT, PREORDER_EMBARGO]);
     best.max(first_order.map(Availability::OrderableFrom))
 }
 
-/// List 64. The publisher can't say that a supplier has a book.
-fn publishers_report(record: &Element) -> Report {
-    match record.all("PublishingDetail").next().map_or("", |detail| detail.says("PublishingStatus")) {
-        "01" | "06" | "07" | "08" | "11" => Report::Gone,
+/// The status of list 64, and those of list 68 for the shop's market.
+fn statuses<'a>(record: &'a Element, taking: &RecordOptions) -> (&'a str, Vec<&'a str>) {
+    let own = record.all("PublishingDetail").next().map_or("", |detail| detail.says("PublishingStatus"));
+    let markets = in_markets(record, &["MarketPublishingDetail"], taking.country.as_deref());
+    (own, markets.into_iter().map(|market| market.says("MarketPublishingStatus")).collect())
+}
+
+fn is_recalled(record: &Element, taking: &RecordOptions) -> bool {
+    let (own, markets) = statuses(record, taking);
+    matches!(own, "12" | "15") || markets.contains(&"15")
+}
+
+/// The publisher can't say that a supplier has a book.
+fn publishers_report(record: &Element, taking: &RecordOptions) -> Report {
+    let (own, markets) = statuses(record, taking);
+    let is_gone = |status: &str| matches!(status, "01" | "06" | "07" | "08" | "11" | "12" | "15" | "17");
+    match own {
+        _ if is_gone(own) || markets.into_iter().any(is_gone) => Report::Gone,
         "02" => Report::Forthcoming,
         _ => Report::Unknown,
     }

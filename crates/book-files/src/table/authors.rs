@@ -3,6 +3,7 @@
 
 use super::columns::Columns;
 use super::names::mentions;
+use super::systems::Kind;
 use crate::source::Row;
 use crate::{FiledBook, ReadOptions, markup, values};
 use wire::import::Question;
@@ -15,8 +16,9 @@ pub(super) struct AuthorColumns(Vec<(usize, String, Vec<String>)>);
 
 impl AuthorColumns {
     pub(super) fn new(columns: &Columns, names: &[String], reading: &ReadOptions) -> Self {
-        let is_open =
-            columns.system.is_some() && !columns.has("authors") && reading.mapping.name_of("authors").is_none();
+        let is_open = columns.kind().is_some_and(|kind| kind != Kind::Inventory)
+            && !columns.has("authors")
+            && reading.mapping.name_of("authors").is_none();
         let may_have_authors = |(place, name): &(usize, &String)| {
             columns.places("publisher").contains(place)
                 || mentions(name, &["by"], &["author", "autor", "auteur", "verfasser", "writer"])

@@ -2,7 +2,7 @@
 //! exports them.
 
 use super::names::{folded, likely, own, usual};
-use super::systems::{SYSTEMS, System};
+use super::systems::{Kind, SYSTEMS, System};
 use crate::values;
 use domain::message::{ColumnError, FieldName, Message};
 use rustc_hash::FxBuildHasher;
@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::str::FromStr;
 
 /// The columns, in output order.
-pub(crate) const COLUMNS: [&str; 25] = [
+pub(crate) const COLUMNS: [&str; 28] = [
     "id",
     "title",
     "authors",
@@ -36,7 +36,12 @@ pub(crate) const COLUMNS: [&str; 25] = [
     "subtitle",
     "series",
     "volume",
+    "translator",
+    "illustrator",
+    "edition",
 ];
+/// Earlier releases ignored these columns. They must not change how the other columns of a file are read.
+pub(super) const LATER_COLUMNS: [&str; 3] = ["translator", "illustrator", "edition"];
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
 /// The column that only a supplier's list has.
@@ -44,7 +49,7 @@ pub(super) const AVAILABILITY: &str = "availability";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
 /// The columns that an export may lack: units are written on request, and earlier versions had fewer.
-const OPTIONAL_IN_EXPORTS: [&str; 12] = [
+const OPTIONAL_IN_EXPORTS: [&str; 15] = [
     "units",
     "tax_class",
     "shelf",
@@ -57,6 +62,9 @@ const OPTIONAL_IN_EXPORTS: [&str; 12] = [
     "subtitle",
     "series",
     "volume",
+    "translator",
+    "illustrator",
+    "edition",
 ];
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
@@ -142,6 +150,11 @@ pub(crate) struct Columns {
 impl Columns {
     pub(super) fn has(&self, ours: &str) -> bool {
         self.cells.contains_key(ours)
+    }
+
+    /// What the file is about, if it is the export of another system.
+    pub(super) fn kind(&self) -> Option<Kind> {
+        self.system.map(|system| system.kind)
     }
 
     pub(super) fn places(&self, ours: &str) -> &[usize] {
@@ -319,7 +332,8 @@ fn by_usual_names(header: &[String], availability: Option<usize>) -> Result<Colu
     let is_export = COLUMNS
         .iter()
         .all(|ours| OPTIONAL_IN_EXPORTS.contains(ours) || header.iter().any(|name| own(name) == Some(ours)));
-    let is_ours = is_export || named().all(|place| own(&header[place]).is_some());
+    let is_ours =
+        is_export || named().all(|place| own(&header[place]).is_some_and(|ours| !LATER_COLUMNS.contains(&ours)));
     let mut found: BTreeMap<&'static str, Vec<(usize, usize)>> = BTreeMap::new();
     let (mut unknown, mut has_foreign_id) = (Vec::new(), false);
     for place in named() {
@@ -334,6 +348,7 @@ fn by_usual_names(header: &[String], availability: Option<usize>) -> Result<Colu
         places.sort_unstable();
         if let [(first, place), (second, _), ..] = places.as_slice()
             && first == second
+            && !LATER_COLUMNS.contains(&ours)
         {
             return Err(ColumnError::Duplicate(header[*place].trim().to_string()).into());
         }

@@ -1,6 +1,7 @@
 //! Converts rows to books on a second thread, in their order. That is over half of the work on a table, and the check of a
 //! large file would otherwise leave a core idle.
 
+use super::attributes::Attributes;
 use super::row::{self, Layout};
 use crate::Found;
 use crate::source::Row;
@@ -16,7 +17,7 @@ const BATCH_BYTES: usize = 1 << 20;
 const BATCHES_AHEAD: usize = 2;
 
 pub(super) enum PendingRow {
-    Cells(Row),
+    Cells(Row, Attributes),
     /// The number of a line that needs no conversion, and why.
     Refused(u64, Found),
 }
@@ -43,7 +44,7 @@ pub(super) fn batch(mut next_row: impl FnMut() -> Option<PendingRow>) -> Vec<Pen
         && bytes < BATCH_BYTES
         && let Some(row) = next_row()
     {
-        if let PendingRow::Cells(row) = &row {
+        if let PendingRow::Cells(row, _) = &row {
             bytes += row.cells.iter().map(|cell| size_of::<String>() + cell.len()).sum::<usize>();
         }
         rows.push(row);
@@ -53,7 +54,9 @@ pub(super) fn batch(mut next_row: impl FnMut() -> Option<PendingRow>) -> Vec<Pen
 
 fn convert(row: PendingRow, layout: &Layout) -> Converted {
     match row {
-        PendingRow::Cells(row) => Converted { line: row.line, found: row::book(&row, layout), row: Some(row) },
+        PendingRow::Cells(row, attributes) => {
+            Converted { line: row.line, found: row::book(&row, &attributes, layout), row: Some(row) }
+        }
         PendingRow::Refused(line, found) => Converted { line, row: None, found },
     }
 }

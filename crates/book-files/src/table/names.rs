@@ -1,10 +1,10 @@
 //! Names that files commonly have for the columns of books.
 
-use super::columns::{COLUMNS, COVER};
+use super::columns::{COLUMNS, COVER, LATER_COLUMNS};
 
 /// The names, by our column, in lower case and without anything but letters and digits. Of several columns, the first name
 /// here counts.
-const NAMES: [(&str, &[&str]); 24] = [
+const NAMES: [(&str, &[&str]); 27] = [
     (
         "isbn",
         &[
@@ -134,6 +134,9 @@ const NAMES: [(&str, &[&str]); 24] = [
             "thema",
         ],
     ),
+    ("translator", &["translators", "translatedby", "übersetzer", "übersetzerin", "übersetzung", "übersetztvon"]),
+    ("illustrator", &["illustrators", "illustratedby", "illustratorin", "illustration", "illustriertvon"]),
+    ("edition", &["editionnumber", "editionno", "auflage"]),
     ("subtitle", &["untertitel", "soustitre", "sottotitolo", "subtitulo", "subtítulo"]),
     ("series", &["seriesname", "seriestitle", "reihe", "reihentitel", "serie", "série"]),
     (
@@ -280,8 +283,8 @@ pub(super) fn likely(name: &str, lacks: impl Fn(&str) -> bool) -> Option<&'stati
     let name = folded(name);
     let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
     // In other shops, "On sale" marks a reduced price.
-    let is_typing_error =
-        |ours: &&str| ours.len() > 4 && *ours != "on_sale" && lacks(ours) && strsim::osa_distance(ours, &name) == 1;
+    let is_guessed = |ours: &str| ours.len() > 4 && ours != "on_sale" && !LATER_COLUMNS.contains(&ours);
+    let is_typing_error = |ours: &&str| is_guessed(ours) && lacks(ours) && strsim::osa_distance(ours, &name) == 1;
     match () {
         () if has(&["isbn"]) && lacks("isbn") && lacks("sku") => Some("isbn"),
         () if has(&["price", "preis", "prix"]) && lacks("price") && !lacks("title") => Some("price"),

@@ -1,13 +1,16 @@
 //! Converts the cells of a row to a book.
 
+use super::attributes::{Attributes, with_labels};
 use super::columns::Columns;
-use super::systems::{Authors, System};
+use super::systems::{Authors, Kind};
+use super::{inventory, products};
 use crate::optional::{self, Taken};
-use crate::values::DateOrder;
+use crate::values::{DateOrder, series};
 use crate::{FiledBook, Found, MAX_PLACE, Wrong, availability, markup, source, values};
 use domain::calendar::Date;
 use domain::code::Code;
 use domain::message::{FieldName, Message, RowRemark, ValueError};
+use domain::people::{Role, is_suffix, people};
 use domain::supplier::Supplier;
 use domain::supply::NO_SUPPLIER;
 use domain::work::{MAX_SERIES, NO_VOLUME, volume_order};
@@ -27,17 +30,32 @@ pub(super) struct Layout {
 }
 
 /// Converts a row.
-pub(super) fn book(source: &source::Row, layout: &Layout) -> Found {
-    let mut row =
-        Row { cells: &source.cells, numbers: &source.numbers, columns: &layout.columns, layout, lost: Vec::new() };
-    match row.book() {
-        Ok(mut book) => {
-            super::products::identify(&mut book.fields, source, &layout.columns);
-            book.tags = super::products::tags(source, &layout.columns);
-            Found::Book(Box::new(book), row.lost)
-        }
-        Err(wrong) => Found::Bad(wrong),
+pub(super) fn book(source: &source::Row, attributes: &Attributes, layout: &Layout) -> Found {
+    let columns = &layout.columns;
+    let mut row = Row { cells: &source.cells, numbers: &source.numbers, attributes, columns, layout, lost: Vec::new() };
+    let mut book = match row.book() {
+        Ok(book) => book,
+        Err(wrong) => return Found::Bad(wrong),
+    };
+    let (title, labels) = book.fields.title.take().map(|title| attributes.title_with_labels(title)).unzip();
+    book.fields.title = title;
+    // A row with an id is from the shop's own export, and means what it says.
+    if book.id.is_none() {
+        series::complete(&mut book.fields);
     }
+    if let (Some(title), Some(labels @ [_, ..])) = (&mut book.fields.title, labels.as_deref()) {
+        *title = with_labels(title, labels);
+    }
+    attributes.describe(&mut book);
+    products::identify(&mut book, source, columns, attributes);
+    book.tags = products::tags(source, columns);
+    book.units.take_if(|units| *units == 0 && products::is_untracked(source, columns));
+    book.missing_quantity = products::missing_quantity(source, columns);
+    if columns.kind() == Some(Kind::Inventory) {
+        let key = format!("{}\n{}", products::system_id(source, columns), row.get("sku"));
+        book = inventory::into_count(book, key, attributes.has_variant());
+    }
+    Found::Book(Box::new(book), row.lost)
 }
 
 /// A row during parsing.
@@ -45,6 +63,7 @@ struct Row<'a> {
     cells: &'a [String],
     /// The places of the cells that a workbook stores as numbers.
     numbers: &'a [usize],
+    attributes: &'a Attributes,
     columns: &'a Columns,
     layout: &'a Layout,
     /// The fields that were omitted or changed.
@@ -58,7 +77,6 @@ impl<'a> Row<'a> {
         let layout = self.layout;
 
         let system = self.columns.system;
-        let authors = system.map_or(Authors::Plain, |system| system.authors);
         // A dash says nothing.
         let grade = self.optional("condition", |text| {
             (text.contains(char::is_alphanumeric).then(|| values::condition(text)), None)
@@ -75,7 +93,10 @@ impl<'a> Row<'a> {
             subtitle: self.optional("subtitle", |text| optional::short(text, MAX_TITLE)),
             series,
             volume,
-            authors: self.optional("authors", |text| optional::names(&written(text, authors))),
+            authors: self.authors(),
+            translator: self.optional("translator", optional::names),
+            illustrator: self.optional("illustrator", optional::names),
+            edition: self.optional("edition", optional::edition),
             year: self.optional("year", |text| optional::filed_year(text, id.is_some())),
             language: self.optional("language", values::language),
             topic: self.optional("topic", |text| path(text, system.is_some())),
@@ -83,7 +104,7 @@ impl<'a> Row<'a> {
             isbn,
             publisher: self.optional("publisher", |text| optional::short(text, MAX_PUBLISHER)),
             published: self.optional("published", |text| optional::date(text, || *layout.date_order)),
-            format: self.optional("format", optional::format),
+            format: self.optional("format", optional::format).or_else(|| optional::format(self.get("edition")).0),
             description: self.optional("description", optional::description),
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
@@ -110,6 +131,18 @@ impl<'a> Row<'a> {
         Ok(FiledBook { id, fields, units, cover, former_sku, ..FiledBook::default() })
     }
 
+    fn authors(&mut self) -> Option<String> {
+        let style = self.columns.system.map_or(Authors::Plain, |system| system.authors);
+        let more = markup::line_of(self.get("more_authors"));
+        let more = more.split(if style == Authors::Inverted { '|' } else { ',' }).map(str::trim);
+        self.optional("authors", |first| {
+            let names = more.filter(|name| !name.is_empty()).fold(first.to_owned(), |names, name| {
+                if is_suffix(name) { format!("{names}, {name}") } else { format!("{names}; {name}") }
+            });
+            optional::names(&written(&names, style))
+        })
+    }
+
     /// In other columns, `none` is an empty cell.
     fn supplier(&mut self) -> Option<String> {
         if self.get("supply").eq_ignore_ascii_case(NO_SUPPLIER) {
@@ -126,15 +159,17 @@ impl<'a> Row<'a> {
     }
 
     fn bad(&self, name: &'static str, reason: Message) -> Wrong {
-        let number = self.columns.places(name).first().map_or(0, |place| place + 1);
-        (Some(FieldName::in_column(name, number)), reason)
+        (Some(self.columns.field_name(name).unwrap_or_else(|| FieldName::new(name))), reason)
     }
 
-    /// The first value of a field; empty if there is none.
+    /// The first value of a field, from a column or else an attribute; empty if there is none.
     fn get(&self, name: &str) -> &'a str {
-        let cells = self.columns.places(name).iter().filter_map(|place| self.cells.get(*place));
+        self.cell(name).unwrap_or_else(|| self.attributes.get(name))
+    }
 
-        cells.map(|cell| values::bare(cell)).find(|cell| !cell.is_empty()).unwrap_or("")
+    fn cell(&self, name: &str) -> Option<&'a str> {
+        let cells = self.columns.places(name).iter().filter_map(|place| self.cells.get(*place));
+        cells.map(|cell| values::bare(cell)).find(|cell| !cell.is_empty())
     }
 
     /// A month stands for its first day. In a supplier's list, a year alone is no day to promise.
@@ -199,9 +234,10 @@ impl<'a> Row<'a> {
 
     /// Parses the ISBN and the SKU, the shop's own number. Some shops put the ISBN into the SKU column.
     fn numbers(&mut self) -> Result<(Option<Isbn>, Option<String>), Wrong> {
-        let barcode = self.get("isbn").trim_start_matches('\'');
+        let code = values::barcode(self.cell("isbn").unwrap_or_default());
+        let barcode = code.trim_start_matches('\'');
         let barcode = (Code::read(barcode).is_other_barcode() && values::isbn(barcode).is_err()).then_some(barcode);
-        let isbn = match self.get("isbn") {
+        let isbn = match code {
             _ if barcode.is_some() => None,
             // LibraryThing writes brackets around an ISBN, and also around none.
             text if values::is_nothing(text) || text == "[]" => None,
@@ -220,7 +256,7 @@ impl<'a> Row<'a> {
                 Ok((sku.parse().ok(), None))
             }
             Some(sku) if sku.chars().count() > MAX_SKU => {
-                let (shown, short) = (format!("{sku:.200}"), super::products::shortened(sku));
+                let (shown, short) = (format!("{sku:.200}"), products::shortened(sku));
                 let remark = Message::TakenAs(shown, short.clone(), Box::new(ValueError::TooLong(MAX_SKU).into()));
                 Ok((isbn, self.noted("sku", (Some(short), Some(remark)))))
             }
@@ -240,13 +276,15 @@ impl<'a> Row<'a> {
         for place in self.columns.places("units") {
             let cell = self.cells.get(*place).map_or("", |cell| values::bare(cell));
             let cell = if self.layout.is_supplier_list { availability::without_bounds(cell) } else { cell };
-            if values::is_nothing(cell) {
-                units = units.or(self.columns.system.and_then(System::default_units));
+            if values::is_nothing(cell) || cell.eq_ignore_ascii_case(inventory::NOT_STOCKED) {
                 continue;
             }
-            // Other shops count below zero what they have sold without having it, and let variants share a stock.
-            if self.columns.system.is_some()
-                && (cell == "parent" || cell.trim_start_matches('\'').parse::<i32>().is_ok_and(i32::is_negative))
+            if self.columns.system.is_some() && cell == "parent" {
+                self.lost.push(self.bad("units", RowRemark::SharedStock.into()));
+                continue;
+            }
+            // Other shops count below zero what they have sold without having it.
+            if self.columns.system.is_some() && cell.trim_start_matches('\'').parse::<i32>().is_ok_and(i32::is_negative)
             {
                 let remark = Message::TakenAs(
                     cell.into(),
@@ -270,9 +308,12 @@ impl<'a> Row<'a> {
 fn written(text: &str, authors: Authors) -> String {
     match authors {
         Authors::Ampersand => text.replace(" & ", "; "),
-        Authors::Inverted => {
+        Authors::Inverted | Authors::OftenInverted => {
+            let is_one_name = |name: &str| authors == Authors::Inverted || people(name, Role::Author).len() == 1;
             let turned = text.split(';').map(str::trim).map(|name| match name.split_once(',') {
-                Some((last, first)) if !first.contains(',') => format!("{} {}", first.trim(), last.trim()),
+                Some((last, first)) if !first.contains([',', '(']) && !is_suffix(first) && is_one_name(name) => {
+                    format!("{} {}", first.trim(), last.trim())
+                }
                 _ => name.to_owned(),
             });
             turned.collect::<Vec<_>>().join("; ")
@@ -286,11 +327,19 @@ fn with_line_ends(text: &str) -> String {
     text.split(r"\\n").map(|part| part.replace(r"\n", "\n")).collect::<Vec<_>>().join(r"\n")
 }
 
-/// Parses a topic, or the first of a list of them: `Fiction > Crime, Sale`.
+/// Returns the first of a list of topics, or the deepest one below it: WooCommerce writes `Books, Books > Crime, Sale`.
+fn first_of_list(text: &str) -> String {
+    let text = text.replace(r"\,", "\0");
+    let topics = text.split([',', ';', '|']).map(str::trim);
+    let is_below = |topic: &str, other: &str| other.strip_prefix(topic).is_some_and(|rest| rest.starts_with(" > "));
+    let deepest = topics.reduce(|topic, other| if is_below(topic, other) { other } else { topic });
+    deepest.unwrap_or_default().replace('\0', ",")
+}
+
+/// Parses a topic, or one of a list of them.
 fn path(text: &str, is_list: bool) -> Taken<String> {
-    let is_end = |&(at, _): &(usize, &str)| !text[..at].ends_with('\\');
-    let first = match text.match_indices([',', ';', '|']).find(is_end) {
-        Some((end, _)) if is_list => text[..end].to_owned(),
+    let first = match text {
+        _ if is_list => first_of_list(text),
         // Wholesalers write `Fiction | Crime ; Fiction | Sea`.
         _ if text.contains(" ; ") || text.chars().count() > MAX_TOPIC => {
             text.split(';').next().unwrap_or(text).replace(" | ", " > ")

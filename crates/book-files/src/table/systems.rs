@@ -2,6 +2,7 @@
 //!
 //! Sources: the help pages and sample files of these systems, 2023 to 2026.
 
+use super::inventory;
 use std::fmt;
 
 /// How a system writes the names of several authors.
@@ -11,8 +12,22 @@ pub(super) enum Authors {
     Plain,
     /// `Lee, Ann`.
     Inverted,
+    /// `Lee, Ann`, but dealers also write `Ann Lee, Ben Ray`.
+    OftenInverted,
     /// `Ann Lee & Ben Ray`.
     Ampersand,
+}
+
+/// What a file is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// The products of a shop. It may have sold them without counting its stock.
+    Shop,
+    /// Only the stock of such products.
+    Inventory,
+    /// Books of which there is one copy, unless a row says otherwise.
+    SingleCopies,
+    Other,
 }
 
 /// A system whose exports are recognised.
@@ -20,9 +35,10 @@ pub(crate) struct System {
     /// The name for `--map`.
     pub(super) id: &'static str,
     pub(super) name: &'static str,
+    pub(super) kind: Kind,
     /// Columns that are typical of this system. Two of them tell it, because exports can be narrowed and names change.
     marks: &'static [&'static str],
-    /// Our column, and that of the system. An asterisk stands for the name of a branch. If there are several for one of ours,
+    /// Our column, and that of the system. An asterisk stands for any text, such as the name of a branch. If there are several for one of ours,
     /// the first with a value counts. `products.rs` explains the names that are no columns of ours.
     columns: &'static [(&'static str, &'static str)],
     pub(super) authors: Authors,
@@ -31,8 +47,26 @@ pub(crate) struct System {
 
 pub(super) const SYSTEMS: &[System] = &[
     System {
+        id: wire::import::SHOPIFY_INVENTORY,
+        name: "Shopify",
+        kind: Kind::Inventory,
+        marks: &["HS Code", "COO", "Location", "Committed*", "Available*", "On hand*"],
+        columns: &[
+            ("sku", "SKU"),
+            ("title", "Title"),
+            ("product", "Handle"),
+            ("option", "Option* Name"),
+            ("variant", "Option* Value"),
+            ("location", "Location"),
+            ("location", "Unavailable*"),
+        ],
+        authors: Authors::Plain,
+        escapes_line_ends: false,
+    },
+    System {
         id: "shopify",
         name: "Shopify",
+        kind: Kind::Shop,
         marks: &[
             "Variant Price",
             "Handle",
@@ -76,6 +110,10 @@ pub(super) const SYSTEMS: &[System] = &[
             ("status", "Published on online store"),
             ("tags", "Tags"),
             ("is_gift_card", "Gift Card"),
+            ("is_physical", "Variant Requires Shipping"),
+            ("is_physical", "Requires shipping"),
+            ("tracker", "Variant Inventory Tracker"),
+            ("tracker", "Inventory tracker"),
         ],
         authors: Authors::Plain,
         escapes_line_ends: false,
@@ -83,6 +121,7 @@ pub(super) const SYSTEMS: &[System] = &[
     System {
         id: "woocommerce",
         name: "WooCommerce",
+        kind: Kind::Shop,
         marks: &[
             "Regular price",
             "Tax status",
@@ -109,12 +148,11 @@ pub(super) const SYSTEMS: &[System] = &[
             ("system_id", "ID"),
             ("kind", "Type"),
             ("parent", "Parent"),
-            ("option", "Attribute 1 name"),
-            ("variant", "Attribute 1 value(s)"),
-            ("option", "Attribute 2 name"),
-            ("variant", "Attribute 2 value(s)"),
-            ("option", "Attribute 3 name"),
-            ("variant", "Attribute 3 value(s)"),
+            ("option", "Attribute * name"),
+            ("variant", "Attribute * value(s)"),
+            ("is_option_shown", "Attribute * visible"),
+            ("in_stock", "In stock?"),
+            ("weight", "Weight (*)"),
             ("status", "Published"),
             ("status", "Visibility in catalog"),
             ("sale_price", "Sale price"),
@@ -135,8 +173,11 @@ pub(super) const SYSTEMS: &[System] = &[
             ("status", "Sichtbarkeit im Katalog"),
             ("sale_price", "Angebotspreis"),
             ("tags", "Schlagwörter"),
-            ("option", "Attribut 1 Name"),
-            ("variant", "Attribut 1 Wert(e)"),
+            ("option", "Attribut * Name"),
+            ("variant", "Attribut * Wert(e)"),
+            ("is_option_shown", "Attribut * Sichtbar"),
+            ("in_stock", "Vorrätig?"),
+            ("weight", "Gewicht (*)"),
         ],
         authors: Authors::Plain,
         escapes_line_ends: true,
@@ -144,6 +185,7 @@ pub(super) const SYSTEMS: &[System] = &[
     System {
         id: "square",
         name: "Square",
+        kind: Kind::Shop,
         marks: &[
             "Item Name",
             "Variation Name",
@@ -173,12 +215,14 @@ pub(super) const SYSTEMS: &[System] = &[
     System {
         id: "goodreads",
         name: "Goodreads",
+        kind: Kind::Other,
         marks: &["Exclusive Shelf", "Average Rating", "Bookshelves", "My Rating", "Owned Copies", "Author l-f"],
         columns: &[
             ("isbn", "ISBN13"),
             ("isbn", "ISBN"),
             ("title", "Title"),
             ("authors", "Author"),
+            ("more_authors", "Additional Authors"),
             ("publisher", "Publisher"),
             ("published", "Year Published"),
             ("year", "Original Publication Year"),
@@ -193,11 +237,13 @@ pub(super) const SYSTEMS: &[System] = &[
     System {
         id: "librarything",
         name: "LibraryThing",
+        kind: Kind::Other,
         marks: &["Primary Author", "Sort Character", "Primary Author Role", "Work id", "Dewey Wording"],
         columns: &[
             ("isbn", "ISBN"),
             ("title", "Title"),
             ("authors", "Primary Author"),
+            ("more_authors", "Secondary Author"),
             ("published", "Date"),
             ("language", "Languages"),
             ("format", "Media"),
@@ -213,6 +259,7 @@ pub(super) const SYSTEMS: &[System] = &[
     System {
         id: "calibre",
         name: "calibre",
+        kind: Kind::Other,
         marks: &["author_sort", "title_sort"],
         columns: &[
             ("isbn", "isbn"),
@@ -232,6 +279,7 @@ pub(super) const SYSTEMS: &[System] = &[
     System {
         id: "abebooks",
         name: "AbeBooks",
+        kind: Kind::SingleCopies,
         marks: &["listingid", "bookcondition"],
         columns: &[
             ("sku", "listingid"),
@@ -249,12 +297,13 @@ pub(super) const SYSTEMS: &[System] = &[
             ("topic", "sellercatalog1"),
             ("description", "description"),
         ],
-        authors: Authors::Inverted,
+        authors: Authors::OftenInverted,
         escapes_line_ends: false,
     },
     System {
         id: "biblio",
         name: "Biblio",
+        kind: Kind::Other,
         marks: &["place_pub", "jacket_cond"],
         columns: &[
             ("sku", "sku"),
@@ -270,23 +319,27 @@ pub(super) const SYSTEMS: &[System] = &[
             ("topic", "catalog1"),
             ("description", "description"),
         ],
-        authors: Authors::Inverted,
+        authors: Authors::OftenInverted,
         escapes_line_ends: false,
     },
 ];
 
 fn matches(theirs: &str, name: &str) -> bool {
     let name = name.trim();
-    match theirs.strip_suffix('*') {
-        Some(begins) => name.get(..begins.len()).is_some_and(|head| head.eq_ignore_ascii_case(begins)),
+    match theirs.split_once('*') {
+        Some((start, end)) => {
+            let Some((head, rest)) = name.split_at_checked(start.len()) else { return false };
+            let tail = rest.get(rest.len().saturating_sub(end.len())..).unwrap_or_default();
+            head.eq_ignore_ascii_case(start) && tail.eq_ignore_ascii_case(end)
+        }
         None => name.eq_ignore_ascii_case(theirs),
     }
 }
 
 impl System {
-    /// The copies of a row whose cell for them is empty.
-    pub(super) fn default_units(&self) -> Option<u64> {
-        (self.id == "abebooks").then_some(1)
+    /// Whether its files can have a column for this.
+    pub(super) fn has(&self, ours: &str) -> bool {
+        self.columns.iter().any(|(name, _)| *name == ours)
     }
 
     /// Returns our column for one of this system.
@@ -297,13 +350,16 @@ impl System {
     /// Whether a file with this header comes from this system.
     pub(super) fn wrote(&self, header: &[String]) -> bool {
         self.marks.iter().filter(|mark| header.iter().any(|name| matches(mark, name))).count() >= 2
+            && (self.kind != Kind::Inventory || inventory::is_inventory(header))
     }
 
     /// The columns of a file, with their places. Preferred ones come first.
     pub(super) fn columns(&self, header: &[String]) -> impl Iterator<Item = (&'static str, usize)> {
-        self.columns.iter().flat_map(move |(ours, theirs)| {
+        let named = self.columns.iter().flat_map(move |(ours, theirs)| {
             (0..header.len()).filter(|place| matches(theirs, &header[*place])).map(|place| (*ours, place))
-        })
+        });
+        let quantities = if self.kind == Kind::Inventory { inventory::quantity_places(header) } else { Vec::new() };
+        named.chain(quantities.into_iter().map(|place| ("units", place)))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Tests with whole tables, as people and systems write them.
 
-use crate::{BadRow, Books, ExportOptions, ExportWriter, FiledBook, Position, ReadOptions};
+use crate::{BadRow, Books, ExportOptions, ExportWriter, FiledBook, MissingQuantity, Position, ReadOptions};
 use domain::{Format, ItemId, ItemState, Money};
 use proptest::prelude::*;
 
@@ -192,7 +192,9 @@ fn the_oddities_of_real_exports_make_no_bad_rows() {
     assert_eq!(read_with(librarything, &priced).books[0].fields.isbn, None);
 
     let abebooks = "listingid\ttitle\tprice\tquantity\tbookcondition\nA\tA\t9\t\tGood\nB\tB\t9\t0\tGood\n";
-    assert_eq!(good(abebooks).iter().map(|book| book.units).collect::<Vec<_>>(), [Some(1), Some(0)]);
+    let books = good(abebooks);
+    assert_eq!((books[0].units, books[0].missing_quantity, books[1].units), (None, MissingQuantity::OneCopy, Some(0)));
+    assert_eq!(good("isbn,title,price,units\n0306406152,A,4,\n0306406152,A,4,\n")[0].units, None);
 }
 
 #[test]
@@ -207,6 +209,22 @@ fn single_columns_of_an_export_can_be_changed() {
     let read = read_as(woo, "");
     assert_eq!((read.books.len(), read.left_out.len()), (1, 1));
     assert_eq!(read.books[0].fields.authors.as_deref(), Some("Ann Lee; Ben Ray"));
+}
+
+#[test]
+fn an_inventory_file_gives_the_available_copies_of_all_locations() {
+    let start = "Handle,Title,Option1 Name,Option1 Value,SKU,HS Code,COO";
+    let by_row = format!(
+        "{start},Location,Committed (not editable),Available (not editable),On hand (current)\n\
+        kim,Kim,Format,Hardback,,,,Shop,1,2,3\nkim,Kim,Format,Paperback,,,,Shop,0,not stocked,not stocked\n\
+        kim,Kim,Format,Hardback,,,,Attic,0,5,5\nkim,Kim,Format,Paperback,,,,Attic,0,1,1\n"
+    );
+    let by_column =
+        format!("{start},Shop,Attic\nkim,Kim,Format,Hardback,,,,2,5\nkim,Kim,Format,Paperback,,,,not stocked,1\n");
+    for file in [by_row, by_column] {
+        let counts: Vec<_> = good(&file).into_iter().map(|book| (book.fields.is_empty(), book.units)).collect();
+        assert_eq!(counts, [(true, Some(7)), (true, Some(1))], "{file}");
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use super::bare;
 use domain::Isbn;
+use domain::code::Code;
 use domain::message::{Message, ValueError};
 
 /// The zeros at the end of a number that a spreadsheet has rounded to the usual six digits. One in ten of them has the right check
@@ -43,6 +44,23 @@ pub(crate) fn isbn(text: &str) -> Result<Isbn, Message> {
         (7..10).contains(&number.len()) && number[..number.len() - 1].bytes().all(|digit| digit.is_ascii_digit());
     let restored = is_short.then(|| format!("{number:0>10}").parse().ok()).flatten();
     restored.ok_or_else(|| Message::quoted(shown(), error))
+}
+
+/// Returns the code that counts in a cell with several, such as `upc:036000291452; ean:9780306406157`: the first ISBN, or else
+/// the first other barcode. A cell with neither is returned as it is, so that its error is reported.
+pub(crate) fn barcode(cell: &str) -> &str {
+    if !cell.contains([':', ';', ',', '|', ' ', '\n']) || isbn(cell).is_ok() {
+        return cell;
+    }
+    // Amazon's numbers are not barcodes.
+    let parts = || cell.split([';', ',', '|', '\n']).filter(|part| !part.trim().to_lowercase().starts_with("asin:"));
+    let codes = || {
+        let codes = parts().flat_map(|part| [part].into_iter().chain(part.split(' ')));
+        codes.map(|code| code.rsplit(':').next().unwrap_or(code).trim().trim_start_matches('\''))
+    };
+    let found = codes().find(|code| code.parse::<Isbn>().is_ok());
+    let found = found.or_else(|| codes().find(|code| Code::read(code).is_other_barcode()));
+    found.unwrap_or(if parts().next().is_none() { "" } else { cell })
 }
 
 /// Checks that a number is not an ISBN that a spreadsheet has rounded: `9783140000000`. One with a hyphen was kept as text.
@@ -111,5 +129,19 @@ mod tests {
             assert!(isbn(text).expect_err(text).to_string().contains("a spreadsheet has probably rounded"), "{text}");
         }
         assert_eq!(isbn("978-3140000000").map(Isbn::number), Ok(9_783_140_000_000));
+    }
+
+    #[test]
+    fn the_isbn_counts_among_several_codes() {
+        for (cell, expected) in [
+            ("ean:9780306406157", "9780306406157"),
+            ("upc:036000291452; isbn: 978-0-306-40615-7", "978-0-306-40615-7"),
+            ("9780306406157 9780804429573", "9780306406157"),
+            ("asin:B000000000, upc:036000291452", "036000291452"),
+            ("asin:B000000000", ""),
+            ("ean:9780306406158", "ean:9780306406158"),
+        ] {
+            assert_eq!(barcode(cell), expected);
+        }
     }
 }

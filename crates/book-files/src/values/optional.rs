@@ -14,56 +14,6 @@ pub(crate) type Taken<T> = (Option<T>, Option<Message>);
 
 pub(crate) const YEARS: std::ops::RangeInclusive<i16> = -5000..=3000;
 
-/// Other names for the formats of books, in lower case and without separators.
-const SPELLINGS: [(&str, Format); 46] = [
-    ("hardcover", Format::Hardback),
-    ("hardbound", Format::Hardback),
-    ("clothbound", Format::Hardback),
-    ("casebound", Format::Hardback),
-    ("librarybinding", Format::Hardback),
-    ("hc", Format::Hardback),
-    ("hb", Format::Hardback),
-    ("hbk", Format::Hardback),
-    ("bb", Format::Hardback),
-    ("gebunden", Format::Hardback),
-    ("gebundeneausgabe", Format::Hardback),
-    ("gebundenesbuch", Format::Hardback),
-    ("festeinband", Format::Hardback),
-    ("softcover", Format::Paperback),
-    ("softback", Format::Paperback),
-    ("tradepaperback", Format::Paperback),
-    ("massmarketpaperback", Format::Paperback),
-    ("massmarket", Format::Paperback),
-    ("pb", Format::Paperback),
-    ("pbk", Format::Paperback),
-    ("bc", Format::Paperback),
-    ("taschenbuch", Format::Paperback),
-    ("broschiert", Format::Paperback),
-    ("broschur", Format::Paperback),
-    ("kartoniert", Format::Paperback),
-    ("pappbilderbuch", Format::BoardBook),
-    ("pappbuch", Format::BoardBook),
-    ("ebook", Format::EBook),
-    ("electronicbook", Format::EBook),
-    ("digital", Format::EBook),
-    ("epub", Format::EBook),
-    ("pdf", Format::EBook),
-    ("kindle", Format::EBook),
-    ("kindleedition", Format::EBook),
-    ("audiobook", Format::Audio),
-    ("audiocd", Format::Audio),
-    ("audiodownload", Format::Audio),
-    ("cd", Format::Audio),
-    ("mp3", Format::Audio),
-    ("hörbuch", Format::Audio),
-    ("karte", Format::Map),
-    ("landkarte", Format::Map),
-    ("musicscore", Format::SheetMusic),
-    ("noten", Format::SheetMusic),
-    ("boardbook", Format::BoardBook),
-    ("sheetmusic", Format::SheetMusic),
-];
-
 /// Reports an unexpected text, of which only `understood` was used.
 pub(crate) fn partly<T: Display>(text: &str, understood: Option<T>, expected: ValueError) -> Taken<T> {
     let text: String = text.chars().take(100).collect();
@@ -122,15 +72,7 @@ pub(crate) fn filed_year(text: &str, is_own: bool) -> Taken<i16> {
 
 /// Parses the format of an edition, also by its other names: `Hardcover`.
 pub(crate) fn format(text: &str) -> Taken<Format> {
-    let expected = match text.parse() {
-        Ok(format) => return (Some(format), None),
-        Err(expected) => expected,
-    };
-    let letters: String = text.to_lowercase().chars().filter(|letter| letter.is_alphanumeric()).collect();
-    match SPELLINGS.iter().find(|(spelling, _)| *spelling == letters) {
-        Some((_, format)) => (Some(*format), None),
-        None => partly(text, None, expected),
-    }
+    super::format::by_name(text).map_or_else(|| partly(text, None, ValueError::Format), |format| (Some(format), None))
 }
 
 fn filled(text: String) -> Option<String> {
@@ -158,14 +100,19 @@ pub(crate) fn short(text: &str, most: usize) -> Taken<String> {
     }
 }
 
+pub(crate) fn edition(text: &str) -> Taken<String> {
+    // Some files call the format an edition.
+    if super::format::is_name(text) { (None, None) } else { short(text, work::MAX_EDITION) }
+}
+
 pub(crate) fn volume(text: &str) -> Taken<String> {
     short(work::bare_volume(text), work::MAX_VOLUME)
 }
 
-/// Parses names separated by semicolons. If they are too long, the last ones are omitted.
+/// Parses a list of names. If it is too long, the last ones are omitted.
 pub(crate) fn names(text: &str) -> Taken<String> {
     let Some((end, _)) = text.char_indices().nth(MAX_TITLE) else { return (filled(shown(text)), None) };
-    let whole = text[..end].rfind(';').map_or("", |last| text[..last].trim_end());
+    let whole = text[..end].rfind(';').or_else(|| text[..end].rfind(',')).map_or("", |last| text[..last].trim_end());
     (filled(shown(whole)), Some(ValueError::NamesCut(MAX_TITLE).into()))
 }
 

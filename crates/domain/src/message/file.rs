@@ -236,6 +236,14 @@ pub enum ReadingNote {
         "The supply column names suppliers that the shop does not have: {0}. Customers can't order these books until you add the supplier under Settings"
     )]
     UnknownSuppliers(String),
+    #[error(
+        "New books without a quantity, which will be sold out: {0}. To give them copies, import a stock count with --count (from Shopify: its inventory file)"
+    )]
+    WithoutQuantity(u64),
+    #[error("Used or single copies without a quantity, which get one copy each: {0}")]
+    OneCopyEach(u64),
+    #[error("New books with a price of zero, which customers can order for free: {0}")]
+    FreeBooks(u64),
 }
 
 /// What the import of a supplier's list does, besides changing books.

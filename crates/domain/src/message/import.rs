@@ -89,6 +89,8 @@ pub enum RowRemark {
     SecondNumber(String),
     #[error("the sale price {0} is ignored: the book gets its regular price")]
     SalePrice(String),
+    #[error("the variations of this product share one quantity, so this one has none of its own")]
+    SharedStock,
     #[error("{0:?} only groups the products of other rows")]
     ProductGroup(String),
     #[error("{0:?} is a gift card or a subscription, which this shop does not sell")]
@@ -155,6 +157,14 @@ pub enum RowRemark {
     Download,
     #[error("it is zero, which in a list means that the title has no price yet")]
     ZeroPrice,
+    #[error("{0:?} is a download or a service, which the shop can't deliver")]
+    NotPhysical(String),
+    #[error("{0:?} is only a link to another shop")]
+    External(String),
+    #[error("{0:?} has a price of zero")]
+    Free(String),
+    #[error("no single book matches {0:?}. Import the export of the products first")]
+    UnknownVariant(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

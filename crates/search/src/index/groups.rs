@@ -51,7 +51,7 @@ impl Index {
     /// Returns the relatives of a book, with at most `limit` volumes and as many other works.
     pub fn relatives(&self, book: &Document, limit: usize) -> Result<RelativeIds, IndexError> {
         let (snapshot, fields) = (self.snapshot(), self.0.fields);
-        let author = book.authors.split(';').map(str::trim).find(|name| !name.is_empty()).unwrap_or_default();
+        let author = domain::people::first_author(&book.authors).unwrap_or_default();
         let by_author = snapshot.members(&Group::Author(author.into()), fields)?;
         let series = match book.series.as_str() {
             "" => Vec::new(),

@@ -7,8 +7,9 @@
 use super::terms::{MANY, Members, Standing, Terms, sorted_documents};
 use crate::bits::Bits;
 use crate::columns::Columns;
+use crate::names::Naming;
 use crate::query::{Query, Strictness, Weight, Word};
-use crate::rank::{Fit, POINTS_FOR_NAME, points_of_some};
+use crate::rank::{Fit, Match};
 use crate::sounds::{self, SoundKey as AskedKey};
 use crate::{IndexError, document, special_terms};
 use tantivy::index::InvertedIndexReader;
@@ -27,12 +28,13 @@ pub(super) struct SegmentTerms<'a> {
 
 /// The words of a query, expanded to the terms of one segment.
 pub(super) struct Expansion<'a> {
-    words: Vec<ExpandedWord<'a>>,
-    /// The weights of the words, if some of them are enough.
-    weights: Vec<Weight>,
+    /// The rarest word first, and stop words last.
+    words: Vec<(Weight, ExpandedWord<'a>)>,
+    /// The number of counted words that a document may lack.
+    may_lack: u8,
     without: Terms<'a>,
-    /// The author or series that the whole query names.
-    names: Terms<'a>,
+    /// What the whole query names.
+    names: Vec<(Naming, Terms<'a>)>,
 }
 
 /// A word of the query, and the terms of the segment that it may stand for.
@@ -41,17 +43,15 @@ struct ExpandedWord<'a> {
     variants: Terms<'a>,
     longer: Terms<'a>,
     misspelt: Terms<'a>,
+    described: Terms<'a>,
 }
 
 impl ExpandedWord<'_> {
-    fn is_empty(&self) -> bool {
-        self.documents() == 0
-    }
-
     /// Maximum number of documents that match it.
     fn documents(&self) -> u64 {
         let whole = self.whole.as_ref().map_or(0, |term| term.doc_freq);
-        u64::from(whole) + self.variants.documents() + self.longer.documents() + self.misspelt.documents()
+        let others = [&self.variants, &self.longer, &self.misspelt, &self.described];
+        u64::from(whole) + others.into_iter().map(Terms::documents).sum::<u64>()
     }
 
     /// Returns the terms that it may stand for, each with its index.
@@ -59,7 +59,8 @@ impl ExpandedWord<'_> {
         &'b self,
         place: &'b SegmentTerms<'_>,
     ) -> impl Iterator<Item = (&'b TermInfo, &'b InvertedIndexReader)> {
-        let whole = self.whole.iter().chain(&self.variants.list).map(|term| (term, place.words));
+        let whole =
+            self.whole.iter().chain(&self.variants.list).chain(&self.described.list).map(|term| (term, place.words));
         let longer = self.longer.list.iter().map(|term| (term, self.longer.index));
         let misspelt = self.misspelt.list.iter().map(|term| (term, self.misspelt.index));
         whole.chain(longer).chain(misspelt)
@@ -69,30 +70,30 @@ impl ExpandedWord<'_> {
 impl<'a> Expansion<'a> {
     pub(super) fn from_query(query: &Query, place: &SegmentTerms<'a>, how: Strictness) -> Result<Self, IndexError> {
         let mut words = Vec::with_capacity(query.words.len());
-        for word in &query.words {
-            words.push(expand(word, place, how)?);
+        for (word, weight) in query.words.iter().zip(query.weights()) {
+            words.push((weight, expand(word, place, how)?));
         }
-        let (without, names) = (Terms::find(&query.without, place)?, Terms::find(&query.names, place)?);
-        let weights = if matches!(how, Strictness::Some(_)) { query.weights() } else { Vec::new() };
-        Ok(Self { words, weights, without, names })
+        words.sort_by_key(|(weight, word)| (*weight == Weight::Common, word.documents()));
+        let without = Terms::find(&query.without, place)?;
+        let mut expansion = Self { words, may_lack: query.may_lack(how), without, names: Vec::new() };
+        // Most segments have no match for a rare word.
+        if expansion.selective_words().iter().any(|word| word.documents() > 0) {
+            for (term, naming) in query.names_for(how) {
+                let terms = Terms::find(std::slice::from_ref(term), place)?;
+                expansion.names.extend((terms.documents() > 0).then_some((*naming, terms)));
+            }
+        }
+        Ok(expansion)
     }
 
-    /// Returns words of which each matching document has at least one: the rarest word in quotes, or otherwise the rarest
-    /// counted words, one more than a document may lack.
-    fn selective_words(&self, enough: u8) -> Vec<&ExpandedWord<'a>> {
-        let of = |weight: Weight| {
-            let words = self.words.iter().zip(&self.weights).filter(move |(_, its)| **its == weight);
-            let mut words: Vec<&ExpandedWord<'a>> = words.map(|(word, _)| word).collect();
-            words.sort_by_key(|word| word.documents());
-            words
-        };
-        let (mut required, mut counted) = (of(Weight::Required), of(Weight::Counted));
-        if required.is_empty() {
-            counted.truncate((counted.len() + 1).saturating_sub(enough.into()));
-            return counted;
+    /// Returns words of which each matching document has at least one: the rarest word that it must have, or otherwise the
+    /// rarest counted words, one more than it may lack.
+    fn selective_words(&self) -> Vec<&ExpandedWord<'a>> {
+        let is_needed = |weight: Weight| weight == Weight::Required || weight == Weight::Counted && self.may_lack == 0;
+        if let Some((_, word)) = self.words.iter().find(|(weight, _)| is_needed(*weight)) {
+            return vec![word];
         }
-        required.truncate(1);
-        required
+        self.words.iter().take(usize::from(self.may_lack) + 1).map(|(_, word)| word).collect()
     }
 }
 
@@ -106,7 +107,8 @@ fn expand<'a>(word: &Word, place: &SegmentTerms<'a>, how: Strictness) -> Result<
         }
         add_other_spellings(word, place, &mut misspelt.list)?;
     }
-    Ok(ExpandedWord { whole, variants: Terms::find(&word.variants, place)?, longer, misspelt })
+    let described = Terms::find(word.in_description.as_slice(), place)?;
+    Ok(ExpandedWord { whole, variants: Terms::find(&word.variants, place)?, longer, misspelt, described })
 }
 
 /// Returns the longer words that start with `beginning`. Short prefixes, which many words have, are indexed as terms.
@@ -166,6 +168,7 @@ struct WordChecker {
     variants: Members,
     longer: Members,
     misspelt: Members,
+    described: Members,
 }
 
 impl WordChecker {
@@ -175,6 +178,7 @@ impl WordChecker {
             variants: word.variants.members(place, candidate_count)?,
             longer: word.longer.members(place, candidate_count)?,
             misspelt: word.misspelt.members(place, candidate_count)?,
+            described: word.described.members(place, candidate_count)?,
         })
     }
 
@@ -182,7 +186,9 @@ impl WordChecker {
     fn all(&self, documents: u32) -> Option<Bits> {
         let mut all = Bits::empty(documents);
         let sets = self.whole.add_to(&mut all)
-            && [&self.variants, &self.longer, &self.misspelt].iter().all(|members| members.add_to(&mut all));
+            && [&self.variants, &self.longer, &self.misspelt, &self.described]
+                .iter()
+                .all(|members| members.add_to(&mut all));
         sets.then_some(all)
     }
 
@@ -199,75 +205,54 @@ impl WordChecker {
         } else if self.misspelt.has(doc) {
             Some(Fit::Misspelt)
         } else {
-            None
+            self.described.has(doc).then_some(Fit::Described)
         }
     }
 }
 
-/// Calls `show` for each document that has all words, in ascending order, with its points. Skips deleted documents.
+/// Calls `show` for each document that has enough of the words, in ascending order. Skips deleted documents.
 pub(super) fn each(
     expansion: &Expansion<'_>,
     place: &SegmentTerms<'_>,
-    mut show: impl FnMut(u32, u32),
+    mut show: impl FnMut(u32, Match),
 ) -> Result<(), IndexError> {
-    if expansion.words.is_empty() || expansion.words.iter().any(ExpandedWord::is_empty) {
+    let (segment, selective_words) = (place.segment, expansion.selective_words());
+    let candidate_count: u64 = selective_words.iter().map(|word| word.documents()).sum();
+    if candidate_count == 0 {
         return Ok(());
     }
-    let segment = place.segment;
-    let mut words: Vec<&ExpandedWord<'_>> = expansion.words.iter().collect();
-    words.sort_by_key(|word| word.documents());
-    let rarest = words[0];
-    let candidate_count = rarest.documents();
     let mut excluded = expansion.without.members(place, candidate_count)?;
-    let mut named = expansion.names.members(place, candidate_count)?;
-    let mut checkers = Vec::with_capacity(words.len());
-    for word in &words {
-        checkers.push(WordChecker::open(word, place, candidate_count)?);
+    let mut named = Vec::with_capacity(expansion.names.len());
+    for (naming, terms) in &expansion.names {
+        named.push((*naming, terms.members(place, candidate_count)?));
     }
-    let all = if candidate_count >= MANY { checkers[0].all(segment.max_doc()) } else { None };
+    let mut checkers = Vec::with_capacity(expansion.words.len());
+    for (weight, word) in &expansion.words {
+        checkers.push((*weight, WordChecker::open(word, place, candidate_count)?));
+    }
+    let terms = || selective_words.iter().flat_map(|word| word.terms(place));
+    let all = match expansion.may_lack {
+        _ if candidate_count < MANY => None,
+        0 => checkers[0].1.all(segment.max_doc()),
+        _ => {
+            let mut all = Bits::empty(segment.max_doc());
+            terms().try_for_each(|(term, index)| all.add(term, index))?;
+            Some(all)
+        }
+    };
     let check = |doc: u32| {
         if segment.is_deleted(doc) || excluded.has(doc) {
             return;
         }
-        let mut points = 0;
-        for word in &mut checkers {
-            let Some(fit) = word.fit(doc) else { return };
-            points += fit.points();
+        let fits = checkers.iter_mut().map(|(weight, word)| (*weight, word.fit(doc)));
+        let naming = || named.iter_mut().filter_map(|(naming, members)| members.has(doc).then_some(*naming)).max();
+        if let Some(found) = Match::from_fits(fits, expansion.may_lack, naming) {
+            show(doc, found);
         }
-        show(doc, points + u32::from(named.has(doc)) * POINTS_FOR_NAME);
     };
     match all {
         Some(all) => all.each().for_each(check),
-        None => sorted_documents(rarest.terms(place))?.into_iter().for_each(check),
-    }
-    Ok(())
-}
-
-/// Calls `show` for each document that has all words in quotes and `enough` of the counted ones, in ascending order, with its
-/// points. Skips deleted documents.
-pub(super) fn each_with_some(
-    expansion: &Expansion<'_>,
-    enough: u8,
-    place: &SegmentTerms<'_>,
-    mut show: impl FnMut(u32, u32),
-) -> Result<(), IndexError> {
-    let selective_words = expansion.selective_words(enough);
-    let candidate_count: u64 = selective_words.iter().map(|word| word.documents()).sum();
-    let mut candidates = Bits::empty(place.segment.max_doc());
-    for (term, index) in selective_words.iter().flat_map(|word| word.terms(place)) {
-        candidates.add(term, index)?;
-    }
-    let mut excluded = expansion.without.members(place, candidate_count)?;
-    let mut named = expansion.names.members(place, candidate_count)?;
-    let mut checkers = Vec::with_capacity(expansion.words.len());
-    for (word, weight) in expansion.words.iter().zip(&expansion.weights) {
-        checkers.push((*weight, WordChecker::open(word, place, candidate_count)?));
-    }
-    for doc in candidates.each().filter(|doc| !place.segment.is_deleted(*doc)) {
-        let fits = checkers.iter_mut().map(|(weight, word)| (*weight, word.fit(doc)));
-        if let Some(points) = points_of_some(fits, enough).filter(|_| !excluded.has(doc)) {
-            show(doc, points + u32::from(named.has(doc)) * POINTS_FOR_NAME);
-        }
+        None => sorted_documents(terms())?.into_iter().for_each(check),
     }
     Ok(())
 }

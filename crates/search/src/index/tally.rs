@@ -8,10 +8,10 @@ use crate::ask::{Filters, IndexRequest, MAX_HITS, Sort};
 use crate::columns::{Columns, Counted, Dictionary, format_number};
 use crate::cursor::{Cursor, Key};
 use crate::facets::{BOUNDS, Facets, Fails, bands, sorted};
-use crate::rank::{number, number_on_shelf, points_for_title, points_on_pages, score};
+use crate::rank::{Match, number, number_on_shelf, points_for_title};
 use crate::{IndexError, Scope};
 use domain::{Format, ItemId, topic};
-use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
+use std::collections::{BTreeSet, BinaryHeap};
 use std::sync::Arc;
 use tantivy::columnar::StrColumn;
 
@@ -40,6 +40,8 @@ pub(super) struct Tally<'a> {
     used: [u64; 2],
     total: u64,
     unfiltered: u64,
+    direct: u64,
+    most_direct_words: u8,
     /// Whether there is no filter.
     is_unfiltered: bool,
     /// One more than requested, to know whether there is a next page.
@@ -53,8 +55,7 @@ pub(super) struct Tally<'a> {
 pub(super) struct Part<'a, 'b> {
     tally: &'b mut Tally<'a>,
     columns: &'b Columns,
-    /// The documents of the current batch, with their points.
-    batch: Vec<(u32, u32)>,
+    batch: Vec<(u32, Match)>,
     /// Documents of the batch that may be among the best: their sort keys and numbers.
     candidates: Vec<(u64, u32)>,
     /// The best books, with the worst on top: by sort key (for titles, the ordinal in the segment), then by id.
@@ -83,6 +84,8 @@ impl<'a> Tally<'a> {
             used: [0; 2],
             total: 0,
             unfiltered: 0,
+            direct: 0,
+            most_direct_words: 0,
             is_unfiltered: *filters == Filters::default(),
             best: Vec::new(),
             leads: BTreeSet::new(),
@@ -150,6 +153,8 @@ impl<'a> Tally<'a> {
             has_offers: self.best.iter().any(|(_, id)| self.leads.contains(id)),
             total: self.total,
             unfiltered: self.unfiltered,
+            direct: self.direct,
+            most_direct_words: self.most_direct_words,
             facets: Facets {
                 topics: sorted(with_parent_topics(self.dictionary.topics.all(), &self.topics)),
                 languages: named(self.dictionary.languages.all(), &self.languages),
@@ -174,19 +179,14 @@ impl<'a> Tally<'a> {
 
 /// Returns the topics with their numbers of books, including those of topics below them.
 fn with_parent_topics(names: &[Arc<str>], books: &[u64]) -> Vec<(String, u64)> {
-    let mut counted: BTreeMap<&str, u64> = BTreeMap::new();
-    for (name, books) in names.iter().zip(books).filter(|(_, books)| **books > 0) {
-        for topic in topic::above(name).chain([&**name]) {
-            *counted.entry(topic).or_default() += books;
-        }
-    }
-    counted.into_iter().map(|(topic, books)| (topic.to_owned(), books)).collect()
+    let counts = names.iter().zip(books).filter(|(_, books)| **books > 0).map(|(name, books)| (&**name, *books));
+    topic::with_parents(counts).into_iter().map(|(topic, books)| (topic.to_owned(), books)).collect()
 }
 
 impl Part<'_, '_> {
     /// Adds a matching document.
-    pub(super) fn take(&mut self, doc: u32, points: u32) {
-        self.batch.push((doc, points));
+    pub(super) fn take(&mut self, doc: u32, found: Match) {
+        self.batch.push((doc, found));
         if self.batch.len() == BATCH {
             self.read_batch();
         }
@@ -200,9 +200,14 @@ impl Part<'_, '_> {
         }
         let worst = self.worst();
         let hidden = if self.tally.ask.by_title { Scope::Offer } else { Scope::Title };
-        for (book, (doc, points)) in books.into_iter().zip(self.batch.drain(..)) {
+        for (book, (doc, mut found)) in books.into_iter().zip(self.batch.drain(..)) {
             let sorted = || self.columns.sorted[doc as usize];
-            if book.has_scope(hidden) || !self.tally.count(book, || sorted().price) {
+            if book.has_scope(hidden) {
+                continue;
+            }
+            self.tally.direct += u64::from(found.is_direct);
+            self.tally.most_direct_words = self.tally.most_direct_words.max(found.direct_words);
+            if !self.tally.count(book, || sorted().price) {
                 continue;
             }
             let ask = self.tally.ask;
@@ -215,9 +220,10 @@ impl Part<'_, '_> {
                 sort => {
                     let hash = ask.query.title_hash;
                     let is_title = book.may_have_title(hash) && sorted().title_hash == hash;
-                    let points = points + if is_title { points_for_title(book.has_subtitle()) } else { 0 };
-                    let points = if ask.by_title { points_on_pages(points, book.available()) } else { points };
-                    number(sort, score(points, book.title_words()), || sorted().numbers())
+                    found.points += if is_title { points_for_title(book.has_subtitle()) } else { 0 };
+                    let is_in_stock = ask.by_title && book.available();
+                    let score = found.score(|| sorted().numbers().volume, is_in_stock, book.title_words());
+                    number(sort, score, || sorted().numbers())
                 }
             };
             // Most documents are not among the best, so their ids are not read.

@@ -21,7 +21,7 @@ fn stock() -> Vec<Document> {
 }
 
 #[test]
-fn the_meant_book_is_first_for_95_in_100_queries_and_among_five_for_99() {
+fn the_meant_book_is_first_for_98_in_100_queries_and_among_five_for_99() {
     let (index, _writer) = index(&stock());
     let files = [include_str!("../data/queries.tsv"), include_str!("../data/more-queries.tsv")];
     let queries: Vec<Vec<&str>> =
@@ -33,7 +33,8 @@ fn the_meant_book_is_first_for_95_in_100_queries_and_among_five_for_99() {
         not_first.extend((place != Some(0)).then_some(query[0]));
         not_among_five.extend(place.is_none().then_some(query[0]));
     }
+    println!("not first: {not_first:?}\nnot among five: {not_among_five:?}");
     assert_eq!(queries.len(), 360);
-    assert!(not_first.len() * 100 <= queries.len() * 5, "{not_first:?}");
+    assert!(not_first.len() * 100 <= queries.len() * 2, "{not_first:?}");
     assert!(not_among_five.len() * 100 <= queries.len(), "{not_among_five:?}");
 }

@@ -80,14 +80,14 @@ fn format() -> impl Strategy<Value = Option<Format>> {
 
 prop_compose! {
     fn document()(
-        id in 0_u32..40, title in text(4), authors in text(2), publisher in text(1), topic in prop::sample::select(&["war", "war / at sea", "war / at sea / alone", "sea", ""][..]),
+        id in 0_u32..40, title in text(4), authors in text(2), publisher in text(1), topic in prop::sample::select(&["war", "War / at sea", "war / at sea / alone", "sea", ""][..]),
         language in prop::sample::select(&["en", "fr", ""][..]), price in 0_u64..6, available: bool,
         year in prop::option::of(prop::sample::select(&[-800_i16, 1869, 1870][..])),
         isbn in prop::sample::select(&["", "978-0-14-143951-8", "0141439513", "9780804429573"][..]),
-        (subtitle, series, volume, format, used) in (text(1), text(2), prop::sample::select(&["", "2", "2.5", "10"][..]), format(), any::<bool>()),
+        (subtitle, series, volume, format, used, description) in (text(1), text(2), prop::sample::select(&["", "2", "2.5", "10"][..]), format(), any::<bool>(), text(2)),
     ) -> Document {
         Document {
-            subtitle, series, volume: volume.into(), format, used, title, authors, publisher, isbn: isbn.into(), topic: topic.into(), language: language.into(),
+            subtitle, series, description, volume: volume.into(), format, used, title, authors, publisher, isbn: isbn.into(), topic: topic.into(), language: language.into(),
             price: Money::from_cents(price * 1_000 - price.min(1)).expect("a price"), available, year,
             ..book(id, "", "")
         }
@@ -324,6 +324,99 @@ fn a_series_comes_first_also_if_the_typed_volume_is_missing() {
     let (index, _writer) = index(&[book(1, "77", "Di Fox"), in_series(2, "6"), in_series(3, "7")]);
     assert_eq!(found(&index, "harbour band 7"), [3]);
     assert_eq!(found(&index, "harbour 77"), [2, 3, 1]);
+}
+
+#[test]
+fn a_named_series_comes_in_reading_order() {
+    let volume = |id, title, number: &str| Document {
+        series: "The Ember Gate Chronicles".into(),
+        volume: number.into(),
+        available: id != 1,
+        ..book(id, title, "Lena Frost")
+    };
+    let (index, _writer) = index(&[
+        volume(5, "Sparks", "0.5"),
+        volume(4, "The Ember Gate Box", "1-3"),
+        volume(3, "Return to Ember Gate", "3"),
+        volume(2, "Ashfall", "2"),
+        volume(1, "The Long Way to the Fire", "1"),
+    ]);
+    for typed in ["ember gate", "the ember gate trilogy", "ember gate books", "embar gate"] {
+        let hits = index.search(&IndexRequest { by_title: true, ..ask(typed) }).expect("answers");
+        assert_eq!(hits.ids, [1, 2, 3, 4, 5].map(ItemId), "{typed}");
+    }
+    assert_eq!([found(&index, "ember gate 3")[0], found(&index, "book 2 of ember gate")[0]], [3, 2]);
+}
+
+#[test]
+fn a_stray_match_does_not_hide_the_wanted_books() {
+    let books = [
+        book(1, "Greta's Travels in Snowland", "Stephen Wren"),
+        book(2, "The Lost Books", "Stephen Wren"),
+        book(3, "Greta in Snowland: Stickers", "Pia Lund"),
+        book(4, "The Wren", "Steven Lund"),
+    ];
+    let (index, _writer) = index(&books);
+    assert_eq!(found(&index, "greta in snowland"), [3, 1]);
+    assert_eq!(found(&index, "stephen wren books"), [2, 1]);
+    let similar = index.search(&ask("steven wren")).expect("answers");
+    assert_eq!((similar.ids, similar.lenient), ([2, 1, 4].map(ItemId).into(), true));
+    assert_eq!(meant(&ask("steven wren").query, &books[1]).as_deref(), Some("stephen wren"));
+}
+
+#[test]
+fn matches_in_descriptions_come_last_and_hide_no_correction() {
+    let described = Document { description: "A keeper of a lighthouse reads Tolkein.".into(), ..book(1, "Salt", "") };
+    let (index, _writer) =
+        index(&[described, book(2, "Lighthouses of the North", "Ann Lee"), book(3, "The Hobbit", "J. R. R. Tolkien")]);
+    assert_eq!(found(&index, "lighthouse"), [2, 1]);
+    assert_eq!(found(&index, "salt keeper"), [1]);
+    assert_eq!(found(&index, "tolkein"), [3, 1]);
+
+    let mut at_desk = ask("lighthouse");
+    at_desk.query.skip_descriptions();
+    assert_eq!(index.search(&at_desk).expect("answers").ids, [ItemId(2)]);
+}
+
+#[test]
+fn a_description_hides_no_title_and_its_words_are_no_typing_mistakes() {
+    let described = Document { description: "A whale thriller for fans of Lost Girl.".into(), ..book(1, "Salt", "") };
+    let (index, _writer) = index(&[described, book(2, "Lost Girl", "Ann Lee"), book(3, "While We Wait", "Pia Lund")]);
+    assert_eq!(found(&index, "lost girl thriller"), [2, 1]);
+    assert_eq!(found(&index, "whale"), [1]);
+}
+
+#[test]
+fn a_namesake_with_one_book_does_not_hide_a_well_known_author() {
+    let mut books = vec![book(1, "Accounts", "Steven Wren")];
+    books.extend((2..=10).map(|id| book(id, "Tales", "Stephen Wren")));
+    assert_eq!(found(&index(&books).0, "steven wren"), [1]);
+    books.push(book(11, "Tales", "Stephen Wren"));
+    let hits = index(&books).0.search(&ask("steven wren")).expect("answers");
+    assert_eq!((hits.ids[0], hits.total), (ItemId(1), 11));
+}
+
+#[test]
+fn a_series_comes_in_reading_order_also_beside_other_words() {
+    let volume = |id, title, volume: &str| Document {
+        series: "Ember Gate".into(),
+        volume: volume.into(),
+        ..book(id, title, "Lena Frost")
+    };
+    let (index, _writer) = index(&[volume(1, "Ember", "3"), volume(2, "Ash", "2"), volume(3, "The Long Way In", "1")]);
+    for typed in ["ember gate", "ember gate lena frost", "frost ember gate", "ember gate reading order"] {
+        assert_eq!(found(&index, typed), [3, 2, 1], "{typed}");
+    }
+}
+
+#[test]
+fn each_person_of_a_book_has_it_in_their_group() {
+    let translated = Document { translator: "Edda Marsh".into(), ..book(3, "Wind", "Ivo Brandt") };
+    let (index, _writer) =
+        index(&[book(1, "Thaw", "Colin Pike, Edda Marsh"), book(2, "Flood", "Marsh, Edda & Ruth Alder"), translated]);
+    let group =
+        |name: &str| all_pages(&index, IndexRequest { groups: vec![Group::Author(name.into())], ..ask("") }, || ());
+    assert_eq!([group("Edda Marsh"), group("Colin Pike, Edda Marsh")], [vec![1, 2, 3], vec![1]]);
 }
 
 #[test]

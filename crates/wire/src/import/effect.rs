@@ -4,7 +4,7 @@ use super::{ArchivedBooks, Deletions, Question};
 use domain::change::FieldChange;
 use domain::message::Message;
 use domain::tax::TaxClass;
-use domain::{Condition, ItemId, Money};
+use domain::{Condition, Format, ItemId, Money};
 use serde::{Deserialize, Serialize};
 
 /// Maximum entries of a list in a report.
@@ -81,6 +81,10 @@ pub struct Preview {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewTitle {
     pub title: String,
+    #[serde(default)]
+    pub authors: Option<String>,
+    #[serde(default)]
+    pub format: Option<Format>,
     pub price: Money,
     pub copies: u64,
     pub condition: Condition,

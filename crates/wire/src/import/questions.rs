@@ -33,6 +33,10 @@ pub enum Question {
     /// The export of a shop has no column for authors, and these may have them. Each comes with its first values. Only a check at
     /// the desk asks this, so that scripts keep working.
     AuthorColumn(Vec<(String, Vec<String>)>),
+    /// The export of a shop has no quantity for this many new books. Only the desk asks; a command warns.
+    MissingQuantities(u64),
+    /// These rows add books with a price of zero. Only the desk asks; a command warns.
+    ZeroPrices(Excerpt<Message>),
 }
 
 impl Question {
@@ -139,6 +143,12 @@ pub struct Answers {
     /// Do without the answers that are stored with the supplier.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub ignore_layout: bool,
+    /// The answer to [`Question::MissingQuantities`]: one copy each, or none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub has_one_copy: Option<bool>,
+    /// The answer to [`Question::ZeroPrices`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub skip_free: Option<bool>,
 }
 
 impl Answers {

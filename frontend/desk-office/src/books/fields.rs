@@ -1,10 +1,11 @@
 //! The names of a book's fields for staff, and their values.
 
+use domain::people::{Role, people};
 use domain::{BookField, ItemState};
 use text::{Fact, Texts};
 
 /// The fields of files, in the order in which staff choose among them.
-pub(crate) const FIELDS: [BookField; 26] = [
+pub(crate) const FIELDS: [BookField; 29] = [
     BookField::Isbn,
     BookField::Sku,
     BookField::Id,
@@ -13,6 +14,9 @@ pub(crate) const FIELDS: [BookField; 26] = [
     BookField::Series,
     BookField::Volume,
     BookField::Authors,
+    BookField::Translator,
+    BookField::Illustrator,
+    BookField::Edition,
     BookField::Price,
     BookField::TaxClass,
     BookField::Units,
@@ -39,6 +43,9 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<Fact> {
         (BookField::Subtitle, Some(book.subtitle.value.clone())),
         (BookField::Series, Some(book.series.value.clone())),
         (BookField::Volume, Some(book.volume.value.clone())),
+        (BookField::Translator, Some(book.translator.value.clone())),
+        (BookField::Illustrator, Some(book.illustrator.value.clone())),
+        (BookField::Edition, Some(book.edition.value.clone())),
         (BookField::Isbn, book.isbn.value.map(|isbn| isbn.to_string())),
         (BookField::Sku, Some(book.sku.value.clone())),
         (BookField::ConditionNote, Some(book.condition_note.value.clone())),
@@ -58,7 +65,14 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<Fact> {
     ];
     let known =
         details.into_iter().filter_map(|(field, value)| Some(Fact { label: texts.book_field(field), value: value? }));
-    known.filter(|fact| !fact.value.is_empty()).collect()
+    author_pages(texts, book).into_iter().chain(known).filter(|fact| !fact.value.is_empty()).collect()
+}
+
+/// Shows how the shop has divided names that have no semicolons between them, so that staff can see a mistake.
+fn author_pages(texts: Texts, book: &ItemState) -> Option<Fact> {
+    let names: Vec<_> = people(&book.authors.value, Role::Author).into_iter().map(|person| person.name).collect();
+    let is_doubtful = names.len() != book.author_entries().count() || book.authors.value.contains(',');
+    is_doubtful.then(|| Fact { label: texts.desk_books().author_pages(), value: names.join(" · ") })
 }
 
 pub(crate) fn supply_name(texts: Texts, supply: &str) -> String {

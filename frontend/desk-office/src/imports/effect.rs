@@ -2,7 +2,7 @@
 
 use crate::book_price::tax_class_name;
 use crate::changes::row::{Line, field_line};
-use domain::{BookField, ItemId};
+use domain::{BookField, Condition, ItemId};
 use text::Texts;
 use wire::import::{BookChange, CopyChange, NewTitle, Status};
 
@@ -63,6 +63,7 @@ fn new_row(texts: Texts, currency: &str, book: &NewTitle) -> BookRow {
         (BookField::Condition, texts.condition(book.condition).into()),
         (BookField::TaxClass, tax_class_name(texts, &book.tax_class)),
     ];
-    let lines = values.map(|(field, now)| Line { field: texts.book_field(field).into(), was: None, now }).into();
-    BookRow { item: None, title: book.title.clone(), lines, is_tenfold: false }
+    let values = values.into_iter().chain(book.authors.clone().map(|authors| (BookField::Authors, authors)));
+    let lines = values.map(|(field, now)| Line { field: texts.book_field(field).into(), was: None, now }).collect();
+    BookRow { item: None, title: texts.book_name(&book.title, book.format, Condition::New), lines, is_tenfold: false }
 }

@@ -15,7 +15,7 @@ use shop::people::staff_sessions::OperatorSession;
 use text::{Fact, Texts};
 use uuid::Uuid;
 use web::field::Choice;
-use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Question, Status, UndoPhase};
+use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Question, SHOPIFY_INVENTORY, Status, UndoPhase};
 
 /// Maximum bad rows on a page. The CSV file has more.
 const MAX_SHOWN: usize = 50;
@@ -59,6 +59,7 @@ pub(super) struct Progress {
     /// The number of prices that need a tick.
     tenfold: Option<u64>,
     brings_nothing: bool,
+    is_inventory: bool,
     digest: String,
     covers: Option<CoverState>,
     /// The most common tags with the numbers of their books, and the number of all.
@@ -116,7 +117,10 @@ impl Progress {
                 .into_iter()
                 .chain(availability)
                 .collect(),
-            options: status.options.clone(),
+            options: ImportOptions {
+                is_count: status.options.is_count || status.export == SHOPIFY_INVENTORY,
+                ..status.options.clone()
+            },
             can_import: status.phase == Phase::Done
                 && status.is_kept
                 && (status.good > 0 || is_list && preview.is_some())
@@ -124,6 +128,7 @@ impl Progress {
                 && !brings_nothing,
             choices,
             brings_nothing,
+            is_inventory: status.export == SHOPIFY_INVENTORY,
             tenfold: preview.map(|preview| preview.tenfold).filter(|books| *books > 0),
             digest: preview.map(|preview| preview.digest.clone()).unwrap_or_default(),
             tables: tables(texts, &shop.currency, &status),
@@ -195,7 +200,7 @@ fn figures(texts: Texts, status: &Status) -> Vec<Fact> {
         Some(preview) => {
             figures.extend([(labels.new_books(), preview.new), (labels.with_changes(), preview.changed)]);
             let rare = [
-                (labels.with_other_copies(), preview.recounted),
+                (labels.with_other_copies(), preview.recounted.min(preview.copies.number)),
                 (labels.unusable(), preview.unusable),
                 (labels.covers(), preview.covers),
             ];

@@ -1,11 +1,12 @@
 //! The questions of a check as a form, and its answers. They change the effect, so the file is checked again with them.
 
 use crate::book_price::tax_class_name;
+use domain::message::Message;
 use domain::waiting::Expectation;
 use shop::Shop;
 use std::collections::BTreeMap;
 use text::Texts;
-use wire::import::{Answers, ColumnSubject, Promise, Question, SameIsbn, Sample, Vocabulary};
+use wire::import::{Answers, ColumnSubject, Excerpt, Promise, Question, SameIsbn, Sample, Vocabulary};
 
 /// The beginning of a field's name, before the value that gets a tax class.
 const TAX: &str = "tax:";
@@ -24,6 +25,10 @@ const WHOLE: &str = "whole";
 const SKIP: &str = "skip";
 const USED: &str = "used";
 const SAME: &str = "same";
+const NO_COPIES: &str = "no-copies";
+const ONE_COPY: &str = "one-copy";
+const SKIP_FREE: &str = "skip-free";
+const SELL_FREE: &str = "sell-free";
 
 /// A group of radio buttons.
 pub(super) struct RadioGroup {
@@ -73,18 +78,21 @@ pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplie
                     &[(&format!("{DROP}{name}"), words.drop_column())],
                 ));
             }
-            Question::UnclearCopies(rows) => {
-                let details = rows
-                    .first
-                    .iter()
-                    .map(|row| texts.message(row))
-                    .chain((rows.omitted() > 0).then(|| words.first_of(rows.first.len())));
-                choices.push(choice(
-                    words.unclear_copies().into(),
-                    details.collect(),
-                    &[(USED, words.used_copies()), (SAME, words.same_books())],
-                ));
-            }
+            Question::UnclearCopies(rows) => choices.push(choice(
+                words.unclear_copies().into(),
+                describe_rows(texts, rows),
+                &[(USED, words.used_copies()), (SAME, words.same_books())],
+            )),
+            Question::MissingQuantities(books) => choices.push(choice(
+                words.quantity_question(texts.number(*books)),
+                vec![words.quantity_hint().into()],
+                &[(NO_COPIES, words.no_copies()), (ONE_COPY, words.one_copy_each())],
+            )),
+            Question::ZeroPrices(rows) => choices.push(choice(
+                words.zero_price_question().into(),
+                describe_rows(texts, rows),
+                &[(SKIP_FREE, words.skip_free()), (SELL_FREE, words.sell_free())],
+            )),
             Question::TaxValues { columns, values } => choices.extend(values.iter().map(|(value, title)| RadioGroup {
                 name: format!("{TAX}{value}"),
                 question: if value.is_empty() { words.empty_tax(columns) } else { words.tax_value(columns, value) },
@@ -122,6 +130,11 @@ pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplie
         }
     }
     choices
+}
+
+fn describe_rows(texts: Texts, rows: &Excerpt<Message>) -> Vec<String> {
+    let more = (rows.omitted() > 0).then(|| texts.desk_imports().first_of(rows.first.len()));
+    rows.first.iter().map(|row| texts.message(row)).chain(more).collect()
 }
 
 fn author_choice(texts: Texts, columns: &[(String, Vec<String>)]) -> RadioGroup {
@@ -191,6 +204,8 @@ pub(super) fn read_answers(earlier: Answers, is_list: bool, form: &BTreeMap<Stri
                 SKIP => answers.skip_hidden = true,
                 USED => answers.same_isbn = Some(SameIsbn::UsedCopy),
                 SAME => answers.same_isbn = Some(SameIsbn::SameBook),
+                NO_COPIES | ONE_COPY => answers.has_one_copy = Some(value == ONE_COPY),
+                SKIP_FREE | SELL_FREE => answers.skip_free = Some(value == SKIP_FREE),
                 ALL_AVAILABLE => answers.all_available = true,
                 CHANGES => answers.is_changes = true,
                 NEXT_CHANGES => answers.allow_gap = true,

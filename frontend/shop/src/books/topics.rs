@@ -5,21 +5,21 @@
 use domain::item::TopicCount;
 use domain::topic;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 /// Returns the direct children of `under`, or the top-level topics, by name. Each count includes all topics below the child.
-pub fn children(topics: &[TopicCount], under: Option<&str>) -> Vec<TopicCount> {
-    let mut counts = BTreeMap::<&str, u64>::new();
-    for TopicCount { topic, titles } in topics.iter().filter(|count| !count.topic.is_empty()) {
-        let child = match under {
-            Some(under) => topic::child(under, topic),
-            None => Some(topic::root(topic)),
-        };
-        if let Some(child) = child {
-            *counts.entry(child).or_default() += titles;
-        }
-    }
+pub fn children<'a>(topics: &'a [TopicCount], under: Option<&str>) -> Vec<TopicCount> {
+    let child = |count: &'a TopicCount| match under {
+        Some(under) => Some((topic::child(under, &count.topic)?, count.titles)),
+        None => Some((topic::root(&count.topic), count.titles)),
+    };
+    let counts = topic::merged(topics.iter().filter(|count| !count.topic.is_empty()).filter_map(child));
     counts.into_iter().map(|(topic, titles)| TopicCount { topic: topic.to_owned(), titles }).collect()
+}
+
+/// Returns the spelling that most books of a topic have; `None` if there is no such topic.
+pub fn usual_spelling(topics: &[TopicCount], typed: &str) -> Option<String> {
+    let siblings = children(topics, topic::above(typed).last());
+    siblings.into_iter().map(|count| count.topic).find(|name| topic::is_same(name, typed))
 }
 
 /// Whether any book has a topic.

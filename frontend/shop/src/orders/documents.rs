@@ -207,7 +207,7 @@ impl Documents {
     async fn article_details(&self, order: &Order) -> BTreeMap<ItemId, ArticleDetails> {
         let books = self.reader.books(order).await;
         let details = books.iter().flatten().map(|book| book.state()).map(|state| {
-            let authors = state.author_names().take(MAX_AUTHORS).collect::<Vec<_>>().join(";");
+            let authors = state.author_entries().take(MAX_AUTHORS).collect::<Vec<_>>().join(";");
             (state.id, ArticleDetails { authors, sku: state.sku.value.clone() })
         });
         details.collect()

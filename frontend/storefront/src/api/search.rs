@@ -15,6 +15,7 @@ use std::fmt::Display;
 use std::pin::pin;
 use std::sync::Arc;
 use web::cursor::Cursor;
+use web::page::see_other;
 use web::visitor;
 use wire::search::SearchRequest;
 
@@ -28,7 +29,23 @@ const MAX_PLAIN_LENGTH: usize = 128;
 ///
 /// The address of the next page is in the `Link` header, because the published body has no field for it.
 pub(super) async fn search(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
+    if let Some(href) = search_page(&request) {
+        return see_other(&href);
+    }
     with_replica_header(&shop, pin!(respond(&shop, &request, &body))).await
+}
+
+/// Returns the search page for a person who follows an old link: Shopify has its search page at `/search?q=`.
+fn search_page(request: &HttpRequest) -> Option<String> {
+    let query = request.query_string();
+    let words = query.split('&').find(|pair| pair.starts_with("q="))?;
+    let header = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
+    // Browsers send `Sec-Fetch-Mode` only over HTTPS and to localhost. Some programs accept `text/html`, but not XHTML too.
+    let is_navigation = match header("sec-fetch-mode") {
+        Some(mode) => mode == "navigate",
+        None => header("accept").is_some_and(|types| types.starts_with("text/html,application/xhtml+xml")),
+    };
+    is_navigation.then(|| format!("/find?{words}"))
 }
 
 async fn respond(shop: &Shop, request: &HttpRequest, body: &Bytes) -> Result<HttpResponse, ClassicRefusal> {

@@ -69,7 +69,7 @@ fn write_book(to: &mut String, book: &Book, set: Setting<'_>, about: &str) {
     text_element(to, "id", &FeedLocation::Book(state.id).id(set.ids));
     text_element(to, "title", &title(state));
     text_element(to, "updated", &Moment::from_ms(state.latest()).machine);
-    for name in state.author_names() {
+    for name in &state.names(domain::people::Role::Author) {
         to.push_str("<author>");
         text_element(to, "name", name);
         to.push_str("</author>\n");

@@ -80,7 +80,8 @@ fn metadata(state: &ItemState, set: Setting<'_>, extent: Extent) -> Map<String, 
         hundredths => json!({"series": [{"name": name, "position": f64::from(hundredths) / 100.0}]}),
     };
     let text = |text: &str| (!text.is_empty()).then(|| json!(text));
-    let people: Vec<Value> = state.author_names().map(|name| json!({"name": name})).collect();
+    let people: Vec<Value> =
+        state.names(domain::people::Role::Author).iter().map(|name| json!({"name": name})).collect();
     let identifier =
         state.isbn.value.map_or_else(|| FeedLocation::Book(state.id).id(set.ids), |isbn| format!("urn:isbn:{isbn}"));
     let topic = &state.topic.value;

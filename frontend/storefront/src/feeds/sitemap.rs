@@ -18,7 +18,6 @@ use futures::stream;
 use own_pages::Page;
 use serve::Refusal;
 use shop::Shop;
-use std::collections::BTreeSet;
 use std::convert::Infallible;
 use web::visitor;
 
@@ -99,9 +98,9 @@ pub(super) async fn part(shop: Data<Shop>, file: Path<String>, request: HttpRequ
 
 /// Returns the pages that lead to books: the home page, and the pages of all topics and their parent topics.
 fn pages_above_books(topics: &[TopicCount]) -> Vec<String> {
-    let named = topics.iter().map(|count| count.topic.as_str()).filter(|name| !name.is_empty());
-    let all: BTreeSet<&str> = named.flat_map(|name| topic::above(name).chain([name])).collect();
-    std::iter::once("/".to_owned()).chain(all.into_iter().map(topic_href)).take(MAX).collect()
+    let named = topics.iter().filter(|count| !count.topic.is_empty());
+    let all = topic::with_parents(named.map(|count| (count.topic.as_str(), count.titles)));
+    std::iter::once("/".to_owned()).chain(all.into_iter().map(|(topic, _)| topic_href(topic))).take(MAX).collect()
 }
 
 /// Returns the shop's origin: a sitemap needs absolute addresses.

@@ -22,7 +22,7 @@ use askama::Template;
 use domain::sale::{Basket, Line, Refused};
 use domain::{IdempotencyKey, ItemId, ItemState, Problem, Quantity};
 use own_pages::{Page, Pick};
-use relatives::{Author, FormatTab, Row, SeriesLine};
+use relatives::{Byline, FormatTab, Row, SeriesLine};
 use serde::Deserialize;
 use serve::input::Form;
 use session::Session;
@@ -45,7 +45,7 @@ struct BookPage<'a> {
     title: String,
     subtitle: String,
     series: Option<SeriesLine>,
-    authors: Vec<Author>,
+    bylines: Vec<Byline>,
     /// Empty if the book has no other format.
     formats: Vec<FormatTab>,
     /// `First published 1813`; empty if unknown.
@@ -340,7 +340,7 @@ fn render(
             title: state.title.value.clone(),
             subtitle: state.own_subtitle().into(),
             series: relatives::series_line(texts, state),
-            authors: relatives::authors(texts, state),
+            bylines: relatives::bylines(texts, state),
             formats: relatives::format_tabs(shop, texts, &title, &relatives.formats),
             year: year(texts, state),
             language: state.language.value.clone(),

@@ -21,7 +21,7 @@ pub(super) struct Card {
     pub(super) language: String,
     /// The authors; empty if unknown.
     pub(super) authors: String,
-    /// `Discworld 4 · Paperback`, as far as known.
+    /// `Discworld 4 · Paperback · 2nd edition · Translated by Ann Lee`, as far as known.
     pub(super) edition: String,
     /// The title with its format, for the name of the button.
     pub(super) name: String,
@@ -55,7 +55,7 @@ impl Card {
         });
         let series = format!("{} {}", state.series.value, state.volume.value);
         Self {
-            edition: edition(series.trim(), texts.named_format(state.format.value)),
+            edition: edition(texts, series.trim(), state),
             name: texts.title_in_condition(state, Condition::New),
             item: offer.id.to_string(),
             href: format!("/books/{}", offer.id),
@@ -84,13 +84,16 @@ impl Card {
             number if number.starts_with(|first: char| first.is_ascii_digit()) => texts.book().volume(number),
             other => other.into(),
         };
-        Self {
-            edition: edition(&volume, texts.named_format(state.format.value)),
-            ..Self::from_title(texts, title, shop)
-        }
+        Self { edition: edition(texts, &volume, state), ..Self::from_title(texts, title, shop) }
     }
 }
 
-fn edition(series: &str, format: Option<&str>) -> String {
-    [series].into_iter().chain(format).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+fn edition(texts: Texts, series: &str, book: &ItemState) -> String {
+    let translator = match texts.authors(&book.translator.value) {
+        names if names.is_empty() => names,
+        names => format!("{} {names}", texts.book().translated_by()),
+    };
+    let format = texts.named_format(book.format.value).unwrap_or_default();
+    let edition = texts.edition_name(&book.edition.value);
+    [series, format, &edition, &translator].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }

@@ -1,6 +1,7 @@
 //! The edition of a book for people and machines: facts in words, and Open Graph.
 
 use domain::ItemState;
+use domain::people::Role;
 use settings::duties::Duty;
 use shop::Shop;
 use shop::books::browse::Book;
@@ -22,6 +23,7 @@ pub(super) fn facts(texts: Texts, state: &ItemState) -> Vec<Fact> {
     let non_empty = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
     let facts = [
         (texts.book().format(), state.format.value.map(|format| texts.format_name(format).to_owned())),
+        (texts.desk_books().edition(), non_empty(&state.edition.value).map(|edition| texts.edition_name(&edition))),
         (texts.book().publisher(), non_empty(&state.publisher.value)),
         (texts.book().published(), state.published.value.map(|date| texts.date(date))),
         (texts.book().language(), non_empty(&state.language.value).map(|code| texts.language_name(&code))),
@@ -88,7 +90,8 @@ pub(super) fn open_graph(texts: Texts, book: &Book, origin: Option<&str>) -> Vec
         properties.push(Property { name: "og:url", value: format!("{origin}/books/{}", state.id) });
         properties.push(Property { name: "og:image", value: format!("{origin}{}", picture_href(book)) });
     }
-    properties.extend(state.author_names().map(|name| Property { name: "book:author", value: name.to_owned() }));
+    properties
+        .extend(state.names(Role::Author).into_iter().map(|name| Property { name: "book:author", value: name.into() }));
     properties.extend(state.isbn.value.map(|isbn| Property { name: "book:isbn", value: isbn.to_string() }));
     let date = state.published.value.map(|date| date.to_string());
     properties.extend(date.map(|value| Property { name: "book:release_date", value }));

@@ -8,7 +8,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::work::{author_key, name_words, title_key, without_volume};
+use domain::work::{author_key, name_words, title_key, without_generation, without_volume};
 use domain::{ItemState, Problem};
 use shop::Shop;
 use shop::mails::BookRequest;
@@ -76,7 +76,8 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &found)))
 }
 
-/// Returns the link to the series or the author of the best result, if the words are that name or a surname.
+/// Returns the link to the series or the author of the best result, if the words are that name or a surname, or
+/// contain the whole name of the author.
 fn named_page(texts: Texts, words: &str, best: &ItemState) -> Option<Link> {
     let (series, person) = (&best.series.value, author_key(words));
     if person.is_empty() || title_key(words).is_empty() {
@@ -88,7 +89,11 @@ fn named_page(texts: Texts, words: &str, best: &ItemState) -> Option<Link> {
     }
     let is_named = |name: &&str| {
         let parts = name_words(name);
-        (0..parts.len()).any(|first| parts[first..].concat() == person)
+        let ends_with_it = |parts: &[String]| (0..parts.len()).any(|first| parts[first..].concat() == person);
+        let is_among_words = parts.len() > 1 && person.contains(&parts.concat());
+        is_among_words || ends_with_it(&parts) || ends_with_it(without_generation(&parts))
     };
-    best.author_names().find(is_named).map(|name| Link { href: author_href(name), label: texts.book().all_by(name) })
+    let people = best.people();
+    let name = people.iter().map(|person| &*person.name).find(is_named)?;
+    Some(Link { href: author_href(name), label: texts.book().all_by(name) })
 }

@@ -66,8 +66,9 @@ pub(super) async fn author(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let group = GroupBooks::load(&shop, &request, ListingPage::Author(typed.clone())).await?;
-    let mut names = group.titles.iter().flat_map(|title| title.book.state().author_names());
-    let name = names.find(|name| author_key(name) == author_key(&typed)).unwrap_or(&typed);
+    let mut names = group.titles.iter().flat_map(|title| title.book.state().people()).map(|person| person.name);
+    let name = names.find(|name| author_key(name) == author_key(&typed));
+    let name = name.as_deref().unwrap_or(&typed);
     let frame = group.frame(&shop, &request, name);
     let listing = Listing::new(&shop, &frame, &group.chosen, &group.results, &group.titles);
     let canonical = (name != *typed && group.chosen.cursor.is_none()).then(|| absolute(&request, &author_href(name)));

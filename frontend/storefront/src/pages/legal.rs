@@ -2,6 +2,7 @@
 //! shipping also lists the costs of a delivery.
 
 use super::delivery_costs::{self, CostRow};
+use super::old_address;
 use super::price_note::tax_sentence;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -50,7 +51,9 @@ pub(super) async fn show(
         };
         return Ok(page(StatusCode::OK, &notice));
     }
-    let shown = settings.pages().find(|page| page.name() == *name).ok_or_else(none)?;
+    let Some(shown) = settings.pages().find(|page| page.name() == *name) else {
+        return Ok(old_address::moved(&old_address::in_shop(&shop, &request).await.ok_or_else(none)?));
+    };
     let title = settings.page_title(shown, texts);
     let is_shipping = matches!(shown, Setting::Shipping);
     let legal = LegalPage {

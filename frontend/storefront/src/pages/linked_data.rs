@@ -2,6 +2,7 @@
 
 use super::edition::picture_href;
 use domain::money::currency_code;
+use domain::people::Role;
 use domain::waiting::Expectation;
 use domain::{Condition, Format, ItemState};
 use serde_json::{Value, json};
@@ -16,19 +17,28 @@ pub(super) fn linked_data(
     origin: Option<&str>,
 ) -> String {
     let state = book.state();
-    let people: Vec<Value> = state.author_names().map(|name| json!({"@type": "Person", "name": name})).collect();
+    let people = |role| {
+        let people: Vec<Value> =
+            state.names(role).iter().map(|name| json!({"@type": "Person", "name": name})).collect();
+        (!people.is_empty()).then(|| json!(people))
+    };
     let mut offers: Vec<Value> = offers.iter().map(|(book, stock)| offer(book, *stock, currency, origin)).collect();
     let text = |text: &str| (!text.is_empty()).then(|| json!(text));
     let data = object([
         ("@context", text("https://schema.org")),
-        ("@type", text("Book")),
+        // Google's merchant listings take only a product, and know it by its barcode.
+        ("@type", Some(json!(["Book", "Product"]))),
+        ("gtin13", state.isbn.value.map(|isbn| json!(isbn))),
         ("name", Some(json!(state.title.value))),
         ("alternativeHeadline", text(state.own_subtitle())),
         ("isPartOf", text(&state.series.value).map(|name| json!({"@type": "BookSeries", "name": name}))),
         ("position", text(&state.volume.value)),
         // Programs that were written for a single offer expect no list.
         ("offers", if offers.len() == 1 { offers.pop() } else { Some(json!(offers)) }),
-        ("author", Some(json!(people)).filter(|_| !people.is_empty())),
+        ("author", people(Role::Author)),
+        ("translator", people(Role::Translator)),
+        ("illustrator", people(Role::Illustrator)),
+        ("bookEdition", text(&state.edition.value)),
         ("isbn", state.isbn.value.map(|isbn| json!(isbn))),
         ("publisher", text(&state.publisher.value).map(|name| json!({"@type": "Organization", "name": name}))),
         ("datePublished", state.published.value.map(|date| json!(date))),
@@ -107,7 +117,8 @@ mod tests {
             linked_data(&Book::new(book.clone()), &[(&book, StockWords::LastCopy)], "€", Some("https://shop.example"));
         assert!(!text.contains(['<', '>', '&', '\u{2028}']), "{text}");
         let data: Value = serde_json::from_str(&text).expect("JSON");
-        assert_eq!((&data["@type"], &data["name"]), (&json!("Book"), &json!(book.title.value)));
+        assert_eq!((&data["@type"], &data["name"]), (&json!(["Book", "Product"]), &json!(book.title.value)));
+        assert_eq!(data["gtin13"], "9780306406157");
         assert_eq!(data["offers"]["availability"], "https://schema.org/LimitedAvailability");
         assert_eq!((&data["offers"]["price"], &data["offers"]["priceCurrency"]), (&json!("12.50"), &json!("EUR")));
         assert_eq!((&data["isbn"], &data["author"][1]["name"]), (&json!("9780306406157"), &json!("Ben")));

@@ -11,7 +11,7 @@ use domain::item::TopicCount;
 use domain::{Problem, ProblemKind};
 use session::Seen;
 use shop::Shop;
-use shop::books::topics::children;
+use shop::books::topics::{children, usual_spelling};
 use text::Texts;
 use web::cursor::Cursor;
 use web::failure::PageRefusal;
@@ -43,16 +43,15 @@ pub(super) async fn topic(
 ) -> Result<HttpResponse, PageRefusal> {
     let chosen = Chosen::read(ListingPage::Topic(topic.clone()), request.query_string())?;
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
-    let label = text::topic_label(texts, &topic);
-    let frame =
-        Frame { listed: chosen.is_plain(), ..Frame::titled(&request, label).with_session(&shop, &visit.session) };
+    let frame = Frame::titled(&request, text::topic_label(texts, &topic)).with_session(&shop, &visit.session);
+    let frame = Frame { listed: chosen.is_plain(), ..frame };
     let (listing, topics) =
         futures::join!(listing(&shop, &frame, &topic, &chosen, &visit.session.seen), shop.books.browse.topics());
     let mut listing = listing?;
+    let spelling = topics.as_ref().ok().and_then(|all| usual_spelling(&all.value, &topic));
+    let label = text::topic_label(texts, spelling.as_ref().unwrap_or(&topic));
     // A topic whose used copies are all sold still has its link on other pages.
-    let is_known =
-        topics.as_ref().is_ok_and(|all| all.value.iter().any(|one| domain::topic::holds(&topic, &one.topic)));
-    if listing.books.is_empty() && chosen.cursor.is_none() && !is_known {
+    if listing.books.is_empty() && chosen.cursor.is_none() && spelling.is_none() {
         return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     listing.more = Some(texts.browse().more_of_topic(domain::topic::name(label)));

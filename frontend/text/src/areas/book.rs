@@ -34,6 +34,10 @@ texts! {
         more_by(author): en "More by {author}", de "Mehr von {author}";
         all_by(author): en "All books by {author}", de "Alle Bücher von {author}";
         edition: en "Edition", de "Ausgabe";
+        translated_by: en "Translated by", de "Übersetzt von";
+        illustrated_by: en "Illustrated by", de "Illustriert von";
+        numbered_edition(ordinal): en "{ordinal} edition", de "{ordinal} Auflage";
+        ordinal_endings: en ["th", "st", "nd", "rd"], de [".", ".", ".", "."];
         format: en "Format", de "Ausgabe";
         publisher: en "Publisher", de "Verlag";
         published: en "Published", de "Erschienen";

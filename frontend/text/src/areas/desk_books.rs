@@ -130,7 +130,14 @@ texts! {
 
         title: en "Title", de "Titel";
         authors: en "Authors", de "Autoren";
-        authors_hint: en "Separate names with a semicolon.", de "Trennen Sie Namen mit einem Semikolon.";
+        authors_hint:
+            en "Separate names with a semicolon. To keep a name such as Simon & Garfunkel in one piece, end with a semicolon too.",
+            de "Trennen Sie Namen mit einem Semikolon. Damit ein Name wie Simon & Garfunkel nicht geteilt wird, setzen Sie auch ans Ende eines.";
+        author_pages: en "Listed under", de "Zu finden unter";
+        translator: en "Translator", de "Übersetzung";
+        illustrator: en "Illustrator", de "Illustration";
+        edition: en "Edition", de "Auflage";
+        edition_hint: en "For example, 9 or Revised edition.", de "Zum Beispiel 9 oder Neuausgabe.";
         price: en "Price", de "Preis";
         units: en "Copies", de "Exemplare";
         all_units: en "In stock", de "Im Verkauf";

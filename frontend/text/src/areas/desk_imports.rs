@@ -240,6 +240,21 @@ texts! {
             de "Für Cover laden Sie ein Zip-Archiv mit der Tabelle und den Bildern hoch. Benennen Sie jedes Bild nach der ISBN des Buchs.";
         covers: en "Covers", de "Cover";
         handle: en "Web address in your old shop", de "Webadresse im früheren Shop";
+        quantity_question(books):
+            en "The file has no quantity for some new books ({books}). How many copies should each get?",
+            de "Für einige neue Bücher ({books}) nennt die Datei keine Stückzahl. Wie viele Exemplare soll jedes erhalten?";
+        quantity_hint:
+            en "The old shop didn’t track their stock, or kept it in several locations. In Shopify, you can export the quantities under Products › Inventory, and import that file next.",
+            de "Der alte Shop hat ihren Bestand nicht geführt oder auf mehrere Standorte verteilt. In Shopify können Sie die Stückzahlen unter Produkte › Inventar exportieren und diese Datei danach importieren.";
+        no_copies:
+            en "None: they are sold out until I count them or import their quantities",
+            de "Keines: Sie bleiben ausverkauft, bis ich sie zähle oder den Bestand importiere";
+        one_copy_each: en "One: I have at least one copy of each", de "Eines: Ich habe von jedem mindestens ein Exemplar";
+        zero_price_question:
+            en "Some new books have a price of zero. Are they really free?",
+            de "Einige neue Bücher haben den Preis null. Sind sie wirklich kostenlos?";
+        skip_free: en "No, leave them out", de "Nein, nicht importieren";
+        sell_free: en "Yes, customers can order them for free", de "Ja, Kunden können sie kostenlos bestellen";
         author_question:
             en "Which column contains the authors?",
             de "Welche Spalte enthält die Autorinnen und Autoren?";
@@ -292,6 +307,9 @@ texts! {
         brings_nothing:
             en "Checked: none of the books in this file can be imported",
             de "Geprüft: Aus dieser Datei lässt sich kein Buch importieren";
+        inventory_too_early:
+            en "This inventory file has only quantities. Import the export of your products first, and then this file.",
+            de "Diese Inventardatei enthält nur Stückzahlen. Importieren Sie zuerst den Export Ihrer Produkte und danach diese Datei.";
         nothing_hint:
             en "The reasons are listed below. New books need a title and a price. If the file has no prices, enter one price to use for all its books.",
             de "Die Gründe stehen unten. Neue Bücher brauchen Titel und Preis. Enthält die Datei keine Preise, geben Sie einen Preis für alle Bücher darin ein.";

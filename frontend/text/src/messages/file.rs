@@ -268,6 +268,13 @@ wording! {
         UnknownSuppliers(names):
             en "The “supply” column lists suppliers you haven’t set up: {names}. Customers can’t order these books until you add the suppliers under Settings",
             de "Die Spalte „supply“ enthält Lieferanten, die noch nicht angelegt sind: {names}. Diese Bücher sind erst bestellbar, wenn Sie die Lieferanten in den Einstellungen anlegen";
+        WithoutQuantity(n):
+            en "New books without a quantity, which will be sold out: {n}. To give them copies, import a stock count afterwards",
+            de "Neue Bücher ohne Stückzahl, die als ausverkauft angelegt werden: {n}. Den Bestand können Sie danach als Inventur importieren";
+        OneCopyEach(n):
+            de "Gebrauchte und andere Einzelstücke ohne Stückzahl, die mit je einem Exemplar angelegt werden: {n}";
+        FreeBooks(n):
+            de "Neue Bücher mit dem Preis null, die Kunden kostenlos bestellen können: {n}";
         FarAboveNew(n):
             de "Gebrauchte Exemplare, die weit mehr kosten als das neue Buch: {n}";
         UsedBesideStock(n):

@@ -144,6 +144,16 @@ wording! {
         Download:
             en "this is a download, which the shop can’t deliver",
             de "Das ist ein Download, den der Shop nicht ausliefern kann";
+        NotPhysical(title):
+            en "“{title}” is a download or a service, which the shop can’t deliver",
+            de "„{title}“ ist ein Download oder eine Dienstleistung. Beides kann der Shop nicht ausliefern";
+        External(title):
+            en "“{title}” is only a link to another shop",
+            de "„{title}“ ist nur ein Link zu einem anderen Shop";
+        Free(title): en "“{title}” has a price of zero", de "„{title}“ hat den Preis null";
+        UnknownVariant(title):
+            en "“{title}” doesn’t match exactly one of your books. If you haven’t imported the export of your products yet, do that first",
+            de "„{title}“ lässt sich keinem Buch eindeutig zuordnen. Importieren Sie zuerst den Export Ihrer Produkte, falls das noch nicht geschehen ist";
         ZeroPrice:
             en "is zero, which in a supplier’s list means that the title doesn’t have a price yet",
             de "ist null. In einer Lieferantenliste heißt das, dass der Titel noch keinen Preis hat";
@@ -167,6 +177,8 @@ wording! {
         NoGoods(title):
             en "“{title}” is a gift card or a subscription, which this shop doesn’t sell",
             de "„{title}“ ist ein Gutschein oder ein Abonnement. Beides verkauft dieser Shop nicht";
+        SharedStock:
+            de "Die Varianten dieses Produkts teilen sich einen Bestand. Diese hat deshalb keine eigene Stückzahl";
         SalePrice(price):
             en "the sale price of {price} isn’t imported. The regular price is used instead",
             de "Der Angebotspreis {price} wird nicht übernommen. Es gilt der reguläre Preis";

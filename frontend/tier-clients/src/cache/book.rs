@@ -50,6 +50,8 @@ impl Book {
             &state.subtitle,
             &state.series,
             &state.authors,
+            &state.translator,
+            &state.illustrator,
             &state.topic,
             &state.publisher,
             &state.description,

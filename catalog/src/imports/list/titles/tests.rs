@@ -143,3 +143,12 @@ fn an_update_of_the_availability_lifts_no_embargo_on_orders_and_a_gap_is_asked_a
     assert_eq!(answers, [embargo, Availability::NEVER_ORDERABLE, Availability::Available]);
     assert_eq!(update.questions, [Question::MissedChanges]);
 }
+
+#[test]
+fn an_update_without_a_date_does_not_bring_back_a_title_that_is_out_of_print() {
+    let last = SupplierList::new(1, &[(isbn(0), Availability::Discontinued)], &[]);
+    let row = |answer| TitleRow { isbn: isbn(0), answer: Some(answer), has_price: true, keeps_restrictions: true };
+    let next = [Availability::NoDate, Availability::Available]
+        .map(|answer| row(answer).resolve(&last, Date::constant(2027, 1, 1)));
+    assert_eq!(next, [Some(Availability::Discontinued), Some(Availability::Available)]);
+}

@@ -26,7 +26,8 @@ pub struct Relatives {
 impl Relatives {
     /// Sorts what a catalog proposes. The index may be older than the books, so their own fields decide.
     fn from_titles(book: &ItemState, titles: Vec<Title>) -> Self {
-        let first_author = |book: &ItemState| book.author_names().next().map(author_key).filter(|key| !key.is_empty());
+        let first_author =
+            |book: &ItemState| book.first_author().as_deref().map(author_key).filter(|key| !key.is_empty());
         let series = |book: &ItemState| Some(title_key(&book.series.value)).filter(|key| !key.is_empty());
         let (own_work, own_author, own_series) = (book.work_key(), first_author(book), series(book));
         let (mut relatives, mut shown_works) = (Self::default(), HashSet::new());
@@ -41,7 +42,7 @@ impl Relatives {
                 &mut relatives.volumes
             } else if other.id == book.id {
                 continue;
-            } else if other.author_names().any(|name| Some(author_key(name)) == own_author) {
+            } else if other.people().iter().any(|person| Some(author_key(&person.name)) == own_author) {
                 &mut relatives.by_author
             } else {
                 &mut relatives.of_topic

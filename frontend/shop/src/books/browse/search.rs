@@ -76,7 +76,7 @@ impl Browse {
         let suggestion = |book: &ItemState| Suggestion {
             id: book.id,
             title: book.full_title(),
-            authors: book.author_names().map(String::from).collect(),
+            authors: book.author_entries().map(String::from).collect(),
         };
         Ok(books.map(suggestion).collect())
     }

@@ -22,6 +22,9 @@ pub(super) fn novel() -> Book {
         series: None,
         volume: None,
         authors: vec!["Jane Austen".into()],
+        translator: None,
+        illustrator: None,
+        edition: None,
         year: Some(1813),
         language: Some("en".into()),
         topic: Some("fiction / classics".into()),
@@ -85,8 +88,9 @@ pub(in crate::api) fn books() -> Described {
         "List or search books",
         "With only `topic`, `limit` and `cursor`, this lists books by id. Any other parameter makes it a search, \
          which also returns `total` and `facets`. A book matches if every word of `q` appears in its title, subtitle, \
-         series, volume, authors, publisher, topic, note or ISBN. Case and accents are ignored, and the last word can \
-         be incomplete. `\"…\"` searches for those exact words, and `-word` excludes books with that word. If no book \
+         series, volume, people, edition, publisher, topic, note or ISBN. Words such as \"the\" and \"books\" are \
+         optional. Matches in the descriptions of the shop's own books count as least relevant. Case and accents are ignored, and \
+         the last word can be incomplete. `\"…\"` searches for those exact words, and `-word` excludes books with that word. If no book \
          matches, the search allows one typo per word and alternative spellings of Slavic names, and returns the \
          corrected query in `did_you_mean`. If no book contains all the words, those that contain the most come \
          first. To get the next page, send `next` as `cursor`. On the last page, `next` is `null`.",

@@ -3,6 +3,7 @@
 use crate::pages::card::Card;
 use crate::pages::{author_href, series_href};
 use domain::ItemState;
+use domain::people::{Person, Role};
 use domain::work::{author_key, title_key};
 use shop::Shop;
 use shop::books::browse::{Relatives, Title};
@@ -14,6 +15,15 @@ pub(super) struct Author {
     pub(super) name: String,
     /// `None` for what is no name, such as `et al.`.
     pub(super) href: Option<String>,
+    /// ` (Editor)`; mostly empty.
+    pub(super) remark: String,
+}
+
+/// The people with one role.
+pub(super) struct Byline {
+    /// `Translated by`; empty for the authors.
+    pub(super) label: &'static str,
+    pub(super) people: Vec<Author>,
 }
 
 /// The line above the title: `Sherlock Holmes, book 5`.
@@ -37,18 +47,29 @@ pub(super) struct Row {
     pub(super) books: Vec<Card>,
 }
 
-pub(super) fn authors(texts: Texts, book: &ItemState) -> Vec<Author> {
-    let count = book.author_names().count();
-    let author = |(place, name): (usize, &str)| Author {
+pub(super) fn bylines(texts: Texts, book: &ItemState) -> Vec<Byline> {
+    let (words, all) = (texts.book(), book.people());
+    let roles =
+        [(Role::Author, ""), (Role::Translator, words.translated_by()), (Role::Illustrator, words.illustrated_by())];
+    let byline = |(role, label)| {
+        let people: Vec<&Person<'_>> = all.iter().filter(|person| person.role == role).collect();
+        (!people.is_empty()).then(|| Byline { label, people: with_links(texts, &people) })
+    };
+    roles.into_iter().filter_map(byline).collect()
+}
+
+fn with_links(texts: Texts, people: &[&Person<'_>]) -> Vec<Author> {
+    let author = |(place, Person { name, remark, role }): (usize, &Person<'_>)| Author {
         separator: match place {
             0 => "",
-            _ if place + 1 == count => texts.formats().last_separator(),
+            _ if place + 1 == people.len() => texts.formats().last_separator(),
             _ => ", ",
         },
-        name: name.into(),
+        name: name.to_string(),
         href: (!matches!(author_key(name).as_str(), "" | "etal")).then(|| author_href(name)),
+        remark: if *role == Role::Author && !remark.is_empty() { format!(" ({remark})") } else { String::new() },
     };
-    book.author_names().enumerate().map(author).collect()
+    people.iter().copied().enumerate().map(author).collect()
 }
 
 pub(super) fn series_line(texts: Texts, book: &ItemState) -> Option<SeriesLine> {
@@ -79,6 +100,12 @@ pub(super) fn format_tabs(shop: &Shop, texts: Texts, chosen: &Title, others: &[T
             name.extend([book.publisher.value.clone()].into_iter().filter(|publisher| !publisher.is_empty()));
             name.extend(book.published.value.map(|date| date.year().to_string()));
         }
+        let illustrators = book.names(Role::Illustrator);
+        if !illustrators.is_empty()
+            && titles.iter().any(|other| other.book.state().names(Role::Illustrator) != illustrators)
+        {
+            name.push(format!("{} {}", texts.book().illustrated_by(), texts.names(&illustrators)));
+        }
         let is_chosen = book.id == chosen.book.id();
         FormatTab { href: card.href, name: name.join(", "), price: card.price, stock: card.stock, is_chosen }
     };
@@ -92,7 +119,7 @@ pub(super) fn rows(shop: &Shop, texts: Texts, title: &Title, relatives: &Relativ
         let card = Card::from_volume(texts, volume, shop);
         if volume.book.id() == book.id { Card { is_current: true, ..card } } else { card }
     };
-    let (series, author) = (&book.series.value, book.author_names().next().unwrap_or_default());
+    let (series, author) = (&book.series.value, &*book.first_author().unwrap_or_default());
     let rows = [
         Row {
             id: "series",

@@ -293,7 +293,7 @@ fn topics(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
         return Vec::new();
     }
     let choice = |one: &wire::search::Choice| {
-        let is_chosen = chosen.topic.as_ref() == Some(&one.value);
+        let is_chosen = chosen.topic.as_ref().is_some_and(|topic| domain::topic::is_same(topic, &one.value));
         let topic = (!is_chosen).then(|| one.value.clone());
         let href = Chosen { topic, ..chosen.first_page() }.href();
         Choice { label: text::topic_label(texts, &one.value).to_owned(), books: one.books, href, chosen: is_chosen }

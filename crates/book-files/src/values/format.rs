@@ -1,0 +1,103 @@
+//! The names that the book trade has for formats.
+
+use domain::Format;
+
+/// All names are in lower case, without separators. The first ones of each format say no more than its name on a page.
+const NAMES: [(Format, &str, &str); 7] = [
+    (
+        Format::Hardback,
+        "hardback hardcover gebunden gebundeneausgabe gebundenesbuch",
+        "hardbound clothbound casebound cased cloth tradecloth librarybinding hc hb hbk bb geb gb festeinband \
+         festereinband leinen pappband",
+    ),
+    (
+        Format::Paperback,
+        "paperback softcover softback taschenbuch",
+        "tradepaper paper paperbound massmarket massmarketpaperbound pb pbk tp tpb mmpb sc bc tb kt kart kartoniert \
+         br brosch broschiert broschur klappenbroschur",
+    ),
+    (Format::BoardBook, "boardbook pappbilderbuch", "boardbooks board pappbuch"),
+    (Format::EBook, "ebook", "electronicbook digital epub pdf kindle kindleedition"),
+    (Format::Audio, "audiobook hörbuch", "audio audiocd cdaudio audiodownload cd mp3 mp3cd"),
+    (Format::Map, "", "map sheetmap karte landkarte"),
+    (Format::SheetMusic, "sheetmusic noten", "musicscore"),
+];
+/// These keep their meaning beside other words, as in `B-format paperback`.
+const PARTS: [(&str, Format); 4] = [
+    ("paperback", Format::Paperback),
+    ("taschenbuch", Format::Paperback),
+    ("hardback", Format::Hardback),
+    ("hardcover", Format::Hardback),
+];
+
+fn letters(text: &str) -> String {
+    text.to_lowercase().chars().filter(|letter| letter.is_alphanumeric()).collect()
+}
+
+fn is_among(name: &str, names: &str) -> bool {
+    names.split_whitespace().any(|other| other == name)
+}
+
+fn by_letters(name: &str) -> Option<Format> {
+    let listed = NAMES.iter().find(|(_, plain, others)| is_among(name, plain) || is_among(name, others));
+    let has_part = |(part, _): &&(&str, Format)| name.starts_with(part) || name.ends_with(part);
+    listed.map(|(format, ..)| *format).or_else(|| PARTS.iter().find(has_part).map(|(_, format)| *format))
+}
+
+/// Returns the format of a name such as `Paperback / softback` or `geb.`; `None` if its parts name different ones.
+pub(crate) fn by_name(text: &str) -> Option<Format> {
+    text.parse().ok().or_else(|| {
+        let mut formats = text.split(['/', '(', ',', ';']).filter_map(|part| by_letters(&letters(part)));
+        let first = formats.next()?;
+        formats.all(|other| other == first).then_some(first)
+    })
+}
+
+/// Whether a text is the name of a format and nothing else.
+pub(crate) fn is_name(text: &str) -> bool {
+    NAMES.iter().any(|(_, plain, others)| is_among(&letters(text), plain) || is_among(&letters(text), others))
+}
+
+/// Whether a name says no more than its format does. `Mass market` says more than `Paperback`.
+pub(crate) fn is_plain(text: &str) -> bool {
+    NAMES.iter().any(|(_, plain, _)| is_among(&letters(text), plain))
+}
+
+/// Whether a name is that of an e-book, or of a recording to download.
+pub(crate) fn is_download(text: &str) -> bool {
+    if text.is_empty() {
+        return false;
+    }
+    let name = letters(text);
+    match by_name(text) {
+        Some(Format::EBook) => true,
+        // A printed book may come with a download.
+        Some(Format::Hardback | Format::Paperback) => false,
+        _ => {
+            ["ebook", "electronic", "elektronisch", "pdf", "mobi"].iter().any(|start| name.starts_with(start))
+                || ["download", "kindle", "epub"].iter().any(|part| name.contains(part))
+                || name.ends_with("pdf")
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_names_of_the_trade_are_read() {
+        for name in
+            ["Paperback / softback", "Trade Paper", "TB", "kart.", "Paperback (B-format)", "Mass Market Paperback"]
+        {
+            assert_eq!((by_name(name), is_download(name)), (Some(Format::Paperback), false), "{name}");
+        }
+        for name in ["geb.", "Hardback / cased", "Trade Cloth"] {
+            assert_eq!(by_name(name), Some(Format::Hardback), "{name}");
+        }
+        assert_eq!(["Hardback, Paperback", "scroll", ""].map(by_name), [None; 3]);
+        for name in ["Electronic book text", "E-Book (EPUB)", "Downloadable audio file", "Adobe PDF"] {
+            assert!(is_download(name), "{name}");
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! Decides how strictly books have to match. Each stage is a search of its own, which the index or the oracle answers.
+
+use crate::index::IndexHits;
+use crate::query::{Query, Strictness};
+use crate::sounds;
+
+/// So few matches may be chance, if the query is nearly the name of an author or a series.
+const MAX_STRAY: u64 = 5;
+/// A name that the shop has counts as misspelt only if a similar one has this many times its books.
+const MUCH_BETTER_KNOWN: u64 = 10;
+
+/// Searches for the words as typed, then for similar words, and then for some of the words, until books are found. `has_term`
+/// says whether any book has a term.
+pub(crate) fn search<E>(
+    query: &Query,
+    answer: impl Fn(Strictness) -> Result<IndexHits, E>,
+    has_term: impl Fn(&str) -> Result<bool, E>,
+) -> Result<IndexHits, E> {
+    let has_name = |is_similar: bool| {
+        let mut terms = query.names.iter().filter(|(_, naming)| naming.is_similar() == is_similar);
+        terms.try_fold(false, |is_found, (term, _)| Ok(is_found || has_term(term)?))
+    };
+    let mut found = answer(Strictness::AsTyped)?;
+    if found.direct <= MAX_STRAY && has_similar_words(query) && (found.unfiltered == 0 || has_name(true)?) {
+        let similar = answer(Strictness::Misspelt)?;
+        let to_beat =
+            if found.direct > 0 && has_name(false)? { found.direct * MUCH_BETTER_KNOWN } else { found.direct };
+        if found.unfiltered == 0 || similar.direct > to_beat {
+            found = similar;
+        }
+    }
+    let Some(how) = query.with_fewer_words(&found.unknown).filter(|_| found.direct == 0) else { return Ok(found) };
+    let partial = answer(how)?;
+    // "A thriller for fans of Gone Girl" must not hide that book. But one word in a title says less than all in a description.
+    let is_better = found.unfiltered == 0 || partial.most_direct_words > found.most_direct_words.max(1);
+    Ok(if is_better { IndexHits { unknown: found.unknown, ..partial } } else { found })
+}
+
+fn has_similar_words(query: &Query) -> bool {
+    query.words.iter().any(|word| word.may_be_misspelt() || sounds::query_keys(word).next().is_some())
+}
