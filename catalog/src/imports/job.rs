@@ -92,6 +92,7 @@ impl Job {
             uncounted: 0,
             not_counted: Vec::new(),
             not_recounted: 0,
+            unusable: 0,
             skipped: 0,
             skipped_rows: Vec::new(),
             deletions: Deletions::default(),
@@ -347,7 +348,8 @@ impl Job {
         status.not_recounted = tally.not_recounted;
         status.archived = tally.archived;
         status.deletions.clone_from(&tally.deletions);
-        status.skipped = file.left_out.number + tally.left_out.number;
+        status.unusable = tally.left_out.number;
+        status.skipped = file.left_out.number + status.unusable;
         status.skipped_rows.truncate(file.left_out.first.len());
         status.skipped_rows.extend_from_slice(&tally.left_out.first);
         status.notes = [file.notes.clone(), tally.notes()].concat();

@@ -118,7 +118,8 @@ impl PreviewBuilder {
             preview.recounted += u64::from(before != if self.is_count { after } else { units });
             if before != after {
                 self.copies_digest.update(format!("{item} {} ", i128::from(after) - i128::from(before)).as_bytes());
-                preview.copies.add(|| CopyChange { item, title: title(), before, after });
+                let (format, condition) = (stored.format.value, stored.condition.value);
+                preview.copies.add(|| CopyChange { item, title: title(), format, condition, before, after });
             }
         }
         let mut now = book.fields.differing_from(stored);

@@ -172,7 +172,7 @@ impl Document {
         terms.extend(entries.map(|key| special_terms::author(&key)));
         let titles = [&self.title, &self.series, &self.volume].into_iter().flat_map(|text| title_variants(text));
         terms.extend(titles.map(|text| special_terms::variant(&text)));
-        terms.extend(names::of_title(&self.title));
+        terms.extend(names::of_title(&self.title).into_iter().chain(names::of_volume_in_title(&self.title)));
         if !self.series.is_empty() {
             terms.insert(special_terms::series(&work::title_key(&self.series)));
             terms.extend(names::of_series(&self.series, &self.volume));

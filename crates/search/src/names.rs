@@ -107,6 +107,12 @@ pub(crate) fn of_title(title: &str) -> Option<String> {
     Some(special_terms::main_title(&work::title_key(&title[..end])))
 }
 
+/// A book has only one series, so a second one stands in its title: `Mort (Discworld, #4)`.
+pub(crate) fn of_volume_in_title(title: &str) -> Option<String> {
+    let (series, volume) = title.strip_suffix(')')?.rsplit_once('(')?.1.split_once('#')?;
+    Some(special_terms::volume(&series_words(series).concat(), volume.split(';').next()?.trim()))
+}
+
 /// Returns the words that tell a series from others: `narnia` for "The Chronicles of Narnia".
 fn series_words(text: &str) -> Vec<String> {
     let all = words(text);

@@ -159,6 +159,9 @@ pub struct Status {
     /// Valid rows that were not imported.
     #[serde(default)]
     pub skipped: u64,
+    /// Those of them that `done` counts.
+    #[serde(default)]
+    pub unusable: u64,
     /// The first skipped rows, with the reasons.
     #[serde(default)]
     pub skipped_rows: Vec<Message>,

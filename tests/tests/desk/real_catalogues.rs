@@ -139,7 +139,9 @@ async fn variations_that_share_a_stock_are_questioned_and_used_copies_share_the_
     let export = "ID,Type,SKU,\"GTIN, UPC, EAN, or ISBN\",Name,Tax status,Stock,Regular price,Parent,Attribute 1 name,Attribute 1 value(s)\n\
         1,variable,,9780306406157,Kim,,5,,,Condition,\"New, Used\"\n\
         2,variation,,,Kim - New,,parent,9,id:1,Condition,New\n\
-        3,variation,,,Kim - Used,,1,4,id:1,Condition,Used\n";
+        3,variation,,,Kim - Used,,1,4,id:1,Condition,Used\n\
+        4,variable,,,Moor,,,,,Signed,\"Yes, No\"\n\
+        5,variation,,,Moor - Yes,,2,20,id:4,Signed,Yes\n";
     import(
         &service,
         export,
@@ -147,7 +149,7 @@ async fn variations_that_share_a_stock_are_questioned_and_used_copies_share_the_
         &[("answer-0", "one-copy")],
     )
     .await;
-    wait_for_books(&service, &["Kim 400 × 1", "Kim 900 × 1"]).await;
+    wait_for_books(&service, &["Kim 400 × 1", "Kim 900 × 1", "Moor – Signed 2000 × 2"]).await;
     let books = service.desk.opens("/desk/books.csv").await.text;
     assert_eq!(books.matches("978-0306406157").count(), 2, "{books}");
 }

@@ -23,7 +23,7 @@ pub(super) fn print_preview(preview: &Preview, is_count: bool) {
     if *recounted > 0 {
         let heading =
             if is_count { "Copies for sale:" } else { "Copies for sale will not change. With --count they would:" };
-        let describe = |CopyChange { item, title, before, after }: &CopyChange| {
+        let describe = |CopyChange { item, title, before, after, .. }: &CopyChange| {
             format!("{title:?} (book {item}): {before} → {after}")
         };
         print_list(heading, copies.number, copies.first.iter().map(describe));

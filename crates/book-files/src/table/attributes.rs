@@ -150,12 +150,19 @@ impl Attributes {
 
     /// The value of a field; empty if no attribute has it.
     pub(super) fn get(&self, field: &str) -> &str {
+        self.find(field).unwrap_or_default()
+    }
+
+    pub(super) fn find(&self, field: &str) -> Option<&str> {
+        // Most rows have no attributes, and are asked for every field.
+        if self.list.is_empty() {
+            return None;
+        }
         let found = self.list.iter().filter(|attribute| attribute.field == Some(field));
         // "Condition" counts before "Condition of the dust jacket".
         match found.min_by_key(|attribute| usual(&attribute.name).is_none()) {
-            Some(attribute) => &attribute.value,
-            None if field == "condition" && self.list.iter().any(Attribute::implies_used) => "used",
-            None => "",
+            Some(attribute) => Some(&attribute.value),
+            None => (field == "condition" && self.list.iter().any(Attribute::implies_used)).then_some("used"),
         }
     }
 
@@ -181,8 +188,12 @@ impl Attributes {
         let Some(product) = self.product_title.as_ref().filter(|product| **product != title) else {
             return (title, labels);
         };
-        let is_needless = self.has_variant() && labels.is_empty() && title.starts_with(&format!("{product} - "));
-        (if is_needless { product.clone() } else { title }, Vec::new())
+        // "Emma - Yes" does not say that the book is signed.
+        let is_unclear = self.list.iter().any(|one| one.is_variant && is_among(&one.value, &YES));
+        if self.has_variant() && (labels.is_empty() || is_unclear) && title.starts_with(&format!("{product} - ")) {
+            return (product.clone(), labels);
+        }
+        (title, Vec::new())
     }
 
     /// Adds the attributes that fit no field to the description.

@@ -104,7 +104,9 @@ impl<'a> Row<'a> {
             isbn,
             publisher: self.optional("publisher", |text| optional::short(text, MAX_PUBLISHER)),
             published: self.optional("published", |text| optional::date(text, || *layout.date_order)),
-            format: self.optional("format", optional::format).or_else(|| optional::format(self.get("edition")).0),
+            format: self
+                .optional("format", optional::format)
+                .or_else(|| optional::format(self.cell_or_attribute("edition")?).0),
             description: self.optional("description", optional::description),
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
@@ -164,7 +166,11 @@ impl<'a> Row<'a> {
 
     /// The first value of a field, from a column or else an attribute; empty if there is none.
     fn get(&self, name: &str) -> &'a str {
-        self.cell(name).unwrap_or_else(|| self.attributes.get(name))
+        self.cell_or_attribute(name).unwrap_or_default()
+    }
+
+    fn cell_or_attribute(&self, name: &str) -> Option<&'a str> {
+        self.cell(name).or_else(|| self.attributes.find(name))
     }
 
     fn cell(&self, name: &str) -> Option<&'a str> {
@@ -187,7 +193,7 @@ impl<'a> Row<'a> {
 
     /// Parses an optional field as far as possible. An empty field returns `None`, which leaves a known book's value unchanged.
     fn optional<T>(&mut self, name: &'static str, read: impl FnOnce(&str) -> Taken<T>) -> Option<T> {
-        let text = Some(self.get(name)).filter(|text| !values::is_nothing(text))?;
+        let text = self.cell_or_attribute(name).filter(|text| !values::is_nothing(text))?;
         let text = match name {
             "description" if self.columns.system.is_some_and(|system| system.escapes_line_ends) => {
                 markup::text(&with_line_ends(text))

@@ -1,6 +1,8 @@
 //! The names that the book trade has for formats.
 
 use domain::Format;
+use std::collections::HashMap;
+use std::sync::LazyLock;
 
 /// All names are in lower case, without separators. The first ones of each format say no more than its name on a page.
 const NAMES: [(Format, &str, &str); 7] = [
@@ -34,14 +36,15 @@ fn letters(text: &str) -> String {
     text.to_lowercase().chars().filter(|letter| letter.is_alphanumeric()).collect()
 }
 
-fn is_among(name: &str, names: &str) -> bool {
-    names.split_whitespace().any(|other| other == name)
-}
+/// The format of each name, and whether the name is one of its plain ones.
+static BY_NAME: LazyLock<HashMap<&str, (Format, bool)>> = LazyLock::new(|| {
+    let lists = NAMES.iter().flat_map(|&(format, plain, others)| [(plain, (format, true)), (others, (format, false))]);
+    lists.flat_map(|(names, entry)| names.split_whitespace().map(move |name| (name, entry))).collect()
+});
 
 fn by_letters(name: &str) -> Option<Format> {
-    let listed = NAMES.iter().find(|(_, plain, others)| is_among(name, plain) || is_among(name, others));
     let has_part = |(part, _): &&(&str, Format)| name.starts_with(part) || name.ends_with(part);
-    listed.map(|(format, ..)| *format).or_else(|| PARTS.iter().find(has_part).map(|(_, format)| *format))
+    BY_NAME.get(name).map(|(format, _)| *format).or_else(|| PARTS.iter().find(has_part).map(|(_, format)| *format))
 }
 
 /// Returns the format of a name such as `Paperback / softback` or `geb.`; `None` if its parts name different ones.
@@ -55,12 +58,12 @@ pub(crate) fn by_name(text: &str) -> Option<Format> {
 
 /// Whether a text is the name of a format and nothing else.
 pub(crate) fn is_name(text: &str) -> bool {
-    NAMES.iter().any(|(_, plain, others)| is_among(&letters(text), plain) || is_among(&letters(text), others))
+    BY_NAME.contains_key(letters(text).as_str())
 }
 
 /// Whether a name says no more than its format does. `Mass market` says more than `Paperback`.
 pub(crate) fn is_plain(text: &str) -> bool {
-    NAMES.iter().any(|(_, plain, _)| is_among(&letters(text), plain))
+    BY_NAME.get(letters(text).as_str()).is_some_and(|(_, is_plain)| *is_plain)
 }
 
 /// Whether a name is that of an e-book, or of a recording to download.

@@ -397,6 +397,14 @@ fn a_namesake_with_one_book_does_not_hide_a_well_known_author() {
 }
 
 #[test]
+fn a_volume_is_found_by_a_second_series_in_its_title() {
+    let other =
+        Document { series: "Ember Gate".into(), volume: "9".into(), ..book(1, "Ash (Wardens, #4)", "Lena Frost") };
+    let (index, _writer) = index(&[other, book(2, "The Long Way In (Ember Gate, #4)", "Lena Frost")]);
+    assert_eq!(found(&index, "ember gate 4"), [2, 1]);
+}
+
+#[test]
 fn a_series_comes_in_reading_order_also_beside_other_words() {
     let volume = |id, title, volume: &str| Document {
         series: "Ember Gate".into(),

@@ -104,6 +104,10 @@ pub struct BookChange {
 pub struct CopyChange {
     pub item: ItemId,
     pub title: String,
+    #[serde(default)]
+    pub format: Option<Format>,
+    #[serde(default)]
+    pub condition: Condition,
     pub before: u64,
     pub after: u64,
 }

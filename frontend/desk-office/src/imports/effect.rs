@@ -53,7 +53,8 @@ fn counted_row(texts: Texts, book: &CopyChange) -> BookRow {
         was: Some(texts.number(book.before)),
         now: texts.number(book.after),
     };
-    BookRow { item: Some(book.item), title: book.title.clone(), lines: vec![line], is_tenfold: false }
+    let title = texts.book_name(&book.title, book.format, book.condition);
+    BookRow { item: Some(book.item), title, lines: vec![line], is_tenfold: false }
 }
 
 fn new_row(texts: Texts, currency: &str, book: &NewTitle) -> BookRow {

@@ -40,7 +40,7 @@ pub(super) fn state(texts: Texts, status: &Status) -> String {
         Phase::Done if !questions.is_empty() => words.needs_answer().into(),
         Phase::Done if check_only && status.bad == 0 => words.all_good().format(status.good),
         Phase::Done if check_only => words.checked(words.good().format(status.good), words.bad().format(status.bad)),
-        Phase::Done => words.imported(books(status.done)),
+        Phase::Done => words.imported(books(status.done.saturating_sub(status.unusable))),
         Phase::Cancelled if status.done > 0 => words.cancelled_after(books(status.done)),
         Phase::Cancelled => words.cancelled().into(),
         Phase::Stopped(reason) => text::capitalised(&texts.message(reason)),

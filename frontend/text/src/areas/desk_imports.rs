@@ -244,8 +244,8 @@ texts! {
             en "The file has no quantity for some new books ({books}). How many copies should each get?",
             de "Für einige neue Bücher ({books}) nennt die Datei keine Stückzahl. Wie viele Exemplare soll jedes erhalten?";
         quantity_hint:
-            en "The old shop didn’t track their stock, or kept it in several locations. In Shopify, you can export the quantities under Products › Inventory, and import that file next.",
-            de "Der alte Shop hat ihren Bestand nicht geführt oder auf mehrere Standorte verteilt. In Shopify können Sie die Stückzahlen unter Produkte › Inventar exportieren und diese Datei danach importieren.";
+            en "The old shop didn’t track their stock, shared it between variations, or kept it in several locations. If that was Shopify, you can export the quantities under Products › Inventory, and import that file next.",
+            de "Der alte Shop hat ihren Bestand nicht geführt, für mehrere Varianten gemeinsam gezählt oder auf mehrere Standorte verteilt. Falls es Shopify war, können Sie die Stückzahlen unter Produkte › Inventar exportieren und diese Datei danach importieren.";
         no_copies:
             en "None: they are sold out until I count them or import their quantities",
             de "Keines: Sie bleiben ausverkauft, bis ich sie zähle oder den Bestand importiere";

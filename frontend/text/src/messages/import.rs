@@ -152,8 +152,8 @@ wording! {
             de "„{title}“ ist nur ein Link zu einem anderen Shop";
         Free(title): en "“{title}” has a price of zero", de "„{title}“ hat den Preis null";
         UnknownVariant(title):
-            en "“{title}” doesn’t match exactly one of your books. If you haven’t imported the export of your products yet, do that first",
-            de "„{title}“ lässt sich keinem Buch eindeutig zuordnen. Importieren Sie zuerst den Export Ihrer Produkte, falls das noch nicht geschehen ist";
+            en "“{title}” doesn’t match exactly one of your books. Perhaps it was left out when you imported your products",
+            de "„{title}“ lässt sich keinem Buch eindeutig zuordnen. Vielleicht wurde es beim Import Ihrer Produkte ausgelassen";
         ZeroPrice:
             en "is zero, which in a supplier’s list means that the title doesn’t have a price yet",
             de "ist null. In einer Lieferantenliste heißt das, dass der Titel noch keinen Preis hat";
