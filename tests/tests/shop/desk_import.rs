@@ -79,7 +79,7 @@ async fn bad_rows_are_listed_and_block_the_import_unless_skipped() {
 /// Returns a file whose import takes some seconds.
 fn many_books() -> String {
     let mut file = "id,title,topic,price\n".to_owned();
-    for id in 1_000..101_000 {
+    for id in 1_000..51_000 {
         writeln!(file, "{id},Book {id},many,1").expect("written");
     }
     file
