@@ -167,12 +167,13 @@ async fn a_frontend_that_starts_during_a_deletion_leaves_no_address_behind() {
 #[actix_web::test]
 async fn guesses_at_one_account_are_counted_together_whatever_the_spelling() {
     let stage = Stage::open().await;
-    // A slow machine earns a few more than ten guesses meanwhile. Ten for each spelling would be thirty.
-    let mut guesses = 0;
-    while guesses < 30 && enters(&stage, 0, SESSION, SPELLINGS[guesses % 3]).await == 401 {
+    // The limit allows a few more than ten guesses if they are slow. Ten for each spelling would be thirty.
+    let (mut guesses, mut status) = (0, 401);
+    while status == 401 && guesses < 30 {
+        status = enters(&stage, 0, SESSION, SPELLINGS[guesses % 3]).await;
         guesses += 1;
     }
-    assert!((10..30).contains(&guesses), "{guesses}");
+    assert!(status == 429 && guesses > 10, "{status} after {guesses} guesses");
 }
 
 #[actix_web::test]
@@ -212,7 +213,7 @@ async fn an_invalid_address_or_password_is_refused_with_the_name_of_the_field() 
     }
 }
 
-/// Guesses until the shop asks for a wait of several seconds. A slow machine earns a few more than ten guesses meanwhile.
+/// Guesses until the shop asks for a wait of several seconds. The limit allows more than ten guesses if they are slow.
 pub(crate) async fn guess_until_stopped(mut guess: impl AsyncFnMut() -> Answer) {
     let mut guesses = 0;
     loop {

@@ -105,6 +105,8 @@ async fn an_order_is_found_by_its_secret_link_alone() {
         let page = Browser::new(&stage).opens(path).await;
         assert_eq!(page.status, 404, "{path}");
     }
+    let without_link = Browser::new(&stage).opens("/orders/").await;
+    assert_eq!((without_link.status, without_link.header("location")), (301, "/orders"));
 }
 
 #[actix_web::test]
