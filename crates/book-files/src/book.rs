@@ -8,7 +8,7 @@ use stock::Fields;
 /// Maximum length of a cover's source.
 pub(crate) const MAX_PLACE: usize = 2000;
 
-/// What it means that a row has no quantity. Only a new book is affected.
+/// Why a row has no quantity. This matters only for a new book.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum MissingQuantity {
     #[default]

@@ -215,8 +215,8 @@ fn split_off_whole_name(text: &str) -> (&str, &str) {
     if name_words(part).len() == 1 || name_words(before).len() < 2 { ("", text) } else { (before, rest) }
 }
 
-/// Gives both of "Janet and Allan Ahlberg" or "Ahlberg, Janet & Allan" their surname. Returns `false` if the second of two is no name, as in "Better Homes
-/// and Gardens".
+/// Gives both of "Janet and Allan Ahlberg" or "Ahlberg, Janet & Allan" their surname.
+/// Returns `false` if the second of two is no name, as in "Better Homes and Gardens".
 fn share_surname(people: &mut [Person<'_>]) -> bool {
     let [first, second] = people else { return true };
     let is_part = |person: &Person<'_>| is_part_of_name(&person.name) && !person.name.contains(',');
@@ -366,7 +366,7 @@ impl ItemState {
         self.people().into_iter().filter(|person| person.role == role).map(|person| person.name).collect()
     }
 
-    /// The first author, or else whoever is named first.
+    /// Returns the first author. If the text names only translators or illustrators, returns the first of them.
     pub fn first_author(&self) -> Option<Cow<'_, str>> {
         first_author(&self.authors.value)
     }

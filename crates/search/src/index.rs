@@ -49,9 +49,9 @@ pub struct IndexHits {
     pub total: u64,
     /// Number of books without any filter.
     pub unfiltered: u64,
-    /// Those of them that match without their descriptions.
+    /// Number of unfiltered books that match without their descriptions.
     pub direct: u64,
-    /// The most words that one of them has outside its description.
+    /// The highest number of the query's words that one book has outside its description.
     pub most_direct_words: u8,
     /// Numbers of books by filter.
     pub facets: Facets,

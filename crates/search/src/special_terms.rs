@@ -28,7 +28,7 @@ pub(crate) fn series(key: &str) -> String {
     format!("~~+{key}")
 }
 
-/// The telling words of a series, as customers type it. The following terms are those of `names` too.
+/// The telling words of a series, as customers type it. The terms below also come from `names.rs`.
 pub(crate) fn series_name(key: &str) -> String {
     format!("~~*{key}")
 }

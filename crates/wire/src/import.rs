@@ -159,7 +159,7 @@ pub struct Status {
     /// Valid rows that were not imported.
     #[serde(default)]
     pub skipped: u64,
-    /// Those of them that `done` counts.
+    /// The skipped rows that are included in `done`.
     #[serde(default)]
     pub unusable: u64,
     /// The first skipped rows, with the reasons.

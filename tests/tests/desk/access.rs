@@ -103,7 +103,7 @@ async fn signing_out_takes_the_session_from_the_browser_and_guesses_are_slowed()
     for _ in 0..10 {
         assert_eq!(signs_in_as(&stranger, "Ann", "guess").await.status, 401);
     }
-    // A slow machine has earned a few more guesses meanwhile.
+    // The limit allows more than ten guesses if they are slow.
     let mut slowed = signs_in_as(&stranger, "Ann", "guess").await;
     for _ in 0..20 {
         if slowed.status == 401 {

@@ -24,7 +24,7 @@ pub(crate) struct BookChanges {
     /// The current states of all these books, and of the other offers of their present and former ISBNs.
     pub(crate) states: Vec<ItemState>,
     pub(crate) shared: SharedIsbns,
-    /// Those of the books with a description of which the shop has had a copy, but has none now.
+    /// The sold-out books that have a description and were once in stock.
     pub(crate) sold_out: BTreeSet<ItemId>,
     /// The position after these entries.
     pub(crate) read: Heads,
