@@ -37,7 +37,13 @@ fn is_link(word: &str) -> bool {
     };
     let is_ip_address = word.split(DOTS).filter(|part| part.ends_with(|last: char| last.is_ascii_digit())).count() > 2
         && word.matches(DOTS).count() > 2;
-    word.contains(":/") || is_ip_address || word.split(DOTS).skip(1).any(starts_with_domain)
+    word.contains(":/") || is_ip_address || !is_name(&word) && word.split(DOTS).skip(1).any(starts_with_domain)
+}
+
+/// Whether a word is an initial or a title with a name, as in `M.de Vries` and `Dr.van Dijk`. Spaces make it harmless.
+fn is_name(word: &str) -> bool {
+    let is_short = word.split(DOTS).next().is_some_and(|first| (1..=2).contains(&first.chars().count()));
+    is_short && word.trim_end_matches(',').chars().all(|letter| letter.is_alphabetic() || DOTS.contains(&letter))
 }
 
 fn with_spaces(word: &str) -> String {
@@ -63,6 +69,8 @@ mod tests {
             ("see prize.example, WWW.PRIZE.COM/win or prize。com", "see […] […] or […]"),
             ("write to joe@prize.example or 192.0.2.7/win", "write to […] or […]"),
             ("prize.\u{200b}com or prize.c\u{ad}om", "[…] or […]"),
+            ("M.de Vries, Dr.van Dijk, A.J.ter.Horst", "M. de Vries, Dr. van Dijk, A.J. ter. Horst"),
+            ("x.com t.co/win a.b-c.com", "x. com […] […]"),
             ("PRIZE.COM", "PRIZE. COM"),
             ("J.R.R.Tolkien, c/o St.Pauli e.V.", "J.R.R. Tolkien, c/o St. Pauli e.V."),
             ("Hauptstr.12/3, Frankfurt a.M.", "Hauptstr.12/3, Frankfurt a.M."),
