@@ -195,7 +195,10 @@ fn href(name: &str, content: &[u8]) -> String {
 /// elsewhere.
 fn named(content: &[u8], media: &str, files: &[File]) -> Vec<u8> {
     let Ok(text) = std::str::from_utf8(content) else { return content.into() };
-    if media == PNG || media == STYLE || media == SVG {
+    if media == STYLE {
+        return lean::style_sheet(text).into_bytes();
+    }
+    if media == PNG || media == SVG {
         return content.into();
     }
     let text = if media == SCRIPT { lean::script(text) } else { text.to_owned() };
