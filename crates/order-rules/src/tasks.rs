@@ -22,6 +22,8 @@ use std::collections::BTreeSet;
 pub const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// Time for which a mail waits for a document that is due. The request that made it due is usually issuing it.
 const DOCUMENT_WAIT_MS: u64 = 3_000;
+/// Time for which the first mail waits for an online payment. Most customers pay within it, and need no warning.
+pub const PAYMENT_WAIT_MS: u64 = 10 * 60 * 1000;
 /// Retention of a customer's data after the last activity of a completed order.
 const CUSTOMER_RETENTION_MS: u64 = 8 * 7 * DAY_MS;
 /// The longest year, so that no address on an invoice is erased early.
@@ -71,7 +73,8 @@ impl Task {
     /// The other queues. Each kind of task has its own, so that tasks which fail block no other kind.
     pub const OTHER_QUEUES: [&str; 7] = ["issue", "restock", "reduce", "provider", "review", "lapse", "erase"];
 
-    /// The queues whose tasks wait for a date, and can't be undone. Those of the others wait for seconds at most.
+    /// The queues whose tasks wait for a date, and can't be undone. Those of the others wait for seconds, or for
+    /// [`PAYMENT_WAIT_MS`] at most.
     pub const DATED_QUEUES: [&str; 3] = ["review", "lapse", "erase"];
 
     pub const fn queue(self) -> &'static str {
@@ -182,7 +185,7 @@ impl ToDo {
             Self::Conflict => conflicts::has_unchecked_conflicts(order),
             Self::UnevenPayment => online_payment::is_uneven(order),
             Self::RefusedMail => has_mail(Some(MailOutcome::Refused)),
-            Self::WaitingMail => has_mail(None),
+            Self::WaitingMail => has_mail(None) && !holds_first_mail(order),
             Self::DocumentAwaitsSettings => matches!(order.document_hold(), Some((_, Hold::ShopDetails))),
             Self::DocumentAwaitsCustomer => matches!(order.document_hold(), Some((_, Hold::Customer))),
             Self::MissingFont => order.has_event(&EventKind::FontMissing) && !order.has_event(&EventKind::Erased),
@@ -326,7 +329,11 @@ pub fn last_activity_ms(order: &Order) -> u64 {
 pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     let issue = order.document_due().map(|due| Task::Issue(due.index));
     let mail = mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none());
-    let mail_ms = if issue.is_some() { last_activity_ms(order) + DOCUMENT_WAIT_MS } else { 0 };
+    let mail_ms = match issue {
+        Some(_) => last_activity_ms(order) + DOCUMENT_WAIT_MS,
+        None if holds_first_mail(order) => order.created_ms + PAYMENT_WAIT_MS,
+        None => 0,
+    };
     let mut returns = order.lines.iter().flat_map(|line| order.returns(line.item));
     let restock = returns.find(|one| one.disposal == Disposal::Shelf && !order.has_event(&EventKind::Restocked(*one)));
     // Documents that are held come after new ones in their queue.
@@ -349,6 +356,15 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
         .chain(delays::task(order))
         .chain(erasure(order))
         .collect()
+}
+
+/// Whether the order's only mail waits, because the customer is at the provider's page. A customer who pays in rounds is not:
+/// the mail brings them the link.
+fn holds_first_mail(order: &Order) -> bool {
+    online_payment::is_awaited(order)
+        && !online_payment::rounds::apply_to(order)
+        && order.split_origin().is_none()
+        && mails(order) == [Mail::Received]
 }
 
 fn provider_task(order: &Order) -> Option<Task> {

@@ -79,7 +79,10 @@ impl<'s> Order<'s> {
         let id = response.string("/uuid");
         let number = OrderNumber(response.integer("/number"));
         let order = Self { service, visitor, language, email, id, number };
-        order.wait_for_mails(1).await;
+        // The first mail waits for an online payment.
+        if customer["payment"] != "online" {
+            order.wait_for_mails(1).await;
+        }
         order
     }
 

@@ -47,6 +47,25 @@ async fn a_clock_that_is_set_back_keeps_the_shop_open_and_its_reports_whole() {
 }
 
 #[tokio::test]
+async fn only_a_customer_who_has_not_paid_after_ten_minutes_is_asked_to() {
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let shop = PayingShop::start_with(Cluster::builder().clock(&clock)).await;
+    let late = shop.order(&[(1, 2)]).await;
+    clock.set(9 * 60);
+    // The outbox has been round twice when the second of these mails arrives.
+    for email in ["ada@example.org", "ben@example.org"] {
+        shop.pay(&shop.order_delivery(&[(2, 1)], email).await).await;
+        shop.service.mail(email, "we’ve received your payment").await;
+        assert_lacks_wording(&shop.service.subjects(email).join("\n"), &["awaiting payment"]);
+    }
+    assert_eq!(shop.service.subjects(EMAIL), [""; 0]);
+    clock.set(10 * 60);
+    let mail = shop.service.mail(EMAIL, "All that’s left is to pay").await;
+    assert!(mail.text.contains("Pay now:") && mail.text.contains("Amount due: €21.40\r\nPlease pay by: "), "{mail:?}");
+    assert_eq!(shop.service.link(&mail), late.link);
+}
+
+#[tokio::test]
 async fn a_jump_holds_what_cannot_be_undone_until_it_is_confirmed() {
     let clock = ShiftedClock::new(0).expect("a clock");
     let settings = [("collection_payments", "in-advance")];

@@ -5,7 +5,7 @@ use crate::advance_payment::{has_lapsed, is_awaited, lapse_ms};
 use crate::ledger::join;
 use crate::online_payment::steps::{self, Answer, Call, PaymentStep};
 use crate::online_payment::{automatic_refund, bookable_cents, obstacles, payment_url, review};
-use crate::tasks::{Task, ToDo, is_completed, is_open, mails};
+use crate::tasks::{PAYMENT_WAIT_MS, Task, ToDo, is_completed, is_open, mails, tasks};
 use domain::booking::{Booking, Direction, Method};
 use domain::customer::Payment;
 use domain::event::{EventKind, Mail};
@@ -84,6 +84,21 @@ fn only_the_provider_ends_the_wait() {
     assert!(is_open(&order, Task::Lapse) && !is_open(&order, Task::Collect));
     cancel(&mut order);
     assert_eq!(mails(&order), [Mail::Received, Mail::Lapsed]);
+}
+
+#[test]
+fn the_first_mail_waits_while_the_customer_pays() {
+    let due_ms = |change: fn(&mut Order)| {
+        let mut order = opened(false);
+        change(&mut order);
+        let mail = tasks(&order).into_iter().find(|(task, _)| *task == Task::Mail(Mail::Received));
+        (mail.expect("a mail").1, ToDo::WaitingMail.applies_to(&order))
+    };
+    assert_eq!(due_ms(|_| ()), (placed().created_ms + PAYMENT_WAIT_MS, false));
+    assert!(matches!(due_ms(charge), (..PAYMENT_WAIT_MS, true)));
+    assert!(matches!(due_ms(cancel), (..PAYMENT_WAIT_MS, true)));
+    assert_eq!(due_ms(|order| order.terms.as_mut().expect("terms").payment_link_ms = Some(1)), (0, true));
+    const { assert!(2 * PAYMENT_WAIT_MS < PAYMENT_WINDOW_MS, "the warning leaves time to pay") };
 }
 
 #[test]

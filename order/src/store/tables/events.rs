@@ -3,9 +3,11 @@
 use super::{load, read_order};
 use domain::OrderId;
 use domain::calendar::Zone;
+use domain::event::Mail;
 use domain::order::{ListPosition, Order};
 use order_rules::Ledger;
 use order_rules::report::{Period, Report};
+use order_rules::tasks::PAYMENT_WAIT_MS;
 use order_rules::tasks::{DAY_MS, Task, tasks};
 use sql::{Data, Row, all, each, first, json, only, parsed, read_json, signed};
 use uuid::Uuid;
@@ -13,7 +15,7 @@ use wire::currency::TradeSoFar;
 
 /// Orders per query of a report.
 const PAGE: u32 = 500;
-/// A task without a date that is due later than this has its time from a clock that was ahead.
+/// A task without a date that is due later than this, after any wait for a payment, has its time from a clock that was ahead.
 const MAX_WAIT_MS: u64 = 10_000;
 
 const CLEAR_TASKS: &str = "delete from task where order_id = ?1";
@@ -106,12 +108,9 @@ pub(crate) fn due(from: &dyn Data, queue: &str, now_ms: u64, limit: u64) -> sql:
     if Task::DATED_QUEUES.contains(&queue) {
         all(from, DUE, (queue, signed(now_ms), signed(limit)), read)
     } else {
-        all(
-            from,
-            DUE_OR_MISDATED,
-            (queue, signed(now_ms), signed(limit), signed(now_ms.saturating_add(MAX_WAIT_MS))),
-            read,
-        )
+        let wait_ms = if queue == Task::Mail(Mail::Received).queue() { PAYMENT_WAIT_MS } else { 0 };
+        let latest_ms = now_ms.saturating_add(wait_ms + MAX_WAIT_MS);
+        all(from, DUE_OR_MISDATED, (queue, signed(now_ms), signed(limit), signed(latest_ms)), read)
     }
 }
 
