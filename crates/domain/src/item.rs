@@ -8,7 +8,7 @@ mod written;
 
 use crate::calendar::Date;
 use crate::tax::TaxClass;
-use crate::{BookField, ItemId, with_book_fields};
+use crate::{BookField, Format, ItemId, with_book_fields};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -113,6 +113,22 @@ impl ItemState {
     /// Whether its copies are neither used nor damaged.
     pub const fn is_new(&self) -> bool {
         self.condition.value.is_new()
+    }
+
+    /// Whether it is a book rather than a mug or a bag. An item with an ISBN is one, whatever its tax class.
+    pub fn is_book(&self) -> bool {
+        let by_tax_class = || self.tax_class.value != TaxClass::STANDARD;
+        self.isbn.value.is_some() || self.format.value.map_or_else(by_tax_class, |format| format != Format::Other)
+    }
+
+    /// Whether staff have entered it for one customer's order, and have given it no category since.
+    pub fn is_special_order(&self) -> bool {
+        self.topic.value == crate::topic::SPECIAL_ORDER
+    }
+
+    /// Whether it belongs among the shop's new books.
+    pub fn is_recommendable(&self) -> bool {
+        self.is_book() && !self.is_special_order()
     }
 
     /// The first day of sale, if that is still ahead.

@@ -15,6 +15,9 @@ use std::collections::BTreeMap;
 /// The separator between a topic and its child.
 pub const SEPARATOR: &str = " / ";
 
+/// The topic of a title that staff have entered for one customer's order. Customers see no such category.
+pub const SPECIAL_ORDER: &str = "special-order";
+
 /// The name of a topic without its parents: `crime`.
 pub fn name(topic: &str) -> &str {
     topic.rsplit(SEPARATOR).next().unwrap_or(topic)

@@ -8,6 +8,8 @@
 pub(super) enum Cloth {
     /// Dark cloth, light letters.
     Dark,
+    /// Nearly black cloth, light letters.
+    Night,
     /// Light cloth, dark letters.
     Light,
 }
@@ -30,6 +32,7 @@ impl Palette {
     pub(super) fn from_hue(hue: u16, cloth: Cloth) -> Self {
         let (ink, mut lightness, chroma, step, ornament) = match cloth {
             Cloth::Dark => (Rgb::from_oklch(0.96, 0.02, 85), 0.42, 0.085, -0.01, Rgb::from_oklch(0.72, 0.1, hue)),
+            Cloth::Night => (Rgb::from_oklch(0.93, 0.02, 85), 0.25, 0.06, -0.01, Rgb::from_oklch(0.62, 0.13, hue)),
             Cloth::Light => (Rgb::from_oklch(0.27, 0.05, hue), 0.87, 0.045, 0.01, Rgb::from_oklch(0.62, 0.11, hue)),
         };
         let mut ground = Rgb::from_oklch(lightness, chroma, hue);
@@ -104,7 +107,7 @@ mod tests {
 
     #[test]
     fn letters_can_be_read_on_every_hue() {
-        for cloth in [Cloth::Dark, Cloth::Light] {
+        for cloth in [Cloth::Dark, Cloth::Night, Cloth::Light] {
             for hue in 0..360 {
                 let palette = Palette::from_hue(hue, cloth);
                 let contrast = contrast(read(&palette.cloth), read(&palette.ink));

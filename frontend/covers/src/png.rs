@@ -50,11 +50,11 @@ impl PngCovers {
         if let Some(png) = self.kept.get(&version) {
             return Ok(png);
         }
-        let drawing = Drawing::from_state(state);
+        let drawing = state.is_book().then(|| Drawing::from_state(state));
         let drawn = tokio::task::spawn_blocking(move || {
             // Held until the work is done, even if the request ends earlier.
             let _turn = turn;
-            raster::png(&drawing)
+            drawing.as_ref().map_or_else(raster::parcel_png, raster::png)
         });
         let png = drawn.await.ok().flatten().map(Bytes::from).ok_or_else(|| {
             tracing::error!(item = %state.id, "a cover could not be drawn as PNG");

@@ -1,7 +1,7 @@
 //! Draws a cover as a PNG. `templates/parts/cover.svg` is the same drawing for browsers: change both together.
 
-use super::Drawing;
 use super::typeset::Setting;
+use super::{Drawing, PARCEL};
 use kurbo::{BezPath, PathEl, Point};
 use std::sync::LazyLock;
 use tiny_skia::{Color, FillRule, LineCap, Paint, Path, PathBuilder, Pixmap, Shader, Stroke, Transform};
@@ -43,6 +43,16 @@ pub(super) fn png(drawing: &Drawing<'_>) -> Option<Vec<u8>> {
     for (shade, grey, opacity) in SPINE {
         let grey = f32::from(grey) / 255.0;
         canvas.fill(&path(shade)?, Color::from_rgba(grey, grey, grey, opacity)?);
+    }
+    canvas.0.encode_png().ok()
+}
+
+/// Returns the picture of an item that is not a book.
+pub(super) fn parcel_png() -> Option<Vec<u8>> {
+    let mut canvas = Canvas(Pixmap::new(PNG_SIZE.0.into(), PNG_SIZE.1.into())?);
+    canvas.0.fill(Color::WHITE);
+    for (area, hex) in PARCEL {
+        canvas.fill(&path(area)?, colour(hex)?);
     }
     canvas.0.encode_png().ok()
 }
@@ -164,8 +174,8 @@ fn path(svg: &str) -> Option<Path> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Drawing, PATTERNS};
     use super::*;
+    use crate::genre::{GENERAL, GENRES};
     use fixtures::{register, state};
 
     fn drawn(title: &str) -> Pixmap {
@@ -185,7 +195,8 @@ mod tests {
 
     #[test]
     fn every_pattern_can_be_drawn_and_letters_can_be_seen() {
-        for pattern in &PATTERNS {
+        assert!(parcel_png().is_some());
+        for pattern in GENRES.iter().chain([&GENERAL]).flat_map(|genre| genre.patterns) {
             assert!(path(pattern.lines).is_some() && (pattern.areas.is_empty() || path(pattern.areas).is_some()));
         }
         let font = FONT.as_ref().expect("a font");
