@@ -19,11 +19,20 @@ static SAMPLES: LazyLock<BTreeMap<ItemId, Fields>> = LazyLock::new(|| {
     books.filter_map(|book| Some((book.id?, book.fields))).collect()
 });
 
+/// The titles that some samples have in shops which were opened with an earlier release.
+const FORMER_TITLES: [(u32, &str); 4] = [
+    (401, "Le Mystère de la chambre jaune"),
+    (402, "Das Kapital"),
+    (403, "Souvenirs entomologiques"),
+    (404, "Faust: Eine Tragödie"),
+];
+
 /// Whether a book is a sample. One with an ISBN, an SKU, or another title or author is the shop's own. Prices and stock do not
 /// count, because people change them to try the shop.
 fn is_sample(book: &ItemState) -> bool {
     let is_unchanged = |sample: &Fields| {
-        sample.title.as_ref() == Some(&book.title.value)
+        let title = &book.title.value;
+        (sample.title.as_ref() == Some(title) || FORMER_TITLES.contains(&(book.id.0, title)))
             && sample.authors.as_deref().unwrap_or_default() == book.authors.value
     };
     book.isbn.value.is_none() && book.sku.value.is_empty() && SAMPLES.get(&book.id).is_some_and(is_unchanged)
@@ -66,5 +75,10 @@ mod tests {
         assert!(!changed(|book| book.title.value = "Emma".into()));
         assert!(!changed(|book| book.authors.value.clear()));
         assert!(!changed(|book| book.id = ItemId(406)));
+        assert!(changed(|book| {
+            book.id = ItemId(402);
+            book.title.value = "Das Kapital".into();
+            book.authors.value = "Karl Marx".into();
+        }));
     }
 }
