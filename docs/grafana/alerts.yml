@@ -101,6 +101,13 @@ groups:
           summary: "Unpaid orders are holding an unusually large share of the stock."
           description: "Look through them at the desk, and cancel the fakes."
 
+      - alert: BookendVisitorsMeetTheLimit
+        expr: max without (instance, replica) (frontend_alarms{kind="visitor_limit"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The daily limit on unpaid orders has kept a customer from ordering."
+          description: "If the unpaid orders are genuine, raise the limit in the desk's settings."
+
       - alert: BookendVisitorsShareAnAddress
         expr: max without (instance, replica) (frontend_alarms{kind="shared_address"}) > 0
         labels: { severity: warning }

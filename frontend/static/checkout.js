@@ -75,7 +75,11 @@ form.addEventListener('change', ({ target }) => {
   if (/** @type {Element} */ (target).matches(CHOICES)) update();
 });
 
-form.addEventListener('submit', () => latest.abort());
+form.addEventListener('submit', () => {
+  latest.abort();
+  // A page with an error is the response to a form. Back from the payment page must load the checkout, not send that form again.
+  history.replaceState(null, '', form.action);
+});
 
 // The customer may have chosen before this script ran, and browsers restore choices after Back.
 addEventListener('pageshow', () => {

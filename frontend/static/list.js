@@ -39,6 +39,7 @@ async function tell(standing, reason = '', others = among) {
   }
   $('#status').dataset.standing = standing;
   put($('#status'), [say[missing ? 'missing' : standing], say[reason]].filter(Boolean).join(': '));
+  if (standing === 'saved') completeBooks();
   among = standing === 'offline' ? 0 : others;
   put($('#others'), among ? ` · ${counted(say.others, among)}` : '');
 }
@@ -71,12 +72,12 @@ function fillIn(input, value) {
 /** @param {HTMLElement} row @param {import('./lines.js').Row} line */
 function fill(row, line) {
   row.dataset.item = line.item;
-  const title = $('.title', row);
-  // Only books have a page.
-  if (line.isBook) title.setAttribute('href', `/books/${line.item}`);
-  else title.removeAttribute('href');
-  put(title, line.title);
-  for (const named of row.querySelectorAll('.named')) put(named, line.title);
+  // Only books have a page. Offline, the service worker finds a cover that it has stored.
+  if (line.isBook) $('a', row).setAttribute('href', `/books/${line.item}`);
+  if (line.isBook && $('.blank:empty', row)) $('.blank', row).innerHTML = `<img src="/covers/${line.item}.svg" alt="">`;
+  for (const named of row.querySelectorAll('.named, .title')) put(named, line.title);
+  put($('.times', row), `× ${line.count}`);
+  $('.times', row).hidden = line.count === 1;
   for (const input of row.querySelectorAll('input')) {
     const value = { item: line.item, count: String(line.count), note: line.note }[input.name];
     if (value !== undefined) fillIn(input, value);
@@ -107,47 +108,49 @@ async function show() {
   there.forEach((row) => row.remove());
   $('#empty').hidden = rows.length > 0;
   put($('#kind'), kinds.get(kind) ?? '');
+  $('#kind').hidden = kind === 'wish';
   put($('#name'), name || (kinds.get(kind) ?? ''));
   document.title = `${$('#name').textContent} · ${$('link[rel=search]').title}`;
   fillIn($('#name-field'), name);
   if (kindField !== document.activeElement) kindField.value = kind;
-  nameBooks(kept, rows);
 }
 
-/**
- * Asks the shop for the titles of books that this copy has no title of.
- * @param {import('./store.js').Kept} kept
- * @param {import('./lines.js').Row[]} rows
- */
-async function nameBooks(kept, rows) {
-  const nameless = rows.filter(({ isBook, item, title }) => isBook && !kept.titles.has(item) && title === unnamed(item));
-  for (const { item } of nameless.slice(0, 20)) {
-    const title = (await fetchBooks(`/lookup?id=${item}`))[0]?.title;
-    if (!title) return;
-    await change(id, ({ titles }) => titles.set(item, title));
-    await show();
+/** Takes the cover, title and price of each book that this script has added from the shop's page of the list. */
+async function completeBooks() {
+  const rows = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('#lines > :has(.blank img):not(.asked)'));
+  if (!rows.length) return;
+  for (const row of rows) row.classList.add('asked');
+  const page = new DOMParser().parseFromString(await fetchText(`/lists/${id}`), 'text/html');
+  for (const row of rows) {
+    const fresh = $(`#lines [data-item="${row.dataset.item}"]`, page);
+    if (fresh) for (const part of ['.stand', '.details']) $(part, row).replaceWith($(part, fresh));
+    else row.classList.remove('asked');
+  }
+  await change(id, (kept) => keepTitles(kept, page));
+  await show();
+}
+
+/** @param {import('./store.js').Kept} kept @param {Document} page */
+function keepTitles(kept, page) {
+  for (const row of /** @type {NodeListOf<HTMLElement>} */ (page.querySelectorAll('#lines [data-item]'))) {
+    const item = row.dataset.item ?? '';
+    const title = $('.title', row).textContent ?? '';
+    if (title !== unnamed(item)) kept.titles.set(item, title);
   }
 }
 
-/**
- * Returns the shop's answer, or an empty list if there is none in time.
- * @param {string} path
- * @returns {Promise<{id: number, title: string}[]>}
- */
-async function fetchBooks(path) {
-  try {
-    const answer = await fetch(path, { signal: AbortSignal.timeout(1_500) });
-    return answer.ok ? (await answer.json()).item : [];
-  } catch {
-    return [];
-  }
-}
+/** Returns the shop's answer, or nothing if there is none in time. @param {string} path */
+const fetchText = (path) =>
+  fetch(path, { signal: AbortSignal.timeout(3_000) })
+    .then((answer) => (answer.ok ? answer.text() : ''))
+    .catch(() => '');
 
 /** Replaces a typed title by its book, if the shop has it and answers. @param {FormData} data */
 async function byTitle(data) {
   const words = String(data.get('what')).trim();
   if (/^[0-9]*$/.test(words) || $('#status').dataset.standing === 'offline') return;
-  const books = await fetchBooks(`/search?limit=100&q=${encodeURIComponent(words)}`);
+  /** @type {{id: number, title: string}[]} */
+  const books = JSON.parse((await fetchText(`/search?limit=100&q=${encodeURIComponent(words)}`)) || '{}').item ?? [];
   const book = books.find(({ title }) => title.toLowerCase() === words.toLowerCase());
   if (!book) return;
   data.set('what', String(book.id));
@@ -184,7 +187,7 @@ async function submitted(form) {
   tabs.postMessage('changed');
   await show();
   // The element with the focus may be gone. Keyboard users continue from the same place.
-  if (what === 'remove') (next ? $('.remove button', next) : field).focus();
+  if (what === 'remove') $('summary', next ?? $('#add')).focus();
   if (what === 'note') $('summary', /** @type {Element} */ (row)).focus();
   nudge();
 }
@@ -210,17 +213,12 @@ tabs.addEventListener('message', async () => {
 async function begin() {
   by.defaultValue = localStorage.by ?? '';
   if (fromShop) {
-    const rows = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('#lines [data-item]'));
     await change(id, (kept) => {
       merge(kept.state, fromJson(JSON.parse(sheet.dataset.state ?? '')));
       kept.read = true;
       // The shop remembers each list whose page it shows.
       kept.owner = owner();
-      for (const row of rows) {
-        const item = row.dataset.item ?? '';
-        const title = $('.title', row).textContent ?? '';
-        if (title !== unnamed(item)) kept.titles.set(item, title);
-      }
+      keepTitles(kept, document);
     });
   }
   await show();

@@ -82,9 +82,13 @@ async function forget(id, data, row) {
   if (!answer.ok) throw answer;
   await remove(id);
   here.delete(id);
-  const next = row.nextElementSibling ?? row.previousElementSibling;
   row.remove();
-  /** @type {HTMLElement | null} */ (next?.querySelector('a') ?? document.querySelector('input[name=name]'))?.focus();
+  // Opening a list makes the shop remember it again.
+  const undo = Object.assign(document.createElement('a'), { href: `/lists/${id}`, textContent: say.undo });
+  const notice = Object.assign(document.createElement('p'), { className: 'notice calm', tabIndex: -1 });
+  notice.append(`${row.querySelector('.named')?.textContent}: ${say.forgotten} `, undo);
+  section.after(notice);
+  notice.focus();
 }
 
 /** Shows above the lists why nothing was added. @param {string} [message] */

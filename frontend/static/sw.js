@@ -13,6 +13,8 @@ const TIMEOUT_MS = 3_000;
 
 /** The generic page of a list, the page with all lists, and the page that is shown offline. */
 const [SHELL, LISTS, OFFLINE] = ['/lists/shell', '/lists', '/offline'];
+/** The address that leads to the visitor's wish list. Offline, the page with all lists takes its place. */
+const WISH_LIST = '/lists/wish';
 const AT_HAND = [
   SHELL,
   LISTS,
@@ -58,6 +60,7 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
   const { origin, pathname } = new URL(request.url);
   if (request.method !== 'GET' || origin !== location.origin) return;
   if (FILE.test(pathname)) event.respondWith(file(request));
+  else if (request.mode === 'navigate' && pathname === WISH_LIST) event.respondWith(wishList(request));
   else if (request.mode === 'navigate' && LIST.test(pathname)) event.respondWith(list(request));
   else if (request.mode === 'navigate' && PAGE.test(pathname)) event.respondWith(page(event));
   else if (request.mode === 'navigate') event.respondWith(fetch(request).catch(outOfReach));
@@ -70,10 +73,21 @@ const outOfReach = async () => (await caches.match(OFFLINE)) ?? Response.error()
 async function file(request) {
   const there = await caches.match(request, { ignoreVary: true });
   if (there) return there;
-  const answer = await fetch(request);
+  const answer = await fetch(request).catch(() => storedCover(request));
   if (answer.ok && !isForNobody(answer)) await keep(FILES, MOST_FILES, request, answer.clone());
   return answer;
 }
+
+/** Returns any stored cover of the book whose drawn cover is requested. A list knows only the ids of its books. @param {Request} request */
+async function storedCover(request) {
+  const id = request.url.match(/\/covers\/(\d+)\.svg$/)?.[1];
+  const files = await caches.open(FILES);
+  const cover = (await files.keys()).findLast(({ url }) => url.includes(`/covers/${id}.svg`) || url.endsWith(`?of=${id}`));
+  return (cover && (await files.match(cover))) ?? Response.error();
+}
+
+/** @param {Request} request */
+const wishList = async (request) => (await inTime(fetch(request))) ?? (await seen(LISTS)) ?? outOfReach();
 
 /** Returns the page of a list. Offline it is the generic page, which shows the browser's own copy. @param {Request} request */
 async function list(request) {

@@ -1,6 +1,6 @@
 // @ts-check
-// Adds books to the cart without leaving the page: sends the same form and shows the result in a toast. Without this script, or
-// if the shop refuses the request, the browser submits the form itself.
+// Adds books to the cart or the wish list without leaving the page: sends the same form and shows the result in a toast. Without
+// this script, or if the shop refuses the request, the browser submits the form itself.
 
 /** Maximum time between two clicks that count as a double click, in milliseconds. */
 const DOUBLE_MS = 500;
@@ -18,8 +18,8 @@ let byItself = false;
 document.addEventListener('submit', async (event) => {
   const form = /** @type {HTMLFormElement} */ (event.target);
   const button = event.submitter;
-  const action = button?.getAttribute('formaction') ?? form.getAttribute('action');
-  if (byItself || !action?.startsWith('/cart/')) return;
+  const action = button?.getAttribute('formaction') ?? form.getAttribute('action') ?? '';
+  if (byItself || !/^\/(cart|lists)\//.test(action)) return;
   const body = new URLSearchParams(/** @type {any} */ (new FormData(form, button)));
   event.preventDefault();
   if (pressed.has(button)) return;
@@ -28,9 +28,9 @@ document.addEventListener('submit', async (event) => {
   const answer = await fetch(action, { method: 'POST', headers, body }).catch(() => null);
   setTimeout(() => pressed.delete(button), DOUBLE_MS);
   if (answer?.ok && !answer.redirected) return show(await answer.text());
-  // Without an answer, the change may still have been made. The cart's page shows that.
+  // Without an answer, the change may still have been made. The form's address leads to a page that shows that.
   const isDiskFull = answer?.status === 507;
-  if (!answer || answer.ok || (answer.status > 499 && !isDiskFull)) return location.assign('/cart');
+  if (!answer || answer.ok || (answer.status > 499 && !isDiskFull)) return location.assign(action);
   byItself = true;
   form.requestSubmit(button);
 });
@@ -39,8 +39,8 @@ document.addEventListener('submit', async (event) => {
 function show(html) {
   const hadFocus = toast.contains(document.activeElement);
   toast.innerHTML = html;
-  const here = /** @type {HTMLElement} */ (toast.querySelector('a'));
-  const inHead = /** @type {HTMLElement} */ (document.querySelector('.top [href="/cart"]'));
+  const here = /** @type {HTMLAnchorElement} */ (toast.querySelector('a'));
+  const inHead = /** @type {HTMLElement} */ (document.querySelector(`.top [href="${here.pathname}"]`));
   inHead.innerHTML = here.innerHTML;
   // The element with the focus is gone. Keyboard users continue from the same place.
   if (hadFocus) here.focus();

@@ -84,7 +84,12 @@ pub(super) async fn related(
     let Related { item, limit } = query.into_inner();
     let Some(book) = app.store.book(item).await? else { return states(Ok(Vec::new())) };
     let limit = limit.min(MAX_BOOKS);
-    let relatives = app.finder.relatives(&book.state, limit as usize).await;
+    // A mug has no other formats or works.
+    let relatives = if book.state.is_book() {
+        app.finder.relatives(&book.state, limit as usize).await
+    } else {
+        search::RelativeIds::default()
+    };
     states(app.store.related(book.state, relatives, limit).await)
 }
 

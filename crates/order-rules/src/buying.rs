@@ -12,7 +12,7 @@
 use crate::{Pace, PurchaseRequests};
 use domain::order::{Outcome, Receipt};
 use domain::sale::Refused;
-use domain::{Problem, ProblemKind};
+use domain::{Problem, ProblemKind, VisitorLimit};
 use std::collections::VecDeque;
 use std::time::Duration;
 
@@ -38,14 +38,14 @@ pub enum PurchaseError {
     Uncertain(String),
     /// The visitor may not order more today, or is blocked. Nothing was bought.
     #[error("the visitor has reached a limit")]
-    OverLimit,
+    OverLimit(VisitorLimit),
 }
 
 impl From<&PurchaseError> for Problem {
     fn from(error: &PurchaseError) -> Self {
         let problem = match error {
             PurchaseError::Refused(refused) => refused.problem(),
-            PurchaseError::OverLimit => Self::definite(
+            PurchaseError::OverLimit(_) => Self::definite(
                 403,
                 ProblemKind::OrderLimit,
                 "The shop can't accept any more unpaid orders from you today: nothing was bought. Please contact the shop. Callers \
@@ -64,7 +64,7 @@ impl From<&PurchaseError> for Problem {
             ),
         };
         match error {
-            PurchaseError::Refused(_) | PurchaseError::OverLimit => problem,
+            PurchaseError::Refused(_) | PurchaseError::OverLimit(_) => problem,
             PurchaseError::Unreachable(error) | PurchaseError::Uncertain(error) => problem.because(error.as_str()),
         }
     }
@@ -80,7 +80,7 @@ impl PurchaseError {
                 refused => Self::Refused(refused),
             },
             Self::Unreachable(reason) if requests.has_unanswered() => Self::Uncertain(reason),
-            Self::OverLimit if requests.has_unanswered() => Self::Uncertain(self.to_string()),
+            Self::OverLimit(_) if requests.has_unanswered() => Self::Uncertain(self.to_string()),
             failure => failure,
         }
     }

@@ -33,10 +33,12 @@ pub enum AlarmKind {
     Connections,
     /// The off-site copy is 15 minutes behind.
     Offsite,
+    /// A visitor was kept from ordering, because their network or mailbox has reached its limit.
+    VisitorLimit,
 }
 
 impl AlarmKind {
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::ReplicaDown,
         Self::StrandedUnits,
         Self::Disk,
@@ -50,6 +52,7 @@ impl AlarmKind {
         Self::SharedAddress,
         Self::Connections,
         Self::Offsite,
+        Self::VisitorLimit,
     ];
 
     /// Returns its name in JSON, and in the label `kind` of the metric `frontend_alarms`.
@@ -68,6 +71,7 @@ impl AlarmKind {
             Self::SharedAddress => "shared_address",
             Self::Connections => "connections",
             Self::Offsite => "offsite",
+            Self::VisitorLimit => "visitor_limit",
         }
     }
 }

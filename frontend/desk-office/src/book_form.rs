@@ -355,7 +355,7 @@ fn values_of(book: ItemState) -> Values {
         ("manufacturer_contact", book.manufacturer.value),
         ("expected", book.expected.value.map(|day| day.to_string()).unwrap_or_default()),
         ("on_sale", book.on_sale.value.map(|day| day.to_string()).unwrap_or_default()),
-        ("topic", text::shown_topic(&book.topic.value).to_owned()),
+        ("topic", text::desk_topic(&book.topic.value).to_owned()),
         ("publisher", book.publisher.value),
         ("year", book.year.value.map(|year| year.to_string()).unwrap_or_default()),
         ("language", book.language.value),

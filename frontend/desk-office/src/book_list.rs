@@ -224,7 +224,7 @@ impl Row {
             authors: texts.authors(&state.authors.value),
             series: format!("{} {}", state.series.value, state.volume.value).trim().into(),
             number: state.number(),
-            topic: text::shown_topic(&state.topic.value).to_owned(),
+            topic: text::desk_topic(&state.topic.value).to_owned(),
             shelf: state.shelf().to_owned(),
             price: texts.money(state.cost.value.cents().into(), currency),
             count: state.count(),

@@ -11,6 +11,9 @@ use wire::cart::Key;
 /// The field that says when a list was added, in Unix milliseconds.
 const ADDED: &str = "added";
 
+/// The field that marks the list to which the Save button adds.
+const WISH_LIST: &str = "wish_list";
+
 fn key(account: Uuid) -> Key {
     // A kind and 36 visible characters always form a valid key.
     Key::from_parts("lists", account).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
@@ -50,6 +53,27 @@ impl Lists {
     pub async fn of_account(&self, account: Uuid) -> Result<Vec<Uuid>, ListError> {
         let Some(mut object) = self.objects.read(&key(account)).await? else { return Ok(Vec::new()) };
         Ok(account_lists(counters(&mut object)?))
+    }
+
+    /// Returns the list to which the Save button adds. Two devices may each have made one, and then the earlier one counts.
+    pub async fn wish_list_of_account(&self, account: Uuid) -> Result<Option<Uuid>, ListError> {
+        let Some(mut object) = self.objects.read(&key(account)).await? else { return Ok(None) };
+        let map = &*counters(&mut object)?;
+        Ok(account_lists(map).into_iter().find(|list| map.field(&list.to_string(), WISH_LIST).is_some()))
+    }
+
+    /// Adds a list to an account as its wish list, if the account has room for it.
+    pub async fn set_wish_list(&self, account: Uuid, list: Uuid) -> Result<(), ListError> {
+        let make = |object: &mut Object, author: Author| {
+            let map = counters(object)?;
+            edit(map, author, &[list], &[])?;
+            let id = list.to_string();
+            if map.count(&id) > 0 {
+                map.set(author.actor, &id, WISH_LIST, "yes", author.stamp).map_err(ListEditError::from)?;
+            }
+            Ok::<_, ListError>(())
+        };
+        self.objects.change(&key(account), empty_map, make).await.map(drop)
     }
 
     /// Removes all lists from an account. Other people may use them too, so they are emptied only on request.

@@ -289,6 +289,7 @@ impl Alarms {
             payment: state.statuses().filter_map(|status| status.payment).min(),
             unpaid_stock: state.unpaid_stock,
             shared_address: state.statuses().filter_map(|status| status.shared_address).min(),
+            has_refused_visitor: state.statuses().any(|status| status.has_refused_visitor),
             exhausted_frontends: state.statuses().filter_map(|status| status.exhausted_frontend.clone()).collect(),
             now_ms: clock::now_ms(),
         }

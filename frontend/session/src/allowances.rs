@@ -11,7 +11,7 @@
 //!    is in `frontend/shop/src/orders/visitor_limits.rs`.
 //! 3. Staff mark a fake order with an event before they cancel it, so that it sends no emails (`crates/order-rules/src/unpaid.rs`).
 
-use domain::OrderId;
+use domain::{OrderId, VisitorLimit};
 use std::collections::{BTreeSet, VecDeque};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -76,21 +76,35 @@ impl Demand {
 }
 
 impl Allowances {
-    /// Counts a demand at this time of `clock::steady_ms`; `None` if it exceeds a limit.
-    pub fn take(&mut self, demand: Demand, max_copies: u32, steady_ms: u64) -> Option<EntryId> {
+    /// Checks a demand at this time of `clock::steady_ms`, without counting it.
+    pub fn check(&mut self, demand: &Demand, max_copies: u32, steady_ms: u64) -> Result<(), VisitorLimit> {
         while self.entries.front().is_some_and(|entry| entry.at_ms + DAY_MS <= steady_ms) {
             self.entries.pop_front();
         }
-        if self.has_too_many_copies(&demand, max_copies) || self.has_too_many_recipients(&demand, max_copies) {
-            return None;
+        let left = max_copies.checked_sub(demand.copies).ok_or(VisitorLimit::LargeOrder)?;
+        let ordered = self.ordered_copies(demand, Demand::has_same_network);
+        if demand.copies > 0 && ordered > left {
+            return Err(VisitorLimit::Network { ordered });
         }
+        if demand.copies > 0 && self.ordered_copies(demand, Demand::has_same_mailbox) > left {
+            return Err(VisitorLimit::Mailbox);
+        }
+        if self.has_too_many_recipients(demand, max_copies) {
+            return Err(VisitorLimit::Recipients);
+        }
+        Ok(())
+    }
+
+    /// Counts a demand at this time of `clock::steady_ms`, unless it exceeds a limit.
+    pub fn take(&mut self, demand: Demand, max_copies: u32, steady_ms: u64) -> Result<EntryId, VisitorLimit> {
+        self.check(&demand, max_copies, steady_ms)?;
         if self.entries.len() == MAX_ENTRIES {
             self.entries.pop_front();
         }
         self.last_id += 1;
         let id = EntryId(self.last_id);
         self.entries.push_back(Entry { id, at_ms: steady_ms, demand, is_kept: false });
-        Some(id)
+        Ok(id)
     }
 
     /// Takes back a demand that was not met.
@@ -133,12 +147,9 @@ impl Allowances {
     }
 
     /// An id makes one order at most, so earlier requests for the same order do not count.
-    fn has_too_many_copies(&self, demand: &Demand, max_copies: u32) -> bool {
-        let exceeds = |is_same: fn(&Demand, &Demand) -> bool| {
-            let others = self.demands().filter(|other| other.order != demand.order && is_same(other, demand));
-            others.fold(demand.copies, |sum, other| sum.saturating_add(other.copies)) > max_copies
-        };
-        demand.copies > 0 && (exceeds(Demand::has_same_network) || exceeds(Demand::has_same_mailbox))
+    fn ordered_copies(&self, demand: &Demand, is_same: fn(&Demand, &Demand) -> bool) -> u32 {
+        let others = self.demands().filter(|other| other.order != demand.order && is_same(other, demand));
+        others.fold(0, |sum, other| sum.saturating_add(other.copies))
     }
 
     fn has_too_many_recipients(&self, demand: &Demand, max_copies: u32) -> bool {
@@ -178,14 +189,14 @@ mod tests {
     #[test]
     fn a_network_and_a_mailbox_each_hold_fifty_copies_a_day() {
         let mut allowances = Allowances::default();
-        let mut allows = |demand, steady_ms| allowances.take(demand, 50, steady_ms).is_some();
-        assert!(!allows(demand(0, 1, 1, 51), 0));
-        assert!(allows(demand(1, 1, 1, 50), 0));
-        assert!(!allows(demand(1, 2, 2, 1), 0), "the same network");
-        assert!(!allows(demand(2, 1, 2, 1), 0), "the same mailbox");
-        assert!(allows(demand(1, 1, 1, 50), 0), "a repetition");
-        assert!(allows(demand(0, 3, 3, 50), 0) && allows(demand(0, 4, 4, 50), 0), "a shared address");
-        assert!(allows(demand(1, 1, 5, 50), DAY_MS));
+        let mut limit = |demand, steady_ms| allowances.take(demand, 50, steady_ms).err();
+        assert_eq!(limit(demand(1, 1, 1, 50), 0), None);
+        assert_eq!(limit(demand(0, 1, 2, 51), 0), Some(VisitorLimit::LargeOrder));
+        assert_eq!(limit(demand(1, 2, 2, 1), 0), Some(VisitorLimit::Network { ordered: 50 }));
+        assert_eq!(limit(demand(2, 1, 2, 1), 0), Some(VisitorLimit::Mailbox));
+        assert_eq!(limit(demand(1, 1, 1, 50), 0), None, "a repetition");
+        assert_eq!([demand(0, 3, 3, 50), demand(0, 4, 4, 50)].map(|one| limit(one, 0)), [None; 2], "a shared address");
+        assert_eq!(limit(demand(1, 1, 5, 50), DAY_MS), None);
     }
 
     #[test]
@@ -198,20 +209,20 @@ mod tests {
         allowances.give_back(refused);
         allowances.give_back(smaller);
         allowances.forget_unknown(order(2), 1);
-        assert_eq!(allowances.take(demand(1, 1, 2, 1), 50, 0), None);
+        assert_eq!(allowances.take(demand(1, 1, 2, 1), 50, 0), Err(VisitorLimit::Network { ordered: 50 }));
     }
 
     #[test]
     fn cancelling_frees_the_copies_but_only_paying_frees_the_recipient() {
         let mut allowances = Allowances::default();
         for id in 1..=25 {
-            assert!(allowances.take(demand(1, id, id.into(), 50), 50, 0).is_some());
+            assert!(allowances.take(demand(1, id, id.into(), 50), 50, 0).is_ok());
             allowances.update(order(id.into()), Holding::Cancelled);
         }
-        assert_eq!(allowances.take(demand(1, 26, 26, 1), 50, 0), None);
-        assert!(allowances.take(demand(1, 25, 26, 1), 50, 0).is_some());
+        assert_eq!(allowances.take(demand(1, 26, 26, 1), 50, 0), Err(VisitorLimit::Recipients));
+        assert!(allowances.take(demand(1, 25, 26, 1), 50, 0).is_ok());
         for id in 100..200 {
-            assert!(allowances.take(demand(2, id, id.into(), 50), 50, 0).is_some());
+            assert!(allowances.take(demand(2, id, id.into(), 50), 50, 0).is_ok());
             allowances.update(order(id.into()), Holding::Honoured);
         }
     }

@@ -8,10 +8,13 @@ use uuid::Uuid;
 /// Maximum bytes of a session. Browsers keep cookies of up to 4096 characters, with name and signature (RFC 6265 §6.1).
 const MAX_BYTES: usize = 2_900;
 const FORMAT: u8 = 3;
+/// The format of a session that has former guests. A guest's own session keeps the older format, so that no cart is
+/// lost at an older frontend during an update.
+const FORMAT_WITH_GUESTS: u8 = 4;
 
 impl Session {
     pub(crate) fn encode(&self) -> String {
-        let mut bytes = vec![FORMAT];
+        let mut bytes = vec![if self.guests.is_empty() { FORMAT } else { FORMAT_WITH_GUESTS }];
         bytes.extend_from_slice(self.id.as_bytes());
         bytes.push(self.member.is_some().into());
         if let Some(Member { account, name, fingerprint, since_s, session: _ }) = &self.member {
@@ -20,9 +23,9 @@ impl Session {
             bytes.extend_from_slice(fingerprint);
             bytes.extend_from_slice(&since_s.to_be_bytes());
         }
-        bytes.push(u8::try_from(self.joins.len()).unwrap_or(u8::MAX));
-        for guest in &self.joins {
-            bytes.extend_from_slice(guest.as_bytes());
+        encode_ids(&self.joins, &mut bytes);
+        if !self.guests.is_empty() {
+            encode_ids(&self.guests, &mut bytes);
         }
         bytes.push(self.in_cart.map_or(0, |units| units.saturating_add(1)));
         self.seen.encode(&mut bytes, MAX_BYTES);
@@ -33,7 +36,7 @@ impl Session {
     pub(crate) fn decode(text: &str) -> Option<Self> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
         let (format, mut rest) = bytes.split_first()?;
-        if *format != FORMAT {
+        if ![FORMAT, FORMAT_WITH_GUESTS].contains(format) {
             return None;
         }
         let id = uuid(&mut rest)?;
@@ -49,14 +52,26 @@ impl Session {
             }),
             _ => return None,
         };
-        let [joins] = *take(&mut rest)?;
-        if usize::from(joins) > MAX_JOINS {
-            return None;
-        }
-        let joins = (0..joins).map(|_| uuid(&mut rest)).collect::<Option<_>>()?;
+        let joins = decode_ids(&mut rest)?;
+        let guests = if *format == FORMAT_WITH_GUESTS { decode_ids(&mut rest)? } else { Vec::new() };
         let [in_cart] = *take(&mut rest)?;
-        Some(Self { id, member, joins, in_cart: in_cart.checked_sub(1), seen: Seen::decode(rest)? })
+        Some(Self { id, member, joins, guests, in_cart: in_cart.checked_sub(1), seen: Seen::decode(rest)? })
     }
+}
+
+fn encode_ids(ids: &[Uuid], bytes: &mut Vec<u8>) {
+    bytes.push(u8::try_from(ids.len()).unwrap_or(u8::MAX));
+    for id in ids {
+        bytes.extend_from_slice(id.as_bytes());
+    }
+}
+
+fn decode_ids(bytes: &mut &[u8]) -> Option<Vec<Uuid>> {
+    let [count] = *take(bytes)?;
+    if usize::from(count) > MAX_JOINS {
+        return None;
+    }
+    (0..count).map(|_| uuid(bytes)).collect()
 }
 
 pub(crate) fn uuid(bytes: &mut &[u8]) -> Option<Uuid> {

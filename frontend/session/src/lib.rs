@@ -35,7 +35,7 @@ pub const MAX_SIGNED_IN_S: u64 = 30 * 24 * 60 * 60;
 const MERGE_AGAIN_S: u64 = 60 * 60;
 /// Maximum units in the cart that the session counts.
 const MAX_COUNTED_UNITS: u8 = 254;
-/// Maximum carts of guests that wait to be merged into a member's cart.
+/// Maximum guests whose carts wait to be merged, or whose orders are listed.
 const MAX_JOINS: usize = 4;
 
 /// A signed-in customer, as the account was when they signed in.
@@ -59,6 +59,8 @@ pub struct Session {
     member: Option<Member>,
     /// Ids of guests whose carts are not yet merged into the member's cart.
     joins: Vec<Uuid>,
+    /// Ids under which this browser was a guest before its user signed in. It lists their orders until the user signs out.
+    guests: Vec<Uuid>,
     /// Units in the cart when this browser last saw it.
     in_cart: Option<u8>,
     /// Versions of books that the session has seen.
@@ -85,24 +87,28 @@ fn buyer(id: Uuid) -> Buyer {
 impl Session {
     /// Creates a session; `id` must be random and unused.
     pub fn new(id: Uuid) -> Self {
-        Self { id, member: None, joins: Vec::new(), in_cart: None, seen: Seen::default() }
+        Self { id, member: None, joins: Vec::new(), guests: Vec::new(), in_cart: None, seen: Seen::default() }
     }
 
     /// Returns this browser's session after its user has signed in. The `id` must be new: a person who knows the old one must
     /// not be signed in too. The guest's cart still has to be merged into the member's cart.
     #[must_use]
     pub fn signed_in(self, id: Uuid, member: Member) -> Self {
-        let mut joins = self.joins;
-        match self.member {
-            None => joins.push(self.id),
-            // Carts that waited for another account do not belong to this one.
-            Some(before) if before.account != member.account => joins.clear(),
-            Some(_) => (),
-        }
-        if joins.len() > MAX_JOINS {
-            joins.remove(0);
-        }
-        Self { id, member: Some(Member { session: id, ..member }), joins, in_cart: None, seen: self.seen }
+        let with_this_guest = |mut ids: Vec<Uuid>| {
+            match self.member {
+                None => ids.push(self.id),
+                // The guests before another account have nothing to do with this one.
+                Some(before) if before.account != member.account => ids.clear(),
+                Some(_) => (),
+            }
+            if ids.len() > MAX_JOINS {
+                ids.remove(0);
+            }
+            ids
+        };
+        let joins = with_this_guest(self.joins);
+        let guests = with_this_guest(self.guests);
+        Self { id, member: Some(Member { session: id, ..member }), joins, guests, in_cart: None, seen: self.seen }
     }
 
     /// Returns a new session of the same member, for a changed password. The page header keeps the number of units in the cart.
@@ -165,12 +171,18 @@ impl Session {
         buyer(self.member.map_or(self.id, |member| member.account))
     }
 
+    /// Returns the buyers whose orders this browser lists: [`Self::buyer`], and the guests that it was before.
+    pub fn buyers(&self) -> impl Iterator<Item = Buyer> {
+        std::iter::once(self.buyer()).chain(self.guests.iter().copied().map(buyer))
+    }
+
     fn forget_old(&mut self, now_s: u64) {
         self.seen.forget_old(now_s);
         if self.member.is_some_and(|member| member.since_s + MAX_SIGNED_IN_S <= now_s) {
             // The session had this id while the member was signed in, so no guest's cart is stored under it.
             self.member = None;
             self.joins.clear();
+            self.guests.clear();
             self.in_cart = None;
         }
     }

@@ -12,10 +12,11 @@ use crate::people::customers::Customers;
 use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
 use domain::sale::SoldLine;
 use domain::{Buyer, OrderId, OrderNumber};
-use futures::future::join_all;
+use futures::future::{join_all, try_join_all};
 use public_api::customer::Customer;
-use session::Seen;
+use session::{Seen, Session};
 use settings::SettingsStore;
+use std::cmp::Reverse;
 use std::sync::Arc;
 use tier_clients::orders::Orders;
 
@@ -53,6 +54,25 @@ impl OrderReader {
         limit: u32,
     ) -> Result<OrdersPart, OrderLookupError> {
         self.orders.of_buyer(&OrdersOf { buyer, after, limit }).await
+    }
+
+    /// Like [`Self::by_buyer`], with the orders that this browser has placed before its user signed in.
+    pub async fn by_session(
+        &self,
+        session: &Session,
+        after: Option<ListPosition>,
+        limit: u32,
+    ) -> Result<OrdersPart, OrderLookupError> {
+        let parts = try_join_all(session.buyers().map(|buyer| self.by_buyer(buyer, after, limit))).await?;
+        let stale = parts.iter().any(|part| part.stale);
+        let is_cut = parts.iter().any(|part| part.next.is_some());
+        let mut receipts: Vec<Receipt> = parts.into_iter().flat_map(|part| part.receipts).collect();
+        let position = |receipt: &Receipt| ListPosition::from_order(&receipt.order);
+        receipts.sort_by_key(|receipt| Reverse(position(receipt)));
+        let has_more = is_cut || receipts.len() > limit as usize;
+        receipts.truncate(limit as usize);
+        let next = receipts.last().filter(|_| has_more).map(position);
+        Ok(OrdersPart { receipts, next, stale })
     }
 
     /// Returns a part of all orders, or of those in one state, latest first.

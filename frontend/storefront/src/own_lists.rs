@@ -79,13 +79,13 @@ pub(crate) async fn join(shop: &Shop, request: &HttpRequest, member: &Member, an
 }
 
 /// Returns the signed-in member, if the account's password has not changed since they signed in.
-async fn member(shop: &Shop, request: &HttpRequest) -> Result<Option<Member>, ListError> {
+pub(crate) async fn member(shop: &Shop, request: &HttpRequest) -> Result<Option<Member>, ListError> {
     let session = visitor::session(request, &shop.people.signer);
     let member = session.and_then(|session| session.member().copied());
     Ok(if shop.people.accounts.session_is_valid(member.as_ref()).await? { member } else { None })
 }
 
-fn in_cookie(shop: &Shop, request: &HttpRequest) -> ListCookie {
+pub(crate) fn in_cookie(shop: &Shop, request: &HttpRequest) -> ListCookie {
     request.cookie(LISTS_COOKIE).map(|cookie| shop.people.signer.open_lists(cookie)).unwrap_or_default()
 }
 

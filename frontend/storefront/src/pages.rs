@@ -31,10 +31,12 @@ mod list;
 mod listing;
 mod lists;
 mod live;
+mod obstacles;
 mod offline;
 mod old_address;
 mod opensearch;
 mod order;
+mod order_list;
 mod order_lookup;
 mod orders;
 mod own_page;
@@ -46,6 +48,7 @@ mod refill;
 mod sign_in;
 mod topic;
 mod topics;
+mod wish_list;
 mod withdrawal;
 
 pub(crate) use edition::{paragraphs, preview};
@@ -92,6 +95,7 @@ fn books() -> Vec<Endpoint> {
             .post(book_request::send)
             .example("token=x&book=Emma&name=Ada&email=ada%40example.org"),
         page_at("/lists").read(lists::lists).post(lists::begin).example("token=x&do=make&name=n&kind=wish"),
+        page_at("/lists/wish").read(wish_list::show).post(wish_list::save).example("token=x"),
         page_at("/lists/shell").read(list::shell),
         page_at("/lists/{id}").read(list::list).post(list::edit).example("token=x&do=add&what=4294967000"),
     ]

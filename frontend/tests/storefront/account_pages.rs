@@ -29,7 +29,7 @@ async fn a_new_member_has_an_account_page_and_can_sign_out_and_in_again() {
     let guest = browser.cookie.clone();
     let made = browser.enters("/sign-up", &GOOD).await;
     let account = browser.follows(&made).await;
-    assert!(account.body.contains("ada@example.org") && account.body.contains("href=\"/account\">Account"));
+    assert!(account.body.contains("ada@example.org") && account.body.contains("<a href=\"/account\">"));
     assert_eq!(account.header("cache-control"), "private, no-store");
     let member = browser.cookie.clone();
     let out = browser.posts("/sign-out", &account, &[]).await;

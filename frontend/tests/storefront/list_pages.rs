@@ -98,7 +98,11 @@ async fn an_invalid_change_is_explained_on_the_page_and_changes_nothing() {
     let form = [("do", "add"), ("what", "@list"), ("by", "Ann")];
     let refused = sends(&stage, &mut browser, &path, &page, &form).await;
     assert!(refused.body.contains("value=\"@list\"") && refused.body.contains("value=\"Ann\""), "{}", refused.body);
-    assert_eq!(browser.opens(&path).await.body.matches("class=\"line\"").count(), 2, "one line and the template line");
+    assert_eq!(
+        browser.opens(&path).await.body.matches("class=\"line card\"").count(),
+        2,
+        "one line and the template line"
+    );
 }
 
 #[actix_web::test]

@@ -276,7 +276,7 @@ async fn files_and_covers_may_be_kept_for_ever_under_their_own_address() {
     let home = stage.get("/").await.body;
     let addresses: Vec<&str> =
         home.split(['"', '\'']).filter(|text| text.starts_with("/static/") || text.starts_with("/covers/")).collect();
-    assert_eq!(addresses.len(), 9, "a style sheet, three scripts, an icon and four covers: {addresses:?}");
+    assert_eq!(addresses.len(), 12, "a style sheet, three scripts, an icon and seven covers: {addresses:?}");
     for address in addresses {
         let file = stage.get(address).await;
         assert_eq!(file.status, 200, "{address}");

@@ -57,7 +57,7 @@ async fn giver_sees_the_price_and_its_changes() {
     let form = [("do", "make"), ("name", "For Ada"), ("kind", "gift"), ("what", "1")];
     let made = owner.posts("/lists", &lists, &form).await;
     let own = owner.follows(&made).await;
-    assert!(!own.body.contains("class=\"price\""), "{}", own.body);
+    assert!(!own.body.contains("name=\"price\""), "the owner gives nothing: {}", own.body);
     let path = to_read(&own);
     let page = giver.opens(&path).await;
     assert!(page.body.contains("€10.00") && page.body.contains("In stock</span><input"), "{}", page.body);

@@ -53,6 +53,7 @@ pub(crate) mod legal;
 pub(crate) mod lists;
 pub(crate) mod mail_errors;
 pub(crate) mod mails;
+pub(crate) mod obstacles;
 pub(crate) mod offline;
 pub(crate) mod order_page;
 pub(crate) mod orders;
@@ -111,6 +112,7 @@ pub use legal::LegalTexts;
 pub use lists::ListTexts;
 pub use mail_errors::MailErrorTexts;
 pub use mails::MailTexts;
+pub use obstacles::ObstacleTexts;
 pub use offline::OfflineTexts;
 pub use order_page::OrderPageTexts;
 pub use orders::OrderTexts;
@@ -143,7 +145,7 @@ areas! {
     desk_documents, desk_failures, desk_fakes, desk_imports, desk_lists, desk_offsite, desk_online, desk_order_page,
     desk_orders, desk_outcomes, desk_pages, desk_payments, desk_person, desk_plans, desk_reports, desk_scan,
     desk_settings, desk_stripe, desk_supply, desk_system, desk_today, desk_waiting, desk_withdrawals, documents, duties,
-    failures, formats, gifts, invalid, layout, legal, lists, mail_errors, mails, offline, order_page, orders, parcels,
+    failures, formats, gifts, invalid, layout, legal, lists, mail_errors, mails, obstacles, offline, order_page, orders, parcels,
     payments, rates, returns, scripts, search, setup, shop_mails, status, supplier_lists, tax, used_books, waiting,
     withdrawal, zip_tax,
 }

@@ -36,9 +36,14 @@ pub static FONT_FILE: &[u8] = include_bytes!("../../fonts/DejaVuSerifCondensed.t
 /// The texts for what has one language only: technical pages, feeds and the API.
 pub const ENGLISH: Texts = Language::English.texts();
 
-/// Returns a book's topic for customers. It is empty for `unsorted`, which imports give a book that has none.
-pub fn shown_topic(topic: &str) -> &str {
+/// Returns a book's topic for staff. It is empty for `unsorted`, which imports give a book that has none.
+pub fn desk_topic(topic: &str) -> &str {
     if topic == "unsorted" { "" } else { topic }
+}
+
+/// Like [`desk_topic`], for customers. It is also empty for the title of a special order.
+pub fn shown_topic(topic: &str) -> &str {
+    if topic == domain::topic::SPECIAL_ORDER { "" } else { desk_topic(topic) }
 }
 
 /// Returns a topic as a heading or a link names it.

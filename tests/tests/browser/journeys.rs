@@ -75,7 +75,7 @@ pub(crate) async fn makes_gift_list(owner: &Browser<'_>, shop: &Cluster, name: &
     puts(owner, "11").await;
     owner.says("#status", SAVED).await;
     owner.says("#kind", "Gift list").await;
-    let link = "return document.querySelector('section.more a[href^=\"/lists/\"]').getAttribute('href')";
+    let link = "return document.querySelector('#share a').getAttribute('href')";
     let to_give = owner.runs(link, &[]).await.as_str().expect("a link").to_owned();
     opens_again(owner, shop, &path).await;
     (path, to_give)

@@ -144,10 +144,17 @@ async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(e
             wait_for_property(&browser, "#what", "value", json!("")).await;
         }
         browser.says("[data-item=Momo] .title", "Momo").await;
+        let edit = async |item: &str| {
+            browser.walks_to(&format!("[data-item='{item}'] summary")).await;
+            browser.presses(Key::Enter).await;
+        };
+        edit("4").await;
         fill_field(&browser, "[data-item='4'] [name=count]", "3").await;
         sends(&browser, way, Key::Enter).await;
-        browser.walks_to("[data-item='4'] summary").await;
-        browser.presses(Key::Enter).await;
+        browser.says("[data-item='4'] .times", "× 3").await;
+        if way == Way::WithoutScript {
+            edit("4").await;
+        }
         fill_field(&browser, "[data-item='4'] [name=note]", "the blue one").await;
         sends(&browser, way, Key::Enter).await;
         browser.says("[data-item='4'] .note", "the blue one").await;
@@ -159,11 +166,12 @@ async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(e
         fill_field(&browser, "#name-field", "Renamed").await;
         sends(&browser, way, Key::Enter).await;
         browser.says("h1", "Renamed").await;
+        edit("Momo").await;
         browser.walks_to("[data-item=Momo] .remove button").await;
         sends(&browser, way, Key::Space).await;
         browser.shows("[data-item=Momo]", &[]).await;
         if way == Way::WithScript {
-            browser.wait_for_focus("[data-item='4'] .remove button").await;
+            browser.wait_for_focus("[data-item='4'] summary").await;
             browser.says("#status", SAVED).await;
         }
         browser.opens(&list).await;

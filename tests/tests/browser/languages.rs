@@ -66,10 +66,10 @@ async fn without_a_script_a_language_is_chosen_and_the_next_page_speaks_it_too(e
     let (shop, driver) = shop(engine).await;
     let browser = driver.without_script().await;
     switch_to_german(&browser, &shop, "/find?q=the&sort=title").await;
-    browser.clicks(".top a[href='/lists']").await;
-    browser.says("h1", "Listen").await;
+    browser.clicks(".bottom a[href='/orders']").await;
+    browser.says("h1", "Ihre Bestellungen").await;
     browser.clicks(".languages button").await;
-    browser.says("h1", "Lists").await;
+    browser.says("h1", "Your orders").await;
 }
 
 async fn what_a_browser_has_at_hand_offline_is_in_the_language_that_was_chosen(engine: Engine) {
@@ -98,7 +98,7 @@ async fn what_a_browser_has_at_hand_offline_is_in_the_language_that_was_chosen(e
     browser.opens(&format!("{url}{path}")).await;
     browser.wait_for_script().await;
     browser.shows("#lines .title", &["Momo"]).await;
-    browser.says(".trail a", "Listen").await;
+    browser.says(".trail a", "Alle Ihre Listen").await;
     browser.keeps_picture("de-list-offline").await;
     browser.opens(&format!("{url}/books/3")).await;
     browser.says("h1", "Der Shop ist nicht erreichbar").await;

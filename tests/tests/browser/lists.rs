@@ -34,9 +34,11 @@ async fn a_list_that_two_edited_while_one_was_offline_has_what_both_did_after_bo
     puts(&ada, "Something for the train").await;
     ada.says("#status", OFFLINE).await;
     puts(&ben, "The Odyssey").await;
+    ben.clicks("[data-item=\"4\"] summary").await;
     ben.clicks("[data-item=\"4\"] .remove button").await;
     ben.shows("#lines .title", &["Momo", "The Odyssey"]).await;
     puts(&ben, "4").await;
+    ben.clicks("[data-item=\"4\"] summary").await;
     ben.types("[data-item=\"4\"] input[name=count]", "3").await;
     ben.clicks("[data-item=\"4\"] .count button").await;
     ben.says("#status", SAVED).await;
@@ -117,20 +119,23 @@ async fn without_a_script_a_list_is_made_edited_and_passed_on_by_forms(engine: E
     browser.shows("#lines .title", &[&title]).await;
     puts(&browser, "Anything else").await;
     browser.shows("#lines .title", &[&title, "Anything else"]).await;
+    browser.clicks("[data-item=\"4\"] summary").await;
     browser.types("[data-item=\"4\"] input[name=count]", "3").await;
     browser.clicks("[data-item=\"4\"] .count button").await;
     browser.clicks("[data-item=\"4\"] summary").await;
     browser.types("[data-item=\"4\"] input[name=note]", "the blue one").await;
     browser.clicks("[data-item=\"4\"] .words button").await;
     browser.says("[data-item=\"4\"] .note", "the blue one").await;
+    browser.clicks("[data-item=\"Anything else\"] summary").await;
     browser.clicks("[data-item=\"Anything else\"] .remove button").await;
     browser.shows("#lines .title", &[&title]).await;
     puts(&browser, "4294967000").await;
     browser.says("[role=alert]", "We couldn’t find a book with this item number.").await;
     browser.keeps_picture("list-without-script").await;
-    browser.clicks("section:has(#share) a").await;
+    browser.clicks("#share > summary").await;
+    browser.clicks("#share a").await;
     browser.says(".times", "× 3").await;
-    assert!(browser.texts("main form").await.is_empty(), "a read-only page has no forms");
+    assert!(browser.texts("main [name=do]").await.is_empty(), "a read-only page changes no list");
     browser.keeps_picture("list-to-read").await;
     // The shop remembers the list for this browser.
     browser.opens(&format!("{url}/lists")).await;
@@ -162,8 +167,8 @@ async fn a_list_says_who_put_a_line_there_where_they_gave_a_name_and_the_device_
     ann.wait_for_script().await;
     ann.shows("#lines .title", &["Emma", "Momo"]).await;
     assert_eq!(ann.texts("[data-item=\"Emma\"] .by:not([hidden])").await, [""; 0], "Ben gave no name");
-    puts(&ann, "Faust").await;
-    ann.says("[data-item=\"Faust\"] .by", "Added by Ann <b>Lee</b>").await;
+    puts(&ann, "Candles").await;
+    ann.says("[data-item=\"Candles\"] .by", "Added by Ann <b>Lee</b>").await;
     ann.keeps_picture("list-who").await;
     assert_eq!(ann.errors().await, [""; 0]);
 }
@@ -352,6 +357,12 @@ async fn a_members_lists_are_on_each_device_until_they_sign_out_there(engine: En
     phone.wait_for_script().await;
     phone.shows("#known a", &[]).await;
     // A list that is removed on one device is removed on all.
+    home.clicks("#known button").await;
+    home.shows("#known a", &[]).await;
+    home.clicks("main .notice a").await;
+    home.says("h1", "Ada's wishes").await;
+    home.opens(&format!("{url}/lists")).await;
+    home.wait_for_script().await;
     home.clicks("#known button").await;
     home.shows("#known a", &[]).await;
     home.reloads().await;

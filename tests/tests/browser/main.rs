@@ -35,6 +35,7 @@ mod live;
 mod offline;
 mod online_payment;
 mod pages;
+mod phone;
 mod refusals;
 mod service;
 mod shopping;
@@ -126,6 +127,7 @@ async fn makes_list(browser: &Browser<'_>, shop: &Cluster, name: &str) -> String
 
 /// Adds an item to the open list.
 async fn puts(browser: &Browser<'_>, what: &str) {
+    browser.runs_sync("document.querySelector('#add').open = true", &[]).await;
     browser.types("#what", what).await;
     browser.clicks("form:has(#what) button").await;
 }

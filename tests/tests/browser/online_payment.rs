@@ -61,17 +61,17 @@ impl<'a> Visitor<'a> {
         .await;
     }
 
-    /// Sends the open checkout, and follows the order's link to the provider. Both ask for `amount`, in euros.
+    /// Sends the open checkout, which leads to the provider. Both ask for `amount`, in euros.
     async fn order(&self, email: &str, amount: &str) -> PlacedOrder {
         self.browser.types("#name", "Ada Lovelace").await;
         self.browser.types("#email", email).await;
         self.browser.clicks("[name=payment][value=online]").await;
         self.browser.says("#to-pay dd", &format!("€{amount}")).await;
         self.browser.clicks("#order").await;
-        self.check("Just one more step").await;
-        let link = self.browser.address().await.replace(&self.origin(), "");
-        self.go_to_provider(amount).await;
-        PlacedOrder::from_link(&self.shop.service, &link).await
+        self.browser.says("#total", &format!("{amount} EUR")).await;
+        let session = self.shop.stripe.session_at(&self.browser.address().await).expect("the provider's page");
+        let link = session.success_url.replace(&self.origin(), "");
+        PlacedOrder::from_link(&self.shop.service, link.split('?').next().expect("a path")).await
     }
 
     async fn go_to_provider(&self, amount: &str) {

@@ -21,7 +21,7 @@ async fn paths(browser: &Browser<'_>, shop: &Cluster) -> BTreeSet<String> {
     browser.runs(is_gift_list, &[]).await;
     browser.says("#kind", "Gift list").await;
     browser.says("#status", crate::SAVED).await;
-    let to_read = browser.runs("return document.querySelector('section:has(#share) a').pathname", &[]).await;
+    let to_read = browser.runs("return document.querySelector('#share a').pathname", &[]).await;
     browser.opens(&format!("{}/books/1", shop.url("frontend"))).await;
     buys_now(browser).await;
     browser.says(".stamp", "Ordered").await;

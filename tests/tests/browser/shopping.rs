@@ -140,6 +140,7 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
         browser.says("h1", heading).await;
         browser.assert_accessible(path.trim_start_matches('/')).await;
     }
+    browser.clicks("#password summary").await;
     browser.types("#old", "wrong horse").await;
     browser.types("#new", "battery staple").await;
     browser.clicks(".ask button").await;

@@ -11,6 +11,7 @@ mod books;
 mod codes;
 mod corrections;
 mod counter;
+mod customer_journey;
 mod duties;
 mod import_effect;
 mod imports;
@@ -41,6 +42,7 @@ mod trade;
 mod unknown_isbns;
 mod used_books;
 mod waiting_orders;
+mod wish_list;
 
 use cluster::Tier;
 use futures::TryFutureExt as _;

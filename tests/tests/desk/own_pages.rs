@@ -146,7 +146,7 @@ async fn pictures_are_uploaded_for_a_page_and_for_the_home_page() {
 async fn just_in_has_only_books_with_copies_and_cards_name_no_last_copy() {
     let service = start().await;
     let home = service.shop.customer().wait_for_text("/", &["Just in", "Emma"]).await;
-    assert_eq!(linked_books(&home.text), ["3", "2", "1"]);
+    assert_eq!(linked_books(&home.text), ["3", "2", "1"].repeat(2), "beside the headline, and in the row");
     assert_lacks(&home.text, &["Secret Worries", "Sold out", "Last copy"]);
 }
 

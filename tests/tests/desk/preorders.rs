@@ -12,7 +12,7 @@ use tests::trade::PlacedOrder;
 async fn a_line_waits_only_on_request_and_only_with_a_supplier() {
     let service = Service::start_with_stock(small_shop(), ORDERABLE_STOCK).await;
     let visitor = service.shop.customer();
-    visitor.opens("/books/4").await.has_text(&["Sold out", "Ask us:"]);
+    visitor.opens("/books/4").await.has_text(&["Sold out", "Ask us to find it"]);
     visitor.opens("/find?q=zzzzqq").await.has_text(&["Ask us to find it"]);
     waits_for(&service, "early", 4, "on-receipt", 409).await;
     service.submits("/desk/settings", &[SUPPLIERS]).await;

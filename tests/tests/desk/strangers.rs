@@ -50,6 +50,10 @@ async fn placed(service: &Service, answer: &Answer) -> PlacedOrder {
     PlacedOrder::from_link(service, &format!("/orders/{}", answer.has_status(201).string("/uuid"))).await
 }
 
+async fn open_at(browser: &Customer, address: &str, path: &str) -> Answer {
+    browser.send(browser.request(Method::GET, path).header("X-Forwarded-For", address)).await
+}
+
 /// Sends the checkout's form for the cart of a browser at this address.
 async fn check_out(browser: &Customer, address: &str, email: &str) -> Answer {
     let page = browser.opens("/checkout").await;
@@ -77,17 +81,12 @@ async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_
     let browser = service.shop.customer();
     let put_in = || browser.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": 10}));
     until_status(200, async || browser.send(put_in()).await).await;
+    let reason = "others on your network, such as a school’s, already account for 50. Please try again tomorrow";
+    open_at(&browser, BOT, "/cart").await.has_text(&[reason, "shop@example.org"]);
+    assert_lacks(&open_at(&browser, "198.51.100.8", "/cart").await.text, &["id=\"limit\""]);
     let refusal = check_out(&browser, BOT, "cart@example.org").await;
-    refusal.has_status(403).has_text(&[
-        "Please contact us about this order",
-        "shop@example.org",
-        "up to 50 unpaid copies",
-    ]);
-    let back = ["token", "key", "name", "email"].map(|name| (name, hidden(&refusal.text, name).expect(name)));
-    let back: Vec<_> = back.into_iter().chain([("handover", "collection".into()), ("update", "1".into())]).collect();
-    let form = browser.send(browser.request(Method::POST, "/checkout").form(&back)).await;
-    assert_has(&refusal.text, &["name=\"update\" value=\"1\">Back to my order"]);
-    assert_has(&form.has_status(200).text, &["value=\"cart@example.org\""]);
+    refusal.has_status(403).has_text(&["Your order hasn’t been placed", reason, "shop@example.org"]);
+    assert_has(&refusal.text, &["value=\"cart@example.org\""]);
     placed(&service, accepted[0]).await.mark_paid(&service).await;
     check_out(&browser, BOT, "cart@example.org").await.has_status(303);
 
@@ -97,6 +96,53 @@ async fn one_visitor_holds_fifty_unpaid_copies_and_is_then_asked_to_contact_the_
     service.posts("/desk/settings", &[("unpaid_copies", "many")]).await.has_status(422);
     service.submits("/desk/settings", &[("unpaid_copies", "60")]).await;
     order(&service, BOT, "last", (1, 20)).await.has_status(201);
+}
+
+#[tokio::test]
+async fn the_26th_pupil_reads_the_true_reason_and_staff_are_told() {
+    const SCHOOL: &str = "203.0.113.7";
+    let service = public_shop(small_shop()).await;
+    let pupil = service.shop.customer();
+    let put_in =
+        |copies| pupil.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": copies}));
+    until_status(200, async || pupil.send(put_in(1)).await).await;
+    open_at(&pupil, SCHOOL, "/checkout?book=1&quantity=51").await.has_text(&["up to 50 items at a time"]);
+    for nth in 0..25 {
+        order(&service, SCHOOL, &format!("pupil{nth}"), (1, 1)).await.has_status(201);
+    }
+    let reason = "Many people on your network have used our shop today";
+    open_at(&pupil, SCHOOL, "/cart").await.has_text(&[reason]);
+    check_out(&pupil, SCHOOL, "pupil25@example.org").await.has_status(403).has_text(&[reason]);
+    let token = hidden(&pupil.opens("/password").await.text, "token").expect("a token");
+    let reset = pupil.request(Method::POST, "/password").header("X-Forwarded-For", SCHOOL);
+    let form = [("token", token.as_str()), ("email", "pupil25@example.org")];
+    pupil.send(reset.form(&form)).await.has_status(429).has_text(&[reason]);
+    service.desk.wait_for_text("/desk/today", &["a customer couldn’t order", "Change the limit"]).await;
+
+    service.submits("/desk/settings", &[("unpaid_copies", "100")]).await;
+    check_out(&pupil, SCHOOL, "pupil25@example.org").await.has_status(303);
+    service.shows("/desk/alarms", "All is well").await;
+}
+
+#[tokio::test]
+async fn a_customer_is_offered_the_unfinished_payment_that_uses_up_their_limit() {
+    let shop = PayingShop::start_with_settings(public(small_shop()), STOCK, &[("url", "")]).await;
+    shop.save_key(stripe_double::KEY).await;
+    let browser = shop.service.shop.customer();
+    shop.service.submits("/desk/settings", &[("unpaid_copies", "10")]).await;
+    let put_in = || browser.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1, "quantity": 6}));
+    until_status(200, async || browser.send(put_in()).await).await;
+    let customer = json!({"customer": {"name": "Ann Lee", "email": "ann@example.org", "payment": "online"}});
+    let first = browser.request(Method::POST, "/api/v1/cart/checkout").header("Idempotency-Key", "first");
+    let first = placed(&shop.service, &browser.send(first.header("X-Forwarded-For", BOT).json(&customer)).await).await;
+    browser.send(put_in()).await.has_status(200);
+
+    let offer = ["already account for 6. You can order 4 more now", "Pay €144.00", "Cancel that order"];
+    open_at(&browser, BOT, "/cart").await.has_text(&offer);
+    check_out(&browser, BOT, "ann@example.org").await.has_status(403).has_text(&offer);
+    shop.cancel(&first, "1:0").await;
+    assert_lacks(&open_at(&browser, BOT, "/cart").await.text, &["id=\"limit\"", "Cancel that order"]);
+    check_out(&browser, BOT, "ann@example.org").await.has_status(303);
 }
 
 #[tokio::test]

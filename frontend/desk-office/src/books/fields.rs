@@ -55,7 +55,7 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<Fact> {
         (BookField::Supply, Some(supply_name(texts, &book.supply.value))),
         (BookField::Expected, book.expected.value.map(|day| texts.day(day))),
         (BookField::OnSale, book.on_sale.value.map(|day| texts.day(day))),
-        (BookField::Topic, Some(text::shown_topic(&book.topic.value).to_owned())),
+        (BookField::Topic, Some(text::desk_topic(&book.topic.value).to_owned())),
         (BookField::Publisher, Some(book.publisher.value.clone())),
         (BookField::Published, book.published.value.map(|date| texts.date(date))),
         (BookField::Year, book.year.value.map(|year| texts.year(year))),

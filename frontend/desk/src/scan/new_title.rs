@@ -1,4 +1,5 @@
-//! `/desk/scan/title`: a seller enters the title and price of an unknown ISBN that a customer wants. The book gets no copies.
+//! `/desk/scan/title`: a seller enters the title and price of an unknown ISBN that a customer wants. The book gets no copies,
+//! and is in no category that customers see.
 
 use super::list::{Mode, ScanList};
 use super::{encode, parse_list};
@@ -10,7 +11,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::{BookField, Isbn, ItemId, ItemState, OperatorName, Problem};
+use domain::{BookField, Isbn, ItemId, ItemState, OperatorName, Problem, topic};
 use isbn_lookup::Lookup;
 use serde::Deserialize;
 use serve::input::parse_pairs;
@@ -59,8 +60,12 @@ impl TitleForm {
             return Err(Error::in_field("title", texts.desk_waiting().needs_title()));
         }
         let price = parse_price(texts, currency, &self.price).map_err(|reason| Error::in_field("price", reason))?;
-        let details =
-            vec![Detail::Isbn(Some(isbn)), Detail::Title(self.title.clone()), Detail::Authors(self.authors.clone())];
+        let details = vec![
+            Detail::Isbn(Some(isbn)),
+            Detail::Title(self.title.clone()),
+            Detail::Authors(self.authors.clone()),
+            Detail::Topic(topic::SPECIAL_ORDER.into()),
+        ];
         Ok(BookEntry { details, price, units: 0, original: None, by: by.clone() })
     }
 }

@@ -25,7 +25,7 @@ impl Visit<'_> {
         match result {
             Ok(order) => self.finish_sale(&order).await,
             Err(HandOverError::Purchase(PurchaseError::Refused(refusal))) => self.explain_refusal(refusal).await,
-            Err(HandOverError::Purchase(PurchaseError::Unreachable(_) | PurchaseError::OverLimit)) => {
+            Err(HandOverError::Purchase(PurchaseError::Unreachable(_) | PurchaseError::OverLimit(_))) => {
                 self.postpone_sale();
             }
             Err(HandOverError::Purchase(PurchaseError::Uncertain(_)) | HandOverError::Step(_)) => self.freeze_sale(),

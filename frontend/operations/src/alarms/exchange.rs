@@ -45,6 +45,8 @@ pub(super) struct LocalStatus {
     pub(super) payment: Option<PaymentFault>,
     /// An address that several of its customers have shared.
     pub(super) shared_address: Option<IpAddr>,
+    /// Whether a limit has lately kept one of its visitors from ordering.
+    pub(super) has_refused_visitor: bool,
     /// Its name, if it can't accept connections.
     pub(super) exhausted_frontend: Option<String>,
     pub(super) url_failure: Option<CallFailure>,
@@ -106,6 +108,7 @@ impl Alarms {
         let exhausted_frontend = self.readiness.is_out_of_connections().then(|| self.config.name().to_string());
         let own = &mut self.state().own;
         own.shared_address = self.shop.orders.visitor_limits.shared_address();
+        own.has_refused_visitor = self.shop.orders.visitor_limits.has_refused_lately();
         own.exhausted_frontend = exhausted_frontend;
         own.payment = payment;
         own.mail_failure = mail_failure;

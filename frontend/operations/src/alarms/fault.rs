@@ -50,6 +50,8 @@ pub(super) enum Fault {
     UnpaidOrders { held: u64, all: u64 },
     /// Several customers have come from this address, which is that of a proxy or a gateway.
     SharedAddress(IpAddr),
+    /// A visitor was kept from ordering, because their network or mailbox has reached its limit.
+    VisitorLimit,
     /// These frontends can't accept connections.
     Connections { frontends: Vec<String> },
 }
@@ -95,6 +97,7 @@ impl Fault {
             Self::Clock { .. } => AlarmKind::Clock,
             Self::UnpaidOrders { .. } => AlarmKind::UnpaidOrders,
             Self::SharedAddress(_) => AlarmKind::SharedAddress,
+            Self::VisitorLimit => AlarmKind::VisitorLimit,
             Self::Connections { .. } => AlarmKind::Connections,
         }
     }

@@ -33,6 +33,7 @@ pub(super) struct Observation {
     /// `None` while it can't be measured.
     pub(super) unpaid_stock: Option<UnpaidStock>,
     pub(super) shared_address: Option<IpAddr>,
+    pub(super) has_refused_visitor: bool,
     /// The frontends that can't accept connections.
     pub(super) exhausted_frontends: Vec<String>,
     pub(super) now_ms: u64,
@@ -101,6 +102,7 @@ impl Observation {
         faults.extend(self.payment.map(Fault::Payment));
         faults.extend(self.unpaid_stock.and_then(UnpaidStock::fault));
         faults.extend(self.shared_address.map(Fault::SharedAddress));
+        faults.extend(self.has_refused_visitor.then_some(Fault::VisitorLimit));
         let frontends = self.exhausted_frontends.clone();
         faults.extend((!frontends.is_empty()).then_some(Fault::Connections { frontends }));
         faults
@@ -126,7 +128,8 @@ impl Observation {
             Fault::Replica { .. }
             | Fault::BackupFailed { .. }
             | Fault::BackupOverdue { .. }
-            | Fault::SharedAddress(_) => false,
+            | Fault::SharedAddress(_)
+            | Fault::VisitorLimit => false,
         }
     }
 

@@ -93,6 +93,7 @@ fn title(texts: Texts, fault: &Fault) -> String {
         Fault::Payment(_) => words.payment().into(),
         Fault::UnpaidOrders { .. } => words.unpaid_orders().into(),
         Fault::SharedAddress(_) => words.shared_address().into(),
+        Fault::VisitorLimit => words.visitor_limit().into(),
         Fault::Connections { .. } => words.connections().into(),
     }
 }
@@ -237,6 +238,7 @@ impl Writer<'_> {
                 words.unpaid_orders_text(self.texts.number(*held), self.texts.number(*all))
             }
             Fault::SharedAddress(ip) => words.shared_address_text(ip),
+            Fault::VisitorLimit => words.visitor_limit_text().into(),
             Fault::Connections { .. } => words.connections_text(fault.subject()),
         }
     }
@@ -261,6 +263,7 @@ impl Writer<'_> {
             Fault::Payment(PaymentFault::ProviderDown) => words.provider_action(),
             Fault::UnpaidOrders { .. } => words.unpaid_orders_action(),
             Fault::SharedAddress(_) => words.shared_address_action(),
+            Fault::VisitorLimit => words.visitor_limit_action(),
             Fault::Connections { .. } => words.connections_action(),
         }
     }
@@ -277,6 +280,7 @@ impl Writer<'_> {
                 Some(Link::new(setting(Setting::StripeKey), self.texts.desk_online().check_key()))
             }
             Fault::UnpaidOrders { .. } => Some(Link::new(UNPAID_ORDERS_PAGE, self.texts.alarms().show_unpaid_orders())),
+            Fault::VisitorLimit => Some(Link::new(setting(Setting::UnpaidCopies), self.texts.alarms().change_limit())),
             Fault::Replica { .. }
             | Fault::SharedAddress(_)
             | Fault::Connections { .. }

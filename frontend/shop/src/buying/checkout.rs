@@ -321,7 +321,7 @@ fn outcome_name(outcome: &Result<Receipt, PurchaseError>) -> &'static str {
         Ok(_) => "sold",
         Err(PurchaseError::Unreachable(_)) => "unreachable",
         Err(PurchaseError::Uncertain(_)) => "uncertain",
-        Err(PurchaseError::OverLimit) => OVER_LIMIT,
+        Err(PurchaseError::OverLimit(_)) => OVER_LIMIT,
         Err(PurchaseError::Refused(refused)) => match refused {
             Refused::Short { lines } => shortfall::kind(lines),
             Refused::OtherBasket { .. } => "other-basket",

@@ -5,17 +5,15 @@ use domain::event::EventKind;
 use domain::note::Note;
 use domain::online_payment::PaymentEvent;
 use domain::order::{Order, Receipt};
-use domain::{Buyer, OperatorName, OrderNumber, Problem};
+use domain::{OperatorName, OrderNumber, Problem};
 use order_rules::advance_payment;
 use public_api::customer::Customer;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 impl OrderService {
-    /// Returns the customer of the buyer's latest order, if it has one. The data fill in the form of the next order.
-    pub async fn last_customer(&self, buyer: Buyer) -> Option<Customer> {
-        let latest = self.reader.by_buyer(buyer, None, 1).await.ok()?;
-        let order = &latest.receipts.first()?.order;
+    /// Returns the customer of an order, if it has one, to fill in the form of their next order.
+    pub async fn customer_for_next_order(&self, order: &Order) -> Option<Customer> {
         let mut customer = self.reader.customer(order).await?;
         // They have given this payment up, probably to pay in another way.
         if progress::online::is_abandoned(order) && !advance_payment::has_lapsed(order) {

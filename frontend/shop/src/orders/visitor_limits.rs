@@ -8,14 +8,13 @@ use crate::order_reader::{OrderLookupError, OrderReader};
 use domain::account::Email;
 use domain::event::EventKind;
 use domain::order::Order;
-use domain::{Fulfilment, OrderId};
+use domain::{Fulfilment, OrderId, VisitorLimit};
 use futures::future::join_all;
 use order_rules::unpaid::unpaid_copies;
 use serve::clock;
 use session::allowances::{Allowances, Demand, EntryId, Holding, SenderCode};
-use session::rate_limiter::{Address, RateLimited, RateLimiter};
+use session::rate_limiter::{Address, RateLimiter};
 use std::net::IpAddr;
-use std::num::NonZeroU16;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -27,6 +26,18 @@ const PURCHASE_MS: u64 = 60_000;
 const MIN_SHARED_ORDERS: u32 = 3;
 /// Time for which such an order counts.
 const SHARED_ORDER_MS: u64 = 24 * 60 * 60 * 1000;
+
+/// Time for which staff are told that a visitor has met a limit.
+const REFUSAL_MS: u64 = 4 * 60 * 60 * 1000;
+/// Stands for an e-mail address that a visitor has not typed yet. No real code is so large.
+const NEW_MAILBOX: SenderCode = SenderCode(u64::MAX);
+
+/// The last time that earlier orders have kept a visitor from ordering.
+#[derive(Clone, Copy)]
+struct Refusal {
+    at_ms: u64,
+    max_copies: u32,
+}
 
 /// The orders that have come from shared addresses, without a day's break.
 #[derive(Clone, Copy)]
@@ -43,6 +54,7 @@ pub struct VisitorLimits {
     allowances: Mutex<Allowances>,
     lookups: RateLimiter,
     shared_orders: Mutex<Option<SharedOrders>>,
+    last_refusal: Mutex<Option<Refusal>>,
 }
 
 impl VisitorLimits {
@@ -53,26 +65,47 @@ impl VisitorLimits {
             allowances: Mutex::default(),
             lookups: RateLimiter::new(LOOKUPS.0, LOOKUPS.1),
             shared_orders: Mutex::default(),
+            last_refusal: Mutex::default(),
         }
     }
 
-    /// Counts an order; `None` if it exceeds a limit, or its sender is blocked.
+    /// Counts an order, unless it exceeds a limit or its sender is blocked.
     pub(crate) async fn take_order(
         &self,
         from: Address,
         email: Option<&Email>,
         order: OrderId,
         copies: u32,
-    ) -> Option<EntryId> {
+    ) -> Result<EntryId, VisitorLimit> {
         if let Address::Shared(ip) = from {
             self.record_shared_order(ip);
         }
         let mailbox = email.map(|email| self.mailbox_code(email));
         let demand = Demand { network: self.network_code(from), mailbox, order: Some(order), copies };
         if self.is_blocked(demand.network) || self.is_blocked(mailbox) {
-            return None;
+            return Err(VisitorLimit::Blocked);
         }
-        self.take(demand).await
+        let taken = self.decide(&demand, |all, max_copies, now_ms| all.take(demand, max_copies, now_ms)).await;
+        taken.inspect_err(|limit| self.record_refusal(*limit))
+    }
+
+    /// Returns the limit that an order of so many copies would meet, if it came with a new e-mail address. It counts nothing.
+    pub async fn limit_ahead(&self, from: Address, copies: u32) -> Option<VisitorLimit> {
+        let demand = Demand { network: self.network_code(from), mailbox: Some(NEW_MAILBOX), order: None, copies };
+        let limit =
+            self.decide(&demand, |all, max_copies, now_ms| all.check(&demand, max_copies, now_ms)).await.err()?;
+        // A customer who reads that nothing more can be ordered does not try.
+        if matches!(limit, VisitorLimit::Network { ordered } if ordered >= self.max_copies()) {
+            self.record_refusal(limit);
+        }
+        Some(limit)
+    }
+
+    /// Whether earlier orders have kept a visitor from ordering in the last hours, and the limit has not been raised since.
+    pub fn has_refused_lately(&self) -> bool {
+        self.last_refusal().is_some_and(|refusal| {
+            clock::steady_ms() < refusal.at_ms + REFUSAL_MS && self.max_copies() <= refusal.max_copies
+        })
     }
 
     /// Ends the count of an order, unless its purchase may have succeeded.
@@ -85,15 +118,14 @@ impl VisitorLimits {
     }
 
     /// Counts a mail that a visitor of a public shop asks for without an order, such as the link for a new password.
-    pub async fn take_recipient(&self, from: Address, to: &Email) -> Result<(), RateLimited> {
-        const AFTER_AN_HOUR: RateLimited = RateLimited { after_s: NonZeroU16::new(3600).expect("not zero") };
+    pub async fn take_recipient(&self, from: Address, to: &Email) -> Result<(), VisitorLimit> {
         let is_public = self.reader.settings.current().deployment().is_public;
         let Some(network) = self.network_code(from).filter(|_| is_public) else { return Ok(()) };
         if self.is_blocked(Some(network)) {
-            return Err(AFTER_AN_HOUR);
+            return Err(VisitorLimit::Blocked);
         }
         let demand = Demand { network: Some(network), mailbox: Some(self.mailbox_code(to)), order: None, copies: 0 };
-        let entry = self.take(demand).await.ok_or(AFTER_AN_HOUR)?;
+        let entry = self.decide(&demand, |all, max_copies, now_ms| all.take(demand, max_copies, now_ms)).await?;
         self.allowances().keep(entry);
         Ok(())
     }
@@ -126,16 +158,34 @@ impl VisitorLimits {
         code.is_some_and(|code| self.reader.settings.current().blocks_sender(&code.to_string(), clock::now_ms()))
     }
 
-    async fn take(&self, demand: Demand) -> Option<EntryId> {
-        let max_copies = self.reader.settings.current().max_unpaid_copies();
-        let take = || self.allowances().take(demand, max_copies, clock::steady_ms());
-        if let Some(entry) = take() {
-            return Some(entry);
+    fn max_copies(&self) -> u32 {
+        self.reader.settings.current().max_unpaid_copies()
+    }
+
+    /// Applies a rule to the counts. If it refuses, looks up which orders still count, and applies it again.
+    async fn decide<T>(
+        &self,
+        demand: &Demand,
+        rule: impl Fn(&mut Allowances, u32, u64) -> Result<T, VisitorLimit>,
+    ) -> Result<T, VisitorLimit> {
+        let apply = || rule(&mut self.allowances(), self.max_copies(), clock::steady_ms());
+        let result = apply();
+        // A warning must not use up the lookups that an order needs.
+        let key = (demand.network.or(demand.mailbox), demand.order.is_some());
+        if result.is_ok() || self.lookups.take(&key, clock::steady_ms()).is_err() {
+            return result;
         }
-        self.lookups.take(&demand.network.or(demand.mailbox), clock::steady_ms()).ok()?;
-        let orders = self.allowances().orders_against(&demand);
+        let orders = self.allowances().orders_against(demand);
         join_all(orders.into_iter().map(|order| self.update(order))).await;
-        take()
+        apply()
+    }
+
+    /// A single large order is no news for staff: its customer is asked to contact them.
+    fn record_refusal(&self, limit: VisitorLimit) {
+        let max_copies = self.max_copies();
+        if matches!(limit, VisitorLimit::Recipients | VisitorLimit::Network { .. } | VisitorLimit::Mailbox) {
+            *self.last_refusal() = Some(Refusal { at_ms: clock::steady_ms(), max_copies });
+        }
     }
 
     /// Finds out whether an order still counts. It does while no replica can tell.
@@ -177,6 +227,10 @@ impl VisitorLimits {
 
     fn allowances(&self) -> MutexGuard<'_, Allowances> {
         self.allowances.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn last_refusal(&self) -> MutexGuard<'_, Option<Refusal>> {
+        self.last_refusal.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn shared_orders(&self) -> MutexGuard<'_, Option<SharedOrders>> {

@@ -63,7 +63,8 @@ pub(super) async fn start(shop: Data<Shop>, request: HttpRequest) -> Answer {
 
 /// Returns the newest books.
 pub(super) async fn new(shop: Data<Shop>, request: HttpRequest) -> Answer {
-    let books = shop.books.browse.newest(PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
+    let mut books = shop.books.browse.newest(PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
+    books.retain(|book| book.state().is_recommendable());
     let feed =
         Feed { here: FeedLocation::New, title: "New titles".into(), ways: Vec::new(), books, total: None, next: None };
     Ok(answered(&shop, &request, feed).await)
@@ -92,7 +93,7 @@ pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRe
     let (part, topics) =
         futures::join!(shop.books.browse.books_below(Some(&topic), after, PAGE, &seen), shop.books.browse.topics());
     let part = part.map_err(Problem::from)?.value;
-    if part.books.is_empty() && after.is_none() {
+    if part.books.is_empty() && after.is_none() || domain::topic::is_same(&topic, domain::topic::SPECIAL_ORDER) {
         return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     let next = part.next.map(|last| FeedLocation::Topic(topic.clone(), Some(Cursor(last))));

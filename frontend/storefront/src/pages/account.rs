@@ -1,6 +1,7 @@
-//! `/account`: the signed-in member, password changes and signing out. Guests are redirected to the sign-in page.
+//! `/account`: the signed-in member's latest orders, password changes and signing out. Guests are redirected to the sign-in page.
 
 use super::form::{self, verify_form_session};
+use super::order_list::OrderList;
 use super::sign_in::describe_refusal;
 use actix_web::http::StatusCode;
 use actix_web::http::header::RETRY_AFTER;
@@ -19,11 +20,15 @@ use web::form_error::Error;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
 
+const RECENT_ORDERS: u32 = 3;
+
 #[derive(Template)]
 #[template(path = "pages/account.html")]
 struct AccountPage {
     frame: Frame,
     email: String,
+    /// `None` if they can't be read now.
+    orders: Option<OrderList>,
     errors: Vec<Error>,
     notice: Option<&'static str>,
 }
@@ -91,9 +96,14 @@ async fn shown(
     let texts = visitor::texts(request);
     let title = texts.accounts().title();
     let title = if errors.is_empty() { title.to_owned() } else { texts.layout().check_form_title(title) };
+    let orders = match shop.order_reader.by_session(&session, None, RECENT_ORDERS).await {
+        Ok(part) => Some(OrderList::new(shop, texts, Some(&session), &part.receipts).await),
+        Err(_) => None,
+    };
     let page = AccountPage {
         frame: Frame::titled(request, title).unlisted().with_session(shop, &session),
         email: visitor.email.map(String::from).unwrap_or_default(),
+        orders,
         errors,
         notice,
     };

@@ -6,12 +6,14 @@
 mod relatives;
 
 use super::TopicLink;
+use super::book_request::RequestForm;
 use super::checkout::{Source, parse_quantity};
 use super::copy_choice::CopyChoice;
 use super::edition::{self, Property};
 use super::form::{Visit, signed_out, verify_form_session};
 use super::linked_data::linked_data;
 use super::live::Offer;
+use super::obstacles::{Obstacles, recent_orders};
 use super::price::NewPrice;
 use super::price_note::PriceNote;
 use crate::anonymous::check_anonymous_form;
@@ -29,11 +31,12 @@ use session::Session;
 use shop::Shop;
 use shop::books::browse::{Book, Found, Relatives, Title};
 use shop::buying::checkout::{KeyedPurchase, PurchaseError};
+use shop::mails::BookRequest;
 use std::sync::Arc;
 use text::{Fact, StockWords, Texts};
 use uuid::Uuid;
 use web::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
-use web::page::{Frame, cover_href, page, parse_book_id, see_other};
+use web::page::{Frame, cover_href, no_store, page, parse_book_id, see_other};
 use web::static_files::BOOK_SCRIPT_HREF;
 use web::visitor;
 
@@ -42,6 +45,9 @@ use web::visitor;
 struct BookPage<'a> {
     frame: Frame,
     item: String,
+    is_book: bool,
+    /// Whether "We've sold all our copies" would be true: not of a mug, nor of the title of a special order.
+    had_copies: bool,
     title: String,
     subtitle: String,
     series: Option<SeriesLine>,
@@ -80,7 +86,9 @@ struct BookPage<'a> {
     most: Option<u64>,
     cut_off: Option<String>,
     buy: String,
-    put_on_list: String,
+    /// The address of the form "Ask us to find it", if the shop has one.
+    request_href: Option<String>,
+    obstacles: Obstacles,
     key: String,
     token: String,
     /// Why the last attempt bought nothing.
@@ -220,7 +228,7 @@ async fn refused(
     let problem = of_purchase(&error);
     let refused = match &error {
         PurchaseError::Refused(refused) => Some(refused),
-        PurchaseError::Unreachable(_) | PurchaseError::Uncertain(_) | PurchaseError::OverLimit => None,
+        PurchaseError::Unreachable(_) | PurchaseError::Uncertain(_) | PurchaseError::OverLimit(_) => None,
     };
     let (status, notice) = match refused {
         Some(Refused::Short { lines }) => match lines.first().and_then(|line| line.left) {
@@ -277,6 +285,7 @@ struct PageExtras {
     title: Title,
     relatives: Relatives,
     stock: StockWords,
+    obstacles: Obstacles,
     /// The shop's origin, if the request names it.
     origin: Option<String>,
 }
@@ -289,7 +298,13 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
         shop.books.browse.title_with_relatives(&found.value, &session.seen),
         stock_of(shop, state)
     );
-    PageExtras { manufacturer, title, relatives, stock, origin: visitor::origin(request) }
+    // The visitor's own unfinished payment may hold the last copy.
+    let has_just_bought = !stock.can_buy() && title.offers().any(|offer| session.seen.knows(offer.id));
+    let is_owner = has_just_bought && shop.people.accounts.session_is_valid(session.member()).await == Ok(true);
+    let mut orders = if is_owner { recent_orders(shop, session).await } else { Vec::new() };
+    orders.retain(|order| order.open_lines().any(|line| title.offers().any(|offer| offer.id == line.item)));
+    let obstacles = Obstacles::new(shop, texts, None, &orders).await;
+    PageExtras { manufacturer, title, relatives, stock, obstacles, origin: visitor::origin(request) }
 }
 
 /// Returns the stock in words. It differs if no catalog with copies of the book answers.
@@ -320,7 +335,7 @@ fn render(
     attempt: Attempt,
 ) -> HttpResponse {
     let texts = visitor::texts(request);
-    let PageExtras { manufacturer, title, relatives, stock, origin } = extras;
+    let PageExtras { manufacturer, title, relatives, stock, obstacles, origin } = extras;
     let choices = CopyChoice::all(texts, &title, shop);
     let canonical = title
         .lead()
@@ -331,12 +346,16 @@ fn render(
     let state = title.book.state();
     let count = if shop.books.sourcing.awaited_line(state).is_some() { u64::MAX } else { state.count() };
     let site = shop.pages.current();
-    page(
+    let is_private = obstacles.has_unpaid_order();
+    let can_be_requested = stock == StockWords::SoldOut && BookRequest::is_offered(&shop.settings.current());
+    let answer = page(
         status,
         &BookPage {
             frame: Frame::titled(request, NewPrice::titled(new_price.as_ref(), request, &state.full_title()))
                 .with_session(shop, session),
             item: state.id.to_string(),
+            is_book: state.is_book(),
+            had_copies: state.is_recommendable(),
             title: state.title.value.clone(),
             subtitle: state.own_subtitle().into(),
             series: relatives::series_line(texts, state),
@@ -363,7 +382,8 @@ fn render(
             most: Some(count.min(Quantity::MAX.into())).filter(|most| *most > 1),
             cut_off: shop.books.sourcing.cut_off(state).map(|time| texts.time_of_day(time)),
             buy: format!("/books/{}/checkout", state.id),
-            put_on_list: format!("/lists?book={}", state.id),
+            request_href: can_be_requested.then(|| RequestForm::for_book(texts, state).href()),
+            obstacles,
             key: key.map_or_else(|| Uuid::new_v4().to_string(), |key| key.to_string()),
             token: shop.people.signer.form_token(session),
             notice,
@@ -371,7 +391,8 @@ fn render(
             quantity: quantity.units(),
             stale: found.stale,
         },
-    )
+    );
+    if is_private { no_store(answer) } else { answer }
 }
 
 /// Returns the page's own offer with its stock, and the other offers that can be bought.

@@ -1,10 +1,11 @@
-//! `/find/ask`: "Ask us to find it". A search without a result has the same form.
+//! `/find/ask`: "Ask us to find it". A search without a result has the same form, and a sold-out book links to it.
 
 use super::form::{Visit, verify_form_session};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::ItemState;
 use domain::account::Email;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
@@ -53,6 +54,17 @@ struct RequestQuery {
 impl RequestForm {
     pub(super) fn new(shop: &Shop, session: &Session, book: &str) -> Self {
         Self { token: shop.people.signer.form_token(session), book: book.into(), ..Self::default() }
+    }
+
+    /// Returns the form for a book that is sold out.
+    pub(super) fn for_book(texts: Texts, book: &ItemState) -> Self {
+        let parts = [
+            book.full_title(),
+            texts.authors(&book.authors.value),
+            book.isbn.value.map(String::from).unwrap_or_default(),
+        ];
+        let text = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
+        Self { book: text.chars().take(BookRequest::MAX_TEXT).collect(), ..Self::default() }
     }
 
     /// Returns the address of the form on a page of its own.

@@ -7,6 +7,7 @@ use text::{StockWords, Texts};
 use web::page::cover_href;
 
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each changes a part of the card")]
 pub(super) struct Card {
     /// The id of the book.
     pub(super) item: String,
@@ -32,6 +33,8 @@ pub(super) struct Card {
     pub(super) used: String,
     /// Whether customers have to see the condition before they buy.
     pub(super) is_used: bool,
+    /// Whether it is a book, whose picture fills the card's place for a cover.
+    pub(super) is_book: bool,
     /// Whether the cover is loaded with the page. Other covers are loaded when the visitor scrolls near them.
     pub(super) in_sight: bool,
     /// Whether it is the book whose page shows the card.
@@ -72,6 +75,7 @@ impl Card {
             },
             used: used.unwrap_or_default(),
             is_used: !offer.is_new(),
+            is_book: state.is_book(),
             in_sight: false,
             is_current: false,
         }

@@ -7,6 +7,7 @@ mod toast;
 use super::checkout::waits::makes_two_orders;
 use super::form::{self, LocalPath};
 use super::line::{CartWords, MergeWords};
+use super::obstacles::{Obstacles, limit_ahead, recent_orders};
 use super::price_note::PriceNote;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -29,6 +30,8 @@ use web::failure::{PageRefusal, Retry, RetrySafety};
 use web::page::{Frame, parse_book_id, private_page, see_other, title_of};
 use web::visitor;
 
+pub(super) use toast::is_toast_request;
+
 /// Maximum size of the cart's form, in bytes. It is enough for as many lines as a cart can have.
 pub(super) const FORM_BYTES: usize = 64 * 1024;
 
@@ -41,6 +44,7 @@ struct CartPage {
     /// What a delivery costs, or that the cart becomes two orders.
     delivery: Option<String>,
     notice: Option<Notice>,
+    obstacles: Obstacles,
     /// Books that were in both carts, if a guest's cart has just been merged into a member's.
     merged: Vec<MergeWords>,
 }
@@ -288,7 +292,7 @@ async fn changed(
         Err(error) => return not_changed(shop, request, &mut session, item, error, retry).await,
     };
     session.saw_in_cart(cart.units());
-    let answer = if toast::is_asked_for(request) {
+    let answer = if is_toast_request(request) {
         toast::toast_response(shop, request, &session, item, &cart, to).await
     } else {
         see_other(to)
@@ -374,8 +378,18 @@ async fn render_page(
         delivery = Some(format!("{} {} {prices}", words.two_orders(), words.two_orders_reason()));
     }
     let price_note = PriceNote::new(shop, texts, &classes);
-    let page = CartPage { frame, cart: words, price_note, delivery, notice, merged };
+    let obstacles = obstacles(shop, request, session, cart, &words).await;
+    let page = CartPage { frame, cart: words, price_note, delivery, notice, obstacles, merged };
     visitor::with_session(shop, request, session, private_page(status, &page))
+}
+
+/// Reads the visitor's orders only if one of them may be in the way, or is so new that its payment may be unfinished.
+async fn obstacles(shop: &Shop, request: &HttpRequest, session: &Session, cart: &Cart, words: &CartWords) -> Obstacles {
+    let limit = limit_ahead(shop, request, cart.units()).await;
+    let has_just_ordered = session.seen.items().next().is_some();
+    let needs_orders = limit.is_some() || words.short().next().is_some() || has_just_ordered;
+    let orders = if needs_orders { recent_orders(shop, session).await } else { Vec::new() };
+    Obstacles::new(shop, visitor::texts(request), limit, &orders).await
 }
 
 /// Returns what a delivery to the first country of the shop costs, for books at this price.

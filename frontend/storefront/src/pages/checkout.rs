@@ -16,8 +16,10 @@ pub(super) mod waits;
 use super::cart::in_words;
 use super::form::{owner, signed_out, verify_form_session};
 use super::give;
+use super::obstacles::{LOOKUP_TIMEOUT, recent_orders};
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
+use domain::order::Order;
 use domain::sale::Line;
 use domain::{ItemId, Quantity};
 use form::CheckoutForm;
@@ -26,18 +28,16 @@ use serve::input::Form;
 use session::Session;
 use shop::Shop;
 use shop::buying::cart::CartError;
-use std::time::Duration;
+use shop::orders::progress::online::invites_payment;
 use tokio::time::timeout;
 use web::failure::{PageRefusal, Retry, RetrySafety};
-use web::page::see_other;
+use web::page::{no_store, see_other};
 use web::visitor;
 
 pub(super) use page::test_mode_note;
 pub(super) use source::{GiftSource, Source, parse_quantity};
 pub(super) use summary::price_or_free;
 
-/// Timeout for loading the customer's earlier details. After it, the form is shown empty.
-const MAX_LOOK: Duration = Duration::from_millis(300);
 /// Query in the address of an order that can be found by its number and an e-mail address.
 pub(super) const FOUND: &str = "?found=1";
 
@@ -47,6 +47,8 @@ struct CheckoutVisit<'a> {
     session: Session,
     source: Source,
     form: CheckoutForm,
+    /// The visitor's latest orders, if the page offers to finish their payments.
+    orders: Vec<Order>,
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
@@ -57,12 +59,49 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     {
         return Ok(visitor::with_session(&shop, &request, &session, response));
     }
-    let last_customer = timeout(MAX_LOOK, shop.orders.last_customer(session.buyer())).await.ok().flatten();
-    let mut form = CheckoutForm::from_customer(last_customer.as_ref(), &shop.settings.current());
+    let orders = recent_orders(&shop, &session).await;
+    if let Some(order) = orders.first().filter(|order| invites_payment(order) && is_same_purchase(&source, order)) {
+        return Ok(no_store(visitor::with_session(
+            &shop,
+            &request,
+            &session,
+            see_other(&format!("/orders/{}", order.id)),
+        )));
+    }
+    let form = timeout(LOOKUP_TIMEOUT, prefilled_form(&shop, &session, &orders)).await;
+    let mut form = form.unwrap_or_else(|_| CheckoutForm::from_customer(None, &shop.settings.current()));
     if matches!(source, Source::Gift(_)) {
         form.is_gift = form::YES.into();
     }
-    CheckoutVisit { shop: &shop, request: &request, session, source, form }.show(Occasion::Arrival).await
+    CheckoutVisit { shop: &shop, request: &request, session, source, form, orders }.show(Occasion::Arrival).await
+}
+
+/// Whether a checkout would only repeat this order, as after the browser's Back button on the payment page. A cart is empty by
+/// then, and its page offers the order.
+fn is_same_purchase(source: &Source, order: &Order) -> bool {
+    let lines = order.open_lines().map(|line| (line.item, line.quantity));
+    matches!(source, Source::Book(line) if lines.eq([(line.item, line.quantity)]))
+}
+
+/// Returns the form with the details of the visitor's latest order. A member without one gets the account's e-mail address, and
+/// the details of an order that they placed as a guest with that address. Another address may be another person's.
+async fn prefilled_form(shop: &Shop, session: &Session, orders: &[Order]) -> CheckoutForm {
+    let settings = shop.settings.current();
+    let latest = orders.iter().find(|order| order.buyer == session.buyer()).or(orders.first());
+    let customer = match latest {
+        Some(order) => shop.orders.customer_for_next_order(order).await,
+        None => None,
+    };
+    let is_own = customer.is_some() && latest.is_some_and(|order| order.buyer == session.buyer());
+    let Some(member) = session.member().filter(|_| !is_own) else {
+        return CheckoutForm::from_customer(customer.as_ref(), &settings);
+    };
+    let email = shop.people.accounts.who(member).await.ok().and_then(|visitor| visitor.email);
+    let email = email.map(String::from).unwrap_or_default();
+    let customer = customer.filter(|customer| customer.email_text().eq_ignore_ascii_case(&email));
+    let mut form = CheckoutForm::from_customer(customer.as_ref(), &settings);
+    form.customer.email = email;
+    form
 }
 
 /// Handles the buttons of the form.
@@ -85,7 +124,7 @@ pub(super) async fn submit(
         }
     };
     let key = form.key()?;
-    let visit = CheckoutVisit { shop: &shop, request: &request, session, source, form };
+    let visit = CheckoutVisit { shop: &shop, request: &request, session, source, form, orders: Vec::new() };
     match visit.form.change()? {
         Some((item, quantity)) => visit.change_line(item, quantity).await,
         None if visit.form.is_update() => visit.show(Occasion::Update).await,

@@ -22,7 +22,10 @@ pub(super) struct Property {
 pub(super) fn facts(texts: Texts, state: &ItemState) -> Vec<Fact> {
     let non_empty = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
     let facts = [
-        (texts.book().format(), state.format.value.map(|format| texts.format_name(format).to_owned())),
+        (
+            texts.book().format(),
+            state.format.value.filter(|_| state.is_book()).map(|format| texts.format_name(format).to_owned()),
+        ),
         (texts.desk_books().edition(), non_empty(&state.edition.value).map(|edition| texts.edition_name(&edition))),
         (texts.book().publisher(), non_empty(&state.publisher.value)),
         (texts.book().published(), state.published.value.map(|date| texts.date(date))),
@@ -82,7 +85,7 @@ pub(super) fn picture_href(book: &Book) -> String {
 pub(super) fn open_graph(texts: Texts, book: &Book, origin: Option<&str>) -> Vec<Property> {
     let state = book.state();
     let mut properties = vec![
-        Property { name: "og:type", value: "book".into() },
+        Property { name: "og:type", value: if state.is_book() { "book" } else { "website" }.into() },
         Property { name: "og:title", value: state.full_title() },
         Property { name: "og:description", value: preview(texts, state) },
     ];

@@ -1,5 +1,6 @@
 //! `/`: the owner's welcome, a row for each page that staff have put there, the newest books and the topics.
 
+use super::card::Card;
 use super::form::Visit;
 use super::picks::{PickedTitles, Picks, has_notes};
 use super::topics::Tile;
@@ -23,6 +24,8 @@ const ROW: usize = 6;
 const ROW_WITH_NOTES: usize = 3;
 /// Books of a page that are read, so that archived ones leave no gap.
 const CANDIDATES: usize = 2 * ROW;
+/// Covers beside the headline of a shop that has no photo.
+const FAN: usize = 3;
 /// Maximum topics on the page. `/topics` has all of them.
 const MAX_TOPICS: usize = 24;
 
@@ -40,6 +43,12 @@ struct Home<'a> {
     topics: Vec<Tile>,
     /// The text of the link to all topics; `None` if the page shows all.
     all_topics: Option<String>,
+}
+
+impl Home<'_> {
+    fn fan(&self) -> Option<&[Card]> {
+        self.just_in.books.get(..FAN)
+    }
 }
 
 pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {

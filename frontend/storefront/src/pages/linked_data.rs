@@ -27,7 +27,7 @@ pub(super) fn linked_data(
     let data = object([
         ("@context", text("https://schema.org")),
         // Google's merchant listings take only a product, and know it by its barcode.
-        ("@type", Some(json!(["Book", "Product"]))),
+        ("@type", Some(if state.is_book() { json!(["Book", "Product"]) } else { json!("Product") })),
         ("gtin13", state.isbn.value.map(|isbn| json!(isbn))),
         ("name", Some(json!(state.title.value))),
         ("alternativeHeadline", text(state.own_subtitle())),
@@ -35,7 +35,7 @@ pub(super) fn linked_data(
         ("position", text(&state.volume.value)),
         // Programs that were written for a single offer expect no list.
         ("offers", if offers.len() == 1 { offers.pop() } else { Some(json!(offers)) }),
-        ("author", people(Role::Author)),
+        ("author", people(Role::Author).filter(|_| state.is_book())),
         ("translator", people(Role::Translator)),
         ("illustrator", people(Role::Illustrator)),
         ("bookEdition", text(&state.edition.value)),

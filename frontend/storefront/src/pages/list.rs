@@ -4,6 +4,7 @@
 //! The address is the secret, so the page is not cached, other sites do not learn its address, and search engines do not list
 //! it. A script may handle the forms (`static/list.js`); each works without it.
 
+use super::card::Card;
 use super::code::Code;
 use super::form::{Visit, admitted_to_list};
 use super::give::{self, FormAction, GiftProgress};
@@ -14,15 +15,16 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use crdt::CounterMap;
-use domain::{Problem, ProblemKind, Quantity};
+use domain::{ItemId, Problem, ProblemKind, Quantity};
 use futures::future::join_all;
 use lists::edit::{Edit, Item, Kind, ListEditError, NOTE_MOST};
 use lists::{Link, ListError, Sheet, SheetLine};
 use serde::Deserialize;
 use serve::input::Form;
 use session::{Member, Seen, Session};
-use shop::books::browse::BrowseError;
+use shop::books::browse::{BrowseError, Title};
 use shop::{ObjectsError, Shop};
+use std::collections::HashMap;
 use text::Texts;
 use uuid::Uuid;
 use web::failure::{PageRefusal, wrong};
@@ -55,6 +57,8 @@ struct ListPage {
     action: String,
     /// The read-only link; empty if this page is read-only.
     read_href: String,
+    /// The same with the shop's origin, if the request names it.
+    read_url: Option<String>,
     /// QR codes of the link of this page and of the read-only link; `None` if the request does not name the shop's origin.
     code: Option<Code>,
     read_code: Option<Code>,
@@ -77,6 +81,8 @@ struct Row {
     title: String,
     /// The address of the book's page; empty if the line is not a book.
     href: String,
+    /// `None` if the line is not a book, or no catalog answers.
+    card: Option<Card>,
     /// Whether the shop no longer sells the book.
     is_archived: bool,
     count: i64,
@@ -294,7 +300,8 @@ pub(super) async fn shown(
     let texts = visitor::texts(request);
     let state = shop.buying.lists.state(link.list()).await.map_err(in_words)?;
     let sheet = Sheet::from_map(&state);
-    let mut rows = join_all(sheet.lines.iter().map(|line| row(shop, texts, &session.seen, line))).await;
+    let titles = load_titles(shop, &sheet, &session.seen).await;
+    let mut rows: Vec<Row> = sheet.lines.iter().map(|line| row(shop, texts, line, &titles)).collect();
     let gives = matches!(link, Link::Read(_)) && sheet.kind == Kind::Gift;
     if gives {
         let gifts = give::given(shop, texts, link.list(), &sheet, session).await;
@@ -327,21 +334,32 @@ pub(super) async fn shown(
     Ok(private_page(status, &page_))
 }
 
-async fn row(shop: &Shop, texts: Texts, seen: &Seen, line: &SheetLine) -> Row {
-    let (title, href, is_archived) = match &line.item {
-        Item::Words(words) => (words.clone(), String::new(), false),
+/// Returns the books of a list that can be read now. A used copy stands alone, because its line names its condition.
+async fn load_titles(shop: &Shop, sheet: &Sheet, seen: &Seen) -> HashMap<ItemId, Title> {
+    let load = async |line: &SheetLine| match line.item {
+        Item::Book(item) => Some(shop.books.browse.book(item, seen).await.ok()?.value),
+        Item::Words(_) => None,
+    };
+    let books: Vec<_> = join_all(sheet.lines.iter().map(load)).await.into_iter().flatten().collect();
+    let titles = shop.books.browse.with_offers(&books, seen).await.into_iter();
+    titles.map(|title| (title.book.id(), if title.book.state().is_new() { title } else { title.alone() })).collect()
+}
+
+fn row(shop: &Shop, texts: Texts, line: &SheetLine, titles: &HashMap<ItemId, Title>) -> Row {
+    let (title, href, book) = match &line.item {
+        Item::Words(words) => (words.clone(), String::new(), None),
         Item::Book(number) => {
-            let book = shop.books.browse.book(*number, seen).await.ok();
-            let is_archived = book.as_ref().is_some_and(|found| found.value.state().is_archived());
-            let today = book.map(|found| texts.offer_title(found.value.state())).or_else(|| line.title.clone());
-            (today.unwrap_or_else(|| texts.unnamed_book(*number)), format!("/books/{number}"), is_archived)
+            let book = titles.get(number);
+            let today = book.map(|title| texts.offer_title(title.book.state())).or_else(|| line.title.clone());
+            (today.unwrap_or_else(|| texts.unnamed_book(*number)), format!("/books/{number}"), book)
         }
     };
     Row {
         item: line.item.to_string(),
         title,
         href,
-        is_archived,
+        card: book.map(|title| Card::from_title(texts, title, shop)),
+        is_archived: book.is_some_and(|title| title.book.state().is_archived()),
         count: line.count,
         note: line.note.clone(),
         by: line.by.clone(),
@@ -363,11 +381,12 @@ impl ListPage {
             kind: sheet.kind,
             kinds: Kind::ALL,
             lines,
-            blank: Row { href: "/books/".into(), count: 1, ..Row::default() },
+            blank: Row { count: 1, ..Row::default() },
             read_only: false,
             gives: false,
             action: String::new(),
             read_href: String::new(),
+            read_url: None,
             code: None,
             read_code: None,
             token: String::new(),
@@ -387,6 +406,7 @@ impl ListPage {
         Self {
             code: code(&action),
             read_code: code(&read_href),
+            read_url: origin.as_ref().map(|origin| format!("{origin}{read_href}")),
             action,
             read_href,
             token: shop.people.signer.form_token(session),

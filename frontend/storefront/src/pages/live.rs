@@ -39,7 +39,12 @@ impl Offer {
     ) -> Self {
         let cents = state.cost.value.cents();
         let price = texts.money(cents.into(), &shop.currency);
-        Self { price, stock, words: texts.stock_label(&stock), cents, form: form.into() }
+        let words = if stock == StockWords::LastCopy && !state.is_book() {
+            texts.book().few_left(1)
+        } else {
+            texts.stock_label(&stock)
+        };
+        Self { price, stock, words, cents, form: form.into() }
     }
 
     /// Whether the book can be bought.

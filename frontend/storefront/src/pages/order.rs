@@ -1,6 +1,7 @@
 //! `/orders/{uuid}`: an order, for visitors who have its link. The link is a secret, so the page is neither cached nor named to
 //! other sites.
 
+pub(super) mod forwarding;
 mod online;
 
 use super::checkout::{FOUND, test_mode_note};
@@ -119,7 +120,7 @@ pub(super) async fn order(
     let page = OrderPage {
         frame: session.iter().fold(frame, |frame, session| frame.with_session(&shop, session)),
         href: format!("/orders/{}", order.id),
-        own: session.is_some_and(|session| session.buyer() == order.buyer),
+        own: session.is_some_and(|session| session.buyers().any(|buyer| buyer == order.buyer)),
         title: texts.order_name(order),
         also: if also.is_empty() { String::new() } else { texts.orders().other_numbers(also.join(", ")) },
         when: texts.moment_as_day(order.created_ms, settings.zone()),
@@ -170,6 +171,11 @@ pub(super) async fn order(
     answer.headers_mut().insert(REFERRER_POLICY, HeaderValue::from_static(policy));
     if let Some(stage) = &page.stage {
         answer.headers_mut().insert(REFRESH, stage.refresh_s(order, now_ms).into());
+    }
+    if forwarding::is_requested(&request) {
+        // If the provider does not answer, its page won't either.
+        let url = page.stage.as_ref().and_then(PaymentStage::url).filter(|_| failure.is_none());
+        answer = forwarding::perform(&request, order, url, answer);
     }
     Ok(answer)
 }

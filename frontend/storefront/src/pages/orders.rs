@@ -1,26 +1,22 @@
 //! `/orders`: the visitor's own orders, latest first. Members see theirs wherever they are signed in, guests in the browser
-//! with which they bought. `/withdraw` is the same page, with the form of a withdrawal.
+//! with which they bought, also after signing in. `/withdraw` is the same page, with the form of a withdrawal.
 
+use super::order_list::OrderList;
 use super::order_lookup::LookupForm;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
-use domain::order::{Order, Receipt};
-use futures::future::join_all;
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use session::Session;
 use shop::Shop;
 use shop::order_reader::OrderLookupError;
-use shop::orders::progress;
-use text::Texts;
-use text::formats::Moment;
 use web::cursor::OrderCursor;
 use web::failure::PageRefusal;
 use web::form_error::Error;
-use web::page::{Frame, private_page, title_of};
+use web::page::{Frame, private_page};
 use web::visitor;
 
 /// Orders per page.
@@ -30,7 +26,7 @@ const PAGE: u32 = 20;
 #[template(path = "pages/orders.html")]
 struct OrdersPage {
     frame: Frame,
-    orders: Vec<OrderWords>,
+    orders: OrderList,
     next: Option<String>,
     /// Whether this is not the first page.
     later: bool,
@@ -50,23 +46,6 @@ enum Purpose {
     MailLink,
     OpenOrder,
     Withdraw,
-}
-
-/// An order, as the page shows it.
-struct OrderWords {
-    href: String,
-    /// `Order B17`.
-    number: String,
-    when: Moment,
-    /// Its state in a few words.
-    reached: &'static str,
-    /// Whether it can be paid online now.
-    is_payable: bool,
-    /// The title of the first book.
-    title: String,
-    /// `and 2 more`; empty if there is only one book.
-    more: String,
-    total: String,
 }
 
 #[derive(Deserialize)]
@@ -94,7 +73,7 @@ pub(super) async fn render(
         visitor::certain_owner(request, shop).await.map_err(|_| out_of_reach(OrderLookupError::Unreachable))?;
     let (receipts, next, stale) = match &session {
         Some(session) => {
-            let part = shop.order_reader.by_buyer(session.buyer(), after, PAGE).await.map_err(out_of_reach)?;
+            let part = shop.order_reader.by_session(session, after, PAGE).await.map_err(out_of_reach)?;
             (part.receipts, part.next, part.stale)
         }
         None => (Vec::new(), None, false),
@@ -105,7 +84,7 @@ pub(super) async fn render(
     let frame = Frame::titled(request, title).unlisted();
     let page = OrdersPage {
         frame: session.iter().fold(frame, |frame, session| frame.with_session(shop, session)),
-        orders: join_all(receipts.iter().map(|receipt| words(shop, texts, receipt))).await,
+        orders: OrderList::new(shop, texts, session.as_ref(), &receipts).await,
         next: next.map(|place| format!("/orders?cursor={}", OrderCursor(place))),
         later: after.is_some(),
         purpose: match shop.settings.current().sender() {
@@ -120,28 +99,4 @@ pub(super) async fn render(
     };
     let answer = private_page(status, &page);
     Ok(session.iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer)))
-}
-
-async fn words(shop: &Shop, texts: Texts, Receipt { order, .. }: &Receipt) -> OrderWords {
-    OrderWords {
-        href: format!("/orders/{}", order.id),
-        number: texts.order_name(order),
-        when: texts.moment_as_day(order.created_ms, shop.settings.current().zone()),
-        reached: progress::state(texts, order),
-        is_payable: progress::online::invites_payment(order),
-        title: first_title(shop, texts, order).await,
-        more: match order.lines.len() {
-            0 | 1 => String::new(),
-            several => texts.orders().other_titles().format(several as u64 - 1),
-        },
-        total: texts.money(order.total_cents(), &shop.currency),
-    }
-}
-
-/// Returns one title only: a page of long orders would need hundreds of requests.
-async fn first_title(shop: &Shop, texts: Texts, order: &Order) -> String {
-    match order.lines.first() {
-        Some(line) => title_of(shop, texts, line.item).await,
-        None => String::new(),
-    }
 }

@@ -1,6 +1,7 @@
 //! `/password`: sends a link for a forgotten password. `/password/{code}`: sets the new one.
 
 use super::form::{Visit, verify_form_session};
+use super::obstacles::describe_limit;
 use super::sign_in::{describe_refusal, redirect_member};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -73,12 +74,14 @@ pub(super) async fn send_link(
         );
     };
     let from = visitor::address(&request);
-    let within_limits = async {
-        shop.mailer.limit_link_mail(&email, from)?;
-        shop.orders.visitor_limits.take_recipient(from, &email).await
-    };
-    let code = match within_limits.await {
-        Ok(()) => shop.people.accounts.reset_code(&email).await,
+    let code = match shop.mailer.limit_link_mail(&email, from) {
+        Ok(()) => {
+            if let Err(limit) = shop.orders.visitor_limits.take_recipient(from, &email).await {
+                let reason = describe_limit(texts, &settings, limit);
+                return Ok(form.refuse(StatusCode::TOO_MANY_REQUESTS, Error::in_field("", reason)));
+            }
+            shop.people.accounts.reset_code(&email).await
+        }
         Err(limited) => Err(AccountError::RateLimited(limited)),
     };
     match code {

@@ -2,7 +2,7 @@
 //! guest's cart in the member's cart.
 
 use super::form::{LocalPath, Visit, verify_form_session};
-use crate::own_lists;
+use crate::{own_lists, wish_list};
 use actix_web::http::StatusCode;
 use actix_web::http::header::RETRY_AFTER;
 use actix_web::web::Data;
@@ -162,6 +162,7 @@ pub(super) async fn redirect_member(
         _ => to,
     };
     let answer = visitor::with_session(shop, request, &session, see_other(&to));
+    wish_list::join(shop, request, &member).await;
     own_lists::join(shop, request, &member, answer).await
 }
 
@@ -192,7 +193,13 @@ pub(super) fn describe_refusal(texts: Texts, error: AccountError) -> (StatusCode
         AccountError::Taken => ("email", texts.accounts().email_taken().into()),
         AccountError::Wrong => ("email", texts.accounts().wrong_credentials().into()),
         AccountError::NotSignedIn => ("", texts.accounts().not_signed_in().into()),
-        AccountError::RateLimited(often) => ("", texts.accounts().rate_limited(u64::from(often.after_s.get()))),
+        AccountError::RateLimited(often) => (
+            "",
+            match u64::from(often.after_s.get()) {
+                seconds @ ..=90 => texts.accounts().rate_limited(seconds),
+                seconds => texts.accounts().rate_limited_for_minutes(seconds.div_ceil(60)),
+            },
+        ),
         AccountError::Busy => ("", texts.accounts().busy().into()),
         AccountError::Objects(ObjectsError::None | ObjectsError::Unreachable | ObjectsError::Full) => {
             ("", texts.accounts().unavailable().to_owned())

@@ -51,7 +51,8 @@ pub(super) async fn topic(
     let spelling = topics.as_ref().ok().and_then(|all| usual_spelling(&all.value, &topic));
     let label = text::topic_label(texts, spelling.as_ref().unwrap_or(&topic));
     // A topic whose used copies are all sold still has its link on other pages.
-    if listing.books.is_empty() && chosen.cursor.is_none() && spelling.is_none() {
+    let is_unknown = listing.books.is_empty() && chosen.cursor.is_none() && spelling.is_none();
+    if is_unknown || domain::topic::is_same(&topic, domain::topic::SPECIAL_ORDER) {
         return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     listing.more = Some(texts.browse().more_of_topic(domain::topic::name(label)));

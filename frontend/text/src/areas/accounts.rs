@@ -26,6 +26,8 @@ texts! {
         signed_in_as:
             en { before: "You’re signed in as ", after: "." },
             de { before: "Sie sind angemeldet als ", after: "." };
+        recent_orders: en "Recent orders", de "Letzte Bestellungen";
+        all_orders: en "All your orders", de "Alle Bestellungen";
         sign_out: en "Sign out", de "Abmelden";
         change_password_title: en "Change password", de "Passwort ändern";
         current_password: en "Current password", de "Aktuelles Passwort";
@@ -56,6 +58,9 @@ texts! {
             en "The email address or password is incorrect.",
             de "Die E-Mail-Adresse oder das Passwort ist falsch.";
         not_signed_in: en "You’re no longer signed in.", de "Sie sind nicht mehr angemeldet.";
+        rate_limited_for_minutes(minutes):
+            en "There have been too many attempts, so this one didn’t go through. Please wait {minutes} minutes and try again.",
+            de "Es gab zu viele Versuche, deshalb wurde dieser nicht ausgeführt. Bitte warten Sie {minutes} Minuten und versuchen Sie es dann erneut.";
         rate_limited(seconds):
             en {
                 One: "There have been too many attempts, so this one didn’t go through. Please wait a second and try again.",

@@ -119,6 +119,14 @@ texts! {
             en "Look through the unpaid orders. If they aren’t from real customers, choose “Cancel as fake orders” below the list. If they’re genuine, the alarm will clear as you pack them.",
             de "Sehen Sie die unbezahlten Bestellungen durch. Sind sie nicht echt, wählen Sie unter der Liste „Als Scheinbestellungen stornieren“. Sind sie echt, endet der Alarm, sobald genügend davon gepackt sind.";
         show_unpaid_orders: en "Show the unpaid orders", de "Unbezahlte Bestellungen anzeigen";
+        visitor_limit: en "Customers turned away by the daily limit", de "Tageslimit hält Kundschaft vom Bestellen ab";
+        visitor_limit_text:
+            en "In the last four hours, a customer couldn’t order because too many unpaid orders had already come from their network or email address. This can happen when a school class orders its books.",
+            de "In den letzten vier Stunden konnte jemand nicht bestellen, weil aus demselben Netzwerk oder von derselben E-Mail-Adresse schon zu viele unbezahlte Bestellungen kamen. Das kann vorkommen, wenn eine Schulklasse ihre Bücher bestellt.";
+        visitor_limit_action:
+            en "Look through today’s unpaid orders. If they’re genuine, raise “Unpaid copies per visitor per day” in the settings, which also ends this alarm. If they aren’t, cancel them as fake orders.",
+            de "Sehen Sie die heutigen unbezahlten Bestellungen durch. Sind sie echt, erhöhen Sie in den Einstellungen das Limit für unbezahlte Exemplare; damit endet auch dieser Alarm. Sind sie nicht echt, stornieren Sie sie als Scheinbestellungen.";
+        change_limit: en "Change the limit", de "Limit ändern";
         shared_address: en "Customers share one network address", de "Die Kundschaft teilt sich eine Netzwerkadresse";
         shared_address_text(address):
             en "Several orders have come from {address}, which is a proxy or a gateway. The shop can’t tell the visitors behind it apart, so its usual limits per address don’t apply to them. Customers can order as usual, but so can a bot.",

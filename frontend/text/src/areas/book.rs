@@ -22,9 +22,10 @@ texts! {
             de "Wir können den Bestand dieses Buches gerade nicht bestätigen. Sie können den Kauf trotzdem versuchen oder gleich noch einmal vorbeischauen.";
         all_sold: en "We’ve sold all our copies.", de "Alle Exemplare sind verkauft.";
         more_in_topic:
-            en { before: "See more books in ", after: "." },
-            de { before: "Weitere Bücher gibt es unter ", after: "." };
-        add_to_list: en "Add to a list", de "Auf eine Liste setzen";
+            en { before: "See more in ", after: "." },
+            de { before: "Mehr finden Sie unter ", after: "." };
+        save: en "Save", de "Merken";
+        add_to_list: en "Add to another list", de "Auf eine andere Liste setzen";
         related: en "You may also like", de "Das könnte Ihnen auch gefallen";
         volume(number): en "Book {number}", de "Band {number}";
         volume_after_series(number): en ", book {number}", de ", Band {number}";

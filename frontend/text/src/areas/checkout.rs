@@ -43,6 +43,8 @@ texts! {
 
         back_to_cart: en "Back to basket", de "Zum Warenkorb";
         back_to_book: en "Back to the book", de "Zurück zum Buch";
+        prefilled: en "We’ve filled in your details from last time.", de "Ihre Angaben vom letzten Mal sind schon eingetragen.";
+        to_summary: en "Skip to the total", de "Weiter zur Summe";
         no_account: en "No account needed.", de "Kein Konto nötig.";
         have_account: en "Already have one?", de "Schon registriert?";
         contact: en "Contact", de "Kontakt";

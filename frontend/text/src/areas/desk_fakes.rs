@@ -80,8 +80,8 @@ texts! {
 
         unpaid_copies: en "Unpaid copies per visitor per day", de "Unbezahlte Exemplare pro Person und Tag";
         unpaid_copies_hint(copies):
-            en "Visitors who want more than this are asked to contact you. There’s no limit on orders entered by staff. If you leave this empty, the limit is {copies}.",
-            de "Wer mehr bestellen möchte, wird gebeten, sich an Sie zu wenden. Für Bestellungen, die das Personal erfasst, gilt keine Grenze. Bleibt das Feld leer, liegt die Grenze bei {copies}.";
+            en "Visitors who want more than this are asked to contact you. One network, such as a school’s, can also use half as many email addresses, but at least 20. There’s no limit on orders entered by staff. If you leave this empty, the limit is {copies}.",
+            de "Wer mehr bestellen möchte, wird gebeten, sich an Sie zu wenden. Ein Netzwerk, etwa das einer Schule, darf außerdem halb so viele E-Mail-Adressen verwenden, mindestens aber 20. Für Bestellungen, die das Personal erfasst, gilt keine Grenze. Bleibt das Feld leer, liegt die Grenze bei {copies}.";
         invalid_copies:
             en "Enter a whole number of copies from 1 to a million, such as 100.",
             de "Geben Sie eine ganze Zahl von 1 bis zu einer Million ein, zum Beispiel 100.";

@@ -38,8 +38,8 @@ texts! {
                 "Diese Bestellung konnten wir online nicht annehmen; sie wurde nicht aufgegeben. Rufen Sie uns an oder schreiben Sie uns, dann nehmen wir sie gern auf.",
             );
         order_limit_rule(copies):
-            en "This can happen with large orders: we take up to {copies} unpaid copies a day from one person or network.",
-            de "Das kann bei großen Bestellungen vorkommen: Von einer Person oder aus einem Netzwerk nehmen wir pro Tag bis zu {copies} unbezahlte Exemplare an.";
+            en "We take up to {copies} unpaid copies a day from one person or network.",
+            de "Von einer Person oder aus einem Netzwerk nehmen wir pro Tag bis zu {copies} unbezahlte Exemplare an.";
         back_to_order: en "Back to my order", de "Zurück zu meiner Bestellung";
         needs_customer:
             en (

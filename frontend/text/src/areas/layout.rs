@@ -39,6 +39,7 @@ texts! {
         your_orders: en "Your orders", de "Ihre Bestellungen";
         your_cart: en "Your basket", de "Ihr Warenkorb";
         copies: en "Copies", de "Exemplare";
+        quantity: en "Quantity", de "Anzahl";
         add_to_cart: en "Add to basket", de "In den Warenkorb";
         remove: en "Remove", de "Entfernen";
         check_form: en "Please check the details", de "Bitte prüfen Sie Ihre Angaben";

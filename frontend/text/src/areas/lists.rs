@@ -8,13 +8,22 @@ texts! {
         reading_list: en "Reading list", de "Leseliste";
         gift_list: en "Gift list", de "Geschenkliste";
 
+        saved: en "Saved to your wish list.", de "Auf Ihre Wunschliste gesetzt.";
+        how_to_save:
+            en "Nothing here yet. Choose “Save” on the page of any book, and we’ll keep it here for you.",
+            de "Hier steht noch nichts. Wählen Sie auf der Seite eines Buches „Merken“, dann heben wir es hier für Sie auf.";
+        other_lists: en "Reading and gift lists", de "Lese- und Geschenklisten";
+        all_lists: en "All your lists", de "Alle Ihre Listen";
+        edit: en "Edit", de "Bearbeiten";
+        add_by_hand: en "Add a title by hand", de "Titel von Hand eintragen";
+
         add_to_list: en "Add to a list", de "Auf eine Liste setzen";
         add_to_list_hint:
             en "can be added to any list you have the link for.",
             de "können Sie auf jede Liste setzen, zu der Sie den Link haben.";
         intro:
-            en "Keep track of books you’d like to own, read or be given. Share a list by sending its link. Anyone with the link can edit the list.",
-            de "Für Wünsche, Lesepläne und Geschenke. Um eine Liste zu teilen, verschicken Sie einfach den Link. Wer ihn hat, kann die Liste bearbeiten.";
+            en "Keep track of books you’d like to own, read or be given. You can share each list with friends.",
+            de "Für Wünsche, Lesepläne und Geschenke. Jede Liste können Sie mit anderen teilen.";
         on_this_device: en "On this device", de "Auf diesem Gerät";
         no_lists: en "No lists yet.", de "Noch keine Listen.";
         no_script:
@@ -36,16 +45,17 @@ texts! {
         name_and_kind: en "Name and type", de "Name und Art";
         save: en "Save", de "Speichern";
         share: en "Share this list", de "Diese Liste teilen";
+        link_to_send: en "Link to copy and send", de "Link zum Kopieren und Verschicken";
         edit_link_hint:
             en {
-                before: "The address of this page is the link to your list, and ",
+                before: "Keep the address of this page to yourself unless you want help with the list: ",
                 marked: "anyone who has it can edit the list",
                 after: ". Bookmark it so that you can find it again.",
             },
             de {
-                before: "Die Adresse dieser Seite ist der Link zu Ihrer Liste: ",
-                marked: "Wer den Link hat, kann diese Liste bearbeiten",
-                after: ". Speichern Sie ihn als Lesezeichen.",
+                before: "Geben Sie die Adresse dieser Seite nur weiter, wenn andere mitschreiben sollen: ",
+                marked: "Wer sie hat, kann diese Liste bearbeiten",
+                after: ". Speichern Sie sie als Lesezeichen.",
             };
         read_link_hint:
             en {

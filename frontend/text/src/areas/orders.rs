@@ -34,9 +34,10 @@ texts! {
             de { One: "und {n} weiteres", Other: "und {n} weitere" };
         latest: en "Latest orders", de "Neueste Bestellungen";
         earlier: en "Earlier orders", de "Frühere Bestellungen";
+        as_guest: en "ordered as a guest", de "als Gast bestellt";
         account_hint:
-            en "Orders you placed before signing in are listed on the device you used at the time. You can also open them with their links.",
-            de "Bestellungen, die Sie vor der Anmeldung aufgegeben haben, finden Sie auf dem damals verwendeten Gerät oder über den jeweiligen Link.";
+            en "Orders that you placed as a guest aren’t part of your account. They’re listed on the device you used until you sign out there, and their links keep working.",
+            de "Bestellungen, die Sie als Gast aufgegeben haben, gehören nicht zu Ihrem Konto. Sie stehen auf dem verwendeten Gerät, bis Sie sich dort abmelden, und ihre Links bleiben gültig.";
         browser_hint:
             en {
                 before: "These are the orders you’ve placed on this device. ",

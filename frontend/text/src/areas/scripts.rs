@@ -23,6 +23,8 @@ texts! {
             de "Auf eine Liste passen bis zu 500 Einträge. Bitte entfernen Sie zuerst einige.";
         book: en "Book no. {n}", de "Buch Nr. {n}";
         unnamed: en "Unnamed list", de "Liste ohne Namen";
+        forgotten: en "Removed from your lists.", de "Aus Ihren Listen entfernt.";
+        undo: en "Undo", de "Rückgängig machen";
         put_on: en "Add to a list", de "Auf eine Liste setzen";
         titles: en { One: "{n} title", Other: "{n} titles" }, de { One: "{n} Titel", Other: "{n} Titel" };
         others:

@@ -47,14 +47,12 @@ async fn a_customer_pays_and_gets_a_cancelled_copy_refunded() {
 
     let order = check_out(&shop, &customer, buy_now, Some("online")).await;
     let session = shop.session(&order).await;
+    assert_eq!(customer.opens(&order.link).await.header("refresh"), format!("0; url={}", session.url));
     let page = customer.opens(&order.link).await;
     assert_page("online-customer-awaited", &page.text);
     assert_eq!(page.header("cache-control"), "private, no-store");
     assert!(page.header("refresh").parse::<u64>().is_ok_and(|seconds| (3_000..=3_602).contains(&seconds)), "{page}");
     customer.opens("/orders").await.has_text(&["Awaiting payment · Pay now"]);
-    let mail = shop.service.mail(EMAIL, "All that’s left is to pay").await;
-    assert!(mail.text.contains("Pay now:") && mail.text.contains("Amount due: €21.40\r\nPlease pay by: "), "{mail:?}");
-    assert_eq!(shop.service.link(&mail), order.link);
 
     customer
         .opens(&format!("{}?unpaid", order.link))

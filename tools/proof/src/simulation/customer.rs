@@ -74,7 +74,7 @@ pub(super) async fn buy(world: &Rc<World>, number: u64, purchase: Purchase, seen
             Err(PurchaseError::Refused(Refused::Short { lines })) => {
                 return short(world, &purchase.basket, &lines);
             }
-            Err(PurchaseError::Refused(_) | PurchaseError::Unreachable(_) | PurchaseError::OverLimit) => return,
+            Err(PurchaseError::Refused(_) | PurchaseError::Unreachable(_) | PurchaseError::OverLimit(_)) => return,
         }
     }
 }

@@ -5,7 +5,7 @@
 use super::{Answer, Browse, BrowseError, Found, Topics, landed};
 use crate::books::topics::has_topics;
 use bytes::Bytes;
-use domain::{ItemId, ItemState};
+use domain::{ItemId, ItemState, topic};
 use session::Seen;
 use std::collections::HashMap;
 use std::future::Future;
@@ -204,7 +204,7 @@ impl Browse {
         cached.as_ref().is_some_and(|(topics, _)| !has_topics(topics))
     }
 
-    /// Returns the topics, by name.
+    /// Returns the topics that customers see, by name.
     pub async fn topics(&self) -> Answer<Found<Topics>> {
         let cached = self.0.topics.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let inner = Arc::clone(&self.0);
@@ -212,7 +212,9 @@ impl Browse {
             let inner = Arc::clone(&inner);
             landed(self.0.topics_flights.ask((), move || async move {
                 let asked_at = Instant::now();
-                let topics = Arc::new(inner.catalogs.topics().await?);
+                let mut topics = inner.catalogs.topics().await?;
+                topics.retain(|count| count.topic != topic::SPECIAL_ORDER);
+                let topics = Arc::new(topics);
                 *inner.topics.lock().unwrap_or_else(PoisonError::into_inner) = Some((Arc::clone(&topics), asked_at));
                 Ok(topics)
             }))

@@ -35,6 +35,12 @@ impl Title {
         available
     }
 
+    /// Returns the book without the other offers, for a page that is about this very copy.
+    #[must_use]
+    pub fn alone(self) -> Self {
+        Self { book: self.book, others: Vec::new() }
+    }
+
     pub fn lead(&self) -> Option<&ItemState> {
         offers::lead(self.offers())
     }
@@ -91,12 +97,16 @@ impl Browse {
         if items.is_empty() { Ok(Vec::new()) } else { Ok(self.list(ListKey::Items(items), seen).await?.value) }
     }
 
-    /// Returns the newest titles of which customers can buy a copy today. A book that was ordered for a customer has none.
+    /// Returns the newest books of which customers can buy a copy today, without mugs and special orders.
     pub async fn just_in(&self, limit: usize, today: Date, seen: &Seen) -> Answer<Vec<Title>> {
         let on_sale = async |books: &[Arc<Book>]| {
             let titles = self.leads(books, seen).await.into_iter();
             let has_copy = |title: &Title| title.offers().any(|book| book.count() > 0 && book.embargo(today).is_none());
-            titles.filter(has_copy).take(limit).collect::<Vec<_>>()
+            titles
+                .filter(|title| title.book.state().is_recommendable())
+                .filter(has_copy)
+                .take(limit)
+                .collect::<Vec<_>>()
         };
         let books = self.newest(2 * limit, seen).await?.value;
         let titles = on_sale(&books).await;
@@ -104,8 +114,12 @@ impl Browse {
             return Ok(titles);
         }
         let books = self.newest(REFILL, seen).await?.value;
-        let with_copies: Vec<_> =
-            books.iter().filter(|book| book.state().count() > 0).take(2 * limit).cloned().collect();
+        let with_copies: Vec<_> = books
+            .iter()
+            .filter(|book| book.state().count() > 0 && book.state().is_recommendable())
+            .take(2 * limit)
+            .cloned()
+            .collect();
         let mut titles = on_sale(&with_copies).await;
         if titles.len() == limit || books.len() < REFILL {
             return Ok(titles);

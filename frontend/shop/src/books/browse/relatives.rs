@@ -33,16 +33,22 @@ impl Relatives {
         let (mut relatives, mut shown_works) = (Self::default(), HashSet::new());
         for title in titles {
             let other = title.book.state();
-            let work = other.work_key();
+            // A mug's author is its maker, and a book is no relative of it.
+            let are_books = book.is_book() && other.is_book();
+            if other.id != book.id && (other.is_special_order() || !are_books && other.topic.value != book.topic.value)
+            {
+                continue;
+            }
+            let work = other.work_key().filter(|_| are_books);
             let list = if other.id != book.id && work.is_some() && work == own_work {
                 &mut relatives.formats
             } else if work.is_some_and(|work| !shown_works.insert(work)) {
                 continue;
-            } else if own_series.is_some() && series(other) == own_series {
+            } else if are_books && own_series.is_some() && series(other) == own_series {
                 &mut relatives.volumes
             } else if other.id == book.id {
                 continue;
-            } else if other.people().iter().any(|person| Some(author_key(&person.name)) == own_author) {
+            } else if are_books && other.people().iter().any(|person| Some(author_key(&person.name)) == own_author) {
                 &mut relatives.by_author
             } else {
                 &mut relatives.of_topic

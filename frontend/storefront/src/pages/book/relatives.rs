@@ -51,14 +51,16 @@ pub(super) fn bylines(texts: Texts, book: &ItemState) -> Vec<Byline> {
     let (words, all) = (texts.book(), book.people());
     let roles =
         [(Role::Author, ""), (Role::Translator, words.translated_by()), (Role::Illustrator, words.illustrated_by())];
+    // The maker of a mug has no page of books.
+    let has_pages = book.is_book();
     let byline = |(role, label)| {
         let people: Vec<&Person<'_>> = all.iter().filter(|person| person.role == role).collect();
-        (!people.is_empty()).then(|| Byline { label, people: with_links(texts, &people) })
+        (!people.is_empty()).then(|| Byline { label, people: with_links(texts, &people, has_pages) })
     };
     roles.into_iter().filter_map(byline).collect()
 }
 
-fn with_links(texts: Texts, people: &[&Person<'_>]) -> Vec<Author> {
+fn with_links(texts: Texts, people: &[&Person<'_>], has_pages: bool) -> Vec<Author> {
     let author = |(place, Person { name, remark, role }): (usize, &Person<'_>)| Author {
         separator: match place {
             0 => "",
@@ -66,7 +68,7 @@ fn with_links(texts: Texts, people: &[&Person<'_>]) -> Vec<Author> {
             _ => ", ",
         },
         name: name.to_string(),
-        href: (!matches!(author_key(name).as_str(), "" | "etal")).then(|| author_href(name)),
+        href: (has_pages && !matches!(author_key(name).as_str(), "" | "etal")).then(|| author_href(name)),
         remark: if *role == Role::Author && !remark.is_empty() { format!(" ({remark})") } else { String::new() },
     };
     people.iter().copied().enumerate().map(author).collect()

@@ -28,7 +28,7 @@ struct Toast {
 }
 
 /// Whether the script sent the form, so that the visitor stays on the page.
-pub(super) fn is_asked_for(request: &HttpRequest) -> bool {
+pub(in crate::pages) fn is_toast_request(request: &HttpRequest) -> bool {
     request.headers().get(ACCEPT).is_some_and(|taken| taken == PART)
 }
 

@@ -6,7 +6,7 @@ use super::summary::Summary;
 use super::waits::Waits;
 use crate::pages::line::CartWords;
 use actix_web::http::StatusCode;
-use domain::Shortfall;
+use domain::{Shortfall, VisitorLimit};
 use settings::{ShopSettings, payment_method};
 use shop::buying::cart::CartSnapshot;
 use text::Texts;
@@ -27,6 +27,8 @@ pub(super) enum Occasion {
     Review,
     /// The catalogs have refused these lines.
     Shortage(Vec<Shortfall>),
+    /// This limit has refused the order.
+    OverLimit(VisitorLimit),
 }
 
 impl Occasion {
@@ -35,6 +37,7 @@ impl Occasion {
             Self::Arrival | Self::Update | Self::QuantityChange => StatusCode::OK,
             Self::Errors(_) => StatusCode::UNPROCESSABLE_ENTITY,
             Self::Review | Self::Shortage(_) => StatusCode::CONFLICT,
+            Self::OverLimit(_) => StatusCode::FORBIDDEN,
         }
     }
 
@@ -91,7 +94,8 @@ impl Comparison<'_> {
         let texts = self.texts.checkout();
         let short: Vec<Point> = self.short_lines().collect();
         let count = short.len() as u64;
-        if occasion.status().is_success() {
+        // A limit has a notice of its own.
+        if occasion.status().is_success() || matches!(occasion, Occasion::OverLimit(_)) {
             let heading = texts.not_enough_copies().format(count);
             return (count > 0).then_some(Notice { heading, is_calm: false, points: short });
         }

@@ -7,6 +7,7 @@ use super::summary::Summary;
 use super::waits::Waits;
 use super::{CheckoutVisit, Source};
 use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
+use crate::pages::obstacles::{Obstacles, limit_ahead};
 use actix_web::HttpResponse;
 use askama::Template;
 use domain::customer::Handover;
@@ -42,6 +43,7 @@ struct CheckoutPage<'a> {
     /// The idempotency key of the form.
     key: String,
     notice: Option<Notice>,
+    obstacles: Obstacles,
     /// Books that were in both carts, if a guest's cart has just been merged into a member's.
     merge: Option<Vec<MergeWords>>,
     fields: CustomerFields,
@@ -64,6 +66,8 @@ struct CheckoutPage<'a> {
     legal: Vec<LegalNote>,
     /// Whether the total gets the focus, because the button that changed a line is gone.
     has_new_quantity: bool,
+    /// Whether the form has the details of an earlier order, so that the customer can skip it.
+    is_prefilled: bool,
 }
 
 /// A sentence with a link to one of the shop's legal pages.
@@ -208,6 +212,7 @@ impl CheckoutVisit<'_> {
             token: shop.people.signer.form_token(&self.session),
             key: self.next_key(&occasion),
             notice,
+            obstacles: self.obstacles(&cart, &occasion).await,
             merge: joined.map(|joined| words.describe_merge(texts, &cart, joined)),
             fields: CustomerFields::new(form, settings, texts, occasion.errors()),
             collection_hint: collection_hint(settings, texts),
@@ -233,10 +238,20 @@ impl CheckoutVisit<'_> {
             summary,
             snapshot,
             prices: settings.delivery().fingerprint(),
+            is_prefilled: matches!(occasion, Occasion::Arrival) && !form.customer.name.is_empty(),
             legal: legal_notes(settings, texts),
             has_new_quantity: matches!(occasion, Occasion::QuantityChange) || self.request.query_string() == "mended",
         };
         Ok(self.with_session(private_page(occasion.status(), &page)))
+    }
+
+    async fn obstacles(&self, cart: &Cart, occasion: &Occasion) -> Obstacles {
+        let texts = visitor::texts(self.request);
+        if let Occasion::OverLimit(limit) = occasion {
+            return Obstacles::new(self.shop, texts, Some(*limit), &self.orders).await.after_refusal();
+        }
+        let limit = limit_ahead(self.shop, self.request, cart.units()).await;
+        Obstacles::new(self.shop, texts, limit, &self.orders).await
     }
 
     async fn words(&self, cart: &Cart, occasion: &Occasion) -> CartWords {
@@ -273,7 +288,9 @@ impl CheckoutVisit<'_> {
     /// request may have bought it. A cart knows that by itself, and may have other lines by now.
     fn next_key(&self, occasion: &Occasion) -> String {
         let is_same_purchase = match occasion {
-            Occasion::Update | Occasion::Errors(_) | Occasion::Review => self.source.single_line().is_some(),
+            Occasion::Update | Occasion::Errors(_) | Occasion::Review | Occasion::OverLimit(_) => {
+                self.source.single_line().is_some()
+            }
             Occasion::Arrival | Occasion::QuantityChange | Occasion::Shortage(_) => false,
         };
         if is_same_purchase { self.form.key.clone() } else { Uuid::new_v4().to_string() }

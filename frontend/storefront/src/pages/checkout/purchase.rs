@@ -9,11 +9,13 @@ use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
 use crate::pages::give::{self, GiftRefusal};
 use crate::pages::line::quote_lines;
+use crate::pages::obstacles::recent_orders;
+use crate::pages::order::forwarding;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use domain::order::Receipt;
 use domain::sale::{Basket, Line, Refused};
-use domain::{IdempotencyKey, OrderId, Problem, Quantity, Shortfall};
+use domain::{IdempotencyKey, OrderId, Problem, Quantity, Shortfall, VisitorLimit};
 use futures::future::join_all;
 use pricing::Contents;
 use settings::{Recipient, ShopSettings};
@@ -32,6 +34,8 @@ enum Failure {
     NotAsSeen,
     /// These lines have too little stock.
     Short(Vec<Shortfall>),
+    /// The visitor may not order this today.
+    OverLimit(VisitorLimit),
     /// The cart exceeds the limits of an order.
     CartFull,
     /// The key has already made this order, of other books.
@@ -47,6 +51,7 @@ impl From<PurchaseError> for Failure {
         match error {
             PurchaseError::Refused(Refused::Short { lines }) => Self::Short(lines),
             PurchaseError::Refused(Refused::OtherBasket { order }) => Self::OtherOrder(order),
+            PurchaseError::OverLimit(limit) => Self::OverLimit(limit),
             error => Self::Temporary(of_purchase(&error)),
         }
     }
@@ -128,7 +133,8 @@ impl CheckoutVisit<'_> {
             Some(email) => self.shop.orders.make_findable(&order, email).await,
             None => false,
         };
-        Ok(self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" })))
+        let response = self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" }));
+        Ok(forwarding::request(self.request, &order, response))
     }
 
     /// Returns what the parcel contains. The cart is read only if a delivery rate depends on that.
@@ -239,7 +245,12 @@ impl CheckoutVisit<'_> {
             Failure::NotAsSeen => self.show(Occasion::Review).await,
             Failure::Short(lines) => {
                 join_all(lines.iter().map(|line| self.shop.books.browse.refill(line.item))).await;
+                self.orders = recent_orders(self.shop, &self.session).await;
                 self.show(Occasion::Shortage(lines)).await
+            }
+            Failure::OverLimit(limit) => {
+                self.orders = recent_orders(self.shop, &self.session).await;
+                self.show(Occasion::OverLimit(limit)).await
             }
             Failure::CartFull => {
                 let cart = self.source.load(self.shop, &self.session).await?;

@@ -298,7 +298,7 @@ fn topics(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
         let href = Chosen { topic, ..chosen.first_page() }.href();
         Choice { label: text::topic_label(texts, &one.value).to_owned(), books: one.books, href, chosen: is_chosen }
     };
-    let named = counted.topics.iter().filter(|one| !one.value.is_empty());
+    let named = counted.topics.iter().filter(|one| !["", domain::topic::SPECIAL_ORDER].contains(&one.value.as_str()));
     shown(named.map(choice).collect())
 }
 

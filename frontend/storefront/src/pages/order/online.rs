@@ -1,6 +1,4 @@
 //! The part of an order's page about an online payment that has not arrived. This module does no I/O.
-//!
-//! The way to the provider is a link, because the content security policy forbids a form to lead there.
 
 use domain::order::Order;
 use order_rules::online_payment;
@@ -61,6 +59,14 @@ impl PaymentStage {
             None if online_payment::is_payable(order, now_ms) => Self::NotOpen,
             None => Self::Expired,
         })
+    }
+
+    /// The address at which the customer can pay now.
+    pub(super) fn url(&self) -> Option<&str> {
+        match self {
+            Self::Payable(url) => Some(url),
+            Self::NotOpen | Self::Checking | Self::Expired => None,
+        }
     }
 
     /// Whether the next step is the customer's.
