@@ -11,7 +11,8 @@ use tests::{Cluster, seed, wait_until};
 const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class,shelf,condition,condition_note,supply,expected,on_sale,manufacturer_contact,subtitle,series,volume,translator,illustrator,edition";
 
 /// The columns of the sample books.
-const SAMPLES_HEADER: &str = "id,title,authors,year,language,topic,subtitle,series,volume,format,price,units";
+const SAMPLES_HEADER: &str =
+    "id,title,authors,year,language,topic,subtitle,series,volume,format,description,price,units";
 
 /// Time limit until the search index has an import.
 const INDEXED: Duration = Duration::from_mins(1);
