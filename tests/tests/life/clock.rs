@@ -62,6 +62,9 @@ async fn only_a_customer_who_has_not_paid_after_ten_minutes_is_asked_to() {
     clock.set(10 * 60);
     let mail = shop.service.mail(EMAIL, "All that’s left is to pay").await;
     assert!(mail.text.contains("Pay now:") && mail.text.contains("Amount due: €21.40\r\nPlease pay by: "), "{mail:?}");
+    assert!(mail.text.contains("Please pay online by the deadline, or your order will be cancelled."), "{mail:?}");
+    let subjects = shop.service.subjects(EMAIL);
+    assert!(matches!(&subjects[..], [only] if only.starts_with("Order received, awaiting payment")), "{subjects:?}");
     assert_eq!(shop.service.link(&mail), late.link);
 }
 

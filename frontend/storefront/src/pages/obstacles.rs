@@ -1,5 +1,5 @@
 //! What may keep a customer from ordering: a limit of a public shop, and their own orders that wait for an online payment.
-//! Such an order may hold the last copy, and the browser's Back button leads from the payment page to the cart or the checkout.
+//! Such an order may hold the last copy, or use up the limit.
 
 use super::order_list::first_titles;
 use actix_web::HttpRequest;

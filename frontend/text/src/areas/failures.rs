@@ -40,7 +40,6 @@ texts! {
         order_limit_rule(copies):
             en "We take up to {copies} unpaid copies a day from one person or network.",
             de "Von einer Person oder aus einem Netzwerk nehmen wir pro Tag bis zu {copies} unbezahlte Exemplare an.";
-        back_to_order: en "Back to my order", de "Zurück zu meiner Bestellung";
         needs_customer:
             en (
                 "Please order at the checkout",
