@@ -14,7 +14,7 @@ use domain::{ItemId, ItemState, Problem, ProblemKind};
 use search::{Document, Index, IndexHits, IndexRequest, MAX_HITS, MAX_WORDS, Query, RelativeIds, text};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 use tokio::sync::{Notify, Semaphore, watch};
 
@@ -38,6 +38,8 @@ struct Inner {
     turns: Arc<Semaphore>,
     /// Tells the keeper that the index can't be read.
     broken: Notify,
+    /// Whether any book has a reduced price.
+    has_sale: AtomicBool,
 }
 
 /// The state of the index.
@@ -68,7 +70,12 @@ impl Finder {
     /// Creates a finder without an index.
     pub(crate) fn new() -> Self {
         let turns = Arc::new(Semaphore::new(max_concurrent()));
-        Self(Arc::new(Inner { state: watch::Sender::new(State::Opening), turns, broken: Notify::new() }))
+        let state = watch::Sender::new(State::Opening);
+        Self(Arc::new(Inner { state, turns, broken: Notify::new(), has_sale: AtomicBool::new(false) }))
+    }
+
+    pub(crate) fn has_sale(&self) -> bool {
+        self.0.has_sale.load(Ordering::Relaxed)
     }
 
     fn set(&self, state: State) {
@@ -131,7 +138,7 @@ impl Finder {
 
     /// Returns the books that belong with one; none while the index is not ready.
     pub(crate) async fn relatives(&self, book: &ItemState, limit: usize) -> RelativeIds {
-        let book = Document::from_state(book);
+        let book = Document::from_state(book, serve::clock::now_ms());
         self.read(move |index| index.relatives(&book, limit).ok()).await.flatten().unwrap_or_default()
     }
 

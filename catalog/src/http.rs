@@ -11,6 +11,7 @@ mod items;
 mod listing;
 mod reads;
 mod retirement;
+mod sale_prices;
 mod sales;
 mod search;
 mod supplier_lists;
@@ -100,6 +101,11 @@ fn books() -> Vec<Endpoint> {
         internal(paths::LIST_BOOKS)
             .post(listing::list)
             .example(r#"{"query":"war","filter":"archived","offset":0,"limit":3}"#),
+        internal(paths::SALE_PRICES)
+            .post(sale_prices::set)
+            .operator()
+            .example(r#"{"changes":[{"item":4294967000,"sale":{"price":8}}],"by":"Ann"}"#),
+        internal(paths::PRIOR_PRICES).post(sale_prices::prior_prices).example(r#"{"books":[1,2]}"#),
         internal(paths::ARCHIVE_BOOKS)
             .post(archive::archive)
             .operator()

@@ -143,6 +143,7 @@ fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
             journal: peers.links.detail(),
             titles: Some(totals.titles()),
             search: finder.detail(),
+            has_sale: finder.has_sale(),
             units_held: Some(totals.units_held()),
             stranded: Some(stranded.latest()),
             currency: currency.current(),

@@ -11,6 +11,7 @@ mod tables;
 use crate::store::tables::{books, changes, covers, found_by, ids, ledger, listing, news, stranded, topics};
 use domain::item::TopicCount;
 use domain::sale::{ListedSale, RecordedSale, SoldLine};
+use domain::sale_price::history::PriceChange;
 use domain::{FulfilmentStep, Isbn, ItemId, ItemState, OrderId};
 use journal::{ActorId, Hash, Heads};
 use replica::{Fact, ReadError, Readers, Replica};
@@ -108,6 +109,11 @@ impl Store {
     /// The states of these books. Unknown books are omitted.
     pub(crate) async fn states(&self, items: Vec<ItemId>) -> Result<BTreeMap<ItemId, String>, ReadError> {
         self.0.read(move |data| books::states(data, &items)).await
+    }
+
+    /// These books by id. Unknown ones are omitted.
+    pub(crate) async fn parsed_states(&self, items: Vec<ItemId>) -> Result<Vec<ItemState>, ReadError> {
+        Ok(self.states(items).await?.values().filter_map(|state| serde_json::from_str(state).ok()).collect())
     }
 
     /// As [`Self::states`], on a thread that may wait.
@@ -313,6 +319,11 @@ impl Store {
     /// The changes that a query asks for, latest first.
     pub(crate) async fn changes(&self, query: ChangeQuery) -> Result<NamedChanges, ReadError> {
         self.0.read(move |data| changes::named_changes(data, &query)).await
+    }
+
+    /// The changes of a book's price and sale since this time, the latest first.
+    pub(crate) async fn price_changes(&self, item: ItemId, since_ms: u64) -> Result<Vec<PriceChange>, ReadError> {
+        self.0.read(move |data| changes::price_changes(data, item, since_ms)).await
     }
 
     /// Who gave the fields of these books their values. Unknown books are omitted.

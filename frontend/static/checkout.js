@@ -5,7 +5,7 @@
 
 const UPDATE_TIMEOUT_MS = 10_000;
 /** The fields that can change the total, the fields of an address or the ways to pay. */
-const CHOICES = 'select, [type=radio], [name=region], [name=postal_code]';
+const CHOICES = 'select, [type=radio], [name=region], [name=postal_code], [name=code], [name=discount]';
 
 const form = /** @type {HTMLFormElement} */ (document.getElementById('checkout'));
 const summary = /** @type {HTMLElement} */ (document.getElementById('summary'));
@@ -75,7 +75,21 @@ form.addEventListener('change', ({ target }) => {
   if (/** @type {Element} */ (target).matches(CHOICES)) update();
 });
 
-form.addEventListener('submit', () => {
+// Enter presses a form's first button, which would be the one that applies a code.
+form.addEventListener('keydown', (event) => {
+  const field = event.target;
+  const order = document.getElementById('order');
+  if (event.key !== 'Enter' || !(field instanceof HTMLInputElement) || field.name === 'code' || !form.elements.namedItem('code')) return;
+  event.preventDefault();
+  form.requestSubmit(order);
+});
+
+form.addEventListener('submit', (event) => {
+  if (event.submitter?.id === 'apply') {
+    event.preventDefault();
+    update();
+    return;
+  }
   latest.abort();
   // A page with an error is the response to a form. Back from the payment page must load the checkout, not send that form again.
   history.replaceState(null, '', form.action);

@@ -62,7 +62,7 @@ pub(crate) async fn import(
     if choices.task != Task::ImportWithCovers {
         file.note_outside_covers();
     }
-    if let Some(question) = &file.author_question {
+    for question in &file.optional_questions {
         eprintln!("{}", answers::describe(question));
     }
     let members = configs.iter().map(|config| config.member.clone()).collect();

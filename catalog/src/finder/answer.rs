@@ -65,7 +65,7 @@ impl Finder {
             unfiltered: found.unfiltered,
             facets: facets(found.facets, request.topic.as_deref()),
             next: found.next.map(|next| next.to_string()),
-            meant: best.find_map(|book| meant(&query, &Document::from_state(&book))),
+            meant: best.find_map(|book| meant(&query, &Document::from_state(&book, serve::clock::now_ms()))),
             partial: found.partial,
             unknown: found.unknown,
         };

@@ -4,15 +4,19 @@
 //! a crash only the entries since then are read again. After each update it pauses for ten times the update's duration, so that
 //! its reads and syncs do not slow down sales. During an import it waits until the end, or two minutes, because indexing at the
 //! same time would double the import's duration.
+//!
+//! No entry marks the start or the end of a sale. So the keeper remembers the next such moment, and then indexes the books with a
+//! sale again. It also does so after a start, because it may have missed one.
 
-use super::document::documents;
+use super::document::{documents, next_change_ms};
 use super::{Finder, Progress, State};
-use crate::store::{BookChanges, CatalogTables, Store, described_without_copies};
+use crate::store::{BookChanges, CatalogTables, SharedIsbns, Store, described_without_copies};
 use domain::{ItemId, ItemState};
 use futures::future::OptionFuture;
 use journal::Heads;
 use replica::{Published, ReadError, Replica};
-use search::{Document, Index, IndexError, Scope, Writer};
+use search::{Document, Group, Index, IndexError, Scope, Writer};
+use serve::clock;
 use std::path::PathBuf;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -33,6 +37,9 @@ const MAX_UNSAVED: u64 = 20_000;
 const COMMIT_AFTER: usize = 100_000;
 /// Delay before the next try after an error.
 const RETRY_DELAY: Duration = Duration::from_secs(5);
+
+/// Time between two looks at the clock while a sale is going to begin or end. The clock can jump, so a timer would not do.
+const CLOCK_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Why the index was closed. It is then opened again or rebuilt.
 #[derive(Debug, thiserror::Error)]
@@ -71,6 +78,8 @@ pub(crate) struct Keeper {
     runtime: Handle,
     /// Whether the replica has stopped, so that no more changes follow.
     ended: bool,
+    /// The next moment at which a sale begins or ends, in Unix milliseconds.
+    sale_change_ms: Option<u64>,
 }
 
 /// The thread of the keeper. Wait for it after the replica has stopped.
@@ -95,8 +104,8 @@ impl Keeper {
         directory: PathBuf,
     ) -> Result<KeeperThread, std::io::Error> {
         let (published, runtime) = (replica.follow(), Handle::current());
-        let mut keeper =
-            Self { finder, store: Store::from_replica(replica), directory, published, runtime, ended: false };
+        let store = Store::from_replica(replica);
+        let mut keeper = Self { finder, store, directory, published, runtime, ended: false, sale_change_ms: None };
         serve::task::spawn_thread("search", move || keeper.run()).map(KeeperThread)
     }
 
@@ -148,15 +157,8 @@ impl Keeper {
         loop {
             let page = self.runtime.block_on(self.store.books_after(None, after, PAGE_SIZE))?;
             let books: Vec<ItemState> = page.iter().filter_map(|state| serde_json::from_str(state).ok()).collect();
-            let isbns = books.iter().filter_map(|book| book.isbn.value).collect();
-            let shared = self.runtime.block_on(self.store.shared_isbns(isbns))?;
-            let sold_out = self.runtime.block_on(self.store.ever_stocked(described_without_copies(&books)))?;
-            for book in &books {
-                after = Some(book.id);
-                for document in documents(book, &shared, &sold_out) {
-                    writer.add(&document)?;
-                }
-            }
+            after = books.last().map(|book| book.id).or(after);
+            self.add_books(&mut writer, &books)?;
             progress.done.fetch_add(page.len() as u64, Ordering::Relaxed);
             if page.len() < PAGE_SIZE as usize || self.has_ended() {
                 break;
@@ -171,19 +173,54 @@ impl Keeper {
         Ok((index, writer, position))
     }
 
+    /// Adds books that are not in the index.
+    fn add_books(&mut self, writer: &mut Writer, books: &[ItemState]) -> Result<(), KeeperError> {
+        let isbns = books.iter().filter_map(|book| book.isbn.value).collect();
+        let shared = self.runtime.block_on(self.store.shared_isbns(isbns))?;
+        let sold_out = self.runtime.block_on(self.store.ever_stocked(described_without_copies(books)))?;
+        let now_ms = clock::now_ms();
+        self.note_sales(books, &shared, now_ms);
+        for document in books.iter().flat_map(|book| documents(book, &shared, &sold_out, now_ms)) {
+            writer.add(&document)?;
+        }
+        Ok(())
+    }
+
+    fn note_sales(&mut self, books: &[ItemState], shared: &SharedIsbns, now_ms: u64) {
+        let changes = books.iter().filter_map(|book| next_change_ms(book, shared, now_ms));
+        self.sale_change_ms = changes.chain(self.sale_change_ms).min();
+    }
+
+    /// Indexes the books with a sale again if one has begun or ended, and returns their number.
+    fn update_sales(&mut self, index: &Index, writer: &mut Writer) -> Result<usize, KeeperError> {
+        if self.sale_change_ms.take_if(|change_ms| *change_ms <= clock::now_ms()).is_none() {
+            return Ok(0);
+        }
+        let ids = Vec::from_iter(index.ids_of(&Group::OpenSale)?);
+        for part in ids.chunks(PAGE_SIZE as usize) {
+            let books = self.runtime.block_on(self.store.parsed_states(part.to_vec()))?;
+            books.iter().try_for_each(|book| writer.remove(book.id))?;
+            self.add_books(writer, &books)?;
+        }
+        Ok(ids.len())
+    }
+
     /// Follows the journals until the replica stops.
     fn keep(&mut self, index: &Index, mut writer: Writer, mut position: Heads) -> Result<(), KeeperError> {
         let (mut unsaved, mut shown, mut gathering) = (0, false, None);
+        self.sale_change_ms = Some(0);
         while !self.has_ended() {
             let began = Instant::now();
             let held = self.held();
             if !self.runtime.block_on(self.store.contains(position.clone(), held.clone()))? {
                 return Err(KeeperError::OtherData);
             }
-            let (mut changed, mut read) = (0, 0);
+            let (mut changed, mut read) = (self.update_sales(index, &mut writer)?, 0);
             loop {
                 let news = self.runtime.block_on(self.store.changed_since(position.clone(), held.clone()))?;
-                changed += put(index, &mut writer, &news)?;
+                let now_ms = clock::now_ms();
+                self.note_sales(&news.states, &news.shared, now_ms);
+                changed += put(index, &mut writer, &news, now_ms)?;
                 unsaved += news.entries;
                 read += news.entries;
                 position = news.read;
@@ -198,6 +235,9 @@ impl Keeper {
             if changed > 0 || unsaved >= MAX_UNSAVED {
                 writer.commit(&written(&position))?;
                 unsaved = 0;
+            }
+            if changed > 0 || !shown {
+                self.finder.0.has_sale.store(!index.ids_of(&Group::Reduced)?.is_empty(), Ordering::Relaxed);
             }
             if !shown {
                 // The index becomes ready only now, because after a crash it has to catch up first.
@@ -224,11 +264,18 @@ impl Keeper {
         self.ended
     }
 
-    /// Waits for a commit of the replica, for its end, or for the end of a merge, after which another merge may be due.
+    /// Waits for a commit of the replica, for its end, for a sale to begin or end, or for the end of a merge, after which another
+    /// merge may be due.
     fn wait_for_news(&mut self, gathering: &mut Option<Merge>) -> Result<(), KeeperError> {
         let (broken, published) = (&self.finder.0.broken, &mut self.published);
+        let sale_change = self.sale_change_ms.map(async |change_ms| {
+            while clock::now_ms() < change_ms {
+                tokio::time::sleep(CLOCK_INTERVAL).await;
+            }
+        });
         self.runtime.block_on(async {
             tokio::select! {
+                Some(()) = OptionFuture::from(sale_change) => Ok(()),
                 () = broken.notified() => Err(KeeperError::Broken),
                 // If the replica has stopped, the next check notices it.
                 _ = published.changed() => Ok(()),
@@ -274,11 +321,11 @@ fn entries(published: &Published) -> u64 {
 
 /// Writes changed books to the index, and returns their number. Books with only another number of units are skipped, unless
 /// they are sold out or available again, or offers of a title.
-fn put(index: &Index, writer: &mut Writer, news: &BookChanges) -> Result<usize, IndexError> {
+fn put(index: &Index, writer: &mut Writer, news: &BookChanges, now_ms: u64) -> Result<usize, IndexError> {
     let mut changed = 0;
     for state in &news.states {
         let is_described = news.described.contains(&state.id);
-        let documents = documents(state, &news.shared, &news.sold_out);
+        let documents = documents(state, &news.shared, &news.sold_out, now_ms);
         let is_current = match documents.as_slice() {
             _ if is_described => false,
             [] => true,

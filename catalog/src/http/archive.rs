@@ -24,7 +24,7 @@ pub(super) async fn archive(
         BookSelection::Ids(ids) if ids.len() > MAX_BOOKS => {
             return Err(Refusal(Problem::invalid("books", format!("a request can contain at most {MAX_BOOKS} books"))));
         }
-        BookSelection::Ids(ids) => (read(&app, ids.clone()).await?, ChangeKind::Edit),
+        BookSelection::Ids(ids) => (app.store.parsed_states(ids.clone()).await?, ChangeKind::Edit),
         BookSelection::Samples => (samples::load(&app.store).await?, ChangeKind::Samples),
     };
     let ids: Vec<ItemId> = states.iter().filter(|book| book.is_archived() != archived).map(|book| book.id).collect();
@@ -37,11 +37,7 @@ pub(super) async fn archive(
     }
     let cause = Cause { by, way };
     try_join_all(commands.into_iter().map(|command| app.peers.replica.execute(command.caused(cause.clone())))).await?;
-    Ok(Json(read(&app, ids).await?))
-}
-
-async fn read(app: &AppState, ids: Vec<ItemId>) -> Result<Vec<ItemState>, Refusal> {
-    Ok(app.store.states(ids).await?.values().filter_map(|state| serde_json::from_str(state).ok()).collect())
+    Ok(Json(app.store.parsed_states(ids).await?))
 }
 
 pub(super) async fn count_samples(_: Insider, app: Data<AppState>) -> Result<Json<SampleCounts>, Refusal> {

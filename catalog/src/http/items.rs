@@ -75,7 +75,8 @@ async fn one(app: &AppState, id: ItemId) -> Result<HttpResponse, ClassicRefusal>
 /// Converts a stored book; `None` if it is archived.
 fn item(state: &str) -> Option<Item> {
     // The stored text was written by this program. A text that can't be parsed means a damaged file, which `check` reports.
-    serde_json::from_str::<ItemState>(state).ok().filter(|state| !state.is_archived()).as_ref().map(Item::from)
+    let state = serde_json::from_str::<ItemState>(state).ok().filter(|state| !state.is_archived())?;
+    Some(Item::new(&state, serve::clock::now_ms()))
 }
 
 fn parse(id: &str) -> Result<ItemId, ClassicRefusal> {

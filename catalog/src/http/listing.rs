@@ -1,12 +1,12 @@
 //! The list of books that staff see: numbered pages, and a total for each filter.
 //!
-//! Words, sold-out books and the order by title or price use the search index, unless a shelf is chosen. All else comes from the
+//! Words, sold-out books, sales and the order by title or price use the search index, unless a shelf is chosen. All else comes from the
 //! tables, and shows a change at once.
 
 use super::AppState;
 use actix_web::web::{Data, Json};
-use domain::{ItemState, Problem};
-use search::IndexRequest;
+use domain::{ItemId, ItemState, Problem};
+use search::{Group, IndexRequest};
 use serve::{Insider, Refusal, input};
 use wire::item::{BookFilter, BookListPage, BookListRequest, BookSort, MAX_BOOKS};
 use wire::search::SearchRequest;
@@ -35,7 +35,7 @@ pub(super) async fn list(
     let BookListRequest { query, filter, offset, limit, .. } = request;
     let is_from_index = match filter {
         BookFilter::OnSale => !query.is_empty() || sort.is_some(),
-        BookFilter::SoldOut => true,
+        BookFilter::SoldOut | BookFilter::SalePrices => true,
         BookFilter::Archived => false,
     };
     let available = (filter == BookFilter::SoldOut).then_some(false);
@@ -49,10 +49,14 @@ pub(super) async fn list(
     let mut search = IndexRequest::try_from(&search).map_err(Refusal)?;
     // Staff change all ticked books at once. "For fans of Rowling" must not put a book among hers.
     search.query.skip_descriptions();
-    let (hits, states) = if is_from_index {
+    let in_sale = IndexRequest { groups: vec![Group::OpenSale], filters: search::Filters::default(), ..search.clone() };
+    let sale_prices = app.finder.page(in_sale.clone(), 0, 0).await.ok().map(|hits| hits.total);
+    let (hits, states) = if filter == BookFilter::SalePrices {
+        let hits = app.finder.page(in_sale, offset as usize, limit as usize).await.map_err(Refusal)?;
+        (app.finder.page(search, 0, 0).await.ok(), states_in_order(&app, &hits.ids).await?)
+    } else if is_from_index {
         let hits = app.finder.page(search, offset as usize, limit as usize).await.map_err(Refusal)?;
-        let mut states = app.store.states(hits.ids.clone()).await?;
-        let states = hits.ids.iter().filter_map(|id| states.remove(id)).collect();
+        let states = states_in_order(&app, &hits.ids).await?;
         (Some(hits), states)
     } else if filter == BookFilter::Archived {
         (app.finder.page(search, 0, 0).await.ok(), app.store.archived(query.clone(), offset, limit).await?)
@@ -70,6 +74,12 @@ pub(super) async fn list(
         books: books.filter(|book| book.is_archived() == (filter == BookFilter::Archived)).collect(),
         on_sale,
         sold_out: hits.map(|hits| hits.facets.sold_out),
+        sale_prices,
         archived: app.store.count_archived(query).await?,
     }))
+}
+
+async fn states_in_order(app: &AppState, ids: &[ItemId]) -> Result<Vec<String>, Refusal> {
+    let mut states = app.store.states(ids.to_vec()).await?;
+    Ok(ids.iter().filter_map(|id| states.remove(id)).collect())
 }

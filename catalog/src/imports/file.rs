@@ -34,7 +34,7 @@ pub(crate) struct CheckedFile {
     pub(crate) broken: Option<BadRow>,
     pub(crate) notes: Vec<Message>,
     pub(super) questions: Vec<Question>,
-    pub(crate) author_question: Option<Question>,
+    pub(crate) optional_questions: Vec<Question>,
     pub(super) has_unknown_columns: bool,
     /// The system whose export it is.
     pub(super) export: Option<&'static str>,
@@ -93,7 +93,7 @@ impl CheckedFile {
             off_sale: books.off_sale().clone(),
             notes,
             questions: books.questions(),
-            author_question: books.author_question(),
+            optional_questions: books.optional_questions(),
             export: books.export(),
             has_unknown_columns: books.has_unknown_columns(),
             highest: books.highest(),

@@ -354,7 +354,7 @@ impl Pass<'_> {
         }
         let update = self.list.map(|list| list.finish(self.file));
         let desk_questions =
-            self.file.author_question.clone().into_iter().chain(self.preview.doubts.questions()).collect();
+            self.file.optional_questions.clone().into_iter().chain(self.preview.doubts.questions()).collect();
         let preview = self.preview.finish(self.file, update.as_ref());
         Ok(Plan {
             preview,

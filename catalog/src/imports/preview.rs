@@ -185,7 +185,10 @@ impl PreviewBuilder {
                 let has_effect = self.has_known || changes_list || self.preview.new + self.unclear.number > 0;
                 !answers.allow_empty && has_rows && !has_effect
             }
-            Question::AuthorColumn(_) | Question::MissingQuantities(_) | Question::ZeroPrices(_) => false,
+            Question::AuthorColumn(_)
+            | Question::MissingQuantities(_)
+            | Question::ZeroPrices(_)
+            | Question::Sales(_) => false,
             Question::PriceColumn { .. }
             | Question::Vocabulary { .. }
             | Question::SilentList(_)

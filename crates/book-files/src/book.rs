@@ -64,7 +64,15 @@ pub struct FiledBook {
 impl FiledBook {
     /// A book of the shop, as an export has it.
     pub fn from_state(state: &ItemState) -> Self {
-        let fields = Fields { cover: None, archived: None, handle: None, ..Fields::from_state(state) };
+        let fields = Fields {
+            cover: None,
+            archived: None,
+            handle: None,
+            sale: None,
+            unfixed_price: None,
+            stock_only: None,
+            ..Fields::from_state(state)
+        };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }
     }
 

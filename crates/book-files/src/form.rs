@@ -35,6 +35,8 @@ pub fn changed_fields(details: Vec<Detail>, stored: &ItemState) -> Result<Fields
             Detail::Supply(text) => fields.supply = line(text),
             Detail::Expected(day) => fields.expected = Some(day),
             Detail::OnSale(day) => fields.on_sale = Some(day),
+            Detail::UnfixedPrice(is_unfixed) => fields.unfixed_price = Some(is_unfixed),
+            Detail::StockOnly(is_limited) => fields.stock_only = Some(is_limited),
             Detail::Shelf(text) => fields.shelf = line(text),
             Detail::Publisher(text) => fields.publisher = line(text),
             Detail::Topic(text) => fields.topic = line(text).filter(|path| !path.is_empty()).or(Some(UNSORTED.into())),

@@ -146,9 +146,9 @@ impl Books {
         }
     }
 
-    /// The question about the authors of an export that has no column for them, from the rows so far.
-    pub fn author_question(&self) -> Option<Question> {
-        if let Format::Table(table) = &self.format { table.author_question() } else { None }
+    /// The questions about the authors and the sales of an export, from the rows so far. A command imports without answers to them.
+    pub fn optional_questions(&self) -> Vec<Question> {
+        if let Format::Table(table) = &self.format { table.optional_questions() } else { Vec::new() }
     }
 
     /// The system whose export the file is, by its name in a mapping.

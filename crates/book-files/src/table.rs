@@ -14,6 +14,7 @@ mod names;
 mod prices;
 mod products;
 mod row;
+mod sales;
 mod systems;
 mod tax;
 mod write;
@@ -42,6 +43,7 @@ use list_columns::ListColumns;
 use prices::PriceColumns;
 use products::Products;
 use row::{Layout, LazyOrder};
+use sales::SaleColumns;
 use std::collections::VecDeque;
 use std::io::{BufRead, Chain, Cursor, Read};
 use std::sync::Arc;
@@ -94,6 +96,7 @@ pub(super) struct Table {
     stray_line: Option<u64>,
     products: Products,
     authors: AuthorColumns,
+    sales: SaleColumns,
     dropped: DroppedColumns,
     taxes: TaxColumns,
     prices: PriceColumns,
@@ -180,7 +183,8 @@ impl Opened {
     /// Reads all dates, and returns their order of day and month if they agree on one.
     pub(super) fn date_order(mut self, reading: &ReadOptions) -> Option<DateOrder> {
         let columns = reading.mapping.columns(&self.header.names(), reading.is_supplier_list).ok()?;
-        let places = ["published", "expected", "on_sale"].map(|ours| columns.places(ours)).concat();
+        let places =
+            ["published", "expected", "on_sale", "sale_from", "sale_until"].map(|ours| columns.places(ours)).concat();
         let rows = std::iter::from_fn(|| self.rows.next().ok().flatten());
         values::common_order(rows.flat_map(|row| places.iter().filter_map(move |place| row.cells.get(*place).cloned())))
     }
@@ -219,6 +223,7 @@ impl Table {
             stray_line: None,
             products: Products::default(),
             authors,
+            sales: SaleColumns::new(reading),
             dropped,
             taxes,
             prices,
@@ -249,8 +254,8 @@ impl Table {
         self.prices.question().into_iter().chain(vocabularies).chain(columns).collect()
     }
 
-    pub(super) fn author_question(&self) -> Option<Question> {
-        self.authors.question()
+    pub(super) fn optional_questions(&self) -> Vec<Question> {
+        self.authors.question().into_iter().chain(self.sales.question()).collect()
     }
 
     /// The system whose export it is, by its name in a mapping.
@@ -302,6 +307,8 @@ impl Table {
             }
             lost.extend(self.prices.take_later_price(row, &self.layout.columns, book));
             self.taxes.classify(book, row);
+            let sale_remark = self.sales.read(row, &self.layout, book);
+            lost.extend(sale_remark.map(|remark| (self.column("price"), remark.into())));
             self.authors.watch(row, book);
             lost.retain(|(field, _)| book.fields.tax_class.is_none() || *field != self.column("tax_class"));
         }

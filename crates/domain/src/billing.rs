@@ -100,7 +100,7 @@ impl Order {
     }
 
     /// The cents that are credited of a payable line. A returned copy takes its share along, and so is credited with the rest of its price.
-    pub fn discount_cents(&self, line: &SoldLine) -> u64 {
+    pub fn line_credit_cents(&self, line: &SoldLine) -> u64 {
         self.credited_cents(Some(line.item), line.quantity).min(line.cost.times(line.quantity.units()))
     }
 
@@ -116,7 +116,7 @@ impl Order {
         let prices = payable
             .lines
             .iter()
-            .map(|line| (line.item, line.cost.times(line.quantity.units()) - self.discount_cents(line)));
+            .map(|line| (line.item, line.cost.times(line.quantity.units()) - self.line_credit_cents(line)));
         self.taxes().amounts_of_part(prices, &self.ordered().lines, payable.delivery)
     }
 

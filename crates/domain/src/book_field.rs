@@ -28,7 +28,7 @@ macro_rules! with_book_fields {
             language: String => Language,
             /// Topic: a path, see [`crate::topic`].
             topic: String => Topic,
-            /// Price of one unit.
+            /// The regular price of one unit. Customers pay [`ItemState::price_at`](crate::ItemState::price_at).
             cost: $crate::Money => Price,
             /// The ISBN of this edition.
             isbn: Option<$crate::Isbn> => Isbn | clears_isbn,
@@ -74,6 +74,11 @@ macro_rules! with_book_fields {
             illustrator: String => Illustrator,
             /// A number such as `9`, or words such as `Revised edition`; empty if unknown.
             edition: String => Edition,
+            sale: Option<$crate::sale_price::SalePrice> => SalePrice,
+            /// Whether it is exempt from fixed book prices, like a remainder or a foreign title.
+            unfixed_price: bool => UnfixedPrice,
+            /// Whether it sells from its stock alone, also before its first day of sale.
+            stock_only: bool => StockOnly,
         }
     };
 }
@@ -130,6 +135,9 @@ pub enum BookField {
     Condition,
     Expected,
     OnSale,
+    SalePrice,
+    UnfixedPrice,
+    StockOnly,
 }
 
 impl BookField {
@@ -166,6 +174,9 @@ impl BookField {
             Self::Translator => "translator",
             Self::Illustrator => "illustrator",
             Self::Edition => "edition",
+            Self::SalePrice => "sale_price",
+            Self::UnfixedPrice => "unfixed_price",
+            Self::StockOnly => "stock_only",
         }
     }
 
@@ -202,7 +213,10 @@ impl BookField {
             | Self::Archived
             | Self::Condition
             | Self::Expected
-            | Self::OnSale => None,
+            | Self::OnSale
+            | Self::SalePrice
+            | Self::UnfixedPrice
+            | Self::StockOnly => None,
         }
     }
 }

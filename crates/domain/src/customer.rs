@@ -6,6 +6,7 @@
 use crate::billing::{SoldRate, Tariff};
 use crate::characters::{is_invisible, is_stray};
 use crate::delay::{LaterOrder, SplitOrigin};
+use crate::discount::SoldDiscount;
 use crate::follow_up::FollowUp;
 use crate::order::Order;
 use crate::tax::TaxRate;
@@ -97,6 +98,7 @@ pub struct Terms {
     /// How the customer pays.
     pub payment: Payment,
     /// The deadline of a payment in advance or online, in Unix milliseconds. An order that has one is packed only when it is paid.
+    /// An order that waits for books has one only if it is paid before they come.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay_by_ms: Option<u64>,
     /// What the shop does about the order by itself.
@@ -126,6 +128,10 @@ pub struct Terms {
     /// The lines that take no units at the sale.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub awaited: Vec<AwaitedLine>,
+    /// The `awaited` books that have taken their units all the same, because they sell from stock alone. They wait only for their
+    /// first day of sale. The catalog fills this in.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub limited: Vec<crate::ItemId>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub origin: Option<SplitOrigin>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -139,6 +145,8 @@ pub struct Terms {
     /// The return period that the shop promised, if it was not the usual one of 14 days.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub return_days: Option<u16>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub discount: Option<Box<SoldDiscount>>,
 }
 
 /// The buyer of everything that staff sell at the counter. Sessions and accounts are UUIDs, so none has this name.

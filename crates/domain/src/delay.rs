@@ -48,6 +48,9 @@ pub struct LaterOrder {
     /// The price of the delivery.
     #[serde(default, skip_serializing_if = "Money::is_zero")]
     pub delivery: Money,
+    /// The deadline of its payment in Unix milliseconds, if it is paid before its books come.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "range::count_if_any")]
+    pub pay_by_ms: Option<u64>,
 }
 
 impl Order {

@@ -138,7 +138,12 @@ impl ItemState {
 
     /// Whether more copies can come. A used one is the only one of its kind.
     pub fn can_be_reordered(&self) -> bool {
-        self.is_new() && !self.is_archived()
+        self.is_new() && !self.is_archived() && !self.stock_only.value
+    }
+
+    /// The first day of sale of a book whose copies customers can preorder, but no further ones.
+    pub fn limited_preorder_day(&self, today: Date) -> Option<Date> {
+        self.embargo(today).filter(|_| self.stock_only.value && !self.is_archived())
     }
 
     /// The number by which staff tell it from other books: the ISBN of a new book, or else its own number.

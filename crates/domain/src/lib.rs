@@ -20,6 +20,7 @@ pub mod csv;
 pub mod customer;
 pub mod customer_edit;
 pub mod delay;
+pub mod discount;
 mod edition;
 pub mod event;
 pub mod fold;
@@ -40,6 +41,7 @@ pub mod people;
 pub mod problem;
 pub mod range;
 pub mod sale;
+pub mod sale_price;
 #[cfg(feature = "openapi")]
 pub mod schema;
 pub mod shelf;

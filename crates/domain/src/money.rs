@@ -51,6 +51,12 @@ impl Money {
     pub fn times(self, units: u32) -> u64 {
         u64::from(self.0) * u64::from(units)
     }
+
+    /// Returns the amount less these cents, or zero.
+    #[must_use]
+    pub fn less(self, cents: u64) -> Self {
+        Self(self.0.saturating_sub(cents.try_into().unwrap_or(u32::MAX)))
+    }
 }
 
 impl fmt::Display for Money {
@@ -136,6 +142,11 @@ const WITH_LARGE_PRICES: &str = "IRR";
 /// Whether amounts in this currency are written with decimals. `currency` is a sign or a code.
 pub fn has_decimals(currency: &str) -> bool {
     !currency_code(currency).is_some_and(|code| WITHOUT_DECIMALS.contains(&code))
+}
+
+/// Returns the cents of the smallest coin of a currency.
+pub fn smallest_coin(currency: &str) -> u64 {
+    if has_decimals(currency) { 1 } else { 100 }
 }
 
 /// Checks that a new price can be paid in `currency`, a sign or a code. Stored prices are never checked.

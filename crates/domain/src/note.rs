@@ -53,6 +53,12 @@ pub enum Note {
     PageDeleted(String),
     #[error("Brought back the page {0:?}.")]
     PageRestored(String),
+    #[error("Saved the discount code {0}.")]
+    CodeSaved(String),
+    #[error("Deleted the discount code {0}.")]
+    CodeDeleted(String),
+    #[error("Gave a discount on order {0}.")]
+    DiscountGiven(String),
     #[error("Confirmed the date after a jump of the clock.")]
     ClockConfirmed,
     #[error("Dismissed the notice about the restore.")]

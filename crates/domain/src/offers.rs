@@ -52,12 +52,12 @@ pub fn lead<'a>(offers: impl IntoIterator<Item = &'a ItemState>) -> Option<&'a I
     (lead.is_new() || offered.iter().any(|book| book.count() > 0)).then_some(lead)
 }
 
-/// The cheapest offer that can be bought.
-pub fn cheapest<'a>(offers: impl IntoIterator<Item = &'a ItemState>) -> Option<&'a ItemState> {
+/// The cheapest offer that can be bought at this time, in Unix milliseconds.
+pub fn cheapest<'a>(offers: impl IntoIterator<Item = &'a ItemState>, now_ms: u64) -> Option<&'a ItemState> {
     offers
         .into_iter()
         .filter(|book| !book.is_archived() && book.count() > 0)
-        .min_by_key(|book| (book.cost.value.cents(), book.id))
+        .min_by_key(|book| (book.price_at(now_ms), book.id))
 }
 
 /// Returns a copy with what the new book of its ISBN has and the copy lacks, such as the cover; `None` if there is no such book.

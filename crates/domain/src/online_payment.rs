@@ -170,7 +170,7 @@ impl Order {
 
     /// The total at the sale or the release, in cents. A payment page asks for this amount, also after copies were cancelled.
     pub fn sold_cents(&self) -> u64 {
-        self.release().map_or_else(|| self.first_total_cents(), |(_, release)| release.cents)
+        self.payment_release().map_or_else(|| self.first_total_cents(), |(_, release)| release.cents)
     }
 
     /// The total at the sale, in cents.
@@ -215,7 +215,7 @@ impl Order {
 
     /// Whether sales figures include the order. One that is to be paid online needs real money that has not all gone back.
     pub fn counts_as_sale(&self) -> bool {
-        if self.lacks_release() {
+        if self.is_payment_deferred() {
             return false;
         }
         !self.is_paid_online()

@@ -5,6 +5,7 @@
 
 use crate::calendar::Date;
 use crate::customer::{SealedCustomer, Terms};
+use crate::discount::RegularPrice;
 use crate::fulfilment::FulfilmentStep;
 use crate::tax::{TaxClass, Taxes};
 use crate::{
@@ -83,6 +84,22 @@ pub struct SoldLine {
     pub cost: Money,
     #[serde(default, skip_serializing_if = "Condition::is_new")]
     pub condition: Condition,
+    /// `None` if `cost` is the regular price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub regular: Option<RegularPrice>,
+}
+
+impl SoldLine {
+    /// Copies of a book at its price at this time, in Unix milliseconds.
+    pub fn new(book: &ItemState, quantity: Quantity, now_ms: u64) -> Self {
+        Self {
+            item: book.id,
+            quantity,
+            cost: book.price_at(now_ms),
+            condition: book.condition.value,
+            regular: book.running_sale(now_ms).map(|_| RegularPrice::BeforeSale(book.cost.value)),
+        }
+    }
 }
 
 /// Copies of an article that a customer is about to order.
@@ -94,12 +111,9 @@ pub struct QuoteLine {
 }
 
 impl QuoteLine {
-    /// Copies of a book at its current price.
-    pub fn new(state: &ItemState, quantity: Quantity) -> Self {
-        Self {
-            line: SoldLine { item: state.id, quantity, cost: state.cost.value, condition: state.condition.value },
-            class: state.tax_class(),
-        }
+    /// Copies of a book at its price at this time, in Unix milliseconds.
+    pub fn new(state: &ItemState, quantity: Quantity, now_ms: u64) -> Self {
+        Self { line: SoldLine::new(state, quantity, now_ms), class: state.tax_class() }
     }
 }
 

@@ -115,6 +115,9 @@ pub enum Supply {
 
 impl Supply {
     pub fn new(book: &ItemState, source: Option<Source<'_>>, now: &ZonedDateTime) -> Self {
+        if let Some(day) = book.limited_preorder_day(now.date()).filter(|_| book.count() > 0) {
+            return Self::Orderable(Expectation::OnSale(day));
+        }
         if !book.can_be_reordered() {
             return Self::Unknown;
         }

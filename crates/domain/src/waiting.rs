@@ -2,6 +2,9 @@
 //!
 //! An *awaited* line takes no units at the sale. The selling catalog *fills* it later, and *releases* the order when it holds all
 //! copies. Only the release is a promise: a fill can be lost with a disk, or with a second sale of the order.
+//!
+//! Usually the payment is due from the release. A *prepaid* order is paid like one that waits for nothing, and its release changes
+//! nothing about its payment.
 
 use crate::calendar::Date;
 use crate::customer::Terms;
@@ -150,7 +153,13 @@ pub fn newest_fill<'a>(steps: impl IntoIterator<Item = &'a FulfilmentStep>, item
 }
 
 impl Terms {
+    /// Whether the line of this book takes no units at the sale.
     pub fn awaits(&self, item: ItemId) -> bool {
+        self.expects(item) && !self.limited.contains(&item)
+    }
+
+    /// Whether the customer has agreed to wait for this book.
+    pub fn expects(&self, item: ItemId) -> bool {
         self.awaited.iter().any(|line| line.item == item)
     }
 }
@@ -178,7 +187,7 @@ impl RecordedSale {
 }
 
 impl Order {
-    /// The lines that took no units at the sale, also filled and cancelled ones.
+    /// The lines for which the customer has agreed to wait, also filled and cancelled ones.
     pub fn awaited_lines(&self) -> &[AwaitedLine] {
         self.terms.as_ref().map_or(&[], |terms| &terms.awaited)
     }
@@ -189,9 +198,39 @@ impl Order {
         releases.min().filter(|_| !self.awaited_lines().is_empty())
     }
 
-    /// The end of the time for a payment in advance or online, in Unix milliseconds. A waiting order has none.
+    /// The end of the time for a payment in advance or online, in Unix milliseconds.
     pub fn pay_by_ms(&self) -> Option<u64> {
-        if self.awaited_lines().is_empty() { self.terms.as_ref()?.pay_by_ms } else { self.release()?.1.pay_by_ms }
+        if self.is_paid_on_arrival() { self.release()?.1.pay_by_ms } else { self.terms.as_ref()?.pay_by_ms }
+    }
+
+    /// Whether it was placed for books that had yet to come, and had to be paid at once.
+    pub fn is_prepaid(&self) -> bool {
+        self.terms.as_ref().is_some_and(|terms| !terms.awaited.is_empty() && terms.pay_by_ms.is_some())
+    }
+
+    /// Whether its payment is due only from its release.
+    pub fn is_paid_on_arrival(&self) -> bool {
+        !self.awaited_lines().is_empty() && !self.is_prepaid()
+    }
+
+    /// Whether no payment is due, because its books have not come.
+    pub fn is_payment_deferred(&self) -> bool {
+        self.is_paid_on_arrival() && self.release().is_none()
+    }
+
+    /// The release from which its payment is due, with its time in Unix milliseconds.
+    pub fn payment_release(&self) -> Option<(u64, Release)> {
+        self.release().filter(|_| self.is_paid_on_arrival())
+    }
+
+    /// The time from which its payment is due and it counts as a sale, in Unix milliseconds.
+    pub fn due_since_ms(&self) -> u64 {
+        self.payment_release().map_or(self.created_ms, |(at_ms, _)| at_ms)
+    }
+
+    /// Whether the copies of this book were taken from its stock before its first day of sale.
+    pub fn is_limited(&self, item: ItemId) -> bool {
+        self.terms.as_ref().is_some_and(|terms| terms.limited.contains(&item))
     }
 
     /// Whether the order waits for books, or was cancelled while it did.
@@ -247,7 +286,8 @@ impl Order {
         let first = self.awaited_lines().iter().map(|line| (0, *line));
         let last = first.chain(self.postponements()).filter(|(_, line)| line.item == item).last();
         let Some(lost_ms) = self.lost_since_ms(item) else {
-            let is_awaited = self.is_waiting() && self.awaits(item) && self.open_units(item) > 0;
+            let is_expected = self.terms.as_ref().is_some_and(|terms| terms.expects(item));
+            let is_awaited = self.is_waiting() && is_expected && self.open_units(item) > 0;
             return last.filter(|_| is_awaited).map(|(_, line)| line.expectation);
         };
         // An earlier date was about the copy that is lost.

@@ -23,7 +23,7 @@ pub(crate) const CLOCK_MARGIN_MS: u64 = 60_000;
 /// Time in which staff can record the right amount after they have reversed a wrong one.
 const REVERSAL_GRACE_MS: u64 = DAY_MS;
 
-/// The end of the time for the payment, in Unix milliseconds; `None` unless the order is paid in advance, and has its books.
+/// The end of the time for the payment, in Unix milliseconds; `None` unless the order is paid in advance, and that is due.
 pub fn deadline_ms(order: &Order) -> Option<u64> {
     order.pay_by_ms()
 }
@@ -38,7 +38,7 @@ pub fn is_awaited(order: &Order) -> bool {
 
 /// Whether the deadline no longer applies, because a count missed a copy after the customer was asked to pay.
 pub fn is_deadline_lifted(order: &Order) -> bool {
-    order.advances.iter().any(|step| step.shortage().is_some() && order.complete_ms() <= step.at_ms)
+    order.advances.iter().any(|step| step.shortage().is_some() && order.due_since_ms() <= step.at_ms)
 }
 
 /// The time from which the order is to be cancelled, in Unix milliseconds.
@@ -50,7 +50,8 @@ pub fn lapse_ms(order: &Order) -> Option<u64> {
         return online_payment::is_overdue(order).then_some(0);
     }
     let deadline_ms = deadline_ms(order)?;
-    let is_untold = order.release().is_some() && order.mail_outcome(Mail::Arrived) != Some(MailOutcome::Accepted);
+    let is_untold =
+        order.payment_release().is_some() && order.mail_outcome(Mail::Arrived) != Some(MailOutcome::Accepted);
     if is_untold || is_deadline_lifted(order) || !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
         return None;
     }

@@ -92,7 +92,7 @@ pub fn creditable_cents(order: &Order, item: Option<ItemId>) -> u64 {
         .lines
         .iter()
         .find(|line| line.item == item)
-        .map_or(0, |line| line.cost.times(line.quantity.units()) - order.discount_cents(line))
+        .map_or(0, |line| line.cost.times(line.quantity.units()) - order.line_credit_cents(line))
 }
 
 /// The credit of this amount for a line, or for the delivery.

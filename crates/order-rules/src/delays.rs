@@ -1,11 +1,14 @@
 //! Decides when an awaited line is overdue, and what follows from the events of [`domain::delay`].
 
 use crate::long_waits::is_later_order_due;
+use crate::online_payment::is_undecided;
 use crate::split_delivery;
 use crate::tasks::{DAY_MS, Task};
+use domain::booking::Direction;
 use domain::calendar::{Date, Zone, add_days};
 use domain::customer::{SealedCustomer, Terms};
 use domain::delay::{Reduction, SplitOrigin};
+use domain::discount::SoldDiscount;
 use domain::event::{EventKind, Mail};
 use domain::follow_up::FollowUp;
 use domain::fulfilment::Remainder;
@@ -137,6 +140,8 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
         }),
         pay_by_ms: None,
         later: None,
+        // The delivery that a code has made free is that of the first order.
+        discount: first.discount.map(|discount| Box::new(SoldDiscount { usual_tariff: None, ..*discount })),
         ..first
     };
     Some(Purchase {
@@ -146,6 +151,19 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
         taxes: Some(Box::new(taxes)),
         ..Purchase::new(order.split_id(), order.buyer.clone(), basket)
     })
+}
+
+/// Whether money comes before the books: the order is prepaid, or staff have taken a deposit.
+pub fn is_paid_ahead(order: &Order) -> bool {
+    let release_ms = order.release().map_or(u64::MAX, |(at_ms, _)| at_ms);
+    let has_deposit = order.valid_bookings(Direction::Payment).any(|payment| payment.at_ms < release_ms);
+    order.is_prepaid() || order.is_paid_on_arrival() && has_deposit
+}
+
+/// Whether the shop has, or may still get, money for copies that have moved out of such an order. Their second order is not
+/// released meanwhile, or the customer would be asked to pay for them twice.
+pub fn holds_payment_for_moved_copies(order: &Order) -> bool {
+    is_paid_ahead(order) && (!open_reductions(order).is_empty() || is_undecided(order) || order.refund_due_cents() > 0)
 }
 
 fn last_announcement(order: &Order) -> Option<(u64, usize)> {

@@ -219,6 +219,7 @@ mod tests {
             quantity: Quantity::ONE,
             cost: Money::default(),
             condition: domain::Condition::New,
+            regular: None,
         };
         let number = OrderNumber(seq * 26 + u64::try_from(actor).expect("small"));
         let sale = Sale {

@@ -136,7 +136,8 @@ impl Tab {
     pub fn position(self, order: &Order) -> WorkPosition {
         let since_ms = match self {
             Self::ToDo(_) => last_activity_ms(order),
-            Self::ToPack | Self::OnHold => order.complete_ms(),
+            Self::ToPack => order.complete_ms(),
+            Self::OnHold => order.due_since_ms(),
             Self::Waiting => order.queued_ms(),
             _ => order.created_ms,
         };

@@ -21,6 +21,8 @@ pub struct CartLine {
     pub for_sale: u64,
     /// When more are expected, if the customer agrees to wait for this line.
     pub expectation: Option<Expectation>,
+    /// Whether the book is a limited edition.
+    pub is_limited: bool,
 }
 
 fn is_long_wait(expectation: Expectation, today: Date) -> bool {
@@ -29,12 +31,14 @@ fn is_long_wait(expectation: Expectation, today: Date) -> bool {
 
 /// Returns the copies of a cart that get a later order of their own; none if the cart becomes a single order.
 pub fn later_lines(cart: &[CartLine], today: Date) -> Vec<Line> {
-    let later = |CartLine { line, for_sale, expectation }: &CartLine| {
+    let later = |CartLine { line, for_sale, expectation, .. }: &CartLine| {
         expectation.filter(|expectation| is_long_wait(*expectation, today))?;
         Some(Line { item: line.item, quantity: u64::from(line.quantity).saturating_sub(*for_sale).try_into().ok()? })
     };
     let has_shelf_copies = cart.iter().any(|line| line.for_sale > 0 || line.expectation.is_none());
-    if has_shelf_copies { cart.iter().filter_map(later).collect() } else { Vec::new() }
+    // A later order is placed after the first one, when the last of the limited copies may be gone.
+    let has_limited_copies = cart.iter().any(|line| line.is_limited && line.expectation.is_some());
+    if has_shelf_copies && !has_limited_copies { cart.iter().filter_map(later).collect() } else { Vec::new() }
 }
 
 /// Divides the lines of a checkout into those of its first order, and those of the `later` one. The first one is never empty.
@@ -72,14 +76,17 @@ pub fn later_purchase(order: &Order, customer: SealedCustomer) -> Option<Purchas
         is_replacement: false,
         is_from_checkout: true,
     };
+    let first = order.terms.as_deref()?;
     let terms = Terms {
         customer: customer.id,
         delivery: later.delivery,
-        pay_by_ms: None,
+        pay_by_ms: later.pay_by_ms,
+        // The checkout leads to the payment of the first order, so this one gets a link, and days to be paid.
+        payment_link_ms: (later.pay_by_ms.is_some() && first.payment.is_online()).then_some(order.created_ms),
         awaited: later.awaited.clone(),
         origin: Some(origin),
         later: None,
-        ..order.terms.as_deref()?.clone()
+        ..first.clone()
     };
     Some(Purchase {
         quote: later.lines.clone(),
@@ -119,6 +126,7 @@ mod tests {
                 line: line(item, copies),
                 for_sale,
                 expectation,
+                is_limited: false,
             });
             later_lines(&cart.collect::<Vec<_>>(), today)
         };

@@ -40,14 +40,14 @@ pub fn reference(order: &Order) -> String {
 pub fn is_undecided(order: &Order) -> bool {
     let is_result = |event: &PaymentEvent| matches!(event, PaymentEvent::Charged(_) | PaymentEvent::Ended(..));
     order.pending_page().is_some()
-        || order.is_paid_online() && !order.lacks_release() && !order.payment_events().any(is_result)
+        || order.is_paid_online() && !order.is_payment_deferred() && !order.payment_events().any(is_result)
 }
 
 /// Whether the order can't be packed because the provider has taken no money.
 pub fn is_awaited(order: &Order) -> bool {
     order.is_paid_online()
         && order.fulfilment() == Fulfilment::Placed
-        && !order.lacks_release()
+        && !order.is_payment_deferred()
         && order.charges().is_empty()
         && !order.is_paid_in_shop()
 }
@@ -208,7 +208,6 @@ pub fn lost_session(order: &Order) -> Option<&ProviderId> {
 /// Whether staff can record money in this direction. While the provider may move the same money, it could move twice.
 pub fn takes_booking(order: &Order, direction: Direction) -> bool {
     match direction {
-        Direction::Payment if order.is_waiting() => false,
         Direction::Payment if order.is_paid_in_shop() => !is_undecided(order),
         Direction::Payment => !order.is_paid_online() || !order.charges().is_empty(),
         Direction::Refund => refund_under_way(order).is_none() || staff_refund_cents(order) > 0,

@@ -24,7 +24,13 @@ pub fn recorded(order: &Order) -> &[(ItemId, u32)] {
 
 /// What staff say when they have put all copies aside.
 pub fn completion(order: &Order) -> Vec<(ItemId, u32)> {
-    order.lines.iter().map(|line| (line.item, taken_units(order, line.item))).filter(|(_, units)| *units > 0).collect()
+    let lines = order.lines.iter().filter(|line| !is_still_to_come(order, line.item));
+    lines.map(|line| (line.item, taken_units(order, line.item))).filter(|(_, units)| *units > 0).collect()
+}
+
+/// Whether the order's copies of a book may exist only on paper. Staff enter a limited edition when the publisher promises it.
+pub fn is_still_to_come(order: &Order, item: ItemId) -> bool {
+    order.is_waiting() && order.is_limited(item)
 }
 
 /// The wanted copies of a book that are on the shelf. The order's other copies are put aside.
@@ -64,5 +70,5 @@ pub fn is_due(order: &Order) -> bool {
         && order.fulfilment() == Fulfilment::Placed
         && !order.is_undeliverable()
         && !Tab::ToPack.contains(order)
-        && order.lines.iter().any(|line| units_on_shelf(order, line.item) > 0)
+        && order.lines.iter().any(|line| units_on_shelf(order, line.item) > 0 && !is_still_to_come(order, line.item))
 }

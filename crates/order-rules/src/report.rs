@@ -2,8 +2,10 @@
 
 mod payments;
 mod takings;
+mod titles;
 
 pub use payments::ListedPayment;
+pub use titles::{ByChannel, DiscountTotal, Sales, SalesByTitle};
 
 use domain::billing::{Document, DocumentKind, RateAmounts};
 use domain::booking::Method;
@@ -139,6 +141,8 @@ pub struct Report {
     pub documents: BTreeMap<String, ListedDocument>,
     /// In no particular sequence.
     pub payments: Vec<ListedPayment>,
+    #[serde(default)]
+    pub by_title: SalesByTitle,
 }
 
 impl Report {
@@ -167,7 +171,7 @@ impl Report {
     }
 
     fn add_sale(&mut self, order: &Order, period: &Period) {
-        let day = period.zone.day(order.complete_ms());
+        let day = period.zone.day(order.due_since_ms());
         if !period.contains(day) {
             return;
         }
@@ -180,6 +184,7 @@ impl Report {
             // Postage that was kept after a return adds to the sales, but is no order.
             day.orders += u64::from(!payable.lines.is_empty());
             day.sales_cents += order.payable_amounts().total_cents();
+            self.by_title.add(order);
             for line in payable.lines {
                 *self.sold.entry(line.item).or_default() += u64::from(line.quantity.units());
             }

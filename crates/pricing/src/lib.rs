@@ -1,12 +1,16 @@
-//! What an order costs: its delivery and its tax. Pure: `frontend/settings` reads the shop's rules, and callers pass the day.
+//! What an order costs: its discount, its delivery and its tax. Pure: `frontend/settings` reads the shop's rules, and callers pass the day.
 
 mod delivery;
+mod discount;
+mod sale;
 mod tax_in_prices;
 mod tax_rates;
 mod zip_rates;
 
 pub use delivery::{Contents, DeliveryRate, DeliveryRates, Destination, NoDelivery, RateLimit, Shipment};
+pub use discount::{Article, Benefit, Discount, DiscountCode, DiscountRules, Inapplicable, Scope};
 pub use domain::sale::QuoteLine;
+pub use sale::{Markdown, SaleDecision, SaleTerms};
 pub use tax_in_prices::TaxInPrices;
 pub use tax_rates::{RateLine, Start, Supply, TaxRates, is_distance_sale, is_in_eu};
 pub use zip_rates::{ZipArea, ZipRates};

@@ -21,7 +21,7 @@ pub struct Item {
     pub title: String,
     /// Topic.
     pub topic: String,
-    /// Price in the shop's currency, a JSON number: `10`, `12.5`.
+    /// Price in the shop's currency, a JSON number: `10`, `12.5`. During a sale, it is the sale price.
     pub cost: Money,
     /// The last known number of copies in stock; never negative.
     pub count: u64,
@@ -31,13 +31,14 @@ pub struct Item {
     pub tax_class: Option<TaxClass>,
 }
 
-impl From<&ItemState> for Item {
-    fn from(state: &ItemState) -> Self {
+impl Item {
+    /// The book with its price at this time, in Unix milliseconds.
+    pub fn new(state: &ItemState, now_ms: u64) -> Self {
         Self {
             id: state.id,
             title: state.title.value.clone(),
             topic: state.topic.value.clone(),
-            cost: state.cost.value,
+            cost: state.price_at(now_ms),
             count: state.count(),
             tax_class: Some(state.tax_class.value.clone()).filter(|class| !class.is_books()),
         }

@@ -104,6 +104,10 @@ pub struct CartOrder {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub customer: Option<Customer>,
+    /// A discount code. It needs a `customer`. If the code is refused, nothing is bought.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub discount_code: Option<String>,
 }
 
 /// A postal address.

@@ -7,6 +7,7 @@ use crate::given::given;
 use crate::tax::OrderTax;
 use crate::waiting::{AwaitedBook, BookSupply, NewLines};
 use crdt::{Actor, Content, CounterMap, Delta, Limits, VersionVector};
+use domain::discount::DiscountName;
 use domain::fulfilment::{Fulfilment, open_line};
 use domain::order::{OrderState, Receipt};
 use domain::sale::Line;
@@ -60,9 +61,13 @@ pub struct Book {
     pub format: Option<Format>,
     /// The description, as plain text with line breaks; `null` if unknown.
     pub description: Option<String>,
-    /// Price of one unit, in cents of the shop's currency.
+    /// Price of one unit, in cents of the shop's currency. During a sale, it is the sale price.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub price_cents: u32,
+    /// The earlier price to strike out. Present only during a sale. In the EU, it is the lowest price of the 30 days before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 1_000_000_000))]
+    pub was_price_cents: Option<u32>,
     /// The tax class: `books`, `standard`, or a class that the shop has defined.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = String, required = true))]
@@ -85,8 +90,9 @@ pub struct Book {
     pub supply: Option<BookSupply>,
 }
 
-impl From<&ItemState> for Book {
-    fn from(state: &ItemState) -> Self {
+impl Book {
+    /// The book with its price at this time, in Unix milliseconds.
+    pub fn new(state: &ItemState, now_ms: u64) -> Self {
         let non_empty = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         Self {
             id: state.id,
@@ -106,7 +112,8 @@ impl From<&ItemState> for Book {
             published: state.published.value,
             format: state.format.value,
             description: non_empty(&state.description.value),
-            price_cents: state.cost.value.cents(),
+            price_cents: state.price_at(now_ms).cents(),
+            was_price_cents: state.struck_price(now_ms).map(domain::Money::cents),
             tax_class: state.tax_class.value.clone(),
             available: state.count(),
             offers: None,
@@ -132,12 +139,12 @@ pub struct Offer {
     pub available: u64,
 }
 
-impl From<&ItemState> for Offer {
-    fn from(book: &ItemState) -> Self {
+impl Offer {
+    pub fn new(book: &ItemState, now_ms: u64) -> Self {
         Self {
             id: book.id,
             condition: book.condition.value,
-            price_cents: book.cost.value.cents(),
+            price_cents: book.price_at(now_ms).cents(),
             available: book.count(),
         }
     }
@@ -187,6 +194,10 @@ pub struct NewOrder {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub customer: Option<Customer>,
+    /// A discount code. It needs a `customer`. If the code is refused, nothing is bought.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub discount_code: Option<String>,
 }
 
 /// An order. Repeated requests return the same order; only `copies`, `state`, `fulfilment` and the state of its
@@ -215,6 +226,10 @@ pub struct Order {
     pub lines: Vec<OrderLine>,
     /// The total including delivery and tax, in cents of the shop's currency.
     pub total_cents: u64,
+    /// The discount that the prices already include. Omitted if the order has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub discount: Option<OrderDiscount>,
     /// What the customer has paid, in cents. Refunds are not deducted.
     pub paid_cents: u64,
     /// What the customer still has to pay after cancellations, credited returns and payments, in cents.
@@ -260,6 +275,26 @@ pub struct Order {
     /// The books that the order is waiting for. Omitted once it can be paid and packed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub awaited: Vec<AwaitedBook>,
+}
+
+/// The discount of an order.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct OrderDiscount {
+    /// The discount code; `null` for a discount by staff.
+    pub code: Option<String>,
+    /// What it takes off the lines and the delivery, in cents.
+    pub cents: u64,
+}
+
+impl OrderDiscount {
+    pub fn from_order(order: &domain::order::Order) -> Option<Self> {
+        let code = match &order.discount()?.name {
+            DiscountName::Code(code) => Some(code.to_string()),
+            DiscountName::Staff(_) => None,
+        };
+        Some(Self { code, cents: order.saved_cents(&order.ordered().lines) })
+    }
 }
 
 /// A parcel's tracking details, with at least a number or a link.
@@ -309,6 +344,10 @@ pub struct OrderLine {
     /// Price of one unit at the time of the sale, in cents of the shop's currency.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub price_cents: u32,
+    /// The regular price of one unit. Present only if a sale price or a discount has lowered `price_cents`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 1_000_000_000))]
+    pub regular_price_cents: Option<u32>,
     /// Present if the customer has cancelled this line, which is then excluded from the total.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub cancelled: bool,
@@ -329,6 +368,7 @@ impl Order {
                 title,
                 quantity,
                 price_cents: line.cost.cents(),
+                regular_price_cents: line.regular.map(|regular| regular.price().cents()),
                 cancelled: order.is_line_cancelled(line.item),
                 cancelled_quantity: u64::from(line.quantity.units() - quantity.units()).try_into().ok(),
             }
@@ -349,6 +389,7 @@ impl Order {
             fulfilment: order.fulfilment(),
             lines: lines.collect(),
             total_cents: amounts.total_cents(),
+            discount: OrderDiscount::from_order(order),
             paid_cents: order.paid_cents(),
             due_cents: order.payment_due_cents(),
             pay_by_ms: order.pay_by_ms(),

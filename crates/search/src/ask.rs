@@ -27,11 +27,15 @@ pub struct Filters {
     pub used: Option<bool>,
 }
 
-/// The books of an author or a series, by a name in any spelling. Unlike a filter, a group has no facet.
+/// The books of a sale, or of an author or a series by a name in any spelling. Unlike a filter, a group has no facet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Group {
     Author(String),
     Series(String),
+    /// The books that customers see as on sale.
+    Reduced,
+    /// The books with a sale that runs or is planned.
+    OpenSale,
 }
 
 impl Group {
@@ -39,6 +43,8 @@ impl Group {
         match self {
             Self::Author(name) => special_terms::author(&work::author_key(name)),
             Self::Series(name) => special_terms::series(&work::title_key(name)),
+            Self::Reduced => special_terms::REDUCED.into(),
+            Self::OpenSale => special_terms::OPEN_SALE.into(),
         }
     }
 }
@@ -126,7 +132,11 @@ impl TryFrom<&SearchRequest> for IndexRequest {
             format: request.format,
             used: request.used,
         };
-        let groups = [request.author.clone().map(Group::Author), request.series.clone().map(Group::Series)];
+        let groups = [
+            request.author.clone().map(Group::Author),
+            request.series.clone().map(Group::Series),
+            request.reduced.then_some(Group::Reduced),
+        ];
         let (sort, after) = (sort.unwrap_or_default(), after.map_err(|error| wrong("cursor", error))?);
         Ok(Self {
             query,

@@ -40,6 +40,7 @@ pub struct Document {
     pub format: Option<Format>,
     /// Price of one unit.
     pub price: Money,
+    pub sale: SaleState,
     /// Whether it is in stock.
     pub available: bool,
     /// Whether it is a used copy, or a title with one in stock.
@@ -49,6 +50,26 @@ pub struct Document {
     /// A hash that the formats of one work have in common.
     pub work: u32,
     pub scope: Scope,
+}
+
+/// How far a sale affects a book.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum SaleState {
+    #[default]
+    None,
+    /// A sale is planned, or runs without an earlier price to strike out.
+    Open,
+    Reduced,
+}
+
+impl SaleState {
+    pub fn new(book: &ItemState, now_ms: u64) -> Self {
+        match (book.struck_price(now_ms), book.open_sale(now_ms)) {
+            (Some(_), _) => Self::Reduced,
+            (None, Some(_)) => Self::Open,
+            (None, None) => Self::None,
+        }
+    }
 }
 
 /// The searches that find a document. The lead of several offers has two documents with its id.
@@ -109,8 +130,8 @@ pub(crate) fn short_hash(text: &str) -> u32 {
 }
 
 impl Document {
-    /// Returns the document of a book that is the only offer of its ISBN.
-    pub fn from_state(state: &ItemState) -> Self {
+    /// Returns the document of a book that is the only offer of its ISBN, with its price at this time.
+    pub fn from_state(state: &ItemState, now_ms: u64) -> Self {
         Self {
             scope: Scope::All,
             id: state.id,
@@ -129,7 +150,8 @@ impl Document {
             topic: state.topic.value.clone(),
             language: state.language.value.clone(),
             format: state.format.value,
-            price: state.cost.value,
+            price: state.price_at(now_ms),
+            sale: SaleState::new(state, now_ms),
             available: state.count() > 0,
             used: !state.is_new(),
             year: state.year.value.or_else(|| i16::try_from(state.published.value?.year()).ok()),
@@ -180,6 +202,8 @@ impl Document {
         let described = spellings(&self.description).filter(|word| !is_common_word(word));
         terms.extend(described.map(|word| special_terms::described(&word)));
         terms.extend(self.format.map(special_terms::format));
+        terms.extend((self.sale >= SaleState::Open).then(|| special_terms::OPEN_SALE.into()));
+        terms.extend((self.sale == SaleState::Reduced).then(|| special_terms::REDUCED.into()));
         terms
     }
 

@@ -36,7 +36,7 @@ mod writer;
 
 pub use ask::{Filters, Group, IndexRequest, MAX_HITS, Sort};
 pub use cursor::Cursor;
-pub use document::{Document, Scope};
+pub use document::{Document, SaleState, Scope};
 pub use engine::Engine;
 pub use facets::{Band, Facets};
 pub use index::{Index, IndexHits, OpenIndexError, RelativeIds};

@@ -58,6 +58,11 @@ pub(crate) fn described(word: &str) -> String {
     format!("~~:{word}")
 }
 
+/// Pages strike out an earlier price.
+pub(crate) const REDUCED: &str = "~~$reduced";
+/// A sale runs or is planned.
+pub(crate) const OPEN_SALE: &str = "~~$open";
+
 pub(crate) fn format(format: Format) -> String {
     format!("~~#{format}")
 }

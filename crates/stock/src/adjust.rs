@@ -94,7 +94,11 @@ impl Shelf {
         if !book.exists() && fields.title.is_none() {
             return Err(AdjustError::NoSuchItem { item });
         }
-        let fields = book.differing(fields);
+        let mut fields = book.differing(fields);
+        if let (Some(price), None, Some(sale)) = (fields.cost, fields.sale, book.state.sale.value) {
+            let updated = sale.after_price_change(price, now_ms);
+            fields.sale = (updated != sale).then_some(Some(updated));
+        }
         if fields == Fields::default() {
             return Ok(Adjusted::Now(Vec::new()));
         }

@@ -4,7 +4,8 @@
 
 use domain::book_field::{FieldValue, MAX_DESCRIPTION};
 use domain::message::ValueError;
-use domain::{BookField, ItemState, Register, Stamp, with_book_fields};
+use domain::{BookField, ItemId, ItemState, Register, Stamp, with_book_fields};
+use journal::ActorId;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::borrow::Cow;
 
@@ -142,10 +143,12 @@ impl Fields {
         let former = self.overwritten_values(book);
         Self {
             description: former.description.map(|text| text.chars().take(MAX_RECORDED_CHARS).collect()),
-            // These three have a value even if they were never set.
+            // These have a value even if they were never set.
             tax_class: self.tax_class.is_some().then(|| book.tax_class()),
             archived: self.archived.map(|_| book.is_archived()),
             condition: self.condition.map(|_| book.condition.value),
+            unfixed_price: self.unfixed_price.map(|_| book.unfixed_price.value),
+            stock_only: self.stock_only.map(|_| book.stock_only.value),
             ..former
         }
     }
@@ -173,6 +176,13 @@ impl Fields {
         // A text has at most as many characters as bytes, so most need no counting.
         let length = self.text(field).filter(|text| text.len() > limit)?.chars().count();
         (length > limit).then_some(ValueError::Length(length, limit))
+    }
+
+    /// Returns a book that has only these fields.
+    pub fn to_book(&self) -> ItemState {
+        let mut book = ItemState::unknown(ItemId(0));
+        self.clone().write_to(&mut book, Stamp(1, ActorId::from_bits(0)));
+        book
     }
 
     /// Whether they describe a used or damaged copy.

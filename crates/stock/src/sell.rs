@@ -63,7 +63,8 @@ pub enum Sold {
 impl Shelf {
     /// Sells all lines of `purchase` from this replica's own units, or none. A purchase that was sold before gets the same answer.
     ///
-    /// `now_ms` becomes the time of the order, in Unix milliseconds. It affects the sale only if the purchase names no day.
+    /// `now_ms` becomes the time of the order, in Unix milliseconds. It affects the sale only if the purchase names no day or
+    /// no prices.
     pub fn sell(&mut self, purchase: &Purchase, now_ms: u64) -> Sold {
         // Look for a repeat before looking at the stock. Otherwise the buyer of the last copy would be told "sold out"
         // on a retry.
@@ -80,12 +81,16 @@ impl Shelf {
         if !shortfalls.is_empty() {
             return Sold::Refused(Refused::Short { lines: shortfalls });
         }
-        let Some(lines) = self.price(purchase).filter(|_| missing.is_empty()) else { return Sold::NeedsUnits(missing) };
+        let Some(lines) = self.price(purchase, now_ms).filter(|_| missing.is_empty()) else {
+            return Sold::NeedsUnits(missing);
+        };
         // The sale contains the whole order, so that any order replica can store the order from this entry alone.
         let number = OrderNumber(self.numbers.draw());
         let (order, buyer) = (purchase.order, purchase.buyer.clone());
-        let terms =
-            purchase.terms.clone().map(|terms| Box::new(Terms { books: self.sold_books(&purchase.basket), ..*terms }));
+        let terms = purchase.terms.clone().map(|terms| {
+            let limited = terms.awaited.iter().map(|line| line.item).filter(|item| self.is_limited(&terms, *item));
+            Box::new(Terms { books: self.sold_books(&purchase.basket), limited: limited.collect(), ..*terms })
+        });
         Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms, taxes: self.taxes(purchase) }))
     }
 
@@ -120,19 +125,20 @@ impl Shelf {
 
     /// Prices the lines as the customer confirmed them, or at the current prices if there is no quote. Returns `None`
     /// if the shop does not offer one of the books.
-    fn price(&self, purchase: &Purchase) -> Option<Vec<SoldLine>> {
+    fn price(&self, purchase: &Purchase, now_ms: u64) -> Option<Vec<SoldLine>> {
         let lines = purchase.basket.lines().iter().map(|line| {
             let book = self.book(line.item).filter(|book| is_offered(book, purchase))?;
-            let cost = purchase.quoted(line.item).map_or(book.state.cost.value, |one| one.line.cost);
-            Some(SoldLine { item: line.item, quantity: line.quantity, cost, condition: book.state.condition.value })
+            let current = SoldLine::new(&book.state, line.quantity, now_ms);
+            let quoted = purchase.quoted(line.item).map_or(current, |one| one.line);
+            Some(SoldLine { cost: quoted.cost, regular: quoted.regular, ..current })
         });
         lines.collect()
     }
 
-    /// Returns the book's first day of sale, if that is still to come. A line that waits for its book takes no units
-    /// yet, and is exempt.
+    /// Returns the book's first day of sale, if that is still to come. A line that waits for its book is exempt.
     fn embargo(&self, purchase: &Purchase, line: Line, now_ms: u64) -> Option<Date> {
-        let book = self.book(line.item).filter(|_| required_units(purchase, line) > 0)?;
+        let waits = purchase.terms.as_ref().is_some_and(|terms| terms.expects(line.item));
+        let book = self.book(line.item).filter(|_| !waits)?;
         book.state.embargo(purchase.day.unwrap_or_else(|| Zone::UTC.day(now_ms)))
     }
 
@@ -140,7 +146,7 @@ impl Shelf {
     fn missing(&self, purchase: &Purchase) -> Vec<Missing> {
         let lines = purchase.basket.lines().iter().map(|line| {
             let held = self.book(line.item).map_or(0, |book| book.units_of(self.me));
-            Missing { item: line.item, held, required: required_units(purchase, *line) }
+            Missing { item: line.item, held, required: self.required_units(purchase, *line) }
         });
         lines.filter(|line| line.held < line.required).collect()
     }
@@ -157,16 +163,22 @@ impl Shelf {
                     |left| if on_sale.is_some() { 0 } else { left.saturating_sub(purchase.reserved_units(line.item)) },
                 );
             let shortfall = Shortfall { item: line.item, requested: line.quantity, left, on_sale };
-            left.is_none_or(|left| left < required_units(purchase, *line)).then_some(shortfall)
+            left.is_none_or(|left| left < self.required_units(purchase, *line)).then_some(shortfall)
         };
         purchase.basket.lines().iter().filter_map(short).collect()
     }
-}
 
-/// Returns how many units a line takes from the stock now. A line that waits for its book takes none.
-fn required_units(purchase: &Purchase, line: Line) -> u64 {
-    let is_awaited = purchase.terms.as_ref().is_some_and(|terms| terms.awaits(line.item));
-    if is_awaited { 0 } else { line.quantity.units().into() }
+    /// Returns how many units a line takes from the stock now. A line that waits for its book takes none, unless that is limited.
+    fn required_units(&self, purchase: &Purchase, line: Line) -> u64 {
+        let is_awaited = |terms: &Terms| terms.expects(line.item) && !self.is_limited(terms, line.item);
+        if purchase.terms.as_deref().is_some_and(is_awaited) { 0 } else { line.quantity.units().into() }
+    }
+
+    /// Whether a preorder has to take its units at once, because no further copies will come. The second part of a split order
+    /// can't: the first part still has those units, and passes them on through the queue.
+    fn is_limited(&self, terms: &Terms, item: ItemId) -> bool {
+        terms.origin.is_none() && self.book(item).is_some_and(|book| book.state.stock_only.value)
+    }
 }
 
 /// Whether this purchase may include the book. The second part of a split order may do so even if the book has since

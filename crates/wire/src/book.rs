@@ -36,6 +36,8 @@ pub enum Detail {
     Translator(String),
     Illustrator(String),
     Edition(String),
+    UnfixedPrice(bool),
+    StockOnly(bool),
 }
 
 /// Changes the named fields of a book. The others stay.

@@ -94,6 +94,8 @@ pub enum BookFilter {
     OnSale,
     /// Those of them without a copy for sale.
     SoldOut,
+    /// Those of them with a sale that runs or is planned.
+    SalePrices,
     Archived,
 }
 
@@ -139,6 +141,9 @@ pub struct BookListPage {
     pub on_sale: u64,
     /// The number of sold-out books; `None` while the search index is built.
     pub sold_out: Option<u64>,
+    /// The same for books with a sale price.
+    #[serde(default)]
+    pub sale_prices: Option<u64>,
     pub archived: u64,
 }
 
@@ -148,6 +153,7 @@ impl BookListPage {
         match filter {
             BookFilter::OnSale => Some(self.on_sale),
             BookFilter::SoldOut => self.sold_out,
+            BookFilter::SalePrices => self.sale_prices,
             BookFilter::Archived => Some(self.archived),
         }
     }

@@ -15,5 +15,6 @@ pub mod order;
 pub mod paths;
 pub mod readiness;
 pub mod retirement;
+pub mod sale_price;
 pub mod search;
 pub mod supplier_list;

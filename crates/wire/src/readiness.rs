@@ -44,6 +44,9 @@ pub struct CatalogDetail {
     pub titles: Option<u64>,
     /// The state of its search index, as text.
     pub search: String,
+    /// Whether any book has a reduced price.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_sale: bool,
     /// Number of units that it may sell alone.
     pub units_held: Option<u64>,
     /// The units that no catalog can sell.
@@ -59,6 +62,11 @@ impl CatalogDetail {
     /// Reads the details of a `/readyz` response. Those of another shape count as empty.
     pub fn from_json(detail: &Value) -> Self {
         Self::deserialize(detail).unwrap_or_default()
+    }
+
+    /// Reads [`Self::has_sale`] alone, which every page needs.
+    pub fn reports_sale(detail: &Value) -> bool {
+        detail.get("has_sale") == Some(&Value::Bool(true))
     }
 
     /// Whether the catalog's version stores a currency. Then it reports the field even if none is recorded.

@@ -26,6 +26,9 @@ pub struct SearchRequest {
     /// Only used books, or only the others.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub used: Option<bool>,
+    /// Only books with a reduced price.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub reduced: bool,
     /// The order: `relevance`, `price`, `-price`, `title`, `newest` or `volume`.
     pub sort: Option<String>,
     /// Maximum books of a page, 1 to 100.

@@ -74,7 +74,13 @@ async fn choose_offer(
 
 fn several_offers<'a>(field: &str, candidates: impl Iterator<Item = &'a ItemState>) -> Problem {
     let describe = |book: &ItemState| {
-        format!("{} (item {}, {}, {})", book.sku.value, book.id, book.condition.value, book.cost.value)
+        format!(
+            "{} (item {}, {}, {})",
+            book.sku.value,
+            book.id,
+            book.condition.value,
+            book.price_at(serve::clock::now_ms())
+        )
     };
     let candidates = candidates.map(describe).collect::<Vec<_>>().join(", ");
     let detail = format!("{field}: several books have this ISBN. Choose one by its sku: {candidates}.");

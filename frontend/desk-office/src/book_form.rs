@@ -62,6 +62,7 @@ const CARDS: [&[BookField]; 4] = [
         BookField::TaxClass,
         BookField::Condition,
         BookField::ConditionNote,
+        BookField::UnfixedPrice,
     ],
     &[
         BookField::Topic,
@@ -75,7 +76,7 @@ const CARDS: [&[BookField]; 4] = [
         BookField::Description,
         BookField::Manufacturer,
     ],
-    &[BookField::Supply, BookField::Expected, BookField::OnSale],
+    &[BookField::Supply, BookField::Expected, BookField::OnSale, BookField::StockOnly],
 ];
 
 /// What "Add another format" takes from a book.
@@ -193,7 +194,10 @@ impl<'a> BookForm<'a> {
         match field {
             _ if self.original().is_some() => field == BookField::Condition || used_copy::FIELDS.contains(&field),
             // These would change what the shop promises about a title.
-            BookField::Supply | BookField::Expected | BookField::OnSale if self.is_of_seller => false,
+            BookField::Supply | BookField::Expected | BookField::OnSale | BookField::StockOnly if self.is_of_seller => {
+                false
+            }
+            BookField::UnfixedPrice => !self.is_of_seller && self.shop.settings.current().discount_cap().0.is_some(),
             BookField::Price => self.edited.is_none(),
             BookField::Units => self.edited.is_none() && self.next().is_none(),
             _ => true,
@@ -244,6 +248,10 @@ impl<'a> BookForm<'a> {
             }
             BookField::Expected => ("half", self.texts.desk_supply().expected_hint(), Control::Day),
             BookField::OnSale => ("half", self.texts.desk_supply().on_sale_hint(), Control::Day),
+            BookField::StockOnly => ("", self.texts.desk_discounts().stock_only_hint(), yes_or_no(self.texts, value)),
+            BookField::UnfixedPrice => {
+                ("half", self.texts.desk_discounts().unfixed_price_hint(), yes_or_no(self.texts, value))
+            }
             BookField::TaxClass => {
                 let classes = tax_class_options(self.shop, self.texts, value);
                 ("half", words.tax_class_hint(), Control::from_choices(classes, value))
@@ -257,7 +265,8 @@ impl<'a> BookForm<'a> {
             value: value.into(),
             is_required: is_required(field),
             is_optional: !is_required(field)
-                && !matches!(field, BookField::Isbn | BookField::TaxClass | BookField::Condition),
+                && !matches!(field, BookField::Isbn | BookField::TaxClass | BookField::Condition)
+                && !matches!(field, BookField::StockOnly | BookField::UnfixedPrice),
             ..Field::new(field.name(), self.texts.book_field(field))
         }
     }
@@ -312,6 +321,12 @@ impl<'a> BookForm<'a> {
     }
 }
 
+/// A list, because a browser does not send a box without a tick, and a field that is not sent stays.
+fn yes_or_no(texts: Texts, value: &str) -> Control {
+    let words = texts.desk_discounts();
+    Control::from_choices(vec![Choice::new("", words.no()), Choice::new("yes", words.yes())], value)
+}
+
 const fn is_required(field: BookField) -> bool {
     matches!(field, BookField::Title | BookField::Price | BookField::Units)
 }
@@ -355,6 +370,8 @@ fn values_of(book: ItemState) -> Values {
         ("manufacturer_contact", book.manufacturer.value),
         ("expected", book.expected.value.map(|day| day.to_string()).unwrap_or_default()),
         ("on_sale", book.on_sale.value.map(|day| day.to_string()).unwrap_or_default()),
+        ("stock_only", if book.stock_only.value { "yes" } else { "" }.into()),
+        ("unfixed_price", if book.unfixed_price.value { "yes" } else { "" }.into()),
         ("topic", text::desk_topic(&book.topic.value).to_owned()),
         ("publisher", book.publisher.value),
         ("year", book.year.value.map(|year| year.to_string()).unwrap_or_default()),
@@ -414,7 +431,8 @@ pub(super) async fn show(
         }
         let mut details = values_of(stocked.original().clone());
         details.retain(|name, _| {
-            !["sku", "shelf", "condition", "condition_note", "supply", "expected"].contains(&name.as_str())
+            !["sku", "shelf", "condition", "condition_note", "supply", "expected", "stock_only"]
+                .contains(&name.as_str())
         });
         form.values.append(&mut details);
     }

@@ -1,6 +1,7 @@
 //! `/desk/books`: lists and finds books. A scanned ISBN, the shop's own number or an id opens its book at once.
 
 use crate::books::archive::{Action, format_ids, parse_ids};
+use crate::sales::rows::SaleWords;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -87,6 +88,7 @@ struct Row {
     topic: String,
     shelf: String,
     price: String,
+    sale: Option<SaleWords>,
     count: u64,
 }
 
@@ -129,6 +131,7 @@ impl ListView {
         match self.show {
             BookFilter::OnSale => "on-sale",
             BookFilter::SoldOut => "sold-out",
+            BookFilter::SalePrices => "sale-prices",
             BookFilter::Archived => "archived",
         }
     }
@@ -177,6 +180,7 @@ impl ListView {
         let filters = [
             (BookFilter::OnSale, texts.desk_books().on_sale()),
             (BookFilter::SoldOut, texts.desk_books().sold_out()),
+            (BookFilter::SalePrices, texts.desk_discounts().sale_prices()),
             (BookFilter::Archived, texts.desk_books().archived()),
         ];
         filters.map(link).into()
@@ -214,7 +218,7 @@ fn pages(total: u64) -> u32 {
 }
 
 impl Row {
-    fn from_state(texts: Texts, currency: &str, state: ItemState) -> Self {
+    fn from_state(shop: &Shop, texts: Texts, state: ItemState) -> Self {
         let book = Book::new(state);
         let state = book.state();
         Self {
@@ -226,7 +230,8 @@ impl Row {
             number: state.number(),
             topic: text::desk_topic(&state.topic.value).to_owned(),
             shelf: state.shelf().to_owned(),
-            price: texts.money(state.cost.value.cents().into(), currency),
+            price: texts.money(state.cost.value.cents().into(), &shop.currency),
+            sale: SaleWords::from_book(shop, texts, state),
             count: state.count(),
         }
     }
@@ -275,7 +280,7 @@ pub(crate) async fn render(
     }
     let labels = texts.desk_books();
     let (action, action_label) = match view.show {
-        BookFilter::OnSale | BookFilter::SoldOut => (Action::Archive, labels.archive()),
+        BookFilter::OnSale | BookFilter::SoldOut | BookFilter::SalePrices => (Action::Archive, labels.archive()),
         BookFilter::Archived => (Action::BringBack, labels.bring_back()),
     };
     let books = parse_ids(&books);
@@ -288,12 +293,13 @@ pub(crate) async fn render(
         isbn: Code::read(&view.q).isbn(),
         samples: samples.ok().filter(|samples| *samples > 0).map(|samples| labels.samples_on_sale().format(samples)),
         shown: format_ids(list.books.iter().map(|book| book.id)),
-        books: list.books.into_iter().map(|state| Row::from_state(texts, &shop.currency, state)).collect(),
+        books: list.books.into_iter().map(|state| Row::from_state(shop, texts, state)).collect(),
         empty: match view.show {
             _ if Code::read(&view.q).has_other_layout() => texts.desk_scan().other_layout(),
             _ if !view.q.trim().is_empty() || !view.shelf.trim().is_empty() => labels.no_books(),
             BookFilter::OnSale => labels.no_books_yet(),
             BookFilter::SoldOut => labels.none_sold_out(),
+            BookFilter::SalePrices => texts.desk_discounts().no_sale_prices(),
             BookFilter::Archived => labels.none_archived(),
         },
         action,

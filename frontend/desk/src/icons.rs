@@ -23,6 +23,7 @@ pub enum Icon {
     Document,
     Bookmark,
     Parcel,
+    Tag,
 }
 
 impl Icon {
@@ -50,6 +51,7 @@ impl Icon {
             Self::Open => "M3 12a9 9 0 1018 0 9 9 0 10-18 0",
             Self::Bookmark => "M7 4h10v16l-5-4-5 4z",
             Self::Parcel => "M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9",
+            Self::Tag => "M4 4h7.5l8.5 8.5-7.5 7.5L4 11.5zM8.3 8.3v.1",
             Self::Document => "M6 3h8l4 4v14H6zM14 3v4h4M9 12h6M9 16h6",
         }
     }

@@ -19,6 +19,7 @@ pub enum Section {
     ToOrder,
     Scan,
     Books,
+    Discounts,
     Pages,
     Reports,
     Settings,
@@ -26,12 +27,13 @@ pub enum Section {
 }
 
 impl Section {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::Today,
         Self::Orders,
         Self::ToOrder,
         Self::Scan,
         Self::Books,
+        Self::Discounts,
         Self::Pages,
         Self::Reports,
         Self::Settings,
@@ -41,12 +43,12 @@ impl Section {
     const fn is_for_sellers(self) -> bool {
         match self {
             Self::Today | Self::Orders | Self::ToOrder | Self::Scan | Self::Books | Self::Pages => true,
-            Self::Reports | Self::Settings | Self::System => false,
+            Self::Discounts | Self::Reports | Self::Settings | Self::System => false,
         }
     }
 
     fn link(self, texts: Texts, current: Self) -> MenuLink {
-        let (supply, pages) = (texts.desk_supply(), texts.desk_pages());
+        let (supply, pages, discounts) = (texts.desk_supply(), texts.desk_pages(), texts.desk_discounts());
         let texts = texts.desk();
         let badge = |name, meaning| Some(MenuBadge { name, meaning });
         let (href, name, icon, badge) = match self {
@@ -57,6 +59,7 @@ impl Section {
             }
             Self::Scan => ("/desk/scan", texts.scan(), Icon::Scan, None),
             Self::Books => ("/desk/books", texts.books(), Icon::Book, None),
+            Self::Discounts => ("/desk/discounts", discounts.title(), Icon::Tag, None),
             Self::Pages => ("/desk/pages", pages.title(), Icon::Document, None),
             Self::Reports => ("/desk/reports", texts.reports(), Icon::Chart, None),
             Self::Settings => ("/desk/settings", texts.settings(), Icon::Sliders, None),

@@ -1,4 +1,4 @@
-//! `/desk/reports`: the sales of a period as a chart, its takings and best sellers, and the links to its CSV files.
+//! `/desk/reports`: the sales of a period as a chart, its takings, best sellers and discounts, and the links to its CSV files.
 
 mod archive;
 pub(crate) mod chart;
@@ -6,6 +6,7 @@ pub(crate) mod files;
 pub(crate) mod period;
 pub(crate) mod sellers;
 mod stock;
+mod titles;
 
 use crate::access::Administrator;
 use crate::orders::payments::method_name;
@@ -71,6 +72,7 @@ struct Figures {
     best_sellers: Vec<SoldTitle>,
     /// The number of titles that were sold.
     titles: usize,
+    discounts: Option<titles::Discounts>,
     zone: String,
     /// The sales to consumers in other countries of the EU, for each year that has any.
     distance_sales: Vec<(i16, String)>,
@@ -125,6 +127,7 @@ impl Figures {
             takings: texts.signed_money(report.days.values().map(takings).sum(), currency),
             best_sellers,
             titles: report.sold.len(),
+            discounts: titles::Discounts::new(texts, currency, &report.by_title),
             zone: texts.zone_name(&period.zone),
             distance_sales: Vec::new(),
         }
@@ -133,7 +136,7 @@ impl Figures {
 
 /// Returns the average value of an order, rounded to the currency's smallest coin.
 fn average_cents(sales_cents: u64, orders: u64, currency: &str) -> u64 {
-    let coin = if domain::money::has_decimals(currency) { 1 } else { 100 };
+    let coin = domain::money::smallest_coin(currency);
     (sales_cents + orders * coin / 2).checked_div(orders * coin).unwrap_or(0) * coin
 }
 

@@ -28,6 +28,7 @@ mod page;
 pub(crate) mod phone;
 mod row;
 mod sale;
+mod staff_discount;
 mod stock;
 pub(crate) mod unrecognised;
 

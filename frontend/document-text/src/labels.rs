@@ -74,6 +74,7 @@ impl Label {
             barcode: Barcode::new(&number).unwrap_or_default(),
             number,
             condition: if book.is_new() { "" } else { texts.condition(book.condition.value) },
+            // The regular price, because a label outlasts a sale.
             price: texts.money(book.cost.value.cents().into(), currency),
         }
     }

@@ -7,6 +7,7 @@ use domain::billing::{Amounts, DocumentKind, DueDocument, RateAmounts, signed};
 use domain::booking::{Direction, Method};
 use domain::calendar::{Date, add_days};
 use domain::customer::Country;
+use domain::discount::DiscountName;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use domain::tax::{Exemption, Tax, Taxes};
@@ -187,9 +188,11 @@ impl Wording<'_> {
         };
         let sign = if self.is_invoice() { 1 } else { -1 };
         let units = line.quantity.units();
+        let regular = line.regular.map(|regular| self.money(regular.price().cents().into()));
+        let regular = regular.map(|price| texts.discounts().regular_price(price)).unwrap_or_default();
         Row {
             item: texts.sold_title(self.order, line.item),
-            detail: join([texts.authors(&details.authors).as_str(), &number], " · "),
+            detail: join([texts.authors(&details.authors).as_str(), &number, &regular], " · "),
             figures: [
                 texts.number(units.into()),
                 self.money(sign * i64::from(line.cost.cents())),
@@ -261,6 +264,7 @@ impl Wording<'_> {
             _ => texts.documents().no_tax(texts.exemption(exemption)),
         };
         let mut notes: Vec<String> = exemptions.into_iter().map(note).collect();
+        notes.extend(self.discount_note());
         notes.extend(self.destination().map(|place| texts.documents().delivered_to(place)));
         if self.is_invoice() && self.order.paid_cents() > 0 && self.open_cents() > 0 {
             notes.push(texts.documents().paid_so_far(self.money(self.due.amounts.gross() - signed(self.open_cents()))));
@@ -269,6 +273,17 @@ impl Wording<'_> {
             notes.push(texts.desk_online().document_test().into());
         }
         notes
+    }
+
+    fn discount_note(&self) -> Option<String> {
+        let words = self.texts().discounts();
+        let cents = Some(self.order.saved_cents(&self.due.lines)).filter(|cents| *cents > 0 && self.is_invoice())?;
+        Some(match &self.order.discount()?.name {
+            DiscountName::Code(code) => words.invoice_with_code(self.money(signed(cents)), code),
+            DiscountName::Staff(reason) => {
+                words.invoice_with_reason(self.money(signed(cents)), self.texts().discount_reason(*reason))
+            }
+        })
     }
 
     /// The place that decided the tax, if that is not just the shop's country. The recipient's address may be elsewhere.

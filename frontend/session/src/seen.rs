@@ -197,6 +197,7 @@ pub(crate) mod tests {
             quantity: Quantity::ONE,
             cost: Money::default(),
             condition: domain::Condition::New,
+            regular: None,
         };
         let order = Order {
             id: OrderId(Uuid::from_u128(1)),

@@ -140,6 +140,25 @@ impl ShopSettings {
         if methods.contains(&choice) || self.tolerates(choice) { Ok(choice) } else { Err(choice) }
     }
 
+    /// The ways to pay that a customer can choose. If books have to come first, the shop may insist on a payment at once.
+    pub fn checkout_methods(&self, handover: Handover, waits: bool) -> Vec<Payment> {
+        let mut methods = self.payment_methods(handover);
+        if waits && methods.iter().any(|method| self.is_prepaid(*method)) {
+            methods.retain(|method| self.is_prepaid(*method));
+        }
+        methods
+    }
+
+    /// Whether an order that waits for books is paid at once, if it is paid in this way.
+    pub fn is_prepaid(&self, method: Payment) -> bool {
+        self.takes_prepayment() && payment_method::is_in_advance(method)
+    }
+
+    /// Whether customers may have to pay for a book before it comes.
+    pub fn asks_for_prepayment(&self) -> bool {
+        self.handovers().flat_map(|handover| self.payment_methods(handover)).any(|method| self.is_prepaid(method))
+    }
+
     /// The deadline of an order that is placed now, in Unix milliseconds; `None` unless it is paid in advance.
     pub(super) fn pay_by_ms(&self, method: Payment) -> Option<u64> {
         if method.is_online() {

@@ -10,6 +10,7 @@ pub mod blocked_senders;
 pub mod checklist;
 mod cipher;
 mod delivery;
+pub mod discounts;
 mod documents;
 pub mod duties;
 mod edit;

@@ -3,15 +3,16 @@
 use super::ShopSettings;
 use crate::returns::STATUTORY_DAYS;
 use crate::{accepted_payments, payment_method};
-use domain::billing::{SoldRate, goods_cents};
+use domain::billing::{SoldRate, Tariff, goods_cents};
 use domain::customer::{CustomerId, Handover, Payment, PersonalText, Terms};
 use domain::delay::LaterOrder;
+use domain::discount::SoldDiscount;
 use domain::follow_up::FollowUp;
 use domain::sale::{Basket, Line, QuoteLine, SoldLine};
 use domain::tax::Taxes;
 use domain::waiting::AwaitedLine;
 use domain::{Money, Problem, ProblemKind};
-use pricing::{Contents, Destination, NoDelivery, Shipment};
+use pricing::{Contents, Destination, Discount, Inapplicable, NoDelivery, Shipment};
 use public_api::customer::Customer;
 use text::Language;
 
@@ -45,6 +46,9 @@ impl ShopSettings {
             payment,
             pay_by_ms: self.pay_by_ms(payment),
             payment_link_ms: None,
+            prepay_by_ms: self.prepay_by_ms(payment),
+            discount: None,
+            usual_tariff: None,
             return_days: Some(self.own_return_policy().days).filter(|days| *days != STATUTORY_DAYS),
             follow_up: self.follow_up(handover),
             is_gift: false,
@@ -84,7 +88,26 @@ impl ShopSettings {
         let mut recipient = self.recipient(Customer { payment: None, ..customer }, contents, language, currency)?;
         recipient.customer.payment = Some(payment);
         let payment_link_ms = payment.is_online().then(serve::clock::trusted_ms);
-        Ok(Recipient { payment, pay_by_ms: self.advance_deadline_ms(payment), payment_link_ms, ..recipient })
+        let (pay_by_ms, prepay_by_ms) = (self.advance_deadline_ms(payment), self.prepay_by_ms(payment));
+        Ok(Recipient { payment, pay_by_ms, payment_link_ms, prepay_by_ms, ..recipient })
+    }
+
+    /// Fails if the customer waits for books, and the shop wants them paid in another way than the customer's.
+    pub fn check_prepayment(&self, recipient: &Recipient) -> Result<(), Problem> {
+        let methods = self.checkout_methods(recipient.handover(), !recipient.awaited.is_empty());
+        if methods == self.payment_methods(recipient.handover()) || methods.contains(&recipient.payment) {
+            return Ok(());
+        }
+        let names: Vec<_> = methods.into_iter().map(payment_method::form_value).collect();
+        let detail = format!(
+            "Preorders and special orders are paid at once: nothing was bought. Pay with {}.",
+            names.join(" or ")
+        );
+        Err(Problem::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
+    }
+
+    fn prepay_by_ms(&self, payment: Payment) -> Option<u64> {
+        self.advance_deadline_ms(payment).filter(|_| self.is_prepaid(payment))
     }
 
     fn follow_up(&self, handover: Handover) -> FollowUp {
@@ -135,6 +158,11 @@ pub struct Recipient {
     payment: Payment,
     pay_by_ms: Option<u64>,
     payment_link_ms: Option<u64>,
+    /// The deadline of a later order; `None` if orders that wait are paid only when their books have come.
+    prepay_by_ms: Option<u64>,
+    discount: Option<Discount>,
+    /// The prices of the delivery, if the discount has changed those of `shipment`.
+    usual_tariff: Option<Tariff>,
     return_days: Option<u16>,
     follow_up: FollowUp,
     is_gift: bool,
@@ -150,6 +178,29 @@ impl Recipient {
         self.payment.is_online()
     }
 
+    const fn handover(&self) -> Handover {
+        if self.shipment.is_some() { Handover::Delivery } else { Handover::Collection }
+    }
+
+    pub const fn discount(&self) -> Option<&Discount> {
+        self.discount.as_ref()
+    }
+
+    /// Gives the order a discount. The checkout applies it to the books.
+    ///
+    /// # Errors
+    /// If it gives free delivery, but not for this order.
+    pub fn grant(&mut self, discount: Discount) -> Result<(), Inapplicable> {
+        let minimum = discount.free_delivery_from(self.shipment.as_ref().map(|shipment| &shipment.destination))?;
+        // A cancellation applies the tariff again, so the tariff has to change, and not only the price.
+        if let Some((shipment, minimum)) = self.shipment.as_mut().zip(minimum) {
+            let free = shipment.tariff.free_for(minimum);
+            self.usual_tariff = Some(std::mem::replace(&mut shipment.tariff, free));
+        }
+        self.discount = Some(discount);
+        Ok(())
+    }
+
     /// The same customer, who orders from a gift list. A gift does not wait.
     #[must_use]
     pub fn for_gift(&self) -> Self {
@@ -161,7 +212,7 @@ impl Recipient {
         let mut awaited = self.awaited.clone();
         awaited.retain(|awaited| lines.iter().any(|one| one.line.item == awaited.item));
         let goods: Vec<SoldLine> = lines.iter().map(|one| one.line).collect();
-        LaterOrder { lines, awaited, delivery: self.delivery_price(goods_cents(&goods)) }
+        LaterOrder { lines, awaited, delivery: self.delivery_price(goods_cents(&goods)), pay_by_ms: self.prepay_by_ms }
     }
 
     fn delivery_price(&self, goods_cents: u64) -> Money {
@@ -177,9 +228,9 @@ impl Recipient {
         let rate = self.shipment.as_ref().map(|shipment| shipment.rate.clone());
         Terms {
             customer: id,
-            handover: if self.shipment.is_some() { Handover::Delivery } else { Handover::Collection },
+            handover: self.handover(),
             payment: self.payment,
-            pay_by_ms: self.pay_by_ms.filter(|_| awaited.is_empty()),
+            pay_by_ms: self.pay_by_ms.filter(|_| awaited.is_empty() || self.prepay_by_ms.is_some()),
             follow_up: self.follow_up,
             delivery: self.delivery_price(goods_cents),
             tariff: self
@@ -193,11 +244,15 @@ impl Recipient {
             no_mail: self.customer.email.is_none(),
             is_gift: self.is_gift,
             awaited,
+            limited: Vec::new(),
             origin: None,
             later: later.map(Box::new),
             rate: rate.filter(|rate| *rate != SoldRate::default()).map(Box::new),
             payment_link_ms: self.payment_link_ms,
             return_days: self.return_days,
+            discount: self.discount.as_ref().map(|discount| {
+                Box::new(SoldDiscount { name: discount.name.clone(), usual_tariff: self.usual_tariff.clone() })
+            }),
         }
     }
 }

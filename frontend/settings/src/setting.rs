@@ -1,6 +1,7 @@
 //! The list of the settings. Forms, checks and typed values follow from it.
 
 use crate::accepted_payments::STAFF;
+use crate::discounts::FIXED_PRICE_CHOICES;
 use crate::kind::{self, Kind, LINE, PARAGRAPH, TABLE};
 use crate::returns::STATUTORY_DAYS;
 use crate::{EVERYONE, SettingsSection, ShopSettings, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN, typed};
@@ -145,6 +146,12 @@ settings! {
         desk_fakes.unpaid_copies, desk_fakes.unpaid_copies_hint(default_text);
     /// The senders of fake orders; see [`blocked_senders`](crate::blocked_senders).
     BlockedSenders: "blocked_senders", Internal(TABLE), desk_fakes.blocked_senders;
+    Prepayment: "prepayment", Tick(SettingsSection::Payment) => takes_prepayment,
+        desk_discounts.prepayment, desk_discounts.prepayment_hint;
+    /// The highest discount on new books; empty for that of the shop's country.
+    FixedPrices: "fixed_prices", Choice(&FIXED_PRICE_CHOICES), desk_discounts.fixed_prices, desk_discounts.fixed_prices_hint;
+    /// Not empty while the shop has discount codes, so that a checkout need not read them to know.
+    HasCodes: "has_codes", Internal(LINE), desk_discounts.codes;
     /// Whether the shop gets mails about its orders.
     ShopMails: "shop_mails", Tick(SettingsSection::Orders) => mails_the_shop, desk_settings.shop_mails, desk_settings.shop_mails_hint;
     /// Whether unknown ISBNs are sent to library catalogues.

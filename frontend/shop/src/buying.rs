@@ -2,12 +2,14 @@
 
 pub mod cart;
 pub mod checkout;
+pub mod codes;
 pub mod counter;
 pub mod gifts;
 
 pub struct BuyingServices {
     pub carts: cart::Carts,
     pub checkout: std::sync::Arc<checkout::Checkout>,
+    pub codes: codes::Codes,
     pub counter: counter::Counter,
     pub lists: lists::Lists,
     /// Marks on gift lists for books that were bought elsewhere.

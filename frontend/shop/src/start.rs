@@ -9,6 +9,7 @@ use crate::books::sourcing::Sourcing;
 use crate::buying::BuyingServices;
 use crate::buying::cart::Carts;
 use crate::buying::checkout::Checkout;
+use crate::buying::codes::Codes;
 use crate::buying::counter::Counter;
 use crate::buying::gifts::Marks;
 use crate::common::change_record::ChangeRecord;
@@ -158,6 +159,7 @@ impl Shop {
             buying: BuyingServices {
                 carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
                 checkout,
+                codes: Codes::new(objects, Arc::clone(&settings), Arc::clone(&currency)),
                 counter,
                 lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
                 marks: Marks::new(objects.clone(), secret),

@@ -15,6 +15,7 @@ mod code;
 mod copy_choice;
 mod cover;
 mod delivery_costs;
+mod discount;
 mod docs;
 mod document;
 mod edition;
@@ -44,6 +45,7 @@ mod password;
 mod picks;
 mod price;
 mod price_note;
+mod price_tag;
 mod refill;
 mod sign_in;
 mod topic;
@@ -84,6 +86,7 @@ fn books() -> Vec<Endpoint> {
         page_at("/topics/{topic}").read(topic::topic),
         page_at("/authors/{name}").read(group::author),
         page_at("/series/{name}").read(group::series),
+        page_at("/sale").read(group::sale),
         page_at("/books/{id}").read(book::book),
         page_at("/books/{id}/buy").read(book::back).post(book::buy).example("token=x&key=k&quantity=1"),
         page_at("/books/{id}/checkout").read(book::back).post(book::buy_now).example("quantity=1"),

@@ -192,6 +192,7 @@ impl World {
                 quantity: *quantity,
                 cost: book.cost.value,
                 condition: domain::Condition::New,
+                regular: None,
             });
             items.push(book.clone());
         }

@@ -19,6 +19,7 @@ pub(crate) mod desk_changes;
 pub(crate) mod desk_checklist;
 pub(crate) mod desk_collections;
 pub(crate) mod desk_customers;
+pub(crate) mod desk_discounts;
 pub(crate) mod desk_documents;
 pub(crate) mod desk_failures;
 pub(crate) mod desk_fakes;
@@ -42,6 +43,7 @@ pub(crate) mod desk_system;
 pub(crate) mod desk_today;
 pub(crate) mod desk_waiting;
 pub(crate) mod desk_withdrawals;
+pub(crate) mod discounts;
 pub(crate) mod documents;
 pub(crate) mod duties;
 pub(crate) mod failures;
@@ -142,9 +144,11 @@ macro_rules! areas {
 areas! {
     accounts, addresses, alarms, book, browse, cart, checkout, corrections, desk, desk_access, desk_appearance,
     desk_backups, desk_badges, desk_books, desk_bulk, desk_changes, desk_checklist, desk_collections, desk_customers,
+    desk_discounts,
     desk_documents, desk_failures, desk_fakes, desk_imports, desk_lists, desk_offsite, desk_online, desk_order_page,
     desk_orders, desk_outcomes, desk_pages, desk_payments, desk_person, desk_plans, desk_reports, desk_scan,
-    desk_settings, desk_stripe, desk_supply, desk_system, desk_today, desk_waiting, desk_withdrawals, documents, duties,
+    desk_settings, desk_stripe, desk_supply, desk_system, desk_today, desk_waiting, desk_withdrawals, discounts,
+    documents, duties,
     failures, formats, gifts, invalid, layout, legal, lists, mail_errors, mails, obstacles, offline, order_page, orders, parcels,
     payments, rates, returns, scripts, search, setup, shop_mails, status, supplier_lists, tax, used_books, waiting,
     withdrawal, zip_tax,

@@ -9,6 +9,7 @@
 pub mod areas;
 pub mod countries;
 pub mod currencies;
+mod discounts;
 pub mod formats;
 mod labels;
 mod language;

@@ -48,6 +48,7 @@ impl StockWords {
             _ if book.is_archived() => Self::Archived,
             (_, None) if book.count() > 0 => Self::from_units(book.count()),
             (Supply::Orderable(expectation), _) => Self::Orderable(expectation),
+            (_, Some(_)) if book.stock_only.value => Self::SoldOut,
             (_, Some(day)) => Self::Embargoed(day),
             (Supply::Unobtainable, None) => Self::Unobtainable,
             (Supply::Unknown, None) if book.future_publication(today).is_some() => Self::Unpublished,

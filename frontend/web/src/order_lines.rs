@@ -58,7 +58,7 @@ impl OrderLine {
     }
 }
 
-/// Returns what has become of the copies of a line.
+/// Returns the regular price of a line, and what has become of its copies.
 fn remark(texts: Texts, currency: &str, order: &Order, line: &SoldLine) -> String {
     let open = order.open_units(line.item);
     let removed =
@@ -87,11 +87,15 @@ fn remark(texts: Texts, currency: &str, order: &Order, line: &SoldLine) -> Strin
         .find(|one| one.item == line.item)
         .map(|one| texts.waiting().copies_follow(one.copies.units()));
     let discount =
-        order.payable().lines.iter().find(|open| open.item == line.item).map(|open| order.discount_cents(open));
+        order.payable().lines.iter().find(|open| open.item == line.item).map(|open| order.line_credit_cents(open));
     let credited = discount
         .filter(|cents| *cents > 0)
         .map(|cents| texts.corrections().line_credited(texts.money(cents, currency)));
-    [cancelled, unobtainable, moved, withdrawn, returned, credited]
+    let regular = line.regular.filter(|_| open > 0).map(|regular| {
+        let price = texts.money(regular.price().cents().into(), currency);
+        if open == 1 { texts.discounts().reduced_from(price) } else { texts.discounts().each_reduced_from(price) }
+    });
+    [regular, cancelled, unobtainable, moved, withdrawn, returned, credited]
         .into_iter()
         .flatten()
         .collect::<Vec<String>>()

@@ -21,6 +21,7 @@ use std::sync::Arc;
 use text::{ENGLISH, Language, Link, Texts};
 
 /// Content that all pages share, such as the header.
+#[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
 pub struct Frame {
     /// The texts in the visitor's language.
     pub texts: Texts,
@@ -32,6 +33,8 @@ pub struct Frame {
     pub here: String,
     /// Whether the menu leads to topics, or else to all books.
     pub has_topics: bool,
+    /// Whether the menu leads to the books on sale.
+    pub has_sale: bool,
     /// The title of the browser window.
     pub title: String,
     /// The text in the search box.
@@ -66,9 +69,10 @@ impl Frame {
         let services = request.app_data::<Data<Shop>>();
         let shop = services.map(|shop| shop.settings.current()).unwrap_or_default();
         let has_topics = !services.is_some_and(|shop| shop.books.browse.has_no_topics());
+        let has_sale = services.is_some_and(|shop| shop.books.browse.has_sale());
         let site = services.map(|shop| shop.pages.current()).unwrap_or_default();
         let title = format!("{what} · {}", shop.name());
-        Self { texts: visitor::texts(request), here, shop, site, has_topics, ..Self::new(title) }
+        Self { texts: visitor::texts(request), here, shop, site, has_topics, has_sale, ..Self::new(title) }
     }
 
     /// Returns the frame of a page that is only in English, with this window title.
@@ -79,6 +83,7 @@ impl Frame {
             site: Arc::default(),
             here: String::new(),
             has_topics: true,
+            has_sale: false,
             title: title.into(),
             query: String::new(),
             listed: true,

@@ -1,7 +1,7 @@
 //! Which paths are pages, and which of those are only in English.
 
 /// The paths of pages. Errors below them are always pages, whatever the client accepts.
-pub(crate) const PATHS: [&str; 28] = [
+pub(crate) const PATHS: [&str; 29] = [
     "/pages",
     "/products",
     "/product",
@@ -12,6 +12,7 @@ pub(crate) const PATHS: [&str; 28] = [
     "/series",
     "/books",
     "/find",
+    "/sale",
     "/lists",
     "/offline",
     "/cart",

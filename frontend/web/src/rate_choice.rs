@@ -1,6 +1,8 @@
 //! The choice of a delivery rate, which the checkout and the desk's order form share. This module does no I/O.
 
 use crate::form_error::Error;
+use domain::Money;
+use domain::billing::Tariff;
 use pricing::{Contents, DeliveryRate, Destination, NoDelivery, RateLimit, Shipment};
 use settings::ShopSettings;
 use text::Texts;
@@ -17,6 +19,8 @@ pub struct RateChoice<'a> {
     pub contents: Contents,
     /// The name that the form has sent; empty if it has sent none.
     pub sent: &'a str,
+    /// From which price of the goods a discount code makes every rate free.
+    pub free_from: Option<Money>,
 }
 
 /// A rate as a radio button.
@@ -35,7 +39,22 @@ impl RateChoice<'_> {
     /// The shipment that the page shows: at the form's rate if that applies, or else at the first one that does.
     pub fn shipment(&self) -> Result<Shipment, NoDelivery> {
         let choose = |name| self.settings.delivery().choose(self.destination.clone(), self.contents, name);
-        choose(Some(self.sent)).or_else(|_| choose(None))
+        let shipment = choose(Some(self.sent)).or_else(|_| choose(None))?;
+        Ok(Shipment { tariff: self.with_code(&shipment.tariff), ..shipment })
+    }
+
+    fn with_code(&self, tariff: &Tariff) -> Tariff {
+        self.free_from.map_or_else(|| tariff.clone(), |minimum| tariff.free_for(minimum))
+    }
+
+    /// Returns what a rate costs for each order; empty if the price of the goods is unknown.
+    pub fn price_text(&self, rate: &DeliveryRate, texts: Texts, currency: &str, parcels_cents: &[u64]) -> String {
+        let tariff = self.with_code(&rate.tariff);
+        let price = |goods_cents: &u64| u64::from(tariff.price_for(*goods_cents).cents());
+        match parcels_cents {
+            [only] if price(only) == 0 => texts.checkout().free().into(),
+            parcels => parcels.iter().map(|one| texts.money(price(one), currency)).collect::<Vec<_>>().join(" + "),
+        }
     }
 
     /// Whether the address has no postal code yet, and a local rate may apply once it has.
@@ -53,7 +72,11 @@ impl RateChoice<'_> {
             RateOption {
                 name: rate.name.clone(),
                 hint: limit.map_or_else(|| self.terms(rate, texts, currency), |limit| limit_text(rate, limit, texts)),
-                price: if limit.is_none() { price_text(rate, texts, currency, parcels_cents) } else { String::new() },
+                price: if limit.is_none() {
+                    self.price_text(rate, texts, currency, parcels_cents)
+                } else {
+                    String::new()
+                },
                 has_time: limit.is_none() && self.settings.delivery_time(rate.country, rate.days, texts).is_some(),
                 is_available: limit.is_none(),
                 is_chosen: chosen.as_ref() == Some(&rate.name),
@@ -86,15 +109,6 @@ pub fn limit_text(rate: &DeliveryRate, limit: RateLimit, texts: Texts) -> String
         (RateLimit::PostalCodes, more) => {
             texts.rates().only_codes(texts.rates().codes_and_more(listed.join(", "), more))
         }
-    }
-}
-
-/// Returns what a rate costs for each order; empty if the price of the goods is unknown.
-pub fn price_text(rate: &DeliveryRate, texts: Texts, currency: &str, parcels_cents: &[u64]) -> String {
-    let price = |goods_cents: &u64| u64::from(rate.tariff.price_for(*goods_cents).cents());
-    match parcels_cents {
-        [only] if price(only) == 0 => texts.checkout().free().into(),
-        parcels => parcels.iter().map(|one| texts.money(price(one), currency)).collect::<Vec<_>>().join(" + "),
     }
 }
 

@@ -54,6 +54,8 @@ impl Opened {
             rate: None,
             payment_link_ms: None,
             return_days: None,
+            discount: None,
+            limited: Vec::new(),
         }));
         let placed = self.replica.execute(Command::Place { recorded, confirmed: true }).await;
         placed.expect("written").expect("the order").order.id
@@ -109,6 +111,7 @@ pub(crate) fn sale(number: u64, buyer: &str) -> RecordedSale {
         quantity: Quantity::ONE,
         cost: Money::default(),
         condition: domain::Condition::New,
+        regular: None,
     };
     let order = OrderId(uuid::Uuid::from_u128(number.into()));
     let buyer: Buyer = buyer.parse().expect("a buyer");

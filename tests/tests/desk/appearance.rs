@@ -54,7 +54,7 @@ async fn the_owner_writes_the_home_page_and_the_about_page() {
     let edit = async |field, value| sends_from(&desk, PAGE, PICKS, &[(field, value)]).await;
     edit("q", "978-0-306-40615-7").await.has_status(303);
     assert_has(&edit("q", "volume").await.has_status(200).text, &["There are more matches."]);
-    assert_has(&edit("q", "zzzzzz").await.has_status(422).text, &["No book on sale matches"]);
+    assert_has(&edit("q", "zzzzzz").await.has_status(422).text, &["No listed book matches"]);
     for (field, id) in [("add", "7"), ("add", "7"), ("add", "8"), ("up", "8"), ("up", "31")] {
         edit(field, id).await.has_status(303);
     }

@@ -42,7 +42,7 @@ async fn questions_stop_an_import_until_they_are_answered() {
             "sku,title,price,Aktiv\nA,On,4,ja\nB,Off,4,nein\n",
             "“nein” in the “Aktiv” column",
             ("answer-0", "skip"),
-            "Not going on sale 1 book.",
+            "Won’t be listed 1 book.",
         ),
         (
             "sku,title,price,VAT\nC,Mug,4,20%\n",

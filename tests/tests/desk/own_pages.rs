@@ -51,7 +51,7 @@ async fn a_page_is_drafted_published_moved_deleted_and_brought_back() {
 
     // A scanner ends its code with Enter, which presses no named button.
     edit(desk, &editor, &[("q", "978-0-306-40615-7")]).await.has_status(303);
-    edit(desk, &editor, &[("q", "zzzzzz"), ("do", "find")]).await.has_status(422).has_text(&["No book on sale"]);
+    edit(desk, &editor, &[("q", "zzzzzz"), ("do", "find")]).await.has_status(422).has_text(&["No listed book"]);
     let notes = [("note-1", "Funnier than you remember."), ("signature-1", "The front desk"), ("do", "up:1")];
     edit(desk, &editor, &notes).await.has_status(303);
     edit(desk, &editor, &[("ticks", ""), ("menu", "yes"), ("home", "yes"), ("do", "publish")]).await.has_status(303);

@@ -48,7 +48,7 @@ async fn a_line_with_too_few_copies_keeps_those_that_are_there() {
     let order = orders_for(&service, "elif", &[COMMA, COMMA, COMMA, BADGER], &[]).await;
     service.mail("elif@example.org", "Nothing to pay yet").await;
     service.shows(&order, "1 of 3 here so far").await;
-    service.posts(&format!("{order}/record"), &[("what", "paid"), ("cents", "4700")]).await.has_status(409);
+    service.posts(&order, &[("to", "packed")]).await.has_status(409);
     let counter = Clerk::new(service.desk.clone(), "count").await;
     assert_eq!(lines_of(&counter.scans(&[COMMA, BADGER]).await), "open 1:0:4 1:1:2");
     receives(&service, &[BADGER]).await;

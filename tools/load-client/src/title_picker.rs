@@ -83,7 +83,7 @@ pub(crate) mod tests {
             topic: topic.map(str::to_owned),
             price_cents: 1250,
             available,
-            ..Book::from(&domain::ItemState::unknown(ItemId(id)))
+            ..Book::new(&domain::ItemState::unknown(ItemId(id)), 0)
         }
     }
 

@@ -218,6 +218,8 @@ pub(crate) fn awaiting(purchase: Purchase) -> Purchase {
         rate: None,
         payment_link_ms: None,
         return_days: None,
+        discount: None,
+        limited: Vec::new(),
     };
     Purchase { terms: Some(Box::new(terms)), ..purchase }
 }

@@ -31,6 +31,9 @@ pub(crate) struct AnswerFlags {
     /// Exit with status 0 even if no row adds or changes a book.
     #[arg(long)]
     allow_empty: bool,
+    /// Import the reduced prices in a Shopify or WooCommerce export as sales.
+    #[arg(long, conflicts_with = "supplier")]
+    sales: bool,
     /// The column with the price for customers, if the file has several prices.
     #[arg(long, value_name = "COLUMN")]
     price_column: Option<String>,
@@ -88,6 +91,7 @@ impl From<AnswerFlags> for Answers {
             ignore_layout: flags.forget_answers,
             has_one_copy: None,
             skip_free: None,
+            imports_sales: flags.sales.then_some(true),
         }
     }
 }
@@ -161,6 +165,7 @@ pub(super) fn describe(question: &Question) -> String {
         }
         Question::MissingQuantities(books) => ReadingNote::WithoutQuantity(*books).to_string(),
         Question::ZeroPrices(rows) => ReadingNote::FreeBooks(rows.number).to_string(),
+        Question::Sales(books) => format!("Books on sale in this file: {books}. To import their sales, add --sales."),
         Question::MissedChanges => {
             "The supplier's last file is over a week old. Import its whole list, or every update since then in \
              order. If this is the first of those updates, add --allow-gap."

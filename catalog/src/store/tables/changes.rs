@@ -2,6 +2,7 @@
 
 use super::{books, ledger};
 use domain::change::ChangePlace;
+use domain::sale_price::history::{Former, PriceChange};
 use domain::{ItemId, ItemState, OrderId, OrderNumber};
 use journal::ActorId;
 use sql::{Data, Row, all, each, parsed, read_json, signed};
@@ -16,11 +17,13 @@ const CONTAINING: &str = "select item, at_ms, actor, seq, body from change join 
     where listed and body like ?5 and (at_ms, actor, seq) < (?1, ?2, ?3) order by at_ms desc, actor desc, seq desc limit ?4";
 const OF_BOOK: &str = "select item, at_ms, actor, seq, body from change join journal using (actor, seq)
     where item = ?5 and (at_ms, actor, seq) < (?1, ?2, ?3) order by at_ms desc, actor desc, seq desc limit ?4";
+const SINCE: &str = "select at_ms, body from change join journal using (actor, seq)
+    where item = ?1 and at_ms >= ?2 order by at_ms desc, actor desc, seq desc";
 const EVERY: &str = "select item, at_ms, actor, seq, listed from change";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[ADD, LISTED, CONTAINING, OF_BOOK, EVERY];
+pub(super) const STATEMENTS: &[&str] = &[ADD, LISTED, CONTAINING, OF_BOOK, SINCE, EVERY];
 
 /// The value for changes without a book.
 const NO_BOOK: i64 = -1;
@@ -66,6 +69,21 @@ pub(super) fn changes(from: &dyn Data, query: &ChangeQuery) -> sql::Result<Vec<W
         (None, None) => all(from, LISTED, (at_ms, actor, seq, limit), read),
         (Some(book), _) => all(from, OF_BOOK, (at_ms, actor, seq, limit, book.0), read),
     }
+}
+
+/// The changes of a book's price and sale since this time, the latest first.
+pub(crate) fn price_changes(from: &dyn Data, item: ItemId, since_ms: u64) -> sql::Result<Vec<PriceChange>> {
+    let read = |row: &Row<'_>| Ok((row.get::<u64>("at_ms")?, read_json::<Op>(row, "body")?));
+    let mut changes = Vec::new();
+    for (at_ms, op) in all(from, SINCE, (item.0, signed(since_ms)), read)? {
+        let Op::Set { fields, provenance: Some(provenance), .. } = op else { continue };
+        let formers = match provenance.fields {
+            Some(was) => [was.cost.map(Former::Price), fields.sale.map(|_| Former::Sale(was.sale.flatten()))],
+            None => [Some(Former::Nothing), None],
+        };
+        changes.extend(formers.into_iter().flatten().map(|former| PriceChange { at_ms, former }));
+    }
+    Ok(changes)
 }
 
 /// Changes, with the names of the books, orders and replicas in them.

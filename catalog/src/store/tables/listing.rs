@@ -43,6 +43,7 @@ pub(crate) fn count_archived(from: &dyn Data, question: &str) -> sql::Result<u64
 
 /// A page in any order, of all books or those of a shelf; `None` if too many books match.
 pub(crate) fn sorted(from: &dyn Data, request: &BookListRequest) -> sql::Result<Option<BookListPage>> {
+    let now_ms = serve::clock::now_ms();
     let shelf = request.shelf.to_lowercase();
     // The query leaves out most other shelves by the start of the stored field. It knows only the case of ASCII letters.
     let start: String =
@@ -51,6 +52,7 @@ pub(crate) fn sorted(from: &dyn Data, request: &BookListRequest) -> sql::Result<
     let words = words_as_json(&request.query);
     let mut page = BookListPage::default();
     let mut sold_out = 0;
+    let mut sale_prices = 0;
     let mut keys = Vec::new();
     let mut after = -1;
     loop {
@@ -63,12 +65,15 @@ pub(crate) fn sorted(from: &dyn Data, request: &BookListRequest) -> sql::Result<
             page.on_sale += u64::from(!book.is_archived());
             page.archived += u64::from(book.is_archived());
             sold_out += u64::from(is_sold_out);
+            let has_sale = !book.is_archived() && book.open_sale(now_ms).is_some();
+            sale_prices += u64::from(has_sale);
             let is_listed = match request.filter {
                 BookFilter::OnSale => !book.is_archived(),
                 BookFilter::SoldOut => is_sold_out,
+                BookFilter::SalePrices => has_sale,
                 BookFilter::Archived => book.is_archived(),
             };
-            keys.extend(is_listed.then(|| (sort_key(&book, request.sort), book.id)));
+            keys.extend(is_listed.then(|| (sort_key(&book, request.sort, now_ms), book.id)));
         }
         if page.on_sale + page.archived > MAX_SORTED {
             return Ok(None);
@@ -79,16 +84,16 @@ pub(crate) fn sorted(from: &dyn Data, request: &BookListRequest) -> sql::Result<
         keys.into_iter().skip(request.offset as usize).take(request.limit as usize).map(|(_, id)| id).collect();
     let states = states(from, &ids)?;
     let books = ids.iter().filter_map(|id| serde_json::from_str(states.get(id)?).ok()).collect();
-    Ok(Some(BookListPage { books, sold_out: Some(sold_out), ..page }))
+    Ok(Some(BookListPage { books, sold_out: Some(sold_out), sale_prices: Some(sale_prices), ..page }))
 }
 
 /// Books with equal values are sorted by title.
-fn sort_key(book: &ItemState, sort: BookSort) -> (Option<ShelfKey>, i128, String) {
+fn sort_key(book: &ItemState, sort: BookSort, now_ms: u64) -> (Option<ShelfKey>, i128, String) {
     let value = match sort {
         BookSort::Latest => -i128::from(book.id.0),
         BookSort::Title | BookSort::Shelf => 0,
-        BookSort::Cheapest => book.cost.value.cents().into(),
-        BookSort::Dearest => -i128::from(book.cost.value.cents()),
+        BookSort::Cheapest => book.price_at(now_ms).cents().into(),
+        BookSort::Dearest => -i128::from(book.price_at(now_ms).cents()),
         BookSort::FewestCopies => book.count().into(),
         BookSort::MostCopies => -i128::from(book.count()),
     };

@@ -120,11 +120,6 @@ impl<'a> Row<'a> {
             condition_note: self.noted("condition_note", values::condition_note(dealer_s_grade.flatten(), note)),
             ..Fields::default()
         };
-        let sale_price = self.get("sale_price");
-        self.noted::<()>(
-            "price",
-            (None, (!sale_price.is_empty()).then(|| RowRemark::SalePrice(format!("{sale_price:.20}")).into())),
-        );
         // Of a list of addresses, the first counts.
         let cover =
             self.optional("cover", |text| optional::short(text.split(", http").next().unwrap_or(text), MAX_PLACE));

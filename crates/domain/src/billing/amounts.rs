@@ -188,6 +188,7 @@ mod tests {
             quantity: Quantity::ONE,
             cost: price(cost),
             condition: crate::Condition::New,
+            regular: None,
         };
         let amounts = taxes.amounts(&[line(1, book), line(2, other)], price(delivery));
         amounts.rates.iter().map(|rate| (rate.delivery, rate.net, rate.tax_cents)).collect()

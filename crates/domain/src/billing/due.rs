@@ -54,7 +54,7 @@ impl Order {
             amounts.rates.clear();
         }
         let mut price_changes: BTreeMap<ItemId, i64> =
-            charges.lines.iter().map(|line| (line.item, -signed(self.discount_cents(line)))).collect();
+            charges.lines.iter().map(|line| (line.item, -signed(self.line_credit_cents(line)))).collect();
         for document in &valid {
             amounts = amounts.minus(&self.document_amounts(document));
             for (item, cents) in &document.price_changes {

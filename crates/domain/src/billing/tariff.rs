@@ -20,6 +20,16 @@ impl Tariff {
         reached.last().map_or(self.price, |(_, price)| *price)
     }
 
+    /// Returns the tariff with free delivery for goods that cost at least this much.
+    #[must_use]
+    pub fn free_for(&self, minimum: Money) -> Self {
+        if minimum.is_zero() {
+            return Self::default();
+        }
+        let below = self.steps.iter().copied().filter(|(from, _)| *from < minimum);
+        Self { price: self.price, steps: below.chain([(minimum, Money::default())]).collect() }
+    }
+
     /// The least total of goods that are delivered free of charge, if larger orders are.
     pub fn free_from(&self) -> Option<Money> {
         self.steps.iter().find(|(_, price)| price.is_zero()).map(|(from, _)| *from)

@@ -89,6 +89,10 @@ pub enum RowRemark {
     SecondNumber(String),
     #[error("the sale price {0} is ignored: the book gets its regular price")]
     SalePrice(String),
+    #[error("no sale is imported, because this book has a fixed price")]
+    SaleOfFixedPrice,
+    #[error("no sale is imported, because {0:?} is not a valid price or day")]
+    UnreadableSale(String),
     #[error("the variations of this product share one quantity, so this one has none of its own")]
     SharedStock,
     #[error("{0:?} only groups the products of other rows")]

@@ -179,6 +179,8 @@ problem_kinds! {
     NoDelivery = "no-delivery",
     /// The shop does not offer this way to pay.
     PaymentNotOffered = "payment-not-offered",
+    /// The discount code is unknown, or does not apply.
+    CodeRefused = "code-refused",
 
     // Orders.
     NoSuchOrder = "no-such-order",
@@ -323,7 +325,8 @@ mod tests {
         busy not-now expired unreachable no-answer member-missing disk-full no-database unreadable not-taken
         no-such-item no-longer-sold no-such-title no-such-topic no-such-cover other-book no-catalog search-building home-away
         not-home moving half done-unseen price-jump several-offers count-outdated not-noted sold-out not-enough other-basket
-        held-elsewhere stranded ask-alone no-order-replica no-catalog-replica no-delivery payment-not-offered no-such-order
+        held-elsewhere stranded ask-alone no-order-replica no-catalog-replica no-delivery payment-not-offered code-refused
+        no-such-order
         no-such-customer no-such-document no-such-step order-changed not-paid order-out-of-reach decided-elsewhere not-kept
         mail-refused mail-not-sent no-carts no-cart-replica carts-out-of-reach cart-unsure not-in-the-cart too-much
         cart-empty cart-changed checkout-unsure no-such-list no-such-book read-only wrong-list-token list-in-doubt

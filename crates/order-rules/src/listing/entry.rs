@@ -116,7 +116,7 @@ impl Entry {
             gross_cents: amounts.total_cents(),
             written_off: written_off(order).collect(),
             delivered: taxes.and_then(|taxes| Some((taxes.country?, amounts.net()))),
-            released_ms: order.release().map(|(at_ms, _)| at_ms),
+            released_ms: order.payment_release().map(|(at_ms, _)| at_ms),
             missing: missing_lines(order).collect(),
             complete: release_keys(order),
             customer: order.customer_id().filter(|_| !is_erased),

@@ -15,7 +15,8 @@ pub fn apply_to(order: &Order) -> bool {
 }
 
 fn start_ms(order: &Order) -> Option<u64> {
-    if order.awaited_lines().is_empty() { order.terms.as_ref()?.payment_link_ms } else { Some(order.release()?.0) }
+    // The release of a prepaid order must begin no round: a new key at the provider could charge the customer again.
+    if order.is_paid_on_arrival() { Some(order.release()?.0) } else { order.terms.as_ref()?.payment_link_ms }
 }
 
 /// The end of the first round that is not known to be over, in Unix milliseconds; `None` for an order without rounds. They are

@@ -39,9 +39,9 @@ pub(super) fn next(order: &Order) -> Option<ShopMail> {
 }
 
 fn has_happened(order: &Order, mail: ShopMail) -> bool {
-    // Staff have nothing to do for an unpaid order, unless they have to get its books.
+    // Staff have nothing to do for an unpaid order, unless it is paid only when they have got its books.
     let is_unpaid = order.is_paid_online() && order.charges().is_empty() && !order.is_paid_in_shop();
-    if is_unpaid && order.awaited_lines().is_empty() {
+    if is_unpaid && !order.is_paid_on_arrival() {
         return false;
     }
     match mail {

@@ -6,7 +6,7 @@ use crate::columns::Sorted;
 use crate::rank::{number, number_on_shelf};
 use crate::{Document, IndexError, Scope};
 use domain::ItemId;
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocSet as _, SegmentReader, TERMINATED, Term};
 
@@ -48,6 +48,17 @@ impl Member {
 }
 
 impl Index {
+    /// Returns the books of a group, with the further offers of a title.
+    pub fn ids_of(&self, group: &Group) -> Result<BTreeSet<ItemId>, IndexError> {
+        let snapshot = self.snapshot();
+        let mut ids = BTreeSet::new();
+        for (segment, columns) in snapshot.searcher.segment_readers().iter().zip(&snapshot.columns) {
+            let documents = documents(group, segment, self.0.fields)?;
+            ids.extend(documents.into_iter().map(|doc| ItemId(columns.sorted[doc as usize].id)));
+        }
+        Ok(ids)
+    }
+
     /// Returns the relatives of a book, with at most `limit` volumes and as many other works.
     pub fn relatives(&self, book: &Document, limit: usize) -> Result<RelativeIds, IndexError> {
         let (snapshot, fields) = (self.snapshot(), self.0.fields);

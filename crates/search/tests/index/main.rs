@@ -20,7 +20,7 @@ fn book(id: u32, title: &str, authors: &str) -> Document {
         price: Money::from_cents(1_000 + u64::from(id)).expect("a price"),
         available: true,
         year: Some(1900),
-        ..Document::from_state(&ItemState::unknown(ItemId(id)))
+        ..Document::from_state(&ItemState::unknown(ItemId(id)), 0)
     }
 }
 

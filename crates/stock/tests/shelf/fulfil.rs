@@ -331,6 +331,7 @@ fn a_sale_has_the_price_and_class_that_the_customer_confirmed() {
         quantity: Quantity::ONE,
         cost: Money::from_cents(80).expect("a price"),
         condition: domain::Condition::New,
+        regular: None,
     };
     let quote = vec![QuoteLine { line, class: TaxClass::STANDARD }];
     let purchase = Purchase { quote, ..Purchase::new(ORDER, Buyer::default(), Basket::single(BOOK, Quantity::ONE)) };

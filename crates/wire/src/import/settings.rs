@@ -1,6 +1,7 @@
 //! The settings that an import needs. Only frontends know them.
 
 use super::Answers;
+use domain::sale_price::SaleRules;
 use domain::tax::{TaxClass, TaxRate};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -12,6 +13,9 @@ pub struct ImportSettings {
     /// The shop's country, as an ISO 3166 code.
     pub country: Option<String>,
     pub suppliers: Vec<SupplierSettings>,
+    /// `None` from a frontend of an earlier release.
+    #[serde(default)]
+    pub sale_rules: Option<SaleRules>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -77,7 +77,9 @@ impl BookForm<'_> {
                 let text = parse_day(text).map_or_else(|| text.to_owned(), |day| day.to_string());
                 set(Detail::Published(optional(&text, words.invalid_published())?));
             }
-            BookField::Id | BookField::Cover | BookField::Archived | BookField::Handle => (),
+            BookField::StockOnly => set(Detail::StockOnly(!text.is_empty())),
+            BookField::UnfixedPrice => set(Detail::UnfixedPrice(!text.is_empty())),
+            BookField::Id | BookField::Cover | BookField::Archived | BookField::Handle | BookField::SalePrice => (),
         }
         Ok(())
     }

@@ -2,6 +2,7 @@
 
 use super::refusal;
 use crate::book_list::{self, ListView};
+use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use desk::access::{Administrator, AdministratorForm};
@@ -102,6 +103,15 @@ pub(crate) async fn change(
     }
     if form.value("what") == "page" {
         return Ok(see_other(&format!("/desk/pages?books={}", format_ids(form.books()))));
+    }
+    if form.value("what") == "sale" {
+        let view: ListView = serve::input::parse_pairs(form.value("view").as_bytes())?;
+        if form.books().is_empty() {
+            let notice = Notice::refusal(texts.desk_books().none_selected());
+            return book_list::render(&shop, &request, &session, view, StatusCode::UNPROCESSABLE_ENTITY, Some(notice))
+                .await;
+        }
+        return Ok(see_other(&crate::sales::href(&format_ids(form.books()))));
     }
     let action = form.action().ok_or_else(|| Problem::invalid("what", texts.desk_books().unreadable_form()))?;
     let view: ListView = serve::input::parse_pairs(form.value("view").as_bytes())?;

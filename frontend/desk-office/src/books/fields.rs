@@ -55,6 +55,8 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<Fact> {
         (BookField::Supply, Some(supply_name(texts, &book.supply.value))),
         (BookField::Expected, book.expected.value.map(|day| texts.day(day))),
         (BookField::OnSale, book.on_sale.value.map(|day| texts.day(day))),
+        (BookField::StockOnly, book.stock_only.value.then(|| texts.desk_discounts().yes().into())),
+        (BookField::UnfixedPrice, book.unfixed_price.value.then(|| texts.desk_discounts().yes().into())),
         (BookField::Topic, Some(text::desk_topic(&book.topic.value).to_owned())),
         (BookField::Publisher, Some(book.publisher.value.clone())),
         (BookField::Published, book.published.value.map(|date| texts.date(date))),

@@ -2,6 +2,7 @@
 
 use crate::book_price::tax_class_name;
 use domain::note::Note;
+use domain::sale_price::SalePrice;
 use domain::{BookField, ChangeKind, Fulfilment, ItemId, Money, OrderNumber};
 use settings::Setting;
 
@@ -63,16 +64,18 @@ impl Row {
             way,
             lines: match change.note {
                 Some(note) => vec![note_line(texts, note)],
-                None => lines(change.what, texts, currency),
+                None => lines(change.what, texts, currency, zone),
             },
         }
     }
 }
 
-fn lines(what: Changed, texts: Texts, currency: &str) -> Vec<Line> {
+fn lines(what: Changed, texts: Texts, currency: &str, zone: &Zone) -> Vec<Line> {
     let price = |price: Money| texts.money(price.cents().into(), currency);
     let line = match what {
-        Changed::Fields(fields) => return fields.iter().map(|field| field_line(field, texts, currency)).collect(),
+        Changed::Fields(fields) => {
+            return fields.iter().map(|field| field_line(field, texts, currency, zone)).collect();
+        }
         Changed::Units { was, now } => {
             Line::new(texts.book_field(BookField::Units), texts.number(was), texts.number(now))
         }
@@ -85,12 +88,23 @@ fn lines(what: Changed, texts: Texts, currency: &str) -> Vec<Line> {
     vec![line]
 }
 
-pub(crate) fn field_line(FieldChange { field, was, now }: &FieldChange, texts: Texts, currency: &str) -> Line {
+pub(crate) fn field_line(
+    FieldChange { field, was, now }: &FieldChange,
+    texts: Texts,
+    currency: &str,
+    zone: &Zone,
+) -> Line {
     let words = texts.desk_changes();
     let show = |value: &str| {
         let shown = match field {
             _ if value.is_empty() => Some(words.empty().to_owned()),
             BookField::Price => value.parse::<Money>().ok().map(|price| texts.money(price.cents().into(), currency)),
+            BookField::SalePrice => value.parse::<SalePrice>().ok().map(|sale| {
+                format!("{} ({})", texts.money(sale.price.cents().into(), currency), texts.days(sale.days(zone)))
+            }),
+            BookField::StockOnly | BookField::UnfixedPrice => value.parse().ok().map(|is_set| {
+                if is_set { texts.desk_discounts().yes() } else { texts.desk_discounts().no() }.to_owned()
+            }),
             BookField::Format => value.parse().ok().map(|format| texts.format_name(format).to_owned()),
             BookField::Published => value.parse().ok().map(|date| texts.date(date)),
             BookField::TaxClass => value.parse().ok().map(|class| tax_class_name(texts, &class)),
@@ -147,13 +161,16 @@ mod tests {
             Line::new("Ausgabe", None, "Taschenbuch".into()),
             Line::without_label("Archiviert."),
         ];
-        assert_eq!(lines(Changed::Fields(fields.map(change).into()), Language::German.texts(), "€"), expected);
+        assert_eq!(
+            lines(Changed::Fields(fields.map(change).into()), Language::German.texts(), "€", &Zone::UTC),
+            expected
+        );
     }
 
     #[test]
     fn a_price_change_shows_both_prices_with_their_currency() {
         let cents = |cents| Money::from_cents(cents).expect("small");
-        let lines = lines(Changed::Price { was: cents(1000), now: cents(1250) }, ENGLISH, "€");
+        let lines = lines(Changed::Price { was: cents(1000), now: cents(1250) }, ENGLISH, "€", &Zone::UTC);
         assert_eq!(lines, [Line::new("Price", "€10.00".to_owned(), "€12.50".into())]);
     }
 }

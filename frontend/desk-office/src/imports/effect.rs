@@ -2,6 +2,7 @@
 
 use crate::book_price::tax_class_name;
 use crate::changes::row::{Line, field_line};
+use domain::calendar::Zone;
 use domain::{BookField, Condition, ItemId};
 use text::Texts;
 use wire::import::{BookChange, CopyChange, NewTitle, Status};
@@ -19,7 +20,7 @@ pub(super) struct BookRow {
     pub(super) is_tenfold: bool,
 }
 
-pub(super) fn tables(texts: Texts, currency: &str, status: &Status) -> Vec<BookTable> {
+pub(super) fn tables(texts: Texts, currency: &str, zone: &Zone, status: &Status) -> Vec<BookTable> {
     let words = texts.desk_imports();
     let mut tables = Vec::new();
     let mut add = |heading, hint: &str, number: u64, rows: Vec<BookRow>| {
@@ -27,7 +28,7 @@ pub(super) fn tables(texts: Texts, currency: &str, status: &Status) -> Vec<BookT
         let summary = format!("{}. {hint} {excerpt}", words.books().format(number));
         tables.extend((!rows.is_empty()).then_some(BookTable { heading, summary, rows }));
     };
-    let changed = |books: &[BookChange]| books.iter().map(|book| changed_row(texts, currency, book)).collect();
+    let changed = |books: &[BookChange]| books.iter().map(|book| changed_row(texts, currency, zone, book)).collect();
     if let Some(undo) = &status.undo {
         add(words.kept(), words.kept_hint(), undo.kept.number, changed(&undo.kept.first));
     }
@@ -42,8 +43,8 @@ pub(super) fn tables(texts: Texts, currency: &str, status: &Status) -> Vec<BookT
     tables
 }
 
-fn changed_row(texts: Texts, currency: &str, book: &BookChange) -> BookRow {
-    let lines = book.fields.iter().map(|field| field_line(field, texts, currency)).collect();
+fn changed_row(texts: Texts, currency: &str, zone: &Zone, book: &BookChange) -> BookRow {
+    let lines = book.fields.iter().map(|field| field_line(field, texts, currency, zone)).collect();
     BookRow { item: Some(book.item), title: book.title.clone(), lines, is_tenfold: book.is_tenfold }
 }
 

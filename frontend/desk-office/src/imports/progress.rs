@@ -131,7 +131,7 @@ impl Progress {
             is_inventory: status.export == SHOPIFY_INVENTORY,
             tenfold: preview.map(|preview| preview.tenfold).filter(|books| *books > 0),
             digest: preview.map(|preview| preview.digest.clone()).unwrap_or_default(),
-            tables: tables(texts, &shop.currency, &status),
+            tables: tables(texts, &shop.currency, shop.settings.current().zone(), &status),
             undo: undo_button(texts, &status),
             has_answers: has_layout || !status.options.answers.is_empty() || !status.options.price.is_empty(),
             may_be_count: status.options.is_count

@@ -29,6 +29,8 @@ const NO_COPIES: &str = "no-copies";
 const ONE_COPY: &str = "one-copy";
 const SKIP_FREE: &str = "skip-free";
 const SELL_FREE: &str = "sell-free";
+const SALES: &str = "sales";
+const NO_SALES: &str = "no-sales";
 
 /// A group of radio buttons.
 pub(super) struct RadioGroup {
@@ -93,6 +95,11 @@ pub(super) fn choices(shop: &Shop, texts: Texts, questions: &[Question], supplie
                 describe_rows(texts, rows),
                 &[(SKIP_FREE, words.skip_free()), (SELL_FREE, words.sell_free())],
             )),
+            Question::Sales(books) => {
+                let words = texts.desk_discounts();
+                let answers = [(SALES, words.import_sales()), (NO_SALES, words.skip_sales())];
+                choices.push(choice(words.import_question().format(*books), Vec::new(), &answers));
+            }
             Question::TaxValues { columns, values } => choices.extend(values.iter().map(|(value, title)| RadioGroup {
                 name: format!("{TAX}{value}"),
                 question: if value.is_empty() { words.empty_tax(columns) } else { words.tax_value(columns, value) },
@@ -206,6 +213,7 @@ pub(super) fn read_answers(earlier: Answers, is_list: bool, form: &BTreeMap<Stri
                 SAME => answers.same_isbn = Some(SameIsbn::SameBook),
                 NO_COPIES | ONE_COPY => answers.has_one_copy = Some(value == ONE_COPY),
                 SKIP_FREE | SELL_FREE => answers.skip_free = Some(value == SKIP_FREE),
+                SALES | NO_SALES => answers.imports_sales = Some(value == SALES),
                 ALL_AVAILABLE => answers.all_available = true,
                 CHANGES => answers.is_changes = true,
                 NEXT_CHANGES => answers.allow_gap = true,

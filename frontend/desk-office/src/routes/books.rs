@@ -1,6 +1,6 @@
-//! The routes of books, imports and the record of changes.
+//! The routes of books, discounts, imports and the record of changes.
 
-use crate::{book_form, book_list, books, changes, cover, export, imports, labels, publishers};
+use crate::{book_form, book_list, books, changes, codes, cover, export, imports, labels, publishers, sales};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -14,6 +14,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(books::samples::show)
             .post(books::samples::change)
             .example("token=x&what=bring-back"),
+        page_at(sales::PATH)
+            .body_up_to(sales::FORM_BYTES)
+            .read(sales::show)
+            .post(sales::change)
+            .example("token=x&books=1&percent=20&what=preview"),
         page_at("/desk/books/labels").read(labels::show),
         page_at("/desk/books/new")
             .body_up_to(book_form::FORM_BYTES)
@@ -27,6 +32,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .example("token=x&title=Emma"),
         page_at("/desk/books/{id}").read(books::show).post(books::change).example("token=x&key=k&what=count&value=1"),
         page_at("/desk/books/{id}/cover").post(cover::change).example("token=x"),
+        page_at("/desk/discounts").read(codes::list).post(codes::delete).example("token=x&delete=SPRING"),
+        page_at("/desk/discounts/code")
+            .read(codes::edit)
+            .post(codes::save)
+            .example("token=x&name=SPRING&benefit=percent&value=20"),
         page_at("/desk/publishers").read(publishers::show).post(publishers::save).example("token=x&publisher=Holt"),
         page_at("/desk/changes").read(changes::list),
         page_at("/desk/changes.csv").get(changes::csv),

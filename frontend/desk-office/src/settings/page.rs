@@ -17,6 +17,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use desk::page::{DeskFrame, Notice, Section, frame};
 use settings::accepted_payments::STAFF;
+use settings::discounts::{FIXED_PRICE_CHOICES, usual_cap};
 use settings::duties::Duty;
 use settings::proposals::Proposal;
 use settings::rows::Table;
@@ -31,7 +32,7 @@ use shop::people::staff_sessions::OperatorSession;
 use std::num::NonZeroU16;
 use std::time::Duration;
 use text::{Language, Link, Texts};
-use web::field::{ChoiceGroup, Control, Field};
+use web::field::{Choice, ChoiceGroup, Control, Field, ungrouped};
 use web::page::{Frame, private_page};
 use web::visitor;
 
@@ -345,8 +346,22 @@ fn order_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
         half(Setting::RetentionYears),
         half(Setting::ReturnDays),
     ];
+    fields.push(fixed_prices_field(entries, texts));
     fields.extend(entries.deployment.is_public.then(|| half(Setting::UnpaidCopies)));
     fields
+}
+
+fn fixed_prices_field(entries: &Entries, texts: Texts) -> Field {
+    let words = texts.desk_discounts();
+    let label = |cap: Option<u8>| match cap {
+        None => words.no_cap().to_owned(),
+        Some(0) => words.no_discounts().to_owned(),
+        Some(percent) => words.cap(percent),
+    };
+    let country = entries.draft.texts[&Setting::Country].parse().ok();
+    let usual = Choice::new("", words.as_in_country(label(usual_cap(country).0)));
+    let others = FIXED_PRICE_CHOICES.map(|value| Choice::new(value, label(value.parse().ok())));
+    entries.choice(texts, Setting::FixedPrices, ungrouped(std::iter::once(usual).chain(others))).with_class("half")
 }
 
 fn mail_fields(entries: &Entries, texts: Texts) -> Vec<Field> {

@@ -90,7 +90,7 @@ fn balance_badge(texts: Texts, order: &Order, settings: &ShopSettings) -> Badge 
     if order.is_counter_sale() {
         return Badge::new(if is_all_back(order) { words.nothing_due() } else { words.at_the_till() }, "badge");
     }
-    if order.is_waiting() {
+    if order.is_waiting() && order.is_payment_deferred() && order.paid_cents() == 0 {
         return Badge::new(texts.desk_waiting().not_due(), "badge");
     }
     if order.refund_due_cents() > 0 {

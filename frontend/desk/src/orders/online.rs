@@ -145,7 +145,6 @@ pub(super) fn check_booking(texts: Texts, order: &Order, direction: Direction) -
         return Ok(());
     }
     Err(Rejection::conflict(match direction {
-        Direction::Payment if order.is_waiting() => texts.desk_waiting().takes_no_payment(),
         Direction::Payment if order.is_paid_in_shop() => texts.desk_online().page_still_open(),
         Direction::Payment => texts.desk_online().takes_no_payment(),
         Direction::Refund => texts.desk_online().takes_no_refund(),

@@ -257,6 +257,6 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
 /// An order that is paid online has a form only for money that is due, and that the provider does not move.
 fn offers_form(order: &Order, direction: Direction) -> bool {
     let due_cents = online_payment::bookable_cents(order, direction);
-    let is_by_hand = !order.is_paid_online() && !order.is_waiting();
-    is_by_hand || (due_cents > 0 || order.is_paid_in_shop()) && online_payment::takes_booking(order, direction)
+    !order.is_paid_online()
+        || (due_cents > 0 || order.is_paid_in_shop()) && online_payment::takes_booking(order, direction)
 }

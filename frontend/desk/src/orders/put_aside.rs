@@ -14,7 +14,7 @@ use domain::order::Order;
 use domain::shelf::ShelfKey;
 use domain::{OrderNumber, Problem, ProblemKind};
 use futures::future::join_all;
-use order_rules::put_aside::{completion, is_due, units_on_shelf};
+use order_rules::put_aside::{completion, is_due, is_still_to_come, units_on_shelf};
 use order_rules::tasks::ToDo;
 use serde::Deserialize;
 use shop::Shop;
@@ -59,7 +59,7 @@ impl ShelfBooks {
         }
         let books = order.lines.iter().zip(shop.order_reader.books(order).await).map(|(line, book)| ShelfBook {
             shelf: book.map(|book| book.state().shelf().to_owned()).unwrap_or_default(),
-            copies: units_on_shelf(order, line.item),
+            copies: if is_still_to_come(order, line.item) { 0 } else { units_on_shelf(order, line.item) },
             title: texts.sold_title(order, line.item),
         });
         let books = books.filter(|book| book.copies > 0).collect();

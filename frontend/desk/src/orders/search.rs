@@ -198,6 +198,6 @@ fn book_row(shop: &Shop, texts: Texts, book: &Book) -> BookRow {
             copies => texts.desk_lists().for_sale(texts.number(copies)),
         },
         is_for_sale: state.count() > 0 && !state.is_archived(),
-        price: texts.money(state.cost.value.cents().into(), &shop.currency),
+        price: texts.money(state.price_at(serve::clock::now_ms()).cents().into(), &shop.currency),
     }
 }

@@ -24,6 +24,8 @@ use web::visitor;
 /// What the page of an order shows of this.
 pub(super) struct SplitPart {
     pub(super) is_possible: bool,
+    /// Whether its books are here, and it waits until the first part has been refunded.
+    pub(super) awaits_refund: bool,
     /// The books of which copies can be ordered again.
     pub(super) replaceable: Vec<ItemId>,
     /// The other parts of the same purchase, each with the text of its link.
@@ -45,7 +47,12 @@ impl SplitPart {
             .map(|line| line.item)
             .filter(|item| replacement(order, &[(*item, 1)].into()).is_some())
             .collect();
-        Self { replaceable, is_possible: shop.orders.split_proposal(order).await.is_some(), relatives }
+        Self {
+            replaceable,
+            is_possible: shop.orders.split_proposal(order).await.is_some(),
+            awaits_refund: shop.orders.awaits_refund_of_first_part(order).await,
+            relatives,
+        }
     }
 }
 
@@ -71,8 +78,9 @@ pub(crate) async fn confirm(
     let texts = visitor::texts(&request);
     let words = texts.desk_waiting();
     let moved = lines.iter().map(|line| format!("{} × {}", line.copies.units(), texts.sold_title(&order, line.item)));
+    let refund = order_rules::delays::is_paid_ahead(&order).then(|| words.split_refunds().to_owned());
     let dialog = Dialog {
-        paragraphs: std::iter::once(words.send_ahead_effect().into()).chain(moved).collect(),
+        paragraphs: std::iter::once(words.send_ahead_effect().into()).chain(moved).chain(refund).collect(),
         action: format!("{}/split", href(&order)),
         hidden: vec![("token", shop.people.staff.gate.form_token(&session)), ("copies", copies(&lines).to_string())],
         button: words.send_ahead().into(),

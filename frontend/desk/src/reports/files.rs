@@ -43,6 +43,7 @@ pub(crate) async fn download(
         "invoices.csv" => invoices(&shop, dialect, &report.await?).await?,
         "payments.csv" => payments(dialect, &report.await?, &period, &shop.currency),
         "zip-codes.csv" => zip_codes(&shop, dialect, &report.await?).await?,
+        "titles.csv" => super::titles::table(&shop, dialect, &report.await?.by_title).await?,
         "stock.csv" => return Ok(super::stock::download(shop.clone(), dialect).await?),
         "accounts.zip" => {
             return Ok(super::archive::download(shop.clone(), visitor::texts(&request), dialect, &period).await?);

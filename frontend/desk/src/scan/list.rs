@@ -4,6 +4,7 @@
 //! always asks for the same thing.
 
 use super::line::{Article, ScanLine};
+use domain::calendar::Date;
 use domain::order::Order;
 use domain::sale::{Basket, Line};
 use domain::{IdempotencyKey, ItemId, ItemState, NotValid, Quantity};
@@ -87,6 +88,11 @@ pub(super) struct ScanList {
     pub(super) lines: Vec<ScanLine>,
 }
 
+/// Whether a customer can wait for so many copies of a book that the shop can't sell today.
+pub(super) fn can_wait(book: &ItemState, copies: u64, today: Date) -> bool {
+    book.can_be_reordered() || book.limited_preorder_day(today).is_some() && copies <= book.count()
+}
+
 impl ScanList {
     pub(super) const fn new(mode: Mode, key: IdempotencyKey) -> Self {
         Self { mode, key, is_sent: false, lines: Vec::new() }
@@ -126,10 +132,12 @@ impl ScanList {
     }
 
     /// Lets the line of a customer's order wait if the shop lacks copies, and can get them. Returns whether it waits.
-    pub(super) fn decide_wait(&mut self, book: &ItemState) -> bool {
-        let can_wait = self.mode == Mode::Phone && book.can_be_reordered();
+    pub(super) fn decide_wait(&mut self, book: &ItemState, today: Date) -> bool {
+        let is_order = self.mode == Mode::Phone;
         let Some(line) = self.lines.iter_mut().find(|line| line.item() == Some(book.id)) else { return false };
-        line.waits = can_wait && line.stock.is_some_and(|stock| stock < line.copies.into());
+        line.waits = is_order
+            && can_wait(book, line.copies.into(), today)
+            && line.stock.is_some_and(|stock| stock < line.copies.into());
         line.waits
     }
 

@@ -125,7 +125,7 @@ impl Visit<'_> {
             return Ok(());
         };
         let copies = self.list.line(&article).map_or(0, |line| u64::from(line.copies)) + u64::from(added);
-        let is_refused = self.list.mode.is_sale() && self.refuses(item, copies > stock).await;
+        let is_refused = self.list.mode.is_sale() && self.refuses(item, copies, stock).await;
         self.report = if is_refused {
             Report::problem(StatusCode::OK, texts.scan_refused(), texts.keep_scanning(title))
         } else {
@@ -135,10 +135,11 @@ impl Visit<'_> {
         Ok(())
     }
 
-    async fn refuses(&self, item: ItemId, lacks_copies: bool) -> bool {
+    async fn refuses(&self, item: ItemId, copies: u64, stock: u64) -> bool {
+        let lacks_copies = copies > stock;
         let Some(book) = self.book(Some(item)).await else { return lacks_copies };
-        let can_wait = self.list.mode == Mode::Phone && book.state().can_be_reordered();
-        !can_wait
+        let today = self.shop.settings.current().today();
+        !(self.list.mode == Mode::Phone && super::list::can_wait(book.state(), copies, today))
             && (lacks_copies || book.state().is_archived() || self.shop.books.sourcing.embargo(book.state()).is_some())
     }
 

@@ -101,7 +101,7 @@ impl Visit<'_> {
     pub(super) fn choice_row(&self, books: &[ItemState], mut row: Row) -> Row {
         let words = self.texts.used_books();
         let button = |book: &ItemState| {
-            let price = self.texts.money(book.cost.value.cents().into(), &self.shop.currency);
+            let price = self.texts.money(book.price_at(serve::clock::now_ms()).cents().into(), &self.shop.currency);
             let mut parts = vec![self.texts.condition(book.condition.value), &price, &book.sku.value, book.shelf()];
             parts.retain(|part| !part.is_empty());
             Button { value: format!("choose {} 1 {}", book.id, row.article), label: parts.join(" · ") }

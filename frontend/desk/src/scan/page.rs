@@ -261,7 +261,7 @@ impl Visit<'_> {
         };
         self.note_stock(shelves.iter().zip(books.clone()).map(for_sale));
         for book in books.iter().flatten() {
-            self.list.decide_wait(book.state());
+            self.list.decide_wait(book.state(), self.shop.settings.current().today());
         }
     }
 

@@ -2,19 +2,22 @@
 
 use super::line::ScanLine;
 use super::list::{Mode, ScanList};
+use super::staff_discount::{self, DiscountForm};
 use super::{encode, parse_list};
-use crate::access::{Seller, SellerForm};
+use crate::access::{Seller, SellerForm, is_administrator};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::customer::{Handover, Payment};
+use domain::discount::discount_cents;
+use domain::note::Note;
 use domain::sale::{Basket, Refused};
 use domain::tax::{Exemption, Taxes};
 use domain::waiting::{AwaitedLine, Expectation};
-use domain::{OrderNumber, Problem};
-use pricing::{Contents, Destination, QuoteLine};
+use domain::{Money, OrderNumber, Problem};
+use pricing::{Contents, Destination, Discount, QuoteLine};
 use public_api::customer::Customer;
 use serde::Deserialize;
 use serve::input::parse_pairs;
@@ -61,17 +64,20 @@ struct PhonePage {
     /// `None` in a shop without tax rates.
     exemption: Option<Fields>,
     payments: Vec<Choice>,
+    discount: Fields,
     extras: Fields,
 
     lines: Vec<SummaryLine>,
     /// The total in cents, with its rows, or why it is not known.
-    total: Result<(u64, Totals), &'static str>,
+    total: Result<(u64, Totals), String>,
 }
 
 struct SummaryLine {
     copies: u32,
     title: String,
     price: String,
+    /// The price without a sale or a discount, if that is higher.
+    regular: Option<String>,
     expectation: Option<Expectation>,
 }
 
@@ -85,6 +91,8 @@ struct PhoneForm {
     payment: String,
     /// The name of an [`Exemption`]; empty for an order with tax.
     exemption: String,
+    discount: String,
+    discount_reason: String,
     note: String,
     gift_message: String,
     /// The language of the customer's mails and documents.
@@ -136,7 +144,7 @@ pub(crate) async fn place(
     let mut order = PhoneOrder::new(&shop, &request, settings, customer, form)?;
     let (status, errors) = match order.list.basket().filter(|_| order.form.update.is_empty()) {
         None => (StatusCode::OK, Vec::new()),
-        Some(basket) => match Box::pin(order.place(basket)).await {
+        Some(basket) => match Box::pin(order.place(basket, &session)).await {
             Ok(number) => return Ok(see_other(&format!("/desk/scan?mode=phone&placed={number}"))),
             Err(failure) => failure,
         },
@@ -156,7 +164,11 @@ impl<'a> PhoneOrder<'a> {
         Ok(Self { shop, request, texts: visitor::texts(request), settings, list, customer, form })
     }
 
-    async fn place(&mut self, basket: Basket) -> Result<OrderNumber, (StatusCode, Vec<Error>)> {
+    async fn place(
+        &mut self,
+        basket: Basket,
+        session: &OperatorSession,
+    ) -> Result<OrderNumber, (StatusCode, Vec<Error>)> {
         let texts = self.texts.desk_scan();
         let seen = Seen::default();
         let contents = self.shop.buying.checkout.contents(basket.lines().iter().map(|line| line.item), &seen).await;
@@ -173,13 +185,24 @@ impl<'a> PhoneOrder<'a> {
         if let Some(reason) = self.obstacle_to_link(&recipient) {
             return Err((StatusCode::UNPROCESSABLE_ENTITY, vec![Error::in_field("payment", reason)]));
         }
+        let is_discounted = recipient.discount().is_some();
+        if is_discounted && !is_administrator(self.shop, session) {
+            let quoted = self.quote_lines().await.map_err(|reason| Error::in_field("", reason));
+            let check = quoted.and_then(|quoted| staff_discount::check_for_seller(&quoted, self.texts));
+            check.map_err(|error| (StatusCode::UNPROCESSABLE_ENTITY, vec![error]))?;
+        }
         recipient.awaited = self.awaited().await;
         let result = match self.form.amount.parse() {
             Ok(cents) => self.shop.buying.counter.order_by_phone(&self.list.key, basket, recipient, cents).await,
             Err(_) => Ok(None),
         };
         let (status, reason) = match result {
-            Ok(Some(order)) => return Ok(order.number),
+            Ok(Some(order)) => {
+                if is_discounted {
+                    self.shop.changes.record(session.who(), Note::DiscountGiven(order.number.short())).await;
+                }
+                return Ok(order.number);
+            }
             Ok(None) => (StatusCode::CONFLICT, texts.check_total().into()),
             Err(PurchaseError::Refused(Refused::Short { lines })) => {
                 let mut titles = Vec::new();
@@ -187,7 +210,8 @@ impl<'a> PhoneOrder<'a> {
                 for line in lines {
                     self.list.set_stock(line.item, line.left.unwrap_or(0));
                     let book = self.shop.books.browse.book(line.item, &Seen::default()).await;
-                    do_all_wait &= book.is_ok_and(|found| self.list.decide_wait(found.value.state()));
+                    do_all_wait &=
+                        book.is_ok_and(|found| self.list.decide_wait(found.value.state(), self.settings.today()));
                     titles.push(title_of(self.shop, self.texts, line.item).await);
                 }
                 let titles = titles.join("; ");
@@ -247,6 +271,10 @@ impl<'a> PhoneOrder<'a> {
             }
             None | Some(_) => (),
         }
+        let discount = self.discount().unwrap_or_else(|error| {
+            reader.refuse(error.field, error.text);
+            None
+        });
         let Some(customer) = customer.filter(|_| reader.errors.is_empty()) else { return Err(reader.errors) };
         let customer = Customer { delivery_rate, note, gift_message, ..customer };
         let recipient =
@@ -256,7 +284,19 @@ impl<'a> PhoneOrder<'a> {
             RecipientError::PaymentNotOffered(..) => vec![not_offered],
         })?;
         recipient.taxes.exemption = self.exemption();
+        if let Some(discount) = discount {
+            recipient.grant(discount).map_err(|reason| vec![staff_discount::explain(reason, texts)])?;
+        }
         Ok(recipient)
+    }
+
+    fn discount_form(&self) -> DiscountForm<'_> {
+        DiscountForm { discount: &self.form.discount, reason: &self.form.discount_reason }
+    }
+
+    fn discount(&self) -> Result<Option<Discount>, Error> {
+        let currency = &self.shop.currency;
+        self.discount_form().read(self.texts, currency, self.settings.discount_rules(currency))
     }
 
     /// The reasons for which the order can be tax-free; none in a shop without tax rates.
@@ -285,6 +325,7 @@ impl<'a> PhoneOrder<'a> {
             destination: self.destination()?,
             contents,
             sent: &self.form.delivery_rate,
+            free_from: None,
         })
     }
 
@@ -304,9 +345,13 @@ impl<'a> PhoneOrder<'a> {
         self.form.language.parse().unwrap_or(self.texts.language)
     }
 
-    /// Returns the books at their prices; `None` if one is unknown.
-    async fn quote_lines(&self) -> Option<Vec<QuoteLine>> {
-        self.shop.buying.checkout.quote_lines(self.list.basket()?.lines(), &Seen::default()).await
+    /// Returns the books at their prices, or why those are not known.
+    async fn quote_lines(&self) -> Result<Vec<QuoteLine>, String> {
+        let unknown = self.texts.desk_scan().no_total();
+        let basket = self.list.basket().ok_or(unknown)?;
+        let discount = self.discount().map_err(|error| error.text)?;
+        let quote = self.shop.buying.checkout.quote_with(basket.lines(), discount.as_ref(), &Seen::default()).await;
+        quote.ok_or(unknown)?.map_err(|reason| staff_discount::explain(reason, self.texts).text)
     }
 
     async fn summary_lines(&self, quoted: &[QuoteLine]) -> Vec<SummaryLine> {
@@ -315,22 +360,26 @@ impl<'a> PhoneOrder<'a> {
         for line in quoted.iter().map(|quote| quote.line) {
             let (copies, title) = (line.quantity.units(), title_of(self.shop, self.texts, line.item).await);
             let expectation = awaited.iter().find(|awaited| awaited.item == line.item).map(|line| line.expectation);
-            let price = self.texts.money(line.cost.times(copies), &self.shop.currency);
-            lines.push(SummaryLine { copies, title, price, expectation });
+            let money = |price: Money| self.texts.money(price.times(copies), &self.shop.currency);
+            let regular = line.regular.map(|regular| money(regular.price()));
+            lines.push(SummaryLine { copies, title, price: money(line.cost), regular, expectation });
         }
         lines
     }
 
     /// Returns the total in cents with its rows, or why there is none.
-    fn total(&self, quoted: Option<&[QuoteLine]>) -> Result<(u64, Totals), &'static str> {
+    fn total(&self, quoted: &[QuoteLine]) -> Result<(u64, Totals), String> {
         let (texts, currency) = (self.texts, &self.shop.currency);
-        let quoted = quoted.ok_or(texts.desk_scan().no_total())?;
         let shipment = self.rate_choice(quoted).map(|choice| choice.shipment()).transpose();
         let shipment = shipment.map_err(|_| texts.desk_scan().no_rate())?;
         let taxes = self.settings.pricing.taxes(self.destination().as_ref(), self.settings.today(), currency);
         let amounts = pricing::amounts(Taxes { exemption: self.exemption(), ..taxes }, shipment.as_ref(), quoted);
         let delivery = shipment.map(|shipment| texts.delivery_name(Some(&shipment.rate.name)));
-        Ok((amounts.total_cents(), Totals::new(texts, currency, &amounts, delivery)))
+        let mut totals = Totals::new(texts, currency, &amounts, delivery);
+        if let Ok(Some(discount)) = self.discount() {
+            totals.note_discount(texts, currency, &discount.name, discount_cents(quoted.iter().map(|one| &one.line)));
+        }
+        Ok((amounts.total_cents(), totals))
     }
 
     fn extra_fields(&self, errors: &[Error]) -> Fields {
@@ -415,7 +464,8 @@ impl<'a> PhoneOrder<'a> {
             payments: self.settings.phone_payment_methods(handover).into_iter().map(payment_choice).collect(),
             extras: self.extra_fields(&errors),
             lines: self.summary_lines(known).await,
-            total: self.total(quoted.as_deref()),
+            total: quoted.as_deref().map_err(String::clone).and_then(|quoted| self.total(quoted)),
+            discount: self.discount_form().fields(texts, &errors),
             errors,
         };
         private_page(status, &page)

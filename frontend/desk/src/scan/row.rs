@@ -37,7 +37,7 @@ pub(super) struct Caption {
 impl Caption {
     pub(super) fn new(visit: &Visit<'_>, book: &Book) -> Self {
         let (texts, state) = (visit.texts, book.state());
-        let price = texts.money(state.cost.value.cents().into(), &visit.shop.currency);
+        let price = texts.money(state.price_at(serve::clock::now_ms()).cents().into(), &visit.shop.currency);
         let details = [joined([texts.authors(&state.authors.value), price]), numbers(visit, state)];
         let details = details.into_iter().filter(|line| !line.is_empty()).collect();
         Self { cover: cover_href(book), title: texts.offer_title(state), details }

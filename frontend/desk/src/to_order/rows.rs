@@ -3,6 +3,7 @@
 use super::form::SupplyForm;
 use crate::orders::badges::Badge;
 use askama::Template;
+use domain::discount::RegularPrice;
 use domain::supplier::Supplier;
 use domain::supply::Supply;
 use domain::waiting::Expectation;
@@ -145,9 +146,11 @@ impl<'a> RowSource<'a> {
 
     pub(super) fn price_change(&self, book: &ItemState) -> Option<String> {
         let money = |price: Money| self.texts.money(price.cents().into(), &self.shop.currency);
-        let mut sold = self.lines(book.id).iter().flat_map(|line| &line.listed.order.lines);
-        let line = sold.find(|line| line.item == book.id && line.cost != book.cost.value)?;
-        Some(self.texts.desk_supply().price_changed(money(line.cost), money(book.cost.value)))
+        let sold =
+            self.lines(book.id).iter().flat_map(|line| &line.listed.order.lines).filter(|line| line.item == book.id);
+        let mut regular = sold.map(|line| line.regular.map_or(line.cost, RegularPrice::price));
+        let former = regular.find(|price| *price != book.cost.value)?;
+        Some(self.texts.desk_supply().price_changed(money(former), money(book.cost.value)))
     }
 
     fn row(&self, proposal: &Proposal) -> ProposalRow<'a> {

@@ -110,6 +110,11 @@ impl Browse {
         }))
     }
 
+    /// Whether any book has a reduced price. It asks no catalog.
+    pub fn has_sale(&self) -> bool {
+        self.0.catalogs.has_sale()
+    }
+
     /// Whether all units of a book are at replicas that do not answer.
     pub async fn is_held_elsewhere(&self, item: ItemId) -> bool {
         self.0.catalogs.held_elsewhere(item).await

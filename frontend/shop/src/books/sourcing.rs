@@ -80,9 +80,12 @@ impl Sourcing {
         Source::new(book, settings.suppliers(), listed, settings.today())
     }
 
-    /// What customers can order themselves: nothing, in a shop without suppliers.
+    /// What customers can order themselves: in a shop without suppliers, only copies that staff have entered.
     pub fn supply(&self, book: &ItemState) -> Supply {
         let settings = self.settings.current();
+        if book.stock_only.value {
+            return Supply::new(book, None, &settings.now());
+        }
         if settings.suppliers().is_empty() {
             return Supply::Unknown;
         }
@@ -140,6 +143,6 @@ impl Sourcing {
     }
 
     pub fn api_book(&self, book: &ItemState) -> v1::Book {
-        v1::Book { supply: BookSupply::new(self.supply(book)), ..book.into() }
+        v1::Book { supply: BookSupply::new(self.supply(book)), ..v1::Book::new(book, clock::now_ms()) }
     }
 }

@@ -348,7 +348,7 @@ fn put_in(cart: &mut CounterMap, author: Author, book: &ItemState, quantity: Qua
 }
 
 fn note_price(cart: &mut CounterMap, author: Author, book: &ItemState) -> Result<(), CartError> {
-    let (name, cents) = (book.id.to_string(), book.cost.value.cents().to_string());
+    let (name, cents) = (book.id.to_string(), book.price_at(serve::clock::now_ms()).cents().to_string());
     if cart.field(&name, PRICE_CENTS) != Some(cents.as_str()) {
         cart.set(author.actor, &name, PRICE_CENTS, &cents, author.stamp)?;
     }

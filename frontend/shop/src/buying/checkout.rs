@@ -146,7 +146,7 @@ impl Checkout {
                 return Some(one.line.cost.times(line.quantity.units()));
             }
             match self.browse.book(line.item, seen).await.map_err(domain::Problem::from) {
-                Ok(found) => Some(found.value.state().cost.value.times(line.quantity.units())),
+                Ok(found) => Some(found.value.state().price_at(clock::now_ms()).times(line.quantity.units())),
                 // Let an unknown book through, so that the catalog's refusal can say which book it is.
                 Err(problem) => (problem.status == 404).then_some(0),
             }
@@ -180,11 +180,13 @@ impl Checkout {
             return Ok(receipt.into());
         };
         match self.orders.order(purchase.order).await {
-            // A repeat keeps the original order's customer. Send the original terms and taxes with it, because it may
-            // reach replicas that haven't seen the first sale, and would sell the order again.
+            // A repeat keeps the original order's customer. Send the original terms, prices and taxes with it, because it
+            // may reach replicas that haven't seen the first sale, and would sell the order again.
             Ok(Receipt { order, .. }) => {
                 let basket = later::repeated_basket(&order, purchase.basket);
-                let purchase = Purchase { basket, terms: order.terms, taxes: order.sold_taxes, ..purchase };
+                let taxes = order.taxes();
+                let quote = order.lines.iter().map(|&line| QuoteLine { line, class: taxes.class(line.item) }).collect();
+                let purchase = Purchase { basket, quote, terms: order.terms, taxes: order.sold_taxes, ..purchase };
                 self.execute(purchase, seen).await.map(Bought::from)
             }
             Err(OrderLookupError::Unknown | OrderLookupError::Unreachable) => {
@@ -202,6 +204,7 @@ impl Checkout {
         from: Option<Address>,
         seen: &mut Seen,
     ) -> Result<Bought, PurchaseError> {
+        let purchase = self.with_discount(purchase, recipient, seen).await?;
         let (purchase, later) = self.set_later_order_apart(purchase, recipient, seen).await?;
         // Only a delivery has a price that depends on the books.
         let books_cents = match recipient.shipment {
@@ -221,6 +224,21 @@ impl Checkout {
         let receipt = self.execute_within_limits(purchase, from, recipient.customer.email.as_ref(), seen).await?;
         let customer = (receipt.order.customer_id() == Some(id)).then(|| recipient.customer.clone());
         Ok(Bought { receipt, customer })
+    }
+
+    /// Only a quote brings a discount to the catalog. A program's purchase has none, and a resumed attempt that of another basket.
+    async fn with_discount(
+        &self,
+        purchase: Purchase,
+        recipient: &Recipient,
+        seen: &Seen,
+    ) -> Result<Purchase, PurchaseError> {
+        let quoted = purchase.quote.iter().map(|one| Line { item: one.line.item, quantity: one.line.quantity });
+        if recipient.discount().is_none() || quoted.eq(purchase.basket.lines().iter().copied()) {
+            return Ok(purchase);
+        }
+        let quote = self.quote_for(purchase.basket.lines(), Some(recipient), seen).await;
+        Ok(Purchase { quote: quote.ok_or_else(|| self.unknown_price(purchase.order))?, ..purchase })
     }
 
     fn unknown_price(&self, order: OrderId) -> PurchaseError {

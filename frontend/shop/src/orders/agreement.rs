@@ -143,6 +143,7 @@ impl Trade {
                 quantity: (*copies).try_into().expect("a quantity"),
                 cost: Money::from_cents(price * unit).expect("a price"),
                 condition: domain::Condition::New,
+                regular: None,
             },
             class: CLASSES[*class].parse().expect("a class"),
         };
@@ -240,7 +241,7 @@ impl Trade {
 
     fn follow_provider(&mut self) {
         let id = ProviderId(self.order.events.len().to_string());
-        if self.order.is_paid_online() && self.order.charges().is_empty() && !self.order.lacks_release() {
+        if self.order.is_paid_online() && self.order.charges().is_empty() && !self.order.is_payment_deferred() {
             let cents = self.order.sold_cents();
             let charge = Charge { session: id.clone(), payment: id, cents, is_test: false };
             assert!(self.record(PaymentEvent::Charged(charge).into()));

@@ -35,7 +35,8 @@ impl Balance {
         ];
         Self {
             settled: settled.into_iter().flatten().collect(),
-            payment_due: fact(texts.payments().due(), order.payment_due_cents()).filter(|_| !order.is_waiting()),
+            payment_due: fact(texts.payments().due(), order.payment_due_cents())
+                .filter(|_| !order.is_payment_deferred()),
             refund_due: fact(texts.payments().refund_due(), order.refund_due_cents()),
         }
     }

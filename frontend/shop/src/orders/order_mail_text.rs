@@ -88,13 +88,16 @@ impl<'a> Opening<'a> {
             Mail::Changed(_) | Mail::Cancelled if order.has_written_off_copies() => {
                 Self { subject, text: texts.waiting().written_off(), button }
             }
+            Mail::Unobtainable(_) if order.paid_cents() > 0 => {
+                Self { subject, text: texts.waiting().unobtainable_and_paid_text(), button }
+            }
             Mail::Arrived if order.reductions().next().is_some() => {
                 Self { subject, text: texts.waiting().ahead_text(), button }
             }
-            Mail::Received if is_payable && order.awaited_lines().is_empty() => {
+            Mail::Received if is_payable && !order.is_paid_on_arrival() => {
                 Self { subject: words.unpaid_subject(), text: words.unpaid_text(), button }
             }
-            Mail::Received if is_unpaid && order.awaited_lines().is_empty() => {
+            Mail::Received if is_unpaid && !order.is_paid_on_arrival() => {
                 Self { subject, text: words.never_paid_text(), button }
             }
             Mail::Lapsed if is_unpaid && order.is_gift() => Self { subject, text: words.lapsed_gift_text(), button },

@@ -30,7 +30,7 @@ pub fn awaits_payment(order: &Order) -> bool {
 
 /// Returns the state of an order in a few words.
 pub fn state(texts: Texts, order: &Order) -> &'static str {
-    if Tab::Waiting.contains(order) {
+    if Tab::Waiting.contains(order) && !awaits_payment(order) {
         texts.waiting().state()
     } else if advance_payment::is_awaited(order) {
         texts.order_page().awaits_payment()
@@ -55,15 +55,15 @@ pub fn milestones(texts: Texts, order: &Order) -> Vec<Milestone> {
         (texts.orders().ready(), texts.orders().collected())
     };
     let mut steps = vec![(texts.order_page().ordered(), true)];
-    if !order.awaited_lines().is_empty() {
-        steps.push((texts.waiting().books_here(), !order.is_waiting()));
-    }
+    let books_here = (texts.waiting().books_here(), !order.is_waiting());
+    steps.extend(order.is_paid_on_arrival().then_some(books_here));
     if advance_payment::deadline_ms(order).is_some() {
         steps.push((
             texts.payments().paid(),
             !advance_payment::is_awaited(order) && !online_payment::is_paid_back(order),
         ));
     }
+    steps.extend(order.is_prepaid().then_some(books_here));
     steps.extend([(packed, state >= Fulfilment::Packed), (shipped, state == Fulfilment::Shipped)]);
     let current = steps.iter().rposition(|(_, is_reached)| *is_reached);
     let milestone = |(nth, (name, is_reached))| Milestone { name, is_reached, is_current: Some(nth) == current };
@@ -106,7 +106,14 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
                     texts.waiting().rest_of(origin.number.short())
                 }
             });
-            let rest = order.split_lines().first().map(|_| texts.waiting().rest_follows().into());
+            let rest = order.split_lines().first().map(|_| {
+                if order_rules::delays::is_paid_ahead(order) {
+                    texts.waiting().rest_is_paid_later()
+                } else {
+                    texts.waiting().rest_follows()
+                }
+                .into()
+            });
             return origin
                 .into_iter()
                 .chain(placed(settings, texts, order))
@@ -131,10 +138,11 @@ fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
     let packing = if advance_payment::is_awaited(order) { page.packs_when_paid() } else { page.packs() };
     let gets_mails = settings.sender().is_some() && !mails(order).is_empty() && !is_mail_refused(order);
     if let Some(terms) = order.terms.as_ref().filter(|_| order.is_waiting()) {
-        return vec![
-            format!("{}.", texts.waiting().nothing_due()),
-            waiting_terms(settings, texts, terms.payment, gets_mails),
-        ];
+        if order.is_prepaid() {
+            return vec![prepaid_terms(texts, gets_mails)];
+        }
+        let nothing_due = (order.paid_cents() == 0).then(|| format!("{}.", texts.waiting().nothing_due()));
+        return nothing_due.into_iter().chain([waiting_terms(settings, texts, terms.payment, gets_mails)]).collect();
     }
     if order.has_lost_copies() {
         return vec![texts.waiting().gets_next_copy().into()];
@@ -161,6 +169,13 @@ pub fn waiting_terms(settings: &ShopSettings, texts: Texts, method: Payment, get
         words.can_cancel().into()
     };
     format!("{keeping} {then}")
+}
+
+/// The same for a customer who pays at once.
+pub fn prepaid_terms(texts: Texts, gets_mails: bool) -> String {
+    let words = texts.waiting();
+    let keeping = if gets_mails { words.keeps_and_writes() } else { words.keeps_and_shows() };
+    format!("{keeping} {}", words.refund_promise())
 }
 
 /// Whether a mail to the customer's current address was refused.

@@ -7,6 +7,7 @@ use domain::customer::SealedCustomer;
 use domain::order::{Order, Purchase};
 use order_rules::long_waits::is_later_order_due;
 use order_rules::tasks::Task;
+use order_rules::waiting::is_releasable;
 
 impl OrderService {
     /// Places the later order of a checkout at once, and returns the order. The outbox repeats what fails.
@@ -15,6 +16,11 @@ impl OrderService {
             return order.clone();
         }
         Box::pin(self.do_task(order, Task::PlaceLaterOrder)).await.unwrap_or_else(|_| order.clone())
+    }
+
+    /// Whether a complete order is not released, because the customer has yet to get their first payment for its books back.
+    pub async fn awaits_refund_of_first_part(&self, order: &Order) -> bool {
+        is_releasable(order) && self.queues.is_paid_for_elsewhere(order).await.unwrap_or(false)
     }
 
     pub(super) async fn place_second_order(

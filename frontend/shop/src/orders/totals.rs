@@ -1,6 +1,7 @@
 //! The rows under the lines of an order, as the checkout, pages and mails show them. This module does no I/O.
 
 use domain::billing::{Amounts, RateAmounts};
+use domain::discount::DiscountName;
 use domain::order::Order;
 use domain::tax::TaxRate;
 use text::Texts;
@@ -21,7 +22,8 @@ pub struct Totals {
     pub parts: Vec<TotalsRow>,
     /// The total with tax.
     pub total: TotalsRow,
-    /// The tax that the total includes at each rate, or why it has none. Credits add the total that remains.
+    /// The tax that the total includes at each rate, or why it has none. A discount adds what it has saved, and credits the
+    /// total that remains.
     pub tax_notes: Vec<TotalsRow>,
 }
 
@@ -46,6 +48,9 @@ impl Totals {
     pub fn from_order(texts: Texts, currency: &str, order: &Order) -> Self {
         let delivery = order.is_delivery().then(|| texts.delivery_name(order.rate_name()));
         let mut totals = Self::new(texts, currency, &order.ordered_amounts(), delivery);
+        if let Some(discount) = order.discount() {
+            totals.note_discount(texts, currency, &discount.name, order.saved_cents(&order.ordered().lines));
+        }
         if order.credits().into_iter().any(|credit| !order.is_credit_undone(credit)) {
             totals.tax_notes.push(TotalsRow {
                 label: texts.corrections().after_credits().into(),
@@ -53,6 +58,15 @@ impl Totals {
             });
         }
         totals
+    }
+
+    /// Says what a discount has taken off the prices above.
+    pub fn note_discount(&mut self, texts: Texts, currency: &str, name: &DiscountName, cents: u64) {
+        let label = match name {
+            DiscountName::Code(code) => texts.discounts().saved_with_code(code),
+            DiscountName::Staff(reason) => texts.discounts().saved_with_discount(texts.discount_reason(*reason)),
+        };
+        self.tax_notes.extend((cents > 0).then(|| TotalsRow { label, amount: texts.money(cents, currency) }));
     }
 
     /// All rows as lines of a table in a mail.

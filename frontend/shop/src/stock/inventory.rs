@@ -2,6 +2,7 @@
 
 mod archive;
 mod copies;
+mod sales;
 
 pub use tier_clients::catalogs::stocking::NewBook;
 

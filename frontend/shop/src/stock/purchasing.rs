@@ -10,6 +10,7 @@ use crate::order_reader::listing::{ListedOrder, TopSeller};
 use domain::calendar::{Date, Zone, add_days};
 use domain::supply::Supply;
 use domain::{ItemId, ItemState, OperatorName, Problem};
+use order_rules::advance_payment::is_awaited;
 use order_rules::delays;
 use order_rules::waiting::missing_lines;
 use std::collections::{BTreeMap, BTreeSet};
@@ -71,9 +72,23 @@ impl Purchasing {
         Self { on_order, reader, sourcing, inventory }
     }
 
+    /// Returns the copies that customers wait for. One who has to pay at once counts only when they have.
+    async fn missing_copies(&self) -> Result<BTreeMap<ItemId, u64>, Problem> {
+        let mut missing = self.reader.orders.demand().await?.value.missing;
+        if !missing.is_empty() && self.reader.settings.current().asks_for_prepayment() {
+            let queue = self.reader.queue(None).await?;
+            let unpaid =
+                queue.iter().map(|listed| &listed.order).filter(|order| order.is_prepaid() && is_awaited(order));
+            for (item, copies) in unpaid.flat_map(missing_lines) {
+                missing.entry(item).and_modify(|all| *all = all.saturating_sub(copies.into()));
+            }
+        }
+        Ok(missing)
+    }
+
     /// Returns the copies that customers wait for and staff have added, less free ones and those on order.
     pub async fn needs(&self, ordered: &OrderBook) -> Result<Vec<Proposal>, Problem> {
-        let missing = self.reader.orders.demand().await?.value.missing;
+        let missing = self.missing_copies().await?;
         let uncovered =
             |item: ItemId| missing.get(&item).map_or(0, |copies| copies.saturating_sub(ordered.on_order(item)));
         let items: BTreeSet<ItemId> =

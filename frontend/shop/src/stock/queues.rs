@@ -14,6 +14,8 @@ use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::waiting::WaitingAction;
 use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem};
+use order_rules::delays::holds_payment_for_moved_copies;
+use order_rules::split_delivery::previous_part;
 use order_rules::waiting::{assign, is_releasable};
 use serve::clock;
 use settings::SettingsStore;
@@ -21,7 +23,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 use tier_clients::catalogs::Catalogs;
-use tier_clients::orders::Orders;
+use tier_clients::orders::{OrderLookupError, Orders};
 
 /// Maximum time that a request spends on queues. The sweep does the rest.
 const REQUEST_SHARE: Duration = Duration::from_secs(3);
@@ -176,9 +178,30 @@ impl Queues {
             tracing::warn!(number = %order.number, %error, "an order's delivery charge can't be checked now; will retry");
             return order;
         }
+        // If an earlier part can't be read, the sweep tries again.
+        if Box::pin(self.is_paid_for_elsewhere(&order)).await.unwrap_or(true) {
+            return order;
+        }
         let release =
             WaitingAction::Release { day: settings.today(), pay_by_ms: settings.advance_deadline_ms(terms.payment) };
         self.try_action(order, release).await
+    }
+
+    /// Whether an earlier part of a split order still has the money for the books of this one.
+    pub(crate) async fn is_paid_for_elsewhere(&self, order: &Order) -> Result<bool, OrderLookupError> {
+        let mut previous = previous_part(order);
+        while let Some(number) = previous {
+            let part = match self.orders.numbered(number).await {
+                // A part that was lost with a disk must not hold up the others.
+                Err(OrderLookupError::Unknown) => break,
+                result => result?.order,
+            };
+            if holds_payment_for_moved_copies(&part) {
+                return Ok(true);
+            }
+            previous = previous_part(&part);
+        }
+        Ok(false)
     }
 
     async fn try_action(&self, order: Order, action: WaitingAction) -> Order {

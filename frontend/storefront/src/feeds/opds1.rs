@@ -85,7 +85,8 @@ fn write_book(to: &mut String, book: &Book, set: Setting<'_>, about: &str) {
     link(to, "alternate", "text/html", &page);
     put(to, format_args!("<link rel=\"{BUY}\" type=\"text/html\" href=\"{}\">", escape_text(&page)));
     if let Some(currency) = set.currency {
-        put(to, format_args!("<opds:price currencycode=\"{currency}\">{}</opds:price>", state.cost.value));
+        let price = state.price_at(serve::clock::now_ms());
+        put(to, format_args!("<opds:price currencycode=\"{currency}\">{price}</opds:price>"));
     }
     let available = set.availability(state);
     put(to, format_args!("<opds:availability status=\"{available}\"/></link>\n"));

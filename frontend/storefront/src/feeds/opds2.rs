@@ -62,7 +62,7 @@ pub(super) fn publication(book: &Book, set: Setting<'_>, extent: Extent) -> Valu
     let available = set.availability(state);
     buy["properties"] = json!({"availability": {"state": available}});
     if let Some(currency) = set.currency {
-        buy["properties"]["price"] = json!({"value": state.cost.value, "currency": currency});
+        buy["properties"]["price"] = json!({"value": state.price_at(serve::clock::now_ms()), "currency": currency});
     }
     let itself = json!({"rel": "self", "href": href(&FeedLocation::Book(state.id), set), "type": PUBLICATION});
     let images: Vec<Value> = pictures(book)

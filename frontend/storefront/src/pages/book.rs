@@ -85,6 +85,8 @@ struct BookPage<'a> {
     /// Maximum copies that the customer can choose; `None` if there is no choice.
     most: Option<u64>,
     cut_off: Option<String>,
+    /// The copies that remain of a limited edition.
+    limited_copies: Option<u64>,
     buy: String,
     /// The address of the form "Ask us to find it", if the shop has one.
     request_href: Option<String>,
@@ -344,10 +346,12 @@ fn render(
     let Attempt { quantity, notice, new_price, key } = attempt;
     let origin = origin.as_deref();
     let state = title.book.state();
-    let count = if shop.books.sourcing.awaited_line(state).is_some() { u64::MAX } else { state.count() };
+    let is_unlimited = shop.books.sourcing.awaited_line(state).is_some() && !state.stock_only.value;
+    let count = if is_unlimited { u64::MAX } else { state.count() };
     let site = shop.pages.current();
     let is_private = obstacles.has_unpaid_order();
-    let can_be_requested = stock == StockWords::SoldOut && BookRequest::is_offered(&shop.settings.current());
+    let can_be_requested =
+        stock == StockWords::SoldOut && !state.stock_only.value && BookRequest::is_offered(&shop.settings.current());
     let answer = page(
         status,
         &BookPage {
@@ -381,6 +385,7 @@ fn render(
             stock,
             most: Some(count.min(Quantity::MAX.into())).filter(|most| *most > 1),
             cut_off: shop.books.sourcing.cut_off(state).map(|time| texts.time_of_day(time)),
+            limited_copies: state.stock_only.value.then_some(count),
             buy: format!("/books/{}/checkout", state.id),
             request_href: can_be_requested.then(|| RequestForm::for_book(texts, state).href()),
             obstacles,

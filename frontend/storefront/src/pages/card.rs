@@ -1,5 +1,6 @@
 //! A book as a card in a list: cover, title, price and stock.
 
+use super::price_tag::PriceTag;
 use domain::{Condition, ItemState, offers};
 use shop::Shop;
 use shop::books::browse::Title;
@@ -26,8 +27,7 @@ pub(super) struct Card {
     pub(super) edition: String,
     /// The title with its format, for the name of the button.
     pub(super) name: String,
-    /// `€12.50`.
-    pub(super) price: String,
+    pub(super) price: PriceTag,
     pub(super) stock: StockWords,
     /// `2 used from €9.00`, the condition of the only copy, or nothing.
     pub(super) used: String,
@@ -47,12 +47,16 @@ impl Card {
         let currency = &shop.currency;
         let book = &title.book;
         let state = book.state();
-        let money = |book: &ItemState| texts.money(book.cost.value.cents().into(), currency);
-        let offer =
-            if state.is_new() && state.count() > 0 { state } else { offers::cheapest(title.offers()).unwrap_or(state) };
+        let now_ms = serve::clock::now_ms();
+        let money = |book: &ItemState| texts.money(book.price_at(now_ms).cents().into(), currency);
+        let offer = if state.is_new() && state.count() > 0 {
+            state
+        } else {
+            offers::cheapest(title.offers(), now_ms).unwrap_or(state)
+        };
         let used = || title.offers().filter(|book| !book.is_new());
         let used_copies: u64 = used().map(ItemState::count).sum();
-        let used = offers::cheapest(used()).map(|cheapest| match used_copies {
+        let used = offers::cheapest(used(), now_ms).map(|cheapest| match used_copies {
             1 if !offer.is_new() => texts.condition(offer.condition.value).into(),
             _ => texts.used_books().used_from(texts.number(used_copies), money(cheapest)),
         });
@@ -67,7 +71,7 @@ impl Card {
             subtitle: state.own_subtitle().into(),
             language: state.language.value.clone(),
             authors: texts.authors(&state.authors.value),
-            price: money(offer),
+            price: PriceTag::new(shop, texts, offer, now_ms),
             stock: if offer.is_new() {
                 shop.books.sourcing.stock_words(offer)
             } else {

@@ -5,6 +5,7 @@ mod numbers;
 mod toast;
 
 use super::checkout::waits::makes_two_orders;
+use super::discount::{self, CodeField, EnteredCode};
 use super::form::{self, LocalPath};
 use super::line::{CartWords, MergeWords};
 use super::obstacles::{Obstacles, limit_ahead, recent_orders};
@@ -24,6 +25,7 @@ use serve::input::{Form, parse_pairs};
 use serve::reply;
 use session::Session;
 use shop::buying::cart::{CartError, CartSnapshot};
+use shop::orders::totals::TotalsRow;
 use shop::{ObjectsError, Shop};
 use text::{Texts, countries};
 use web::failure::{PageRefusal, Retry, RetrySafety};
@@ -41,6 +43,10 @@ struct CartPage {
     frame: Frame,
     cart: CartWords,
     price_note: PriceNote,
+    /// `None` in a shop without discount codes.
+    code: Option<CodeField>,
+    /// The discount, and what remains after it.
+    discount_rows: Vec<TotalsRow>,
     /// What a delivery costs, or that the cart becomes two orders.
     delivery: Option<String>,
     notice: Option<Notice>,
@@ -96,6 +102,12 @@ struct Done {
     refilled: Option<String>,
     /// Present if the checkout has found the cart empty.
     emptied: Option<String>,
+}
+
+/// The field for a discount code, or a newsletter's link. An empty code removes the one that the browser remembers.
+#[derive(Default, Deserialize)]
+struct CodeQuery {
+    code: Option<String>,
 }
 
 /// The fields of the forms. `was` is the former number of copies in a line. The form on a book's page also sends `key` and
@@ -369,9 +381,18 @@ async fn render_page(
     let words = CartWords::from_cart(shop, texts, cart, &[], true).await;
     let joined = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
     let merged = words.describe_merge(texts, cart, joined);
+    let query: CodeQuery = parse_pairs(request.query_string().as_bytes()).unwrap_or_default();
+    let typed = query.code.unwrap_or_else(|| discount::remembered(request));
+    let code = EnteredCode::check(shop, request, &typed, cart, &session.seen).await;
+    let goods_cents = CartSnapshot::from(cart).total.unwrap_or_default();
+    let goods_cents = goods_cents.saturating_sub(code.as_ref().map_or(0, EnteredCode::cents));
+    let discount_rows = code.as_ref().and_then(|code| code.row(texts, &shop.currency)).map(|row| {
+        let label = texts.discounts().after_discount().into();
+        vec![row, TotalsRow { label, amount: texts.money(goods_cents, &shop.currency) }]
+    });
     let classes: Vec<_> = words.lines.iter().filter_map(|line| line.tax_class.clone()).collect();
-    let mut delivery =
-        delivery(shop, texts, Contents::from_classes(&classes), CartSnapshot::from(cart).total.unwrap_or_default());
+    let mut delivery = delivery(shop, texts, Contents::from_classes(&classes), goods_cents)
+        .filter(|_| !code.as_ref().is_some_and(EnteredCode::gives_free_delivery));
     if makes_two_orders(shop, cart, words.awaited_lines()).await {
         let words = texts.waiting();
         let prices = if delivery.is_some() { words.two_deliveries() } else { "" };
@@ -379,8 +400,20 @@ async fn render_page(
     }
     let price_note = PriceNote::new(shop, texts, &classes);
     let obstacles = obstacles(shop, request, session, cart, &words).await;
-    let page = CartPage { frame, cart: words, price_note, delivery, notice, obstacles, merged };
-    visitor::with_session(shop, request, session, private_page(status, &page))
+    let empty_field = (frame.shop.has_codes() && !cart.lines.is_empty()).then(CodeField::default);
+    let page = CartPage {
+        frame,
+        cart: words,
+        price_note,
+        code: code.as_ref().map(|code| code.field(shop, texts, cart)).or(empty_field),
+        discount_rows: discount_rows.unwrap_or_default(),
+        delivery,
+        notice,
+        obstacles,
+        merged,
+    };
+    let response = discount::remember(request, code.as_ref(), private_page(status, &page));
+    visitor::with_session(shop, request, session, response)
 }
 
 /// Reads the visitor's orders only if one of them may be in the way, or is so new that its payment may be unfinished.

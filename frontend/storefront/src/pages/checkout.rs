@@ -70,6 +70,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     }
     let form = timeout(LOOKUP_TIMEOUT, prefilled_form(&shop, &session, &orders)).await;
     let mut form = form.unwrap_or_else(|_| CheckoutForm::from_customer(None, &shop.settings.current()));
+    form.code = super::discount::remembered(&request);
     if matches!(source, Source::Gift(_)) {
         form.is_gift = form::YES.into();
     }

@@ -1,5 +1,6 @@
 //! "Choose a copy" on a book's page. Each choice links to the page of its offer, which buys that one.
 
+use super::price_tag::PriceTag;
 use domain::{ItemId, ItemState};
 use shop::Shop;
 use shop::books::browse::Title;
@@ -9,14 +10,13 @@ pub(super) struct CopyChoice {
     pub(super) item: ItemId,
     pub(super) name: String,
     pub(super) note: String,
-    pub(super) price: String,
+    pub(super) price: PriceTag,
     pub(super) is_chosen: bool,
 }
 
 impl CopyChoice {
     /// Returns the offers that can be bought, unless there is nothing to choose or to know.
     pub(super) fn all(texts: Texts, title: &Title, shop: &Shop) -> Vec<Self> {
-        let currency = &shop.currency;
         let chosen = title.book.state();
         let orderable =
             title.offers().filter(|book| book.count() == 0 && shop.books.sourcing.awaited_line(book).is_some());
@@ -36,7 +36,7 @@ impl CopyChoice {
                 .stock_words(book)
                 .expectation()
                 .map_or_else(|| book.condition_note.value.clone(), |expectation| texts.wait_words(expectation)),
-            price: texts.money(book.cost.value.cents().into(), currency),
+            price: PriceTag::new(shop, texts, book, serve::clock::now_ms()),
             is_chosen: book.id == chosen.id,
         };
         offers.into_iter().map(choice).collect()

@@ -1,6 +1,7 @@
 //! `/authors/{name}`: an author's books, newest first. `/series/{name}`: the volumes of a series in their order, each work once.
+//! `/sale`: the books with reduced prices.
 //!
-//! The name may have any spelling. The page uses that of its first book.
+//! A name may have any spelling. The page uses that of its first book.
 
 use super::card::Card;
 use super::form::Visit;
@@ -40,7 +41,8 @@ impl GroupBooks {
     async fn load(shop: &Shop, request: &HttpRequest, listed: ListingPage) -> Result<Self, Problem> {
         let (visit, chosen) = (Visit::begin(shop, request), Chosen::read(listed, request.query_string())?);
         let results = shop.books.browse.cached_search(chosen.to_request()?, &visit.session.seen).await?.value;
-        if results.unfiltered == 0 && chosen.cursor.is_none() {
+        // Links to a sale outlive it.
+        if results.unfiltered == 0 && chosen.cursor.is_none() && !chosen.is_sale() {
             return Err(Problem::definite(404, ProblemKind::NoSuchItem, "We have no books under this name."));
         }
         let titles = shop.books.browse.found_titles(&results, &visit.session.seen).await;
@@ -87,4 +89,12 @@ pub(super) async fn series(
     listing.books = group.titles.iter().map(|title| Card::from_volume(frame.texts, title, &shop)).collect();
     let canonical = (*name != *typed && group.chosen.cursor.is_none()).then(|| absolute(&request, &series_href(name)));
     Ok(group.show(&shop, &request, &GroupPage { frame, name: name.clone(), canonical, listing }))
+}
+
+pub(super) async fn sale(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let group = GroupBooks::load(&shop, &request, ListingPage::Sale).await?;
+    let name = visitor::texts(&request).discounts().sale();
+    let frame = group.frame(&shop, &request, name);
+    let listing = Listing::new(&shop, &frame, &group.chosen, &group.results, &group.titles);
+    Ok(group.show(&shop, &request, &GroupPage { frame, name: name.into(), canonical: None, listing }))
 }

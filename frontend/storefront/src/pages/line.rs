@@ -38,6 +38,8 @@ pub(super) struct LineWords {
     pub(super) authors: String,
     /// The price of one copy; empty if unknown.
     pub(super) price: String,
+    /// The earlier price of a book on sale.
+    pub(super) struck_price: Option<String>,
     /// The price of all copies; empty if unknown.
     pub(super) sum: String,
     /// The tax class; `None` if the book can't be loaded.
@@ -179,6 +181,10 @@ impl LineWords {
             },
             authors: book.as_ref().map(|book| texts.authors(&book.authors.join(";"))).unwrap_or_default(),
             price,
+            struck_price: book
+                .as_ref()
+                .and_then(|book| book.was_price_cents)
+                .map(|cents| texts.money(cents.into(), &shop.currency)),
             sum,
             tax_class: lookup.as_ref().map(|found| found.value.state().tax_class()),
             quantity,
@@ -186,6 +192,8 @@ impl LineWords {
             before: before.map(|cents| texts.cart().previous_price(texts.money(cents.into(), &shop.currency))),
             short: if lookup.as_ref().is_some_and(|found| found.value.state().is_archived()) {
                 Some(Short { text: texts.cart().no_longer_sold().into(), instead: None })
+            } else if may_wait && state.is_some_and(|state| state.stock_only.value) {
+                short(texts, quantity, refused, available)
             } else if expectation.is_some() {
                 short(texts, quantity, None, None)
             } else if let Some(day) = embargo {

@@ -72,7 +72,7 @@ fn offer(book: &ItemState, stock: StockWords, currency: &str, origin: Option<&st
     };
     object([
         ("@type", Some(json!("Offer"))),
-        ("price", Some(json!(book.cost.value.to_string()))),
+        ("price", Some(json!(book.price_at(serve::clock::now_ms()).to_string()))),
         ("priceCurrency", currency_code(currency).map(|code| json!(code))),
         ("availability", Some(json!(format!("https://schema.org/{availability}")))),
         ("availabilityStarts", first_day.map(|day| json!(day.to_string()))),

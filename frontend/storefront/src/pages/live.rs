@@ -4,6 +4,7 @@
 //! about one request per second to a catalog, because pushes do not make a cached book fresher.
 
 use super::book::{FORM, stock_of};
+use super::price_tag::{PriceTag, sale_note};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
@@ -19,12 +20,12 @@ use web::visitor;
 #[derive(Clone, PartialEq, Eq, Template)]
 #[template(path = "parts/offer.html")]
 pub(super) struct Offer {
-    price: String,
+    price: PriceTag,
+    sale_note: String,
     stock: StockWords,
     /// `Last copy`.
     words: String,
-    /// The price in cents, and the id of the form that buys the book. The form sends this price.
-    cents: u32,
+    /// The id of the form that buys the book. The form sends this price.
     form: String,
 }
 
@@ -37,14 +38,14 @@ impl Offer {
         stock: StockWords,
         form: impl Into<String>,
     ) -> Self {
-        let cents = state.cost.value.cents();
-        let price = texts.money(cents.into(), &shop.currency);
+        let now_ms = serve::clock::now_ms();
+        let price = PriceTag::new(shop, texts, state, now_ms);
         let words = if stock == StockWords::LastCopy && !state.is_book() {
             texts.book().few_left(1)
         } else {
             texts.stock_label(&stock)
         };
-        Self { price, stock, words, cents, form: form.into() }
+        Self { price, sale_note: sale_note(shop, texts, state, now_ms), stock, words, form: form.into() }
     }
 
     /// Whether the book can be bought.

@@ -90,6 +90,8 @@ struct OrderPage {
     offers_refill: bool,
     is_gift: bool,
     has_later_order: bool,
+    /// The link to the later order of the same checkout, while that has to be paid.
+    unpaid_later_order: Option<Link>,
     /// Where the books and the mails go.
     details: Vec<Fact>,
     /// The links to the documents, and to what the customer can do.
@@ -161,6 +163,7 @@ pub(super) async fn order(
         offers_refill: is_abandoned(order) && !order.is_gift(),
         is_gift: order.is_gift(),
         has_later_order: order.later_order().is_some(),
+        unpaid_later_order: unpaid_later_order(&shop, texts, order).await.filter(|_| stage.is_none()),
         stage,
         details: details(&settings, texts, order, customer.as_ref()),
         links: links(&shop, &request, order),
@@ -195,6 +198,14 @@ async fn outlook(shop: &Shop, texts: Texts, order: &Order) -> Vec<String> {
     let receipt = |(at_ms, withdrawal)| texts.withdrawal_receipt(order.clock_ms(at_ms), withdrawal, settings.zone());
     sentences.extend(order.withdrawals().map(receipt));
     sentences
+}
+
+async fn unpaid_later_order(shop: &Shop, texts: Texts, order: &Order) -> Option<Link> {
+    order.later_order()?.pay_by_ms?;
+    let seconds = shop.order_reader.second_orders(order).await;
+    let later = seconds.iter().find(|second| second.id == order.later_id() && progress::awaits_payment(second))?;
+    let label = texts.waiting().pay_later_order(texts.money(later.payment_due_cents(), &shop.currency));
+    Some(Link::new(format!("/orders/{}", later.id), label))
 }
 
 /// Says what each order contains that was split off from this one.

@@ -36,7 +36,7 @@ impl NewPrice {
         let shown_cents = shown_cents?;
         let book = shop.books.browse.book(item, &visitor::seen(request, &shop.people.signer)).await.ok()?;
         let (state, texts) = (book.value.state(), visitor::texts(request));
-        let now = u64::from(state.cost.value.cents());
+        let now = u64::from(state.price_at(serve::clock::now_ms()).cents());
         let money = |cents| texts.money(cents, &shop.currency);
         (now != shown_cents).then(|| Self {
             form: form.into(),

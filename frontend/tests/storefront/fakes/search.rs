@@ -18,7 +18,7 @@ pub(super) async fn search(
     }
     let ask = IndexRequest::try_from(&*request).map_err(Refusal)?;
     let books = replica.world.shown(&replica.name);
-    let documents: Vec<Document> = books.values().map(Document::from_state).collect();
+    let documents: Vec<Document> = books.values().map(|book| Document::from_state(book, 0)).collect();
     let found = oracle::search(&documents, &ask);
     let first = found.ids.first().filter(|_| found.lenient).and_then(|id| books.get(id));
     Ok(replica
@@ -29,7 +29,7 @@ pub(super) async fn search(
             unfiltered: found.unfiltered,
             facets: found.facets.into(),
             next: found.next.map(|next| next.to_string()),
-            meant: first.and_then(|state| search::meant(&ask.query, &Document::from_state(state))),
+            meant: first.and_then(|state| search::meant(&ask.query, &Document::from_state(state, 0))),
             partial: found.partial,
             unknown: found.unknown,
         }))

@@ -17,7 +17,7 @@ texts! {
         archived: en "Archived", de "Archiviert";
         no_books: en "No books found.", de "Kein Buch gefunden.";
         no_books_yet:
-            en "You don’t have any books on sale. Import a spreadsheet, or add your first book.",
+            en "You don’t have any books listed. Import a spreadsheet, or add your first book.",
             de "Sie haben keine Bücher im Sortiment. Importieren Sie eine Tabelle oder legen Sie Ihr erstes Buch an.";
         none_sold_out: en "No books are out of stock.", de "Alle Bücher sind vorrätig.";
         none_archived:
@@ -56,19 +56,19 @@ texts! {
             en { One: "1 book was archived.", Other: "{n} books were archived." },
             de { One: "1 Buch wurde archiviert.", Other: "{n} Bücher wurden archiviert." };
         were_brought_back:
-            en { One: "1 book is on sale again.", Other: "{n} books are on sale again." },
+            en { One: "1 book is listed again.", Other: "{n} books are listed again." },
             de { One: "1 Buch ist wieder im Sortiment.", Other: "{n} Bücher sind wieder im Sortiment." };
         none_selected: en "Tick at least one book first.", de "Wählen Sie zuerst mindestens ein Buch aus.";
         already_so:
             en "That had already been done, so nothing was changed.",
             de "Das war bereits erledigt. Es wurde nichts geändert.";
         received_and_back:
-            en "This book was archived. Now that you’ve added copies, it’s back on sale.",
+            en "This book was archived. Now that you’ve added copies, it’s listed again.",
             de "Das Buch war archiviert. Mit den neuen Exemplaren ist es wieder im Sortiment.";
 
         samples: en "Sample books", de "Beispielbücher";
         samples_on_sale:
-            en { One: "1 sample book is on sale.", Other: "{n} sample books are on sale." },
+            en { One: "1 sample book is listed.", Other: "{n} sample books are listed." },
             de { One: "1 Beispielbuch ist im Sortiment.", Other: "{n} Beispielbücher sind im Sortiment." };
         samples_archived:
             en { One: "1 sample book is archived.", Other: "{n} sample books are archived." },
@@ -86,7 +86,7 @@ texts! {
             de { One: "Das Beispielbuch archivieren", Other: "{n} Beispielbücher archivieren" };
         keep_samples: en "Keep them", de "Behalten";
         samples_removed: en "The samples have been removed.", de "Die Beispiele wurden entfernt.";
-        samples_back: en "The samples are on sale again.", de "Die Beispiele sind wieder im Sortiment.";
+        samples_back: en "The samples are listed again.", de "Die Beispiele sind wieder im Sortiment.";
         bring_samples_back: en "Unarchive the samples", de "Beispiele wieder aufnehmen";
 
         details: en "Details", de "Angaben";

@@ -297,7 +297,7 @@ texts! {
             en "The number of copies for sale only changes if you import the file as a stock count, and only the first time you do so.",
             de "Ihr verkäuflicher Bestand ändert sich nur, wenn Sie die Datei als Inventur importieren, und nur beim ersten Mal.";
         new_copies(copies): en "Total copies: {copies}.", de "Exemplare insgesamt: {copies}.";
-        off_sale: en "Not going on sale", de "Kommt nicht in den Verkauf";
+        off_sale: en "Won’t be listed", de "Kommt nicht in den Verkauf";
         tenfold:
             en "This price changes by a factor of ten or more. Is a decimal point missing?",
             de "Der Preis ändert sich um den Faktor zehn oder mehr. Fehlt ein Komma?";
@@ -316,7 +316,7 @@ texts! {
         check_again: en "Check again", de "Erneut prüfen";
         ask_again: en "Change my answers", de "Antworten ändern";
         hidden_rows(column, value):
-            en "Some rows have “{value}” in the “{column}” column. Should they go on sale?",
+            en "Some rows have “{value}” in the “{column}” column. Should they be listed?",
             de "Bei einigen Zeilen steht in der Spalte „{column}“ der Wert „{value}“. Sollen diese Artikel in den Verkauf?";
         skip_hidden: en "No, leave them out", de "Nein, auslassen";
         sell_hidden: en "Yes, import them like the others", de "Ja, wie die anderen importieren";

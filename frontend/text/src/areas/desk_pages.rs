@@ -150,7 +150,7 @@ texts! {
             de "Ihre Änderungen wurden möglicherweise nicht gespeichert. Ihre Eingaben sind noch da: Versuchen Sie es gleich noch einmal.";
         no_query: en "Enter an ISBN or a title.", de "Geben Sie eine ISBN oder einen Titel ein.";
         no_book(query):
-            en "No book on sale matches “{query}”. Check the ISBN, or try fewer words.",
+            en "No listed book matches “{query}”. Check the ISBN, or try fewer words.",
             de "Kein Buch im Verkauf passt zu „{query}“. Prüfen Sie die ISBN oder suchen Sie mit weniger Wörtern.";
         no_search:
             en "The book search isn’t available right now. Try again in a moment.",

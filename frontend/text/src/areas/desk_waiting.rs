@@ -9,9 +9,12 @@ texts! {
         next_hint:
             en "When the missing books arrive, scan them under “Receive”. The order will then move on automatically.",
             de "Scannen Sie die fehlenden Bücher im Wareneingang, sobald sie eintreffen. Die Bestellung läuft dann automatisch weiter.";
-        takes_no_payment:
-            en "This order is awaiting stock. Record the payment once all the books have arrived.",
-            de "Diese Bestellung wartet auf Ware. Erfassen Sie die Zahlung, sobald alle Bücher da sind.";
+        split_refunds:
+            en "Anything that the customer has paid for the books that move is refunded. They pay for those books again when they arrive.",
+            de "Diese Bestellung wird im Voraus bezahlt. Was für die verschobenen Bücher bezahlt wurde, wird erstattet und bei deren Eintreffen erneut bezahlt.";
+        awaits_refund:
+            en "The books are here, but the customer’s first payment for them hasn’t been refunded yet. This order will move on once the first order’s refund is recorded.",
+            de "Die Bücher sind da, aber die erste Zahlung dafür ist noch nicht erstattet. Diese Bestellung läuft weiter, sobald die Erstattung der ersten Bestellung erfasst ist.";
         filled(copies, title): en "Put aside: {copies} × {title}", de "Zurückgelegt: {copies} × {title}";
         reserved(copies, title): en "Reserved from the shelf: {copies} × {title}", de "Aus dem Regal reserviert: {copies} × {title}";
         fill_corrected(copies, title):
@@ -84,8 +87,8 @@ texts! {
             de "Dieses Buch darf noch nicht verkauft werden. Mit „Bestellung aufnehmen“ können Sie es vorbestellen.";
         keep_back: en "Keep it off the shelves until then.", de "Halten Sie es bis dahin zurück.";
         awaits_day:
-            en "All the books are here. The order will move on automatically as soon as they can be sold.",
-            de "Alle Bücher sind da. Die Bestellung läuft automatisch weiter, sobald sie verkauft werden dürfen.";
+            en "All its copies are reserved. The order will move on automatically as soon as they can be sold.",
+            de "Alle Exemplare sind reserviert. Sobald sie verkauft werden dürfen, geht es mit der Bestellung automatisch weiter.";
 
         payable_until(day):
             en "The customer can pay online until the end of {day}. After that, the order will be cancelled automatically.",

@@ -79,9 +79,35 @@ texts! {
         unobtainable: en "No longer available", de "Nicht mehr lieferbar";
         unpublished: en "Not yet published", de "Noch nicht erschienen";
         order_today_by(time): en "Order by {time} today.", de "Bestellen Sie heute bis {time} Uhr.";
+        limited:
+            en { One: "Limited edition: 1 copy left.", Other: "Limited edition: {n} copies left." },
+            de { One: "Limitierte Ausgabe: noch 1 Exemplar.", Other: "Limitierte Ausgabe: noch {n} Exemplare." };
         pay_when_here:
             en "You won’t pay until the book arrives at our shop.",
             de "Sie zahlen erst, wenn das Buch bei uns im Laden ist.";
+        pay_at_once:
+            en "You pay when you order. If we can’t get the book, we’ll refund you.",
+            de "Sie zahlen bei der Bestellung. Falls wir das Buch nicht bekommen, erstatten wir den Betrag.";
+        pay_now: en "You pay now", de "Sie zahlen jetzt";
+        refund_promise:
+            en "If we can’t get a book, or you cancel before we pack your order, we’ll refund you.",
+            de "Falls wir ein Buch nicht bekommen oder Sie vor dem Packen stornieren, erstatten wir den Betrag.";
+        unobtainable_and_paid_text:
+            en "We’re sorry, but we can’t get hold of a book you ordered. We’ll refund what you paid for it.",
+            de "Leider können wir ein bestelltes Buch nicht beschaffen. Wir erstatten, was Sie dafür bezahlt haben.";
+        rest_is_paid_later:
+            en "The other books will follow in a second order. We’ll refund anything you’ve paid for them, and you’ll pay when they arrive.",
+            de "Die übrigen Bücher folgen in einer zweiten Bestellung. Wir erstatten, was Sie dafür bezahlt haben, und Sie zahlen, sobald sie eintreffen.";
+        place_two_prepaid_orders(first, later):
+            en "Place orders and pay {first}, then {later}",
+            de "Bestellen und erst {first}, dann {later} zahlen";
+        prepaid_later_order(books, total):
+            en "Later order: {books}, for {total}. You’ll pay for it separately, right after the first order.",
+            de "Spätere Bestellung: {books}, für {total}. Sie zahlen diese gleich nach der ersten.";
+        later_is_unpaid:
+            en "The books that are coming later are in a separate order, which still needs to be paid.",
+            de "Die Bücher, die später kommen, stehen in einer eigenen Bestellung. Diese ist noch nicht bezahlt.";
+        pay_later_order(total): en "Pay {total} for the later order", de "{total} für die spätere Bestellung zahlen";
         order_now: en "Order now", de "Jetzt bestellen";
         order_and_pay_later(total): en "Order now, pay {total} later", de "Zahlungspflichtig bestellen, {total} später zahlen";
         place_two_orders(first, later):

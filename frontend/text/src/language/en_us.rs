@@ -188,6 +188,19 @@ translation! {
         company: "company or tax exemption number";
         address: "shipping address";
     }
+    desk_discounts {
+        sales_hint:
+            "To run a sale, select the books in your list of books and choose “Put on sale”. Customers find them under “Sale” in the menu.";
+        no_sale_prices: "No sale is running or planned. Select some books under “Listed” and choose “Put on sale”.";
+        stock_only_hint:
+            "For signed and limited editions. Customers can order or preorder only the copies that you’ve entered as stock.";
+        free_delivery: "Free shipping";
+        benefit_hint: "Free shipping applies to all rates within your country.";
+        value_hint: "Such as 20 for 20%. Leave it empty for free shipping.";
+        needless_value: "Leave this empty for free shipping, or choose another discount.";
+        minimum: "Minimum purchase";
+        prepayment: "Take payment for preorders and special orders right away";
+    }
     desk_documents {
         needs_address:
             "Invoices and credit memos are on hold until the shop’s address is entered in the settings. They’ll then be issued automatically.";
@@ -520,6 +533,12 @@ translation! {
         undo_hint:
             "Use this if you recorded the request by mistake. The customer may already have had an acknowledgment, so let them know.";
     }
+    discounts {
+        free_delivery: "free shipping";
+        free_delivery_over(minimum): "free shipping on each order of {minimum} or more";
+        needs_delivery: "This code gives free shipping. Choose “Ship to an address” to use it.";
+        only_at_home(country): "This code gives free shipping to one country only: {country}.";
+    }
     documents {
         credit_note: "Credit memo";
         supply_date: "Fulfillment date";
@@ -795,6 +814,7 @@ translation! {
         pay_subject: "Your books have arrived at the store and payment is due";
         arrived_text: "Good news: everything in your order has arrived at the store.";
         unobtainable_text: "We’re sorry, but we can’t get a book you ordered. You won’t have to pay for it.";
+        unobtainable_and_paid_text: "We’re sorry, but we can’t get a book you ordered. We’ll refund what you paid for it.";
         pay_when_here: "You won’t pay until the book arrives at our store.";
         place_two_orders(first, later): "Place orders ({first} due first, {later} later)";
         waits_now: "A book is no longer in stock. Please confirm that you’re willing to wait for it.";

@@ -182,6 +182,12 @@ wording! {
         SalePrice(price):
             en "the sale price of {price} isn’t imported. The regular price is used instead",
             de "Der Angebotspreis {price} wird nicht übernommen. Es gilt der reguläre Preis";
+        SaleOfFixedPrice:
+            en "the sale isn’t imported, because this book has a fixed price",
+            de "Das Angebot wird nicht übernommen, weil dieses Buch preisgebunden ist";
+        UnreadableSale(text):
+            en "the sale isn’t imported, because “{text}” isn’t a valid price or date",
+            de "Das Angebot wird nicht übernommen, weil „{text}“ kein gültiger Preis und kein gültiges Datum ist";
         SecondNumber(code):
             en "the barcode {code} isn’t an ISBN, so the item keeps its SKU. To scan the item, use the barcode as its SKU",
             de "Der Strichcode {code} ist keine ISBN, daher behält der Artikel seine SKU. Um ihn scannen zu können, tragen Sie den Strichcode als SKU ein";

@@ -42,6 +42,9 @@ wording! {
         PageUnpublished(title): en "Unpublished the page “{title}”.", de "Seite „{title}“ auf Entwurf zurückgesetzt.";
         PageDeleted(title): en "Deleted the page “{title}”.", de "Seite „{title}“ gelöscht.";
         PageRestored(title): en "Restored the page “{title}”.", de "Seite „{title}“ wiederhergestellt.";
+        CodeSaved(code): en "Saved the discount code {code}.", de "Rabattcode {code} gespeichert.";
+        CodeDeleted(code): en "Deleted the discount code {code}.", de "Rabattcode {code} gelöscht.";
+        DiscountGiven(order): en "Gave a discount on order {order}.", de "Rabatt auf die Bestellung {order} gewährt.";
         ClockConfirmed:
             en "Confirmed the date after the server’s clock jumped.",
             de "Datum nach einem Zeitsprung der Serveruhr bestätigt.";

@@ -3,6 +3,7 @@
 use bytes::{BufMut as _, Bytes, BytesMut};
 use domain::{ItemId, ItemState};
 use public_api::classic::{Item, Items};
+use serve::clock;
 use std::sync::OnceLock;
 
 const HEAD: &[u8] = Items::BEGIN.as_bytes();
@@ -14,12 +15,14 @@ const TAIL: &[u8] = Items::END.as_bytes();
 pub struct Book {
     state: ItemState,
     lookup: OnceLock<Bytes>,
+    /// The body while a sale runs. No message tells the cache when that begins or ends.
+    sale_lookup: OnceLock<Bytes>,
 }
 
 impl Book {
     /// Creates the book of `state`.
     pub fn new(state: ItemState) -> Self {
-        Self { state, lookup: OnceLock::new() }
+        Self { state, lookup: OnceLock::new(), sale_lookup: OnceLock::new() }
     }
 
     pub fn state(&self) -> &ItemState {
@@ -33,7 +36,10 @@ impl Book {
 
     /// Returns the body of `GET /lookup`.
     pub fn lookup(&self) -> &Bytes {
-        self.lookup.get_or_init(|| rendered(&self.state))
+        // Without a sale, the time does not matter.
+        let now_ms = self.state.sale.value.map_or(0, |_| clock::now_ms());
+        let body = if self.state.running_sale(now_ms).is_some() { &self.sale_lookup } else { &self.lookup };
+        body.get_or_init(|| rendered(&self.state, now_ms))
     }
 
     /// Returns the book's JSON alone, as an element of a list.
@@ -62,11 +68,11 @@ impl Book {
     }
 }
 
-fn rendered(state: &ItemState) -> Bytes {
+fn rendered(state: &ItemState, now_ms: u64) -> Bytes {
     let texts = state.title.value.len() + state.topic.value.len();
     let mut body = BytesMut::with_capacity(HEAD.len() + TAIL.len() + 96 + texts);
     body.put_slice(HEAD);
-    serde_json::to_writer((&mut body).writer(), &Item::from(state))
+    serde_json::to_writer((&mut body).writer(), &Item::new(state, now_ms))
         .expect("a book has only texts and numbers, and memory takes any length");
     body.put_slice(TAIL);
     body.freeze()
@@ -99,10 +105,10 @@ mod tests {
         let books = [Book::new(state(1, &[(1, 1, 7)])), Book::new(hostile)];
         for count in 0..=2 {
             let books = &books[..count];
-            let expected = Items::found(books.iter().map(|book| Item::from(book.state())).collect());
+            let expected = Items::found(books.iter().map(|book| Item::new(book.state(), 0)).collect());
             assert_eq!(list_body(books.iter()), serde_json::to_vec(&expected).expect("plain data"));
         }
-        let expected = Items::found(vec![Item::from(books[0].state())]);
+        let expected = Items::found(vec![Item::new(books[0].state(), 0)]);
         assert_eq!(*books[0].lookup(), serde_json::to_vec(&expected).expect("plain data"));
     }
 }

@@ -6,6 +6,7 @@
 use crate::cache::{Book, Cache, list_body};
 use bytes::Bytes;
 use domain::ItemId;
+use serve::clock;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
@@ -70,8 +71,16 @@ pub struct BookList {
     asked_at: Instant,
     /// Number of changes of the list's books.
     changes: AtomicU64,
-    /// The rendered body, and the number of changes at that time.
-    body: Mutex<Option<(u64, Bytes)>>,
+    body: Mutex<Option<Body>>,
+}
+
+#[derive(Debug)]
+struct Body {
+    bytes: Bytes,
+    /// The number of changes when it was rendered.
+    changes: u64,
+    /// When the next sale begins or ends, in Unix milliseconds.
+    until_ms: Option<u64>,
 }
 
 impl BookList {
@@ -105,19 +114,23 @@ impl BookList {
         self.changes.fetch_add(1, Ordering::AcqRel);
     }
 
-    /// Returns the body of the classic `GET /search` with these books. Renders it only if a book has changed.
+    /// Returns the body of the classic `GET /search` with these books. Renders it only if a book or its price has changed.
     pub fn body_or(&self, cache: &Cache) -> Bytes {
         // Read before the books: a change in between only makes the next request render again.
         let changes = self.changes.load(Ordering::Acquire);
-        if let Some((at, body)) = &*self.body.lock().unwrap_or_else(PoisonError::into_inner)
-            && *at == changes
+        if let Some(body) = &*self.body.lock().unwrap_or_else(PoisonError::into_inner)
+            && body.changes == changes
+            && body.until_ms.is_none_or(|until_ms| clock::now_ms() < until_ms)
         {
-            return body.clone();
+            return body.bytes.clone();
         }
         let current = cache.current(self);
-        let body = list_body(current.iter().map(Arc::as_ref));
-        *self.body.lock().unwrap_or_else(PoisonError::into_inner) = Some((changes, body.clone()));
-        body
+        let now_ms = clock::now_ms();
+        let until_ms = current.iter().filter_map(|book| book.state().next_price_change_ms(now_ms)).min();
+        let bytes = list_body(current.iter().map(Arc::as_ref));
+        *self.body.lock().unwrap_or_else(PoisonError::into_inner) =
+            Some(Body { bytes: bytes.clone(), changes, until_ms });
+        bytes
     }
 
     /// Approximate memory use with the rendered body, in bytes. Most of the books are shared with the cache of books.

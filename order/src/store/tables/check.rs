@@ -164,6 +164,7 @@ mod tests {
                 quantity: Quantity::ONE,
                 cost: Money::default(),
                 condition: domain::Condition::New,
+                regular: None,
             };
             let sale = Sale {
                 order: OrderId(uuid::Uuid::from_u128(order)),
@@ -195,6 +196,7 @@ mod tests {
                 quantity: Quantity::ONE,
                 cost: Money::default(),
                 condition: domain::Condition::New,
+                regular: None,
             };
             let (order, number) = (OrderId(uuid::Uuid::from_u128(seq.into())), OrderNumber(seq));
             let sale = Sale {

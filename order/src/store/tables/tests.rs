@@ -18,6 +18,7 @@ fn forged(order: u128) -> (ActorId, u64, Op) {
         quantity: Quantity::ONE,
         cost: Money::default(),
         condition: domain::Condition::New,
+        regular: None,
     };
     let (id, number) = (OrderId(uuid::Uuid::from_u128(order)), OrderNumber(26));
     let sale =
@@ -51,6 +52,7 @@ fn placed(order: u128, buyer: &Buyer, at_ms: u64) -> Op {
         quantity: Quantity::ONE,
         cost: Money::default(),
         condition: domain::Condition::New,
+        regular: None,
     };
     let (id, seq) = (OrderId(uuid::Uuid::from_u128(order)), u64::try_from(order).expect("small"));
     let sale = Sale {

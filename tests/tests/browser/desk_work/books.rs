@@ -54,11 +54,11 @@ async fn ticked_books_are_archived_and_that_is_undone(engine: Engine) {
             if way == Way::WithScript {
                 browser.says(".bulk output", &format!("{books} selected")).await;
             }
-            browser.clicks(".bulk .primary").await;
+            browser.clicks(".bulk [value=archive]").await;
             browser.says(".notice p", &format!("{books} books were archived.")).await;
             browser.says("main footer .faint", &format!("1–50 of {} books", 405 - books)).await;
             browser.clicks(".notice button").await;
-            browser.says(".notice p", &format!("{books} books are on sale again.")).await;
+            browser.says(".notice p", &format!("{books} books are listed again.")).await;
         }
     })
     .await;

@@ -88,7 +88,7 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
 
     let delivery = [("what", "difference"), ("value", "2")];
     let received = sends_from(desk, "/desk/books/1", "/desk/books/1", &delivery).await;
-    let page = desk.wait_for_page(received.has_status(303).header("location"), "it’s back on sale").await;
+    let page = desk.wait_for_page(received.has_status(303).header("location"), "it’s listed again").await;
     assert_has(&page.text, &["<dt>In stock</dt><dd>20</dd>"]);
     for (path, words) in places {
         customer.wait_for_page(path, words).await;
@@ -103,7 +103,7 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
 async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_own() {
     let shop = Cluster::pairs().start().await;
     let desk = at_desk(&shop, "Ann").await;
-    let list = desk.wait_for_page(LIST, "405 sample books are on sale.").await;
+    let list = desk.wait_for_page(LIST, "405 sample books are listed.").await;
     assert_has(&list.text, &["1–50 of 405 books", "Page 1 of 9"]);
     desk.wait_for_page("/desk/books?page=99", "401–405 of 405 books").await;
     submit(&desk, "/desk/books/5/edit", &[("title", "Pride and Prejudice"), ("isbn", "9780141439518")]).await;

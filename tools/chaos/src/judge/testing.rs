@@ -62,6 +62,7 @@ impl Story {
             quantity: copies,
             cost: Money::default(),
             condition: domain::Condition::New,
+            regular: None,
         };
         let (buyer, lines) = (Buyer::default(), vec![line]);
         self.sales.push(Sale { order, number: OrderNumber(number), buyer, lines, at_ms: 0, terms: None, taxes: None });

@@ -143,7 +143,7 @@ async fn list(shelf: Data<Shelf>) -> HttpResponse {
         topic: Some("measuring".to_owned()),
         price_cents: 100,
         available,
-        ..Book::from(&domain::ItemState::unknown(ItemId(id)))
+        ..Book::new(&domain::ItemState::unknown(ItemId(id)), 0)
     };
     HttpResponse::Ok().json(Books { books: left.into_iter().map(book).collect(), ..Books::default() })
 }

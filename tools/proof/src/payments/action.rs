@@ -73,8 +73,12 @@ pub enum Fate {
 /// What the customer or staff do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
-    /// The customer cancels one of the two copies.
+    /// The customer cancels one of the two copies, or staff move it to a second order.
     CancelCopy,
+    /// The books of a prepaid order have come.
+    Release,
+    /// The moved copy has come. Its order is released, and the customer pays for it there.
+    AskForMovedCopy,
     /// The order is cancelled.
     CancelOrder,
     /// Staff pack the order, after a review of its payment.

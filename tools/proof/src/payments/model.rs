@@ -10,6 +10,7 @@ use super::world::{Peers, World};
 use domain::Fulfilment;
 use domain::online_payment::PaymentEvent;
 use domain::online_payment::provider::RefundState;
+use order_rules::delays::holds_payment_for_moved_copies;
 use order_rules::online_payment::steps::{Call, PaymentStep};
 use order_rules::online_payment::{is_paid_back, review};
 use stateright::Property;
@@ -78,7 +79,7 @@ impl stateright::Model for Model {
 
 impl Model {
     pub fn new(scenario: Scenario) -> Self {
-        Self { scenario, views: Views::default() }
+        Self { views: Views::new(scenario.omits(Rule::PrepaidRelease)), scenario }
     }
 
     /// Describes a path from the first state: a line for each action, with the call or event of its frontend.
@@ -114,6 +115,7 @@ impl Model {
             cash_cents: 0,
             till_cents: 0,
             is_refunded_unasked: false,
+            is_moved_copy_due: false,
         };
         if start != Start::Placed {
             self.work(&mut world);
@@ -286,8 +288,19 @@ impl Model {
                 world.catalog.is_copy_cancelled = true;
                 self.read_catalog(world, replica)?;
             }
+            Deed::Release => {
+                require(world.catalog.state == Fulfilment::Placed && !world.catalog.is_released)?;
+                world.catalog.is_released = true;
+                self.read_catalog(world, replica)?;
+            }
+            Deed::AskForMovedCopy => {
+                require(view.knowledge.progress.is_copy_cancelled && !world.is_moved_copy_due)?;
+                require(!holds_payment_for_moved_copies(&view.order) || self.scenario.omits(Rule::RefundFirst))?;
+                world.is_moved_copy_due = true;
+            }
             Deed::CancelOrder => self.advance(world, replica, Fulfilment::Cancelled)?,
             Deed::Pack => {
+                require(!view.order.is_waiting())?;
                 require(!view.decisions.is_awaited || self.scenario.omits(Rule::PackPaid))?;
                 self.review(world, replica);
                 if !is_paid_back(&world.replicas[replica].order) {

@@ -22,6 +22,8 @@ pub const LAPSED_UNPAID: &str = "a lapsed order is neither paid nor payable";
 pub const PACKED_PAID: &str = "no order is packed unpaid";
 /// A customer who has paid in the shop has not paid online, and can't any more.
 pub const PAID_ONCE: &str = "no order is paid both online and in the shop";
+/// From when a second order asks for a moved copy, the first one has no money for that copy, and gets none.
+pub const MOVED_COPY_PAID_ONCE: &str = "a copy that is paid for and not refunded is not charged again";
 /// Refunds, in cash too, leave the shop what the order is worth at its lowest price.
 pub const NO_EXCESS_REFUND: &str = "no more is refunded than is owed";
 /// No order shows money as paid back that the provider still holds.
@@ -39,7 +41,11 @@ pub const EVENT_ORDER: &str = "the order and repetition of events decide nothing
 type Condition = fn(&Model, &World) -> bool;
 
 pub(super) fn for_scenario(scenario: &Scenario) -> Vec<Property<Model>> {
-    let invariants: [(&str, Condition); 11] = [
+    let invariants: [(&str, Condition); 12] = [
+        (MOVED_COPY_PAID_ONCE, |model, world| {
+            let held_cents = world.provider.charged_cents().saturating_sub(world.refunded_cents());
+            !world.is_moved_copy_due || held_cents <= world.payable_cents(model.scenario.first_sale)
+        }),
         (PAID_ONCE, |_, world| world.till_cents == 0 || world.provider.charged_cents() == 0 && !is_offered(world)),
         (ONE_PAYABLE, |_, world| {
             world.provider.pages.iter().filter(|page| page.state != PageState::Expired).count() <= 1
@@ -69,7 +75,7 @@ pub(super) fn for_scenario(scenario: &Scenario) -> Vec<Property<Model>> {
 }
 
 /// Situations until the payment, each with whether the scenario must reach it.
-fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 12] {
+fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 14] {
     let is_unpaid = scenario.start == Start::Placed;
     let can = |deed| scenario.deeds.contains(&deed);
     let has_errors = scenario.faults.errors > 0;
@@ -84,6 +90,12 @@ fn payment_goals(scenario: &Scenario) -> [(bool, &'static str, Condition); 12] {
         }),
         (scenario.first_sale.has_rounds, "the second round is paid", |_, world| {
             world.provider.pages.get(1).is_some_and(|page| page.state == PageState::Paid)
+        }),
+        (can(Deed::Release), "a preorder is paid before its release", |_, world| {
+            world.provider.charged_cents() > 0 && !world.catalog.is_released
+        }),
+        (can(Deed::AskForMovedCopy), "a moved copy is asked for after its refund", |_, world| {
+            world.is_moved_copy_due && world.provider.refunded_cents() > 0
         }),
         (can(Deed::TakeCash), "an order is paid in the shop, and packed", |_, world| {
             world.till_cents > 0 && is_packed(world)

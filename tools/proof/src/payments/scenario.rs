@@ -66,14 +66,17 @@ pub struct Sale {
     pub copy_cents: u64,
     /// Whether the order has waited for its book. It is released at once, and has two rounds.
     pub has_rounds: bool,
+    /// Whether it waits for its book, and is paid at once. It is released at any time.
+    pub is_prepaid: bool,
 }
 
 impl Sale {
-    pub(super) const FIRST: Self = Self { catalog: 2, at_ms: 10 * DAY_MS, copy_cents: 1000, has_rounds: false };
+    pub(super) const FIRST: Self =
+        Self { catalog: 2, at_ms: 10 * DAY_MS, copy_cents: 1000, has_rounds: false, is_prepaid: false };
 
     /// A sale that replaces the first one.
     const fn second(minutes_later: u64, copy_cents: u64) -> Self {
-        Self { catalog: 1, at_ms: Self::FIRST.at_ms + minutes_later * MINUTE_MS, copy_cents, has_rounds: false }
+        Self { catalog: 1, at_ms: Self::FIRST.at_ms + minutes_later * MINUTE_MS, copy_cents, ..Self::FIRST }
     }
 
     pub(super) const fn deadline_ms(self) -> u64 {
@@ -117,6 +120,10 @@ pub enum Rule {
     PackPaid,
     /// Refunds are read before packing, and again after they were made.
     Review,
+    /// The release of a prepaid order begins no round.
+    PrepaidRelease,
+    /// The second part of a prepaid order is released only when the first has paid its copy back.
+    RefundFirst,
 }
 
 /// A named scenario. Each combines a few kinds of events, because all of them together have too many states for a test.
@@ -154,6 +161,10 @@ pub enum Story {
     PaidInShop,
     /// The same for a released order with two rounds, at one replica.
     RoundsPaidInShop,
+    /// A preorder is paid, released and packed in any order, or lapses. A disk is lost.
+    Preorder,
+    /// Staff split a preorder before or after its payment, and the moved copy arrives. A refund fails.
+    SplitPreorder,
     /// All events of one sale together, for a search within a time limit.
     Everything,
     /// A limit: the order is sold again more than 30 minutes later.
@@ -166,7 +177,9 @@ pub enum Story {
 
 impl Story {
     /// The stories in which the tests expect all properties to hold.
-    pub const TESTED: [Self; 16] = [
+    pub const TESTED: [Self; 18] = [
+        Self::Preorder,
+        Self::SplitPreorder,
         Self::PaidInShop,
         Self::RoundsPaidInShop,
         Self::Rounds,
@@ -186,6 +199,7 @@ impl Story {
     ];
 
     pub fn scenario(self) -> Scenario {
+        use Deed::{AskForMovedCopy, Release};
         use Deed::{CancelCopy, CancelOrder, ClearObstacle, CreditReturn, Pack, Ship, TakeCash, Waive};
         use Deed::{RefundAtProvider, RefundByHand, RefundUnasked, RefundUnchecked};
 
@@ -208,7 +222,15 @@ impl Story {
             faults: Faults { lost_disks: 1, ..none },
             ..placed
         };
+        let preorder = Scenario { first_sale: Sale { is_prepaid: true, ..Sale::FIRST }, replicas: 1, ..placed };
         match self {
+            Self::Preorder => Scenario { deeds: &[Release, Pack], faults: released.faults, ..preorder },
+            Self::SplitPreorder => Scenario {
+                frontends: 1,
+                deeds: &[CancelCopy, Release, AskForMovedCopy, ClearObstacle],
+                faults: Faults { errors: 1, ..none },
+                ..preorder
+            },
             Self::PaidInShop => Scenario { frontends: 1, deeds: &[Waive, TakeCash, Pack], ..placed },
             Self::RoundsPaidInShop => Scenario { deeds: &[Waive, TakeCash, Pack], faults: none, ..released },
             Self::Rounds => Scenario { deeds: &[Pack], ..released },

@@ -30,6 +30,8 @@ const BOOK: ItemId = ItemId(1);
 pub(super) struct Progress {
     pub(super) state: Fulfilment,
     pub(super) is_copy_cancelled: bool,
+    /// Whether a prepaid order has its books.
+    pub(super) is_released: bool,
 }
 
 /// The sale, steps and events that make an order.
@@ -63,6 +65,7 @@ impl Knowledge {
             progress: Progress {
                 state: self.progress.state.max(other.progress.state),
                 is_copy_cancelled: self.progress.is_copy_cancelled || other.progress.is_copy_cancelled,
+                is_released: self.progress.is_released || other.progress.is_released,
             },
             payment_events: &self.payment_events | &other.payment_events,
             credited_copies: self.credited_copies.max(other.credited_copies),
@@ -82,11 +85,12 @@ impl Knowledge {
             remaining,
             waiting: None,
         };
-        let Progress { state, is_copy_cancelled } = self.progress;
+        let Progress { state, is_copy_cancelled, is_released } = self.progress;
         let reduction = is_copy_cancelled.then(|| step(Fulfilment::Placed, Some(BOOK), COPIES - 1));
         let advance = (state != Fulfilment::Placed).then(|| step(state, None, 0));
-        let release = Release { sale, cents: self.sale.price_cents(COPIES), pay_by_ms: Some(self.sale.deadline_ms()) };
-        let release = self.sale.has_rounds.then(|| FulfilmentStep {
+        let pay_by_ms = Sale { has_rounds: true, ..self.sale }.deadline_ms();
+        let release = Release { sale, cents: self.sale.price_cents(COPIES), pay_by_ms: Some(pay_by_ms) };
+        let release = (self.sale.has_rounds || is_released).then(|| FulfilmentStep {
             waiting: Some(WaitingStep::Release(release)),
             ..step(Fulfilment::Placed, None, 0)
         });
@@ -106,6 +110,7 @@ impl Knowledge {
                 quantity,
                 cost: money(self.sale.copy_cents),
                 condition: domain::Condition::New,
+                regular: None,
             }],
             created_ms: at_ms,
             sale,
@@ -123,7 +128,7 @@ fn terms(sale: Sale) -> Terms {
         customer: CustomerId(Uuid::from_u128(2)),
         handover: Handover::Delivery,
         payment: Payment::Online,
-        pay_by_ms: Some(sale.deadline_ms()),
+        pay_by_ms: (!sale.has_rounds).then(|| sale.deadline_ms()),
         follow_up: FollowUp::default(),
         delivery: money(DELIVERY_CENTS),
         tariff: None,
@@ -133,13 +138,16 @@ fn terms(sale: Sale) -> Terms {
         no_mail: false,
         is_gift: false,
         awaited: Vec::from_iter(
-            sale.has_rounds.then_some(AwaitedLine { item: BOOK, expectation: Expectation::NoDate }),
+            (sale.has_rounds || sale.is_prepaid)
+                .then_some(AwaitedLine { item: BOOK, expectation: Expectation::NoDate }),
         ),
+        limited: Vec::new(),
         origin: None,
         later: None,
         rate: None,
         payment_link_ms: None,
         return_days: None,
+        discount: None,
     }
 }
 
@@ -256,15 +264,27 @@ impl fmt::Debug for View {
 }
 
 /// All views of a run.
-#[derive(Default)]
-pub(super) struct Views(Mutex<HashMap<Knowledge, View>>);
+pub(super) struct Views {
+    all: Mutex<HashMap<Knowledge, View>>,
+    /// Whether a released order is treated like one that is paid on arrival, to show what that would do.
+    forgets_prepayment: bool,
+}
 
 impl Views {
+    pub(super) fn new(forgets_prepayment: bool) -> Self {
+        Self { all: Mutex::default(), forgets_prepayment }
+    }
+
     pub(super) fn get(&self, knowledge: Knowledge) -> View {
-        let mut views = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut views = self.all.lock().unwrap_or_else(PoisonError::into_inner);
         let id = views.len();
         let build = |knowledge: &Knowledge| {
-            let order = knowledge.to_order();
+            let mut order = knowledge.to_order();
+            if let Some(terms) =
+                order.terms.as_mut().filter(|_| self.forgets_prepayment && knowledge.progress.is_released)
+            {
+                terms.pay_by_ms = None;
+            }
             let decisions = Decisions::from_order(&order);
             let events = order.events.iter().chain(&order.events).rev().cloned().collect();
             View(Arc::new(Content {

@@ -29,6 +29,8 @@ pub struct World {
     pub(super) till_cents: u64,
     /// Whether the first refund is one that the owner made unasked.
     pub(super) is_refunded_unasked: bool,
+    /// Whether the customer has been asked to pay for the moved copy in its second order.
+    pub(super) is_moved_copy_due: bool,
 }
 
 impl World {

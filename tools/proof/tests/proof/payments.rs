@@ -3,7 +3,7 @@
 
 use proof::checker::{Explored, Limits, explore_payment};
 use proof::payments::properties::{
-    CANCELLED_CLOSED, EVEN, LAPSED_UNPAID, NO_EXCESS_REFUND, ONE_CHARGE, PACKED_PAID, PAID_ONCE,
+    CANCELLED_CLOSED, EVEN, LAPSED_UNPAID, MOVED_COPY_PAID_ONCE, NO_EXCESS_REFUND, ONE_CHARGE, PACKED_PAID, PAID_ONCE,
 };
 use proof::payments::{Action, MAX_STATES, Model, Rule, Scenario, Story};
 use std::time::Duration;
@@ -44,6 +44,18 @@ fn assert_needed(rule: Rule, story: Story, property: &'static str) {
     let explored = run_checker(Scenario { without: Some(rule), ..story.scenario() }, Some(property));
     let names = broken_properties(&explored);
     assert!(names.contains(&property), "the omission survived: {names:?}");
+}
+
+#[test]
+fn a_preorder_is_charged_once() {
+    assert_holds(Story::Preorder);
+    assert_needed(Rule::PrepaidRelease, Story::Preorder, ONE_CHARGE);
+}
+
+#[test]
+fn a_moved_copy_is_refunded_before_it_is_charged_again() {
+    assert_holds(Story::SplitPreorder);
+    assert_needed(Rule::RefundFirst, Story::SplitPreorder, MOVED_COPY_PAID_ONCE);
 }
 
 #[test]

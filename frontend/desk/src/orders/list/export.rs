@@ -114,7 +114,7 @@ fn rows(shop: &Shop, dialect: Dialect, titles: &SoldTitles, ListedOrder { order,
         let charged = if is_cancelled { 0 } else { copies.saturating_sub(credited) };
         let payable = order.payable().lines.into_iter().find(|open| open.item == line.item && !is_cancelled);
         let reduction = payable
-            .map(|line| order.discount_cents(&line))
+            .map(|line| order.line_credit_cents(&line))
             .filter(|cents| *cents > 0)
             .map(|cents| dialect.number(&decimal(signed(cents), &shop.currency)));
         let sold = if order.counts_as_sale() { charged } else { 0 };

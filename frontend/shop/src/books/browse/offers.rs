@@ -31,7 +31,8 @@ impl Title {
     /// The offers with copies, the best condition first.
     pub fn available(&self) -> Vec<&ItemState> {
         let mut available: Vec<_> = self.offers().filter(|book| book.count() > 0).collect();
-        available.sort_by_key(|book| (book.condition.value, book.cost.value.cents(), book.id));
+        let now_ms = serve::clock::now_ms();
+        available.sort_by_key(|book| (book.condition.value, book.price_at(now_ms), book.id));
         available
     }
 

@@ -7,7 +7,7 @@ use crate::buying::checkout::Bought;
 use crdt::{CounterMap, EditError, Object};
 use domain::order::{Purchase, Receipt};
 use domain::sale::{Basket, Line, Refused};
-use domain::{Buyer, IdempotencyKey, Problem, ProblemKind, shortfall};
+use domain::{Buyer, IdempotencyKey, Money, Problem, ProblemKind, shortfall};
 use futures::future::join_all;
 use session::rate_limiter::Address;
 use session::{Seen, Session};
@@ -199,7 +199,8 @@ impl Carts {
     async fn is_as_seen(&self, basket: &Basket, snapshot: &CartSnapshot, seen: &Seen) -> bool {
         let price = async |line: &Line| {
             let book = self.browse.book(line.item, seen).await.ok();
-            (line.item, line.quantity.units().into(), book.map(|found| found.value.state().cost.value.cents()))
+            let price = book.map(|found| found.value.state().price_at(serve::clock::now_ms()));
+            (line.item, line.quantity.units().into(), price.map(Money::cents))
         };
         let now = CartSnapshot::from_lines(join_all(basket.lines().iter().map(price)).await.into_iter());
         !snapshot.has_other_lines(&now) && !snapshot.has_other_total(&now)

@@ -1,4 +1,4 @@
-//! Compares the total that a customer saw with what a purchase would cost now.
+//! Prices a basket, and compares the total that a customer saw with what a purchase would cost now.
 
 use super::Checkout;
 use crate::books::browse::BrowseError;
@@ -8,7 +8,8 @@ use domain::sale::{Basket, Line};
 use domain::{ItemId, Problem, ProblemKind};
 use futures::future::join_all;
 use order_rules::long_waits::divide;
-use pricing::{Contents, QuoteLine};
+use pricing::{Contents, Discount, Inapplicable, QuoteLine};
+use serve::clock;
 use session::Seen;
 use settings::Recipient;
 
@@ -16,11 +17,37 @@ impl Checkout {
     /// Returns the lines with their prices and tax classes, as far as this frontend knows them; `None` if a book can't be
     /// loaded, or is archived.
     pub async fn quote_lines(&self, lines: &[Line], seen: &Seen) -> Option<Vec<QuoteLine>> {
-        let quote = async |line: &Line| {
-            let found = self.browse.offered_book(line.item, seen).await.ok()?;
-            Some(QuoteLine::new(found.value.state(), line.quantity))
-        };
-        join_all(lines.iter().map(quote)).await.into_iter().collect()
+        self.quote_with(lines, None, seen).await?.ok()
+    }
+
+    /// Like [`Self::quote_lines`], at the prices that a discount leaves.
+    pub async fn quote_with(
+        &self,
+        lines: &[Line],
+        discount: Option<&Discount>,
+        seen: &Seen,
+    ) -> Option<Result<Vec<QuoteLine>, Inapplicable>> {
+        let load = async |line: &Line| self.browse.offered_book(line.item, seen).await.ok();
+        let books: Vec<_> = join_all(lines.iter().map(load)).await.into_iter().collect::<Option<_>>()?;
+        let now_ms = clock::now_ms();
+        let articles = books.iter().zip(lines).map(|(found, line)| {
+            let book = found.value.state();
+            (book, QuoteLine::new(book, line.quantity, now_ms))
+        });
+        Some(match discount {
+            Some(discount) => discount.apply(&articles.collect::<Vec<_>>()),
+            None => Ok(articles.map(|(_, line)| line).collect()),
+        })
+    }
+
+    /// Returns the lines at this customer's prices; `None` also if their discount does not apply.
+    pub async fn quote_for(
+        &self,
+        lines: &[Line],
+        recipient: Option<&Recipient>,
+        seen: &Seen,
+    ) -> Option<Vec<QuoteLine>> {
+        self.quote_with(lines, recipient.and_then(Recipient::discount), seen).await?.ok()
     }
 
     /// Returns what a parcel with these articles contains.
@@ -45,7 +72,7 @@ impl Checkout {
         total_cents: Option<u64>,
         seen: &Seen,
     ) -> Option<Vec<QuoteLine>> {
-        let lines = self.quote_lines(basket.lines(), seen).await;
+        let lines = self.quote_for(basket.lines(), recipient, seen).await;
         let Some(total_cents) = total_cents else { return Some(lines.unwrap_or_default()) };
         let lines = lines?;
         let settings = self.settings.current();
@@ -82,7 +109,7 @@ impl Checkout {
         if payments.is_refusing() {
             return refusal("The shop can't take online payments at the moment");
         }
-        let Some(lines) = self.quote_lines(lines, seen).await else { return Ok(()) };
+        let Some(lines) = self.quote_for(lines, Some(recipient), seen).await else { return Ok(()) };
         let Some(cents) = unmet_minimum(amounts(recipient, &lines).total_cents(), &self.currency) else {
             return Ok(());
         };

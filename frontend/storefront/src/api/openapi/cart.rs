@@ -107,7 +107,10 @@ pub(in crate::api) fn check_out() -> Described {
          the problem's `lines` field lists each affected book.",
     )
     .takes([key()])
-    .takes_body(optional_json_body(&CartOrder { customer: Some(customer()) }, "The customer's details (optional)."))
+    .takes_body(optional_json_body(
+        &CartOrder { customer: Some(customer()), discount_code: None },
+        "The customer's details (optional).",
+    ))
     .answers(201, "Bought. Keep `uuid` secret: it gives access to the order.", &delivered())
     .refuses(&[BROKEN, OTHER_SITE, (404, ProblemKind::NoCarts, "This shop has no carts and no lists.")])
     .refuses(&[(401, ProblemKind::MissingToken, crate::anonymous::CLOSED)])

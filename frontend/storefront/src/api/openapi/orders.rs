@@ -22,7 +22,7 @@ fn quantity(units: u64) -> Quantity {
 fn example_new_order() -> NewOrder {
     let line = |item, units| Line { item: ItemId(item), quantity: quantity(units) };
     let basket = Basket::try_from(vec![line(1, 2), line(44, 1)]).expect("a basket");
-    NewOrder { lines: NewLines { basket, may_wait: BTreeSet::new() }, customer: Some(customer()) }
+    NewOrder { lines: NewLines { basket, may_wait: BTreeSet::new() }, customer: Some(customer()), discount_code: None }
 }
 
 pub(super) fn order() -> Order {
@@ -33,6 +33,7 @@ pub(super) fn order() -> Order {
         title: Some(title.into()),
         quantity: quantity(units),
         price_cents,
+        regular_price_cents: None,
     };
     Order {
         number: OrderNumber(196),
@@ -60,6 +61,7 @@ pub(super) fn order() -> Order {
         customer: None,
         tracking: None,
         awaited: Vec::new(),
+        discount: None,
     }
 }
 
@@ -94,7 +96,8 @@ pub(in crate::api) fn create() -> Described {
          the customer must then pay at `payment_url` before `pay_by_ms`, or the order is cancelled. If the payment \
          provider does not respond, the order is placed without `payment_url`; fetch the order again to get it. A \
          shop can require an API token for orders without a customer (401, `no-token`). A public shop limits how many \
-         unpaid copies a visitor without a token can order (403, `order-limit`).",
+         unpaid copies a visitor without a token can order (403, `order-limit`). A `discount_code` that does not \
+         apply is rejected with the reason (409, `code-refused`).",
     )
     .takes([key()])
     .takes_body(json_body(&example_new_order(), "The books and their quantities."))

@@ -15,8 +15,8 @@ use public_api::customer::{Address, CartOrder, Customer};
 use public_api::shop::{DeliveryOption, DeliveryPrice, DeliveryStep, PaymentMethods, ShopInfo};
 use public_api::tax::OrderTax;
 use public_api::v1::{
-    Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderLine,
-    OrderTracking, Orders, Suggestions,
+    Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderDiscount,
+    OrderLine, OrderTracking, Orders, Suggestions,
 };
 use public_api::waiting::{AwaitedBook, BookSupply, NewLine, SupplyState};
 use serde_json::{Value, json};
@@ -76,6 +76,7 @@ pub(super) fn components(more: &[fn() -> NamedSchema]) -> Components {
         named_schema::<Order>,
         named_schema::<OrderLine>,
         named_schema::<OrderTax>,
+        named_schema::<OrderDiscount>,
         named_schema::<OrderTracking>,
         named_schema::<Orders>,
         named_schema::<OrderState>,

@@ -37,6 +37,7 @@ pub(super) fn novel() -> Book {
         tax_class: domain::tax::TaxClass::default(),
         available: 15,
         supply: None,
+        was_price_cents: None,
     }
 }
 
@@ -106,6 +107,7 @@ pub(in crate::api) fn books() -> Described {
         query("available", false, ObjectBuilder::new().schema_type(Type::Boolean), "Whether it is in stock.", true),
         query("format", false, reference::<Format>(), "The format of the edition.", "paperback"),
         query("used", false, ObjectBuilder::new().schema_type(Type::Boolean), "Whether it is a used copy.", false),
+        query("reduced", false, ObjectBuilder::new().schema_type(Type::Boolean), "`true` finds only reduced books; `false` finds all.", false),
         query(
             "sort",
             false,

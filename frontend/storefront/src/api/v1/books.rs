@@ -3,7 +3,7 @@
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{ItemId, Problem};
-use public_api::v1::{Book, Books, Suggestions};
+use public_api::v1::{Book, Books, Offer, Suggestions};
 use serve::Refusal;
 use serve::params::Params;
 use shop::Shop;
@@ -14,8 +14,8 @@ use wire::search::SearchRequest;
 /// Books per page when the request has no limit.
 const DEFAULT_LIMIT: usize = 100;
 /// Parameters that make a list a search: the search index sorts and counts the results.
-const SEARCHED_BY: [&str; 10] =
-    ["q", "author", "series", "language", "min_price", "max_price", "available", "format", "used", "sort"];
+const SEARCHED_BY: [&str; 11] =
+    ["q", "author", "series", "language", "min_price", "max_price", "available", "format", "used", "reduced", "sort"];
 
 /// Lists books. `topic` filters, `limit` and `cursor` page, the others search. Without a search, books are sorted by id.
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, Refusal> {
@@ -46,6 +46,7 @@ async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<H
         series: text("series")?,
         format: params.parsed("format")?,
         used: params.parsed("used")?,
+        reduced: params.parsed("reduced")?.unwrap_or(false),
         sort: text("sort")?,
         limit: params.limit()?.unwrap_or(DEFAULT_LIMIT),
         cursor: text("cursor")?,
@@ -88,6 +89,6 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>, request: HttpReques
     answer.insert_header((web::headers::SERVED_BY, shop.system.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
     let title = shop.books.browse.title(&found.value, &seen).await;
-    let offers = title.available().into_iter().map(Into::into).collect();
+    let offers = title.available().into_iter().map(|offer| Offer::new(offer, serve::clock::now_ms())).collect();
     Ok(answer.json(Book { offers: Some(offers), ..shop.books.sourcing.api_book(title.book.state()) }))
 }

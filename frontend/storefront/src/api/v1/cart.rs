@@ -1,6 +1,6 @@
 //! `/api/v1/cart`: the cart of the visitor who holds the session's cookie.
 
-use super::orders::created_response;
+use super::orders::{created_response, grant_code};
 use crate::api::keyed::keyed;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -80,18 +80,27 @@ pub(super) async fn remove(
 pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
     let buy = async |key| {
         intent::reject_cross_site(&request)?;
-        Params::read(&request, &body)?.only(&["customer"])?;
+        Params::read(&request, &body)?.only(&["customer", "discount_code"])?;
         let has_body = !body.iter().all(u8::is_ascii_whitespace);
-        let CartOrder { customer } = if has_body { parse_json(&body)? } else { CartOrder::default() };
+        let CartOrder { customer, discount_code } = if has_body { parse_json(&body)? } else { CartOrder::default() };
         let session = visitor::owner(&request, &shop).await;
         let contents = async || {
             let Some(session) = &session else { return Ok(Contents::OnlyBooks) };
             let cart = shop.buying.carts.show(&session.buyer(), &session.seen).await?;
             shop.buying.checkout.contents(cart.lines.iter().map(|line| line.item), &session.seen).await
         };
-        let recipient = super::orders::recipient(&shop, &request, customer, contents).await?;
+        let mut recipient = super::orders::recipient(&shop, &request, customer, contents).await?;
         // A visitor without a session has no cart.
         let mut session = session.ok_or(CheckoutError::Empty)?;
+        let (mut snapshot, mut refusal) = (CartSnapshot::default(), None);
+        if let Some(code) = &discount_code {
+            let cart = shop.buying.carts.show(&session.buyer(), &session.seen).await?;
+            // The code is checked for these lines, so no others may be bought. A repeated request finds the cart empty.
+            snapshot = CartSnapshot::from(&cart);
+            if let Some(lines) = cart.offered_lines().filter(|lines| !lines.is_empty()) {
+                refusal = grant_code(&shop, &request, recipient.as_mut(), code, &lines, &session.seen).await.err();
+            }
+        }
         if recipient.as_ref().is_some_and(Recipient::pays_online) {
             let lines =
                 shop.buying.carts.show(&session.buyer(), &session.seen).await?.offered_lines().unwrap_or_default();
@@ -101,8 +110,13 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
                 .await?;
         }
         let from = visitor::limited_buyer(&request).await;
-        let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient, from };
-        let bought = shop.buying.carts.checkout(&mut session, &purchase).await?;
+        // No cart has this total. So with a refused code nothing is bought, but a repeated request still finds its order.
+        let total_cents = refusal.is_some().then_some(u64::MAX);
+        let purchase = CartPurchase { key, snapshot, total_cents, recipient, from };
+        let bought = match (shop.buying.carts.checkout(&mut session, &purchase).await, refusal) {
+            (Err(CheckoutError::NotAsSeen), Some(refusal)) => return Err(refusal),
+            (result, _) => result?,
+        };
         Ok(created_response(&shop, &request, bought, Some(&session)).await)
     };
     keyed(&request, ErrorStyle::Problem, buy).await

@@ -10,6 +10,7 @@ use actix_web::http::header::LOCATION;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::order::Receipt;
+use domain::sale::Line;
 use domain::waiting::AwaitedLine;
 use domain::{IdempotencyKey, Problem, ProblemKind};
 use futures::future::{join, join_all};
@@ -25,6 +26,7 @@ use settings::Recipient;
 use shop::Shop;
 use shop::buying::cart::basket_problem;
 use shop::buying::checkout::{Bought, KeyedPurchase};
+use shop::buying::codes::CodeError;
 use shop::order_reader::OrderLookupError;
 use shop::people::customers::request::check_customer;
 use web::cursor::OrderCursor;
@@ -59,18 +61,29 @@ async fn create_order(
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
     let contents =
         async || shop.buying.checkout.contents(order.lines.basket.lines().iter().map(|line| line.item), seen).await;
-    let mut recipient = match recipient(shop, request, order.customer, contents).await {
-        // The owner may have renamed or removed the rate since the first request.
-        Err(problem) if problem.kind == ProblemKind::NoDelivery => {
+    let terms = async {
+        let mut recipient = recipient(shop, request, order.customer, contents).await?;
+        if let Some(recipient) = &mut recipient {
+            recipient.awaited = awaited_lines(shop, &order.lines).await?;
+            shop.settings.current().check_prepayment(recipient)?;
+        }
+        if let Some(code) = &order.discount_code {
+            grant_code(shop, request, recipient.as_mut(), code, order.lines.basket.lines(), seen).await?;
+        }
+        Ok::<_, Problem>(recipient)
+    };
+    let recipient = match Box::pin(terms).await {
+        // The owner may have changed the rate, the ways to pay or the code since the first request.
+        Err(problem)
+            if order.discount_code.is_some()
+                || matches!(problem.kind, ProblemKind::NoDelivery | ProblemKind::PaymentNotOffered) =>
+        {
             let earlier = shop.buying.checkout.earlier_purchase(&buyer, &key, &order.lines.basket).await;
             let bought = earlier.map_err(|error| basket_problem(&error))?.ok_or(problem)?;
             return Ok(created_response(shop, request, bought, session.as_ref()).await);
         }
         result => result?,
     };
-    if let Some(recipient) = &mut recipient {
-        recipient.awaited = awaited_lines(shop, &order.lines).await?;
-    }
 
     let from = visitor::limited_buyer(request).await;
     let purchase = KeyedPurchase { basket: order.lines.basket, buyer, key, recipient, quote: Vec::new(), from };
@@ -85,6 +98,26 @@ async fn create_order(
     }
     let bought = shop.buying.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
     Ok(created_response(shop, request, bought, session.as_ref()).await)
+}
+
+/// Gives the customer the discount of a code, if it applies to these lines.
+pub(super) async fn grant_code(
+    shop: &Shop,
+    request: &HttpRequest,
+    recipient: Option<&mut Recipient>,
+    code: &str,
+    lines: &[Line],
+    seen: &Seen,
+) -> Result<(), Problem> {
+    let needs_customer =
+        || Problem::definite(409, ProblemKind::CodeRefused, "A code needs a customer: nothing was bought.");
+    let recipient = recipient.ok_or_else(|| needs_customer().at("discount_code"))?;
+    let discount = shop.buying.codes.discount(code, visitor::address(request), &shop.pages).await?;
+    for line in lines {
+        shop.books.browse.offered_book(line.item, seen).await?;
+    }
+    let quote = shop.buying.checkout.quote_with(lines, Some(&discount), seen).await.ok_or(CodeError::Unavailable)?;
+    Ok(quote.and_then(|_| recipient.grant(discount)).map_err(CodeError::from)?)
 }
 
 /// Returns the lines that may wait, and have to.

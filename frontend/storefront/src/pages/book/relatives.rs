@@ -93,7 +93,8 @@ pub(super) fn format_tabs(shop: &Shop, texts: Texts, chosen: &Title, others: &[T
     }
     let format = |title: &Title| title.book.state().format.value;
     let mut titles: Vec<&Title> = others.iter().chain([chosen]).collect();
-    titles.sort_by_key(|title| title.lead().map(|lead| (lead.cost.value, lead.id)));
+    let now_ms = serve::clock::now_ms();
+    titles.sort_by_key(|title| title.lead().map(|lead| (lead.price_at(now_ms), lead.id)));
     let tab = |title: &&Title| {
         let (book, card) = (title.book.state(), Card::from_title(texts, title, shop));
         let mut name = vec![texts.named_format(format(title)).unwrap_or(texts.book().edition()).to_owned()];
@@ -109,7 +110,7 @@ pub(super) fn format_tabs(shop: &Shop, texts: Texts, chosen: &Title, others: &[T
             name.push(format!("{} {}", texts.book().illustrated_by(), texts.names(&illustrators)));
         }
         let is_chosen = book.id == chosen.book.id();
-        FormatTab { href: card.href, name: name.join(", "), price: card.price, stock: card.stock, is_chosen }
+        FormatTab { href: card.href, name: name.join(", "), price: card.price.price, stock: card.stock, is_chosen }
     };
     titles.iter().map(tab).collect()
 }

@@ -1,9 +1,10 @@
 //! The options of the checkout: collection or delivery, and the ways to pay. This module does no I/O.
 
+use super::waits::Waits;
 use domain::customer::{Handover, Payment};
 use settings::{ShopSettings, payment_method};
 use text::{Texts, countries};
-use web::rate_choice::{RateChoice, RateOption, limit_text, price_text};
+use web::rate_choice::{RateChoice, RateOption, limit_text};
 
 /// The option of a delivery, for the chosen country.
 pub(super) struct DeliveryChoice {
@@ -30,7 +31,7 @@ impl DeliveryChoice {
             let time = settings.delivery_time(rate.country, rate.days, texts);
             sentences.extend(time.map(|time| texts.duties().delivery_promise(time)));
             sentences.extend(rate.limit(destination, choice.contents).map(|limit| limit_text(rate, limit, texts)));
-            price = price_text(rate, texts, currency, parcels_cents);
+            price = choice.price_text(rate, texts, currency, parcels_cents);
         } else if let Some(chosen) = rates.iter().find(|rate| rate.is_chosen) {
             price.clone_from(&chosen.price);
         }
@@ -79,16 +80,19 @@ pub(super) fn payment_choices(
     handover: Handover,
     payment: Payment,
     provider: ProviderState<'_>,
-    waits: bool,
+    waits: &Waits,
 ) -> Vec<PaymentChoice> {
     let delivers = !settings.delivery().all().is_empty();
     let offer = |method: Payment, with: Handover| {
         let is_possible = delivers || with == Handover::Collection;
-        let methods = settings.payment_methods(with);
+        let methods = settings.checkout_methods(with, waits.any());
         let choice = (is_possible && methods.contains(&method)).then(|| PaymentChoice {
             value: Some(payment_method::form_value(method)),
             label: payment_method::label(method, with, texts),
-            hint: if waits && payment_method::is_in_advance(method) {
+            hint: if waits.is_first_order_waiting()
+                && payment_method::is_in_advance(method)
+                && !settings.is_prepaid(method)
+            {
                 texts.waiting().when_books_are_here().into()
             } else {
                 payment_method::checkout_hint(method, with, settings, texts)

@@ -1,5 +1,6 @@
 //! The fields of the checkout's form, and the choices that they stand for. This module does no I/O.
 
+use crate::pages::discount::normal_name;
 use domain::customer::{Handover, Payment};
 use domain::sale::Basket;
 use domain::{IdempotencyKey, ItemId, Problem, Quantity};
@@ -42,6 +43,14 @@ pub(super) struct CheckoutForm {
     /// Their dates, and the copies that get a later order; see [`super::waits`].
     pub(super) dates: String,
     pub(super) later: String,
+    /// Whether any book has to come first, which can limit the ways to pay.
+    #[serde(skip)]
+    pub(super) waits: bool,
+    /// The discount code as it is typed, and the one about which the page has said something.
+    pub(super) code: String,
+    pub(super) checked_code: String,
+    /// Not empty if the total on the page includes that code's discount.
+    pub(super) is_code_applied: String,
     #[serde(skip)]
     pub(super) customer: CustomerForm,
     pub(super) handover: String,
@@ -84,7 +93,7 @@ impl CheckoutForm {
             customer.company.clear();
             customer.vat_number.clear();
         }
-        let mut form = Self { customer, ..form }.with_company_shown();
+        let mut form = Self { customer, waits: !form.awaited.is_empty(), ..form }.with_company_shown();
         if !form.asks_gift.is_empty() && !form.is_gift() {
             form.customer.delivery_name.clear();
             form.gift_message.clear();
@@ -137,6 +146,9 @@ impl CheckoutForm {
             ("awaited", self.awaited),
             ("dates", self.dates),
             ("later", self.later),
+            ("code", self.code),
+            ("checked_code", self.checked_code),
+            ("is_code_applied", self.is_code_applied),
             ("handover", self.handover),
             ("delivery_rate", self.delivery_rate),
             ("payment", self.payment),
@@ -170,6 +182,11 @@ impl CheckoutForm {
 
     pub(super) fn awaited_items(&self) -> BTreeSet<ItemId> {
         self.awaited.split(' ').take(Basket::MAX_LINES).filter_map(|id| id.parse().ok()).collect()
+    }
+
+    /// Whether the customer has typed or removed a code, and has not seen what that does.
+    pub(super) fn has_unchecked_code(&self) -> bool {
+        normal_name(&self.code) != self.checked_code
     }
 
     pub(super) const fn is_update(&self) -> bool {
@@ -208,26 +225,36 @@ impl CheckoutForm {
     }
 
     pub(super) fn rate_choice<'a>(&'a self, settings: &'a ShopSettings, contents: Contents) -> Option<RateChoice<'a>> {
-        Some(RateChoice { settings, destination: self.destination(settings)?, contents, sent: &self.delivery_rate })
+        Some(RateChoice {
+            settings,
+            destination: self.destination(settings)?,
+            contents,
+            sent: &self.delivery_rate,
+            free_from: None,
+        })
     }
 
     /// The way to pay that the page shows as chosen: the customer's if the shop offers it, otherwise the shop's default.
     /// Nobody has to pay online without having seen that choice.
     pub(super) fn payment(&self, settings: &ShopSettings) -> Payment {
-        let offered = settings.payment_methods(self.handover(settings));
+        let offered = self.offered_payments(settings);
         let default = offered.iter().find(|method| !method.is_online()).unwrap_or(&offered[0]);
         self.chosen_payment(settings).unwrap_or(*default)
     }
 
+    fn offered_payments(&self, settings: &ShopSettings) -> Vec<Payment> {
+        settings.checkout_methods(self.handover(settings), self.waits)
+    }
+
     fn chosen_payment(&self, settings: &ShopSettings) -> Option<Payment> {
-        let offered = settings.payment_methods(self.handover(settings));
+        let offered = self.offered_payments(settings);
         payment_method::from_form_value(&self.payment).filter(|payment| offered.contains(payment))
     }
 
     /// Selects the first way to pay that works, unless the customer's does. For a page that the customer is about to see.
     pub(super) fn preselect_payment(&mut self, settings: &ShopSettings, is_provider_failing: bool) {
         let works = |method: &Payment| !(is_provider_failing && method.is_online());
-        let offered = settings.payment_methods(self.handover(settings));
+        let offered = self.offered_payments(settings);
         if let Some(method) = self.chosen_payment(settings).into_iter().chain(offered).find(works) {
             self.payment = payment_method::form_value(method).into();
         }

@@ -4,6 +4,7 @@ use super::Source;
 use super::form::{CheckoutForm, ShownTotal};
 use super::summary::Summary;
 use super::waits::Waits;
+use crate::pages::discount::CodeField;
 use crate::pages::line::CartWords;
 use actix_web::http::StatusCode;
 use domain::{Shortfall, VisitorLimit};
@@ -86,6 +87,7 @@ pub(super) struct Comparison<'a> {
     pub(super) snapshot: &'a CartSnapshot,
     pub(super) summary: &'a Summary,
     pub(super) waits: &'a Waits,
+    pub(super) code: Option<&'a CodeField>,
 }
 
 impl Comparison<'_> {
@@ -113,6 +115,7 @@ impl Comparison<'_> {
         let heading = problems.iter().find(|(_, points)| !points.is_empty()).map(|(heading, _)| heading.clone());
         let mut points: Vec<Point> = problems.into_iter().flat_map(|(_, points)| points).collect();
         points.extend(self.new_payment());
+        points.extend(self.new_code());
         points.extend(
             self.waits
                 .has_other_division(self.form)
@@ -172,6 +175,13 @@ impl Comparison<'_> {
         self.form
             .lacks_offered_payment(self.settings)
             .then(|| Point::new("payment", self.texts.checkout().payment_changed(label)))
+    }
+
+    /// Returns the answer to a code, unless the customer has seen it.
+    fn new_code(&self) -> Option<Point> {
+        let was_applied = !self.form.is_code_applied.is_empty();
+        let code = self.code.filter(|code| self.form.has_unchecked_code() || code.is_applied != was_applied)?;
+        Some(Point::new("code", &code.answer))
     }
 
     fn has_other_total(&self) -> bool {

@@ -6,6 +6,7 @@ use super::notice::{Comparison, Notice, Occasion};
 use super::summary::Summary;
 use super::waits::Waits;
 use super::{CheckoutVisit, Source};
+use crate::pages::discount::{self, CodeField, EnteredCode};
 use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
 use crate::pages::obstacles::{Obstacles, limit_ahead};
 use actix_web::HttpResponse;
@@ -18,7 +19,7 @@ use settings::{Setting, ShopSettings};
 use shop::Shop;
 use shop::buying::cart::CartSnapshot;
 use shop::orders::payment_provider::Status;
-use shop::orders::progress::waiting_terms;
+use shop::orders::progress::{prepaid_terms, waiting_terms};
 use text::{MarkedText, Texts};
 use uuid::Uuid;
 use web::customer_form::ContactHints;
@@ -28,11 +29,13 @@ use web::form_error::Error;
 use web::form_fields::Fields;
 use web::page::{Frame, private_page};
 use web::payment_choice::online_obstacle;
+use web::rate_choice::RateChoice;
 use web::static_files::{CHECKOUT_SCRIPT_HREF, CHECKOUT_STYLE_HREF};
 use web::visitor;
 
 #[derive(Template)]
 #[template(path = "pages/checkout.html")]
+#[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
 struct CheckoutPage<'a> {
     frame: Frame,
     script: &'static str,
@@ -54,6 +57,10 @@ struct CheckoutPage<'a> {
     payments: Vec<PaymentChoice>,
     cart: CartWords,
     waits: Waits,
+    /// Whether books that have to come first are paid at once.
+    is_prepaid: bool,
+    /// `None` in a shop without discount codes.
+    code: Option<CodeField>,
     /// What each order has and costs, if the checkout makes two.
     two_orders: Option<[String; 2]>,
     /// What follows from a first or only order that has to wait for books.
@@ -172,9 +179,17 @@ impl CheckoutVisit<'_> {
         let lines = quote_lines(self.shop, &cart, &self.session.seen).await;
         let words = self.words(&cart, &occasion).await;
         let waits = Waits::new(self.shop, &cart, words.awaited_lines()).await?;
-        let contents = lines.as_deref().map_or(Contents::OnlyBooks, Contents::from_lines);
-        let parcel = self.form.rate_choice(settings, contents).filter(|_| self.form.is_delivery());
-        let summary = Summary::new(settings, texts, currency, lines.as_deref(), &waits.later, parcel.as_ref());
+        self.form.waits = waits.any();
+        let code = self.code(&cart, settings).await;
+        let lines = code.as_ref().and_then(EnteredCode::lines).or(lines.as_deref());
+        let contents = lines.map_or(Contents::OnlyBooks, Contents::from_lines);
+        let free_from = code.as_ref().and_then(|code| code.free_delivery_from);
+        let parcel = self.form.rate_choice(settings, contents).map(|choice| RateChoice { free_from, ..choice });
+        let chosen_parcel = parcel.as_ref().filter(|_| self.form.is_delivery());
+        let summary = Summary::new(settings, texts, currency, lines, &waits.later, chosen_parcel)
+            .with_discount(code.as_ref().and_then(|code| code.row(texts, currency)));
+        let parcels_cents = summary.parcels_cents();
+        let delivery = parcel.map(|choice| DeliveryChoice::new(&choice, texts, currency, &parcels_cents));
         let obstacle = online_obstacle(self.shop, texts, summary.smallest_payment());
         let provider = ProviderState {
             obstacle: obstacle.as_deref(),
@@ -187,8 +202,7 @@ impl CheckoutVisit<'_> {
         let Self { shop, source, form, .. } = &self;
 
         let snapshot = CartSnapshot::from(&cart);
-        let parcels_cents = summary.parcels_cents().unwrap_or_else(|| Vec::from_iter(snapshot.total));
-
+        let code_field = code.as_ref().map(|code| code.field(shop, texts, &cart));
         let comparison = Comparison {
             settings,
             texts,
@@ -199,9 +213,12 @@ impl CheckoutVisit<'_> {
             snapshot: &snapshot,
             summary: &summary,
             waits: &waits,
+            code: code_field.as_ref(),
         };
         let notice = comparison.notice(&occasion);
         let handover = form.handover(settings);
+        let (payment, gets_mails) = (form.payment(settings), settings.sender().is_some());
+        let is_prepaid = settings.is_prepaid(payment);
         let joined = self.request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
         let page = CheckoutPage {
             frame: self.frame(notice.as_ref()),
@@ -216,22 +233,19 @@ impl CheckoutVisit<'_> {
             merge: joined.map(|joined| words.describe_merge(texts, &cart, joined)),
             fields: CustomerFields::new(form, settings, texts, occasion.errors()),
             collection_hint: collection_hint(settings, texts),
-            delivery: form
-                .rate_choice(settings, contents)
-                .map(|choice| DeliveryChoice::new(&choice, texts, currency, &parcels_cents)),
+            delivery,
             is_delivery: matches!(handover, Handover::Delivery),
-            payments: payment_choices(
-                settings,
-                texts,
-                handover,
-                form.payment(settings),
-                provider,
-                waits.is_first_order_waiting(),
-            ),
-            two_orders: summary.describe_orders(texts, currency, &words),
-            waiting_terms: waits
-                .is_first_order_waiting()
-                .then(|| waiting_terms(settings, texts, form.payment(settings), settings.sender().is_some())),
+            payments: payment_choices(settings, texts, handover, payment, provider, &waits),
+            is_prepaid,
+            two_orders: summary.describe_orders(texts, currency, &words, is_prepaid),
+            waiting_terms: waits.is_first_order_waiting().then(|| {
+                if is_prepaid {
+                    prepaid_terms(texts, gets_mails)
+                } else {
+                    waiting_terms(settings, texts, payment, gets_mails)
+                }
+            }),
+            code: code_field.or_else(|| settings.has_codes().then(CodeField::default)),
             cart: words,
             waits,
             amount: summary.total_cents.map_or_else(|| OPEN.into(), |cents| cents.to_string()),
@@ -242,7 +256,12 @@ impl CheckoutVisit<'_> {
             legal: legal_notes(settings, texts),
             has_new_quantity: matches!(occasion, Occasion::QuantityChange) || self.request.query_string() == "mended",
         };
-        Ok(self.with_session(private_page(occasion.status(), &page)))
+        Ok(self.with_session(discount::remember(self.request, code.as_ref(), private_page(occasion.status(), &page))))
+    }
+
+    async fn code(&self, cart: &Cart, settings: &ShopSettings) -> Option<EnteredCode> {
+        let code = EnteredCode::check(self.shop, self.request, &self.form.code, cart, &self.session.seen).await?;
+        Some(code.with_destination(self.form.destination(settings).filter(|_| self.form.is_delivery()).as_ref()))
     }
 
     async fn obstacles(&self, cart: &Cart, occasion: &Occasion) -> Obstacles {

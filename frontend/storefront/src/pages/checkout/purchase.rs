@@ -7,8 +7,8 @@ use super::waits::Waits;
 use super::{CheckoutVisit, FOUND, GiftSource, Source};
 use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
+use crate::pages::discount;
 use crate::pages::give::{self, GiftRefusal};
-use crate::pages::line::quote_lines;
 use crate::pages::obstacles::recent_orders;
 use crate::pages::order::forwarding;
 use actix_web::HttpResponse;
@@ -92,6 +92,12 @@ impl CheckoutVisit<'_> {
             Err(DetailsError::Fields(errors)) => return self.show(Occasion::Errors(errors)).await,
             Err(DetailsError::PaymentNotOffered) => return self.show(Occasion::Review).await,
         };
+        if self.form.has_unchecked_code() {
+            return self.show(Occasion::Review).await;
+        }
+        if let Some(recipient) = recipient.as_mut().filter(|_| !self.form.is_code_applied.is_empty()) {
+            self.grant_code(recipient).await;
+        }
         let total = match self.form.shown_total() {
             ShownTotal::NotSent => None,
             ShownTotal::Open => return self.show(Occasion::Review).await,
@@ -134,7 +140,17 @@ impl CheckoutVisit<'_> {
             None => false,
         };
         let response = self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" }));
-        Ok(forwarding::request(self.request, &order, response))
+        Ok(forwarding::request(self.request, &order, discount::remember(self.request, None, response)))
+    }
+
+    /// Gives the order the discount that the page has shown. If the code no longer applies, the total differs from the one on the
+    /// button. Then nothing is bought, but a repeated form still finds its order.
+    async fn grant_code(&self, recipient: &mut Recipient) {
+        let from = visitor::address(self.request);
+        let discount = self.shop.buying.codes.discount(&self.form.code, from, &self.shop.pages).await;
+        if let Err(error) = discount.and_then(|discount| Ok(recipient.grant(discount)?)) {
+            tracing::debug!(%error, "a discount code no longer applies");
+        }
     }
 
     /// Returns what the parcel contains. The cart is read only if a delivery rate depends on that.
@@ -175,7 +191,8 @@ impl CheckoutVisit<'_> {
             return Ok(total.or(self.form.snapshot().total));
         }
         let cart = self.source.load(self.shop, &self.session).await?;
-        let lines = quote_lines(self.shop, &cart, &self.session.seen).await;
+        let lines = cart.offered_lines().unwrap_or_default();
+        let lines = self.shop.buying.checkout.quote_for(&lines, Some(recipient), &self.session.seen).await;
         Ok(lines.and_then(|lines| order_totals(recipient, &lines).min()))
     }
 

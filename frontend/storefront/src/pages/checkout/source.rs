@@ -101,7 +101,7 @@ impl Source {
             return load_cart(shop, session, "/checkout").await;
         };
         let book = match shop.books.browse.book(item, &session.seen).await {
-            Ok(found) => Some(Book::from(found.value.state())),
+            Ok(found) => Some(Book::new(found.value.state(), serve::clock::now_ms())),
             // The page says that the price is unknown, and keeps what the customer has typed.
             Err(BrowseError::Catalogs(_) | BrowseError::Search(_)) => None,
             Err(error @ BrowseError::NoSuchItem(_)) => return Err(Problem::from(error).into()),

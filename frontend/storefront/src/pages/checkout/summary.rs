@@ -2,6 +2,7 @@
 
 use crate::pages::line::CartWords;
 use domain::billing::Amounts;
+use domain::discount::discount_cents;
 use domain::sale::Line;
 use order_rules::long_waits::divide;
 use pricing::{Destination, QuoteLine};
@@ -27,6 +28,8 @@ pub(super) struct Summary {
     pub(super) has_plain_button: bool,
     /// The first and the later order, if the checkout makes two.
     pub(super) two_orders: Option<[OrderSummary; 2]>,
+    /// The price of the goods after the discount, in cents.
+    goods_cents: Option<u64>,
 }
 
 /// One of the two orders of a checkout.
@@ -55,10 +58,9 @@ impl Summary {
         let destination = parcel.map(|parcel| &parcel.destination);
         let Ok(shipment) = parcel.map(RateChoice::shipment).transpose() else {
             let needs_code = parcel.is_some_and(RateChoice::needs_postal_code);
-            return Self::unknown(
-                texts,
-                if needs_code { texts.rates().needs_code() } else { texts.rates().none_applies() },
-            );
+            let caveat = if needs_code { texts.rates().needs_code() } else { texts.rates().none_applies() };
+            let goods_cents = lines.iter().map(|one| one.line.cost.times(one.line.quantity.units())).sum();
+            return Self { goods_cents: Some(goods_cents), ..Self::unknown(texts, caveat) };
         };
         let quote = |lines: &[QuoteLine]| settings.pricing.quote(shipment.as_ref(), lines, settings.today(), currency);
         let (first_lines, later_lines) = divide(lines, later);
@@ -84,9 +86,10 @@ impl Summary {
             None => texts.checkout().collection_at_shop().into(),
         };
         let units = lines.iter().map(|one| u64::from(one.line.quantity.units())).sum();
+        let goods_cents = amounts.goods().unsigned_abs();
         let mut parts = vec![TotalsRow {
             label: texts.checkout().items().format(units),
-            amount: texts.signed_money(amounts.goods(), currency),
+            amount: texts.money(goods_cents + discount_cents(lines.iter().map(|one| &one.line)), currency),
         }];
         let handover_row = |label, cents| TotalsRow { label, amount: price_or_free(texts, cents, currency) };
         match two_orders.as_ref().and_then(|[first, later]| first.delivery_cents.zip(later.delivery_cents)) {
@@ -107,6 +110,7 @@ impl Summary {
                 caveat,
                 has_plain_button: false,
                 two_orders,
+                goods_cents: Some(goods_cents),
             };
         }
         let totals = Totals::new(texts, currency, &amounts, None);
@@ -122,7 +126,16 @@ impl Summary {
             caveat: if has_doubtful_state { texts.checkout().code_in_other_state() } else { "" },
             has_plain_button: settings.has_duty(Duty::OrderButton),
             two_orders,
+            goods_cents: Some(goods_cents),
         }
+    }
+
+    /// Adds the row of a discount below that of the goods.
+    pub(super) fn with_discount(mut self, row: Option<TotalsRow>) -> Self {
+        if let Some(row) = row.filter(|_| !self.parts.is_empty()) {
+            self.parts.insert(1, row);
+        }
+        self
     }
 
     fn unknown(texts: Texts, caveat: &'static str) -> Self {
@@ -134,6 +147,7 @@ impl Summary {
             caveat,
             has_plain_button: false,
             two_orders: None,
+            goods_cents: None,
         }
     }
 
@@ -143,15 +157,23 @@ impl Summary {
         self.total_cents.map(|cents| smaller.unwrap_or(cents))
     }
 
-    /// Returns the price of the goods of each of two orders.
-    pub(super) fn parcels_cents(&self) -> Option<Vec<u64>> {
+    /// Returns the price of the goods of each order; none if it is unknown.
+    pub(super) fn parcels_cents(&self) -> Vec<u64> {
         let goods =
             |order: &OrderSummary| order.lines.iter().map(|one| one.line.cost.times(one.line.quantity.units())).sum();
-        Some(self.two_orders.as_ref()?.iter().map(goods).collect())
+        self.two_orders
+            .as_ref()
+            .map_or_else(|| Vec::from_iter(self.goods_cents), |orders| orders.iter().map(goods).collect())
     }
 
     /// Returns a sentence for each of two orders, with its books and what it costs.
-    pub(super) fn describe_orders(&self, texts: Texts, currency: &str, cart: &CartWords) -> Option<[String; 2]> {
+    pub(super) fn describe_orders(
+        &self,
+        texts: Texts,
+        currency: &str,
+        cart: &CartWords,
+        is_prepaid: bool,
+    ) -> Option<[String; 2]> {
         let words = texts.waiting();
         let books = |order: &OrderSummary| {
             let counted = order.lines.iter().filter_map(|QuoteLine { line, .. }| {
@@ -169,23 +191,32 @@ impl Summary {
             }
         };
         let [first, later] = self.two_orders.as_ref()?;
-        Some([words.first_order(books(first), price(first)), words.later_order(books(later), price(later))])
+        let later = if is_prepaid {
+            words.prepaid_later_order(books(later), price(later))
+        } else {
+            words.later_order(books(later), price(later))
+        };
+        Some([words.first_order(books(first), price(first)), later])
     }
 
     /// Returns the text of the button. Without a total, the button orders nothing and does not claim to.
-    pub(super) fn button(&self, texts: Texts, is_short: bool, waits: bool) -> String {
+    pub(super) fn button(&self, texts: Texts, is_short: bool, waits: bool, is_prepaid: bool) -> String {
         if let Some([first, later]) = &self.two_orders
             && self.total_cents.is_some()
             && !self.has_plain_button
             && !is_short
         {
-            return texts.waiting().place_two_orders(&first.total, &later.total);
+            return if is_prepaid {
+                texts.waiting().place_two_prepaid_orders(&first.total, &later.total)
+            } else {
+                texts.waiting().place_two_orders(&first.total, &later.total)
+            };
         }
         match self.total_cents {
             None => texts.checkout().show_total().into(),
             Some(_) if self.has_plain_button => texts.duties().order_button().into(),
             Some(_) if is_short => texts.checkout().order_anyway(&self.total.amount),
-            Some(_) if waits => texts.waiting().order_and_pay_later(&self.total.amount),
+            Some(_) if waits && !is_prepaid => texts.waiting().order_and_pay_later(&self.total.amount),
             Some(_) => texts.checkout().place_order(&self.total.amount),
         }
     }

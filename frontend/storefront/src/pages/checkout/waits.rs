@@ -25,10 +25,15 @@ impl Waits {
         let cart_line = |line: Line| CartLine {
             line,
             for_sale: books.get(&line.item).map_or(0, |book| shop.books.sourcing.copies_for_sale(book.state())),
+            is_limited: books.get(&line.item).is_some_and(|book| book.state().stock_only.value),
             expectation: awaited.iter().find(|awaited| awaited.item == line.item).map(|awaited| awaited.expectation),
         };
         let later = later_lines(&lines.into_iter().map(cart_line).collect::<Vec<_>>(), shop.settings.current().today());
         Ok(Self { awaited, later })
+    }
+
+    pub(super) const fn any(&self) -> bool {
+        !self.awaited.is_empty()
     }
 
     /// Whether the first order, or the only one, waits for a book.

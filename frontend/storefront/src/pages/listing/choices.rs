@@ -23,6 +23,7 @@ pub(in crate::pages) enum ListingPage {
     Topic(String),
     Author(String),
     Series(String),
+    Sale,
 }
 
 impl ListingPage {
@@ -32,12 +33,13 @@ impl ListingPage {
             Self::Topic(topic) => topic_href(topic),
             Self::Author(name) => author_href(name),
             Self::Series(name) => series_href(name),
+            Self::Sale => "/sale".into(),
         }
     }
 
     const fn usual_sort(&self) -> &'static str {
         match self {
-            Self::Find | Self::Topic(_) => "relevance",
+            Self::Find | Self::Topic(_) | Self::Sale => "relevance",
             Self::Author(_) => "newest",
             Self::Series(_) => "volume",
         }
@@ -119,6 +121,10 @@ impl Chosen {
         self.q.trim().is_empty() && self.first_page() == self.unfiltered()
     }
 
+    pub(in crate::pages) fn is_sale(&self) -> bool {
+        self.page == ListingPage::Sale
+    }
+
     /// Whether the page has no filter and its usual order. Search engines are to list no other.
     pub(in crate::pages) fn is_plain(&self) -> bool {
         self.is_empty() && self.sort.is_none()
@@ -151,6 +157,7 @@ impl Chosen {
             ListingPage::Topic(topic) => request.topic = Some(topic.clone()),
             ListingPage::Author(name) => request.author = Some(name.clone()),
             ListingPage::Series(name) => request.series = Some(name.clone()),
+            ListingPage::Sale => request.reduced = true,
         }
         Ok(request)
     }

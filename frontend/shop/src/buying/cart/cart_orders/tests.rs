@@ -24,7 +24,13 @@ pub(in crate::buying::cart) fn sold(basket: &Basket) -> Vec<SoldLine> {
     basket
         .lines()
         .iter()
-        .map(|line| SoldLine { item: line.item, quantity: line.quantity, cost, condition: domain::Condition::New })
+        .map(|line| SoldLine {
+            item: line.item,
+            quantity: line.quantity,
+            cost,
+            condition: domain::Condition::New,
+            regular: None,
+        })
         .collect()
 }
 

@@ -1,13 +1,18 @@
-//! Archives books and brings them back, and reads the lists that contain archived ones.
+//! The list of books that staff see, and what they do with ticked books: archive them, bring them back, or put them on sale.
 
 use super::{CatalogAnswer, Catalogs, CatalogsError, RANGE_TIMEOUT};
 use cluster::Member;
-use domain::{ItemState, Problem, ProblemKind};
+use domain::{ItemId, ItemState, Money, Problem, ProblemKind};
 use futures::StreamExt as _;
-use serve::CallError;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serve::{CallError, State};
+use std::collections::BTreeMap;
 use std::time::Duration;
 use wire::item::{ArchiveRequest, BookListPage, BookListRequest, SampleCounts};
 use wire::paths;
+use wire::readiness::CatalogDetail;
+use wire::sale_price::{PriorPriceRequest, SaleRequest};
 
 /// Timeout of a catalog, which may have to ask others or read many books.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -21,17 +26,44 @@ impl Catalogs {
     /// # Errors
     /// The refusal of the last catalog that was asked, or 503.
     pub async fn archive(&self, request: &ArchiveRequest) -> Result<Vec<ItemState>, Problem> {
+        self.change_books(paths::ARCHIVE_BOOKS, request).await
+    }
+
+    /// Sets or ends sales, at any catalog, and returns the books. A repetition is safe.
+    ///
+    /// # Errors
+    /// As [`Self::archive`].
+    pub async fn set_sales(&self, request: &SaleRequest) -> Result<Vec<ItemState>, Problem> {
+        self.change_books(paths::SALE_PRICES, request).await
+    }
+
+    /// Returns the lowest price of each book in the 30 days before a sale.
+    ///
+    /// # Errors
+    /// As [`Self::archive`].
+    pub async fn prior_prices(&self, request: &PriorPriceRequest) -> Result<BTreeMap<ItemId, Money>, Problem> {
+        self.post_to_any(paths::PRIOR_PRICES, request).await
+    }
+
+    /// Whether a catalog has reported that books are on sale. This sends no request.
+    pub fn has_sale(&self) -> bool {
+        let view = self.fleet().view();
+        view.iter().any(|seen| seen.state == State::Ready && CatalogDetail::reports_sale(&seen.detail))
+    }
+
+    async fn change_books(&self, path: &str, request: &(impl Serialize + Sync)) -> Result<Vec<ItemState>, Problem> {
+        let changed: Vec<ItemState> = self.post_to_any(path, request).await?;
+        if let Some(last) = changed.last() {
+            self.wait_until_shown(last).await;
+        }
+        Ok(changed)
+    }
+
+    async fn post_to_any<T: DeserializeOwned>(&self, path: &str, body: &(impl Serialize + Sync)) -> Result<T, Problem> {
         let mut failure = Problem::from(CatalogsError(self.fleet().summary()));
         for member in self.ready_in_turn() {
-            let changed: Result<Vec<ItemState>, _> =
-                self.replicas.caller().post(&member, paths::ARCHIVE_BOOKS, request, REQUEST_TIMEOUT).await;
-            failure = match changed {
-                Ok(changed) => {
-                    if let Some(last) = changed.last() {
-                        self.wait_until_shown(last).await;
-                    }
-                    return Ok(changed);
-                }
+            failure = match self.replicas.caller().post(&member, path, body, REQUEST_TIMEOUT).await {
+                Ok(response) => return Ok(response),
                 Err(CallError::Refused { problem, .. }) => *problem,
                 Err(error) => Problem { definite: error.definite(), ..CatalogsError(error.to_string()).into() },
             };

@@ -1,0 +1,60 @@
+//! Sets and ends sale prices. The frontend decides them, because it knows the shop's time zone and laws.
+
+use super::AppState;
+use actix_web::web::{Data, Json};
+use domain::sale_price::history::{PERIOD_MS, prior_price};
+use domain::{Cause, ChangeKind, ItemId, ItemState, Money, Problem};
+use futures::future::try_join_all;
+use serve::{Insider, Operator, Refusal, clock, input};
+use std::collections::BTreeMap;
+use stock::Fields;
+use stock::command::Command;
+use wire::item::MAX_BOOKS;
+use wire::sale_price::{PriorPriceRequest, SaleChange, SaleRequest};
+
+/// Returns the new states of the books. Unknown books are ignored.
+pub(super) async fn set(
+    _: Operator,
+    app: Data<AppState>,
+    request: input::Json<SaleRequest>,
+) -> Result<Json<Vec<ItemState>>, Refusal> {
+    let SaleRequest { changes, by } = request.0;
+    check_number(changes.len())?;
+    for change in &changes {
+        app.currency.check_price("price", change.sale.map(|sale| sale.price))?;
+    }
+    // Another catalog may have changed one of the books a moment ago.
+    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+    let cause = Cause { by, way: ChangeKind::Edit };
+    let write = |&SaleChange { item, sale, unfixed_price }| {
+        let fields = Fields { sale: Some(sale), unfixed_price, ..Fields::default() };
+        app.peers.replica.execute(Command::Set { item, fields }.caused(cause.clone()))
+    };
+    try_join_all(changes.iter().map(write)).await?;
+    Ok(Json(app.store.parsed_states(changes.iter().map(|change| change.item).collect()).await?))
+}
+
+pub(super) async fn prior_prices(
+    _: Insider,
+    app: Data<AppState>,
+    request: input::Json<PriorPriceRequest>,
+) -> Result<Json<BTreeMap<ItemId, Money>>, Refusal> {
+    let PriorPriceRequest { books, start_ms } = request.0;
+    check_number(books.len())?;
+    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+    let now_ms = clock::now_ms();
+    let start_ms = start_ms.unwrap_or(now_ms);
+    let mut prices = BTreeMap::new();
+    for book in app.store.parsed_states(books).await? {
+        let changes = app.store.price_changes(book.id, start_ms.saturating_sub(PERIOD_MS)).await?;
+        prices.insert(book.id, prior_price(&book, &changes, start_ms, now_ms));
+    }
+    Ok(Json(prices))
+}
+
+fn check_number(books: usize) -> Result<(), Problem> {
+    if books > MAX_BOOKS {
+        return Err(Problem::invalid("books", format!("a request can contain at most {MAX_BOOKS} books")));
+    }
+    Ok(())
+}

@@ -1,0 +1,271 @@
+//! Sale prices: a lower price for some days, and the laws that limit it.
+//!
+//! Nothing is written when a sale begins or ends. A [`SalePrice`] has both moments, and everything that shows or charges a price
+//! asks [`ItemState::price_at`]. So pages, caches and catalogs agree at midnight without a message between them. Only the search
+//! index has to be updated then (`catalog/src/finder/keeper.rs`).
+
+pub mod history;
+
+use crate::book_field::FieldValue;
+use crate::calendar::{Date, Zone};
+use crate::{ItemState, Money, NotValid, range};
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
+use std::{fmt, str::FromStr};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SalePrice {
+    pub price: Money,
+    /// Its first moment in Unix milliseconds; `None` if it applies as soon as it is saved.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "range::count_if_any")]
+    pub from_ms: Option<u64>,
+    /// The first moment after it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "range::count_if_any")]
+    pub until_ms: Option<u64>,
+    /// The lowest price of the 30 days before it, in a country where pages may compare it with no higher one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub prior: Option<Money>,
+}
+
+impl SalePrice {
+    pub fn has_begun(self, now_ms: u64) -> bool {
+        self.from_ms.is_none_or(|from_ms| from_ms <= now_ms)
+    }
+
+    pub fn has_ended(self, now_ms: u64) -> bool {
+        self.until_ms.is_some_and(|until_ms| until_ms <= now_ms)
+    }
+
+    pub fn applies_at(self, now_ms: u64) -> bool {
+        self.has_begun(now_ms) && !self.has_ended(now_ms)
+    }
+
+    pub fn days(self, zone: &Zone) -> Days {
+        Days {
+            first: self.from_ms.map(|from_ms| zone.day(from_ms)),
+            last: self.until_ms.map(|until_ms| zone.day(until_ms.saturating_sub(1))),
+        }
+    }
+
+    /// Returns the sale after its book has got a new regular price, which counts among the prices before its start.
+    #[must_use]
+    pub fn after_price_change(self, regular: Money, now_ms: u64) -> Self {
+        let Some(from_ms) = self.from_ms.filter(|from_ms| now_ms < *from_ms) else { return self };
+        let is_in_period = from_ms < now_ms + history::PERIOD_MS;
+        Self { prior: self.prior.map(|prior| if is_in_period { prior.min(regular) } else { regular }), ..self }
+    }
+}
+
+/// Writes `8.00 from 2027-01-04T00:00:00Z until 2027-01-11T00:00:00Z after 9.50`.
+impl fmt::Display for SalePrice {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(to, "{}", self.price)?;
+        for (word, ms) in [("from", self.from_ms), ("until", self.until_ms)] {
+            if let Some(ms) = ms {
+                let time = i64::try_from(ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());
+                write!(to, " {word} {}", time.unwrap_or(Timestamp::MAX))?;
+            }
+        }
+        self.prior.map_or(Ok(()), |prior| write!(to, " after {prior}"))
+    }
+}
+
+impl FromStr for SalePrice {
+    type Err = NotValid;
+
+    fn from_str(text: &str) -> Result<Self, NotValid> {
+        const INVALID: NotValid = NotValid("this is not a sale price");
+        let ms = |text: &str| {
+            let time = text.parse::<Timestamp>().ok();
+            time.and_then(|time| u64::try_from(time.as_millisecond()).ok()).ok_or(INVALID)
+        };
+        let mut words = text.split(' ');
+        let price = words.next().ok_or(INVALID)?.parse()?;
+        let mut sale = Self { price, from_ms: None, until_ms: None, prior: None };
+        while let Some(word) = words.next() {
+            match (word, words.next().ok_or(INVALID)?) {
+                ("from", time) => sale.from_ms = Some(ms(time)?),
+                ("until", time) => sale.until_ms = Some(ms(time)?),
+                ("after", prior) => sale.prior = Some(prior.parse()?),
+                _ => return Err(INVALID),
+            }
+        }
+        Ok(sale)
+    }
+}
+
+impl FieldValue for SalePrice {
+    fn to_text(&self) -> Cow<'_, str> {
+        self.to_string().into()
+    }
+}
+
+/// The days of a sale or a discount code, both included.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Days {
+    pub first: Option<Date>,
+    pub last: Option<Date>,
+}
+
+impl ItemState {
+    /// The price of one copy at this time, in Unix milliseconds.
+    pub fn price_at(&self, now_ms: u64) -> Money {
+        self.running_sale(now_ms).map_or(self.cost.value, |sale| sale.price)
+    }
+
+    /// The sale that lowers the price at this time. The regular price may have fallen below that of the sale.
+    pub fn running_sale(&self, now_ms: u64) -> Option<SalePrice> {
+        self.sale.value.filter(|sale| sale.price < self.cost.value && sale.applies_at(now_ms))
+    }
+
+    /// The sale that runs at this time or later.
+    pub fn open_sale(&self, now_ms: u64) -> Option<SalePrice> {
+        self.sale.value.filter(|sale| !sale.has_ended(now_ms))
+    }
+
+    /// The earlier price that pages strike out; `None` if they may not call the price reduced.
+    pub fn struck_price(&self, now_ms: u64) -> Option<Money> {
+        let sale = self.running_sale(now_ms)?;
+        let earlier = sale.prior.map_or(self.cost.value, |prior| prior.min(self.cost.value));
+        (sale.price < earlier).then_some(earlier)
+    }
+
+    /// The next moment at which a sale begins or ends.
+    pub fn next_price_change_ms(&self, now_ms: u64) -> Option<u64> {
+        let sale = self.sale.value?;
+        sale.from_ms.into_iter().chain(sale.until_ms).find(|ms| now_ms < *ms)
+    }
+
+    /// Whether a law that fixes book prices would apply to it.
+    pub fn has_fixed_price(&self) -> bool {
+        self.is_book() && self.is_new() && !self.unfixed_price.value
+    }
+}
+
+/// Returns by how many percent a price is below the earlier one. It is rounded down, so that pages never claim too much.
+pub fn percent_off(earlier: Money, price: Money) -> u64 {
+    let saving = u64::from(earlier.cents().saturating_sub(price.cents()));
+    (saving * 100).checked_div(earlier.cents().into()).unwrap_or(0)
+}
+
+/// The highest discount on a book with a fixed price, in percent; `None` where prices are not fixed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DiscountCap(pub Option<u8>);
+
+impl DiscountCap {
+    /// The cap for one book.
+    pub fn percent_for(self, book: &ItemState) -> Option<u8> {
+        self.0.filter(|_| book.has_fixed_price())
+    }
+
+    /// The lowest price at which a book may be sold. `unit` is the smallest coin, in cents.
+    pub fn lowest_price(self, book: &ItemState, unit: u64) -> Money {
+        let Some(percent) = self.percent_for(book) else { return Money::default() };
+        book.cost.value.less(book.cost.value.times(percent.into()) / (100 * unit) * unit)
+    }
+
+    /// The price of a book after a discount, which is rounded half up, and limited to the cap.
+    pub fn reduced_price(self, book: &ItemState, percent: u8, unit: u64) -> Money {
+        let discount = (book.cost.value.times(percent.into()) + 50 * unit) / (100 * unit) * unit;
+        book.cost.value.less(discount).max(self.lowest_price(book, unit))
+    }
+}
+
+/// What a shop's settings say about its sales.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SaleRules {
+    pub zone: Zone,
+    pub cap: DiscountCap,
+    /// Whether pages must compare a sale price with the lowest price of the 30 days before it.
+    pub needs_prior_price: bool,
+}
+
+impl SaleRules {
+    /// Returns a sale on these days. `prior` is the lowest price of the 30 days before them.
+    pub fn sale(&self, price: Money, days: Days, prior: Money, now_ms: u64) -> SalePrice {
+        SalePrice {
+            price,
+            from_ms: self.start_ms(days, now_ms),
+            until_ms: days.last.map(|day| self.zone.end_ms(day)),
+            prior: self.needs_prior_price.then_some(prior),
+        }
+    }
+
+    /// The first moment of a sale; `None` if it begins at once.
+    pub fn start_ms(&self, days: Days, now_ms: u64) -> Option<u64> {
+        days.first.map(|day| self.zone.start_ms(day)).filter(|from_ms| now_ms < *from_ms)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn money(cents: u64) -> Money {
+        Money::from_cents(cents).expect("a price")
+    }
+
+    fn book(cents: u64, sale: &str) -> ItemState {
+        let mut book = ItemState::unknown(crate::ItemId(1));
+        book.cost.value = money(cents);
+        book.sale.value = sale.parse().ok();
+        book
+    }
+
+    #[test]
+    fn a_sale_lasts_from_the_shops_midnight_to_the_end_of_its_last_day() {
+        let rules = SaleRules { zone: "Europe/Berlin".parse().expect("a zone"), ..SaleRules::default() };
+        let days = Days { first: "2027-03-27".parse().ok(), last: "2027-03-28".parse().ok() };
+        let sale = rules.sale(money(800), days, money(900), 0);
+        assert_eq!(sale.to_string(), "8.00 from 2027-03-26T23:00:00Z until 2027-03-28T22:00:00Z");
+        assert_eq!(sale.days(&rules.zone), days);
+
+        let book = book(1000, &sale.to_string());
+        let (from_ms, until_ms) = sale.from_ms.zip(sale.until_ms).expect("both days");
+        let times = [from_ms - 1, from_ms, until_ms - 1, until_ms];
+        assert_eq!(times.map(|ms| book.price_at(ms).cents()), [1000, 800, 800, 1000]);
+        assert_eq!(times.map(|ms| book.struck_price(ms).is_some()), [false, true, true, false]);
+        assert_eq!(
+            times.map(|ms| book.next_price_change_ms(ms)),
+            [Some(from_ms), Some(until_ms), Some(until_ms), None]
+        );
+    }
+
+    #[test]
+    fn a_sale_never_overrides_a_lower_price() {
+        let book = book(700, "8.00");
+        assert_eq!((book.price_at(0), book.struck_price(0)), (money(700), None));
+    }
+
+    #[test]
+    fn the_prior_price_is_struck_out() {
+        assert_eq!(book(2000, "15.00 after 18.00").struck_price(0), Some(money(1800)));
+        assert_eq!(percent_off(money(1800), money(1500)), 16);
+        assert_eq!(book(1700, "15.00 after 18.00").struck_price(0), Some(money(1700)));
+        assert_eq!(book(2000, "15.00 after 15.00").struck_price(0), None);
+    }
+
+    #[test]
+    fn a_new_regular_price_before_the_start_changes_the_prior_price() {
+        let from_ms = 2 * history::PERIOD_MS;
+        let sale = SalePrice { price: money(800), from_ms: Some(from_ms), until_ms: None, prior: Some(money(1000)) };
+        let prior = |cents, now_ms| sale.after_price_change(money(cents), now_ms).prior.map(Money::cents);
+        assert_eq!(prior(1200, 0), Some(1200));
+        assert_eq!(prior(1200, from_ms - 1), Some(1000));
+        assert_eq!(prior(900, from_ms - 1), Some(900));
+        assert_eq!(prior(900, from_ms), Some(1000));
+    }
+
+    #[test]
+    fn a_discount_is_rounded_half_up_and_the_cap_down() {
+        let price = |cap, cents, percent, unit| DiscountCap(cap).reduced_price(&book(cents, ""), percent, unit).cents();
+        assert_eq!(price(None, 1999, 25, 1), 1499);
+        assert_eq!(price(None, 1990, 5, 1), 1890);
+        assert_eq!(price(Some(5), 1990, 5, 1), 1891);
+        assert_eq!(price(Some(0), 1990, 5, 1), 1990);
+        assert_eq!(price(None, 199_000, 5, 100), 189_000);
+        assert_eq!(price(None, 1990, 100, 1), 0);
+    }
+}

@@ -1,0 +1,234 @@
+//! `/desk/discounts`: the shop's discount codes. `/desk/discounts/code` adds or edits one.
+
+mod form;
+
+use crate::books::refusal;
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::{Administrator, AdministratorForm};
+use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::Problem;
+use domain::calendar::Date;
+use domain::discount::CodeName;
+use domain::note::Note;
+pub(crate) use form::CodeForm;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use pricing::DiscountCode;
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use settings::ShopSettings;
+use shop::Shop;
+use shop::buying::codes::{MAX_CODES, Saved};
+use shop::people::staff_sessions::OperatorSession;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::form_fields::Fields;
+use web::page::{Frame, private_page, see_other, status_of};
+use web::visitor;
+
+const PATH: &str = "/desk/discounts";
+
+#[derive(Template)]
+#[template(path = "pages/desk/discounts.html")]
+struct CodesPage {
+    frame: Frame,
+    desk: DeskFrame,
+    /// The code that was just saved, with its link.
+    saved: Option<(String, String)>,
+    /// The form that would bring back the code that was just deleted.
+    deleted: Option<CodeForm>,
+    rows: Vec<Row>,
+    legal_notes: Vec<String>,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/discount_code.html")]
+struct CodePage<'a> {
+    frame: Frame,
+    desk: DeskFrame,
+    title: &'static str,
+    notice: Option<Notice>,
+    errors: Vec<Error>,
+    /// The name of the code that is edited; empty for a new one.
+    former: &'a str,
+    fields: Fields,
+    /// What the law of the shop's country means for codes.
+    legal_notes: Vec<String>,
+}
+
+struct Row {
+    name: String,
+    link: String,
+    benefit: String,
+    /// Its scope and its minimum.
+    conditions: String,
+    days: String,
+    state: &'static str,
+    is_active: bool,
+}
+
+impl Row {
+    fn new(shop: &Shop, request: &HttpRequest, code: &DiscountCode) -> Self {
+        let texts = visitor::texts(request);
+        let (words, today) = (texts.desk_discounts(), shop.settings.current().today());
+        let mut conditions = form::scope_name(shop, texts, &code.scope);
+        if !code.minimum.is_zero() {
+            let minimum = texts.money(code.minimum.cents().into(), &shop.currency);
+            conditions = format!("{conditions} · {}: {minimum}", words.minimum());
+        }
+        let is_planned = code.days.first.is_some_and(|first| today < first);
+        let has_expired = code.days.last.is_some_and(|last| last < today);
+        Self {
+            name: code.name.to_string(),
+            link: link(shop, request, &code.name),
+            benefit: texts.benefit(code.benefit, &shop.currency),
+            conditions,
+            days: texts.days(code.days),
+            state: match (is_planned, has_expired) {
+                (true, _) => words.planned(),
+                (false, true) => words.expired(),
+                (false, false) => words.active(),
+            },
+            is_active: !is_planned && !has_expired,
+        }
+    }
+}
+
+/// Returns the address that enters a code for a customer.
+fn link(shop: &Shop, request: &HttpRequest, name: &CodeName) -> String {
+    let settings = shop.settings.current();
+    let path = format!("/cart?code={}", encode(name.as_str()).replace("%2D", "-"));
+    if settings.url().is_empty() { visitor::origin(request).unwrap_or_default() + &path } else { settings.link(&path) }
+}
+
+fn encode(text: &str) -> String {
+    utf8_percent_encode(text, NON_ALPHANUMERIC).to_string()
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct CodesQuery {
+    saved: String,
+    /// The code that was just deleted, as JSON.
+    deleted: String,
+    edit: String,
+}
+
+pub(crate) async fn list(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let query: CodesQuery = parse_pairs(request.query_string().as_bytes())?;
+    let texts = visitor::texts(&request);
+    let rows: Vec<Row> = shop.buying.codes.all().await?.iter().map(|code| Row::new(&shop, &request, code)).collect();
+    let deleted = serde_json::from_str::<DiscountCode>(&query.deleted).ok();
+    let deleted = deleted.filter(|code| rows.iter().all(|row| row.name != code.name.as_str()));
+    let page = CodesPage {
+        frame: frame(&request, texts.desk_discounts().title()),
+        desk: DeskFrame::new(&shop, &session, Section::Discounts),
+        saved: rows.iter().find(|row| row.name == query.saved).map(|row| (row.name.clone(), row.link.clone())),
+        deleted: deleted.map(|code| CodeForm::from_code(texts, &shop.currency, &code)),
+        rows,
+        legal_notes: legal_notes(&shop.settings.current(), texts, &shop.currency),
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+#[derive(Deserialize)]
+pub(crate) struct DeleteForm {
+    delete: CodeName,
+}
+
+pub(crate) async fn delete(
+    shop: Data<Shop>,
+    AdministratorForm(session, form): AdministratorForm<DeleteForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(code) = shop.buying.codes.delete(&form.delete).await? else { return Ok(see_other(PATH)) };
+    shop.changes.record(session.who(), Note::CodeDeleted(code.name.to_string())).await;
+    Ok(see_other(&format!("{PATH}?deleted={}", encode(&serde_json::json!(code).to_string()))))
+}
+
+pub(crate) async fn edit(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let query: CodesQuery = parse_pairs(request.query_string().as_bytes())?;
+    let mut form = CodeForm::default();
+    if !query.edit.is_empty() {
+        let codes = shop.buying.codes.all().await?;
+        let Some(code) = codes.iter().find(|code| code.name.as_str() == query.edit) else { return Ok(see_other(PATH)) };
+        form = CodeForm::from_code(visitor::texts(&request), &shop.currency, code);
+    }
+    Ok(render(&shop, &request, &session, &form, Ok(Vec::new())).await)
+}
+
+pub(crate) async fn save(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<CodeForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let former = form.former.parse::<CodeName>().ok();
+    // Staff can edit or bring back a code that has expired.
+    let earliest = if former.is_some() { Date::MIN } else { shop.settings.current().today() };
+    let errors = match form.read(texts, &shop.currency, earliest) {
+        Err(errors) => Ok(errors),
+        Ok(code) => match shop.buying.codes.save(&code, former.as_ref()).await {
+            Ok(Saved::Done) => {
+                shop.changes.record(session.who(), Note::CodeSaved(code.name.to_string())).await;
+                return Ok(see_other(&format!("{PATH}?saved={}", encode(code.name.as_str()))));
+            }
+            Ok(Saved::NameTaken) => Ok(vec![Error::in_field("name", texts.desk_discounts().code_taken())]),
+            Ok(Saved::Full) => Ok(vec![Error::in_field("", texts.desk_discounts().too_many_codes(MAX_CODES))]),
+            Err(problem) => Err(problem),
+        },
+    };
+    Ok(render(&shop, &request, &session, &form, errors).await)
+}
+
+/// Shows the form with its errors, or with the reason why it could not be saved.
+async fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    form: &CodeForm,
+    errors: Result<Vec<Error>, Problem>,
+) -> HttpResponse {
+    let texts = visitor::texts(request);
+    let (status, notice, errors) = match errors {
+        Ok(errors) if errors.is_empty() => (StatusCode::OK, None, errors),
+        Ok(errors) => (StatusCode::UNPROCESSABLE_ENTITY, None, errors),
+        Err(problem) => (status_of(&problem), Some(Notice::refusal(refusal(texts, &problem))), Vec::new()),
+    };
+    let title =
+        if form.former.is_empty() { texts.desk_discounts().new_code() } else { texts.desk_discounts().edit_code() };
+    let page = CodePage {
+        frame: frame(request, title),
+        desk: DeskFrame::new(shop, session, Section::Discounts),
+        title,
+        notice,
+        former: &form.former,
+        fields: Fields::new(texts, form.fields(shop, texts).await, &errors),
+        errors,
+        legal_notes: legal_notes(&shop.settings.current(), texts, &shop.currency),
+    };
+    private_page(status, &page)
+}
+
+fn legal_notes(settings: &ShopSettings, texts: Texts, currency: &str) -> Vec<String> {
+    let (words, rules) = (texts.desk_discounts(), settings.discount_rules(currency));
+    let notes = [
+        rules
+            .cap
+            .0
+            .map(|cap| if cap == 0 { words.no_discount_on_new_books().into() } else { words.capped_on_new_books(cap) }),
+        (!rules.allows_free_delivery_of_books()).then(|| words.no_free_delivery_of_books().into()),
+        settings.sale_rules().needs_prior_price.then(|| words.public_codes().into()),
+    ];
+    notes.into_iter().flatten().collect()
+}

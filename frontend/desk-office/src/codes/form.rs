@@ -1,0 +1,179 @@
+//! The fields of a discount code: reads them, and shows them.
+
+use crate::book_price::format_price;
+use crate::days_form::{day_fields, day_text, read_days};
+use desk::price::{parse_percent, parse_price};
+use domain::calendar::Date;
+use domain::{Money, topic};
+use pricing::{Benefit, DiscountCode, Scope};
+use serde::Deserialize;
+use shop::Shop;
+use text::Texts;
+use web::field::{Choice, ChoiceGroup, Control, Field};
+use web::form_error::Error;
+
+const PERCENT: &str = "percent";
+const AMOUNT: &str = "amount";
+const FREE_DELIVERY: &str = "free-delivery";
+const TOPIC: &str = "topic:";
+const PAGE: &str = "page:";
+/// Maximum bytes of a scope, so that a thousand codes fit into one object of the cart tier.
+const MAX_SCOPE: usize = 410;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct CodeForm {
+    /// The name of the code that is edited; empty for a new one.
+    pub(super) former: String,
+    pub(super) name: String,
+    benefit: String,
+    value: String,
+    scope: String,
+    minimum: String,
+    first_day: String,
+    last_day: String,
+}
+
+impl CodeForm {
+    pub(super) fn from_code(texts: Texts, currency: &str, code: &DiscountCode) -> Self {
+        let (benefit, value) = match code.benefit {
+            Benefit::Percent(percent) => (PERCENT, percent.to_string()),
+            Benefit::Amount(amount) => (AMOUNT, format_price(texts, currency, amount)),
+            Benefit::FreeDelivery => (FREE_DELIVERY, String::new()),
+        };
+        Self {
+            former: code.name.to_string(),
+            name: code.name.to_string(),
+            benefit: benefit.into(),
+            value,
+            scope: scope_value(&code.scope),
+            minimum: if code.minimum.is_zero() { String::new() } else { format_price(texts, currency, code.minimum) },
+            first_day: day_text(code.days.first),
+            last_day: day_text(code.days.last),
+        }
+    }
+
+    pub(super) fn pairs(&self) -> [(&'static str, &str); 8] {
+        [
+            ("former", &self.former),
+            ("name", &self.name),
+            ("benefit", &self.benefit),
+            ("value", &self.value),
+            ("scope", &self.scope),
+            ("minimum", &self.minimum),
+            ("first_day", &self.first_day),
+            ("last_day", &self.last_day),
+        ]
+    }
+
+    /// The last day must not be before `earliest`.
+    pub(super) fn read(&self, texts: Texts, currency: &str, earliest: Date) -> Result<DiscountCode, Vec<Error>> {
+        let name = self.name.parse().map_err(|_| Error::in_field("name", texts.desk_discounts().invalid_code()));
+        let benefit = self.read_benefit(texts, currency);
+        let scope = self.read_scope().ok_or_else(|| Error::in_field("scope", texts.desk_books().required()));
+        let minimum = match self.minimum.trim() {
+            "" => Ok(Money::default()),
+            text => parse_price(texts, currency, text).map_err(|message| Error::in_field("minimum", message)),
+        };
+        match (name, benefit, scope, minimum, read_days(texts, [&self.first_day, &self.last_day], earliest)) {
+            (Ok(name), Ok(benefit), Ok(scope), Ok(minimum), Ok(days)) => {
+                Ok(DiscountCode { name, benefit, scope, minimum, days })
+            }
+            (name, benefit, scope, minimum, days) => {
+                Err([name.err(), benefit.err(), scope.err(), minimum.err(), days.err()].into_iter().flatten().collect())
+            }
+        }
+    }
+
+    fn read_benefit(&self, texts: Texts, currency: &str) -> Result<Benefit, Error> {
+        let words = texts.desk_discounts();
+        let benefit = match self.benefit.as_str() {
+            PERCENT => parse_percent(&self.value, 100).map(Benefit::Percent).ok_or_else(|| words.invalid_percent(100)),
+            AMOUNT => {
+                let amount = parse_price(texts, currency, &self.value).ok().filter(|amount| !amount.is_zero());
+                amount.map(Benefit::Amount).ok_or_else(|| words.invalid_amount().into())
+            }
+            FREE_DELIVERY if self.value.trim().is_empty() => Ok(Benefit::FreeDelivery),
+            FREE_DELIVERY => Err(words.needless_value().into()),
+            _ => return Err(Error::in_field("benefit", texts.desk_books().required())),
+        };
+        benefit.map_err(|message| Error::in_field("value", message))
+    }
+
+    fn read_scope(&self) -> Option<Scope> {
+        let scope = Some(self.scope.as_str()).filter(|scope| scope.len() <= MAX_SCOPE)?;
+        let topic = scope.strip_prefix(TOPIC).map(|path| Scope::Topic(path.into()));
+        let page = scope.strip_prefix(PAGE).map(|id| Scope::Page(id.into()));
+        topic.or(page).or(scope.is_empty().then_some(Scope::Everything))
+    }
+
+    pub(super) async fn fields(&self, shop: &Shop, texts: Texts) -> Vec<Field> {
+        let words = texts.desk_discounts();
+        let field = |name, label, hint: &str, value: &str| Field {
+            hint: hint.into(),
+            value: value.into(),
+            max: 60,
+            ..Field::new(name, label).with_class("half")
+        };
+        let benefits =
+            [(PERCENT, words.by_percent()), (AMOUNT, words.by_amount()), (FREE_DELIVERY, words.free_delivery())];
+        let benefits = benefits.map(|(value, label)| Choice::new(value, label));
+        let decimal = || Control::Keyboard("decimal");
+        let mut fields = vec![
+            Field { is_required: true, ..field("name", words.code(), words.code_hint(), &self.name).with_class("") },
+            field("benefit", words.benefit(), words.benefit_hint(), "")
+                .with_control(Control::from_choices(benefits.into(), &self.benefit)),
+            field("value", words.value(), words.value_hint(), &self.value).with_control(decimal()),
+            field("scope", words.scope(), words.scope_hint(), "")
+                .with_control(Control::Choice(self.scopes(shop, texts).await)),
+            Field { is_optional: true, ..field("minimum", words.minimum(), "", &self.minimum).with_control(decimal()) },
+        ];
+        fields.extend(day_fields(texts, [&self.first_day, &self.last_day]));
+        fields
+    }
+
+    async fn scopes(&self, shop: &Shop, texts: Texts) -> Vec<ChoiceGroup> {
+        let words = texts.desk_discounts();
+        let counts = shop.books.browse.topics().await.map(|found| found.value).unwrap_or_default();
+        let paths = topic::with_parents(counts.iter().map(|count| (count.topic.as_str(), count.titles)));
+        let topics = paths.into_iter().filter(|(path, _)| !text::desk_topic(path).is_empty());
+        let topics: Vec<Scope> = topics.map(|(path, _)| Scope::Topic(path.into())).collect();
+        let site = shop.pages.current();
+        let pages = site.all().filter(|page| !page.is_deleted() && !page.books.is_empty());
+        let pages: Vec<Scope> = pages.map(|page| Scope::Page(page.id.to_string())).collect();
+        // A code keeps a scope that has no books any more. Otherwise saving the form would extend it to everything.
+        let own =
+            self.read_scope().filter(|own| *own != Scope::Everything && !topics.contains(own) && !pages.contains(own));
+        let group = |label: &str, scopes: Vec<Scope>| {
+            let choice = |scope: &Scope| {
+                Choice::new(scope_value(scope), scope_name(shop, texts, scope))
+                    .selected_if(scope_value(scope) == self.scope)
+            };
+            ChoiceGroup { label: label.into(), country: String::new(), choices: scopes.iter().map(choice).collect() }
+        };
+        let first = std::iter::once(Scope::Everything).chain(own).collect();
+        let groups = [group("", first), group(words.pages(), pages), group(words.categories(), topics)];
+        groups.into_iter().filter(|group| !group.choices.is_empty()).collect()
+    }
+}
+
+fn scope_value(scope: &Scope) -> String {
+    match scope {
+        Scope::Everything => String::new(),
+        Scope::Topic(path) => format!("{TOPIC}{path}"),
+        Scope::Page(id) => format!("{PAGE}{id}"),
+    }
+}
+
+pub(super) fn scope_name(shop: &Shop, texts: Texts, scope: &Scope) -> String {
+    let words = texts.desk_discounts();
+    match scope {
+        Scope::Everything => words.everything().into(),
+        Scope::Topic(path) => path.clone(),
+        Scope::Page(id) => {
+            let site = shop.pages.current();
+            let page = site.all().find(|page| page.id.to_string() == *id && !page.is_deleted());
+            page.map_or_else(|| words.deleted_page().into(), |page| words.books_on_page(page.title(texts)))
+        }
+    }
+}

@@ -1,0 +1,335 @@
+//! `/desk/books/sale`: puts the ticked books on sale after a preview, or ends their sale. The next page offers to undo it.
+
+pub(crate) mod rows;
+mod undo;
+
+use crate::book_price::format_price;
+use crate::books::archive::{format_ids, parse_ids};
+use crate::books::refusal;
+use crate::days_form::{day_fields, day_text, read_days};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::{Administrator, AdministratorForm};
+use desk::page::{DeskFrame, Notice, Section, frame};
+use desk::price::{parse_percent, parse_price};
+use domain::money::smallest_coin;
+use domain::{ItemState, OperatorName, Problem};
+use pricing::{Markdown, SaleDecision, SaleTerms};
+use rows::Row;
+use serde::Deserialize;
+use serve::clock;
+use serve::input::parse_pairs;
+use settings::ShopSettings;
+use shop::Shop;
+use shop::people::staff_sessions::OperatorSession;
+use std::sync::Arc;
+use text::Texts;
+use undo::Undo;
+use web::failure::PageRefusal;
+use web::field::{Control, Field};
+use web::form_error::Error;
+use web::form_fields::Fields;
+use web::page::{Frame, private_page, see_other, status_of};
+use web::visitor;
+use wire::item::MAX_BOOKS;
+use wire::sale_price::SaleChange;
+
+pub(crate) const PATH: &str = "/desk/books/sale";
+/// Maximum size of the form, in bytes.
+pub(crate) const FORM_BYTES: usize = 64 * 1024;
+/// A book that is given away is more often a slip than a sale.
+const MAX_PERCENT: u8 = 99;
+
+#[derive(Template)]
+#[template(path = "pages/desk/sale.html")]
+struct SalePage<'a> {
+    frame: Frame,
+    desk: DeskFrame,
+    title: String,
+    form: &'a SaleForm,
+    notice: Option<Notice>,
+    errors: Vec<Error>,
+    fields: Fields,
+    /// Whether any of the books has a fixed price.
+    offers_unfixing: bool,
+    has_sales: bool,
+    preview: Option<Preview>,
+    rows: Vec<Row>,
+}
+
+struct Preview {
+    summary: String,
+    /// The [`Plan::digest`]; empty if there is nothing to save.
+    digest: String,
+}
+
+/// The form, and the query of the page.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct SaleForm {
+    books: String,
+    percent: String,
+    price: String,
+    first_day: String,
+    last_day: String,
+    /// Not empty if the books are to get "Price is not fixed" too.
+    unfix: String,
+    /// The digest of the preview that the operator has seen.
+    previewed: String,
+    what: Action,
+    /// What a form has just done, to how many books, and how to undo it.
+    done: Option<Action>,
+    count: u64,
+    undo: String,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Action {
+    #[default]
+    Preview,
+    Save,
+    End,
+    Undo,
+}
+
+/// What a sale would do to the books.
+struct Plan {
+    terms: SaleTerms,
+    decisions: Vec<SaleDecision>,
+    changes: Vec<SaleChange>,
+}
+
+impl Plan {
+    /// A hash of the changes. They are saved only if they are still those of the preview.
+    fn digest(&self) -> String {
+        blake3::hash(serde_json::json!(self.changes).to_string().as_bytes()).to_hex()[..16].to_owned()
+    }
+}
+
+struct SaleVisit<'a> {
+    shop: &'a Shop,
+    request: &'a HttpRequest,
+    session: &'a OperatorSession,
+    texts: Texts,
+    settings: Arc<ShopSettings>,
+    form: SaleForm,
+    books: Vec<ItemState>,
+}
+
+pub(crate) fn href(books: &str) -> String {
+    format!("{PATH}?books={books}")
+}
+
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let form = parse_pairs(request.query_string().as_bytes())?;
+    let mut visit = SaleVisit::load(&shop, &request, &session, form).await?;
+    if visit.books.is_empty() {
+        return Ok(see_other("/desk/books"));
+    }
+    visit.prefill();
+    Ok(visit.render(StatusCode::OK, visit.result(), Vec::new(), None))
+}
+
+pub(crate) async fn change(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<SaleForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let visit = SaleVisit::load(&shop, &request, &session, form).await?;
+    Ok(visit.act().await.unwrap_or_else(|problem| {
+        visit.render(status_of(&problem), Some(Notice::refusal(refusal(visit.texts, &problem))), Vec::new(), None)
+    }))
+}
+
+impl<'a> SaleVisit<'a> {
+    async fn load(
+        shop: &'a Shop,
+        request: &'a HttpRequest,
+        session: &'a OperatorSession,
+        form: SaleForm,
+    ) -> Result<Self, Problem> {
+        let items = parse_ids(&form.books);
+        if items.len() > MAX_BOOKS {
+            return Err(Problem::invalid("books", format!("A sale can be set for {MAX_BOOKS} books at a time.")));
+        }
+        // The cache may lack a change that was made at another frontend a moment ago.
+        futures::future::join_all(items.iter().map(|item| shop.books.browse.refill(*item))).await;
+        let books = shop.books.browse.known_books(items.into_iter().collect()).await?;
+        let mut books: Vec<ItemState> = books.values().map(|book| book.state().clone()).collect();
+        books.sort_by_cached_key(|book| book.title.value.to_lowercase());
+        let settings = shop.settings.loaded().await?;
+        Ok(Self { shop, request, session, texts: visitor::texts(request), settings, form, books })
+    }
+
+    /// Fills in what the sales of all books have in common: their days, and their percentage or price.
+    fn prefill(&mut self) {
+        let now_ms = clock::now_ms();
+        let sales: Vec<_> = self.books.iter().filter_map(|book| book.open_sale(now_ms)).collect();
+        let Some(sale) = sales.first() else { return };
+        let days = sale.days(self.settings.zone());
+        if sales.iter().all(|other| other.days(self.settings.zone()) == days) {
+            self.form.first_day = day_text(days.first);
+            self.form.last_day = day_text(days.last);
+        }
+        let (cap, unit) = (self.settings.discount_cap(), smallest_coin(&self.shop.currency));
+        let is_common = |percent: &u8| {
+            let fits = |book: &ItemState| {
+                book.open_sale(now_ms).is_none_or(|sale| sale.price == cap.reduced_price(book, *percent, unit))
+            };
+            self.books.iter().all(fits)
+        };
+        if let Some(percent) = (1..=MAX_PERCENT).find(is_common) {
+            self.form.percent = percent.to_string();
+        } else if sales.iter().all(|other| other.price == sale.price) {
+            self.form.price = format_price(self.texts, &self.shop.currency, sale.price);
+        }
+    }
+
+    async fn act(&self) -> Result<HttpResponse, Problem> {
+        let who = self.session.who();
+        match self.form.what {
+            Action::Preview | Action::Save => {
+                let terms = match self.read_terms() {
+                    Ok(terms) => terms,
+                    Err(errors) => return Ok(self.render(StatusCode::UNPROCESSABLE_ENTITY, None, errors, None)),
+                };
+                let plan = self.plan(terms).await?;
+                if self.form.what == Action::Save && self.form.previewed == plan.digest() {
+                    return self.apply("save", plan.changes, who).await;
+                }
+                let is_outdated = self.form.what == Action::Save && !plan.changes.is_empty();
+                let notice = is_outdated.then(|| Notice::refusal(self.texts.desk_discounts().changed_since_preview()));
+                Ok(self.render(StatusCode::OK, notice, Vec::new(), Some(&plan)))
+            }
+            Action::End => {
+                let with_sale = self.books.iter().filter(|book| book.open_sale(clock::now_ms()).is_some());
+                let changes = with_sale.map(|book| SaleChange { item: book.id, sale: None, unfixed_price: None });
+                self.apply("end", changes.collect(), who).await
+            }
+            Action::Undo => {
+                let invalid = |_| Problem::invalid("undo", self.texts.desk_books().unreadable_form());
+                let changes = self.form.undo.parse::<Undo>().map_err(invalid)?.changes(&self.books);
+                let count = self.shop.stock.inventory.set_sales(changes, who).await?.len();
+                Ok(see_other(&format!("{}&done=undo&count={count}", self.href())))
+            }
+        }
+    }
+
+    fn href(&self) -> String {
+        href(&format_ids(self.books.iter().map(|book| book.id)))
+    }
+
+    fn read_terms(&self) -> Result<SaleTerms, Vec<Error>> {
+        let (words, currency) = (self.texts.desk_discounts(), &self.shop.currency);
+        let SaleForm { percent, price, first_day, last_day, .. } = &self.form;
+        let markdown = match (percent.trim(), price.trim()) {
+            ("", price) if !price.is_empty() => match parse_price(self.texts, currency, price) {
+                Ok(price) if price.is_zero() => Err(Error::in_field("price", words.invalid_amount())),
+                Ok(price) => Ok(Markdown::Price(price)),
+                Err(message) => Err(Error::in_field("price", message)),
+            },
+            (percent, "") => parse_percent(percent, MAX_PERCENT)
+                .map(Markdown::Percent)
+                .ok_or_else(|| Error::in_field("percent", words.invalid_percent(MAX_PERCENT))),
+            _ => Err(Error::in_field("price", words.percent_or_price())),
+        };
+        match (markdown, read_days(self.texts, [first_day, last_day], self.settings.today())) {
+            (Ok(markdown), Ok(days)) => {
+                Ok(SaleTerms { markdown, days, rules: self.settings.sale_rules(), unit: smallest_coin(currency) })
+            }
+            (markdown, days) => Err(markdown.err().into_iter().chain(days.err()).collect()),
+        }
+    }
+
+    async fn plan(&self, terms: SaleTerms) -> Result<Plan, Problem> {
+        let is_unfixed = |book: &ItemState| !self.form.unfix.is_empty() && book.has_fixed_price();
+        let mut books = self.books.clone();
+        for book in &mut books {
+            book.unfixed_price.value |= is_unfixed(book);
+        }
+        let decisions = self.shop.stock.inventory.plan_sale(&books, &terms).await?;
+        let change = |(book, decision): (&ItemState, &SaleDecision)| {
+            Some(SaleChange {
+                item: book.id,
+                sale: Some(decision.sale()?),
+                unfixed_price: is_unfixed(book).then_some(true),
+            })
+        };
+        let changes = self.books.iter().zip(&decisions).filter_map(change).collect();
+        Ok(Plan { terms, decisions, changes })
+    }
+
+    async fn apply(&self, done: &str, changes: Vec<SaleChange>, by: &OperatorName) -> Result<HttpResponse, Problem> {
+        let books = self.shop.stock.inventory.set_sales(changes, by).await?;
+        let undo = Undo::new(&self.books, &books).map(|undo| format!("&undo={undo}")).unwrap_or_default();
+        Ok(see_other(&format!("{}&done={done}&count={}{undo}", self.href(), books.len())))
+    }
+
+    fn result(&self) -> Option<Notice> {
+        let (words, count) = (self.texts.desk_discounts(), self.form.count);
+        Some(match self.form.done? {
+            Action::Preview => return None,
+            Action::Save => Notice::done(words.sale_saved().format(count)),
+            Action::End => Notice::done(words.sale_ended().format(count)),
+            Action::Undo if count == 0 => Notice::refusal(words.nothing_undone()),
+            Action::Undo => Notice::done(words.sale_undone().format(count)),
+        })
+    }
+
+    fn fields(&self, errors: &[Error], has_focus: bool) -> Fields {
+        let (words, form) = (self.texts.desk_discounts(), &self.form);
+        let field = |name, label, value: &str, keyboard| Field {
+            value: value.into(),
+            max: 12,
+            ..Field::new(name, label).with_class("half").with_control(Control::Keyboard(keyboard))
+        };
+        let mut fields = vec![
+            Field { has_focus, ..field("percent", words.percent(), &form.percent, "numeric") },
+            Field {
+                hint: words.sale_price_hint().into(),
+                ..field("price", words.sale_price(), &form.price, "decimal")
+            },
+        ];
+        fields.extend(day_fields(self.texts, [&form.first_day, &form.last_day]));
+        Fields::new(self.texts, fields, errors)
+    }
+
+    fn render(
+        &self,
+        status: StatusCode,
+        notice: Option<Notice>,
+        errors: Vec<Error>,
+        plan: Option<&Plan>,
+    ) -> HttpResponse {
+        let (texts, words) = (self.texts, self.texts.desk_discounts());
+        let preview = plan.map(|plan| match plan.changes.len() {
+            0 => Preview { summary: words.nothing_to_reduce().into(), digest: String::new() },
+            books => {
+                Preview { summary: words.previewed(books as u64, texts.days(plan.terms.days)), digest: plan.digest() }
+            }
+        });
+        let row = |(place, book)| Row::new(self.shop, texts, book, plan.map(|plan| plan.decisions[place]));
+        let title = words.sale_title().format(self.books.len() as u64);
+        let page = SalePage {
+            frame: frame(self.request, &title),
+            desk: DeskFrame::new(self.shop, self.session, Section::Books),
+            title,
+            form: &self.form,
+            fields: self.fields(&errors, notice.is_none() && errors.is_empty() && plan.is_none()),
+            notice,
+            errors,
+            offers_unfixing: self.books.iter().any(|book| self.settings.discount_cap().percent_for(book).is_some()),
+            has_sales: self.books.iter().any(|book| book.open_sale(clock::now_ms()).is_some()),
+            preview,
+            rows: self.books.iter().enumerate().map(row).collect(),
+        };
+        private_page(status, &page)
+    }
+}

@@ -1,0 +1,45 @@
+//! What the shop's country and its settings say about sales and discounts.
+
+use crate::{Setting, ShopSettings};
+use domain::customer::Country;
+use domain::money::smallest_coin;
+use domain::sale_price::{DiscountCap, SaleRules};
+use pricing::{DiscountRules, is_in_eu};
+
+/// The values of [`Setting::FixedPrices`]: no cap, or the highest discount in percent.
+pub const FIXED_PRICE_CHOICES: [&str; 3] = ["none", "5", "0"];
+
+/// The countries of the European Economic Area outside the EU, which apply its rules on prices too.
+const EEA: [&str; 3] = ["IS", "LI", "NO"];
+
+/// Returns the cap of a country with fixed book prices. Austria and France allow 5 %, but not in advertising and not for parcels.
+pub fn usual_cap(country: Option<Country>) -> DiscountCap {
+    DiscountCap(match country.as_ref().map(Country::as_str) {
+        Some("AT" | "DE" | "FR" | "NL") => Some(0),
+        Some("ES" | "IT") => Some(5),
+        Some(_) | None => None,
+    })
+}
+
+impl ShopSettings {
+    pub fn discount_cap(&self) -> DiscountCap {
+        match self.text(Setting::FixedPrices) {
+            "" => usual_cap(self.country()),
+            percent => DiscountCap(percent.parse().ok()),
+        }
+    }
+
+    pub fn sale_rules(&self) -> SaleRules {
+        let needs_prior_price = self.country().is_some_and(|home| is_in_eu(home) || EEA.contains(&home.as_str()));
+        SaleRules { zone: self.zone().clone(), cap: self.discount_cap(), needs_prior_price }
+    }
+
+    pub fn discount_rules(&self, currency: &str) -> DiscountRules {
+        DiscountRules { cap: self.discount_cap(), home: self.country(), unit: smallest_coin(currency) }
+    }
+
+    /// Whether the basket and the checkout ask for a discount code.
+    pub fn has_codes(&self) -> bool {
+        !self.text(Setting::HasCodes).is_empty()
+    }
+}

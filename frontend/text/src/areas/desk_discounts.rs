@@ -1,0 +1,193 @@
+//! What staff read about sales, discount codes, their own discounts, and paid preorders.
+
+use crate::macros::texts;
+
+texts! {
+    desk_discounts: DeskDiscountTexts {
+        title: en "Discounts", de "Rabatte";
+        first_day: en "First day", de "Erster Tag";
+        first_day_hint: en "Leave it empty to start now.", de "Leer lassen, um sofort zu beginnen.";
+        last_day: en "Last day", de "Letzter Tag";
+        last_day_hint: en "It ends at midnight after this day.", de "Ende ist um Mitternacht nach diesem Tag.";
+        no_end: en "no end date", de "unbefristet";
+        starting(first): en "from {first}", de "ab {first}";
+        until_day(last): en "until {last}", de "bis {last}";
+        between_days(first, last): en "{first} to {last}", de "{first} bis {last}";
+        last_day_is_past: en "The last day has already passed.", de "Der letzte Tag ist schon vorbei.";
+        last_day_is_early: en "The last day is before the first day.", de "Der letzte Tag liegt vor dem ersten.";
+        invalid_percent(most):
+            en "Enter a whole percentage from 1 to {most}, such as 20.",
+            de "Geben Sie eine ganze Prozentzahl von 1 bis {most} ein, etwa 20.";
+
+        sales: en "Sales", de "Angebote";
+        sales_hint:
+            en "To run a sale, tick the books in your list of books and choose “Put on sale”. Customers find them under “Sale” in the menu.",
+            de "Für eine Aktion kreuzen Sie die Bücher in der Bücherliste an und wählen „Ins Angebot nehmen“. Im Shop stehen sie dann unter „Angebote“.";
+        choose_books: en "Choose books for a sale", de "Bücher für ein Angebot auswählen";
+        see_sales: en "See current sales", de "Laufende Angebote ansehen";
+        sale_prices: en "Reduced", de "Reduziert";
+        no_sale_prices:
+            en "No sale is running or planned. Tick some books under “Listed” and choose “Put on sale”.",
+            de "Es läuft kein Angebot, und keines ist geplant. Kreuzen Sie unter „Im Sortiment“ Bücher an und wählen Sie „Ins Angebot nehmen“.";
+        put_on_sale: en "Put on sale", de "Ins Angebot nehmen";
+        change_sale: en "Change or end the sale", de "Angebot ändern oder beenden";
+        sale_title: en { One: "Sale for 1 book", Other: "Sale for {n} books" }, de { One: "Angebot für 1 Buch", Other: "Angebot für {n} Bücher" };
+        percent: en "Percentage off", de "Rabatt in Prozent";
+        sale_price: en "Sale price", de "Angebotspreis";
+        sale_price_hint: en "Enter either a percentage or a price.", de "Geben Sie entweder Prozent oder einen Preis ein.";
+        percent_or_price:
+            en "There’s both a percentage and a price. Delete the one that you don’t want.",
+            de "Es sind ein Prozentsatz und ein Preis eingetragen. Löschen Sie eines von beiden.";
+        changed_since_preview:
+            en "Not saved yet, because something has changed since the preview. Check the new prices, and save again.",
+            de "Noch nicht gespeichert, weil sich seit der Vorschau etwas geändert hat. Prüfen Sie die neuen Preise und speichern Sie noch einmal.";
+        regular_price: en "Regular price", de "Regulärer Preis";
+        current_sale: en "Current sale", de "Aktuelles Angebot";
+        new_sale: en "New sale price", de "Neuer Angebotspreis";
+        preview: en "Preview", de "Vorschau";
+        previewed(books, days):
+            en { One: "1 book will be on sale: {days}. Nothing is saved yet.", Other: "{books} books will be on sale: {days}. Nothing is saved yet." },
+            de { One: "1 Buch kommt ins Angebot: {days}. Noch ist nichts gespeichert.", Other: "{books} Bücher kommen ins Angebot: {days}. Noch ist nichts gespeichert." };
+        nothing_to_reduce: en "None of these books can get this price. The list says why.", de "Keines dieser Bücher kann diesen Preis bekommen. Die Liste nennt den Grund.";
+        save_sale: en "Save the sale", de "Angebot speichern";
+        end_sale: en "End the sale", de "Angebot beenden";
+        sale_saved: en { One: "The sale is saved for 1 book.", Other: "The sale is saved for {n} books." },
+            de { One: "Das Angebot ist für 1 Buch gespeichert.", Other: "Das Angebot ist für {n} Bücher gespeichert." };
+        sale_ended: en { One: "1 book is back at its regular price.", Other: "{n} books are back at their regular prices." },
+            de { One: "1 Buch hat wieder den regulären Preis.", Other: "{n} Bücher haben wieder den regulären Preis." };
+        sale_undone: en { One: "Undone for 1 book.", Other: "Undone for {n} books." },
+            de { One: "Für 1 Buch rückgängig gemacht.", Other: "Für {n} Bücher rückgängig gemacht." };
+        nothing_undone:
+            en "Nothing was undone, because these sales have been changed since.",
+            de "Nichts wurde rückgängig gemacht, weil diese Angebote inzwischen geändert wurden.";
+        capped(percent): en "Fixed price: only {percent}% off", de "Preisgebunden: nur {percent} % Rabatt";
+        fixed(price): en "Left out: it has a fixed price, and must cost at least {price}", de "Ausgelassen: preisgebunden, muss mindestens {price} kosten";
+        no_saving: en "Left out: this isn’t below the regular price", de "Ausgelassen: nicht unter dem regulären Preis";
+        struck_out(price):
+            en "Customers see {price} struck out, its lowest price in the 30 days before",
+            de "Durchgestrichen wird {price}, der niedrigste Preis der 30 Tage davor";
+        nothing_struck_out:
+            en "Not shown as reduced: the book may have cost this or less in the 30 days before",
+            de "Erscheint nicht als reduziert: In den 30 Tagen davor war das Buch womöglich nicht teurer";
+        ends_running_sale:
+            en "Its current sale ends as soon as you save this one",
+            de "Das laufende Angebot endet, sobald Sie dieses speichern";
+        above_regular: en "No effect: the regular price is no higher", de "Ohne Wirkung: Der reguläre Preis ist nicht höher";
+        below_cap: en "Below the fixed price: end this sale", de "Unter dem gebundenen Preis: Beenden Sie das Angebot";
+        unfix: en "These prices aren’t fixed", de "Diese Bücher sind nicht preisgebunden";
+        unfixed_price: en "Price is not fixed", de "Nicht preisgebunden";
+        unfixed_price_hint:
+            en "For remainders and foreign titles, which you may discount freely.",
+            de "Für Restauflagen und ausländische Titel, die Sie frei reduzieren dürfen.";
+        stock_only: en "Only these copies", de "Nur diese Exemplare";
+        stock_only_hint:
+            en "For signed and limited editions. Customers can order or pre-order only the copies that you’ve entered as stock.",
+            de "Für signierte und limitierte Ausgaben. Bestellen und vorbestellen lassen sich nur die Exemplare, die Sie als Bestand erfasst haben.";
+        yes: en "Yes", de "Ja";
+        no: en "No", de "Nein";
+
+        codes: en "Discount codes", de "Rabattcodes";
+        new_code: en "New discount code", de "Neuer Rabattcode";
+        edit_code: en "Edit discount code", de "Rabattcode bearbeiten";
+        code: en "Code", de "Code";
+        code_hint: en "What customers type, such as SPRING20.", de "Was Ihre Kundschaft eingibt, etwa LESEN20.";
+        invalid_code: en "A code has 3 to 30 letters, digits or hyphens.", de "Ein Code hat 3 bis 30 Buchstaben, Ziffern oder Bindestriche.";
+        code_taken: en "You already have a code with this name. Edit that one, or choose another name.", de "Diesen Code gibt es schon. Bearbeiten Sie ihn, oder wählen Sie einen anderen Namen.";
+        too_many_codes(most): en "You can have up to {most} codes. Delete an old one first.", de "Mehr als {most} Codes sind nicht möglich. Löschen Sie zuerst einen alten.";
+        benefit: en "Discount", de "Rabatt";
+        by_percent: en "A percentage", de "In Prozent";
+        by_amount: en "An amount", de "Als Betrag";
+        free_delivery: en "Free delivery", de "Kostenloser Versand";
+        benefit_hint: en "Free delivery applies to all rates within your country.", de "Kostenloser Versand gilt für alle Versandarten im Inland.";
+        value: en "Percentage or amount", de "Prozent oder Betrag";
+        value_hint: en "Such as 20 for 20%. Leave it empty for free delivery.", de "Etwa 20 für 20 %. Bei kostenlosem Versand leer lassen.";
+        invalid_amount: en "Enter an amount above zero, such as 5.", de "Geben Sie einen Betrag über null ein, etwa 5.";
+        needless_value: en "Leave this empty for free delivery, or choose another discount.", de "Lassen Sie das Feld bei kostenlosem Versand leer, oder wählen Sie einen anderen Rabatt.";
+        scope: en "Applies to", de "Gilt für";
+        scope_hint: en "Books that are on sale keep their sale price.", de "Reduzierte Bücher behalten ihren Angebotspreis.";
+        everything: en "Everything", de "Alles";
+        categories: en "A category", de "Eine Kategorie";
+        pages: en "The books on a page", de "Die Bücher einer Seite";
+        books_on_page(page): en "Books on “{page}”", de "Bücher der Seite „{page}“";
+        deleted_page: en "A deleted page", de "Eine gelöschte Seite";
+        minimum: en "Minimum spend", de "Mindestbestellwert";
+        save_code: en "Save the code", de "Code speichern";
+        code_saved(code): en "The code {code} is saved.", de "Der Code {code} ist gespeichert.";
+        link_hint: en "This link enters it for the customer, for example from a newsletter:", de "Dieser Link trägt ihn automatisch ein, etwa aus einem Newsletter:";
+        code_deleted(code): en "The code {code} is deleted. Orders that used it keep their discount.", de "Der Code {code} ist gelöscht. Bestellungen behalten ihren Rabatt.";
+        no_codes: en "You don’t have any discount codes yet.", de "Sie haben noch keine Rabattcodes.";
+        any_number_of_uses: en "Anyone who knows a code can use it any number of times.", de "Wer einen Code kennt, kann ihn beliebig oft einlösen.";
+        days: en "Dates", de "Zeitraum";
+        active: en "Active", de "Aktiv";
+        planned: en "Scheduled", de "Geplant";
+        expired: en "Expired", de "Abgelaufen";
+        edit: en "Edit", de "Bearbeiten";
+        delete: en "Delete", de "Löschen";
+        cancel: en "Cancel", de "Abbrechen";
+        see_totals: en "See what each code has sold", de "Umsatz je Code ansehen";
+        no_discount_on_new_books:
+            en "Book prices are fixed in your country, so codes take nothing off new books. They apply to used books, other goods, and books marked “Price is not fixed”.",
+            de "Wegen der Buchpreisbindung gelten Codes nicht für neue Bücher, sondern nur für gebrauchte, für andere Waren und für Bücher mit dem Vermerk „Nicht preisgebunden“.";
+        capped_on_new_books(percent):
+            en "Book prices are fixed in your country. A percentage takes at most {percent}% off new books, and an amount takes nothing off them.",
+            de "Wegen der Buchpreisbindung gibt es auf neue Bücher höchstens {percent} % Rabatt. Codes über einen Betrag gelten für sie nicht.";
+        no_free_delivery_of_books:
+            en "Codes for free delivery don’t apply to orders with new books.",
+            de "Codes für kostenlosen Versand gelten nicht für Bestellungen mit neuen Büchern.";
+        public_codes:
+            en "If you advertise a code to everyone, the rule about the lowest price of the last 30 days may apply to it. Bookend doesn’t check that for codes.",
+            de "Wenn Sie einen Code öffentlich bewerben, kann die Regel zum niedrigsten Preis der letzten 30 Tage auch für ihn gelten. Bookend prüft das bei Codes nicht.";
+
+        staff_discount: en "Discount", de "Rabatt";
+        staff_discount_hint: en "Such as 20% or 5.00. Books on sale keep their sale price.", de "Etwa 20 % oder 5,00. Reduzierte Bücher behalten ihren Angebotspreis.";
+        invalid_discount: en "Enter a percentage such as 20%, or an amount such as 5.00.", de "Geben Sie Prozent wie 20 % oder einen Betrag wie 5,00 ein.";
+        unclear_discount(number):
+            en "Do you mean {number}% or an amount? Add the % sign, or write the amount with decimals or its currency sign.",
+            de "Meinen Sie {number} % oder einen Betrag? Ergänzen Sie das Prozentzeichen, oder schreiben Sie den Betrag mit Komma oder Währungszeichen.";
+        reason: en "Reason", de "Grund";
+        choose_reason: en "Choose the reason for the discount.", de "Wählen Sie den Grund für den Rabatt.";
+        all_on_sale: en "These books are already on sale, so they get no further discount.", de "Diese Bücher sind bereits reduziert und bekommen keinen weiteren Rabatt.";
+        needs_exception:
+            en "These books have fixed prices. Only a library, a school or a damaged copy can get this discount.",
+            de "Diese Bücher sind preisgebunden. Diesen Rabatt gibt es nur für Bibliotheken, Schulen und beschädigte Exemplare.";
+        needs_administrator(percent):
+            en "Only an administrator can give more than {percent}% off.",
+            de "Mehr als {percent} % Rabatt kann nur ein Administrator gewähren.";
+        teacher: en "Teacher", de "Lehrkraft";
+        book_group: en "Book group", de "Lesekreis";
+        regular_customer: en "Regular customer", de "Stammkundschaft";
+        staff: en "Staff", de "Personal";
+        library: en "Library", de "Bibliothek";
+        school: en "School", de "Schule";
+        damaged: en "Damaged copy", de "Beschädigtes Exemplar";
+        other_reason: en "Other", de "Sonstiges";
+        by_staff(reason): en "By staff: {reason}", de "Vom Personal: {reason}";
+
+        sales_by_title: en "Sales by title", de "Umsatz je Titel";
+        given: en "Discount given", de "Gewährter Rabatt";
+        sale_price_total(amount): en "Sale reductions: {amount}.", de "Nachlass durch Angebotspreise: {amount}.";
+
+        import_question:
+            en { One: "1 book is on sale in this file. Import its sale?", Other: "{n} books are on sale in this file. Import their sales?" },
+            de { One: "1 Buch ist in dieser Datei reduziert. Das Angebot übernehmen?", Other: "{n} Bücher sind in dieser Datei reduziert. Die Angebote übernehmen?" };
+        import_sales:
+            en "Yes, import both prices, and end any sale of the file’s other books",
+            de "Ja, beide Preise übernehmen und Angebote der übrigen Bücher der Datei beenden";
+        skip_sales:
+            en "No, import one price: the reduced one from Shopify, or the regular one from WooCommerce",
+            de "Nein, nur einen Preis übernehmen: von Shopify den reduzierten, von WooCommerce den regulären";
+
+        prepayment: en "Take payment for pre-orders and special orders at once", de "Vorbestellungen und Besorgungen sofort bezahlen lassen";
+        prepayment_hint:
+            en "Customers then have to pay online or in advance for books that you don’t have yet, so offer one of those. If you can’t get a book, it’s refunded.",
+            de "Bücher, die noch nicht da sind, müssen dann online oder per Vorkasse bezahlt werden. Bieten Sie also eines davon an. Ist ein Buch nicht zu beschaffen, wird der Betrag erstattet.";
+        fixed_prices: en "Discounts on new books", de "Rabatte auf neue Bücher";
+        fixed_prices_hint:
+            en "Some countries fix book prices by law. This limits sales and discount codes.",
+            de "In manchen Ländern gilt die Buchpreisbindung. Die Einstellung begrenzt Angebote und Rabattcodes.";
+        as_in_country(rule): en "As in your country: {rule}", de "Wie in Ihrem Land: {rule}";
+        no_cap: en "No limit", de "Keine Grenze";
+        cap(percent): en "Up to {percent}%", de "Höchstens {percent} %";
+        no_discounts: en "None (fixed prices)", de "Keine (Preisbindung)";
+    }
+}
