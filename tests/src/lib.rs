@@ -18,6 +18,7 @@ pub mod counter;
 mod crowd;
 mod customer;
 pub mod desk;
+pub mod discounts;
 pub mod endpoints;
 mod holding_proxy;
 pub mod imports;

@@ -24,6 +24,7 @@ macro_rules! in_each_browser {
 mod checkout;
 mod covers;
 mod desk_work;
+mod discounts;
 mod engines;
 mod gifts;
 mod imports;

@@ -21,6 +21,7 @@ mod own_pages;
 mod proxy;
 mod public_shop;
 mod retire;
+mod sales;
 mod secrets;
 mod shop_backups;
 mod special_orders;

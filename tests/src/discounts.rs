@@ -1,0 +1,39 @@
+//! Staff put books on sale and make discount codes, and programs use the codes.
+
+use crate::service::{Service, until_status};
+use crate::{Answer, hidden};
+use reqwest::Method;
+use serde_json::{Value, json};
+
+pub const SALE: &str = "/desk/books/sale";
+
+/// The setting with which a German shop may reduce new books.
+pub const FREE_PRICES: (&str, &str) = ("fixed_prices", "none");
+
+/// Previews a sale and saves it. Returns the page that follows.
+pub async fn put_on_sale(service: &Service, fields: &[(&str, &str)]) -> Answer {
+    let preview = until_status(200, async || service.posts(SALE, fields).await).await;
+    let digest = hidden(&preview.text, "previewed").unwrap_or_else(|| panic!("nothing to save: {preview}"));
+    service.follows(SALE, &[fields, &[("what", "save"), ("previewed", &digest)]].concat()).await
+}
+
+/// Saves a code. `benefit` is `percent`, `amount` or `free-delivery`.
+pub async fn save_code(service: &Service, name: &str, benefit: &str, value: &str, more: &[(&str, &str)]) -> Answer {
+    let fields = [("name", name), ("benefit", benefit), ("value", value)];
+    service.follows("/desk/discounts/code", &[&fields[..], more].concat()).await
+}
+
+/// Orders copies of books through the API with a code, and expects this status.
+pub async fn order_with_code(
+    service: &Service,
+    status: u16,
+    lines: &[(u32, u32)],
+    customer: &Value,
+    code: &str,
+) -> Answer {
+    let lines: Vec<Value> = lines.iter().map(|(item, copies)| json!({"item": item, "quantity": copies})).collect();
+    let body = json!({"lines": lines, "customer": customer, "discount_code": code});
+    let (buyer, key) = (service.shop.customer(), uuid::Uuid::new_v4().to_string());
+    let request = || buyer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", &key).json(&body);
+    until_status(status, async || buyer.send(request()).await).await
+}

@@ -1,0 +1,215 @@
+//! Customers and programs use discount codes, and staff give discounts.
+
+use super::{cancel_copies, start, with_cart};
+use crate::trade::checkout::submit;
+use reqwest::Method;
+use serde_json::json;
+use tests::counter::{Clerk, list_of};
+use tests::desk::{sends_from, signs_in_as};
+use tests::discounts::{FREE_PRICES, order_with_code, put_on_sale, save_code};
+use tests::service::{Service, ada};
+use tests::special_orders::{LEDGER, in_days, orders_for};
+use tests::trade::{EMAIL, PlacedOrder};
+use tests::{Answer, assert_has, assert_lacks, plain_text};
+
+const ANN: [(&str, &str); 3] = [("name", "Ann Lee"), ("email", EMAIL), ("handover", "collection")];
+
+async fn placed(service: &Service, answer: &Answer) -> PlacedOrder {
+    PlacedOrder::from_link(service, &format!("/orders/{}", answer.string("/uuid"))).await
+}
+
+/// Cancels copies as the customer does, and returns what remains to pay.
+async fn due_after_cancelling(service: &Service, order: &PlacedOrder, keep: &str) -> u64 {
+    cancel_copies(service, order, keep).await;
+    PlacedOrder::from_link(service, &order.link).await.json["due_cents"].as_u64().expect("an amount")
+}
+
+#[tokio::test]
+async fn a_newsletters_link_carries_its_code_to_the_order() {
+    let service = start(&[FREE_PRICES]).await;
+    let customer = with_cart(&service, &[(5, 25), (4, 1)]).await;
+    assert_lacks(&customer.opens("/checkout").await.text, &["Discount code"]);
+    put_on_sale(&service, &[("books", "4"), ("percent", "40")]).await;
+    let saved = save_code(&service, "Spring-15", "percent", "15", &[]).await;
+    assert_has(&saved.text, &["/cart?code=SPRING-15"]);
+
+    let cart = customer.opens("/cart?code=spring-15.").await;
+    cart.has_text(&["Discount (SPRING-15) -€7.50", "After discount €51.19", "It doesn’t apply to: Mug."]);
+    customer.opens("/cart?code=sprint").await.has_text(&["We can’t find this code"]);
+    let page = customer.opens("/checkout").await;
+    page.has_text(&["Discount (SPRING-15) -€7.50", "Total to pay €51.19"]);
+    let bought = submit(&customer, &page, &[&ANN, &[("code", "SPRING-15")]]).await;
+    let order = PlacedOrder::from_link(&service, bought.has_status(303).header("location")).await;
+    assert_eq!(order.json["discount"], json!({"code": "SPRING-15", "cents": 750}));
+    assert_eq!([&order.json["total_cents"], &order.json["lines"][0]["regular_price_cents"]], [5119, 1490]);
+    service.mail(EMAIL, "Saved with code SPRING-15").await;
+
+    // Two copies keep their price, and so does the mug.
+    assert_eq!(due_after_cancelling(&service, &order, "5:2").await, 2 * 169 + 894);
+    assert_has(&order.pack_and_read_invoice(&service).await, &["a discount of €0.60 (code SPRING-15)", "€12.32"]);
+    let report = service.desk.opens("/desk/reports").await;
+    report.has_text(&["SPRING-15 1 €12.32 €0.60", "Sale reductions: €5.96"]);
+}
+
+#[tokio::test]
+async fn the_customer_sees_what_a_new_or_withdrawn_code_does_before_the_order() {
+    let service = start(&[FREE_PRICES]).await;
+    save_code(&service, "FIVE", "amount", "5", &[]).await;
+    let customer = with_cart(&service, &[(1, 1)]).await;
+    let page = customer.opens("/checkout").await;
+    let page = submit(&customer, &page, &[&ANN, &[("code", "fiv")]]).await;
+    page.has_status(409).has_text(&["We can’t find this code"]);
+    let typed = [&ANN[..], &[("code", "five")]];
+    let page = submit(&customer, &page, &typed).await;
+    page.has_status(409).has_text(&["Code FIVE applied: €5.00 off.", "Total to pay €19.00"]);
+
+    let deleted = service.follows("/desk/discounts", &[("delete", "FIVE")]).await;
+    let page = submit(&customer, &page, &typed).await;
+    page.has_status(409).has_text(&["We can’t find this code", "Total to pay €24.00"]);
+    let names = ["former", "name", "benefit", "value", "scope", "minimum", "first_day", "last_day"];
+    let values = names.map(|name| tests::hidden(&deleted.text, name).expect(name));
+    let undo: Vec<_> = names.into_iter().zip(values.iter().map(String::as_str)).collect();
+    service.submits("/desk/discounts/code", &undo).await;
+    let page = submit(&customer, &page, &[&ANN, &[("code", "five"), ("update", "1")]]).await;
+    let bought = submit(&customer, &page, &typed).await;
+    let order = PlacedOrder::from_link(&service, bought.has_status(303).header("location")).await;
+    assert_eq!(order.json["total_cents"], 1900);
+
+    // The same form finds its order when the code is gone.
+    service.submits("/desk/discounts", &[("delete", "FIVE")]).await;
+    assert_eq!(submit(&customer, &page, &typed).await.header("location"), bought.header("location"));
+}
+
+#[tokio::test]
+async fn a_refused_code_says_why_and_buys_nothing() {
+    let service = start(&[]).await;
+    let [yesterday, tomorrow] = [-1, 1].map(in_days);
+    save_code(&service, "SOON", "percent", "10", &[("first_day", &tomorrow)]).await;
+    save_code(&service, "OVER", "percent", "10", &[("former", "OVER"), ("last_day", &yesterday)]).await;
+    save_code(&service, "VERSE", "percent", "10", &[("scope", "topic:poetry")]).await;
+    save_code(&service, "BIG", "amount", "5", &[("minimum", "20")]).await;
+    save_code(&service, "POST", "free-delivery", "", &[]).await;
+    let ann = json!({"name": "Ann Lee", "email": EMAIL});
+    for (code, item, for_people, for_programs) in [
+        ("NONE", 4, "We can’t find this code", "no such code"),
+        ("SOON", 4, "This code is valid from", "valid from"),
+        ("OVER", 4, "was only valid until", "valid until"),
+        ("VERSE", 4, "only for the books in “poetry”", "does not apply to these"),
+        ("BIG", 4, "Add €5.10 more", "minimum spend of 20"),
+        ("BIG", 1, "By law, we can’t give this discount", "fixed price"),
+        ("POST", 4, "Choose delivery to use it", "has no address"),
+    ] {
+        let customer = with_cart(&service, &[(item, 1)]).await;
+        let page = customer.opens("/checkout").await;
+        submit(&customer, &page, &[&ANN, &[("code", code)]]).await.has_status(409).has_text(&[for_people]);
+        let refusal = order_with_code(&service, 409, &[(item, 1)], &ann, code).await;
+        assert_has(&refusal.is_problem(409, "code-refused").text, &[for_programs]);
+    }
+    assert_eq!(service.report("titles.csv", 0).await, [""; 0]);
+    let twin = [("name", "big"), ("benefit", "percent"), ("value", "90")];
+    service
+        .posts("/desk/discounts/code", &twin)
+        .await
+        .has_status(422)
+        .has_text(&["already have a code with this name"]);
+}
+
+#[tokio::test]
+async fn a_visitor_can_try_only_ten_codes_at_once() {
+    let shop = crate::small_shop().env_cfg("url=http://shop.example\n");
+    let service = Service::start_with_settings(shop, super::STOCK, &[("url", "")]).await;
+    save_code(&service, "REAL", "free-delivery", "", &[]).await;
+    let guess = async |from: &str, code: &str| {
+        let visitor = service.shop.customer();
+        let request = visitor.request(Method::GET, &format!("/cart?code={code}"));
+        visitor.send(request.header("X-Forwarded-For", from)).await
+    };
+    for nth in 0..10 {
+        guess("203.0.113.7", &format!("GUESS{nth}")).await.has_text(&["We can’t find this code"]);
+    }
+    guess("203.0.113.7", "REAL").await.has_text(&["You’ve tried too many codes"]);
+    guess("203.0.113.8", "REAL").await.has_text(&["We’ve saved the code REAL"]);
+}
+
+#[tokio::test]
+async fn a_return_is_credited_at_its_reduced_price() {
+    let service = start(&[]).await;
+    save_code(&service, "FIVE", "amount", "5", &[]).await;
+    let answer = order_with_code(&service, 201, &[(1, 1), (3, 3), (4, 1)], &ada(EMAIL), "five").await;
+    let order = placed(&service, &answer).await;
+    assert_eq!(order.json["total_cents"], 6277);
+    order.mark_paid(&service).await;
+    for state in ["packed", "shipped"] {
+        order.advance(&service, state).await;
+    }
+    let copy = [("item", "3"), ("before", "0"), ("quantity", "1"), ("disposal", "damaged"), ("credit", "true")];
+    order.submit(&service, "/record", &[&copy[..], &[("what", "returned")]].concat()).await;
+    order.document(&service, 1).await.has_text(&["-€6.51 -€0.45 -€6.96"]);
+}
+
+#[tokio::test]
+async fn free_delivery_lasts_while_the_order_reaches_its_minimum() {
+    let service = start(&[("delivery", "DE 4.90; 0 from 50")]).await;
+    save_code(&service, "POST", "free-delivery", "", &[]).await;
+    save_code(&service, "POST20", "free-delivery", "", &[("minimum", "20")]).await;
+    // The postage is dearer than the book, or free already.
+    for (lines, total, saved) in [((5, 1), 199, 490), ((1, 3), 7200, 0)] {
+        let order = order_with_code(&service, 201, &[lines], &ada(EMAIL), "POST").await;
+        assert_eq!(["/total_cents", "/discount/cents"].map(|name| order.integer(name)), [total, saved]);
+    }
+    let order = placed(&service, &order_with_code(&service, 201, &[(4, 3)], &ada(EMAIL), "POST20").await).await;
+    assert_eq!(due_after_cancelling(&service, &order, "4:2").await, 2980);
+    assert_eq!(due_after_cancelling(&service, &order, "4:1").await, 1490 + 490);
+}
+
+#[tokio::test]
+async fn staff_give_a_discount_with_its_reason() {
+    let service = start(&[]).await;
+    let list = list_of(&Clerk::new(service.desk.clone(), "phone").await.scans(&[LEDGER]).await);
+    for (discount, reason, cause) in [
+        ("10", "library", "Do you mean 10% or an amount?"),
+        ("10%", "", "Choose the reason"),
+        ("10%", "teacher", "These books have fixed prices"),
+    ] {
+        let form = [("list", &*list), ("name", "Ann Lee"), ("discount", discount), ("discount_reason", reason)];
+        let page = service.posts("/desk/scan/phone", &[&form[..], &[("amount", "2400")]].concat()).await;
+        page.has_status(422).has_text(&[cause]);
+    }
+    let order = orders_for(&service, "ann", &[LEDGER], &[("discount", "10 %"), ("discount_reason", "library")]).await;
+    assert_has(&plain_text(&service.desk.opens(&order).await.text), &["€21.60", "Saved with discount (Library) €2.40"]);
+    service.desk.wait_for_text("/desk/reports", &["By staff: Library 1 €21.60 €2.40"]).await;
+    service.desk.wait_for_text("/desk/changes", &["Gave a discount on order"]).await;
+
+    let (seller, password) = (service.shop.customer(), "correct horse battery");
+    service.submits("/desk/staff", &[("name", "Bo"), ("password", password), ("role", "seller")]).await;
+    signs_in_as(&seller, "Bo", password).await.has_status(303);
+    let list = list_of(&Clerk::new(seller.clone(), "phone").await.scans(&[LEDGER]).await);
+    for (discount, amount, status) in [("12.50", "1150", 422), ("50%", "1200", 303)] {
+        let customer = [("list", &*list), ("name", "Ann Lee"), ("email", EMAIL), ("payment", "on-receipt")];
+        let form =
+            [&customer[..], &[("discount", discount), ("discount_reason", "damaged"), ("amount", amount)]].concat();
+        sends_from(&seller, "/desk/today", "/desk/scan/phone", &form).await.has_status(status);
+    }
+}
+
+#[tokio::test]
+async fn a_repeated_request_gets_its_order_when_the_code_is_gone() {
+    let service = start(&[FREE_PRICES]).await;
+    save_code(&service, "FIVE", "amount", "5", &[]).await;
+    let customer = with_cart(&service, &[(1, 1)]).await;
+    let cart = json!({"customer": ada(EMAIL), "discount_code": "FIVE"});
+    let mut order = cart.clone();
+    order["lines"] = json!([{"item": 2, "quantity": 1}]);
+    let send = async |path: &str, body| {
+        let request = customer.request(Method::POST, path).header("Idempotency-Key", path).json(body);
+        let answer = customer.send(request).await;
+        (answer.has_status(201).string("/uuid"), answer.integer("/discount/cents"))
+    };
+    let first = [send("/api/v1/cart/checkout", &cart).await, send("/api/v1/orders", &order).await];
+    service.submits("/desk/discounts", &[("delete", "FIVE")]).await;
+    customer.send(customer.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 4}))).await.has_status(200);
+    assert_eq!([send("/api/v1/cart/checkout", &cart).await, send("/api/v1/orders", &order).await], first);
+    assert_eq!(first.map(|(_, cents)| cents), [500, 500]);
+    let another = customer.request(Method::POST, "/api/v1/cart/checkout").header("Idempotency-Key", "another");
+    customer.send(another.json(&cart)).await.is_problem(409, "code-refused");
+}

@@ -1,0 +1,297 @@
+//! Seeded purchases with sales and codes, which are then split, cancelled, returned and corrected. What the checkout shows, and
+//! what is charged, invoiced, refunded and reported, must agree to the cent.
+
+use super::{cancel_copies, with_cart};
+use crate::corrections::confirms;
+use crate::small_shop;
+use crate::trade::checkout::submit;
+use futures::{StreamExt as _, stream};
+use rand::rngs::SmallRng;
+use rand::seq::IteratorRandom as _;
+use rand::{RngExt as _, SeedableRng as _};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use tests::discounts::{FREE_PRICES, put_on_sale, save_code};
+use tests::online::{Money, PayingShop};
+use tests::service::{Service, TASK_TIMEOUT, until_status};
+use tests::special_orders::SUPPLIERS;
+use tests::trade::PlacedOrder;
+use tests::{ApiClient, hidden, wait_until};
+use uuid::Uuid;
+
+const SEED: u64 = 98;
+const PURCHASES: u32 = 20;
+/// The articles up to this id are in stock. Each purchase can also wait for a book of its own.
+const IN_STOCK: u32 = 8;
+const CODES: [&str; 5] = ["", "PERCENT", "AMOUNT", "GIFTS", "POST"];
+
+/// An order, and what the test has done with it.
+struct Part {
+    order: PlacedOrder,
+    is_online: bool,
+    /// The copies of each article that the customer keeps.
+    kept: BTreeMap<u32, u32>,
+    /// What staff have credited without a return.
+    credited_cents: u64,
+}
+
+impl Part {
+    fn api(&self) -> String {
+        format!("/orders/{}", self.order.short_number())
+    }
+
+    /// The price of one copy, and its regular price, as the order had them when it was placed.
+    fn prices(&self, item: u32) -> (u64, u64) {
+        let lines = self.order.json["lines"].as_array().expect("lines");
+        let line = lines.iter().find(|line| line["item"] == item).expect("a line");
+        (cents(line, "price_cents"), line["regular_price_cents"].as_u64().unwrap_or_else(|| cents(line, "price_cents")))
+    }
+}
+
+fn cents(json: &Value, name: &str) -> u64 {
+    json[name].as_u64().unwrap_or_else(|| panic!("no {name}: {json}"))
+}
+
+fn sum(rows: &Value, name: &str) -> i64 {
+    rows.as_array().expect("a list").iter().map(|row| row[name].as_i64().expect("an amount")).sum()
+}
+
+async fn start(tax_mode: &str, rng: &mut SmallRng) -> PayingShop {
+    let mut stock = String::from("id,title,topic,tax_class,price,units,supply\n");
+    for id in 1..=IN_STOCK + PURCHASES {
+        let kind = if id <= IN_STOCK && id % 2 == 0 { "gifts,standard" } else { "novels," };
+        let supply = if id <= IN_STOCK { "900," } else { "0,Example Wholesale" };
+        let price = format!("{}.{:02}", rng.random_range(12..30), rng.random_range(0..100));
+        writeln!(stock, "{id},Article {id},{kind},{price},{supply}").expect("a text");
+    }
+    let settings = [
+        FREE_PRICES,
+        SUPPLIERS,
+        ("vat", "DE 7\nDE standard 19"),
+        ("tax_mode", tax_mode),
+        ("delivery", "DE 4.90; 0 from 90"),
+        ("delivery_payments", "in-advance online"),
+        ("prepayment", "yes"),
+        ("stripe_key", stripe_double::KEY),
+    ];
+    let shop = PayingShop::start_with_settings(small_shop(), &stock, &settings).await;
+    put_on_sale(&shop.service, &[("books", "1.2.9.12.15"), ("percent", "33")]).await;
+    save_code(&shop.service, "PERCENT", "percent", "15", &[]).await;
+    save_code(&shop.service, "AMOUNT", "amount", "5", &[("minimum", "15")]).await;
+    save_code(&shop.service, "GIFTS", "amount", "3.33", &[("scope", "topic:gifts")]).await;
+    save_code(&shop.service, "POST", "free-delivery", "", &[("minimum", "30")]).await;
+    shop
+}
+
+struct Story<'a> {
+    shop: &'a PayingShop,
+    till: &'a ApiClient<'a>,
+    rng: SmallRng,
+    nth: u32,
+}
+
+impl Story<'_> {
+    async fn play(mut self) -> Vec<Part> {
+        let awaited = self.nth.is_multiple_of(3).then_some(IN_STOCK + 1 + self.nth);
+        let mut first = self.check_out(awaited).await;
+        self.pay(&first).await;
+        let mut parts = Vec::new();
+        if let Some(item) = awaited {
+            parts.push(self.split(&mut first, item).await);
+        }
+        parts.push(first);
+        for part in &mut parts {
+            self.cancel_copies(part).await;
+            if !part.kept.is_empty() {
+                self.ship_and_correct(part).await;
+            }
+            self.settle(part).await;
+        }
+        parts
+    }
+
+    async fn check_out(&mut self, awaited: Option<u32>) -> Part {
+        let service = &self.shop.service;
+        let mut kept = BTreeMap::new();
+        for item in [(); 3].map(|()| self.rng.random_range(1..=IN_STOCK)).into_iter().chain(awaited) {
+            kept.insert(item, self.rng.random_range(1..=3));
+        }
+        let customer = with_cart(service, &Vec::from_iter(kept.clone())).await;
+        let (is_online, email) = (self.rng.random_bool(0.4), format!("ada{}@example.org", self.nth));
+        let typed = [
+            ("name", "Ada Lovelace"),
+            ("email", &email),
+            ("handover", "delivery"),
+            ("country", "DE"),
+            ("street", "Weg 1"),
+            ("postal_code", "10115"),
+            ("city", "Berlin"),
+            ("payment", if is_online { "online" } else { "in-advance" }),
+            ("code", CODES[self.nth as usize % CODES.len()]),
+        ];
+        let page = submit(&customer, &customer.opens("/checkout").await, &[&typed, &[("update", "1")]]).await;
+        let bought = submit(&customer, &page, &[&typed]).await;
+        let order = PlacedOrder::from_link(service, bought.has_status(303).header("location")).await;
+        assert_eq!(hidden(&page.text, "amount"), Some(order.json["total_cents"].to_string()));
+        Part { order, is_online, kept, credited_cents: 0 }
+    }
+
+    async fn pay(&self, part: &Part) {
+        if part.is_online {
+            self.shop.pay(&part.order).await;
+        } else {
+            part.order.mark_paid(&self.shop.service).await;
+        }
+    }
+
+    /// Sends the books ahead that are here. The others are refunded, arrive, and are paid for in a second order.
+    async fn split(&self, first: &mut Part, item: u32) -> Part {
+        let service = &self.shop.service;
+        let copies = first.kept.remove(&item).expect("a line");
+        service.submits(&format!("{}/split", first.order.desk), &[("copies", &copies.to_string())]).await;
+        self.refund(first).await;
+        let delivery = json!([{"item": item, "quantity": copies}]);
+        until_status(200, async || self.till.post_with_key("/deliveries", &format!("box-{item}"), &delivery).await)
+            .await;
+
+        let id: Uuid = first.order.json["uuid"].as_str().and_then(|id| id.parse().ok()).expect("an id");
+        let link = format!("/orders/{}", Uuid::new_v5(&id, b"split"));
+        service.shop.customer().wait_for_text(&link, &["Ada Lovelace"]).await;
+        let order = PlacedOrder::from_link(service, &link).await;
+        let second = Part { order, is_online: first.is_online, kept: [(item, copies)].into(), credited_cents: 0 };
+        assert_eq!(second.prices(item), first.prices(item));
+        self.wait_for(&second, |json| json["is_waiting"] == false).await;
+        self.pay(&second).await;
+        second
+    }
+
+    async fn cancel_copies(&mut self, part: &mut Part) {
+        for (item, copies) in &mut part.kept {
+            let keep = format!("{item}:{}", *copies - 1);
+            match self.rng.random_range(0..5) {
+                0 => cancel_copies(&self.shop.service, &part.order, &keep).await,
+                1 => {
+                    let form = [("keep", keep.as_str()), ("reason", "not-found")];
+                    confirms(&self.shop.service, &part.order, "cancel-line", &form).await;
+                }
+                _ => continue,
+            }
+            *copies -= 1;
+        }
+        part.kept.retain(|_, copies| *copies > 0);
+    }
+
+    async fn ship_and_correct(&mut self, part: &mut Part) {
+        let service = &self.shop.service;
+        // A cancellation can end free delivery, which may cost more than the copy.
+        let due_cents = cents(&self.wait_for(part, |_| true).await, "due_cents");
+        assert_eq!(due_cents, 0, "the cheapest article costs more than the delivery");
+        for step in ["pack", "ship"] {
+            until_status(200, async || self.till.post(&format!("{}/{step}", part.api()), &json!({})).await).await;
+        }
+        part.order.document(service, 0).await;
+        let item = *part.kept.keys().choose(&mut self.rng).expect("a line");
+        let name = item.to_string();
+        match self.rng.random_range(0..3) {
+            0 => {
+                let copy = [("item", &*name), ("before", "0"), ("quantity", "1"), ("disposal", "damaged")];
+                let form = [&copy[..], &[("what", "returned"), ("credit", "true")]].concat();
+                part.order.submit(service, "/record", &form).await;
+                *part.kept.get_mut(&item).expect("a line") -= 1;
+                part.kept.retain(|_, copies| *copies > 0);
+            }
+            1 => {
+                confirms(service, &part.order, "credit", &[("part", &name), ("amount", "1.01"), ("reason", "damage")])
+                    .await;
+                part.credited_cents = 101;
+            }
+            _ => (),
+        }
+    }
+
+    /// Waits until Stripe has refunded what is due, or records the refund of a bank transfer.
+    async fn refund(&self, part: &Part) -> Value {
+        let is_known =
+            |json: &Value| json["fulfilment"] == "cancelled" || json["copies"] == part.kept.values().sum::<u32>();
+        let json = self.wait_for(part, is_known).await;
+        let due_cents = cents(&json, "refund_due_cents");
+        if due_cents > 0 && !part.is_online {
+            let form = [("what", "refunded"), ("cents", &(cents(&json, "refunded_cents") + due_cents).to_string())];
+            part.order.submit(&self.shop.service, "/record", &form).await;
+        }
+        self.wait_for(part, |json| json["refund_due_cents"] == 0).await
+    }
+
+    async fn settle(&self, part: &Part) {
+        let json = self.refund(part).await;
+        let (paid, refunded) = (cents(&json, "paid_cents"), cents(&json, "refunded_cents"));
+        assert!(paid == cents(&part.order.json, "total_cents") && refunded <= paid, "{json}");
+        if part.is_online {
+            assert_eq!(self.shop.money(&part.order), Money { charged: paid, refunded });
+        }
+        let held = (paid - refunded).cast_signed();
+        let json = self.wait_for(part, |json| sum(&json["documents"], "gross_cents") == held).await;
+
+        let goods: u64 = part.kept.iter().map(|(item, copies)| part.prices(*item).0 * u64::from(*copies)).sum();
+        let delivery = if part.kept.is_empty() { 0 } else { cents(&json, "delivery_cents") };
+        let invoiced = sum(&json["documents"], if json["tax_added"] == true { "net_cents" } else { "gross_cents" });
+        assert_eq!(invoiced, (goods + delivery - part.credited_cents).cast_signed(), "{json}");
+    }
+
+    async fn wait_for(&self, part: &Part, condition: impl Fn(&Value) -> bool) -> Value {
+        wait_until(TASK_TIMEOUT, &format!("purchase {} settles", self.nth), async || {
+            let order = self.till.get(&part.api()).await;
+            if order.status == 200 && condition(&order.json()) { Ok(order.json()) } else { Err(order.to_string()) }
+        })
+        .await
+    }
+}
+
+/// Adds up a column of a report, without the rows of Stripe's test mode. An amount is returned in cents.
+async fn total(service: &Service, file: &str, column: &str) -> i64 {
+    let file = service.desk.download(&format!("/desk/reports/{file}")).await;
+    let rows = csv::Reader::from_reader(&file[..]).into_deserialize::<BTreeMap<String, String>>();
+    let rows = rows.map(|row| row.expect("a row")).filter(|row| row.get("test").is_none_or(String::is_empty));
+    rows.map(|row| format!("{:0>1}", row[column].replace('.', "")).parse::<i64>().expect("a number")).sum()
+}
+
+async fn assert_money_agrees(tax_mode: &str, seed: u64) {
+    let mut rng = SmallRng::seed_from_u64(seed);
+    let shop = start(tax_mode, &mut rng).await;
+    let service = &shop.service;
+    let till = ApiClient::new(service, "Till", "seller").await;
+    let story = |nth| Story { shop: &shop, till: &till, rng: SmallRng::from_rng(&mut rng), nth }.play();
+    let parts: Vec<Part> = stream::iter(0..PURCHASES).map(story).buffer_unordered(10).concat().await;
+
+    let (mut copies, mut discount_cents) = (0, 0);
+    for part in parts.iter().filter(|part| !part.is_online) {
+        for (item, kept) in &part.kept {
+            let (price, regular) = part.prices(*item);
+            copies += i64::from(*kept);
+            discount_cents += (regular - price) * u64::from(*kept);
+        }
+    }
+    let received = total(service, "payments.csv", "amount").await;
+    assert!(received > 0 && discount_cents > 0 && parts.iter().any(|part| part.is_online));
+    assert_eq!(total(service, "invoices.csv", "gross").await, received);
+    assert_eq!(total(service, "titles.csv", "gross").await, received);
+    assert_eq!(total(service, "titles.csv", "tax").await, total(service, "invoices.csv", "vat").await);
+    assert_eq!(total(service, "titles.csv", "copies").await, copies);
+    let rows = service.report("titles.csv", 3).await;
+    let of_goods = rows.iter().filter(|row| row.starts_with("Article")).filter_map(|row| row.rsplit(',').nth(1));
+    assert_eq!(
+        of_goods.map(|cell| cell.replace('.', "").parse::<u64>().expect("an amount")).sum::<u64>(),
+        discount_cents
+    );
+}
+
+#[tokio::test]
+async fn all_amounts_agree_when_prices_include_tax() {
+    Box::pin(assert_money_agrees("included", SEED)).await;
+}
+
+#[tokio::test]
+async fn all_amounts_agree_when_tax_is_added() {
+    Box::pin(assert_money_agrees("added", SEED + 1)).await;
+}
