@@ -48,6 +48,9 @@ async fn a_line_with_too_few_copies_keeps_those_that_are_there() {
     let order = orders_for(&service, "elif", &[COMMA, COMMA, COMMA, BADGER], &[]).await;
     service.mail("elif@example.org", "Nothing to pay yet").await;
     service.shows(&order, "1 of 3 here so far").await;
+    // A deposit is taken, but even the whole amount does not let the order be packed.
+    let paid = service.follows(&format!("{order}/record"), &[("what", "paid"), ("cents", "4700")]).await;
+    paid.has_text(&["Paid €47.00", "Awaiting stock"]);
     service.posts(&order, &[("to", "packed")]).await.has_status(409);
     let counter = Clerk::new(service.desk.clone(), "count").await;
     assert_eq!(lines_of(&counter.scans(&[COMMA, BADGER]).await), "open 1:0:4 1:1:2");
