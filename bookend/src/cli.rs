@@ -111,6 +111,11 @@ enum Command {
     Restore(crate::restore::RestoreArgs),
     /// Go back to the program and the data from before the last update. Shows what would be lost and asks for confirmation
     Rollback(crate::rollback::RollbackArgs),
+    /// Import your till's sales from a CSV or Excel file
+    ///
+    /// Each sale counts once, however often files overlap. Doubtful lines wait under Till sales at the desk. The exit status is 1 if
+    /// rows were left out.
+    TillSales(crate::till_sales::TillSalesArgs),
     /// Replace one of the shop's secrets
     #[command(subcommand)]
     Secrets(Secrets),
@@ -283,7 +288,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Down { .. } | Command::Logs(_) | Command::Kill { .. } => {
             wrong_folder::directions(&shop).into_iter().for_each(out::warn);
         }
-        Command::Reload { .. } | Command::Status { .. } | Command::Backup(_) => {
+        Command::Reload { .. } | Command::Status { .. } | Command::Backup(_) | Command::TillSales(_) => {
             if let Some(directions) = wrong_folder::directions(&shop) {
                 return Err(Fatal::Usage(directions));
             }
@@ -317,6 +322,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Store(Store::AcceptLoss) => crate::offsite_copy::accept_loss(&shop).await?,
         Command::Backup(arguments) => crate::back_up::back_up(shop, arguments).await?,
         Command::RecoveryFile { file } => crate::offsite_copy::write_recovery_file(&shop, &file).await?,
+        Command::TillSales(arguments) => return crate::till_sales::import(&shop, &arguments).await,
         Command::Offsite => crate::offsite_copy::run_job(shop).await?,
         Command::Restore(arguments) => {
             shop.adopt_template()?;

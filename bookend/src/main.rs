@@ -52,6 +52,7 @@ mod status;
 mod stop;
 mod store;
 mod supervise;
+mod till_sales;
 mod update;
 mod wrong_folder;
 

@@ -152,6 +152,7 @@ fn sales() -> Vec<Endpoint> {
             .post(counts::booked)
             .example(r#"{"key":"k","counted":{"1":2}}"#),
         internal(paths::READ_REFERENCES).body_up_to(BATCH_BYTES).post(items::used_references).example(r#"["key-k"]"#),
+        internal(paths::READ_LAST_COUNTS).post(counts::last_counts).example(r#"{"books":[1,2],"since_ms":0}"#),
         internal(paths::READ_SHELVES).post(counts::shelves).example("[4294967000]"),
         internal(paths::ADJUST_STOCK)
             .post(items::adjust_here)

@@ -101,7 +101,11 @@ fn remove_copies(
         let item = book.state.id;
         // Others may have come with a later delivery.
         let units = sold[&item].min(book.units_of(me).try_into().unwrap_or(u32::MAX));
-        let command = Command::Adjust { item, delta: -i64::from(units), reference: format!("sold-later-{me}-{item}") };
+        let command = Command::Adjust {
+            item,
+            delta: -i64::from(units),
+            reference: format!("{}{me}-{item}", stock::Op::SOLD_LATER),
+        };
         (units > 0).then(|| copied.replica.execute(command.caused(cause.clone())))
     };
     let books = copied.wait(store.books(sold.keys().copied().collect()))?;

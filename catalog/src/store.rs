@@ -326,6 +326,15 @@ impl Store {
         self.0.read(move |data| changes::price_changes(data, item, since_ms)).await
     }
 
+    /// The time of each book's last count, if that was since `since_ms`.
+    pub(crate) async fn last_counts(
+        &self,
+        items: Vec<ItemId>,
+        since_ms: u64,
+    ) -> Result<BTreeMap<ItemId, u64>, ReadError> {
+        self.0.read(move |data| changes::last_counts(data, &items, since_ms)).await
+    }
+
     /// Who gave the fields of these books their values. Unknown books are omitted.
     pub(crate) async fn writers(
         &self,

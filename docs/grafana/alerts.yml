@@ -108,6 +108,13 @@ groups:
           summary: "The daily limit on unpaid orders has kept a customer from ordering."
           description: "If the unpaid orders are genuine, raise the limit in the desk's settings."
 
+      - alert: BookendWebhookFails
+        expr: max without (instance, replica) (frontend_alarms{kind="webhook"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The service at webhook_url does not accept the changes of orders."
+          description: "Check that service, and webhook_url and webhook_secret in env.cfg. The shop catches up afterwards."
+
       - alert: BookendVisitorsShareAnAddress
         expr: max without (instance, replica) (frontend_alarms{kind="shared_address"}) > 0
         labels: { severity: warning }

@@ -66,6 +66,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal(paths::BUY).body_up_to(BATCH_BYTES).post(purchases::buy).example(PURCHASES),
         internal(paths::BUY_PATIENTLY).post(purchases::buy_patiently).example(PURCHASE),
         internal(paths::ORDERS_OF_BUYER).post(orders::of_buyer).example(r#"{"buyer":"x","after":null,"limit":10}"#),
+        internal(paths::ORDERS_BY_ID).post(orders::by_id).example(r#"["00000000-0000-4000-8000-000000000000"]"#),
         internal(paths::LATEST_ORDERS)
             .post(orders::latest)
             .example(r#"{"fulfilment":"placed","after":null,"limit":10}"#),

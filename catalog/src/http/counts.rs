@@ -6,7 +6,7 @@ use domain::{ItemId, Problem};
 use serve::{Insider, Refusal, input};
 use std::collections::BTreeMap;
 use stock::command::MAX_UNITS;
-use wire::count::{BookedQuery, CountOutcome, CountRequest, MAX_BOOKS, ShelfStock};
+use wire::count::{BookedQuery, CountOutcome, CountRequest, LastCountsQuery, MAX_BOOKS, ShelfStock};
 
 /// Books a count. The caller sends it to the home of its books.
 pub(super) async fn count(
@@ -30,6 +30,15 @@ pub(super) async fn shelves(
     items: input::Json<Vec<ItemId>>,
 ) -> Result<Json<BTreeMap<ItemId, ShelfStock>>, Refusal> {
     Ok(Json(app.counting.shelves(items.into_inner()).await?))
+}
+
+pub(super) async fn last_counts(
+    _: Insider,
+    app: Data<AppState>,
+    query: input::Json<LastCountsQuery>,
+) -> Result<Json<BTreeMap<ItemId, u64>>, Refusal> {
+    let LastCountsQuery { books, since_ms } = query.0;
+    Ok(Json(app.store.last_counts(books, since_ms).await?))
 }
 
 pub(super) async fn booked(

@@ -53,12 +53,7 @@ fn read_text<const N: usize>(
     names: ColumnNames<N>,
     max_rows: usize,
 ) -> Result<Vec<TableRow<N>>, TableError> {
-    let mut bytes = Vec::new();
-    let length =
-        text.take(MAX_TEXT_BYTES).read_to_end(&mut bytes).map_err(|error| TableError::Unreadable(io_message(error)))?;
-    if length as u64 == MAX_TEXT_BYTES {
-        return Err(TableError::TooLong);
-    }
+    let bytes = whole_text(text)?;
     let read_with = |delimiter| {
         let mut rows = Delimited::new(bytes.as_slice(), delimiter);
         let next_row = || rows.next().map_err(|broken| Message::at(&Position::Line(broken.line), broken.reason));
@@ -66,6 +61,13 @@ fn read_text<const N: usize>(
     };
     let mut results = DELIMITERS.into_iter().map(read_with);
     results.find(|result| *result != Err(TableError::NoHeader)).unwrap_or(Err(TableError::NoHeader))
+}
+
+pub(crate) fn whole_text(text: Text) -> Result<Vec<u8>, TableError> {
+    let mut bytes = Vec::new();
+    let length =
+        text.take(MAX_TEXT_BYTES).read_to_end(&mut bytes).map_err(|error| TableError::Unreadable(io_message(error)))?;
+    if length as u64 == MAX_TEXT_BYTES { Err(TableError::TooLong) } else { Ok(bytes) }
 }
 
 fn read_workbook<const N: usize>(
@@ -108,16 +110,20 @@ fn read_rows<const N: usize>(
 
 /// Returns the position of each column, if this row is the header.
 fn find_columns<const N: usize>(row: &Row, names: ColumnNames<N>) -> Option<[Option<usize>; N]> {
-    let has_name = |cell: &String, name: &str| {
-        cell.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| byte.to_ascii_lowercase()).eq(name.bytes())
-    };
-    let position =
-        |names: &[&str]| names.iter().find_map(|name| row.cells.iter().position(|cell| has_name(cell, name)));
+    let position = |names: &[&str]| position(&row.cells, names);
     names.iter().take(REQUIRED_COLUMNS).all(|names| position(names).is_some()).then(|| names.map(position))
 }
 
+/// Returns the place of the first of these names that a header has.
+pub(crate) fn position(header: &[String], names: &[&str]) -> Option<usize> {
+    let has_name = |cell: &String, name: &str| {
+        cell.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| byte.to_ascii_lowercase()).eq(name.bytes())
+    };
+    names.iter().find_map(|name| header.iter().position(|cell| has_name(cell, name)))
+}
+
 /// Removes what keeps a spreadsheet from reading a text as a number: `'0123` and `="0123"`.
-fn plain(cell: &str) -> String {
+pub(crate) fn plain(cell: &str) -> String {
     let cell = unguarded(cell.trim());
     let quoted = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
     quoted.unwrap_or(cell.trim_start_matches('\'')).trim().to_owned()

@@ -31,6 +31,7 @@ use super::values::{self, DateOrder};
 use super::{BadRow, FiledBook, Found, Position, ReadOptions};
 use crate::availability::without_offer;
 use crate::bad_row::io_message;
+use crate::sales_file;
 use authors::AuthorColumns;
 use converter::{Converted, Converter, PendingRow};
 use delimited::{Broken, Delimited};
@@ -161,6 +162,9 @@ impl Opened {
     /// hides its products are left out, because they can't be changed.
     pub(super) fn columns(mut self, reading: &ReadOptions) -> Vec<FileColumn> {
         let names = self.header.names();
+        if sales_file::lists_sales(&names) {
+            return Vec::new();
+        }
         let availability = names::availability_place(&names).filter(|_| reading.is_supplier_list);
         let export = reading.mapping.columns(&names, false).ok().filter(|columns| columns.system.is_some());
         let ours = |place, name| match (&export, names::usual(name)) {
@@ -198,6 +202,10 @@ impl Table {
     pub(super) fn new(opened: Opened, reading: &ReadOptions, date_order: LazyOrder) -> Result<Self, BadRow> {
         let Opened { header, mut rows } = opened;
         let names = header.names();
+        // Its quantities would be taken for the copies in stock.
+        if sales_file::lists_sales(&names) {
+            return Err(BadRow::of_file(FileError::TillSales.into()));
+        }
         let find_columns = || {
             let mut columns = reading.mapping.columns(&names, reading.is_supplier_list)?;
             let prices = PriceColumns::new(&mut columns, &names, reading)?;

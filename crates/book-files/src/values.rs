@@ -3,7 +3,7 @@
 
 mod condition;
 pub(super) mod currency;
-mod dates;
+pub(super) mod dates;
 pub(super) mod format;
 mod isbn;
 mod language;
@@ -15,7 +15,7 @@ mod units;
 pub use condition::is_grade;
 pub(super) use condition::{condition, condition_note};
 pub(super) use dates::{DateOrder, common_order};
-pub(super) use isbn::{barcode, check_not_rounded, isbn};
+pub(super) use isbn::{barcode, check_not_rounded, is_shortened, isbn};
 pub(super) use language::language;
 pub(super) use price::{computed_price, decimal_sign, price};
 pub(super) use units::units;

@@ -36,4 +36,4 @@ pub use secrets::{ClusterId, NotAClusterId, Replaceable, SECRET_FILES, Secrets, 
 pub use settings::{CertificateFiles, NotAStore, Ssh, StoreAddress};
 pub use shop_mark::ShopMark;
 pub use shop_url::{InvalidShopUrl, ShopUrl};
-pub use unattended::{AlarmSettings, BackupSettings, Confidential, TrustedProxies};
+pub use unattended::{AlarmSettings, BackupSettings, Confidential, TrustedProxies, WebhookSettings};

@@ -73,6 +73,10 @@ pub(crate) enum Mistake {
     // The value may contain a token.
     #[error("`{key}` is not a URL: write it in full, beginning with https:// or http://")]
     NotAUrl { key: &'static str },
+    #[error(
+        "`webhook_secret` must be whsec_ and 24 to 64 random bytes in Base64: `echo whsec_$(openssl rand -base64 32)` makes one"
+    )]
+    NotAWebhookSecret,
     // The value may be the private key.
     #[error(
         "`backup_recipient` is not an age public key: use the one that `age-keygen` prints, which begins with age1"

@@ -180,6 +180,11 @@ impl Roster {
         &self.settings.unattended.alarms
     }
 
+    /// Returns where changes of orders are sent, if anywhere.
+    pub fn webhook(&self) -> Option<crate::WebhookSettings> {
+        self.settings.unattended.webhook()
+    }
+
     /// Returns the proxies on other machines whose headers frontends believe.
     pub fn trusted_proxies(&self) -> &TrustedProxies {
         &self.settings.unattended.trusted_proxies

@@ -3,7 +3,7 @@
 
 use crate::mistakes::{Mistake, excerpt};
 use crate::public::{self, ACME, PublicSettings};
-use crate::unattended::{self, BACKUP_DIR, UnattendedSettings};
+use crate::unattended::{self, BACKUP_DIR, UnattendedSettings, WEBHOOK_SECRET, WEBHOOK_URL};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -126,6 +126,9 @@ impl Draft {
             && !self.values.contains_key(missing.0.key())
         {
             return Some((None, missing.into()));
+        }
+        if let (Some((line, _)), None) = (self.values.get(WEBHOOK_URL), self.values.get(WEBHOOK_SECRET)) {
+            return Some((Some(*line), Mistake::NotAWebhookSecret));
         }
         let (given, missing) = match (self.values.get(CERTIFICATE), self.values.get(CERTIFICATE_KEY)) {
             (Some((line, _)), None) => ((*line, CERTIFICATE), CERTIFICATE_KEY),

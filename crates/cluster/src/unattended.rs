@@ -1,7 +1,8 @@
-//! The keys of `env.cfg` for a shop that runs unattended: backups, alarms, and the proxies in front of it.
+//! The keys of `env.cfg` for a shop that runs unattended: backups, alarms, webhooks, and the proxies in front of it.
 
 use crate::mistakes::{Mistake, excerpt};
 use crate::{BucketField, BucketSettings};
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use ipnet::IpNet;
 use std::fmt;
 use std::net::IpAddr;
@@ -17,8 +18,10 @@ const BACKUP_COMMAND: &str = "backup_command";
 const ALARM_AFTER: &str = "alarm_after";
 const ALARM_URL: &str = "alarm_url";
 const HEARTBEAT_URL: &str = "heartbeat_url";
+pub(crate) const WEBHOOK_URL: &str = "webhook_url";
+pub(crate) const WEBHOOK_SECRET: &str = "webhook_secret";
 const TRUSTED_PROXIES: &str = "trusted_proxies";
-pub(crate) const KEYS: [&str; 14] = [
+pub(crate) const KEYS: [&str; 16] = [
     BACKUP_DIR,
     BACKUP_EVERY,
     BACKUP_KEEP,
@@ -32,6 +35,8 @@ pub(crate) const KEYS: [&str; 14] = [
     ALARM_AFTER,
     ALARM_URL,
     HEARTBEAT_URL,
+    WEBHOOK_URL,
+    WEBHOOK_SECRET,
     TRUSTED_PROXIES,
 ];
 
@@ -98,6 +103,20 @@ impl Default for AlarmSettings {
     }
 }
 
+/// Where changes of orders are sent.
+#[derive(Clone, PartialEq, Eq)]
+pub struct WebhookSettings {
+    pub url: Confidential,
+    /// The key that signs the messages.
+    pub key: Vec<u8>,
+}
+
+/// Decodes a secret in the form of the Standard Webhooks specification.
+fn webhook_key(secret: &str) -> Option<Vec<u8>> {
+    let key = BASE64_STANDARD.decode(secret.strip_prefix("whsec_")?).ok()?;
+    (24..=64).contains(&key.len()).then_some(key)
+}
+
 /// A value that may contain a password or a token, so it is in no log.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Confidential(String);
@@ -141,9 +160,18 @@ pub(crate) struct UnattendedSettings {
     pub(crate) backups: BackupSettings,
     pub(crate) alarms: AlarmSettings,
     pub(crate) trusted_proxies: TrustedProxies,
+    webhook_url: Option<Confidential>,
+    webhook_secret: Option<Confidential>,
 }
 
 impl UnattendedSettings {
+    pub(crate) fn webhook(&self) -> Option<WebhookSettings> {
+        Some(WebhookSettings {
+            url: self.webhook_url.clone()?,
+            key: webhook_key(self.webhook_secret.as_ref()?.expose())?,
+        })
+    }
+
     /// Takes the value of a key. Ignores other keys, and [`BACKUP_DIR`], which depends on the place of the file.
     pub(crate) fn set(&mut self, key: &'static str, value: &str) -> Result<(), Mistake> {
         let invalid = |advice| Mistake::Invalid { key, value: excerpt(value), advice };
@@ -168,6 +196,9 @@ impl UnattendedSettings {
             ALARM_AFTER => self.alarms.after = duration()?,
             ALARM_URL => self.alarms.url = Some(url()?),
             HEARTBEAT_URL => self.alarms.heartbeat_url = Some(url()?),
+            WEBHOOK_URL => self.webhook_url = Some(url()?),
+            WEBHOOK_SECRET if webhook_key(value).is_none() => return Err(Mistake::NotAWebhookSecret),
+            WEBHOOK_SECRET => self.webhook_secret = Some(Confidential(value.to_owned())),
             TRUSTED_PROXIES => {
                 let networks: Option<Vec<IpNet>> = items(value).map(network).collect();
                 let advice = "list addresses or networks separated by commas, such as 192.0.2.10,10.88.0.0/16";

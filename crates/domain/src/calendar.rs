@@ -49,6 +49,12 @@ impl Zone {
         }
     }
 
+    /// The moment at which clocks show this hour, minute and second of a day, in Unix milliseconds; `None` if there is no such time.
+    pub fn moment_ms(&self, day: Date, [hour, minute, second]: [i8; 3]) -> Option<u64> {
+        let time = jiff::civil::Time::new(hour, minute, second, 0).ok()?;
+        day.to_datetime(time).to_zoned_datetime(self.0.clone()).ok()?.timestamp().as_millisecond().try_into().ok()
+    }
+
     /// The first moment after a day, in Unix milliseconds.
     pub fn end_ms(&self, day: Date) -> u64 {
         self.start_ms(add_days(day, 1))

@@ -151,18 +151,34 @@ pub struct Terms {
 
 /// The buyer of everything that staff sell at the counter. Sessions and accounts are UUIDs, so none has this name.
 const COUNTER: &str = "counter";
+/// The buyer of the sales that come from a till's file.
+const TILL: &str = "till";
 
 impl Buyer {
     /// The buyer of sales at the counter.
     pub fn counter() -> Self {
         COUNTER.parse().unwrap_or_else(|_| unreachable!("the name is short and visible"))
     }
+
+    /// The buyer of sales at the counter that were imported from a till.
+    pub fn till() -> Self {
+        TILL.parse().unwrap_or_else(|_| unreachable!("the name is short and visible"))
+    }
+
+    pub fn is_at_counter(&self) -> bool {
+        [COUNTER, TILL].contains(&self.as_str())
+    }
 }
 
 impl Order {
     /// Whether staff sold the books at the counter. A till took the money, so the order has no payment, document or mail.
     pub fn is_counter_sale(&self) -> bool {
-        self.terms.is_none() && self.buyer.as_str() == COUNTER
+        self.terms.is_none() && self.buyer.is_at_counter()
+    }
+
+    /// Whether it is a counter sale that was imported from a till.
+    pub fn is_till_sale(&self) -> bool {
+        self.terms.is_none() && self.buyer.as_str() == TILL
     }
 
     /// Whether its customer chose the book from a gift list.

@@ -50,6 +50,7 @@ pub mod shortfall;
 pub mod supplier;
 pub mod supply;
 pub mod tax;
+pub mod till;
 pub mod topic;
 pub mod tracking;
 mod uncertainty;

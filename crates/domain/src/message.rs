@@ -93,6 +93,14 @@ impl Message {
         Self::Quoted(text.into(), Box::new(reason.into()))
     }
 
+    /// Whether an import of books has stopped because the file lists a till's sales.
+    pub fn is_about_till_sales(&self) -> bool {
+        match self {
+            Self::NothingImported(reason) | Self::ReadingStopped(reason, _) => reason.is_about_till_sales(),
+            other => *other == Self::File(FileError::TillSales),
+        }
+    }
+
     pub fn text(error: impl std::fmt::Display) -> Self {
         Self::Text(format!("{error}"))
     }

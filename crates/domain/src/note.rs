@@ -29,6 +29,8 @@ pub enum Note {
     SellerTokenCreated(OperatorName),
     #[error("Created the API token {0}, which sells and corrects invoices.")]
     AccountantTokenCreated(OperatorName),
+    #[error("Created the API token {0}, which also changes books and stock.")]
+    ManagerTokenCreated(OperatorName),
     #[error("Revoked the API token {0}.")]
     TokenRevoked(OperatorName),
     #[error("Erased the customer of order {0}.")]

@@ -115,6 +115,13 @@ impl QuoteLine {
     pub fn new(state: &ItemState, quantity: Quantity, now_ms: u64) -> Self {
         Self { line: SoldLine::new(state, quantity, now_ms), class: state.tax_class() }
     }
+
+    /// The same copies at the price that a till has charged. Why that differs from the shop's is unknown, so it is no discount.
+    #[must_use]
+    pub fn at_price(self, cost: Money) -> Self {
+        let regular = self.line.regular.filter(|_| cost == self.line.cost);
+        Self { line: SoldLine { cost, regular, ..self.line }, ..self }
+    }
 }
 
 /// A sale in a catalog's journal.
@@ -219,6 +226,9 @@ pub struct Purchase {
     /// The copies of its books that earlier orders wait for. The sale has to leave as many. An order replica fills this in.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reserved: Vec<(ItemId, u64)>,
+    /// When a till has sold the books, in Unix milliseconds. The order gets this time, so that reports have it on the right day.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sold_ms: Option<u64>,
 }
 
 impl Purchase {
@@ -246,6 +256,7 @@ impl Purchase {
             taxes: None,
             day: None,
             reserved: Vec::new(),
+            sold_ms: None,
         }
     }
 }

@@ -30,6 +30,7 @@ pub mod step_obstacle;
 pub mod tasks;
 #[cfg(test)]
 mod tests;
+pub mod till;
 mod unanswered;
 pub mod uncollected;
 pub mod unpaid;

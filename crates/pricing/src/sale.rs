@@ -9,6 +9,11 @@ pub enum Markdown {
     Price(Money),
 }
 
+impl Markdown {
+    /// A book that is given away is more often a slip than a sale.
+    pub const MAX_PERCENT: u8 = 99;
+}
+
 /// A sale as staff ask for it.
 #[derive(Clone, Debug)]
 pub struct SaleTerms {

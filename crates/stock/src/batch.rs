@@ -113,10 +113,6 @@ impl Batch {
     /// Adds the cause and the previous values to `op`.
     fn add_cause(&self, op: &mut Op) {
         let Some(cause) = &self.cause else { return };
-        // A count that found no difference does not belong in the list of changes.
-        if matches!(op, Op::Mint { n: 0, .. }) {
-            return;
-        }
         let mut record =
             Provenance { cause: cause.clone(), at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
         match op {
@@ -408,4 +404,22 @@ impl Touched {
 /// The reference of a new book's first units, so that repeated imports add them once.
 fn opening_reference(item: ItemId) -> String {
     format!("opening-{item}")
+}
+
+impl Op {
+    /// The start of the references with which a rollback removes copies.
+    pub const SOLD_LATER: &str = "sold-later-";
+
+    /// Whether the entry says how many copies stood on the shelf: a count, a stock file, the first copies of a new book, or what a
+    /// rollback has kept out of stock for the sales that it lost.
+    pub fn is_count(&self) -> bool {
+        let (Self::Mint { item, reference, provenance, .. } | Self::Burn { item, reference, provenance, .. }) = self
+        else {
+            return false;
+        };
+        let way = provenance.as_ref().map(|provenance| provenance.cause.way);
+        matches!(way, Some(ChangeKind::StockTake | ChangeKind::Import))
+            || *reference == opening_reference(*item)
+            || reference.starts_with(Self::SOLD_LATER)
+    }
 }

@@ -10,7 +10,7 @@ use crate::waiting::held_line;
 use crate::{KnownSale, Op, Reference, Shelf};
 use domain::fulfilment::{Remainder, open_line};
 use domain::sale::SoldLine;
-use domain::{Buyer, Fulfilment, FulfilmentStep, ItemId, OrderId};
+use domain::{Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
 use std::collections::BTreeSet;
 
@@ -109,7 +109,7 @@ impl Shelf {
         let cancelled = || self.steps(order).any(|step| step.to == Fulfilment::Cancelled);
         if self.shipped_by(order, actor) {
             // If both replicas shipped, two parcels have left the shop. At the counter, a retry has repeated one handover.
-            let is_at_counter = own.sale.buyer == Buyer::counter() && own.sale.terms.is_none();
+            let is_at_counter = own.sale.buyer.is_at_counter() && own.sale.terms.is_none();
             let is_repeated = |line: &SoldLine| {
                 live[0].sale.lines.iter().any(|other| (other.item, other.quantity) == (line.item, line.quantity))
             };

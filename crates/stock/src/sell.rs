@@ -91,7 +91,8 @@ impl Shelf {
             let limited = terms.awaited.iter().map(|line| line.item).filter(|item| self.is_limited(&terms, *item));
             Box::new(Terms { books: self.sold_books(&purchase.basket), limited: limited.collect(), ..*terms })
         });
-        Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms, taxes: self.taxes(purchase) }))
+        let at_ms = purchase.sold_ms.map_or(now_ms, |sold_ms| sold_ms.min(now_ms));
+        Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms, terms, taxes: self.taxes(purchase) }))
     }
 
     /// The taxes of a purchase, with the classes of its articles.
@@ -135,10 +136,11 @@ impl Shelf {
         lines.collect()
     }
 
-    /// Returns the book's first day of sale, if that is still to come. A line that waits for its book is exempt.
+    /// Returns the book's first day of sale, if that is still to come. A line that waits for its book is exempt, and so is
+    /// one that a till has sold already.
     fn embargo(&self, purchase: &Purchase, line: Line, now_ms: u64) -> Option<Date> {
         let waits = purchase.terms.as_ref().is_some_and(|terms| terms.expects(line.item));
-        let book = self.book(line.item).filter(|_| !waits)?;
+        let book = self.book(line.item).filter(|_| !waits && purchase.sold_ms.is_none())?;
         book.state.embargo(purchase.day.unwrap_or_else(|| Zone::UTC.day(now_ms)))
     }
 
@@ -182,7 +184,8 @@ impl Shelf {
 }
 
 /// Whether this purchase may include the book. The second part of a split order may do so even if the book has since
-/// been archived.
+/// been archived, and so may a sale that a till has made already.
 fn is_offered(book: &crate::Book, purchase: &Purchase) -> bool {
-    book.is_offered() || book.exists() && purchase.terms.as_ref().is_some_and(|terms| terms.origin.is_some())
+    let is_second_part = purchase.terms.as_ref().is_some_and(|terms| terms.origin.is_some());
+    book.is_offered() || book.exists() && (is_second_part || purchase.sold_ms.is_some())
 }

@@ -56,7 +56,8 @@ impl ChangeRow {
         };
         let is_one_of_many =
             matches!(provenance.cause.way, ChangeKind::Import | ChangeKind::List(_) | ChangeKind::Samples);
-        let listed = !is_one_of_many || matches!(op, Op::Note { .. });
+        // A count that found no difference has changed nothing. Only its time is of use.
+        let listed = !is_one_of_many && !matches!(op, Op::Mint { n: 0, .. }) || matches!(op, Op::Note { .. });
         Some(Self { place: ChangePlace { at_ms: provenance.at_ms, actor, seq }, item, listed })
     }
 }

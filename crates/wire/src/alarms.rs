@@ -35,10 +35,12 @@ pub enum AlarmKind {
     Offsite,
     /// A visitor was kept from ordering, because their network or mailbox has reached its limit.
     VisitorLimit,
+    /// `webhook_url` does not take the changes of orders.
+    Webhook,
 }
 
 impl AlarmKind {
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 15] = [
         Self::ReplicaDown,
         Self::StrandedUnits,
         Self::Disk,
@@ -53,6 +55,7 @@ impl AlarmKind {
         Self::Connections,
         Self::Offsite,
         Self::VisitorLimit,
+        Self::Webhook,
     ];
 
     /// Returns its name in JSON, and in the label `kind` of the metric `frontend_alarms`.
@@ -72,6 +75,7 @@ impl AlarmKind {
             Self::Connections => "connections",
             Self::Offsite => "offsite",
             Self::VisitorLimit => "visitor_limit",
+            Self::Webhook => "webhook",
         }
     }
 }

@@ -91,3 +91,11 @@ pub struct BookedQuery {
     pub key: IdempotencyKey,
     pub counted: BTreeMap<ItemId, u64>,
 }
+
+/// Asks when each of these books was last counted, unless that was before `since_ms`. Times are Unix milliseconds.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LastCountsQuery {
+    pub books: Vec<ItemId>,
+    pub since_ms: u64,
+}

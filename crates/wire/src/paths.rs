@@ -116,6 +116,9 @@ pub const READ_SHELVES: &str = "/internal/shelves/read";
 pub const READ_REFERENCES: &str = "/internal/references/read";
 pub const READ_BOOKED_COUNTS: &str = "/internal/shelves/booked";
 
+/// Returns when books were last counted.
+pub const READ_LAST_COUNTS: &str = "/internal/shelves/last-counts";
+
 // Catalogs: imports.
 
 pub const ENTER_BOOK: &str = "/internal/book-entries";
@@ -161,6 +164,8 @@ pub const BUY: &str = "/internal/orders";
 pub const BUY_PATIENTLY: &str = "/internal/orders/alone";
 /// Lists the orders of one buyer.
 pub const ORDERS_OF_BUYER: &str = "/internal/orders/of";
+/// Returns those of some orders that the replica has.
+pub const ORDERS_BY_ID: &str = "/internal/orders/by-id";
 /// Lists the orders of the shop, the latest first.
 pub const LATEST_ORDERS: &str = "/internal/orders/latest";
 /// Returns the receipt of an order, by its number or its id.

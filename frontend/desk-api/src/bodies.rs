@@ -241,7 +241,7 @@ pub(crate) struct Shipment {
     pub(crate) copies: Option<u32>,
 }
 
-/// A request to record a payment.
+/// A request to record a payment or a refund.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewPayment {
@@ -257,7 +257,7 @@ pub(crate) struct NewPayment {
     /// `cash`, `card`, `transfer` or `cheque`.
     #[schema(value_type = String, pattern = "^(cash|card|transfer|cheque)$")]
     pub(crate) method: Method,
-    /// Whether the amount may be more than is due. The shop then owes a refund.
+    /// Whether the amount may be more than is due. After such a payment, the shop owes a refund.
     #[serde(default)]
     pub(crate) allow_excess: bool,
 }
@@ -287,6 +287,10 @@ pub(crate) struct BookLine {
     #[schema(minimum = 1, maximum = 9999)]
     #[serde(default, deserialize_with = "whole_or_null")]
     pub(crate) quantity: Option<u32>,
+    /// In a counter sale, what the till has charged for one copy, in cents. Without it, the shop's price applies.
+    #[schema(maximum = 1_000_000_000)]
+    #[serde(default, deserialize_with = "whole_or_null")]
+    pub(crate) price_cents: Option<u32>,
 }
 
 /// A delivery that has been added to the stock.

@@ -1,12 +1,13 @@
 //! Sales at the counter and deliveries of books, each once for its `Idempotency-Key`.
 
 use super::bodies::{BookLine, BookLines, DeskOrder, ReceivedBook, ReceivedBooks};
+use super::prices::price;
 use super::respond;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::code::Code;
 use domain::sale::{Basket, Line};
-use domain::{IdempotencyKey, Isbn, ItemId, ItemState, NotValid, OperatorName, Problem, ProblemKind, offers};
+use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, NotValid, OperatorName, Problem, ProblemKind, offers};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use serve::Refusal;
 use serve::input::Json;
@@ -17,7 +18,7 @@ use shop::buying::cart::basket_problem;
 use shop::buying::counter::{HandOverError, MAX_COPIES, MAX_RECEIVED_TITLES};
 use shop::common::derived_key;
 use std::collections::BTreeMap;
-use web::bearer::SellerToken;
+use web::bearer::{SellerToken, manager};
 use wire::book::CodeMatch;
 
 /// Books that are looked up at once.
@@ -29,8 +30,9 @@ const OTHER_LAYOUT: &str =
 
 /// Returns the key of a request. It belongs to the token's name: two tills may print the same receipt number, and a new token
 /// with the old name repeats the old requests.
-fn key(request: &HttpRequest, by: &OperatorName) -> Result<IdempotencyKey, Problem> {
-    let detail = "Idempotency-Key is missing: send the number of the receipt or the delivery note.";
+pub(super) fn key(request: &HttpRequest, by: &OperatorName) -> Result<IdempotencyKey, Problem> {
+    let detail =
+        "Idempotency-Key is missing: send a text that only this change has, such as the number of its receipt.";
     let key = idempotency_key(request)?.ok_or_else(|| Problem::missing("Idempotency-Key", detail))?;
     Ok(derived_key(&key, &by.as_str().to_lowercase()))
 }
@@ -130,7 +132,7 @@ pub(super) async fn find_book(
     })
 }
 
-fn read_isbn(text: &str, path: &str) -> Result<Isbn, Problem> {
+pub(super) fn read_isbn(text: &str, path: &str) -> Result<Isbn, Problem> {
     let code = Code::read(text);
     let field = format!("{path}isbn");
     match code.isbn() {
@@ -140,12 +142,12 @@ fn read_isbn(text: &str, path: &str) -> Result<Isbn, Problem> {
     }
 }
 
-/// Returns the copies of each book. Nothing is booked unless all books are known.
+/// Returns the copies of each book, and the prices that the lines give. Nothing is booked unless all books are known.
 async fn copies_by_book(
     shop: &Shop,
     lines: Vec<BookLine>,
     purpose: Purpose<'_>,
-) -> Result<BTreeMap<ItemId, u32>, Problem> {
+) -> Result<(BTreeMap<ItemId, u32>, BTreeMap<ItemId, Money>), Problem> {
     if !(1..=MAX_RECEIVED_TITLES).contains(&lines.len()) {
         return Err(Problem::invalid("lines", format!("lines must have 1 to {MAX_RECEIVED_TITLES} entries.")));
     }
@@ -159,11 +161,18 @@ async fn copies_by_book(
             purpose,
         )
         .await?;
-        Ok::<_, Problem>((item, line.quantity.unwrap_or(1)))
+        let price =
+            line.price_cents.map(|cents| price(shop, &format!("lines[{index}].price_cents"), cents)).transpose()?;
+        Ok::<_, Problem>((item, line.quantity.unwrap_or(1), price))
     };
     let found: Vec<_> = stream::iter(lines).enumerate().map(find).buffered(CONCURRENT_BOOKS).try_collect().await?;
     let mut books = BTreeMap::<ItemId, u32>::new();
-    for (index, (item, quantity)) in found.into_iter().enumerate() {
+    let mut prices = BTreeMap::new();
+    for (index, (item, quantity, price)) in found.into_iter().enumerate() {
+        if *prices.entry(item).or_insert(price) != price {
+            let detail = "All copies of a book must have the same price. Send the others as a sale of their own.";
+            return Err(Problem::invalid(&format!("lines[{index}].price_cents"), detail));
+        }
         let copies = books.entry(item).or_default();
         *copies = copies.saturating_add(quantity);
         if quantity == 0 || *copies > MAX_COPIES {
@@ -171,7 +180,7 @@ async fn copies_by_book(
             return Err(Problem::invalid(&format!("lines[{index}].quantity"), detail));
         }
     }
-    Ok(books)
+    Ok((books, prices.into_iter().filter_map(|(item, price)| Some((item, price?))).collect()))
 }
 
 fn basket(books: BTreeMap<ItemId, u32>) -> Result<Basket, NotValid> {
@@ -187,9 +196,12 @@ pub(super) async fn hand_over(
     Json(BookLines { lines }): Json<BookLines>,
 ) -> Result<HttpResponse, Refusal> {
     let key = key(&request, &by)?;
-    let basket = basket(copies_by_book(&shop, lines, Purpose::Sale(&key)).await?)
-        .map_err(|error| Problem::named(format!("lines: {error}.")))?;
-    let order = shop.buying.counter.hand_over(&key, basket, &by).await.map_err(|error| match error {
+    if lines.iter().any(|line| line.price_cents.is_some()) {
+        manager(&request).await?;
+    }
+    let (copies, prices) = copies_by_book(&shop, lines, Purpose::Sale(&key)).await?;
+    let basket = basket(copies).map_err(|error| Problem::named(format!("lines: {error}.")))?;
+    let order = shop.buying.counter.hand_over_at(&key, basket, &prices, &by).await.map_err(|error| match error {
         HandOverError::Purchase(error) => basket_problem(&error),
         HandOverError::Step(problem) => problem,
     })?;
@@ -204,7 +216,10 @@ pub(super) async fn receive(
     Json(BookLines { lines }): Json<BookLines>,
 ) -> Result<HttpResponse, Refusal> {
     let key = key(&request, &by)?;
-    let copies = copies_by_book(&shop, lines, Purpose::Delivery).await?;
+    if let Some(index) = lines.iter().position(|line| line.price_cents.is_some()) {
+        return Err(Problem::invalid(&format!("lines[{index}].price_cents"), "A delivery sets no prices.").into());
+    }
+    let (copies, _) = copies_by_book(&shop, lines, Purpose::Delivery).await?;
     let mut books = Vec::new();
     let mut failures = Vec::new();
     for (item, result) in shop.buying.counter.receive(&key, &copies, &by).await {

@@ -5,7 +5,7 @@ use super::bodies::{
     ReceivedBook, ReceivedBooks, Shipment,
 };
 use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, list_names};
-use super::{bodies, corrections};
+use super::{bodies, books, corrections, prices, returns, stock, till};
 use domain::billing::DocumentKind;
 use domain::booking::{Direction, Method};
 use domain::shortfall::not_enough;
@@ -18,24 +18,24 @@ use utoipa::openapi::Required;
 use utoipa::openapi::path::Parameter;
 use utoipa::openapi::request_body::RequestBody;
 use utoipa::openapi::schema::{ObjectBuilder, SchemaFormat, Type};
-use web::bearer::{NO_TOKEN, ONLY_READS};
+use web::bearer::{NO_MANAGER, NO_TOKEN, ONLY_READS};
 use web::openapi::{
     DESK, Described, ErrorRow, NamedSchema, customer, json_body_of, named_schema, part, query, reference, required_key,
     short, whole,
 };
 
-const ISBN: &str = "9780306406157";
+pub(super) const ISBN: &str = "9780306406157";
 const INVOICE: &str = "A3F9C1-2027-000123";
 const CREATED_MS: u64 = 1_799_053_200_000;
 
-const NO_ORDER: ErrorRow = (404, ProblemKind::NoSuchOrder, "There is no order with this number.");
+pub(super) const NO_ORDER: ErrorRow = (404, ProblemKind::NoSuchOrder, "There is no order with this number.");
 const NO_BOOK: ErrorRow =
     (404, ProblemKind::NoSuchItem, "lines[0].isbn: the shop has no such book. Add it at the desk first.");
 pub(super) const WRONG_MEDIA_TYPE: ErrorRow =
     (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
 const WRONG_LIMIT: ErrorRow = (422, ProblemKind::Invalid, "limit must be a whole number from 1 to 200.");
 
-fn example_order() -> DeskOrder {
+pub(super) fn example_order() -> DeskOrder {
     let number = OrderNumber(196);
     let line = DeskLine {
         item: ItemId(44),
@@ -102,15 +102,15 @@ fn example_order() -> DeskOrder {
     }
 }
 
-fn text() -> ObjectBuilder {
+pub(super) fn text() -> ObjectBuilder {
     ObjectBuilder::new().schema_type(Type::String)
 }
 
-fn choice(values: &[&str]) -> ObjectBuilder {
+pub(super) fn choice(values: &[&str]) -> ObjectBuilder {
     text().enum_values(Some(values.iter().copied()))
 }
 
-fn number() -> Parameter {
+pub(super) fn number() -> Parameter {
     part("number", text(), "The order's `number` or `short_number`.", "B17")
 }
 
@@ -142,6 +142,11 @@ fn writing(id: &str, summary: &str, description: &str) -> Described {
             (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         ])
         .refuses_as(Problem::uncertain(503, ProblemKind::NoAnswer, "No response was received. Send it again."))
+}
+
+/// Starts the description of an operation for tokens with the role Manager.
+pub(super) fn managing(id: &str, summary: &str, description: &str) -> Described {
+    writing(id, summary, description).refuses(&[(403, ProblemKind::WrongRole, NO_MANAGER), WRONG_MEDIA_TYPE])
 }
 
 /// Starts the description of a change of one order.
@@ -267,7 +272,7 @@ pub(super) fn cancel() -> Described {
         "The copies go back on sale, a credit note is issued for any invoice, and the customer is emailed. An online \
          payment is refunded to the card automatically. This can't be undone.",
     )
-    .refuses(&[(409, ProblemKind::StepNotAllowed, "This order has left the shop. Record a return at the desk.")])
+    .refuses(&[(409, ProblemKind::StepNotAllowed, "This order has left the shop. Record a return instead.")])
 }
 
 pub(super) fn pay() -> Described {
@@ -315,7 +320,8 @@ pub(super) fn hand_over() -> Described {
         "Either all lines are sold or none are. The limit is 100 books, with up to 100 copies of each. The order has \
          no customer, payment, invoice or email, because the till takes the money. Retrying with the same key returns \
          the same order; reusing the key for different books is rejected (422). An ISBN selects the new book if it is \
-         in stock, and otherwise the used one (409, `several-offers`, if there is more than one).",
+         in stock, and otherwise the used one (409, `several-offers`, if there is more than one). A token with \
+         the role Manager may give a line its own `price_cents`.",
     )
     .takes([required_key(
         "The till's receipt number. Tokens with the same name must never reuse it for another sale.",
@@ -372,4 +378,18 @@ pub const SCHEMAS: &[fn() -> NamedSchema] = &[
     named_schema::<bodies::BookLine>,
     named_schema::<ReceivedBooks>,
     named_schema::<ReceivedBook>,
+    named_schema::<returns::NewReturn>,
+    named_schema::<books::DeskBook>,
+    named_schema::<books::DeskSale>,
+    named_schema::<books::DeskBooks>,
+    named_schema::<books::BookDetails>,
+    named_schema::<books::NewDeskBook>,
+    named_schema::<books::AddedBook>,
+    named_schema::<prices::NewPrice>,
+    named_schema::<prices::NewSale>,
+    named_schema::<stock::StockCorrection>,
+    named_schema::<stock::StockCount>,
+    named_schema::<till::TillImport>,
+    named_schema::<till::TillQuestion>,
+    named_schema::<till::TillBadRow>,
 ];

@@ -1,11 +1,17 @@
 //! `/api/v1/desk`: the work of the desk for tills, shipping tools and scripts. Every operation needs a token.
 
 mod bodies;
+mod books;
 mod corrections;
 mod counter;
 mod docs;
 mod lists;
 mod order;
+mod prices;
+mod reports;
+mod returns;
+mod stock;
+mod till;
 
 pub use docs::SCHEMAS;
 
@@ -21,6 +27,11 @@ const LINES: &str = r#"{"lines":[{"item":4294967000,"quantity":1}]}"#;
 
 /// The endpoints, with paths relative to `/api/v1`.
 pub fn endpoints() -> Vec<Endpoint> {
+    let areas = [selling(), returns::endpoints(), books::endpoints(), prices::endpoints(), stock::endpoints()];
+    areas.into_iter().flatten().chain([till::endpoint(), reports::endpoint()]).collect()
+}
+
+fn selling() -> Vec<Endpoint> {
     vec![
         at("/desk/orders").read(lists::orders).operator().described(docs::orders),
         at("/desk/order-changes").read(lists::changes).operator().described(docs::changes),

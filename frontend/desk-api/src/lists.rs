@@ -23,7 +23,7 @@ pub(super) const DEFAULT_LIMIT: u32 = 50;
 /// Maximum orders of a page.
 pub(super) const MAX_LIMIT: u32 = 200;
 /// Maximum characters of a search.
-const MAX_QUERY_LENGTH: usize = 200;
+pub(super) const MAX_QUERY_LENGTH: usize = 200;
 /// Orders whose books are loaded at once.
 const CONCURRENT_ORDERS: usize = 16;
 /// The first day of a period without `from`.
@@ -89,16 +89,16 @@ impl OrdersQuery {
     }
 }
 
-fn day(field: &str, text: &str) -> Result<Date, Problem> {
+pub(super) fn day(field: &str, text: &str) -> Result<Date, Problem> {
     parse_day(text).ok_or_else(|| Problem::invalid(field, format!("{field} must be a date such as 2027-01-31.")))
 }
 
-fn limit(limit: Option<u32>) -> Result<u32, Problem> {
+pub(super) fn limit(limit: Option<u32>) -> Result<u32, Problem> {
     let limit = Some(limit.unwrap_or(DEFAULT_LIMIT)).filter(|limit| (1..=MAX_LIMIT).contains(limit));
     limit.ok_or_else(|| Problem::invalid("limit", format!("limit must be a whole number from 1 to {MAX_LIMIT}.")))
 }
 
-fn wrong_cursor() -> Problem {
+pub(super) fn wrong_cursor() -> Problem {
     Problem::invalid("cursor", "cursor must be the `next` value from the previous page of the same query.")
 }
 

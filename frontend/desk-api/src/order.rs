@@ -9,7 +9,7 @@ use domain::booking::{Booking, Direction, Method};
 use domain::money::has_decimals;
 use domain::order::Order;
 use domain::tracking::Tracking;
-use domain::{Fulfilment, Money, Problem, ProblemKind};
+use domain::{Fulfilment, Money, OperatorName, Problem, ProblemKind};
 use order_rules::step_obstacle::{StepObstacle, Warning, step_obstacle};
 use serde::de::DeserializeOwned;
 use serve::Refusal;
@@ -45,7 +45,7 @@ pub(super) async fn changed(shop: &Shop, result: Result<Order, Problem>) -> Resu
     Ok(respond(&DeskOrder::load(shop, order).await, false))
 }
 
-fn not_allowed(detail: &str) -> Problem {
+pub(super) fn not_allowed(detail: &str) -> Problem {
     Problem::definite(409, ProblemKind::StepNotAllowed, detail)
 }
 
@@ -69,7 +69,7 @@ async fn advance(
             "This order's online payment is disputed or partly refunded. Review the order at the desk.",
         )),
         Some(StepObstacle::Warning(Warning::LostCopies)) => Err(not_allowed(
-            "A copy needed for this order was missing in a stock count. Count that book again, or \
+            "A copy needed for this order was missing from the shelf. Count that book again, or \
                 review the order at the desk.",
         )),
         Some(StepObstacle::Warning(Warning::AddressErased | Warning::TestPayment)) | None => {
@@ -162,7 +162,18 @@ pub(super) async fn pay(
     request: HttpRequest,
     Json(payment): Json<NewPayment>,
 ) -> Result<HttpResponse, Refusal> {
-    let NewPayment { before, amount_cents: cents, method, allow_excess } = payment;
+    book(&shop, &number, &request, Direction::Payment, payment, &by).await
+}
+
+/// Records a payment or a refund.
+pub(super) async fn book(
+    shop: &Shop,
+    number: &str,
+    request: &HttpRequest,
+    direction: Direction,
+    NewPayment { before, amount_cents: cents, method, allow_excess }: NewPayment,
+    by: &OperatorName,
+) -> Result<HttpResponse, Refusal> {
     let is_whole = has_decimals(&shop.currency) || cents.is_multiple_of(100);
     if cents == 0 || cents > Money::MAX_CENTS || !is_whole {
         let detail = "amount_cents must be from 1 to 1000000000, and a multiple of 100 in a currency without decimals.";
@@ -172,22 +183,16 @@ pub(super) async fn pay(
         let detail = "method must be cash, card, transfer or cheque. The shop records online payments itself, when Stripe reports them.";
         return Err(Problem::invalid("method", detail).into());
     }
-    let order = load(&shop, &number).await?;
+    let order = load(shop, number).await?;
     let form = request.headers().get("Idempotency-Key").map(|key| form_number(key.as_bytes()));
-    let booking = Booking {
-        before: before as usize,
-        direction: Direction::Payment,
-        cents: cents.into(),
-        method: Some(method),
-        form,
-    };
+    let booking = Booking { before: before as usize, direction, cents: cents.into(), method: Some(method), form };
     // `before` marks a repetition, whatever its key. The key counts only at a replica that lacks the first payment.
     let earlier = order.bookings().into_iter().map(|one| one.booking).find(|one| Booking { form, ..*one } == booking);
     if earlier.is_none() {
-        check_new_payment(&order, booking, allow_excess)?;
+        check_new_booking(&order, booking, allow_excess)?;
     }
     let booking = earlier.unwrap_or(booking);
-    changed(&shop, shop.orders.record_booking(&order, booking, &by).await).await
+    changed(shop, shop.orders.record_booking(&order, booking, by).await).await
 }
 
 /// Returns the number that stands for a key in a booking.
@@ -195,7 +200,7 @@ fn form_number(key: &[u8]) -> u32 {
     Uuid::new_v5(&Uuid::NAMESPACE_OID, key).as_fields().0
 }
 
-fn check_new_payment(order: &Order, booking: Booking, allow_excess: bool) -> Result<(), Problem> {
+fn check_new_booking(order: &Order, booking: Booking, allow_excess: bool) -> Result<(), Problem> {
     if order.is_counter_sale() {
         return Err(not_allowed("Counter sales are paid at the till, so their payments can't be recorded here."));
     }
@@ -204,9 +209,15 @@ fn check_new_payment(order: &Order, booking: Booking, allow_excess: bool) -> Res
         let detail = format!("before must now be {recorded}. Fetch the order again. Nothing was recorded.");
         return Err(Problem::definite(409, ProblemKind::OrderChanged, detail).at("before"));
     }
+    let held_cents = order.paid_cents().saturating_sub(order.refunded_cents());
+    if booking.direction == Direction::Refund && booking.cents > held_cents {
+        return Err(
+            not_allowed(&format!("Only {held_cents} cents have been paid and not refunded.")).at("amount_cents")
+        );
+    }
     let due_cents = order_rules::online_payment::bookable_cents(order, booking.direction);
     if booking.cents > due_cents && !allow_excess {
-        let detail = format!("Only {due_cents} cents are due. Send allow_excess to record an overpayment.");
+        let detail = format!("Only {due_cents} cents are due. Send allow_excess to record more.");
         return Err(not_allowed(&detail).at("amount_cents"));
     }
     Ok(())

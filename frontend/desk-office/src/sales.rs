@@ -39,8 +39,6 @@ use wire::sale_price::SaleChange;
 pub(crate) const PATH: &str = "/desk/books/sale";
 /// Maximum size of the form, in bytes.
 pub(crate) const FORM_BYTES: usize = 64 * 1024;
-/// A book that is given away is more often a slip than a sale.
-const MAX_PERCENT: u8 = 99;
 
 #[derive(Template)]
 #[template(path = "pages/desk/sale.html")]
@@ -185,7 +183,7 @@ impl<'a> SaleVisit<'a> {
             };
             self.books.iter().all(fits)
         };
-        if let Some(percent) = (1..=MAX_PERCENT).find(is_common) {
+        if let Some(percent) = (1..=Markdown::MAX_PERCENT).find(is_common) {
             self.form.percent = percent.to_string();
         } else if sales.iter().all(|other| other.price == sale.price) {
             self.form.price = format_price(self.texts, &self.shop.currency, sale.price);
@@ -235,9 +233,9 @@ impl<'a> SaleVisit<'a> {
                 Ok(price) => Ok(Markdown::Price(price)),
                 Err(message) => Err(Error::in_field("price", message)),
             },
-            (percent, "") => parse_percent(percent, MAX_PERCENT)
+            (percent, "") => parse_percent(percent, Markdown::MAX_PERCENT)
                 .map(Markdown::Percent)
-                .ok_or_else(|| Error::in_field("percent", words.invalid_percent(MAX_PERCENT))),
+                .ok_or_else(|| Error::in_field("percent", words.invalid_percent(Markdown::MAX_PERCENT))),
             _ => Err(Error::in_field("price", words.percent_or_price())),
         };
         match (markdown, read_days(self.texts, [first_day, last_day], self.settings.today())) {

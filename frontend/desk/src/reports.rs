@@ -2,10 +2,10 @@
 
 mod archive;
 pub(crate) mod chart;
-pub(crate) mod files;
+pub mod files;
 pub(crate) mod period;
 pub(crate) mod sellers;
-mod stock;
+pub(crate) mod stock;
 mod titles;
 
 use crate::access::Administrator;

@@ -5,6 +5,8 @@ pub(crate) mod lost_payments;
 mod sold_out;
 mod work;
 
+pub(crate) use work::waited;
+
 use crate::access::{AdministratorForm, NoFields, Seller};
 use crate::page::{DeskFrame, Section, frame};
 use crate::reports::chart::Chart;
@@ -43,6 +45,8 @@ struct TodayPage {
     sales: Option<Sales>,
     sold_out: SoldOut,
     checklist: Option<Checklist>,
+    /// How old the till's last imported sale is.
+    till_age: Option<String>,
 }
 
 /// The sales of the last days.
@@ -74,12 +78,13 @@ pub(super) async fn show(
     let texts = visitor::texts(&request);
     let settings = shop.settings.current();
     let period = last_days(&settings, CHART_DAYS);
-    let (work, sales, sold_out, checklist, unrecognised, _) = futures::join!(
+    let (work, sales, sold_out, checklist, unrecognised, till, _) = futures::join!(
         Work::load(&shop, texts),
         shop.order_reader.daily_sales(period.first, period.last),
         SoldOut::load(&shop, texts, request.query_string() == "titles=all"),
         setup::checklist(&shop, texts),
         shop.stock.unrecognised.list(),
+        shop.buying.till.state(),
         // Staff may be looking because a customer could not pay.
         shop.orders.payments.current_status(),
     );
@@ -90,6 +95,18 @@ pub(super) async fn show(
     if let copies @ 1.. = unrecognised.iter().flatten().map(|entry| u64::from(entry.copies)).sum::<u64>() {
         let link = Some(Link::new(crate::scan::unrecognised::PATH, texts.desk_scan().show_aside()));
         alarms.push(Alarm { text: texts.desk_scan().listed_unrecognised(copies), link });
+    }
+    let till = till.map(|state| crate::till::Status::new(&shop, texts, &state)).unwrap_or_default();
+    let words = texts.desk_till();
+    if till.is_unfinished {
+        alarms.push(Alarm {
+            text: words.unfinished().into(),
+            link: Some(Link::new(crate::till::PATH, words.import_link())),
+        });
+    }
+    if till.questions > 0 {
+        let link = Some(Link::new(crate::till::PATH, words.answer_link()));
+        alarms.push(Alarm { text: words.open_questions(till.questions), link });
     }
     let weekday = texts.weekday(period.last);
     let restored_ms = shop.system.restore.as_ref().and_then(RestoreNotice::shown_ms);
@@ -103,6 +120,7 @@ pub(super) async fn show(
         sales: sales.ok().map(|sales| Sales::new(texts, &shop.currency, &sales.days)),
         sold_out: sold_out.unwrap_or_default(),
         checklist,
+        till_age: till.age,
     };
     private_page(StatusCode::OK, &page)
 }

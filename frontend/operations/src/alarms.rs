@@ -16,7 +16,7 @@ mod observation;
 mod record;
 mod timers;
 mod unpaid_stock;
-mod webhook;
+pub(crate) mod webhook;
 mod wording;
 
 pub use delivery::{Receiver, Receivers};
@@ -27,6 +27,7 @@ use crate::Config;
 use crate::backups::Backups;
 use crate::frontends::Frontends;
 use crate::offsite_copy::OffsiteCopy;
+use crate::order_webhook::OrderWebhook;
 use cluster::{AlarmSettings, Member};
 use exchange::{LocalStatus, RecordFile};
 use fault::{Fault, Translations};
@@ -104,6 +105,7 @@ pub(crate) struct Sources {
     pub(crate) readiness: Readiness,
     pub(crate) backups: Arc<Backups>,
     pub(crate) offsite: Arc<OffsiteCopy>,
+    pub(crate) order_webhook: Arc<OrderWebhook>,
 }
 
 pub struct Alarms {
@@ -116,6 +118,7 @@ pub struct Alarms {
     offsite: Arc<OffsiteCopy>,
     spans_machines: bool,
     webhooks: Webhooks,
+    order_webhook: Arc<OrderWebhook>,
     file: tokio::sync::Mutex<RecordFile>,
     state: Mutex<State>,
 }
@@ -123,7 +126,7 @@ pub struct Alarms {
 impl Alarms {
     /// Creates the alarms, with the record of the last run.
     pub(crate) fn new(config: Config, frontends: Frontends, sources: Sources) -> Self {
-        let Sources { shop, clients, readiness, backups, offsite } = sources;
+        let Sources { shop, clients, readiness, backups, offsite, order_webhook } = sources;
         let file = RecordFile::open(&config);
         let state = State {
             timers: Timers::new(clock::now_ms()),
@@ -143,6 +146,7 @@ impl Alarms {
             backups,
             offsite,
             webhooks: Webhooks::default(),
+            order_webhook,
             file: file.into(),
             state: state.into(),
         }
@@ -287,6 +291,7 @@ impl Alarms {
             offsite,
             is_offsite_unconfirmed: self.offsite.is_unconfirmed(),
             payment: state.statuses().filter_map(|status| status.payment).min(),
+            webhook: state.statuses().filter_map(|status| status.webhook).min(),
             unpaid_stock: state.unpaid_stock,
             shared_address: state.statuses().filter_map(|status| status.shared_address).min(),
             has_refused_visitor: state.statuses().any(|status| status.has_refused_visitor),

@@ -1,5 +1,5 @@
 //! What a frontend does so that the shop can run unattended: it schedules backups, keeps the off-site copy current, and raises
-//! alarms. It also starts the command that fetches covers.
+//! alarms. It also sends the changes of orders to a webhook, and starts the command that fetches covers.
 
 pub mod alarms;
 pub mod backups;
@@ -7,6 +7,7 @@ mod config;
 mod covers;
 pub mod frontends;
 pub mod offsite_copy;
+mod order_webhook;
 
 pub use config::Config;
 pub use covers::CoverFetcher;
@@ -16,6 +17,7 @@ use backups::Backups;
 use cluster::{Member, ShopMark};
 use frontends::Frontends;
 use offsite_copy::OffsiteCopy;
+use order_webhook::OrderWebhook;
 use serve::endpoint::Endpoint;
 use serve::{Caller, Readiness, task};
 use shop::Shop;
@@ -30,6 +32,7 @@ pub struct Operations {
     pub backups: Arc<Backups>,
     pub offsite: Arc<OffsiteCopy>,
     pub covers: CoverFetcher,
+    order_webhook: Arc<OrderWebhook>,
     config: Config,
     frontends: Frontends,
     shop: Arc<Shop>,
@@ -50,7 +53,9 @@ impl Operations {
         let covers = CoverFetcher { config: config.clone(), catalogs: Arc::clone(&clients.catalogs) };
         let offsite =
             Arc::new(OffsiteCopy::new(config.clone(), frontends.clone(), Arc::clone(&shop), Arc::clone(&backups)));
+        let order_webhook = Arc::new(OrderWebhook::new(config.clone(), frontends.clone(), Arc::clone(&shop)));
         let sources = Sources {
+            order_webhook: Arc::clone(&order_webhook),
             shop: Arc::clone(&shop),
             clients,
             readiness,
@@ -58,7 +63,7 @@ impl Operations {
             offsite: Arc::clone(&offsite),
         };
         let alarms = Arc::new(Alarms::new(config.clone(), frontends.clone(), sources));
-        Self { alarms, backups, offsite, covers, config, frontends, shop }
+        Self { alarms, backups, offsite, covers, order_webhook, config, frontends, shop }
     }
 
     /// Starts the tasks that run as long as the frontend does.
@@ -67,6 +72,7 @@ impl Operations {
         task::spawn(self.frontends.clone().follow_roster());
         self.alarms.spawn_tasks();
         self.backups.spawn_tasks();
+        task::spawn(Arc::clone(&self.order_webhook).keep_sending());
         task::spawn(Arc::clone(&self.offsite).drive());
         task::spawn(Arc::clone(&self.backups).follow_checklist(Arc::clone(&self.shop)));
         task::spawn(Arc::clone(&self.backups).follow_downloads(Arc::clone(&self.shop)));

@@ -26,6 +26,7 @@ pub struct Shop {
     pub orders: Arc<orders::OrderService>,
     pub stock: stock::StockServices,
     pub order_reader: Arc<order_reader::OrderReader>,
+    pub webhook_cursor: order_reader::webhook_cursor::WebhookCursor,
     pub mailer: Arc<mails::Mailer>,
     pub people: people::PeopleServices,
     pub books: books::BookServices,

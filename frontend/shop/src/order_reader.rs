@@ -4,6 +4,7 @@ pub mod listing;
 pub mod notes;
 pub mod person;
 mod reports;
+pub mod webhook_cursor;
 
 pub use tier_clients::orders::{OrderLookupError, OrdersPart};
 

@@ -12,11 +12,13 @@ use crate::buying::checkout::Checkout;
 use crate::buying::codes::Codes;
 use crate::buying::counter::Counter;
 use crate::buying::gifts::Marks;
+use crate::buying::till::Till;
 use crate::common::change_record::ChangeRecord;
 use crate::common::currency::Currency;
 use crate::common::watchers::{Most, Watchers};
 use crate::mails::Mailer;
 use crate::order_reader::OrderReader;
+use crate::order_reader::webhook_cursor::WebhookCursor;
 use crate::orders::lookups::Lookups;
 use crate::orders::payment_provider::Payments;
 use crate::orders::visitor_limits::VisitorLimits;
@@ -160,12 +162,14 @@ impl Shop {
                 carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
                 checkout,
                 codes: Codes::new(objects, Arc::clone(&settings), Arc::clone(&currency)),
+                till: Till::new(counter.clone(), objects),
                 counter,
                 lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
                 marks: Marks::new(objects.clone(), secret),
                 contexts,
             },
             order_reader: Arc::clone(&order_service.reader),
+            webhook_cursor: WebhookCursor::new(objects),
             orders: order_service,
             stock: StockServices { inventory, on_order, purchasing, unrecognised: UnrecognisedBooks::new(objects) },
             mailer,
@@ -205,6 +209,7 @@ impl Shop {
         let shop = Arc::clone(self);
         task::spawn(async move { shop.people.staff.sign_outs.keep_current().await });
         task::spawn(Arc::clone(&self.orders).run_outbox());
+        task::spawn(self.buying.till.clone().keep_finishing());
         task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.stock.on_order.clone()));
         task::spawn(self.books.sourcing.clone().keep_lists_current(Arc::clone(&self.buying.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());

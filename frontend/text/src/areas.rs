@@ -40,6 +40,7 @@ pub(crate) mod desk_settings;
 pub(crate) mod desk_stripe;
 pub(crate) mod desk_supply;
 pub(crate) mod desk_system;
+pub(crate) mod desk_till;
 pub(crate) mod desk_today;
 pub(crate) mod desk_waiting;
 pub(crate) mod desk_withdrawals;
@@ -102,6 +103,7 @@ pub use desk_plans::DeskPlanTexts;
 pub use desk_scan::DeskScanTexts;
 pub use desk_settings::DeskSettingTexts;
 pub use desk_stripe::DeskStripeTexts;
+pub use desk_till::DeskTillTexts;
 pub use desk_today::DeskTodayTexts;
 pub use desk_withdrawals::DeskWithdrawalTexts;
 pub use documents::DocumentTexts;
@@ -147,7 +149,7 @@ areas! {
     desk_discounts,
     desk_documents, desk_failures, desk_fakes, desk_imports, desk_lists, desk_offsite, desk_online, desk_order_page,
     desk_orders, desk_outcomes, desk_pages, desk_payments, desk_person, desk_plans, desk_reports, desk_scan,
-    desk_settings, desk_stripe, desk_supply, desk_system, desk_today, desk_waiting, desk_withdrawals, discounts,
+    desk_settings, desk_stripe, desk_supply, desk_system, desk_till, desk_today, desk_waiting, desk_withdrawals, discounts,
     documents, duties,
     failures, formats, gifts, invalid, layout, legal, lists, mail_errors, mails, obstacles, offline, order_page, orders, parcels,
     payments, rates, returns, scripts, search, setup, shop_mails, status, supplier_lists, tax, used_books, waiting,

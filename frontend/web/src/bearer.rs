@@ -18,6 +18,8 @@ const WRONG_TOKEN: &str = "This token is wrong or was revoked. A new one works a
 const NO_CORRECTIONS: &str =
     "This token is not allowed to correct invoices. Create one with that permission at /desk/tokens.";
 pub const ONLY_READS: &str = "This token can only read orders. Create one that can sell and pack at /desk/tokens.";
+pub const NO_MANAGER: &str = "Only a token with the role Manager can do this. Create one at /desk/tokens.";
+
 /// Proof that the caller may read orders.
 pub struct ReaderToken;
 
@@ -56,12 +58,39 @@ impl FromRequest for AccountantToken {
         let request = request.clone();
         Box::pin(async move {
             match authenticate(&request).await? {
-                (author, TokenRole::Accountant) => Ok(Self(author)),
+                (author, TokenRole::Accountant | TokenRole::Manager) => Ok(Self(author)),
                 (_, TokenRole::Reader | TokenRole::Seller) => {
                     Err(Problem::definite(403, ProblemKind::WrongRole, NO_CORRECTIONS).into())
                 }
             }
         })
+    }
+}
+
+/// Proof that the caller may change books and stock, record returns and refunds, and download reports.
+#[derive(Debug)]
+pub struct ManagerToken(pub OperatorName);
+
+impl FromRequest for ManagerToken {
+    type Error = Refusal;
+    type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let request = request.clone();
+        Box::pin(async move { manager(&request).await.map_err(Refusal) })
+    }
+}
+
+/// Identifies a caller that may do everything.
+///
+/// # Errors
+/// 401 without a valid token, and 403 with one of another role.
+pub async fn manager(request: &HttpRequest) -> Result<ManagerToken, Problem> {
+    match authenticate(request).await? {
+        (author, TokenRole::Manager) => Ok(ManagerToken(author)),
+        (_, TokenRole::Reader | TokenRole::Seller | TokenRole::Accountant) => {
+            Err(Problem::definite(403, ProblemKind::WrongRole, NO_MANAGER))
+        }
     }
 }
 
@@ -71,7 +100,7 @@ impl FromRequest for AccountantToken {
 /// 401 without a valid token, and 403 with one that only reads.
 pub async fn seller(request: &HttpRequest) -> Result<SellerToken, Problem> {
     match authenticate(request).await? {
-        (author, TokenRole::Seller | TokenRole::Accountant) => Ok(SellerToken(author)),
+        (author, TokenRole::Seller | TokenRole::Accountant | TokenRole::Manager) => Ok(SellerToken(author)),
         (_, TokenRole::Reader) => Err(Problem::definite(403, ProblemKind::WrongRole, ONLY_READS)),
     }
 }
@@ -85,7 +114,7 @@ async fn authenticate(request: &HttpRequest) -> Result<(OperatorName, TokenRole)
         return Ok((token.author(), token.role));
     }
     let Err(error) = Operator::extract(request).await else {
-        return Ok((OPERATOR.parse().unwrap_or_default(), TokenRole::Accountant));
+        return Ok((OPERATOR.parse().unwrap_or_default(), TokenRole::Manager));
     };
     // A 403 says that the operators' token is not accepted on this connection, whether it is right or not.
     let problem = error.as_error::<Refusal>().map(|refusal| &refusal.0);

@@ -154,6 +154,17 @@ pub fn json_body_of<T: ToSchema>(example: &Value, description: &str) -> RequestB
         .build()
 }
 
+fn file(example: &str) -> Content {
+    let schema = ObjectBuilder::new().schema_type(Type::String).format(Some(SchemaFormat::Custom("binary".into())));
+    ContentBuilder::new().schema(Some(schema)).example(Some(example.into())).build()
+}
+
+/// A request body that is a file.
+pub fn file_body(example: &str, description: &str) -> RequestBody {
+    let body = RequestBodyBuilder::new().description(Some(description)).required(Some(Required::True));
+    body.content("application/octet-stream", file(example)).build()
+}
+
 /// A path parameter that is a UUID.
 pub fn id(description: &str, example: &str) -> Parameter {
     let uuid = ObjectBuilder::new().schema_type(Type::String).format(Some(SchemaFormat::Custom("uuid".into())));
@@ -201,6 +212,13 @@ impl Described {
     pub fn answers_text(self, media: &str, description: &str, text: &str) -> Self {
         let content = ContentBuilder::new().schema(Some(String::schema())).example(Some(text.into())).build();
         self.add_response(200, description, media, content)
+    }
+
+    /// Adds a 200 response with a file of one of these media types. Generated clients must not decode it as text.
+    pub fn answers_file(self, media: &[&str], description: &str, example: &str) -> Self {
+        let response = ResponseBuilder::new().description(description);
+        let response = media.iter().fold(response, |response, media| response.content(*media, file(example)));
+        Self(self.0.response("200", response.build()))
     }
 
     /// Adds a 200 response with JSON that has no schema of its own.

@@ -75,6 +75,7 @@ const FILES: &[(&str, &str, &[u8])] = &[
     ("desk-scan.js", SCRIPT, include_bytes!("../../static/desk-scan.js")),
     ("desk-settings.js", SCRIPT, include_bytes!("../../static/desk-settings.js")),
     ("desk-label.js", SCRIPT, include_bytes!("../../static/desk-label.js")),
+    ("desk-till.js", SCRIPT, include_bytes!("../../static/desk-till.js")),
     ("book.js", SCRIPT, include_bytes!("../../static/book.js")),
     ("checkout.js", SCRIPT, include_bytes!("../../static/checkout.js")),
     ("toast.js", SCRIPT, include_bytes!("../../static/toast.js")),
@@ -144,6 +145,8 @@ pub static DESK_SCAN_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("d
 pub static DESK_SETTINGS_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-settings.js"));
 /// The address of the script that fills in the picture of a label.
 pub static DESK_LABEL_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-label.js"));
+/// The address of the script for the import from a till.
+pub static DESK_TILL_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-till.js"));
 /// The address of the script that updates the offer on a book's page.
 pub static BOOK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("book.js"));
 /// The address of the checkout's style sheet, which takes the place of the shop's.

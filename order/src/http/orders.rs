@@ -117,6 +117,15 @@ pub(super) async fn latest(
     receipts(&app, app.coordinator.store.latest(fulfilment, after, limit).await?).await
 }
 
+/// The orders with these ids. Unknown ones are omitted.
+pub(super) async fn by_id(
+    _: Insider,
+    app: Data<AppState>,
+    ids: input::Json<Vec<OrderId>>,
+) -> Result<Json<Vec<Receipt>>, Refusal> {
+    receipts(&app, app.coordinator.store.orders(ids.into_inner()).await?.into_values().collect()).await
+}
+
 async fn receipts(app: &AppState, page: Vec<StoredOrder>) -> Result<Json<Vec<Receipt>>, Refusal> {
     app.coordinator.wait_for_standbys(&page).await?;
     Ok(Json(page.into_iter().map(|stored| receipt_of(app, stored)).collect()))

@@ -12,7 +12,7 @@ const LAYERS: [(&str, &[&str]); 17] = [
     ),
     ("storefront", &["web", "shop", "text"]),
     ("desk-system", &["desk", "web", "operations", "shop", "text", "tier-clients"]),
-    ("desk-api", &["web", "shop"]),
+    ("desk-api", &["desk", "web", "shop", "text"]),
     ("desk-office", &["desk", "web", "operations", "shop", "text"]),
     ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),

@@ -31,7 +31,7 @@ async fn staff_return_to_their_page_and_read_refusals_in_their_language() {
         let answer = seller.posts("/desk/sign-in", &[("name", "bo"), ("token", PASSWORD), ("next", next)]).await;
         assert_eq!(answer.header("location"), location);
     }
-    for path in ["/desk/today", "/desk/orders", "/desk/scan", "/desk/badges"] {
+    for path in ["/desk/today", "/desk/orders", "/desk/scan", "/desk/till", "/desk/badges"] {
         seller.opens(path).await.has_status(200);
     }
     for path in ["/desk/reports", "/desk/tokens", "/desk/orders/A1/erase"] {
@@ -187,7 +187,8 @@ async fn the_last_administrator_stays_and_changes_of_access_are_listed() {
 }
 
 fn is_for_sellers(method: &Method, route: &str) -> bool {
-    let areas = ["/desk/today", "/desk/to-order", "/desk/orders", "/desk/scan", "/desk/badges", "/desk/sign-out"];
+    let areas =
+        ["/desk/today", "/desk/to-order", "/desk/orders", "/desk/scan", "/desk/till", "/desk/badges", "/desk/sign-out"];
     match route {
         // `/desk` leads them to Today.
         "/desk" | "/desk/books" | "/desk/books/labels" | "/desk/books/{id}" | "/desk/orders/{id}/credit/undo" => {

@@ -15,8 +15,10 @@ const LISTED: &str = "select item, at_ms, actor, seq, body from change join jour
     where listed and (at_ms, actor, seq) < (?1, ?2, ?3) order by at_ms desc, actor desc, seq desc limit ?4";
 const CONTAINING: &str = "select item, at_ms, actor, seq, body from change join journal using (actor, seq)
     where listed and body like ?5 and (at_ms, actor, seq) < (?1, ?2, ?3) order by at_ms desc, actor desc, seq desc limit ?4";
-const OF_BOOK: &str = "select item, at_ms, actor, seq, body from change join journal using (actor, seq)
-    where item = ?5 and (at_ms, actor, seq) < (?1, ?2, ?3) order by at_ms desc, actor desc, seq desc limit ?4";
+// This leaves out the counts that found no difference.
+const OF_BOOK: &str = r#"select item, at_ms, actor, seq, body from change join journal using (actor, seq)
+    where item = ?5 and body not like '{"op":"mint"%,"n":0,%' and (at_ms, actor, seq) < (?1, ?2, ?3)
+    order by at_ms desc, actor desc, seq desc limit ?4"#;
 const SINCE: &str = "select at_ms, body from change join journal using (actor, seq)
     where item = ?1 and at_ms >= ?2 order by at_ms desc, actor desc, seq desc";
 const EVERY: &str = "select item, at_ms, actor, seq, listed from change";
@@ -84,6 +86,17 @@ pub(crate) fn price_changes(from: &dyn Data, item: ItemId, since_ms: u64) -> sql
         changes.extend(formers.into_iter().flatten().map(|former| PriceChange { at_ms, former }));
     }
     Ok(changes)
+}
+
+/// The time of each book's last count, if that was since `since_ms`.
+pub(crate) fn last_counts(from: &dyn Data, items: &[ItemId], since_ms: u64) -> sql::Result<BTreeMap<ItemId, u64>> {
+    let read = |row: &Row<'_>| Ok((row.get::<u64>("at_ms")?, read_json::<Op>(row, "body")?));
+    let mut counts = BTreeMap::new();
+    for item in items {
+        let entries = all(from, SINCE, (item.0, signed(since_ms)), read)?;
+        counts.extend(entries.iter().find(|(_, op)| op.is_count()).map(|(at_ms, _)| (*item, *at_ms)));
+    }
+    Ok(counts)
 }
 
 /// Changes, with the names of the books, orders and replicas in them.

@@ -159,8 +159,10 @@ fn value(data: Data) -> Value<'static> {
         Data::Float(number) => Value::number(number),
         Data::Bool(value) => Value::text(value.to_string()),
         Data::DateTime(time) => {
-            let (year, month, day, ..) = time.to_ymd_hms_milli();
-            Value::text(format!("{year:04}-{month:02}-{day:02}"))
+            let (year, month, day, hour, minute, second, _) = time.to_ymd_hms_milli();
+            let text = format!("{year:04}-{month:02}-{day:02}");
+            let is_midnight = (hour, minute, second) == (0, 0, 0);
+            Value::text(if is_midnight { text } else { format!("{text}T{hour:02}:{minute:02}:{second:02}") })
         }
         Data::Error(error) => Value::text(error.to_string()),
     }

@@ -1,6 +1,7 @@
 //! Dates as people write them.
 
 use domain::Published;
+use serde::{Deserialize, Serialize};
 
 /// The first letters of the months in English and German.
 const MONTHS: [&[&str]; 12] = [
@@ -19,8 +20,9 @@ const MONTHS: [&[&str]; 12] = [
 ];
 
 /// The order of day and month in a date such as `05/06/2025`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum DateOrder {
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DateOrder {
     DayFirst,
     MonthFirst,
 }
@@ -53,7 +55,7 @@ fn parts(text: &str) -> Vec<&str> {
 
 /// Parses `24.12.2025`, `20251224`, `2025/12/24`, `12/24/2025`, `24 December 2025`, `May 2024` and `05/2024`. A date whose day
 /// and month could be swapped, such as `05/06/2025`, needs the `order` of its file.
-pub(super) fn written(text: &str, order: impl FnOnce() -> Option<DateOrder>) -> Option<Published> {
+pub(crate) fn written(text: &str, order: impl FnOnce() -> Option<DateOrder>) -> Option<Published> {
     match parts(text).as_slice() {
         [serial] if serial.len() == 5 => of_serial(number_of_days(serial)?),
         [all] if all.len() == 8 && all.is_ascii() => date(&all[..4], number(&all[4..6])?, number(&all[6..])?),

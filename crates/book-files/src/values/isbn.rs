@@ -89,7 +89,7 @@ fn all_digits(number: &str) -> Option<String> {
 }
 
 /// Whether the number is in scientific notation.
-fn is_shortened(number: &str) -> bool {
+pub(crate) fn is_shortened(number: &str) -> bool {
     let Some((digits, power)) = number.split_once(['e', 'E']) else { return false };
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     is_number(&digits.replace(['.', ','], "")) && is_number(power.trim_start_matches('+'))

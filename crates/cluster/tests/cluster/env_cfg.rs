@@ -138,6 +138,7 @@ fn the_message_for_an_unknown_key_has_the_nearest_key_or_the_valid_forms() {
         "env.cfg has 1 mistake:\n  line 7: unknown key \"database_url\": a key is `membership`, `zookeeper`, `pem_file`, `ssh_user`, `frontend_cert`, `frontend_key`, `store`, \
          `backup_dir`, `backup_every`, `backup_keep`, `backup_recipient`, `backup_command`, `backup_s3_endpoint`, `backup_s3_bucket`, \
          `backup_s3_region`, `backup_s3_key_id`, `backup_s3_secret`, `alarm_after`, `alarm_url`, `heartbeat_url`, \
+         `webhook_url`, `webhook_secret`, \
          `trusted_proxies`, `url`, `acme`, `acme_directory`, `acme_http_port`, or the name \
          of a replica followed by _ip or _port, and a replica is `catalogA` to `catalogZ`, `orderA` to `orderZ`, `cartA` to `cartZ`, or `frontend`, \
          `frontendB` to `frontendZ`"

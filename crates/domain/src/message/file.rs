@@ -16,6 +16,8 @@ pub enum FileError {
     Empty,
     #[error("this is not a text file: use a CSV, Excel or ONIX file")]
     NoText,
+    #[error("this file lists a till's sales, not your stock: import it with `bookend till-sales FILE`")]
+    TillSales,
     #[error("this is a PDF, which can't be imported: ask for a CSV, Excel or ONIX file")]
     Pdf,
     #[error("it can't be read: part of it is damaged")]

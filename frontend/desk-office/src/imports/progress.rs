@@ -32,6 +32,8 @@ pub(super) struct Progress {
     href: String,
     state: String,
     failed: bool,
+    /// Whether the file lists a till's sales.
+    is_from_till: bool,
     /// Per cent; `None` if the progress can't be measured.
     percent: Option<u64>,
     figures: Vec<Fact>,
@@ -107,6 +109,7 @@ impl Progress {
             href: href(catalog, id),
             state: state(texts, &status),
             failed: matches!(status.phase, Phase::Stopped(_)),
+            is_from_till: matches!(&status.phase, Phase::Stopped(reason) if reason.is_about_till_sales()),
             percent: percent(&status),
             figures: figures(texts, &status),
             remarks: remarks(texts, &status),

@@ -42,6 +42,7 @@ impl StepStatus {
 /// Returns the name of the step into a state. An order for collection ends as collected, not shipped.
 pub(super) fn step_name(texts: Texts, order: &Order, to: Fulfilment) -> &'static str {
     match to {
+        Fulfilment::Placed if order.is_till_sale() => texts.desk_till().imported_from_till(),
         Fulfilment::Placed if order.is_counter_sale() => texts.desk_order_page().sold_at_counter(),
         Fulfilment::Placed => texts.desk_orders().placed(),
         Fulfilment::Packed => texts.desk_orders().packed(),

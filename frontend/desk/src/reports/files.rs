@@ -19,6 +19,7 @@ use shop::Shop;
 use shop::books::browse::Book;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use text::Texts;
 use web::failure::PageRefusal;
 use web::visitor;
 
@@ -31,23 +32,44 @@ pub(crate) async fn download(
     file: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
+    Ok(respond(shop, &file, &request, visitor::texts(&request)).await?)
+}
+
+/// The names that [`respond`] knows.
+pub const NAMES: [&str; 9] = [
+    "takings.csv",
+    "invoices.csv",
+    "payments.csv",
+    "zip-codes.csv",
+    "titles.csv",
+    "stock.csv",
+    "reorder.csv",
+    "till-books.csv",
+    "accounts.zip",
+];
+
+/// Returns a report, for the period and with the separator in the request's query.
+pub async fn respond(
+    shop: Data<Shop>,
+    file: &str,
+    request: &HttpRequest,
+    texts: Texts,
+) -> Result<HttpResponse, Problem> {
     let query: ReportQuery = parse_pairs(request.query_string().as_bytes())?;
-    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
-    let period = query
-        .period(&settings)
-        .ok_or_else(|| Problem::invalid("from", visitor::texts(&request).desk_reports().invalid_period()))?;
+    let settings = shop.settings.loaded().await?;
+    let period =
+        query.period(&settings).ok_or_else(|| Problem::invalid("from", texts.desk_reports().invalid_period()))?;
     let report = shop.order_reader.report(&period);
-    let dialect = csv::dialect(&request)?;
-    let table = match file.as_str() {
+    let dialect = csv::dialect(request)?;
+    let table = match file {
         "takings.csv" => takings(dialect, &report.await?, &shop.currency),
         "invoices.csv" => invoices(&shop, dialect, &report.await?).await?,
         "payments.csv" => payments(dialect, &report.await?, &period, &shop.currency),
         "zip-codes.csv" => zip_codes(&shop, dialect, &report.await?).await?,
         "titles.csv" => super::titles::table(&shop, dialect, &report.await?.by_title).await?,
-        "stock.csv" => return Ok(super::stock::download(shop.clone(), dialect).await?),
-        "accounts.zip" => {
-            return Ok(super::archive::download(shop.clone(), visitor::texts(&request), dialect, &period).await?);
-        }
+        "stock.csv" => return super::stock::download(shop.clone(), dialect).await,
+        "till-books.csv" => return crate::till::export::file(shop.clone(), texts, dialect).await,
+        "accounts.zip" => return super::archive::download(shop.clone(), texts, dialect, &period).await,
         "reorder.csv" => {
             let report = report.await?;
             let mut gone = report.sold.clone();
@@ -56,9 +78,9 @@ pub(crate) async fn download(
             }
             reorder(dialect, &shop.order_reader.best_sellers(&gone, usize::MAX).await?, &report)
         }
-        _ => return Err(Problem::definite(404, ProblemKind::NoSuchReport, "There is no such report.").into()),
+        _ => return Err(Problem::definite(404, ProblemKind::NoSuchReport, "There is no such report.")),
     };
-    Ok(csv::file(&file, stream::iter([Ok(table.into())])))
+    Ok(csv::file(file, stream::iter([Ok(table.into())])))
 }
 
 /// New columns go at the end, because programs may read them by position.

@@ -1,6 +1,6 @@
 //! The routes of the counter.
 
-use crate::scan;
+use crate::{scan, till};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
@@ -22,5 +22,20 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(scan::phone::show)
             .post(scan::phone::place)
             .example("token=x&list=k+open+1%3A%3A1&name=Ann&phone=1234&update=1"),
+        page_at(till::PATH)
+            .body_up_to(till::answers::FORM_BYTES)
+            .read(till::show)
+            .post(till::answers::submit)
+            .example("token=x&answer=2027-01-04-0000000000000000+dismiss"),
+        page_at("/desk/till/upload")
+            .body_up_to(till::MAX_FILE_BYTES + 64 * 1024)
+            .get(till::back)
+            .post(till::import::upload),
+        page_at(till::import::PATH)
+            .body_up_to(till::import::FORM_BYTES)
+            .get(till::back)
+            .post(till::import::submit)
+            .example("token=x&what=preview&file=x"),
+        page_at("/desk/till/books.csv").get(till::export::download),
     ]
 }

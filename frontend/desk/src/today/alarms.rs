@@ -38,9 +38,9 @@ impl Alarm {
 
     /// Whether sellers may follow its link.
     pub(super) fn is_link_for_sellers(&self) -> bool {
-        self.link
-            .as_ref()
-            .is_some_and(|Link { href, .. }| href.starts_with("/desk/orders") || href.starts_with("/desk/scan"))
+        self.link.as_ref().is_some_and(|Link { href, .. }| {
+            ["/desk/orders", "/desk/scan", "/desk/till"].iter().any(|path| href.starts_with(path))
+        })
     }
 
     fn with_link(text: String, href: String, label: &'static str) -> Self {

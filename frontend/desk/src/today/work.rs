@@ -180,7 +180,7 @@ const fn is_listed_apart(to_do: ToDo) -> bool {
 }
 
 /// Formats a time of waiting: `5 min`, `41 hours`, `3 days`.
-fn waited(texts: Texts, minutes: u64) -> String {
+pub(crate) fn waited(texts: Texts, minutes: u64) -> String {
     match minutes / 60 {
         0 => texts.desk_today().minutes(minutes.max(1)),
         hours @ 1..48 => texts.desk_today().hours().format(hours),

@@ -43,6 +43,8 @@ pub(super) struct LocalStatus {
     /// Why the mail with the due notice was not sent.
     pub(super) notice_failure: Option<Translations>,
     pub(super) payment: Option<PaymentFault>,
+    /// Why `webhook_url` has not taken its last message.
+    pub(super) webhook: Option<CallFailure>,
     /// An address that several of its customers have shared.
     pub(super) shared_address: Option<IpAddr>,
     /// Whether a limit has lately kept one of its visitors from ordering.
@@ -111,6 +113,7 @@ impl Alarms {
         own.has_refused_visitor = self.shop.orders.visitor_limits.has_refused_lately();
         own.exhausted_frontend = exhausted_frontend;
         own.payment = payment;
+        own.webhook = self.order_webhook.failure();
         own.mail_failure = mail_failure;
         // A time from a clock that was ahead would hide all failures until then.
         own.mail_sent_ms = own.mail_sent_ms.max(mail.sent_ms).min(serve::clock::now_ms());

@@ -1,5 +1,6 @@
 //! What can be wrong with a shop. Frontends store these values, and send them to each other.
 
+use super::webhook::CallFailure;
 use crate::offsite_copy::OffsiteFault;
 use serde::{Deserialize, Serialize};
 use serve::clock::ClockJump;
@@ -54,6 +55,8 @@ pub(super) enum Fault {
     VisitorLimit,
     /// These frontends can't accept connections.
     Connections { frontends: Vec<String> },
+    /// `webhook_url` does not take the changes of orders.
+    Webhook(CallFailure),
 }
 
 /// The address of a machine; `None` if the shop has only one.
@@ -99,6 +102,7 @@ impl Fault {
             Self::SharedAddress(_) => AlarmKind::SharedAddress,
             Self::VisitorLimit => AlarmKind::VisitorLimit,
             Self::Connections { .. } => AlarmKind::Connections,
+            Self::Webhook(_) => AlarmKind::Webhook,
         }
     }
 

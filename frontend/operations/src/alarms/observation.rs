@@ -2,6 +2,7 @@
 
 use super::fault::{Fault, Machine, PaymentFault, Translations};
 use super::unpaid_stock::UnpaidStock;
+use super::webhook::CallFailure;
 use crate::backups::BackupFault;
 use crate::offsite_copy::OffsiteFault;
 use backup::status::BackupStage;
@@ -30,6 +31,7 @@ pub(super) struct Observation {
     /// Whether the off-site copy has not succeeded since this frontend's start.
     pub(super) is_offsite_unconfirmed: bool,
     pub(super) payment: Option<PaymentFault>,
+    pub(super) webhook: Option<CallFailure>,
     /// `None` while it can't be measured.
     pub(super) unpaid_stock: Option<UnpaidStock>,
     pub(super) shared_address: Option<IpAddr>,
@@ -100,6 +102,7 @@ impl Observation {
         faults.extend(self.offsite.clone().map(Fault::Offsite));
         faults.extend(self.certificate_fault());
         faults.extend(self.payment.map(Fault::Payment));
+        faults.extend(self.webhook.map(Fault::Webhook));
         faults.extend(self.unpaid_stock.and_then(UnpaidStock::fault));
         faults.extend(self.shared_address.map(Fault::SharedAddress));
         faults.extend(self.has_refused_visitor.then_some(Fault::VisitorLimit));
@@ -121,7 +124,7 @@ impl Observation {
             Fault::Disk { replicas: names, .. } | Fault::Certificate { frontends: names, .. } => is_silent(names),
             Fault::Stranded { .. } => !self.in_tier(Tier::Catalog).any(Replica::answers),
             // Their settings are in the cart tier.
-            Fault::Mail(_) | Fault::Payment(_) => self.stops_carts(),
+            Fault::Mail(_) | Fault::Payment(_) | Fault::Webhook(_) => self.stops_carts(),
             Fault::UnpaidOrders { .. } => self.unpaid_stock.is_none(),
             Fault::Offsite(_) => self.is_offsite_unconfirmed,
             Fault::Connections { frontends } => is_silent(frontends),

@@ -1,4 +1,4 @@
-//! Calls `alarm_url` and `heartbeat_url`. Both may contain a secret, so no error names them, and no redirect is followed.
+//! Calls `alarm_url`, `heartbeat_url` and `webhook_url`. Each may contain a secret, so no error names them, and no redirect is followed.
 
 use cluster::Confidential;
 use reqwest::header::CONTENT_TYPE;
@@ -15,9 +15,9 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const MAX_BODY_BYTES: usize = 64;
 
 /// Why a call has failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum CallFailure {
+pub(crate) enum CallFailure {
     /// The HTTP status of an answer that is no success.
     Status(u16),
     Timeout,
@@ -25,6 +25,12 @@ pub(super) enum CallFailure {
     NoCertificates,
     /// Healthchecks has no check at this address.
     UnknownCheck,
+}
+
+impl From<reqwest::Error> for CallFailure {
+    fn from(error: reqwest::Error) -> Self {
+        if error.is_timeout() { Self::Timeout } else { Self::Connection }
+    }
 }
 
 impl CallFailure {
@@ -44,7 +50,7 @@ impl CallFailure {
 
 /// The HTTP clients, which are built when they are first needed.
 #[derive(Default)]
-pub(super) struct Webhooks {
+pub(crate) struct Webhooks {
     http: OnceCell<Client>,
     https: OnceCell<Client>,
 }
@@ -59,7 +65,7 @@ impl Webhooks {
         send(request.header(CONTENT_TYPE, "application/json").body(body.to_string())).await
     }
 
-    async fn client(&self, url: &Confidential) -> Result<&Client, CallFailure> {
+    pub(crate) async fn client(&self, url: &Confidential) -> Result<&Client, CallFailure> {
         if Url::parse(url.expose()).is_ok_and(|url| url.scheme() == "http") {
             return self.http.get_or_try_init(|| async { build(web_client::plain()) }).await;
         }
@@ -86,8 +92,7 @@ async fn send(request: RequestBuilder) -> Result<(), CallFailure> {
     match request.send().await {
         Ok(response) if response.status().is_success() => check_body(response).await,
         Ok(response) => Err(CallFailure::Status(response.status().as_u16())),
-        Err(error) if error.is_timeout() => Err(CallFailure::Timeout),
-        Err(_) => Err(CallFailure::Connection),
+        Err(error) => Err(error.into()),
     }
 }
 

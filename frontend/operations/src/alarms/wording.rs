@@ -95,6 +95,7 @@ fn title(texts: Texts, fault: &Fault) -> String {
         Fault::SharedAddress(_) => words.shared_address().into(),
         Fault::VisitorLimit => words.visitor_limit().into(),
         Fault::Connections { .. } => words.connections().into(),
+        Fault::Webhook(_) => words.webhook().into(),
     }
 }
 
@@ -240,6 +241,7 @@ impl Writer<'_> {
             Fault::SharedAddress(ip) => words.shared_address_text(ip),
             Fault::VisitorLimit => words.visitor_limit_text().into(),
             Fault::Connections { .. } => words.connections_text(fault.subject()),
+            Fault::Webhook(failure) => words.webhook_text(failure.describe(self.texts)),
         }
     }
 
@@ -265,6 +267,7 @@ impl Writer<'_> {
             Fault::SharedAddress(_) => words.shared_address_action(),
             Fault::VisitorLimit => words.visitor_limit_action(),
             Fault::Connections { .. } => words.connections_action(),
+            Fault::Webhook(_) => words.webhook_action(),
         }
     }
 
@@ -284,6 +287,7 @@ impl Writer<'_> {
             Fault::Replica { .. }
             | Fault::SharedAddress(_)
             | Fault::Connections { .. }
+            | Fault::Webhook(_)
             | Fault::Disk { .. }
             | Fault::Certificate { .. }
             | Fault::Clock { .. }

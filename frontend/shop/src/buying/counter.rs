@@ -20,12 +20,13 @@ use crate::stock::on_order::OnOrder;
 use domain::event::Return;
 use domain::offers::StockedOffer;
 use domain::order::Order;
-use domain::sale::{Basket, Line, Refused};
-use domain::{Buyer, Fulfilment, IdempotencyKey, ItemId, OperatorName, OrderId, Problem, ProblemKind, Quantity};
+use domain::sale::{Basket, Line, QuoteLine, Refused};
+use domain::{Buyer, Fulfilment, IdempotencyKey, ItemId, Money, OperatorName, OrderId, Problem, ProblemKind, Quantity};
 use futures::{StreamExt, stream};
 use order_rules::events::returnable;
 use session::Seen;
 use settings::Recipient;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use tier_clients::catalogs::Catalogs;
 
@@ -59,6 +60,7 @@ impl From<HandOverError> for Problem {
 }
 
 /// The work at the counter. It takes no money.
+#[derive(Clone)]
 pub struct Counter {
     pub(crate) checkout: Arc<Checkout>,
     pub(crate) orders: Arc<OrderService>,
@@ -76,7 +78,25 @@ impl Counter {
         basket: Basket,
         by: &OperatorName,
     ) -> Result<Order, HandOverError> {
-        let receipt = self.checkout.buy(&counter_purchase(key, basket), &mut Seen::default()).await?.receipt;
+        self.hand_over_at(key, basket, &BTreeMap::new(), by).await
+    }
+
+    /// Like [`Self::hand_over`], with the prices that a till has charged for some of the books.
+    pub async fn hand_over_at(
+        &self,
+        key: &IdempotencyKey,
+        basket: Basket,
+        prices: &BTreeMap<ItemId, Money>,
+        by: &OperatorName,
+    ) -> Result<Order, HandOverError> {
+        let books = self.orders.browse.books_by_id(prices.keys().copied()).await?;
+        let quote = |line: &Line| {
+            let book = books.iter().find(|book| book.id() == line.item)?;
+            Some(QuoteLine::new(book.state(), line.quantity, serve::clock::now_ms()).at_price(prices[&line.item]))
+        };
+        let quote = basket.lines().iter().filter_map(quote).collect();
+        let purchase = KeyedPurchase { quote, ..counter_purchase(key, basket) };
+        let receipt = self.checkout.buy(&purchase, &mut Seen::default()).await?.receipt;
         Ok(self.complete(receipt.order, by).await?)
     }
 
@@ -166,7 +186,7 @@ impl Counter {
     }
 
     /// Packs and ships a sold order, as far as that is still to do.
-    async fn complete(&self, mut order: Order, by: &OperatorName) -> Result<Order, Problem> {
+    pub(super) async fn complete(&self, mut order: Order, by: &OperatorName) -> Result<Order, Problem> {
         for to in [Fulfilment::Packed, Fulfilment::Shipped] {
             if order.fulfilment().next().contains(&to) {
                 order = self.advance(&order, to, by).await.map_err(|problem| {

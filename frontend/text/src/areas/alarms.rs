@@ -126,6 +126,13 @@ texts! {
         visitor_limit_action:
             en "Look through today’s unpaid orders. If they’re genuine, raise “Unpaid copies per visitor per day” in the settings, which also ends this alarm. If they aren’t, cancel them as fake orders.",
             de "Sehen Sie die heutigen unbezahlten Bestellungen durch. Sind sie echt, erhöhen Sie in den Einstellungen das Limit für unbezahlte Exemplare; damit endet auch dieser Alarm. Sind sie nicht echt, stornieren Sie sie als Scheinbestellungen.";
+        webhook: en "Order updates aren’t reaching your other software", de "Änderungen an Bestellungen erreichen Ihre andere Software nicht";
+        webhook_text(reason):
+            en "The service at webhook_url isn’t accepting messages about new and changed orders. {reason}",
+            de "Der Dienst unter webhook_url nimmt keine Nachrichten über neue und geänderte Bestellungen an. {reason}";
+        webhook_action:
+            en "Check that service, and webhook_url and webhook_secret in env.cfg. Nothing is lost: the shop keeps trying, and catches up afterwards. If the service has answered with the status 410, the shop waits until you change one of the two settings or restart it.",
+            de "Prüfen Sie den Dienst sowie webhook_url und webhook_secret in env.cfg. Es geht nichts verloren: Der Shop versucht es weiter und holt danach alles nach. Hat der Dienst mit dem Status 410 geantwortet, wartet der Shop, bis Sie eine der beiden Einstellungen ändern oder ihn neu starten.";
         change_limit: en "Change the limit", de "Limit ändern";
         shared_address: en "Customers share one network address", de "Die Kundschaft teilt sich eine Netzwerkadresse";
         shared_address_text(address):

@@ -53,14 +53,14 @@ texts! {
         restored_steps:
             en [
                 "Look for the missing orders, invoices and payments in your email, on paper, and at your bank or Stripe. If an update was undone with “bookend rollback”, they’re also in the backup in data/before-rollback, and the copies for those orders have been kept out of stock.",
-                "Put the books for those orders aside, then count your stock. Deliveries you’ve received since the backup are missing, and copies you’ve sold may be back on sale.",
+                "Put the books for those orders aside, then count your stock. Deliveries you’ve received since the backup are missing, and copies you’ve sold may be back on sale. If you import your till’s sales, import those days again before you count.",
                 "Check each open order: it may have been paid, shipped, collected or refunded since the backup. If so, record that again.",
                 "Redo any later changes to books, settings, staff, API tokens and secrets. If you erased any customer data after the backup, erase it again.",
                 "If you have an off-site copy, go to “Backups” in the settings. Check that the copy is running, and that the code shown there matches the one in your recovery file.",
             ],
             de [
                 "Suchen Sie die fehlenden Bestellungen, Rechnungen und Zahlungen in Ihren E-Mails, auf Papier und bei Ihrer Bank oder Stripe. Wurde ein Update mit „bookend rollback“ rückgängig gemacht, stehen sie auch in der Sicherung in data/before-rollback, und die Exemplare dieser Bestellungen sind bereits vom Bestand abgezogen.",
-                "Legen Sie die Bücher für diese Bestellungen zurück und zählen Sie dann Ihren Bestand. Wareneingänge seit der Sicherung fehlen, und verkaufte Exemplare können wieder im Verkauf sein.",
+                "Legen Sie die Bücher für diese Bestellungen zurück und zählen Sie dann Ihren Bestand. Wareneingänge seit der Sicherung fehlen, und verkaufte Exemplare können wieder im Verkauf sein. Wenn Sie Kassenverkäufe importieren, importieren Sie diese Tage vor dem Zählen noch einmal.",
                 "Prüfen Sie jede offene Bestellung: Vielleicht wurde sie seit der Sicherung bezahlt, versandt, abgeholt oder erstattet. Tragen Sie das nach.",
                 "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal, API-Tokens und geheimen Schlüsseln. Haben Sie nach der Sicherung Kundendaten gelöscht, löschen Sie diese erneut.",
                 "Wenn Sie eine externe Sicherung haben, prüfen Sie in den Einstellungen unter „Datensicherung“, ob sie läuft und ob der Code dort mit dem in Ihrer Wiederherstellungsdatei übereinstimmt.",

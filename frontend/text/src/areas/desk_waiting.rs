@@ -118,14 +118,14 @@ texts! {
             en "Nothing was changed, because this order has already been split. To replace another copy, use “Cancel an item” and order the book again.",
             de "Es wurde nichts geändert, weil diese Bestellung bereits geteilt wurde. Um ein weiteres Exemplar zu ersetzen, wählen Sie „Position stornieren“ und bestellen Sie das Buch neu.";
         lost(copies, title):
-            en "Copies of {title} were missing in a stock count. Left for this order: {copies}",
-            de "Bei einer Zählung fehlten Exemplare von {title}. Für diese Bestellung bleiben: {copies}";
+            en "Copies of {title} were missing from the shelf. Left for this order: {copies}",
+            de "Im Regal fehlten Exemplare von {title}. Für diese Bestellung bleiben: {copies}";
         lost_hint:
-            en "A copy for this order was missing in a stock count, so the order will get the next one that arrives. If you find the copy, count that title again. Otherwise, use “Change date or cancel” next to the book below. The customer won’t be emailed until you do.",
-            de "Bei einer Zählung fehlte ein Exemplar für diese Bestellung; sie erhält daher das nächste, das eintrifft. Wenn Sie das Exemplar wiederfinden, zählen Sie den Titel neu. Andernfalls wählen Sie unten beim Buch „Termin ändern oder stornieren“. Vorher wird keine E-Mail verschickt.";
+            en "A copy for this order was missing from the shelf, so the order will get the next one that arrives. If you find the copy, count that title again. Otherwise, use “Change date or cancel” next to the book below. The customer won’t be emailed until you do.",
+            de "Im Regal fehlte ein Exemplar für diese Bestellung; sie erhält daher das nächste, das eintrifft. Wenn Sie das Exemplar wiederfinden, zählen Sie den Titel neu. Andernfalls wählen Sie unten beim Buch „Termin ändern oder stornieren“. Vorher wird keine E-Mail verschickt.";
         deadline_lifted:
-            en "One of the books was missing in a stock count, so this order won’t be cancelled automatically. Arrange payment with the customer, or cancel the order.",
-            de "Eines der Bücher fehlte bei einer Zählung, daher wird die Bestellung nicht automatisch storniert. Klären Sie die Zahlung mit dem Kunden oder stornieren Sie die Bestellung.";
+            en "One of the books was missing from the shelf, so this order won’t be cancelled automatically. Arrange payment with the customer, or cancel the order.",
+            de "Eines der Bücher fehlte im Regal, daher wird die Bestellung nicht automatisch storniert. Klären Sie die Zahlung mit dem Kunden oder stornieren Sie die Bestellung.";
         not_told:
             en "This order won’t be cancelled automatically until the customer has been emailed that their books are here.",
             de "Die Bestellung wird nicht automatisch storniert, solange der Kunde nicht per E-Mail erfahren hat, dass seine Bücher da sind.";

@@ -88,6 +88,8 @@ translation! {
             "The shipping charge has changed, so we haven’t placed your order. Please check the new total.";
     }
     corrections {
+        manager_hint:
+            "Can also change books, prices and stock, record returns and refunds, import register sales and download reports.";
         reverses(number, date): "This cancels invoice {number} dated {date}. A new invoice replaces it.";
         reverses_all(number, date):
             "This cancels invoice {number} dated {date}, along with its credit memos. A new invoice replaces it.";
@@ -491,13 +493,46 @@ translation! {
         tick_order: "Select at least one order that’s still waiting.";
         on_sale_hint: "Until this date the book can only be preordered, even at the counter.";
     }
+    desk_till {
+        other_columns:
+            "You’ve changed a column by which sales are recognized. Sales that you imported with the old columns, and haven’t undone, would count again, so begin after them.";
+        title: "Register sales";
+        import_link: "Import register sales";
+        file: "Sales file from your register";
+        file_hint:
+            "A CSV or Excel file with a row for each item sold. In Square, export the “Detail CSV” of the report “Item Sales.” Files may overlap, because each sale counts only once.";
+        stays_online: "A copy that you sell at the register can still be ordered online until you import that sale.";
+        export: "Books for your register";
+        export_hint:
+            "The barcode, title and today’s price of every book in stock. Used copies have the code on their label. Load the file into your register as it is, because a spreadsheet may round the barcodes.";
+        open_questions(questions): {
+            One: "{questions} register sale needs your answer. Until then, its stock may be wrong.",
+            Other: "{questions} register sales need your answer. Until then, their stock may be wrong.",
+        };
+        date_title: "How does your register write dates?";
+        day_first: "Day first: 04/01 is January 4";
+        month_first: "Month first: 04/01 is April 1";
+        in_future:
+            "Some of these sales are in the future. Check your register’s clock, and the time zone in the shop’s settings.";
+        no_books:
+            "None of the new lines is a book in your catalog. Check that the file has the barcodes, and that the right column is chosen.";
+        sales_hint: "These copies leave the stock, at the register’s prices.";
+        other_goods_hint: "These aren’t in your catalog, so they change nothing.";
+        still_open(order): "The open order {order} has this book, and its customer may have paid at the register.";
+        too_few_text(sold, for_sale): "The register sold {sold}, but the stock has {for_sale} for sale.";
+        unknown_text(code):
+            "No book in your catalog has the code {code}. If one should have it, correct that book and come back.";
+        finish_order(order):
+            "Order {order} is still open. Record its payment there, and mark it as picked up once the customer has the books.";
+        imported_from_till: "Sold at the register";
+    }
     desk_today {
         print_picking_list: "Print pick list";
         restored_text:
             "The shop was restored from a backup, so anything that happened after that time is missing. Until you hide this notice, earlier orders won’t get reminders or be canceled as overdue, unless they were to be paid online.";
         restored_steps: [
             "Look for the missing orders, invoices and payments in your email, on paper, and at your bank or Stripe. If an update was undone with “bookend rollback”, they’re also in the backup in data/before-rollback, and the copies for those orders have been kept out of stock.",
-            "Put the books for those orders aside, then count your stock. Deliveries you’ve received since the backup are missing, and copies you’ve sold may be back on sale.",
+            "Put the books for those orders aside, then count your stock. Deliveries you’ve received since the backup are missing, and copies you’ve sold may be back on sale. If you import your register’s sales, import those days again before you count.",
             "Check each open order: it may have been paid, shipped, picked up or refunded since the backup. If so, record that again.",
             "Redo any later changes to books, settings, staff, API tokens and secrets. If you erased any customer data after the backup, erase it again.",
             "If you have an off-site copy, go to “Backups” in the settings. Check that the copy is running, and that the code shown there matches the one in your recovery file.",
@@ -516,7 +551,7 @@ translation! {
         replace_hint:
             "Enter how many copies are affected. They’ll be removed from stock and moved to a second order, which keeps this order’s place in line. The customer will be emailed, and any payment for these copies will need to be refunded. You can only do this once per order.";
         deadline_lifted:
-            "One of the books was missing in a stock count, so this order won’t be canceled automatically. Arrange payment with the customer, or cancel the order.";
+            "One of the books was missing from the shelf, so this order won’t be canceled automatically. Arrange payment with the customer, or cancel the order.";
         not_told:
             "This order won’t be canceled automatically until the customer has been emailed that their books are here.";
         delivery_inherited(price): "The first order was canceled, so this one now has the shipping charge: {price}";

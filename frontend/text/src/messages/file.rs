@@ -14,6 +14,9 @@ wording! {
         NoText:
             en "this type of file can’t be imported. Use a CSV, Excel or ONIX file",
             de "Dieser Dateityp lässt sich nicht importieren. Verwenden Sie eine CSV-, Excel- oder ONIX-Datei";
+        TillSales:
+            en "this file lists your till’s sales, not your stock, so it belongs under “Till sales”",
+            de "Diese Datei enthält die Verkäufe Ihrer Kasse und nicht Ihren Bestand. Sie gehört unter „Kassenverkäufe“";
         Pdf:
             en "books can’t be imported from a PDF. Ask for a CSV, Excel or ONIX file",
             de "Aus einem PDF lassen sich keine Bücher importieren. Bitten Sie um eine CSV-, Excel- oder ONIX-Datei";

@@ -19,6 +19,9 @@ wording! {
         SellerTokenCreated(name):
             en "Created the API token {name} (Seller).",
             de "API-Token {name} angelegt (Verkauf).";
+        ManagerTokenCreated(name):
+            en "Created the API token {name} (Manager).",
+            de "API-Token {name} angelegt (Verwaltung).";
         AccountantTokenCreated(name):
             en "Created the API token {name} (Seller with corrections).",
             de "API-Token {name} angelegt (Verkauf mit Korrekturen).";

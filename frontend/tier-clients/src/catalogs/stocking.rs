@@ -7,9 +7,7 @@ mod many;
 
 use super::Catalogs;
 use cluster::Member;
-use domain::{
-    Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind, shortfall,
-};
+use domain::{Cause, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind, shortfall};
 use placement::home;
 use serde::Serialize;
 use serde_json::Value;
@@ -123,9 +121,8 @@ impl Catalogs {
         count: BookCount,
         key: IdempotencyKey,
         force: bool,
-        by: &OperatorName,
+        cause: Cause,
     ) -> Result<(CountOutcome, ItemState), Problem> {
-        let cause = Cause { by: by.clone(), way: ChangeKind::StockTake };
         let request = CountRequest { key, books: BTreeMap::from([(item, count)]), force, cause };
         let caller = self.replicas.caller();
         let send = async |member| caller.post(&member, paths::COUNT_SHELF, &request, REQUEST_TIMEOUT).await;

@@ -128,7 +128,7 @@ async fn no_customer_is_asked_to_pay_for_a_copy_that_a_count_did_not_find() {
     let second = orders_for(&service, "tom", &[BADGER], &[("payment", "in-advance")]).await;
     receives(&service, &[BADGER]).await;
     service.submits("/desk/books/4", &[("key", "count"), ("what", "count"), ("value", "0")]).await;
-    service.desk.wait_for_text(&first, &["A copy for this order was missing in a stock count"]).await;
+    service.desk.wait_for_text(&first, &["A copy for this order was missing from the shelf"]).await;
 
     let other_book = service.follows("/desk/books/2", &[("key", "found"), ("what", "count"), ("value", "1")]).await;
     other_book.has_text(&["1 counted, 1 ordered, 0 for sale."]);

@@ -30,6 +30,8 @@ pub enum TokenRole {
     Seller,
     /// Also corrects invoices and credits amounts.
     Accountant,
+    /// Also changes books, prices and stock, records returns and refunds, imports a till's sales, and downloads reports.
+    Manager,
 }
 
 /// An API token, without its secret.
@@ -99,6 +101,7 @@ pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &Opera
     let note = match role {
         TokenRole::Reader => Note::ReaderTokenCreated,
         TokenRole::Accountant => Note::AccountantTokenCreated,
+        TokenRole::Manager => Note::ManagerTokenCreated,
         TokenRole::Seller => Note::SellerTokenCreated,
     };
     shop.changes.record(by, note(token.name.clone())).await;

@@ -3,7 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "these are the ways that allot copies to waiting orders")]
 
 use super::Inventory;
-use domain::{IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
+use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, OperatorName, Problem};
 use session::Seen;
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -67,8 +67,31 @@ impl Inventory {
         force: bool,
         by: &OperatorName,
     ) -> Result<CountOutcome, Problem> {
+        self.set_shelf(item, count, key, force, Cause { by: by.clone(), way: ChangeKind::StockTake }).await
+    }
+
+    /// Lowers the copies on the shelf as a count would, so that orders lose the copies that are gone. It is no count, because staff
+    /// have not looked at the shelf.
+    pub(crate) async fn write_down(
+        &self,
+        item: ItemId,
+        count: BookCount,
+        key: IdempotencyKey,
+        by: &OperatorName,
+    ) -> Result<CountOutcome, Problem> {
+        self.set_shelf(item, count, key, false, Cause { by: by.clone(), way: ChangeKind::Edit }).await
+    }
+
+    async fn set_shelf(
+        &self,
+        item: ItemId,
+        count: BookCount,
+        key: IdempotencyKey,
+        force: bool,
+        cause: Cause,
+    ) -> Result<CountOutcome, Problem> {
         let asked_at = Some(Instant::now());
-        let (outcome, state) = self.catalogs.count(item, count, key.clone(), force, by).await?;
+        let (outcome, state) = self.catalogs.count(item, count, key.clone(), force, cause).await?;
         self.cache.absorb(BookUpdate { state, asked_at });
         self.follow_count(&key, &[(item, outcome.clone())].into()).await;
         Ok(outcome)

@@ -3,9 +3,11 @@
 use super::{Catalogs, REQUEST_TIMEOUT, to_problem};
 use cluster::Member;
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName, Problem};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use wire::count::{BookCount, CountOutcome, CountRequest, MAX_BOOKS, ShelfStock};
+use wire::count::{BookCount, CountOutcome, CountRequest, LastCountsQuery, MAX_BOOKS, ShelfStock};
 use wire::paths;
 
 /// Maximum books of a request that reads shelves.
@@ -21,24 +23,43 @@ impl Catalogs {
     /// # Errors
     /// 503 if no catalog answers.
     pub async fn shelves(&self, items: &[ItemId]) -> Result<BTreeMap<ItemId, ShelfStock>, Problem> {
+        self.read_at_homes(paths::READ_SHELVES, items, <[ItemId]>::to_vec).await
+    }
+
+    /// Returns the time of each book's last count, if that was since `since_ms`.
+    ///
+    /// # Errors
+    /// 503 if no catalog answers.
+    pub async fn last_counts(&self, items: &[ItemId], since_ms: u64) -> Result<BTreeMap<ItemId, u64>, Problem> {
+        self.read_at_homes(paths::READ_LAST_COUNTS, items, |books| LastCountsQuery { books: books.to_vec(), since_ms })
+            .await
+    }
+
+    /// Asks each book's home, or another catalog if that is down.
+    async fn read_at_homes<Q: Serialize, T: DeserializeOwned>(
+        &self,
+        path: &str,
+        items: &[ItemId],
+        query: impl Fn(&[ItemId]) -> Q,
+    ) -> Result<BTreeMap<ItemId, T>, Problem> {
         let caller = self.replicas.caller();
-        let mut shelves = BTreeMap::new();
+        let mut values = BTreeMap::new();
         for (_, items) in self.by_home(items.iter().copied()) {
             for items in items.chunks(BOOKS_PER_READ) {
                 let mut members = self.ranked(items[0]);
                 members.sort_by_key(|member| self.fleet().is_down(&member.name));
-                let mut part = Ok(BTreeMap::<ItemId, ShelfStock>::new());
+                let mut part = Ok(BTreeMap::<ItemId, T>::new());
                 for member in &members {
-                    let response = caller.post(member, paths::READ_SHELVES, &items, REQUEST_TIMEOUT).await;
+                    let response = caller.post(member, path, &query(items), REQUEST_TIMEOUT).await;
                     part = response.map_err(|error| to_problem(member, error));
                     if part.is_ok() {
                         break;
                     }
                 }
-                shelves.extend(part?);
+                values.extend(part?);
             }
         }
-        Ok(shelves)
+        Ok(values)
     }
 
     /// Returns the copies of a book that are for sale; 0 if no catalog answers.

@@ -1,0 +1,163 @@
+//! `bookend till-sales`: sends a till's sales file to a frontend's API, part by part, and prints what became of it.
+
+use crate::out::{say, warn};
+use crate::shop::{Shop, failed, failed_at};
+use actix_web::web::Bytes;
+use cluster::{Roster, Tier};
+use serde::Deserialize;
+use serve::CallError;
+use serve::command_line::Fatal;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::time::Duration;
+
+const PATH: &str = "/api/v1/desk/till-sales";
+/// A preview reads the whole file in one request.
+const TIMEOUT: Duration = Duration::from_mins(10);
+const COLUMNS: [&str; 9] = ["receipt", "date", "time", "barcode", "sku", "name", "quantity", "price", "total"];
+
+#[derive(clap::Args)]
+pub(crate) struct TillSalesArgs {
+    /// The file, with a row for each item on a receipt
+    file: PathBuf,
+    /// Only show what would happen
+    #[arg(long)]
+    check: bool,
+    /// Leave out earlier sales, in later files too, such as 2026-11-02T09:00. The first import needs this
+    #[arg(long, value_name = "TIME")]
+    from: Option<String>,
+    /// Name the columns of a till other than Square, once: receipt=Bon,date=Datum,barcode=EAN,quantity=Menge,price=Preis
+    ///
+    /// The others are time, name, sku (instead of barcode or as well) and total (instead of price).
+    #[arg(long, value_name = "COLUMNS", value_delimiter = ',', value_parser = parse_column)]
+    map: Vec<(String, String)>,
+    /// How to read a date such as 04/01/2027
+    #[arg(long, value_parser = ["day-first", "month-first"])]
+    dates: Option<String>,
+}
+
+fn parse_column(text: &str) -> Result<(String, String), String> {
+    let column = text.split_once('=').filter(|(ours, _)| COLUMNS.contains(&ours.trim()));
+    let column = column.map(|(ours, heading)| (ours.trim().into(), heading.trim().into()));
+    column.ok_or_else(|| format!("write it as receipt=Heading, with one of {}", COLUMNS.join(", ")))
+}
+
+/// The API's `TillImport`.
+#[derive(Deserialize)]
+struct Part {
+    lines: u64,
+    sales: u64,
+    questions: Vec<Question>,
+    postponed: u64,
+    other_goods: u64,
+    known: u64,
+    early: u64,
+    bad: usize,
+    bad_rows: Vec<BadRow>,
+    needs_from: bool,
+    next: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct Question {
+    receipt: String,
+    article: String,
+    reason: String,
+}
+
+#[derive(Deserialize)]
+struct BadRow {
+    row: u64,
+    reason: String,
+}
+
+pub(crate) async fn import(shop: &Shop, arguments: &TillSalesArgs) -> Result<ExitCode, Fatal> {
+    let file = Bytes::from(std::fs::read(&arguments.file).map_err(failed_at(&arguments.file))?);
+    let roster = shop.roster()?;
+    let mut all = send(shop, &roster, &arguments.path(None), &file).await?;
+    while let Some(cursor) = all.next.take() {
+        say(format_args!("{cursor} of {} lines are done.", all.lines));
+        all.add(send(shop, &roster, &arguments.path(Some(&cursor)), &file).await?);
+    }
+    all.print(arguments.check);
+    Ok(if all.bad > 0 || all.postponed > 0 { ExitCode::FAILURE } else { ExitCode::SUCCESS })
+}
+
+impl TillSalesArgs {
+    fn path(&self, cursor: Option<&str>) -> String {
+        let options = [
+            ("preview", self.check.then_some("true")),
+            ("from", self.from.as_deref()),
+            ("dates", self.dates.as_deref()),
+            ("cursor", cursor),
+        ];
+        let mut query = form_urlencoded::Serializer::new(String::new());
+        query
+            .extend_pairs(&self.map)
+            .extend_pairs(options.into_iter().filter_map(|(name, value)| Some((name, value?))));
+        format!("{PATH}?{}", query.finish())
+    }
+}
+
+/// Asks one frontend after another. A repetition is safe.
+async fn send(shop: &Shop, roster: &Roster, path: &str, file: &Bytes) -> Result<Part, Fatal> {
+    let mut failure = "no frontend is responding".to_owned();
+    for frontend in roster.in_tier(Tier::Frontend) {
+        let Some(caller) = shop.caller(roster, frontend) else { continue };
+        match caller.put_bytes(frontend, path, file.clone(), TIMEOUT).await {
+            Ok(part) => return Ok(part),
+            Err(CallError::Refused { problem, .. }) if problem.status < 500 => {
+                let option = match problem.field.as_deref() {
+                    Some("receipt") => " Use --map.",
+                    Some("from") => " Use --from.",
+                    Some("dates") => " Use --dates.",
+                    _ => "",
+                };
+                return Err(failed(format!("{}{option}", problem.detail)));
+            }
+            Err(error) => failure = error.to_string(),
+        }
+    }
+    Err(failed(format!(
+        "the import could not be finished ({failure}). Check `bookend status`, and run this again: nothing counts twice"
+    )))
+}
+
+impl Part {
+    fn add(&mut self, next: Self) {
+        self.sales += next.sales;
+        self.questions.extend(next.questions);
+        self.postponed += next.postponed;
+        self.other_goods += next.other_goods;
+        self.known += next.known;
+        self.early += next.early;
+        self.next = next.next;
+    }
+
+    fn print(&self, is_check: bool) {
+        for Question { receipt, article, reason } in &self.questions {
+            say(format_args!("{article}, receipt {receipt}: {reason}"));
+        }
+        for BadRow { row, reason } in &self.bad_rows {
+            warn(format_args!("Row {row} is left out. {reason}"));
+        }
+        let figures = [
+            ("Questions, to answer under Till sales at the desk", self.questions.len() as u64),
+            ("Left for a later import, because too many questions are open", self.postponed),
+            ("Other goods", self.other_goods),
+            ("Already imported", self.known),
+            ("Before the start", self.early),
+            ("Rows that can't be read", self.bad as u64),
+        ];
+        say(format_args!("New sales: {}", self.sales));
+        for (label, lines) in figures.into_iter().filter(|(_, lines)| *lines > 0) {
+            say(format_args!("{label}: {lines}"));
+        }
+        if is_check {
+            say("This was only a check, so nothing has changed.");
+        }
+        if self.needs_from {
+            say("The import will need --from, to say from when the sales count.");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! Gives each line of a till's file its key, and drops the lines that a file repeats.
+//!
+//! Two equal rows on one receipt are two copies. If the same receipt comes again further down, overlapping files have been pasted
+//! together, and its rows count once.
+
+use super::row::Sale;
+use domain::Quantity;
+use domain::calendar::Date;
+use domain::till::TillLine;
+use std::collections::BTreeMap;
+
+/// The day, the number, and whether the articles came back. Many tills number each day's receipts from 1.
+type Receipt = (Date, String, bool);
+/// A receipt and an article's code.
+type Article = (Receipt, String);
+/// The minute, the copies and the price in cents. Two tills may have printed the same number on one day.
+type Details = (u64, u32, u32);
+
+#[derive(Default)]
+pub(super) struct Lines {
+    /// The receipt that is being read, and how often it has had each row.
+    current: Option<(Date, String)>,
+    rows_of_current: BTreeMap<(Article, Details), usize>,
+    articles: BTreeMap<Article, BTreeMap<(Details, usize), TillLine>>,
+}
+
+impl Lines {
+    pub(super) fn end_receipt(&mut self) {
+        self.current = None;
+        self.rows_of_current.clear();
+    }
+
+    pub(super) fn add(&mut self, Sale { day, line }: Sale) {
+        let receipt = (day, comparable(&line.receipt).to_owned());
+        if self.current.as_ref() != Some(&receipt) {
+            self.end_receipt();
+            self.current = Some(receipt.clone());
+        }
+        // The SKU, if there is one: a till may begin to export barcodes later.
+        let code = comparable(line.codes().last().unwrap_or(&line.name)).to_lowercase();
+        let article = ((day, receipt.1, line.is_return), code);
+        let details = (line.until_ms, line.copies, line.price.cents());
+        let rows = self.rows_of_current.entry((article.clone(), details)).or_default();
+        *rows += 1;
+        self.articles.entry(article).or_default().insert((details, *rows), line);
+    }
+
+    /// Returns the lines, the oldest first.
+    pub(super) fn finish(self) -> Vec<TillLine> {
+        let mut lines = Vec::new();
+        for (((day, receipt, is_return), code), rows) in self.articles {
+            // The price is no part of the key, so that choosing another column for it repeats no sale.
+            for (place, line) in rows.into_values().flat_map(parts).enumerate() {
+                let hash = blake3::hash(format!("{receipt}\n{code}\n{is_return}\n{place}").as_bytes()).to_hex();
+                lines.push(TillLine { key: format!("{day}-{}", &hash[..16]), ..line });
+            }
+        }
+        lines.sort_by_key(|line| line.at_ms);
+        lines
+    }
+}
+
+/// Drops the zeros that a spreadsheet would drop.
+fn comparable(text: &str) -> &str {
+    if text.bytes().all(|byte| byte.is_ascii_digit()) { text.trim_start_matches('0') } else { text }
+}
+
+/// Divides a line that has more copies than an order can.
+fn parts(line: TillLine) -> impl Iterator<Item = TillLine> {
+    let starts = (0..line.copies).step_by(Quantity::MAX as usize);
+    starts.map(move |start| TillLine { copies: (line.copies - start).min(Quantity::MAX), ..line.clone() })
+}

@@ -1,0 +1,48 @@
+//! A line of a till's sales file. `frontend/shop/src/buying/till.rs` explains what becomes of it.
+
+use crate::code::Code;
+use crate::{Isbn, Money};
+use serde::{Deserialize, Serialize};
+
+/// Copies of one article on one receipt. Open questions store these values.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TillLine {
+    /// The same in every file that has this line: its day and a hash, such as `2027-01-04-9f3a61c2d04b7e15`.
+    pub key: String,
+    pub receipt: String,
+    /// The first and the last moment at which it may have happened, in Unix milliseconds. They are a day apart if the file has no
+    /// times.
+    pub at_ms: u64,
+    pub until_ms: u64,
+    /// Either of these may be empty.
+    pub barcode: String,
+    pub sku: String,
+    /// What the till calls the article.
+    pub name: String,
+    /// At most as many as an order's line can have.
+    pub copies: u32,
+    /// What one copy has cost, after discounts.
+    pub price: Money,
+    pub is_return: bool,
+}
+
+impl TillLine {
+    /// The barcode and the SKU, as far as the line has them.
+    pub fn codes(&self) -> impl Iterator<Item = &str> {
+        [self.barcode.as_str(), self.sku.as_str()].into_iter().filter(|code| !code.is_empty())
+    }
+
+    pub fn isbn(&self) -> Option<Isbn> {
+        self.codes().find_map(|code| Code::read(code).isbn())
+    }
+
+    /// Whether its code says that it is a book, even if the check digit is wrong.
+    pub fn is_book(&self) -> bool {
+        self.isbn().is_some() || self.codes().any(|code| Code::read(code).is_misread_isbn())
+    }
+
+    /// Whether the file names only its day.
+    pub const fn lacks_time(&self) -> bool {
+        self.until_ms > self.at_ms + 60_000
+    }
+}

@@ -1,0 +1,180 @@
+//! The regular price and the sale price of a book, with their bodies and descriptions. A repetition changes nothing.
+
+use super::bodies::{whole, whole_or_null};
+use super::books::{about_book, load, respond_with};
+use super::lists::day;
+use super::order::not_allowed;
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use domain::money::{check_price, smallest_coin};
+use domain::sale_price::{Days, SalePrice};
+use domain::{ItemState, Money, OperatorName, Problem, ProblemKind};
+use pricing::{Markdown, SaleDecision, SaleTerms};
+use serde::Deserialize;
+use serde_json::json;
+use serve::Refusal;
+use serve::endpoint::{Endpoint, at};
+use serve::input::Json;
+use shop::Shop;
+use utoipa::ToSchema;
+use web::bearer::ManagerToken;
+use web::openapi::{Described, json_body_of};
+use wire::sale_price::SaleChange;
+
+const TENFOLD: &str = "The new price is ten times the old one, or a tenth of it. If that is right, send allow_jump.";
+
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        at("/desk/books/{item}/price")
+            .put(set_price)
+            .operator()
+            .described(describe_price)
+            .example(r#"{"price_cents":875}"#),
+        at("/desk/books/{item}/sale")
+            .put(set_sale)
+            .operator()
+            .described(describe_sale)
+            .example(r#"{"percent":20}"#)
+            .delete(end_sale)
+            .operator()
+            .described(describe_end),
+    ]
+}
+
+/// A request to set a book's regular price.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewPrice {
+    /// The price, in cents.
+    #[serde(deserialize_with = "whole")]
+    #[schema(maximum = 1_000_000_000)]
+    price_cents: u32,
+    /// Whether it may be ten times the old price, or a tenth of it. That is usually a mix-up of cents and whole amounts.
+    #[serde(default)]
+    allow_jump: bool,
+}
+
+/// A request to reduce a book, with exactly one of `price_cents` and `percent`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewSale {
+    /// The price during the sale, in cents.
+    #[serde(default, deserialize_with = "whole_or_null")]
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    price_cents: Option<u32>,
+    /// The percentage off the regular price.
+    #[serde(default, deserialize_with = "whole_or_null")]
+    #[schema(minimum = 1, maximum = 99)]
+    percent: Option<u32>,
+    /// Its first day, such as `2027-01-31`. Without it, the sale begins at once.
+    first_day: Option<String>,
+    /// Its last day. Without it, the sale runs until it is ended.
+    last_day: Option<String>,
+}
+
+/// Checks a price in the shop's currency.
+pub(super) fn price(shop: &Shop, field: &str, cents: u32) -> Result<Money, Problem> {
+    let detail =
+        || format!("{field} must be at most 1000000000, and a multiple of 100 in a currency without decimals.");
+    let price = Money::from_cents(cents.into()).ok().filter(|price| check_price(*price, &shop.currency).is_ok());
+    price.ok_or_else(|| Problem::invalid(field, detail()))
+}
+
+async fn set_price(
+    ManagerToken(by): ManagerToken,
+    shop: Data<Shop>,
+    item: Path<String>,
+    Json(body): Json<NewPrice>,
+) -> Result<HttpResponse, Refusal> {
+    let price = price(&shop, "price_cents", body.price_cents)?;
+    let book = load(&shop, &item).await?;
+    if book.cost.value.differs_tenfold(price) && !body.allow_jump {
+        return Err(Problem::definite(409, ProblemKind::PriceJump, TENFOLD).at("price_cents").into());
+    }
+    respond_with(&shop, shop.stock.inventory.set_price(book.id, price, &by).await?).await
+}
+
+impl NewSale {
+    async fn terms(&self, shop: &Shop) -> Result<SaleTerms, Problem> {
+        let settings = shop.settings.loaded().await?;
+        let markdown = match (self.price_cents, self.percent.map(u8::try_from)) {
+            (Some(cents @ 1..), None) => Markdown::Price(price(shop, "price_cents", cents)?),
+            (None, Some(Ok(percent @ 1..=Markdown::MAX_PERCENT))) => Markdown::Percent(percent),
+            _ => {
+                return Err(Problem::invalid(
+                    "price_cents",
+                    "Send either price_cents above 0, or percent from 1 to 99.",
+                ));
+            }
+        };
+        let read = |field, text: &Option<String>| text.as_deref().map(|text| day(field, text)).transpose();
+        let days = Days { first: read("first_day", &self.first_day)?, last: read("last_day", &self.last_day)? };
+        if days.last.is_some_and(|last| last < settings.today() || days.first.is_some_and(|first| last < first)) {
+            return Err(Problem::invalid("last_day", "last_day must not be before today, or before first_day."));
+        }
+        Ok(SaleTerms { markdown, days, rules: settings.sale_rules(), unit: smallest_coin(&shop.currency) })
+    }
+}
+
+async fn set_sale(
+    ManagerToken(by): ManagerToken,
+    shop: Data<Shop>,
+    item: Path<String>,
+    Json(body): Json<NewSale>,
+) -> Result<HttpResponse, Refusal> {
+    let terms = body.terms(&shop).await?;
+    let book = load(&shop, &item).await?;
+    let sale = match shop.stock.inventory.plan_sale(std::slice::from_ref(&book), &terms).await?.pop() {
+        Some(SaleDecision::Sale(sale) | SaleDecision::CappedSale(sale)) => sale,
+        Some(SaleDecision::FixedPrice(lowest)) => {
+            let detail = format!(
+                "This book has a fixed price in the shop's country, and must cost at least {} cents.",
+                lowest.cents()
+            );
+            return Err(not_allowed(&detail).into());
+        }
+        Some(SaleDecision::NoSaving) | None => {
+            return Err(not_allowed("The sale price must be below the regular price.").into());
+        }
+    };
+    save_sale(&shop, book, Some(sale), &by).await
+}
+
+async fn end_sale(
+    ManagerToken(by): ManagerToken,
+    shop: Data<Shop>,
+    item: Path<String>,
+) -> Result<HttpResponse, Refusal> {
+    save_sale(&shop, load(&shop, &item).await?, None, &by).await
+}
+
+async fn save_sale(
+    shop: &Shop,
+    book: ItemState,
+    sale: Option<SalePrice>,
+    by: &OperatorName,
+) -> Result<HttpResponse, Refusal> {
+    let change = SaleChange { item: book.id, sale, unfixed_price: None };
+    respond_with(shop, shop.stock.inventory.set_sales(vec![change], by).await?.pop().unwrap_or(book)).await
+}
+
+fn describe_price() -> Described {
+    about_book("deskSetPrice", "Set a book's regular price", "Orders that have been placed keep their prices.")
+        .takes_body(json_body_of::<NewPrice>(&json!({"price_cents": 875}), "The price."))
+        .refuses(&[(409, ProblemKind::PriceJump, TENFOLD)])
+}
+
+fn describe_sale() -> Described {
+    about_book(
+        "deskSetSale",
+        "Give a book a sale price",
+        "It replaces the book's running or planned sale. Where book prices are fixed, a percentage is lowered to what is allowed, \
+         and a price that is too low is rejected.",
+    )
+    .takes_body(json_body_of::<NewSale>(&json!({"percent": 20, "last_day": "2099-01-31"}), "The sale."))
+    .refuses(&[(409, ProblemKind::StepNotAllowed, "The sale price must be below the regular price.")])
+}
+
+fn describe_end() -> Described {
+    about_book("deskEndSale", "End a book's sale", "The regular price applies at once. A planned sale is removed.")
+}

@@ -1,0 +1,45 @@
+//! Downloads of the desk's reports.
+
+use super::docs::{choice, managing, text};
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use desk::reports::files;
+use domain::ProblemKind;
+use serve::Refusal;
+use serve::endpoint::{Endpoint, at};
+use shop::Shop;
+use web::bearer::ManagerToken;
+use web::openapi::{Described, part, query};
+
+pub(super) fn endpoint() -> Endpoint {
+    at("/desk/reports/{file}").get(download).operator().described(describe)
+}
+
+async fn download(
+    _: ManagerToken,
+    shop: Data<Shop>,
+    file: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, Refusal> {
+    Ok(files::respond(shop, &file, &request, ::text::ENGLISH).await?)
+}
+
+fn describe() -> Described {
+    managing(
+        "deskReport",
+        "Download a report",
+        "The same files as under Reports at the desk. `accounts.zip` is a zip file, and the others are CSV in UTF-8. `stock.csv` \
+         and `till-books.csv` always show today.",
+    )
+    .takes([
+        part("file", choice(&files::NAMES), "The report.", "takings.csv"),
+        query("from", false, text(), "The first day, in the shop's time zone. The default is 29 days ago.", "2027-01-01"),
+        query("to", false, text(), "The last day. The default is today.", "2027-01-31"),
+        query("separator", false, choice(&["comma", "semicolon"]), "With `semicolon`, numbers have decimal commas.", "comma"),
+    ])
+    .answers_file(&["application/octet-stream", "text/csv", "application/zip"], "The file.", "day,vat_percent,net,…")
+    .refuses(&[
+        (404, ProblemKind::NoSuchReport, "There is no such report."),
+        (422, ProblemKind::Invalid, "The last day is before the first."),
+    ])
+}

@@ -1,0 +1,214 @@
+//! Previews and imports a till's sales file, with the bodies and the description. `bookend till-sales` calls this too.
+
+use super::docs::{choice, managing, text};
+use super::lists::wrong_cursor;
+use super::respond;
+use ::text::ENGLISH;
+use actix_web::HttpResponse;
+use actix_web::web::{Bytes, Data, block};
+use book_files::sales_file::{DateOrder, SalesColumns, SalesTable, parse_moment};
+use desk::till::{MAX_FILE_BYTES, wording};
+use domain::calendar::Zone;
+use domain::till::TillLine;
+use domain::{Problem, ProblemKind};
+use serde::{Deserialize, Serialize};
+use serve::endpoint::{Endpoint, at};
+use serve::input::Query;
+use serve::{Refusal, clock};
+use shop::Shop;
+use shop::buying::till::{FileChoices, LineOutcome, Tally, Unclear};
+use utoipa::ToSchema;
+use utoipa::openapi::schema::{ObjectBuilder, Type};
+use web::bearer::ManagerToken;
+use web::openapi::{Described, file_body, query};
+
+const EXAMPLE: &str = "Receipt,Date,ISBN,Qty,Price\n815,2027-01-04 10:05,9780306406157,1,8.75\n";
+/// Maximum bad rows of a response.
+const MAX_BAD_ROWS: usize = 100;
+
+pub(super) fn endpoint() -> Endpoint {
+    at("/desk/till-sales").body_up_to(MAX_FILE_BYTES).put(import).operator().described(describe)
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct TillQuery {
+    preview: bool,
+    from: Option<String>,
+    dates: Option<DateOrder>,
+    cursor: Option<String>,
+    receipt: String,
+    date: String,
+    time: String,
+    barcode: String,
+    sku: String,
+    name: String,
+    quantity: String,
+    price: String,
+    total: String,
+}
+
+/// What a request has done with the lines of a file, or in a preview what it would do.
+#[derive(Default, Serialize, ToSchema)]
+pub(crate) struct TillImport {
+    /// The lines of the whole file. The other numbers count only those of this request.
+    lines: usize,
+    /// The lines that became counter sales.
+    sales: u64,
+    /// The lines that wait for staff under Till sales at the desk.
+    questions: Vec<TillQuestion>,
+    /// Doubtful lines that were left out because too many questions are open. Import the file again later.
+    postponed: u64,
+    /// The lines with articles that the shop does not list.
+    other_goods: u64,
+    /// The lines that an earlier file had.
+    known: u64,
+    /// The lines from before `from`.
+    early: u64,
+    /// The number of rows in the whole file that can't be read, and are left out.
+    bad: usize,
+    /// The first 100 of those.
+    bad_rows: Vec<TillBadRow>,
+    /// Whether the import will need `from`, because it is the first with these columns.
+    needs_from: bool,
+    /// If it is not `null`, send the same request again with this as `cursor`.
+    next: Option<String>,
+}
+
+/// A line that has not left the stock yet.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TillQuestion {
+    /// The number of its receipt.
+    receipt: String,
+    /// The till's name of the article, or else its code.
+    article: String,
+    /// Why, in English.
+    reason: String,
+}
+
+/// A row that can't be read.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TillBadRow {
+    /// Its number in the file.
+    row: u64,
+    /// Why, in English.
+    reason: String,
+}
+
+impl TillQuery {
+    fn choices(self, zone: &Zone) -> Result<FileChoices, Problem> {
+        let Self { from, dates, receipt, date, time, barcode, sku, name, quantity, price, total, .. } = self;
+        let columns = SalesColumns { receipt, date, time, barcode, sku, name, quantity, price, total };
+        let read = |text: String| {
+            let detail =
+                "from must be a time in the shop's time zone, such as 2026-11-02T09:00, and not in the future.";
+            parse_moment(&text, zone)
+                .filter(|begin_ms| *begin_ms <= clock::now_ms())
+                .ok_or_else(|| Problem::invalid("from", detail))
+        };
+        let columns = Some(columns).filter(|columns| columns.chosen().next().is_some());
+        Ok(FileChoices { columns, date_order: dates, begin_ms: from.map(read).transpose()? })
+    }
+}
+
+fn unclear(table: &SalesTable, unclear: Unclear) -> Problem {
+    match unclear {
+        Unclear::Columns => {
+            let names = table.samples().map(|(name, _)| format!("{name:.40}")).take(60).collect::<Vec<_>>().join(", ");
+            let detail = format!(
+                "Name the file's columns for receipt, date, quantity, barcode or sku, and price or total. It has these: {names}."
+            );
+            Problem::missing("receipt", detail)
+        }
+        Unclear::DateOrder(date) => Problem::missing(
+            "dates",
+            format!("The date {date} can be read in two ways. Set dates to day-first or month-first."),
+        ),
+    }
+}
+
+fn question(zone: &Zone, line: &TillLine, outcome: &LineOutcome) -> Option<TillQuestion> {
+    let LineOutcome::Question(doubt) = outcome else { return None };
+    let reason = doubt.as_ref().map_or_else(
+        || "The sale could not be recorded just now.".into(),
+        |doubt| {
+            format!(
+                "{} {}",
+                wording::heading(ENGLISH, Some(doubt)),
+                wording::explain(ENGLISH, zone, line, doubt, &wording::Customers::new())
+            )
+        },
+    );
+    Some(TillQuestion { receipt: line.receipt.clone(), article: wording::article(line).into(), reason })
+}
+
+async fn import(
+    ManagerToken(by): ManagerToken,
+    shop: Data<Shop>,
+    Query(query): Query<TillQuery>,
+    body: Bytes,
+) -> Result<HttpResponse, Refusal> {
+    let (till, zone) = (&shop.buying.till, shop.settings.loaded().await.map_err(Problem::from)?.zone().clone());
+    let is_preview = query.preview;
+    let start =
+        query.cursor.as_deref().filter(|_| !is_preview).map_or(Ok(0), str::parse).map_err(|_| wrong_cursor())?;
+    let choices = query.choices(&zone)?;
+    let table = block(move || SalesTable::read(&body).map_err(|error| wording::table_error(ENGLISH, &error))).await;
+    let table =
+        table.unwrap_or_else(|error| Err(error.to_string())).map_err(|detail| Problem::invalid("file", detail))?;
+    let file = till.read(&table, choices).await?.map_err(|what| unclear(&table, what))?;
+    let (outcomes, next) = if is_preview {
+        (Box::pin(till.preview(&file)).await?, None)
+    } else {
+        let partly = |problem: Problem| Problem { definite: problem.status < 500, ..problem };
+        let part = Box::pin(till.import(&file, start, &by)).await.map_err(partly)?;
+        (part.outcomes, part.next)
+    };
+    let Tally { sales, postponed, other_goods, known, early, .. } = Tally::default().with(&outcomes);
+    let lines = file.lines.iter().skip(start).zip(&outcomes);
+    let bad_row = |(row, fault): &(u64, _)| TillBadRow { row: *row, reason: wording::row_fault(ENGLISH, fault) };
+    let body = TillImport {
+        lines: file.lines.len(),
+        sales,
+        questions: lines.filter_map(|(line, outcome)| question(&zone, line, outcome)).collect(),
+        postponed,
+        other_goods,
+        known,
+        early,
+        bad: file.faults.len(),
+        bad_rows: file.faults.iter().take(MAX_BAD_ROWS).map(bad_row).collect(),
+        needs_from: file.begin_ms.is_none(),
+        next: next.map(|next| next.to_string()),
+    };
+    Ok(respond(&body, false))
+}
+
+fn describe() -> Described {
+    let column = |name, what: &str, example: &str| {
+        query(name, false, text(), &format!("The heading of the column with {what}."), example)
+    };
+    managing(
+        "deskTillSales",
+        "Import a till's sales file",
+        "Each line becomes a counter sale, once, however often files overlap. Square's item details are recognised. For another \
+         till, name the columns once. The shop remembers them, and also `from` and `dates`. A long file takes several requests.",
+    )
+    .takes([
+        query("preview", false, ObjectBuilder::new().schema_type(Type::Boolean), "Only say what would happen.", true),
+        query("from", false, text(), "Earlier sales are left out, in later files too. The first import needs it.", "2026-11-02T09:00"),
+        query("dates", false, choice(&["day-first", "month-first"]), "How to read a date such as 04/01/2027.", "day-first"),
+        query("cursor", false, text(), "The `next` value from the previous response.", "2000"),
+        column("receipt", "the receipt's number", "Receipt"),
+        column("date", "the date, with or without the time", "Date"),
+        column("time", "the time, if it has its own", "Time"),
+        column("barcode", "the barcode or ISBN", "ISBN"),
+        column("sku", "the SKU, instead of the barcode or as well", "SKU"),
+        column("name", "the article's name", "Title"),
+        column("quantity", "the quantity, which is negative for a return", "Qty"),
+        column("price", "the price of one copy, after discounts", "Price"),
+        column("total", "the price of the whole line, instead of that of one copy", "Total"),
+    ])
+    .takes_body(file_body(EXAMPLE, "The CSV or Excel file."))
+    .answers(200, "What became of the lines.", &TillImport { lines: 1, sales: 1, ..TillImport::default() })
+    .refuses(&[(400, ProblemKind::Missing, "The date 04/01/2027 can be read in two ways. Set dates to day-first or month-first."), (422, ProblemKind::Invalid, "This doesn’t look like a list of sales.")])
+}

@@ -1,0 +1,159 @@
+//! `/desk/till`: the open questions about a till's sales, and the way to import more. `shop::buying::till` explains the import.
+
+pub(crate) mod answers;
+mod choices;
+pub(crate) mod export;
+pub(crate) mod import;
+mod preview;
+mod questions;
+pub mod wording;
+
+use crate::access::Seller;
+use crate::page::{DeskFrame, Notice, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{OrderNumber, Problem};
+use futures::{StreamExt as _, future, stream};
+use questions::Group;
+use serve::clock;
+use shop::Shop;
+use shop::buying::till::{OpenQuestion, TillState};
+use shop::people::staff_sessions::OperatorSession;
+use std::collections::BTreeSet;
+use text::{Link, Texts};
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+use wording::{Customers, MAX_ORDERS};
+
+pub const PATH: &str = "/desk/till";
+pub const MAX_FILE_BYTES: usize = 20_000_000;
+/// Maximum questions on the page.
+const MAX_SHOWN: usize = 200;
+/// Orders whose customers are read at once.
+const CONCURRENT_ORDERS: usize = 16;
+
+#[derive(Template)]
+#[template(path = "pages/desk/till.html")]
+struct TillPage {
+    frame: Frame,
+    desk: DeskFrame,
+    report: Report,
+    status: Status,
+    groups: Vec<Group>,
+    /// The sentence about questions that are not shown.
+    more: Option<String>,
+}
+
+/// What the last form has done.
+#[derive(Default)]
+struct Report {
+    notice: Option<Notice>,
+    figures: Vec<(&'static str, String)>,
+    warnings: Vec<String>,
+    link: Option<Link>,
+    /// The lines whose answers can be undone, as JSON.
+    reopen: Option<String>,
+}
+
+impl From<Notice> for Report {
+    fn from(notice: Notice) -> Self {
+        Self { notice: Some(notice), ..Self::default() }
+    }
+}
+
+/// How current the imported sales are.
+#[derive(Default)]
+pub(crate) struct Status {
+    pub(crate) age: Option<String>,
+    pub(crate) is_unfinished: bool,
+    pub(crate) questions: u64,
+    /// The import that can be undone, and when it was.
+    batch: Option<(u64, String)>,
+}
+
+impl Status {
+    pub(crate) fn new(shop: &Shop, texts: Texts, state: &TillState) -> Self {
+        let moment = |at_ms| texts.moment(at_ms, shop.settings.current().zone()).shown;
+        let age = |newest_ms: u64| {
+            let minutes = clock::now_ms().saturating_sub(newest_ms) / 60_000;
+            texts.desk_till().newest_sale(moment(newest_ms), crate::today::waited(texts, minutes))
+        };
+        Self {
+            age: state.last_import.and_then(|last| last.newest_line_ms).map(age),
+            is_unfinished: state.last_import.is_some_and(|last| last.is_unfinished),
+            batch: state.last_import.and_then(|last| last.batch).map(|batch| (batch.at_ms, moment(batch.at_ms))),
+            questions: state.questions().len() as u64,
+        }
+    }
+}
+
+/// A request of a member of staff.
+struct Visit<'a> {
+    shop: &'a Shop,
+    request: &'a HttpRequest,
+    session: &'a OperatorSession,
+    texts: Texts,
+}
+
+impl<'a> Visit<'a> {
+    fn new(shop: &'a Shop, request: &'a HttpRequest, session: &'a OperatorSession) -> Self {
+        Self { shop, request, session, texts: visitor::texts(request) }
+    }
+
+    fn frames(&self, title: &str) -> (Frame, DeskFrame) {
+        (frame(self.request, title), DeskFrame::new(self.shop, self.session, Section::Scan))
+    }
+
+    /// Returns the customers of the orders that these questions name, as far as they can be read.
+    async fn customers(&self, questions: &[OpenQuestion]) -> Customers {
+        let doubts = questions.iter().filter_map(|question| question.doubt.as_ref());
+        let orders: BTreeSet<OrderNumber> =
+            doubts.flat_map(|doubt| doubt.orders().into_iter().take(MAX_ORDERS)).collect();
+        let reader = &self.shop.order_reader;
+        let load = async |number| {
+            Some((number, reader.customer(&reader.by_number(number).await.ok()?).await?.name.as_str().to_owned()))
+        };
+        stream::iter(orders).map(load).buffered(CONCURRENT_ORDERS).filter_map(future::ready).collect().await
+    }
+
+    async fn till_page(&self, status: StatusCode, report: Report) -> Result<HttpResponse, Problem> {
+        let till = &self.shop.buying.till;
+        let state = till.state().await?;
+        let all = state.questions();
+        let open = if all.is_empty() { Vec::new() } else { till.review(&all[..all.len().min(MAX_SHOWN)]).await? };
+        let words = self.texts.desk_till();
+        let (frame, desk) = self.frames(words.title());
+        let page = TillPage {
+            groups: questions::groups(
+                self.shop,
+                self.texts,
+                &open,
+                &self.customers(&open).await,
+                desk.is_administrator,
+            ),
+            frame,
+            desk,
+            report,
+            status: Status::new(self.shop, self.texts, &state),
+            more: (all.len() > MAX_SHOWN)
+                .then(|| words.shown_questions(open.len(), self.texts.number(all.len() as u64))),
+        };
+        Ok(private_page(status, &page))
+    }
+}
+
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    Ok(Visit::new(&shop, &request, &session).till_page(StatusCode::OK, Report::default()).await?)
+}
+
+/// Redirects a reload of a form's address.
+pub(crate) async fn back(_: Seller) -> HttpResponse {
+    see_other(PATH)
+}

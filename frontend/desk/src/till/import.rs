@@ -1,0 +1,299 @@
+//! Leads from an uploaded sales file through its columns and its preview to the import, and undoes that.
+//!
+//! Each page carries the file, compressed, in a hidden field. So any frontend can take the next step, and the shop never stores the
+//! customers' names that some tills export. A long import or undo takes a page for each part, which a script sends on.
+
+use super::choices::{self, BEGIN, DATE_ORDER, Values};
+use super::preview::{self, Context, Preview};
+use super::{MAX_FILE_BYTES, Report, Visit, wording};
+use crate::access::{SellerForm, SellerUpload, check_token};
+use crate::page::{DeskFrame, Notice};
+use crate::upload::{MAX_UPLOAD_TIME, read_file, read_token};
+use actix_multipart::Multipart;
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, block};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
+use book_files::sales_file::{SalesColumns, SalesTable, parse_moment};
+use domain::Problem;
+use flate2::Compression;
+use flate2::read::{ZlibDecoder, ZlibEncoder};
+use serve::clock;
+use shop::Shop;
+use shop::buying::till::{FileChoices, SalesFile, Tally, Unclear};
+use std::io::Read as _;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::form_fields::Fields;
+use web::page::{Frame, private_page, status_of};
+
+pub(crate) const PATH: &str = "/desk/till/import";
+/// The field with the beginning that the preview has filled in by itself.
+const PROPOSED: &str = "proposed";
+/// Maximum size of the field with the file, in bytes.
+const MAX_PACKED_BYTES: usize = 6_000_000;
+pub(crate) const FORM_BYTES: usize = MAX_PACKED_BYTES + 64 * 1024;
+
+#[derive(Template)]
+#[template(path = "pages/desk/till_import.html")]
+struct ImportPage {
+    frame: Frame,
+    desk: DeskFrame,
+    title: &'static str,
+    notice: Option<Notice>,
+    hidden: Vec<(&'static str, String)>,
+    step: Step,
+}
+
+enum Step {
+    /// The columns, or the order of day and month.
+    Question(&'static str, Fields),
+    Preview {
+        preview: Preview,
+        options: Fields,
+        are_options_open: bool,
+    },
+    Progress {
+        done: usize,
+        all: usize,
+        text: String,
+    },
+}
+
+impl Step {
+    fn progress(texts: Texts, done: usize, all: usize) -> Self {
+        Self::Progress {
+            done,
+            all,
+            text: texts.desk_till().progress(texts.number(done as u64), texts.number(all as u64)),
+        }
+    }
+}
+
+/// A file on its way through the pages.
+struct Upload {
+    packed: String,
+    table: SalesTable,
+}
+
+impl Upload {
+    fn from_file(texts: Texts, file: &[u8]) -> Result<Self, String> {
+        let table = SalesTable::read(file).map_err(|error| wording::table_error(texts, &error))?;
+        let mut compressed = Vec::new();
+        ZlibEncoder::new(file, Compression::fast()).read_to_end(&mut compressed).map_err(|error| error.to_string())?;
+        let packed = Some(BASE64_URL_SAFE_NO_PAD.encode(compressed)).filter(|packed| packed.len() <= MAX_PACKED_BYTES);
+        Ok(Self { packed: packed.ok_or(texts.desk_till().too_large())?, table })
+    }
+
+    fn from_field(packed: String) -> Option<Self> {
+        let mut file = Vec::new();
+        let compressed = BASE64_URL_SAFE_NO_PAD.decode(&packed).ok()?;
+        ZlibDecoder::new(&compressed[..]).take(MAX_FILE_BYTES as u64).read_to_end(&mut file).ok()?;
+        Some(Self { table: SalesTable::read(&file).ok()?, packed })
+    }
+}
+
+pub(crate) async fn upload(
+    SellerUpload(session): SellerUpload,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    mut form: Multipart,
+) -> Result<HttpResponse, PageRefusal> {
+    check_token(&shop, &session, &read_token(&mut form).await)?;
+    serve::arrives_within(&request, MAX_UPLOAD_TIME);
+    let visit = Visit::new(&shop, &request, &session);
+    let texts = visit.texts;
+    let upload = match read_file(&mut form, texts, MAX_FILE_BYTES, texts.parcels().empty_file()).await {
+        Ok(file) => {
+            let upload =
+                block(move || Upload::from_file(texts, &file)).await.unwrap_or_else(|error| Err(error.to_string()));
+            upload.map_err(|message| (StatusCode::UNPROCESSABLE_ENTITY, message))
+        }
+        Err(refusal) => Err(refusal),
+    };
+    Ok(match upload {
+        Ok(upload) => Import { visit, upload, values: Values::new() }.respond().await?,
+        Err((status, message)) => visit.till_page(status, Notice::refusal(message).into()).await?,
+    })
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    SellerForm(session, mut values): SellerForm<Values>,
+) -> Result<HttpResponse, PageRefusal> {
+    let visit = Visit::new(&shop, &request, &session);
+    if let Some(batch_ms) = values.get("undo").and_then(|text| text.parse().ok()) {
+        return Ok(undo(&visit, batch_ms, &values).await?);
+    }
+    // A beginning that the page has only proposed is proposed anew, because it may have come from a wrong reading of the file.
+    if values.get("what").is_none_or(|what| what != "import") && values.get(BEGIN) == values.get(PROPOSED) {
+        values.remove(BEGIN);
+    }
+    let packed = values.remove("file").unwrap_or_default();
+    let Ok(Some(upload)) = block(move || Upload::from_field(packed)).await else {
+        let notice = Notice::refusal(visit.texts.desk_till().upload_again());
+        return Ok(visit.till_page(StatusCode::UNPROCESSABLE_ENTITY, notice.into()).await?);
+    };
+    Ok(Import { visit, upload, values }.respond().await?)
+}
+
+fn number(values: &Values, name: &str) -> usize {
+    values.get(name).and_then(|text| text.parse().ok()).unwrap_or(0)
+}
+
+impl Visit<'_> {
+    fn step_page(&self, title: &'static str, hidden: Vec<(&'static str, String)>, step: Step) -> ImportPage {
+        let (frame, desk) = self.frames(title);
+        ImportPage { frame, desk, title, notice: None, hidden, step }
+    }
+
+    /// Shows how far some work has got. After a failure, the same page offers to go on.
+    fn progress(&self, page: ImportPage, failure: Option<&Problem>) -> HttpResponse {
+        let words = self.texts.desk_till();
+        let notice = failure.map(|problem| {
+            Notice::refusal(if problem.status == 413 { words.too_large() } else { words.interrupted() })
+        });
+        private_page(failure.map_or(StatusCode::OK, status_of), &ImportPage { notice, ..page })
+    }
+}
+
+struct Import<'a> {
+    visit: Visit<'a>,
+    upload: Upload,
+    values: Values,
+}
+
+impl Import<'_> {
+    fn value(&self, name: &str) -> &str {
+        self.values.get(name).map_or("", String::as_str)
+    }
+
+    fn hidden(&self, columns: Option<&SalesColumns>) -> Vec<(&'static str, String)> {
+        std::iter::once(("file", self.upload.packed.clone()))
+            .chain(columns.into_iter().flat_map(choices::hidden_columns))
+            .collect()
+    }
+
+    /// A question keeps the beginning that staff have typed.
+    fn hidden_in_question(&self, columns: Option<&SalesColumns>) -> Vec<(&'static str, String)> {
+        self.hidden(columns).into_iter().chain(self.values.get(BEGIN).map(|begin| (BEGIN, begin.clone()))).collect()
+    }
+
+    async fn respond(&self) -> Result<HttpResponse, Problem> {
+        let Visit { shop, texts, .. } = self.visit;
+        let columns = choices::read_columns(&self.values);
+        if self.value("what") == "columns" {
+            return Ok(self.ask_for_columns(columns, false));
+        }
+        let begin_ms = parse_moment(self.value(BEGIN), shop.settings.current().zone())
+            .filter(|begin_ms| *begin_ms <= clock::now_ms());
+        let choices =
+            FileChoices { columns: columns.clone(), date_order: choices::read_date_order(&self.values), begin_ms };
+        match shop.buying.till.read(&self.upload.table, choices).await? {
+            Err(Unclear::Columns) => Ok(self.ask_for_columns(columns.clone(), columns.is_some())),
+            Err(Unclear::DateOrder(date)) => {
+                let step =
+                    Step::Question("", Fields::new(texts, vec![choices::date_order_field(texts, &date, None)], &[]));
+                let page = self.visit.step_page(
+                    texts.desk_till().date_title(),
+                    self.hidden_in_question(columns.as_ref()),
+                    step,
+                );
+                Ok(private_page(StatusCode::OK, &page))
+            }
+            Ok(file) if self.value("what") == "import" && begin_ms.is_some() => self.import(&file).await,
+            Ok(file) => self.preview(file, self.values.contains_key(BEGIN) && begin_ms.is_none()).await,
+        }
+    }
+
+    fn ask_for_columns(&self, chosen: Option<SalesColumns>, is_incomplete: bool) -> HttpResponse {
+        let (Visit { shop, texts, .. }, table) = (&self.visit, &self.upload.table);
+        let (words, settings) = (texts.desk_till(), shop.settings.current());
+        let is_tax_added = settings.pricing.taxes(None, settings.today(), &shop.currency).is_added;
+        let columns = chosen.unwrap_or_else(|| table.likely_columns());
+        let is_like_stock = columns.receipt.is_empty() && columns.date.is_empty() && columns.chosen().count() > 1;
+        let fields = choices::column_fields(*texts, table, &columns, is_tax_added);
+        let step = Step::Question(words.columns_hint(), Fields::new(*texts, fields, &[]));
+        let notice = is_incomplete
+            .then_some(words.columns_missing())
+            .or(is_like_stock.then_some(words.like_stock()))
+            .map(Notice::refusal);
+        let page =
+            ImportPage { notice, ..self.visit.step_page(words.columns_title(), self.hidden_in_question(None), step) };
+        private_page(if is_incomplete { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }, &page)
+    }
+
+    async fn preview(&self, mut file: SalesFile, has_wrong_begin: bool) -> Result<HttpResponse, Problem> {
+        let Visit { shop, texts, .. } = self.visit;
+        let (words, settings, now_ms) = (texts.desk_till(), shop.settings.current(), clock::now_ms());
+        let newest_imported_ms = shop.buying.till.state().await?.last_import.and_then(|last| last.newest_line_ms);
+        let is_first = file.begin_ms.is_none();
+        let after_imported = newest_imported_ms.filter(|_| file.was_read_otherwise).map(|newest_ms| newest_ms + 60_000);
+        let first_day = file.lines.first().map(|line| settings.zone().start_ms(settings.zone().day(line.at_ms)));
+        let begin_ms = *file.begin_ms.get_or_insert(after_imported.or(first_day).unwrap_or(now_ms).min(now_ms));
+        let outcomes = shop.buying.till.preview(&file).await?;
+
+        let begin = choices::begin_text(settings.zone(), begin_ms);
+        let mut hidden = self.hidden(Some(&file.columns));
+        hidden.extend((!self.values.contains_key(BEGIN)).then(|| (PROPOSED, begin.clone())));
+        let date_order =
+            file.ambiguous_date.as_ref().map(|date| choices::date_order_field(texts, date, file.date_order));
+        let fields = std::iter::once(choices::begin_field(texts, begin)).chain(date_order).collect();
+        let errors = has_wrong_begin.then(|| Error::in_field(BEGIN, words.wrong_begin()));
+        let context = Context { texts, zone: settings.zone(), currency: &shop.currency, newest_imported_ms, now_ms };
+        let preview = Preview::new(&context, &file, &outcomes);
+        let are_options_open = is_first || !self.values.is_empty() || !preview.warnings.is_empty();
+        let step = Step::Preview { preview, options: Fields::new(texts, fields, errors.as_slice()), are_options_open };
+        let status = if has_wrong_begin { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
+        Ok(private_page(status, &self.visit.step_page(words.preview(), hidden, step)))
+    }
+
+    async fn import(&self, file: &SalesFile) -> Result<HttpResponse, Problem> {
+        let Visit { shop, texts, session, .. } = self.visit;
+        let words = texts.desk_till();
+        let start = number(&self.values, "start");
+        let tally: Tally = serde_json::from_str(self.value("tally")).unwrap_or_default();
+        let result = Box::pin(shop.buying.till.import(file, start, session.who())).await;
+        let tally = result.as_ref().map_or(tally, |part| tally.with(&part.outcomes));
+        if let Some(next) = result.as_ref().map_or(Some(start), |part| part.next) {
+            let mut hidden = self.hidden(Some(&file.columns));
+            hidden.extend([BEGIN, DATE_ORDER, "what"].map(|name| (name, self.value(name).to_owned())));
+            hidden.extend([("start", next.to_string()), ("tally", serde_json::json!(tally).to_string())]);
+            let page = self.visit.step_page(words.importing(), hidden, Step::progress(texts, next, file.lines.len()));
+            return Ok(self.visit.progress(page, result.as_ref().err()));
+        }
+        tracing::info!(operator = session.name(), who = %session.who(), sales = tally.sales, "a till's sales were imported");
+        let report = Report {
+            figures: preview::figures(texts, tally),
+            warnings: preview::left_out(texts, shop.settings.current().zone(), file, tally),
+            ..Notice::done(words.imported()).into()
+        };
+        self.visit.till_page(StatusCode::OK, report).await
+    }
+}
+
+async fn undo(visit: &Visit<'_>, batch_ms: u64, values: &Values) -> Result<HttpResponse, Problem> {
+    let words = visit.texts.desk_till();
+    let [mut done, mut kept, mut all] = ["start", "kept", "all"].map(|name| number(values, name));
+    let result = Box::pin(visit.shop.buying.till.undo_import(batch_ms, done, visit.session.who())).await;
+    match result {
+        Ok(None) => return visit.till_page(StatusCode::CONFLICT, Notice::refusal(words.not_the_last()).into()).await,
+        Ok(Some((part, lines))) => {
+            (done, kept, all) = (done.saturating_add(part.done), kept.saturating_add(part.kept), lines);
+        }
+        Err(_) => (),
+    }
+    if result.is_ok() && done >= all {
+        let warnings = Vec::from_iter((kept > 0).then(|| words.kept(kept as u64)));
+        return visit
+            .till_page(StatusCode::OK, Report { warnings, ..Notice::done(words.import_undone()).into() })
+            .await;
+    }
+    let counts = [("start", done), ("kept", kept), ("all", all)].map(|(name, lines)| (name, lines.to_string()));
+    let hidden = std::iter::once(("undo", batch_ms.to_string())).chain(counts).collect();
+    let page = visit.step_page(words.undoing(), hidden, Step::progress(visit.texts, done, all));
+    Ok(visit.progress(page, result.as_ref().err()))
+}

@@ -1,0 +1,103 @@
+//! What the desk and the API say about a till's file and its lines. This module does no I/O.
+
+use book_files::TableError;
+use book_files::sales_file::RowFault;
+use domain::OrderNumber;
+use domain::calendar::Zone;
+use domain::till::TillLine;
+use order_rules::till::{Doubt, Twin, TwinKind};
+use std::collections::BTreeMap;
+use text::Texts;
+
+/// Maximum orders that a question names.
+pub(super) const MAX_ORDERS: usize = 5;
+
+/// The name of the customer of each order.
+pub type Customers = BTreeMap<OrderNumber, String>;
+
+pub fn table_error(texts: Texts, error: &TableError) -> String {
+    match error {
+        TableError::NoHeader => texts.desk_till().no_table().into(),
+        TableError::TooLong => texts.desk_till().too_large().into(),
+        TableError::Unreadable(reason) => texts.parcels().unreadable(texts.message(reason)),
+    }
+}
+
+pub fn row_fault(texts: Texts, fault: &RowFault) -> String {
+    let words = texts.desk_till();
+    match fault {
+        RowFault::Width => words.wrong_width().into(),
+        RowFault::NoReceipt => words.no_receipt().into(),
+        RowFault::Rounded(cell) => words.rounded(cell),
+        RowFault::Time(cell) => words.wrong_time(cell),
+        RowFault::Future(cell) => words.future_time(cell),
+        RowFault::Quantity(cell) => words.wrong_quantity(cell),
+        RowFault::Price(cell) => words.wrong_price(cell),
+        RowFault::Currency(cell) => words.wrong_currency(cell),
+    }
+}
+
+/// The till's name of an article, or else its code.
+pub fn article(line: &TillLine) -> &str {
+    Some(line.name.as_str()).filter(|name| !name.is_empty()).or(line.codes().next()).unwrap_or("–")
+}
+
+pub(super) fn moment(texts: Texts, zone: &Zone, line: &TillLine) -> String {
+    if line.lacks_time() { texts.day(zone.day(line.at_ms)) } else { texts.moment(line.at_ms, zone).shown }
+}
+
+/// Returns `2 × £8.99 · 4 January 2027, 10:05 · receipt 815`.
+pub(super) fn details(texts: Texts, zone: &Zone, currency: &str, line: &TillLine) -> String {
+    let price = texts.money(line.price.cents().into(), currency);
+    let receipt = texts.desk_till().on_receipt(&line.receipt);
+    format!("{} × {price} · {} · {receipt}", line.copies, moment(texts, zone, line))
+}
+
+/// The question that staff are asked.
+pub fn heading(texts: Texts, doubt: Option<&Doubt>) -> &'static str {
+    let words = texts.desk_till();
+    match doubt {
+        Some(Doubt::Twins(_)) => words.twins(),
+        Some(Doubt::Return(..)) => words.returns(),
+        Some(Doubt::TooFew { .. }) => words.too_few(),
+        Some(Doubt::Counted(..)) => words.counted(),
+        Some(Doubt::SeveralBooks(_)) => words.several(),
+        Some(Doubt::UnknownIsbn) => words.unknown(),
+        None => words.ready(),
+    }
+}
+
+/// Says why they are asked.
+pub fn explain(texts: Texts, zone: &Zone, line: &TillLine, doubt: &Doubt, customers: &Customers) -> String {
+    let words = texts.desk_till();
+    let moment = |at_ms| texts.moment(at_ms, zone).shown;
+    let name =
+        |order: OrderNumber| customers.get(&order).map_or(order.short(), |name| format!("{} ({name})", order.short()));
+    match doubt {
+        Doubt::Twins(twins) => {
+            let describe = |twin: &Twin| match twin.kind {
+                TwinKind::Scanned(at_ms) => words.scanned(twin.order.short(), moment(at_ms)),
+                TwinKind::Collected(at_ms) => words.collected(name(twin.order), moment(at_ms)),
+                TwinKind::Open => words.still_open(name(twin.order)),
+            };
+            let more = (twins.len() > MAX_ORDERS).then(|| words.and_more(twins.len() - MAX_ORDERS));
+            twins.iter().take(MAX_ORDERS).map(describe).chain(more).collect::<Vec<_>>().join(" ")
+        }
+        Doubt::Return(_, None) => words.return_text().into(),
+        Doubt::Return(_, Some(counted_ms)) => words.return_counted(moment(*counted_ms)),
+        Doubt::TooFew { for_sale, reserved, packed, .. } => {
+            let names =
+                |orders: &[OrderNumber]| texts.names(&orders.iter().map(|order| name(*order)).collect::<Vec<_>>());
+            let sentences = [
+                Some(words.too_few_text(line.copies, for_sale)),
+                (!reserved.is_empty()).then(|| words.reserved(names(reserved))),
+                (!packed.is_empty()).then(|| words.packed(names(packed))),
+                reserved.is_empty().then(|| words.receive_first().into()),
+            ];
+            sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
+        }
+        Doubt::Counted(_, counted_ms) => words.counted_text(moment(*counted_ms)),
+        Doubt::SeveralBooks(_) => words.several_text().into(),
+        Doubt::UnknownIsbn => words.unknown_text(line.codes().next().unwrap_or_default()),
+    }
+}

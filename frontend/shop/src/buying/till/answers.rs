@@ -1,0 +1,337 @@
+//! Shows the open questions, and carries out what staff answer.
+//!
+//! An answer clears one doubt. The line is then judged again, and is sold or asks its next question. So a page that was opened
+//! earlier can't skip a doubt that has come up since.
+
+use super::facts::{Books, History};
+use super::store::{Mark, Question, Step, Ticket};
+use super::{TIME_LIMIT, Till, quantity};
+use crate::buying::checkout::PurchaseError;
+use crate::buying::counter::HandOverError;
+use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};
+use domain::event::Return;
+use domain::order::Order;
+use domain::sale::Refused;
+use domain::till::TillLine;
+use domain::{Fulfilment, ItemId, ItemState, OperatorName, OrderNumber, Problem, shortfall};
+use order_rules::events::returnable;
+use order_rules::till::{Doubt, Twin, TwinKind, Verdict};
+use std::time::Instant;
+use wire::count::{BookCount, CountOutcome};
+
+/// The latest counter sales of a book among which a return looks for its own.
+const MAX_SALES: u32 = 200;
+
+/// A question as it is now.
+#[derive(Clone, Debug)]
+pub struct OpenQuestion {
+    /// With the copies that are still in doubt.
+    pub line: TillLine,
+    /// `None` if nothing stands in the way any more.
+    pub doubt: Option<Doubt>,
+    /// Whether an answer was interrupted, and can only be completed.
+    pub is_begun: bool,
+    /// The books that it may be about.
+    pub books: Vec<ItemState>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Answer {
+    /// The stock is right as it is.
+    Dismiss,
+    /// There is no doubt to clear.
+    Record,
+    Book(ItemId),
+    SameAs(OrderNumber),
+    OwnSale,
+    /// The count at this time included the copy.
+    SoldAfterCount(u64),
+    /// The copies have left the shop.
+    Gone,
+    /// The same, and staff know that an order holds them.
+    ReservedIsGone,
+    Reshelve,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AnswerOutcome {
+    /// The line was sold or dismissed. [`Till::reopen`] undoes that.
+    Settled(Ticket, TillLine),
+    /// The same, and this order is the line's sale, but has not been marked as collected.
+    OrderIsOpen(Ticket, TillLine, OrderNumber),
+    /// The stock was corrected.
+    Corrected,
+    /// The same, and an order has lost its copy.
+    OrderWaits,
+    /// The stock of this book has changed meanwhile, so it was not corrected and needs a count.
+    NeedsCount(ItemId),
+    /// The line has another doubt.
+    StillOpen,
+    AnsweredBefore,
+}
+
+/// An open line, and what is known about it.
+struct Case<'a> {
+    question: Question,
+    ticket: Ticket,
+    /// With the copies that are still in doubt.
+    line: TillLine,
+    books: &'a mut Books,
+    by: &'a OperatorName,
+    /// The questions that the request has settled. They are closed together, and each answer can be repeated until then.
+    closed: &'a mut Vec<(Ticket, Option<Mark>)>,
+}
+
+impl Case<'_> {
+    fn close(&mut self, mark: Option<Mark>) {
+        self.closed.push((self.ticket.clone(), mark));
+    }
+}
+
+impl Till {
+    /// Judges these stored questions anew. Those that another import has settled meanwhile are closed.
+    pub async fn review(&self, questions: &[&Question]) -> Result<Vec<OpenQuestion>, Problem> {
+        let (history, books) = self.load(questions).await?;
+        let (mut open, mut settled) = (Vec::new(), Vec::new());
+        for question in questions {
+            let Some(line) = self.open_line(&history, question) else {
+                settled.push(&question.line.key);
+                continue;
+            };
+            let (doubt, items) = match (question.step, books.judge(&line, question.said)) {
+                (Some(Step::Remove { item, .. } | Step::Reshelve { item, .. }), _) | (None, Verdict::Sale(item)) => {
+                    (None, vec![item])
+                }
+                // Its code has been taken off the book.
+                (None, Verdict::OtherGoods) => (Some(Doubt::UnknownIsbn), Vec::new()),
+                (None, Verdict::Doubt(doubt)) => (Some(doubt.clone()), doubt.items()),
+            };
+            let books = items.iter().filter_map(|item| books.facts.offers.get(item)).map(|offer| offer.book.clone());
+            open.push(OpenQuestion { line, doubt, is_begun: question.step.is_some(), books: books.collect() });
+        }
+        if !settled.is_empty() {
+            self.store.change(|state| settled.iter().for_each(|key| drop(state.questions.remove(*key)))).await?;
+        }
+        Ok(open)
+    }
+
+    async fn load(&self, questions: &[&Question]) -> Result<(History, Books), Problem> {
+        let lines: Vec<&TillLine> = questions.iter().map(|question| &question.line).collect();
+        let history = self.history(&lines).await?;
+        let books = self.books(&history, &lines).await?;
+        Ok((history, books))
+    }
+
+    fn open_line(&self, history: &History, question: &Question) -> Option<TillLine> {
+        let line = &question.line;
+        // A step may have sold a part of the line.
+        let copies =
+            if question.step.is_some() { history.marks.open_copies(line) } else { self.open_copies(history, line) };
+        (copies > 0).then(|| TillLine { copies, ..line.clone() })
+    }
+
+    /// Answers the questions about the lines with these keys, one after the other, and returns the outcome of each. It stops after
+    /// a failure, or when its time is up.
+    pub async fn answer(
+        &self,
+        answers: &[(String, Answer)],
+        by: &OperatorName,
+    ) -> Result<Vec<Result<AnswerOutcome, Problem>>, Problem> {
+        let mut stored = self.store.certain_state().await?.questions;
+        let (history, mut books) =
+            self.load(&answers.iter().filter_map(|(key, _)| stored.get(key)).collect::<Vec<_>>()).await?;
+        let began = Instant::now();
+        let (mut outcomes, mut closed) = (Vec::new(), Vec::new());
+        for (key, answer) in answers {
+            let open = stored.remove(key).and_then(|question| Some((self.open_line(&history, &question)?, question)));
+            outcomes.push(match open {
+                Some((line, question)) => {
+                    let case = Case {
+                        question,
+                        ticket: history.marks.ticket(key),
+                        line,
+                        books: &mut books,
+                        by,
+                        closed: &mut closed,
+                    };
+                    Box::pin(self.answer_case(case, *answer)).await
+                }
+                None => Ok(AnswerOutcome::AnsweredBefore),
+            });
+            if began.elapsed() > TIME_LIMIT || outcomes.last().is_some_and(Result::is_err) {
+                break;
+            }
+        }
+        // The marks come first, so that no import finds a line new in between.
+        self.store.mark(closed.iter().filter_map(|(ticket, mark)| Some((ticket.clone(), (*mark)?)))).await?;
+        self.store
+            .change(|state| closed.iter().for_each(|(ticket, _)| drop(state.questions.remove(&ticket.key))))
+            .await?;
+        Ok(outcomes)
+    }
+
+    async fn answer_case(&self, mut case: Case<'_>, answer: Answer) -> Result<AnswerOutcome, Problem> {
+        match case.question.step {
+            Some(_) if answer == Answer::Dismiss => return Ok(AnswerOutcome::StillOpen),
+            Some(step) => return self.take_step(case, step).await,
+            None => (),
+        }
+        let doubt = match case.books.judge(&case.line, case.question.said) {
+            Verdict::Doubt(doubt) => Some(doubt),
+            Verdict::Sale(_) | Verdict::OtherGoods => None,
+        };
+        let said = &mut case.question.said;
+        match (answer, doubt) {
+            (Answer::Dismiss, _) => {
+                case.close(Some(Mark::Dismissed));
+                return Ok(AnswerOutcome::Settled(case.ticket, case.question.line));
+            }
+            (Answer::SameAs(order), doubt) => {
+                let twins = if let Some(Doubt::Twins(twins)) = doubt { twins } else { Vec::new() };
+                let Some(twin) = twins.into_iter().find(|twin| twin.order == order) else {
+                    return Ok(AnswerOutcome::StillOpen);
+                };
+                return self.match_order(case, twin).await;
+            }
+            (Answer::Gone, Some(Doubt::TooFew { reserved, .. })) if !reserved.is_empty() => (),
+            (Answer::Gone | Answer::ReservedIsGone, Some(Doubt::TooFew { item, .. })) => {
+                let stock = self.counter.shelves(&[item]).await?.remove(&item).unwrap_or_default();
+                let step =
+                    Step::Remove { item, copies: case.line.copies, for_sale: stock.for_sale, on_shelf: stock.copies() };
+                return self.begin_step(case, step).await;
+            }
+            (Answer::Reshelve, Some(Doubt::Return(item, _))) => {
+                let step = Step::Reshelve { item, sale: self.sale_of_return(&case.line, item).await? };
+                return self.begin_step(case, step).await;
+            }
+            (Answer::Book(item), _) => said.item = Some(item),
+            (Answer::OwnSale, _) => said.is_own_sale = true,
+            (Answer::SoldAfterCount(counted_ms), _) => said.counted_ms = Some(counted_ms),
+            (Answer::Record | Answer::Gone | Answer::ReservedIsGone | Answer::Reshelve, _) => (),
+        }
+        self.sell_unless_in_doubt(case).await
+    }
+
+    async fn sell_unless_in_doubt(&self, mut case: Case<'_>) -> Result<AnswerOutcome, Problem> {
+        let Verdict::Sale(item) = case.books.judge(&case.line, case.question.said) else {
+            self.edit(&case, |question| question.said = case.question.said).await?;
+            return Ok(AnswerOutcome::StillOpen);
+        };
+        self.sell(&case.ticket, &case.line, &case.books.facts.offers[&item].book, case.by).await?;
+        case.books.facts.take(item, case.line.copies);
+        case.close(None);
+        Ok(AnswerOutcome::Settled(case.ticket, case.question.line))
+    }
+
+    /// Records that a line's copies are those of an order. If the line has more, those stay a question.
+    async fn match_order(&self, mut case: Case<'_>, twin: Twin) -> Result<AnswerOutcome, Problem> {
+        let copies = twin.copies.min(case.line.copies);
+        let mark = Mark::Matched(twin.order, twin.item, copies);
+        *case.books.facts.matched.entry((twin.order, twin.item)).or_default() += copies;
+        if copies < case.line.copies {
+            self.store.mark([(case.ticket, mark)]).await?;
+            return Ok(AnswerOutcome::StillOpen);
+        }
+        case.close(Some(mark));
+        Ok(match twin.kind {
+            TwinKind::Open => AnswerOutcome::OrderIsOpen(case.ticket, case.question.line, twin.order),
+            TwinKind::Scanned(_) | TwinKind::Collected(_) => AnswerOutcome::Settled(case.ticket, case.question.line),
+        })
+    }
+
+    /// Returns the counter sale that a return most likely belongs to, with its copies that have come back before.
+    async fn sale_of_return(&self, line: &TillLine, item: ItemId) -> Result<Option<(OrderNumber, u32)>, Problem> {
+        let handover = Some(HandoverFilter::Counter);
+        let filter = OrderFilter { book: Some(item), handover, ..Tab::State(Fulfilment::Shipped).into() };
+        let sales = self.counter.orders.reader.list(&filter, Page::first(MAX_SALES)).await?.orders;
+        let fits = |order: &&Order| {
+            let has_price = order.lines.iter().any(|sold| sold.item == item && sold.cost == line.price);
+            has_price && order.created_ms <= line.until_ms && returnable(order, item) >= line.copies
+        };
+        Ok(sales.iter().map(|listed| &listed.order).find(fits).map(|order| (order.number, order.returned_units(item))))
+    }
+
+    /// Stores a step and takes it. If the same answer was sent twice, the step that was stored first counts.
+    async fn begin_step(&self, case: Case<'_>, step: Step) -> Result<AnswerOutcome, Problem> {
+        let mut stored = None;
+        self.edit(&case, |question| stored = Some(*question.step.get_or_insert(step))).await?;
+        match stored {
+            Some(step) => self.take_step(case, step).await,
+            None => Ok(AnswerOutcome::AnsweredBefore),
+        }
+    }
+
+    async fn take_step(&self, mut case: Case<'_>, step: Step) -> Result<AnswerOutcome, Problem> {
+        let result = match step {
+            Step::Remove { item, copies, for_sale, on_shelf } => {
+                self.remove_copies(&mut case, item, copies, for_sale, on_shelf).await
+            }
+            Step::Reshelve { item, sale } => self.reshelve(&case, item, sale).await,
+        };
+        match &result {
+            Ok(_) => case.close(Some(Mark::Final)),
+            // This step will never succeed, so the next answer plans another one.
+            Err(problem) if problem.status < 500 => self.edit(&case, |question| question.step = None).await?,
+            Err(_) => (),
+        }
+        result
+    }
+
+    /// Sells the copies that are for sale, and writes the others down, so that the orders that held them wait for the next ones.
+    ///
+    /// It never adds a missing copy in order to sell it: a waiting order could get that copy, which has left the shop.
+    async fn remove_copies(
+        &self,
+        case: &mut Case<'_>,
+        item: ItemId,
+        copies: u32,
+        for_sale: u64,
+        on_shelf: u64,
+    ) -> Result<AnswerOutcome, Problem> {
+        let mut sold = copies.min(for_sale.try_into().unwrap_or(u32::MAX));
+        if sold > 0 {
+            let book = &case.books.facts.offers.get(&item).ok_or_else(|| shortfall::no_such_item(item))?.book;
+            match self.sell(&case.ticket, &TillLine { copies: sold, ..case.line.clone() }, book, case.by).await {
+                Ok(_) => (),
+                Err(HandOverError::Purchase(PurchaseError::Refused(Refused::Short { .. }))) => sold = 0,
+                Err(error) => return Err(error.into()),
+            }
+        }
+        case.books.facts.take(item, copies);
+        let count =
+            BookCount { counted: on_shelf.saturating_sub(copies.into()), expected: Some(on_shelf - u64::from(sold)) };
+        if count.expected == Some(count.counted) {
+            return Ok(AnswerOutcome::Corrected);
+        }
+        match self.counter.inventory.write_down(item, count, case.ticket.idempotency_key(), case.by).await? {
+            CountOutcome::Booked(booked) if booked.missing() > 0 => Ok(AnswerOutcome::OrderWaits),
+            CountOutcome::Booked(_) | CountOutcome::Repeated => Ok(AnswerOutcome::Corrected),
+            CountOutcome::Outdated => Ok(AnswerOutcome::NeedsCount(item)),
+            CountOutcome::Failed(problem) => Err(*problem),
+        }
+    }
+
+    async fn reshelve(
+        &self,
+        case: &Case<'_>,
+        item: ItemId,
+        sale: Option<(OrderNumber, u32)>,
+    ) -> Result<AnswerOutcome, Problem> {
+        let Case { line, ticket, by, .. } = case;
+        if let Some((number, before)) = sale {
+            let order = self.counter.orders.reader.by_number(number).await?;
+            self.counter
+                .orders
+                .record_return(&order, Return::for_shelf(item, before, quantity(line.copies)?), by)
+                .await?;
+        } else {
+            self.counter.inventory.restock(item, line.copies.into(), &ticket.idempotency_key(), by).await?;
+        }
+        Ok(AnswerOutcome::Corrected)
+    }
+
+    /// Changes the stored question, if it is still open.
+    async fn edit(&self, case: &Case<'_>, edit: impl FnOnce(&mut Question)) -> Result<(), Problem> {
+        self.store.change(|state| state.questions.get_mut(&case.line.key).map_or((), edit)).await
+    }
+}

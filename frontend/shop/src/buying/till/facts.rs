@@ -1,0 +1,145 @@
+//! Loads what is needed to judge some lines: first what has become of them, and then the books of those that are new.
+
+use super::store::{Marks, day_of};
+use super::{CONCURRENCY, Till};
+use crate::books::browse::Book;
+use crate::order_reader::listing::{HandoverFilter, OrderFilter, Page, Tab};
+use domain::calendar::{Date, add_days};
+use domain::code::Code;
+use domain::order::{ListPosition, Order};
+use domain::till::TillLine;
+use domain::{Buyer, Fulfilment, ItemId, OrderId, Problem};
+use futures::{StreamExt as _, TryStreamExt as _, stream};
+use order_rules::till::{Clarifications, Facts, LATE_DAYS, Offer, Verdict};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use uuid::Uuid;
+
+/// The latest collected orders of a book that are compared with its lines.
+const MAX_COLLECTIONS: u32 = 100;
+/// Scanned sales that are read at once.
+const PAGE_SIZE: u32 = 100;
+
+/// What has happened around the days of some lines.
+pub(super) struct History {
+    pub(super) marks: Marks,
+    till_sales: BTreeSet<OrderId>,
+    scanned_sales: Vec<Order>,
+}
+
+/// The books of some lines.
+pub(super) struct Books {
+    pub(super) facts: Facts,
+    by_code: BTreeMap<String, Vec<ItemId>>,
+}
+
+impl Books {
+    pub(super) fn judge(&self, line: &TillLine, said: Clarifications) -> Verdict {
+        let [by_barcode, by_sku] =
+            [&line.barcode, &line.sku].map(|code| self.by_code.get(code).map_or(&[][..], Vec::as_slice));
+        // The SKU tells a used copy from the new book. If it contradicts the ISBN, it is the till's own, and equal to one of ours by chance.
+        let is_refinement = !by_sku.is_empty() && by_sku.iter().all(|item| by_barcode.contains(item));
+        let has_barcode = !by_barcode.is_empty() || Code::read(&line.barcode).isbn().is_some();
+        self.facts.judge(line, if has_barcode && !is_refinement { by_barcode } else { by_sku }, said)
+    }
+}
+
+impl Till {
+    /// The copies of a line that have neither left the stock nor been dismissed.
+    pub(super) fn open_copies(&self, history: &History, line: &TillLine) -> u32 {
+        let is_sold = history.till_sales.contains(&self.order_id(&history.marks.ticket(&line.key)));
+        if is_sold { 0 } else { history.marks.open_copies(line) }
+    }
+
+    pub(super) async fn history(&self, lines: &[&TillLine]) -> Result<History, Problem> {
+        let days: BTreeSet<Date> = lines.iter().filter_map(|line| day_of(&line.key)).collect();
+        let around = |margin: i32| -> BTreeSet<Date> {
+            days.iter().flat_map(|day| (-margin..=margin).map(|offset| add_days(*day, offset))).collect()
+        };
+        // Another line may be matched with the same order.
+        let marks = self.store.marks(around(i32::from(LATE_DAYS) + 1)).await?;
+        let open = lines.iter().filter(|line| marks.open_copies(line) > 0);
+        let till_sales =
+            self.sales(&open.map(|line| marks.ticket(&line.key)).collect::<Vec<_>>()).await?.into_keys().collect();
+
+        let zone = self.counter.orders.settings.current().zone().clone();
+        let mut scanned_sales = Vec::new();
+        for run in Vec::from_iter(around(1)).chunk_by(|day, next| add_days(*day, 1) == *next) {
+            scanned_sales.extend(self.scanned_sales(zone.start_ms(run[0]), zone.end_ms(run[run.len() - 1])).await?);
+        }
+        Ok(History { marks, till_sales, scanned_sales })
+    }
+
+    /// Returns the counter sales of a period that did not come from a till's file, and perhaps some earlier ones.
+    async fn scanned_sales(&self, from_ms: u64, until_ms: u64) -> Result<Vec<Order>, Problem> {
+        let mut sales = Vec::new();
+        let mut after = Some(ListPosition(until_ms, OrderId(Uuid::nil())));
+        while after.is_some_and(|ListPosition(at_ms, _)| at_ms >= from_ms) {
+            let part = self.counter.orders.reader.by_buyer(Buyer::counter(), after, PAGE_SIZE).await?;
+            sales.extend(part.receipts.into_iter().map(|receipt| receipt.order));
+            after = part.next;
+        }
+        Ok(sales)
+    }
+
+    pub(super) async fn books(&self, history: &History, lines: &[&TillLine]) -> Result<Books, Problem> {
+        let counter = &self.counter;
+        let codes: BTreeSet<&str> = lines.iter().flat_map(|line| line.codes()).collect();
+        let look_up = |code: &str| {
+            let code = code.to_owned();
+            async move { counter.orders.browse.by_code(&code).await.map(|found| (code, found.items())) }
+        };
+        let by_code: BTreeMap<String, Vec<ItemId>> =
+            stream::iter(codes).map(look_up).buffered(CONCURRENCY).try_collect().await?;
+        let items = Vec::from_iter(by_code.values().flatten().copied().collect::<BTreeSet<_>>());
+
+        let since_ms = lines.iter().map(|line| line.at_ms).min().unwrap_or(0);
+        let (books, shelves, counts, mut orders) = futures::try_join!(
+            counter.orders.browse.known_books(items.iter().copied().collect()),
+            counter.shelves(&items),
+            counter.catalogs.last_counts(&items, since_ms),
+            self.orders_by_book(history, &items),
+        )?;
+        let offer = |(item, book): (ItemId, Arc<Book>)| {
+            let for_sale = shelves.get(&item).map_or(0, |shelf| shelf.for_sale);
+            let orders = orders.remove(&item).unwrap_or_default();
+            (item, Offer { book: book.state().clone(), for_sale, counted_ms: counts.get(&item).copied(), orders })
+        };
+        let offers = books.into_iter().map(offer).collect();
+        Ok(Books { facts: Facts { offers, matched: history.marks.matched() }, by_code })
+    }
+
+    /// Returns the scanned sales, open orders and collected orders of these books.
+    async fn orders_by_book(
+        &self,
+        history: &History,
+        items: &[ItemId],
+    ) -> Result<BTreeMap<ItemId, Vec<Order>>, Problem> {
+        if items.is_empty() {
+            return Ok(BTreeMap::new());
+        }
+        let reader = &self.counter.orders.reader;
+        // In this sequence, so that an order that moves on meanwhile is in a later list.
+        let mut listed = reader.whole_list(Tab::State(Fulfilment::Placed), None).await?;
+        listed.extend(reader.whole_list(Tab::State(Fulfilment::Packed), None).await?);
+        let collected = |item: ItemId| async move {
+            let handover = Some(HandoverFilter::Collection);
+            let filter = OrderFilter { book: Some(item), handover, ..Tab::State(Fulfilment::Shipped).into() };
+            reader.list(&filter, Page::first(MAX_COLLECTIONS)).await
+        };
+        let pages: Vec<_> =
+            stream::iter(items.iter().copied()).map(collected).buffered(CONCURRENCY).try_collect().await?;
+        listed.extend(pages.into_iter().flat_map(|page| page.orders));
+
+        let orders = listed.iter().map(|listed| &listed.order).filter(|order| !order.is_till_sale());
+        let orders: BTreeMap<_, &Order> =
+            orders.chain(&history.scanned_sales).map(|order| (order.number, order)).collect();
+        let mut by_book: BTreeMap<ItemId, Vec<Order>> = items.iter().map(|item| (*item, Vec::new())).collect();
+        for order in orders.into_values() {
+            for line in &order.lines {
+                by_book.entry(line.item).and_modify(|orders| orders.push(order.clone()));
+            }
+        }
+        Ok(by_book)
+    }
+}

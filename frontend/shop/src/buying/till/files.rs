@@ -1,0 +1,79 @@
+//! Reads a till's file, with what staff have said about this file or an earlier one like it.
+
+use super::Till;
+use book_files::sales_file::{DateEvidence, DateOrder, RowFault, RowOptions, SalesColumns, SalesLines, SalesTable};
+use domain::Problem;
+use domain::till::TillLine;
+use serve::clock;
+
+/// What staff say about a file. Whatever they leave out is remembered from earlier files.
+#[derive(Clone, Debug, Default)]
+pub struct FileChoices {
+    pub columns: Option<SalesColumns>,
+    pub date_order: Option<DateOrder>,
+    /// Unix milliseconds.
+    pub begin_ms: Option<u64>,
+}
+
+/// What staff have to say before a file can be read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Unclear {
+    Columns,
+    /// With a date that can be read in two ways.
+    DateOrder(String),
+}
+
+#[derive(Clone, Debug)]
+pub struct SalesFile {
+    pub columns: SalesColumns,
+    pub date_order: Option<DateOrder>,
+    /// The order for later files. If files disagree, there is none, so that staff are asked again.
+    pub(super) usual_date_order: Option<DateOrder>,
+    /// A date that needs `date_order`.
+    pub ambiguous_date: Option<String>,
+    /// Earlier lines are left out; `None` if staff have yet to say. Unix milliseconds.
+    pub begin_ms: Option<u64>,
+    /// Whether such a file was imported with columns that gave its lines other keys. Its old lines would then look new.
+    pub was_read_otherwise: bool,
+    /// The oldest first.
+    pub lines: Vec<TillLine>,
+    pub faults: Vec<(u64, RowFault)>,
+}
+
+impl Till {
+    pub async fn read(&self, table: &SalesTable, choices: FileChoices) -> Result<Result<SalesFile, Unclear>, Problem> {
+        let layouts = self.store.certain_state().await?.layouts;
+        let remembered = || layouts.iter().map(|layout| &layout.columns).find(|columns| table.fits(columns)).cloned();
+        let columns = choices.columns.or_else(remembered).or_else(|| table.square_columns());
+        let Some(columns) = columns.filter(|columns| table.fits(columns)) else { return Ok(Err(Unclear::Columns)) };
+        let layout = layouts.iter().find(|layout| layout.columns.gives_same_keys(&columns));
+        let was_read_otherwise = layout.is_none() && remembered().is_some();
+
+        let chosen_order = choices.date_order.or(layout.and_then(|layout| layout.date_order));
+        let (date_order, ambiguous_date) = match table.date_evidence(&columns) {
+            DateEvidence::Clear => (chosen_order, None),
+            DateEvidence::Shows(order) => (Some(order), None),
+            DateEvidence::Ambiguous(date) if chosen_order.is_none() => return Ok(Err(Unclear::DateOrder(date))),
+            DateEvidence::Ambiguous(date) => (chosen_order, Some(date)),
+        };
+
+        let usual_date_order = date_order.filter(|order| chosen_order.is_none_or(|chosen| chosen == *order));
+
+        let settings = self.counter.orders.settings.loaded().await?;
+        let currency = self.counter.orders.currency.confirmed()?;
+        let is_tax_added = settings.pricing.taxes(None, settings.today(), currency).is_added;
+        let options = RowOptions { zone: settings.zone(), currency, is_tax_added, date_order, now_ms: clock::now_ms() };
+        let SalesLines { lines, faults } = table.lines(&columns, &options);
+        let begin_ms = choices.begin_ms.or(layout.map(|layout| layout.begin_ms));
+        Ok(Ok(SalesFile {
+            columns,
+            date_order,
+            usual_date_order,
+            ambiguous_date,
+            begin_ms,
+            was_read_otherwise,
+            lines,
+            faults,
+        }))
+    }
+}

@@ -1,0 +1,112 @@
+//! Takes back what an import or an answer did with some lines, so that a file can import them again.
+//!
+//! A line is marked before its sale is taken back, and again afterwards. So the next import can finish an undo that was interrupted.
+
+use super::store::{Batch, LastImport, Mark, Marks, Ticket, TillState, day_of};
+use super::{CONCURRENT_SALES, PART_LINES, TIME_LIMIT, Till};
+use domain::order::Order;
+use domain::till::TillLine;
+use domain::{ItemId, OperatorName, Problem};
+use futures::{StreamExt as _, TryStreamExt as _, future, stream};
+use std::time::Instant;
+
+/// What one request has undone.
+#[derive(Clone, Copy, Debug)]
+pub struct UndoPart {
+    /// The tickets that it has dealt with in its time.
+    pub done: usize,
+    /// Of those, the lines that stay because the stock has been corrected since.
+    pub kept: usize,
+}
+
+enum Undoing {
+    /// With the sale to take back, if the line has one.
+    Due(Option<Box<Order>>),
+    Kept,
+    Done,
+}
+
+impl Till {
+    /// A repetition changes nothing, even if the lines have been imported again since.
+    pub(super) async fn undo(&self, tickets: &[Ticket], by: &OperatorName) -> Result<UndoPart, Problem> {
+        let tickets = &tickets[..tickets.len().min(PART_LINES)];
+        let states = self.undoings(tickets).await?;
+        let due = |(ticket, state): (&Ticket, &Undoing)| matches!(state, Undoing::Due(_)).then(|| ticket.clone());
+        self.store.mark(tickets.iter().zip(&states).filter_map(due).map(|ticket| (ticket, Mark::Undoing))).await?;
+
+        let began = Instant::now();
+        let take_back = async |state: &Undoing| match state {
+            Undoing::Due(Some(order)) => Box::pin(self.counter.undo_hand_over(Order::clone(order), by)).await.map(drop),
+            Undoing::Due(None) | Undoing::Kept | Undoing::Done => Ok(()),
+        };
+        let in_time = stream::iter(&states).take_while(|_| future::ready(began.elapsed() < TIME_LIMIT));
+        let done = in_time.map(take_back).buffered(CONCURRENT_SALES).try_collect::<Vec<()>>().await?.len();
+
+        let undone: Vec<Ticket> = tickets.iter().zip(&states).take(done).filter_map(due).collect();
+        let kept = states.iter().take(done).filter(|state| matches!(state, Undoing::Kept)).count();
+        self.store.change(|state| undone.iter().for_each(|ticket| drop(state.questions.remove(&ticket.key)))).await?;
+        self.store.mark(undone.into_iter().map(|ticket| (ticket, Mark::Undone))).await?;
+        Ok(UndoPart { done, kept })
+    }
+
+    async fn undoings(&self, tickets: &[Ticket]) -> Result<Vec<Undoing>, Problem> {
+        let marks = self.store.marks(tickets.iter().filter_map(|ticket| day_of(&ticket.key)).collect()).await?;
+        let mut orders = self.sales(tickets).await?;
+        let sales: Vec<_> = tickets.iter().map(|ticket| orders.remove(&self.order_id(ticket)).map(Box::new)).collect();
+        let items: Vec<ItemId> = sales.iter().flatten().flat_map(|order| &order.lines).map(|line| line.item).collect();
+        let since_ms = sales.iter().flatten().map(|order| order.reached_ms()).min().unwrap_or(0);
+        let counts = self.counter.catalogs.last_counts(&items, since_ms).await?;
+        // After a return or a count, taking the sale back would add a copy that is not there, or the next import would take one too many.
+        let is_corrected = |order: &Order| {
+            let is_counted = |item| counts.get(&item).is_some_and(|counted_ms| *counted_ms > order.reached_ms());
+            order.lines.iter().any(|line| order.returned_units(line.item) > 0 || is_counted(line.item))
+        };
+        let state = |(ticket, sale): (&Ticket, Option<Box<Order>>)| undoing(&marks, ticket, sale, is_corrected);
+        Ok(tickets.iter().zip(sales).map(state).collect())
+    }
+
+    /// Undoes some lines of the import that began at `batch_ms`, from the one at `start` on. Returns how many lines it has in all;
+    /// `None` if it is undone already, or is no longer the last one.
+    pub async fn undo_import(
+        &self,
+        batch_ms: u64,
+        start: usize,
+        by: &OperatorName,
+    ) -> Result<Option<(UndoPart, usize)>, Problem> {
+        let own = |state: &TillState| state.last_import?.batch.filter(|batch| batch.at_ms == batch_ms);
+        if own(&self.store.certain_state().await?).is_none() {
+            return Ok(None);
+        }
+        let tickets = self.store.batch(batch_ms).await?;
+        let part = self.undo(tickets.get(start..).unwrap_or_default(), by).await?;
+        if start.saturating_add(part.done) >= tickets.len() {
+            let forget = |state: &mut TillState| {
+                let before =
+                    |batch: Batch| LastImport { newest_line_ms: batch.earlier_line_ms, ..LastImport::default() };
+                state.last_import = own(state).map(before).or(state.last_import);
+            };
+            self.store.change(forget).await?;
+        }
+        Ok(Some((part, tickets.len())))
+    }
+
+    /// Undoes the answers that have settled these lines, and asks about them again. A line that stays sold closes its question anew.
+    pub async fn reopen(&self, lines: Vec<(Ticket, TillLine)>, by: &OperatorName) -> Result<UndoPart, Problem> {
+        let (tickets, lines): (Vec<Ticket>, Vec<TillLine>) = lines.into_iter().unzip();
+        let part = self.undo(&tickets, by).await?;
+        self.store.ask(lines.into_iter().take(part.done)).await?;
+        Ok(part)
+    }
+}
+
+fn undoing(marks: &Marks, ticket: &Ticket, sale: Option<Box<Order>>, is_corrected: impl Fn(&Order) -> bool) -> Undoing {
+    if marks.has(ticket, Mark::Undone) {
+        Undoing::Done
+    } else if !marks.has(ticket, Mark::Undoing)
+        && (marks.has(ticket, Mark::Final) || sale.as_deref().is_some_and(is_corrected))
+    {
+        Undoing::Kept
+    } else {
+        Undoing::Due(sale)
+    }
+}

@@ -1,0 +1,41 @@
+//! Stores how far the changes of orders have been sent to `webhook_url`, so that any frontend can go on from there.
+
+use super::listing::ChangeCursor;
+use crate::common::shop_object::ShopObject;
+use domain::Problem;
+use tier_clients::objects::Objects;
+
+const CURSOR: &str = "read ";
+const SKIP: &str = "skip ";
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct WebhookPosition {
+    pub cursor: ChangeCursor,
+    /// Until the cursor has first reached the end, orders that have not changed since this time are skipped. Unix milliseconds.
+    pub skip_before_ms: Option<u64>,
+}
+
+pub struct WebhookCursor(ShopObject);
+
+impl WebhookCursor {
+    pub(crate) fn new(objects: &Objects) -> Self {
+        Self(ShopObject::new(objects.clone(), "webhook"))
+    }
+
+    /// Returns `None` if the shop has never had the address. An outdated position would do, but a missing one would skip orders.
+    pub async fn load(&self) -> Result<Option<WebhookPosition>, Problem> {
+        let texts = self.0.texts().await?;
+        let cursor = texts.iter().filter_map(|text| text.strip_prefix(CURSOR)).collect::<Vec<_>>().join(".");
+        let skip_before_ms = texts.iter().find_map(|text| text.strip_prefix(SKIP)?.parse().ok());
+        // A cursor that can't be read begins with the first order.
+        Ok((!texts.is_empty()).then(|| WebhookPosition { cursor: cursor.parse().unwrap_or_default(), skip_before_ms }))
+    }
+
+    /// The cursor has a part for each journal. If two frontends store theirs at once, any mix of the parts is a valid one.
+    pub async fn store(&self, position: &WebhookPosition) -> Result<(), Problem> {
+        let cursor = position.cursor.to_string();
+        let parts = cursor.split_terminator('.').map(|part| format!("{CURSOR}{part}"));
+        let skip = format!("{SKIP}{}", position.skip_before_ms.map_or("nothing".into(), |at_ms| at_ms.to_string()));
+        self.0.change_texts(|texts| *texts = parts.chain([skip]).collect()).await
+    }
+}
