@@ -20,7 +20,8 @@ impl<'a> ApiClient<'a> {
         Self { shop: &service.shop, secret: secret.expect("the secret").0.to_owned() }
     }
 
-    fn request(&self, method: Method, path: &str) -> RequestBuilder {
+    /// Starts a request to a path below `/api/v1/desk`.
+    pub fn request(&self, method: Method, path: &str) -> RequestBuilder {
         self.shop.request(method, "frontend", &format!("/api/v1/desk{path}")).bearer_auth(&self.secret)
     }
 
@@ -38,6 +39,11 @@ impl<'a> ApiClient<'a> {
     pub async fn post_with_key(&self, path: &str, key: &str, lines: &Value) -> Answer {
         let request = self.request(Method::POST, path).header("Idempotency-Key", key);
         Answer::to(request.json(&json!({"lines": lines}))).await
+    }
+
+    /// Sends JSON with an idempotency key, by any method.
+    pub async fn send(&self, method: Method, path: &str, key: &str, body: &Value) -> Answer {
+        Answer::to(self.request(method, path).header("Idempotency-Key", key).json(body)).await
     }
 
     /// Sends a change twice, and returns the order after that.

@@ -34,6 +34,7 @@ pub mod service;
 pub mod settings;
 mod shop;
 pub mod special_orders;
+pub mod till;
 pub mod trade;
 mod waiting;
 mod zookeeper;

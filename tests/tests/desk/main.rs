@@ -5,6 +5,7 @@
 mod access;
 mod american_shop;
 mod api;
+mod api_manager;
 mod appearance;
 mod book_requests;
 mod books;
@@ -38,6 +39,7 @@ mod special_orders;
 mod steps;
 mod strangers;
 mod supplier_lists;
+mod till;
 mod to_order;
 mod today;
 mod trade;

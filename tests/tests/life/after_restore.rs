@@ -108,7 +108,12 @@ async fn a_rehearsal_runs_beside_the_shop_and_sends_nothing() {
     assert_has(&output_text(&rehearsal.bookend(&["restore", "--rehearsal", &file])), &["Orders: 1."]);
     let env_cfg = rehearsal.0.path().join("env.cfg");
     let lines = fs::read_to_string(&env_cfg).expect("read");
-    fs::write(&env_cfg, format!("{lines}alarm_url={}\n", tests::online::closed_url())).expect("written");
+    let receiver = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
+    receiver.set_nonblocking(true).expect("a socket");
+    let address = receiver.local_addr().expect("an address");
+    let urls =
+        format!("alarm_url=http://{address}\nwebhook_url=http://{address}\nwebhook_secret=whsec_{}=\n", "A".repeat(43));
+    fs::write(&env_cfg, lines + &urls).expect("written");
     let output = output_text(&rehearsal.bookend(&["up"]));
     let url = output.lines().find_map(|line| line.strip_prefix("The shop:")).expect(&output);
     let browser = Customer::from_address(url.trim().trim_end_matches('/').to_owned());
@@ -126,6 +131,9 @@ async fn a_rehearsal_runs_beside_the_shop_and_sends_nothing() {
     sends_from(&browser, "/desk/alarms", "/desk/alarms", &[]).await.has_text(&["Nothing was sent"]);
     assert_eq!((paying.money(&order).refunded, paying.service.subjects("new@example.org")), (0, Vec::new()));
     assert_eq!(rehearsal.bookend(&["backup"]).status.code(), Some(2));
+    // A real shop looks for changed orders every second.
+    tokio::time::sleep(std::time::Duration::from_secs(2)).await;
+    receiver.accept().expect_err("the rehearsal has called a webhook");
 }
 
 #[tokio::test]

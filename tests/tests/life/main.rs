@@ -25,6 +25,7 @@ mod sales;
 mod secrets;
 mod shop_backups;
 mod special_orders;
+mod till;
 mod updates;
 
 use cluster::Tier;

@@ -1,6 +1,7 @@
 //! Provokes each kind of alarm in a shop with two frontends. Its beginning and its end have to reach the owner once.
 
 mod receiver;
+mod webhook;
 
 use mailparse::MailHeaderMap as _;
 use receiver::{Receiver, SECRET};

@@ -27,6 +27,7 @@ mod searches;
 mod shared;
 mod special_orders;
 mod storage;
+mod till;
 
 use crate::error::BenchError;
 use crate::figures::Figure;
@@ -89,6 +90,8 @@ pub(crate) enum Name {
     SpecialOrders,
     /// Time and memory of the tax adviser's download, compared with a tenth of the documents
     Month,
+    /// The import of 20,000 lines from a till, compared with a tenth of them
+    Till,
     /// Today, lists and searches at the desk after 200,000 orders, compared with a new shop. Needs libfaketime
     Desk,
     /// Time and memory of backup and restore of the same two shops
@@ -164,6 +167,7 @@ pub(crate) async fn measure(
         Name::Searches => searches::measure(setting).await,
         Name::Lists => lists::measure(setting).await,
         Name::SpecialOrders => special_orders::measure(setting).await,
+        Name::Till => till::measure(setting).await,
         Name::Month => month::measure(setting).await,
         Name::Million => million::measure(setting).await,
         Name::Desk => desk::measure(setting, shop_pair.get(setting).await?).await,

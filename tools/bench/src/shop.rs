@@ -232,6 +232,13 @@ impl Shop {
         if status.success() { Ok(()) } else { Err(BenchError::new(message())) }
     }
 
+    /// Imports a till's sales, and returns what the command has printed.
+    pub(crate) async fn till_sales(&self, file: &Path, options: &[&str]) -> Result<String, BenchError> {
+        let mut command = Command::from(self.bookend("till-sales"));
+        let output = command.arg(file).args(options).kill_on_drop(true).output().await.during("running till-sales")?;
+        Ok(String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+    }
+
     /// Returns the calls and commits of all replicas since their start.
     pub(crate) async fn activity(&self) -> Result<Activity, BenchError> {
         let mut activity = Activity::default();

@@ -1,4 +1,4 @@
-//! A web server on a loopback port that plays the services behind `alarm_url` and `heartbeat_url`.
+//! A web server on a loopback port that plays the services behind `alarm_url`, `heartbeat_url` and `webhook_url`.
 
 use serde_json::Value;
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -17,6 +17,9 @@ pub(super) struct Inbox {
     pub(super) heartbeats: usize,
     /// The status with which it refuses posts.
     pub(super) refusal: Option<u16>,
+    /// The id and the body of each change of an order that it was sent, and whether it has taken that.
+    pub(super) changes: Vec<(String, Value, bool)>,
+    pub(super) refuses_changes: bool,
 }
 
 pub(super) struct Receiver {
@@ -45,6 +48,10 @@ impl Receiver {
         format!("alarm_url='{origin}/{SECRET}?tpl=yes&m={{{{.message}}}}'\nheartbeat_url={origin}/{SECRET}\n")
     }
 
+    pub(super) fn webhook(&self) -> String {
+        format!("webhook_url=http://{}/orders/{SECRET}\nwebhook_secret=whsec_{}=", self.address, "A".repeat(43))
+    }
+
     pub(super) fn inbox(&self) -> MutexGuard<'_, Inbox> {
         self.inbox.lock().expect("no panic")
     }
@@ -60,6 +67,10 @@ fn answer(mut stream: &TcpStream, inbox: &Mutex<Inbox>) -> io::Result<()> {
     let status = if header(&format!("GET /{SECRET} ")).is_some() {
         inbox.heartbeats += 1;
         200
+    } else if let Some(id) = header("webhook-id: ").filter(|_| header("webhook-signature: v1,").is_some()) {
+        let is_taken = !inbox.refuses_changes;
+        inbox.changes.push((id.to_owned(), serde_json::from_slice(&body)?, is_taken));
+        if is_taken { 204 } else { 500 }
     } else if header(&format!("POST /{SECRET}?")).is_none() || header("content-type: ") != Some("application/json") {
         400
     } else if let Some(status) = inbox.refusal {

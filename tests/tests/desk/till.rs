@@ -1,0 +1,210 @@
+//! A till's sales are imported at the desk, each once, and doubtful ones wait for an answer.
+
+use crate::{replicated_shop, small_shop};
+use reqwest::Method;
+use serde_json::json;
+use std::time::{Duration, UNIX_EPOCH};
+use tests::imports::{start_import, wait_for_import};
+use tests::service::{Service, TASK_TIMEOUT};
+use tests::till::{LONG_AGO, PAGE, Question, SQUARE, go_on, import, square_row, submit, upload};
+use tests::trade::PlacedOrder;
+use tests::{Answer, ApiClient, assert_lacks, between, plain_text, wait_until};
+
+const EMMA: &str = "9780306406157";
+const KIM: &str = "9780140449136";
+const UNKNOWN: &str = "9780141439587";
+const STOCK: &str = "id,isbn,sku,title,topic,price,units,condition\n1,9780306406157,,Emma,novels,10.70,5,\n\
+    2,9780140449136,,Kim,novels,10.70,1,\n3,9780306406157,U1,Emma,novels,4,1,good\n";
+
+fn now_ms() -> u64 {
+    UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000
+}
+
+/// A row whose time is after all that the test does, and so after the books were entered.
+fn row(receipt: &str, code: &str, copies: i64) -> String {
+    square_row(now_ms() + 300_000, receipt, code, copies)
+}
+
+async fn open(builder: tests::Builder) -> Service {
+    Service::start_with_settings(builder, STOCK, &[("time_zone", "UTC")]).await
+}
+
+/// Waits until the books have these available and reserved copies.
+async fn assert_stock(api: &ApiClient<'_>, expected: [(u64, u64); 3]) {
+    wait_until(TASK_TIMEOUT, "the stock", async || {
+        let books = [api.get("/books/1").await, api.get("/books/2").await, api.get("/books/3").await];
+        let stock = books.map(|book| (book.integer("/available"), book.integer("/reserved")));
+        if stock == expected { Ok(()) } else { Err(format!("{stock:?}")) }
+    })
+    .await;
+}
+
+fn figures(page: &Answer) -> String {
+    plain_text(between(&page.text, r#"book-figures">"#, "</dl>")).trim().to_owned()
+}
+
+#[tokio::test]
+async fn overlapping_files_sell_each_line_once_and_an_import_can_be_undone() {
+    let service = open(replicated_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    let morning = row("R1", EMMA, 2) + &row("R1", "MUG", 1) + &row("R2", UNKNOWN, 1);
+    let preview = upload(desk, &format!("{SQUARE}{morning}")).await;
+    preview.has_text(&["Import sales from"]);
+    assert_eq!(figures(&preview), "New sales 1 Their total €18.00 Questions 1 Other goods 1");
+    assert_stock(&api, [(5, 0), (1, 0), (1, 0)]).await;
+
+    let page = import(desk, &morning).await;
+    desk.opens("/desk/today").await.has_text(&["1 till sale needs your answer", "The latest imported sale is from"]);
+    Question::about(&page, "R2").answer(desk, "Leave the stock alone").await;
+    // Neither the dismissed line nor the mug may take a copy once the shop lists them.
+    for details in [json!({"isbn": UNKNOWN, "title": "Persuasion"}), json!({"sku": "MUG", "title": "Mug"})] {
+        api.post("/books", &json!({"details": details, "price_cents": 900, "copies": 1})).await.has_status(200);
+    }
+    api.send(Method::PUT, "/books/2/archived", "a", &json!({})).await.has_status(200);
+    let day = morning + &row("R3", "U1", 1) + &row("R4", KIM, 1);
+    let imported = import(desk, &day).await;
+    assert_eq!(figures(&imported), "New sales 2 Already imported 3");
+    assert_stock(&api, [(3, 0), (0, 0), (0, 0)]).await;
+    let sale = api.get(&format!("/orders?isbn={EMMA}")).await;
+    assert_eq!((sale.integer("/orders/0/total_cents"), sale.string("/orders/0/handover")), (1800, "counter".into()));
+
+    go_on(desk, &imported, &[]).await.has_text(&["The import is undone"]);
+    assert_stock(&api, [(3, 0), (1, 0), (1, 0)]).await;
+    assert_eq!(figures(&import(desk, &day).await), "New sales 2 Already imported 3");
+    // The old page's button belongs to the first import.
+    go_on(desk, &imported, &[]).await.has_status(409);
+    assert_stock(&api, [(3, 0), (0, 0), (0, 0)]).await;
+}
+
+#[tokio::test]
+async fn a_reserved_copy_that_was_sold_makes_its_order_wait() {
+    let service = open(small_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    let order = PlacedOrder::place(&service, &[(2, 1)], None).await;
+    let page = import(desk, &row("R1", KIM, 1)).await;
+    let page = Question::about(&page, "R1").answer(desk, "No, it’s another sale").await;
+    let question = Question::about(&page, "R1");
+    assert!(question.text.contains(&format!("Reserved for {} (Ann Lee)", order.short_number())), "{question:?}");
+    question.answer(desk, "The reserved copy is gone").await.has_text(&["Tell its customer"]);
+    assert_stock(&api, [(5, 0), (0, 0), (1, 0)]).await;
+    assert_eq!(api.get(&format!("/orders/{}", order.short_number())).await.json()["is_waiting"], true);
+
+    // The next delivery is the order's: neither the old page nor the old file takes it, and the correction was no count.
+    api.post_with_key("/deliveries", "note-1", &json!([{"isbn": KIM, "quantity": 1}])).await.has_status(200);
+    question.answer(desk, "The reserved copy is gone").await.has_text(&["already been answered"]);
+    assert_eq!(figures(&import(desk, &row("R1", KIM, 1)).await), "New sales 0 Already imported 1");
+    assert_stock(&api, [(5, 0), (0, 1), (1, 0)]).await;
+}
+
+#[tokio::test]
+async fn an_order_is_matched_with_only_as_many_copies_as_it_has() {
+    let service = open(small_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    let scanned = api.post_with_key("/counter-sales", "1", &json!([{"item": 1}])).await.string("/short_number");
+    let page = import(desk, &(row("R1", EMMA, 2) + &row("R2", EMMA, 1))).await;
+    assert_eq!(figures(&page), "New sales 0 Questions 2");
+    let page = Question::about(&page, "R1").answer(desk, &format!("Yes, it was {scanned}")).await;
+    let recorded = Question::about(&page, "R1").answer(desk, "Record it").await;
+    assert_stock(&api, [(3, 0), (1, 0), (1, 0)]).await;
+
+    let page = submit(desk, &recorded, PAGE, &[]).await;
+    assert_stock(&api, [(4, 0), (1, 0), (1, 0)]).await;
+    let for_all = between(between(&page.text, "Yes, as named below", "</header>"), r#"value=""#, r#"""#);
+    submit(desk, &page, PAGE, &[("answer", for_all)]).await.has_text(&["2 questions are settled."]);
+    assert_stock(&api, [(1, 0), (1, 0), (1, 0)]).await;
+}
+
+#[tokio::test]
+async fn asks_about_counts_returns_and_used_copies() {
+    let service = open(small_shop()).await;
+    let (desk, api) = (&service.desk, ApiClient::new(&service, "Till", "manager").await);
+    let sold_ms = now_ms() + 1000;
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    // A count that finds no difference is a count too, but no change.
+    api.send(Method::POST, "/books/2/counts", "a", &json!({"counted": 1})).await.has_status(200);
+    for changes in ["/desk/changes", "/desk/changes?book=2"] {
+        assert_lacks(&desk.opens(changes).await.text, &["Till (API)"]);
+    }
+    let rows = square_row(sold_ms, "R1", KIM, 1) + &row("R2", EMMA, 5) + &row("R3", EMMA, 1) + &row("R4", EMMA, -1);
+    let page = import(desk, &rows).await;
+    assert_eq!(figures(&page), "New sales 1 Questions 3");
+    Question::about(&page, "R1").answer(desk, "No, remove it from stock").await;
+    Question::about(&page, "R3").answer(desk, "Used, good · U1").await;
+    let returned = Question::about(&page, "R4");
+    tokio::join!(returned.answer(desk, "Put it back on sale"), returned.answer(desk, "Put it back on sale"));
+    assert_stock(&api, [(1, 0), (0, 0), (0, 0)]).await;
+    assert_eq!(api.get("/orders?item=1").await.integer("/orders/0/lines/0/returned"), 1);
+    assert_eq!(api.get("/orders?item=2").await.integer("/orders/0/created_ms"), sold_ms);
+
+    // The return and its sale stay.
+    go_on(desk, &page, &[]).await.has_text(&["2 lines stay as they are"]);
+    assert_stock(&api, [(1, 0), (1, 0), (1, 0)]).await;
+}
+
+#[tokio::test]
+async fn a_long_file_fills_the_questions_and_can_be_undone() {
+    let service = open(small_shop()).await;
+    let desk = &service.desk;
+    let rows: String = (0..2_600)
+        .map(|receipt| row(&format!("{receipt:029}X"), if receipt % 5 == 0 { UNKNOWN } else { "TEA" }, 1))
+        .collect();
+    let page = import(desk, &rows).await;
+    page.has_text(&["20 lines have to wait", "the oldest 200 of 500 questions"]);
+    assert_eq!(figures(&page), "New sales 0 Questions 500 Other goods 2,080");
+
+    let for_all = between(between(&page.text, "For all 200:", "</header>"), r#"value=""#, r#"""#);
+    let answered = submit(desk, &page, PAGE, &[("answer", for_all)]).await;
+    go_on(desk, answered.has_text(&["are settled"]), &[]).await.has_text(&["The import is undone"]);
+    assert_eq!(figures(&import(desk, &rows).await), "New sales 0 Questions 500 Other goods 2,080");
+}
+
+#[tokio::test]
+async fn asks_once_for_another_tills_columns_and_dates() {
+    let service = open(small_shop()).await;
+    let desk = &service.desk;
+    let file = |rows: &str| format!("Kuitti;Aika;Koodi;Kpl;Hinta\n{rows}");
+    let page =
+        upload(desk, &file("1;03/04/2021 09:00;KAHVI;1;3,50\n2;03/04/2021 11:00;KAHVI;1;3,50\n3;soon;KAHVI;1;3\n"))
+            .await;
+    let columns = [("receipt", "Kuitti"), ("date", "Aika"), ("sku", "Koodi"), ("quantity", "Kpl"), ("price", "Hinta")];
+    go_on(desk, &page, &columns[..4]).await.has_status(422).has_text(&["Choose the receipt"]);
+    let page = go_on(desk, &page, &columns).await;
+    page.has_text(&["03/04/2021, which can be read in two ways"]);
+    let page = go_on(desk, &page, &[("date_order", "month-first")]).await;
+    page.has_text(&["4 March 2021", "“soon” is not a date"]);
+    let choices = |begin| [("date_order", "month-first"), ("what", "import"), ("begin", begin)];
+    go_on(desk, &page, &choices("2999-01-01T00:00")).await.has_status(422);
+    assert_eq!(
+        figures(&go_on(desk, &page, &choices("2021-03-04T10:00")).await),
+        "New sales 0 Other goods 1 Before the start 1"
+    );
+
+    let page = upload(desk, &file("1;03/04/2021 09:00;KAHVI;1;3,50\n1;03/09/2021 09:00;KAHVI;1;3,50\n")).await;
+    assert_eq!(
+        figures(page.has_text(&["9 March 2021"])),
+        "New sales 0 Their total €0.00 Other goods 1 Before the start 1"
+    );
+    page.has_text(&["1 line is left out because it’s from before 4 March 2021, 10:00"]);
+}
+
+#[tokio::test]
+async fn the_till_gets_the_books_and_its_sales_are_no_stock_file() {
+    let service = open(small_shop()).await;
+    let books = "\u{feff}barcode,title,price,sku\r\n9780306406157,Emma,10.70,9780306406157\r\n\
+        9780140449136,Kim,10.70,9780140449136\r\nU1,\"Emma (Used, good)\",4.00,U1\r\n";
+    assert_eq!(String::from_utf8_lossy(&service.desk.download("/desk/till/books.csv").await), books);
+
+    let sales = format!("{SQUARE}{}", row("R1", EMMA, 1));
+    let path = start_import(&service.desk, &[], &sales).await;
+    let page = wait_for_import(&service.desk, &path, "This file lists your till’s sales").await;
+    assert!(page.text.contains(r#"href="/desk/till""#), "{page}");
+
+    let api = ApiClient::new(&service, "Till", "manager").await;
+    let send = async |query: &str| {
+        Answer::to(api.request(Method::PUT, &format!("/till-sales?{query}")).body(sales.clone())).await
+    };
+    assert_eq!(send("preview=true").await.json()["needs_from"], true);
+    send("").await.is_problem(400, "missing");
+    assert_eq!(send(&format!("from={LONG_AGO}")).await.integer("/sales"), 1);
+    assert_eq!(send("").await.integer("/known"), 1);
+}

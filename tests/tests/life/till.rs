@@ -1,0 +1,232 @@
+//! A week in a shop that imports its till's sales, against a model of what is really on the shelves.
+
+use domain::Isbn;
+use domain::calendar::Zone;
+use rand::rngs::SmallRng;
+use rand::{RngExt as _, SeedableRng as _};
+use reqwest::Method;
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::time::UNIX_EPOCH;
+use tests::commands::{back_up, beside, restore, succeeds};
+use tests::desk::at_desk;
+use tests::service::{Service, TASK_TIMEOUT, until_status};
+use tests::till::{LONG_AGO, PAGE, Question, SQUARE, import, square_row};
+use tests::{ApiClient, Cluster, Customer, ShiftedClock, assert_has, wait_until};
+
+const SEED: u64 = 99;
+const MINUTE_MS: u64 = 60_000;
+/// Books 1 to 5 have few copies. The last one is that of a signing.
+const BOOKS: usize = 6;
+const SIGNED_COPIES: u64 = 400;
+
+fn real_ms() -> u64 {
+    UNIX_EPOCH.elapsed().expect("after 1970").as_secs() * 1000
+}
+
+fn isbn(book: usize) -> String {
+    let with_check = |digit| format!("97803064061{book}{digit}").parse::<Isbn>().ok();
+    (0..10).find_map(with_check).expect("a check digit").to_string()
+}
+
+struct Week<'a> {
+    service: &'a Service,
+    api: ApiClient<'a>,
+    clock: &'a ShiftedClock,
+    rng: SmallRng,
+    now_ms: u64,
+    /// The copies that are really on the shelf, by book.
+    shelves: BTreeMap<usize, u64>,
+    /// The till's rows, with their times.
+    rows: Vec<(u64, String)>,
+    /// The order that a receipt is really the same sale as.
+    twins: BTreeMap<String, String>,
+    /// The book and the number of each order that is not collected.
+    open_orders: Vec<(usize, String)>,
+    /// How often each answer was given.
+    answers: BTreeMap<&'static str, u32>,
+}
+
+impl Week<'_> {
+    fn set_clock(&mut self, to_ms: u64) {
+        self.now_ms = to_ms;
+        self.clock.set((to_ms.cast_signed() - real_ms().cast_signed()) / 1000);
+    }
+
+    /// Rings copies up at the till, and returns the receipt.
+    fn ring_up(&mut self, book: usize, copies: i64) -> String {
+        let receipt = format!("R{}", self.rows.len());
+        let on_shelf = self.shelves.entry(book).or_default();
+        *on_shelf = on_shelf.checked_add_signed(-copies).expect("a copy on the shelf");
+        let rows =
+            square_row(self.now_ms, &receipt, &isbn(book), copies) + &square_row(self.now_ms, &receipt, "COFFEE", 1);
+        self.rows.push((self.now_ms, rows));
+        receipt
+    }
+
+    fn file_since(&self, since_ms: u64) -> String {
+        self.rows.iter().rev().filter(|(at_ms, _)| *at_ms >= since_ms).map(|(_, rows)| rows.as_str()).collect()
+    }
+
+    async fn act(&mut self) {
+        let book = self.rng.random_range(1..BOOKS);
+        let (on_shelf, key) = (self.shelves[&book], self.now_ms.to_string());
+        match self.rng.random_range(0..20) {
+            0..=6 if on_shelf > 0 => drop(self.ring_up(book, 1)),
+            7 if on_shelf > 1 => drop(self.ring_up(book, 2)),
+            8 | 9 if on_shelf > 0 => {
+                let receipt = self.ring_up(book, 1);
+                let scan = self.api.post_with_key("/counter-sales", &key, &json!([{"item": book}])).await;
+                self.twins.extend((scan.status == 200).then(|| (receipt, scan.string("/short_number"))));
+            }
+            10..=13 => {
+                let customer = self.service.shop.customer();
+                let body = json!({"lines": [{"item": book, "quantity": 1}], "customer": {"name": "Ann", "email": "ann@example.org"}});
+                let order = customer.send(customer.request(Method::POST, "/api/v1/orders").json(&body)).await;
+                self.open_orders.extend((order.status == 201).then(|| (book, order.string("/short_number"))));
+            }
+            14 | 15 => self.collect().await,
+            16 | 17 => {
+                let count = json!({"counted": on_shelf});
+                until_status(200, async || {
+                    self.api.send(Method::POST, &format!("/books/{book}/counts"), &key, &count).await
+                })
+                .await;
+            }
+            18 => drop(self.ring_up(book, -1)),
+            _ => {
+                let lines = json!([{"item": book, "quantity": 2}]);
+                until_status(200, async || self.api.post_with_key("/deliveries", &key, &lines).await).await;
+                self.shelves.insert(book, on_shelf + 2);
+            }
+        }
+    }
+
+    /// A customer collects an order and pays at the till. Staff sometimes forget to mark it as collected.
+    async fn collect(&mut self) {
+        let Some(place) = self.open_orders.iter().position(|(book, _)| self.shelves[book] > 0) else { return };
+        let (book, order) = self.open_orders[place].clone();
+        if self.api.post(&format!("/orders/{order}/pack"), &json!({})).await.status == 409 {
+            return;
+        }
+        self.api.repeats(&format!("/orders/{order}/pack"), &json!({})).await;
+        if self.rng.random_bool(0.7) {
+            self.api.repeats(&format!("/orders/{order}/ship"), &json!({})).await;
+        }
+        self.open_orders.remove(place);
+        let receipt = self.ring_up(book, 1);
+        self.twins.insert(receipt, order);
+    }
+
+    /// Answers every question truthfully.
+    async fn answer(&mut self, desk: &Customer) {
+        let mut page = desk.opens(PAGE).await;
+        while let Some(question) = Question::all(&page).into_iter().next() {
+            let has = |words| question.text.contains(words);
+            let twin = self.twins.get(&question.receipt);
+            let answer = match twin {
+                Some(_) => "Yes, it was",
+                None if has("Yes, it was") => "No, it’s another sale",
+                None if has("counted or loaded after") => "Yes, leave the stock alone",
+                None if has("counted or loaded later") => "Leave the stock alone",
+                None if has("Put it back") => "Put it back on sale",
+                None if has("Reserved for") => "The reserved copy is gone",
+                None => "Record it",
+            };
+            *self.answers.entry(answer).or_default() += 1;
+            page = question.answer(desk, &twin.map_or(answer.into(), |order| format!("{answer} {order}"))).await;
+        }
+    }
+
+    async fn stock(&self, book: usize) -> u64 {
+        let book = until_status(200, async || self.api.get(&format!("/books/{book}")).await).await;
+        book.integer("/available") + book.integer("/reserved")
+    }
+
+    async fn assert_exact(&self) {
+        wait_until(TASK_TIMEOUT, "the stock is exact", async || {
+            let mut stock = BTreeMap::new();
+            for book in 1..=BOOKS {
+                stock.insert(book, self.stock(book).await);
+            }
+            if stock == self.shelves {
+                Ok(())
+            } else {
+                Err(format!("seed {SEED}: {stock:?}, but really {:?}", self.shelves))
+            }
+        })
+        .await;
+    }
+
+    /// Sells most signed copies, and kills the frontend while it imports them.
+    async fn kill_an_import(&mut self, desk: &Customer) {
+        for _ in 0..SIGNED_COPIES - 10 {
+            self.ring_up(BOOKS, 1);
+        }
+        let file = format!("{SQUARE}{}", self.file_since(0));
+        let request = tokio::spawn(self.api.request(Method::PUT, "/till-sales").body(file).send());
+        let shop = &self.service.shop;
+        let left = async || shop.get("catalogA", &format!("/item/{BOOKS}")).await.integer("/item/0/count");
+        let has_begun = async || (left().await < SIGNED_COPIES).then_some(()).ok_or_else(String::new);
+        wait_until(TASK_TIMEOUT, "the import has begun", has_begun).await;
+        shop.kill("frontend").await;
+        request.await.expect("no panic").expect_err("the import was killed");
+        shop.restart("frontend").await;
+        assert!(self.stock(BOOKS).await > 10, "the import had ended");
+        desk.wait_for_text("/desk/today", &["The last import didn’t finish"]).await;
+    }
+}
+
+#[tokio::test]
+async fn after_a_week_and_a_restore_the_stock_is_exact() {
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let shelves: BTreeMap<usize, u64> = (1..BOOKS).map(|book| (book, 3)).chain([(BOOKS, SIGNED_COPIES)]).collect();
+    let mut stock = String::from("id,isbn,title,topic,price,units\n");
+    for (book, copies) in &shelves {
+        writeln!(stock, "{book},{},Book {book},novels,10,{copies}", isbn(*book)).expect("written");
+    }
+    let builder = Cluster::pairs().carts(1).in_files().clock(&clock);
+    let service = Service::start_with_settings(builder, &stock, &[("time_zone", "UTC")]).await;
+    let (shop, api) = (&service.shop, ApiClient::new(&service, "Till", "manager").await);
+    let rng = SmallRng::seed_from_u64(SEED);
+    let (rows, twins, open_orders, answers) = Default::default();
+    let mut week =
+        Week { service: &service, api, clock: &clock, rng, now_ms: 0, shelves, rows, twins, open_orders, answers };
+
+    let first_ms = Zone::UTC.end_ms(Zone::UTC.day(real_ms()));
+    for day in 0..7 {
+        let midnight_ms = first_ms + day * 24 * 60 * MINUTE_MS;
+        for step in 0..18 {
+            week.set_clock(midnight_ms + (9 * 60 + step * 30) * MINUTE_MS);
+            week.act().await;
+        }
+        week.set_clock(week.now_ms + 30 * MINUTE_MS);
+        let desk = at_desk(shop, "Ann").await;
+        if day == 3 {
+            week.kill_an_import(&desk).await;
+        } else if day != 1 {
+            import(&desk, &week.file_since(midnight_ms - 36 * 60 * MINUTE_MS)).await;
+        }
+        // Some questions stay open overnight.
+        if day % 2 == 0 && day > 0 {
+            week.answer(&desk).await;
+            week.assert_exact().await;
+        }
+    }
+    assert!(week.answers.len() >= 6, "seed {SEED} leaves out a kind of question: {:?}", week.answers);
+
+    // The restore loses the last import, which the command repeats with the whole week.
+    let backup = back_up(shop).await;
+    week.ring_up(BOOKS, 1);
+    let file = beside(shop, "week.csv");
+    std::fs::write(&file, format!("{SQUARE}{}", week.file_since(0))).expect("written");
+    assert_has(&succeeds(shop, &["till-sales", &file, "--from", LONG_AGO]).await, &["New sales: 1\n"]);
+    shop.closes().await;
+    restore(shop, &[&backup]).await;
+    shop.opens().await;
+    until_status(200, async || week.api.get("/books").await).await;
+    let output = succeeds(shop, &["till-sales", &file]).await;
+    assert!(output.starts_with("New sales: 1\nOther goods: 1\nAlready imported:"), "{output}");
+    week.assert_exact().await;
+}
