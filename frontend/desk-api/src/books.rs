@@ -19,6 +19,7 @@ use serve::endpoint::{Endpoint, at};
 use serve::input::{Json, Query};
 use session::Seen;
 use shop::Shop;
+use shop::buying::counter::MAX_COPIES;
 use web::bearer::ManagerToken;
 use web::openapi::{Described, json_body_of, part, query, reference, whole};
 use wire::book::{BookEdit, BookEntry, EntryOutcome};
@@ -151,6 +152,9 @@ async fn add(
     Json(new): Json<NewDeskBook>,
 ) -> Result<HttpResponse, Refusal> {
     let price = price(&shop, "price_cents", new.price_cents)?;
+    if new.copies.is_some_and(|copies| copies > MAX_COPIES) {
+        return Err(Problem::invalid("copies", format!("copies must be from 0 to {MAX_COPIES}.")).into());
+    }
     let entry = BookEntry { details: new.details.read()?, price, units: new.copies.unwrap_or(0), original: None, by };
     let outcome = shop.stock.inventory.enter_book(&entry).await?;
     let (EntryOutcome::Added(item) | EntryOutcome::Exists(item)) = outcome;

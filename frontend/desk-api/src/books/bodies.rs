@@ -66,7 +66,7 @@ pub(crate) struct NewDeskBook {
     pub(super) price_cents: u32,
     /// The copies in stock; 0 if it is omitted.
     #[serde(default, deserialize_with = "whole_or_null")]
-    #[schema(maximum = 1_000_000)]
+    #[schema(maximum = 9999)]
     pub(super) copies: Option<u32>,
 }
 
@@ -111,7 +111,7 @@ pub(crate) struct BookDetails {
     description: Option<String>,
     /// Where it stands in the shop.
     shelf: Option<String>,
-    /// The tax class, such as `standard`. It is empty for books.
+    /// The tax class, such as `standard`. The default is `books`.
     tax_class: Option<String>,
     /// `new`, or a grade such as `very-good`.
     condition: Option<String>,
