@@ -4,8 +4,9 @@ A search has exactly one of three parameters. A cursor or context comes from an 
 belongs to one basket. An order names each item once. A cart belongs to the client with its cookie, under any name. Mail
 can be sent to an e-mail address, a name is visible, and the country decides whether an address needs a postal code. At the desk's
 API, a book has exactly one name, a search has no filters, a correction names a line of its order, and a tracking number has the form of
-one. Valid requests are changed to follow these rules, so that no check has to be disabled; invalid ones are sent as they are, except for
-the cookie. Whole numbers in a path are written without a fraction.
+one. A till's file has the columns that the query names, a book's details follow the rules of its form, a correction changes the stock, and
+a sale has either a price or a percentage. Valid requests are changed to follow these rules, so that no check has to be disabled; invalid
+ones are sent as they are, except for the cookie. Whole numbers in a path are written without a fraction.
 """
 
 import contextlib
@@ -31,6 +32,8 @@ TITLES = ("RPCs for Dummies.", "Xen and the Art of Surviving Graduate School.")
 ADA = "contract@example.org"
 ada = {}  # the cookie of a user of the classic cart API, once there is one
 DESK = "/api/v1/desk/"
+TILL_FILE = b"Receipt,Date,ISBN,Qty,Price\n815,2026-11-02 10:05,9780306406157,1,8.75\n"
+TILL_COLUMNS = {"receipt": "Receipt", "date": "Date", "barcode": "ISBN", "quantity": "Qty", "price": "Price"}
 
 
 def operator_token():
@@ -87,6 +90,10 @@ def name_ordered_item(case):
 
 def of_desk(case):
     query = case.query or {}
+    if case.path.endswith("/till-sales"):
+        case.body = TILL_FILE
+        case.query = {**TILL_COLUMNS, "from": "2026-01-01", "preview": query.get("preview", False)}
+        return
     query.pop("cursor", None)
     for name in ("isbn", "sku", "from"):
         query.pop(name, None)
@@ -104,6 +111,14 @@ def of_desk(case):
         name_ordered_item(case)
     if case.path.endswith("/ship"):
         case.body.update(carrier="DHL", number="00340434", link=None)
+    if case.path.endswith("/books"):
+        case.body["details"] = {"isbn": "9780306406157", "title": "Emma"}
+    if case.path.endswith("/books/{item}"):
+        case.body = {"shelf": "Novels A"}
+    if case.path.endswith("/corrections"):
+        case.body["copies"] = case.body["copies"] or 1
+    if case.path.endswith("/sale"):
+        case.body = {"percent": 20}
 
 
 @schemathesis.hook
@@ -113,6 +128,8 @@ def before_call(context, case, kwargs):
     meta = case.meta
     if meta is None or meta.generation.mode != GenerationMode.POSITIVE:
         return
+    if isinstance(item := (case.path_parameters or {}).get("item"), float):
+        case.path_parameters["item"] = int(item)
     if case.path.startswith(DESK):
         of_desk(case)
         return
@@ -136,8 +153,6 @@ def before_call(context, case, kwargs):
             del query["cursor"]
         else:
             query["cursor"] = CURSOR
-    if isinstance(item := (case.path_parameters or {}).get("item"), float):
-        case.path_parameters["item"] = int(item)
     if case.path == "/api/v1/lists/{id}" and isinstance(case.body, dict):
         case.body.pop("context", None)
         # Each request creates a list, and the shop limits new lists for each address.
