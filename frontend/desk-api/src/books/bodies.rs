@@ -16,7 +16,7 @@ use wire::count::ShelfStock;
 /// A book as staff see it.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct DeskBook {
-    /// Its id.
+    /// The number by which the other routes name the book, as in `/books/{item}`.
     item: ItemId,
     /// Its details. Those that it lacks are empty texts.
     details: BookDetails,
@@ -48,7 +48,7 @@ pub(crate) struct DeskSale {
 /// A page of a list of books.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct DeskBooks {
-    /// The books.
+    /// One page of the books that were found.
     pub(super) books: Vec<DeskBook>,
     /// The `cursor` of the next page; `null` on the last page.
     pub(super) next: Option<String>,
@@ -58,7 +58,7 @@ pub(crate) struct DeskBooks {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewDeskBook {
-    /// Its details.
+    /// The title, ISBN and other details, as in the form at the desk.
     pub(super) details: BookDetails,
     /// The price, in cents.
     #[serde(deserialize_with = "whole")]
@@ -75,7 +75,7 @@ pub(crate) struct NewDeskBook {
 pub(crate) struct AddedBook {
     /// Whether this request has added it. Otherwise the shop had it already, and nothing was changed.
     pub(super) is_new: bool,
-    /// The book.
+    /// The book that was added, or the one that the shop already had.
     pub(super) book: DeskBook,
 }
 
@@ -87,9 +87,9 @@ pub(crate) struct BookDetails {
     isbn: Option<String>,
     /// The shop's own item number.
     sku: Option<String>,
-    /// The title.
+    /// The title without its subtitle, such as "Frankenstein".
     title: Option<String>,
-    /// The subtitle.
+    /// The second part of the title, such as "The Modern Prometheus".
     subtitle: Option<String>,
     /// The authors, with commas or semicolons between them.
     authors: Option<String>,
@@ -115,7 +115,7 @@ pub(crate) struct BookDetails {
     tax_class: Option<String>,
     /// `new`, or a grade such as `very-good`.
     condition: Option<String>,
-    /// What is special about this copy.
+    /// A note on the condition of this copy, such as "Name on the first page".
     condition_note: Option<String>,
     /// The name of the supplier from which it can be ordered.
     supplier: Option<String>,

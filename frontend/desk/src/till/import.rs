@@ -44,10 +44,10 @@ struct ImportPage {
     title: &'static str,
     notice: Option<Notice>,
     hidden: Vec<(&'static str, String)>,
-    step: Step,
+    step: ImportStage,
 }
 
-enum Step {
+enum ImportStage {
     /// The columns, or the order of day and month.
     Question(&'static str, Fields),
     Preview {
@@ -62,7 +62,7 @@ enum Step {
     },
 }
 
-impl Step {
+impl ImportStage {
     fn progress(texts: Texts, done: usize, all: usize) -> Self {
         Self::Progress {
             done,
@@ -145,7 +145,7 @@ fn number(values: &Values, name: &str) -> usize {
 }
 
 impl Visit<'_> {
-    fn step_page(&self, title: &'static str, hidden: Vec<(&'static str, String)>, step: Step) -> ImportPage {
+    fn step_page(&self, title: &'static str, hidden: Vec<(&'static str, String)>, step: ImportStage) -> ImportPage {
         let (frame, desk) = self.frames(title);
         ImportPage { frame, desk, title, notice: None, hidden, step }
     }
@@ -195,8 +195,10 @@ impl Import<'_> {
         match shop.buying.till.read(&self.upload.table, choices).await? {
             Err(Unclear::Columns) => Ok(self.ask_for_columns(columns.clone(), columns.is_some())),
             Err(Unclear::DateOrder(date)) => {
-                let step =
-                    Step::Question("", Fields::new(texts, vec![choices::date_order_field(texts, &date, None)], &[]));
+                let step = ImportStage::Question(
+                    "",
+                    Fields::new(texts, vec![choices::date_order_field(texts, &date, None)], &[]),
+                );
                 let page = self.visit.step_page(
                     texts.desk_till().date_title(),
                     self.hidden_in_question(columns.as_ref()),
@@ -216,7 +218,7 @@ impl Import<'_> {
         let columns = chosen.unwrap_or_else(|| table.likely_columns());
         let is_like_stock = columns.receipt.is_empty() && columns.date.is_empty() && columns.chosen().count() > 1;
         let fields = choices::column_fields(*texts, table, &columns, is_tax_added);
-        let step = Step::Question(words.columns_hint(), Fields::new(*texts, fields, &[]));
+        let step = ImportStage::Question(words.columns_hint(), Fields::new(*texts, fields, &[]));
         let notice = is_incomplete
             .then_some(words.columns_missing())
             .or(is_like_stock.then_some(words.like_stock()))
@@ -246,7 +248,8 @@ impl Import<'_> {
         let context = Context { texts, zone: settings.zone(), currency: &shop.currency, newest_imported_ms, now_ms };
         let preview = Preview::new(&context, &file, &outcomes);
         let are_options_open = is_first || !self.values.is_empty() || !preview.warnings.is_empty();
-        let step = Step::Preview { preview, options: Fields::new(texts, fields, errors.as_slice()), are_options_open };
+        let step =
+            ImportStage::Preview { preview, options: Fields::new(texts, fields, errors.as_slice()), are_options_open };
         let status = if has_wrong_begin { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
         Ok(private_page(status, &self.visit.step_page(words.preview(), hidden, step)))
     }
@@ -262,7 +265,8 @@ impl Import<'_> {
             let mut hidden = self.hidden(Some(&file.columns));
             hidden.extend([BEGIN, DATE_ORDER, "what"].map(|name| (name, self.value(name).to_owned())));
             hidden.extend([("start", next.to_string()), ("tally", serde_json::json!(tally).to_string())]);
-            let page = self.visit.step_page(words.importing(), hidden, Step::progress(texts, next, file.lines.len()));
+            let page =
+                self.visit.step_page(words.importing(), hidden, ImportStage::progress(texts, next, file.lines.len()));
             return Ok(self.visit.progress(page, result.as_ref().err()));
         }
         tracing::info!(operator = session.name(), who = %session.who(), sales = tally.sales, "a till's sales were imported");
@@ -294,6 +298,6 @@ async fn undo(visit: &Visit<'_>, batch_ms: u64, values: &Values) -> Result<HttpR
     }
     let counts = [("start", done), ("kept", kept), ("all", all)].map(|(name, lines)| (name, lines.to_string()));
     let hidden = std::iter::once(("undo", batch_ms.to_string())).chain(counts).collect();
-    let page = visit.step_page(words.undoing(), hidden, Step::progress(visit.texts, done, all));
+    let page = visit.step_page(words.undoing(), hidden, ImportStage::progress(visit.texts, done, all));
     Ok(visit.progress(page, result.as_ref().err()))
 }

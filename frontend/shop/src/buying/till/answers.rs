@@ -4,7 +4,7 @@
 //! earlier can't skip a doubt that has come up since.
 
 use super::facts::{Books, History};
-use super::store::{Mark, Question, Step, Ticket};
+use super::store::{Mark, Question, StockChange, Ticket};
 use super::{TIME_LIMIT, Till, quantity};
 use crate::buying::checkout::PurchaseError;
 use crate::buying::counter::HandOverError;
@@ -99,9 +99,8 @@ impl Till {
                 continue;
             };
             let (doubt, items) = match (question.step, books.judge(&line, question.said)) {
-                (Some(Step::Remove { item, .. } | Step::Reshelve { item, .. }), _) | (None, Verdict::Sale(item)) => {
-                    (None, vec![item])
-                }
+                (Some(StockChange::Remove { item, .. } | StockChange::Reshelve { item, .. }), _)
+                | (None, Verdict::Sale(item)) => (None, vec![item]),
                 // Its code has been taken off the book.
                 (None, Verdict::OtherGoods) => (Some(Doubt::UnknownIsbn), Vec::new()),
                 (None, Verdict::Doubt(doubt)) => (Some(doubt.clone()), doubt.items()),
@@ -180,7 +179,7 @@ impl Till {
             Verdict::Doubt(doubt) => Some(doubt),
             Verdict::Sale(_) | Verdict::OtherGoods => None,
         };
-        let said = &mut case.question.said;
+        let answers = &mut case.question.said;
         match (answer, doubt) {
             (Answer::Dismiss, _) => {
                 case.close(Some(Mark::Dismissed));
@@ -196,17 +195,21 @@ impl Till {
             (Answer::Gone, Some(Doubt::TooFew { reserved, .. })) if !reserved.is_empty() => (),
             (Answer::Gone | Answer::ReservedIsGone, Some(Doubt::TooFew { item, .. })) => {
                 let stock = self.counter.shelves(&[item]).await?.remove(&item).unwrap_or_default();
-                let step =
-                    Step::Remove { item, copies: case.line.copies, for_sale: stock.for_sale, on_shelf: stock.copies() };
+                let step = StockChange::Remove {
+                    item,
+                    copies: case.line.copies,
+                    for_sale: stock.for_sale,
+                    on_shelf: stock.copies(),
+                };
                 return self.begin_step(case, step).await;
             }
             (Answer::Reshelve, Some(Doubt::Return(item, _))) => {
-                let step = Step::Reshelve { item, sale: self.sale_of_return(&case.line, item).await? };
+                let step = StockChange::Reshelve { item, sale: self.sale_of_return(&case.line, item).await? };
                 return self.begin_step(case, step).await;
             }
-            (Answer::Book(item), _) => said.item = Some(item),
-            (Answer::OwnSale, _) => said.is_own_sale = true,
-            (Answer::SoldAfterCount(counted_ms), _) => said.counted_ms = Some(counted_ms),
+            (Answer::Book(item), _) => answers.item = Some(item),
+            (Answer::OwnSale, _) => answers.is_own_sale = true,
+            (Answer::SoldAfterCount(counted_ms), _) => answers.counted_ms = Some(counted_ms),
             (Answer::Record | Answer::Gone | Answer::ReservedIsGone | Answer::Reshelve, _) => (),
         }
         self.sell_unless_in_doubt(case).await
@@ -252,7 +255,7 @@ impl Till {
     }
 
     /// Stores a step and takes it. If the same answer was sent twice, the step that was stored first counts.
-    async fn begin_step(&self, case: Case<'_>, step: Step) -> Result<AnswerOutcome, Problem> {
+    async fn begin_step(&self, case: Case<'_>, step: StockChange) -> Result<AnswerOutcome, Problem> {
         let mut stored = None;
         self.edit(&case, |question| stored = Some(*question.step.get_or_insert(step))).await?;
         match stored {
@@ -261,12 +264,12 @@ impl Till {
         }
     }
 
-    async fn take_step(&self, mut case: Case<'_>, step: Step) -> Result<AnswerOutcome, Problem> {
+    async fn take_step(&self, mut case: Case<'_>, step: StockChange) -> Result<AnswerOutcome, Problem> {
         let result = match step {
-            Step::Remove { item, copies, for_sale, on_shelf } => {
+            StockChange::Remove { item, copies, for_sale, on_shelf } => {
                 self.remove_copies(&mut case, item, copies, for_sale, on_shelf).await
             }
-            Step::Reshelve { item, sale } => self.reshelve(&case, item, sale).await,
+            StockChange::Reshelve { item, sale } => self.reshelve(&case, item, sale).await,
         };
         match &result {
             Ok(_) => case.close(Some(Mark::Final)),

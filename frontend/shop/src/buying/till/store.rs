@@ -81,7 +81,7 @@ pub(super) enum Mark {
     Dismissed,
     /// It has changed the stock in a way that can't be undone.
     Final,
-    /// So many of its copies were those of this order.
+    /// This order had already sold this many copies of the book, so the line did not take them again.
     Matched(OrderNumber, ItemId, u32),
     Undoing,
     Undone,
@@ -166,7 +166,7 @@ pub struct Question {
     #[serde(default)]
     pub(super) said: Clarifications,
     #[serde(default)]
-    pub(super) step: Option<Step>,
+    pub(super) step: Option<StockChange>,
 }
 
 impl From<TillLine> for Question {
@@ -178,7 +178,7 @@ impl From<TillLine> for Question {
 /// A change of the stock that an answer has begun. It is stored first, because a repetition would find other numbers on the shelf.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum Step {
+pub(super) enum StockChange {
     /// Sell up to `for_sale` copies, and take the others off a shelf that had `on_shelf`.
     Remove { item: ItemId, copies: u32, for_sale: u64, on_shelf: u64 },
     /// Put the copies back, as a return of this sale after so many earlier ones, if there is such a sale.
