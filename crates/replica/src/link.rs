@@ -141,6 +141,14 @@ impl<M: Stored> Links<M> {
         self.catch_up(peer, None).await
     }
 
+    /// Like [`Self::catch_up_with`], for every peer.
+    pub async fn catch_up_with_all(&self) -> Result<(), CatchUpError> {
+        for peer in self.fleet.members() {
+            self.catch_up_with(peer).await?;
+        }
+        Ok(())
+    }
+
     /// Compares heads with `peer`, and pulls the missing entries.
     ///
     /// `earlier` is our state after the previous comparison. If our copy of the peer's own journal has grown since

@@ -5,6 +5,7 @@ use super::AppState;
 use crate::store::SoldBy;
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json, Path};
+use domain::{Problem, ProblemKind};
 use journal::ActorId;
 use order_rules::evidence::lost_sale;
 use replica::Evidence;
@@ -30,6 +31,12 @@ pub(super) async fn sales(
         app.coordinator.closed_actors.close(actor, after).await;
         // A sale may still be in the writer's queue although its caller has left.
         app.coordinator.replica.settled().await?;
+        // The actor's last steps may be in one order replica only. Without them, this one could ask the catalog that stands in to
+        // ship an order that is cancelled and refunded.
+        app.coordinator.links.catch_up_with_all().await.map_err(|error| {
+            let detail = format!("it can't read the journals of the other order replicas: {error}");
+            Problem::definite(503, ProblemKind::EvidenceUnavailable, detail)
+        })?;
     }
     let SoldBy { orders, next } = app.coordinator.store.sold_by(actor, after.max(from), MAX_SALES).await?;
     Ok(Json(LastSales { sales: orders.iter().filter_map(|order| lost_sale(order, actor, after)).collect(), next }))
