@@ -211,7 +211,8 @@ enum Secrets {
     /// Use the current secrets with the shop's data when the originals are lost for good; the shop has to be closed
     ///
     /// Look for cluster.id and the .token files in all backups and on all machines first: without them, accounts and the names
-    /// and addresses of earlier orders can't be read. Run it on each machine that has data. See `docs/server/troubleshooting.md`.
+    /// and addresses of earlier orders can't be read, and the codes of gift cards stop working. Run it on each machine that has
+    /// data. See `docs/server/troubleshooting.md`.
     Accept {
         /// Confirm that customer data will become unreadable
         #[arg(long, required = true)]

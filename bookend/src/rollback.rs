@@ -3,6 +3,7 @@
 //! The later program finds the loss, backs up, and leaves a plan. The earlier one restores its own backup at its next start.
 //! Copies of the old databases would not do: their replicas would use journal positions and invoice numbers again.
 
+mod card_loss;
 mod loss;
 
 use crate::back_up::{BackupArgs, Sources, back_up};
@@ -122,8 +123,8 @@ async fn find_loss(shop: &Shop, header: &Header, arguments: &RollbackArgs) -> Re
         let sources = Sources::open(&shop, &shop.roster()?, &secrets)?;
         let mut loss = Loss::since(&heads, sources.has_all_replicas());
         sources.read_entries(&heads, |part, run| loss.add(part, &run).map_err(failed))?;
-        if loss.has_earlier_orders() {
-            sources.read_entries(&BTreeMap::new(), |part, run| loss.find_numbers(part, &run).map_err(failed))?;
+        if loss.lacks_names() {
+            sources.read_entries(&BTreeMap::new(), |part, run| loss.find_names(part, &run).map_err(failed))?;
         }
         Ok(loss)
     });

@@ -1,6 +1,7 @@
 //! All endpoints of a catalog replica.
 
 mod archive;
+mod balances;
 mod book_form;
 mod changes;
 mod counts;
@@ -68,7 +69,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal(paths::SELL).body_up_to(BATCH_BYTES).post(sales::sell).example(examples::SALES),
     ];
     let journal = replica::endpoints::<CatalogTables>(&["/item/propagate", "/item/propagate/{id}"]);
-    [frequent, journal, replica::export_endpoints(), books(), sales(), imports(), operators()]
+    [frequent, journal, replica::export_endpoints(), books(), sales(), balances(), imports(), operators()]
         .into_iter()
         .flatten()
         .collect()
@@ -160,6 +161,17 @@ fn sales() -> Vec<Endpoint> {
     ]
 }
 
+fn balances() -> Vec<Endpoint> {
+    vec![
+        internal(paths::CHANGE_BALANCES).body_up_to(BATCH_BYTES).post(balances::change).example(examples::BLOCK),
+        internal(paths::READ_BALANCES)
+            .body_up_to(BATCH_BYTES)
+            .post(balances::read)
+            .example(r#"["00000000-0000-4000-8000-000000000001"]"#),
+        internal(paths::READ_GIFT_CARDS).post(balances::cards).example(r#"{"latest":{"limit":3}}"#),
+    ]
+}
+
 fn imports() -> Vec<Endpoint> {
     vec![
         internal(paths::IMPORT_BOOKS).body_up_to(BATCH_BYTES).post(imports::import).operator().example(examples::BOOKS),
@@ -210,6 +222,7 @@ mod examples {
     pub(super) const STEP: &str = r#"{"order":"00000000-0000-4000-8000-000000000001","from":"placed","to":"packed"}"#;
     pub(super) const FILL: &str = r#"{"order":"00000000-0000-4000-8000-000000000001","action":{"fill":{"item":1,"total":1}},"by":"x","steps":[],"only_sale":null,"cents":1}"#;
     pub(super) const TRANSFERS: &str = r#"[{"item":4294967000,"to":"00000000000000000000000000000001","at_least":1,"mode":"sale"},{"item":4294967000,"to":"00000000000000000000000000000001","at_least":1,"mode":{"balance":{"keep":1}}}]"#;
+    pub(super) const BLOCK: &str = r#"{"changes":[["00000000-0000-4000-8000-000000000001","block"]],"by":"x"}"#;
     pub(super) const COUNT: &str = r#"{"key":"k","books":{"4294967000":{"counted":3,"expected":2}},"force":false,"cause":{"by":"x","way":"edit"}}"#;
     pub(super) const BOOKS: &str = r#"[{"id":4294967000,"fields":{"title":"A title","authors":"B","year":1900,"language":"en","topic":"c","cost":12.5},"units":1}]"#;
     pub(super) const FILE: &str =

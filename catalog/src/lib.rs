@@ -6,6 +6,7 @@
 //! [`http`], the endpoints; [`currency`], the shop's currency; [`store`], the data; [`transfer`], which copies them to another
 //! database; and [`cli`], the commands.
 
+mod balances;
 mod cli;
 mod counting;
 mod covers;

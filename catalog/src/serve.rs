@@ -146,6 +146,7 @@ fn show_detail(readiness: &Readiness, app: AppState, stranded: StrandedUnits) {
             has_sale: finder.has_sale(),
             units_held: Some(totals.units_held()),
             stranded: Some(stranded.latest()),
+            overdrawn_cards: Some(totals.overdrawn_cards()).filter(|cards| *cards > 0),
             currency: currency.current(),
             supplier_lists: supplier_lists.versions(),
         };

@@ -8,7 +8,9 @@ mod conformance;
 mod offline;
 mod tables;
 
-use crate::store::tables::{books, changes, covers, found_by, ids, ledger, listing, news, stranded, topics};
+use crate::store::tables::{balances, books, changes, covers, found_by, ids, ledger, listing, news, stranded, topics};
+use domain::balance::history::CardHistory;
+use domain::balance::{Balance, BalanceChange, BalanceId};
 use domain::item::TopicCount;
 use domain::sale::{ListedSale, RecordedSale, SoldLine};
 use domain::sale_price::history::PriceChange;
@@ -18,8 +20,9 @@ use replica::{Fact, ReadError, Readers, Replica};
 use sql::Data;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use stock::{Accounts, Book, KnownSale, Reference};
+use stock::{Accounts, Balances, Book, KnownSale, Reference};
 use tokio::sync::OwnedMutexGuard;
+use wire::balance::CardQuery;
 use wire::book::CodeMatch;
 use wire::change::ChangeQuery;
 use wire::count::ShelfStock;
@@ -309,6 +312,28 @@ impl Store {
         limit: u32,
     ) -> Result<Vec<ListedSale>, ReadError> {
         self.0.read(move |data| ledger::sales_of(data, actor, after, limit)).await
+    }
+
+    /// These gift cards and limited codes. Unknown ones are omitted.
+    pub(crate) async fn balances(&self, ids: Vec<BalanceId>) -> Result<BTreeMap<BalanceId, Balance>, ReadError> {
+        self.0.read(move |data| balances::balances(data, ids.iter().copied())).await
+    }
+
+    /// The balances and draws that these changes are about.
+    pub(crate) async fn touched_balances(
+        &self,
+        changes: Vec<(BalanceId, BalanceChange)>,
+    ) -> Result<Balances, ReadError> {
+        self.0.read(move |data| balances::touched(data, &changes)).await
+    }
+
+    pub(crate) async fn gift_cards(&self, query: CardQuery) -> Result<Vec<CardHistory>, ReadError> {
+        self.0.read(move |data| balances::cards(data, query)).await
+    }
+
+    /// The number of cards that have paid more than their value, and that staff have not blocked.
+    pub(crate) async fn overdrawn_cards(&self) -> Result<u64, ReadError> {
+        self.0.read(balances::overdrawn_cards).await
     }
 
     /// The replica of each actor.

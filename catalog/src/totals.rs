@@ -1,4 +1,4 @@
-//! Counts the titles of the shop and the units that this replica may sell, for `/readyz` and the about page.
+//! Counts the shop's titles and overdrawn gift cards, and the units that this replica may sell, for `/readyz` and the about page.
 //!
 //! It counts a few thousand books at a time, with a pause after each part: a count of a million titles in one go would occupy a
 //! core for longer than customers wait.
@@ -25,6 +25,7 @@ pub(crate) struct Totals(Arc<Counted>);
 struct Counted {
     titles: AtomicU64,
     units_held: AtomicU64,
+    overdrawn_cards: AtomicU64,
 }
 
 impl Totals {
@@ -37,12 +38,19 @@ impl Totals {
         self.0.units_held.load(Ordering::Relaxed)
     }
 
+    pub(crate) fn overdrawn_cards(&self) -> u64 {
+        self.0.overdrawn_cards.load(Ordering::Relaxed)
+    }
+
     /// Runs as long as the process.
     pub(crate) async fn count(self, peers: Peers) {
         loop {
             // Data that can't be read is counted next time.
             if let Ok(titles) = peers.store.titles().await {
                 self.0.titles.store(titles, Ordering::Relaxed);
+            }
+            if let Ok(cards) = peers.store.overdrawn_cards().await {
+                self.0.overdrawn_cards.store(cards, Ordering::Relaxed);
             }
             if let Some(me) = peers.replica.published().me
                 && let Ok(units) = units_held(&peers, me).await

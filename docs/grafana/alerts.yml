@@ -115,6 +115,13 @@ groups:
           summary: "The service at webhook_url does not accept the changes of orders."
           description: "Check that service, and webhook_url and webhook_secret in env.cfg. The shop catches up afterwards."
 
+      - alert: BookendGiftCardOverdrawn
+        expr: max without (instance, replica) (frontend_alarms{kind="overdrawn_card"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "A gift card has paid more than its value."
+          description: "Find the negative balance in gift-cards.csv under Reports. Refund the payment that wasn't accepted, or block the card."
+
       - alert: BookendVisitorsShareAnAddress
         expr: max without (instance, replica) (frontend_alarms{kind="shared_address"}) > 0
         labels: { severity: warning }

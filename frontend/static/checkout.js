@@ -75,13 +75,12 @@ form.addEventListener('change', ({ target }) => {
   if (/** @type {Element} */ (target).matches(CHOICES)) update();
 });
 
-// Enter presses a form's first button, which would be the one that applies a code.
+// Enter presses a form's first button, which would be the one that applies a code or a gift card.
 form.addEventListener('keydown', (event) => {
   const field = event.target;
-  const order = document.getElementById('order');
-  if (event.key !== 'Enter' || !(field instanceof HTMLInputElement) || field.name === 'code' || !form.elements.namedItem('code')) return;
+  if (event.key !== 'Enter' || !(field instanceof HTMLInputElement) || field.name === 'code' || !form.querySelector('.code')) return;
   event.preventDefault();
-  form.requestSubmit(order);
+  form.requestSubmit(document.getElementById(field.name === 'gift_card' ? 'apply-card' : 'order'));
 });
 
 form.addEventListener('submit', (event) => {

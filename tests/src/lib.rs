@@ -20,6 +20,7 @@ mod customer;
 pub mod desk;
 pub mod discounts;
 pub mod endpoints;
+pub mod gift_cards;
 mod holding_proxy;
 pub mod imports;
 mod lists;

@@ -49,7 +49,7 @@ impl PlacedOrder {
         )
     }
 
-    fn from_answer(answer: &Answer) -> Self {
+    pub fn from_answer(answer: &Answer) -> Self {
         Self {
             link: format!("/orders/{}", answer.string("/uuid")),
             desk: format!("/desk/orders/{}", answer.integer("/number")),

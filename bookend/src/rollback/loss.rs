@@ -1,5 +1,6 @@
-//! Finds the orders and invoices that a rollback loses, in the journal entries after its backup. Pure.
+//! Finds the orders, invoices and gift cards that a rollback loses, in the journal entries after its backup. Pure.
 
+use super::card_loss::CardLoss;
 use backup::Part;
 use catalog::LaterSales;
 use domain::event::EventKind;
@@ -27,6 +28,7 @@ pub(super) struct Loss {
     /// The numbers of the changed orders that the backup has.
     earlier_orders: BTreeMap<OrderId, OrderNumber>,
     documents: BTreeSet<(String, u64, String)>,
+    cards: CardLoss,
 }
 
 impl Loss {
@@ -44,6 +46,10 @@ impl Loss {
                         recorded: RecordedSale::new(sale, SaleRef { actor: run.actor, seq }),
                         confirmed: false,
                     },
+                    stock::Op::Balance(entry) => {
+                        self.cards.add(&entry);
+                        continue;
+                    }
                     _ => continue,
                 },
                 Part::Cart => continue,
@@ -59,13 +65,19 @@ impl Loss {
         Ok(())
     }
 
-    pub(super) fn has_earlier_orders(&self) -> bool {
+    /// Whether something has changed that the backup has, and that only a pass over all entries can name.
+    pub(super) fn lacks_names(&self) -> bool {
         let later: BTreeSet<OrderId> = self.orders().iter().map(|order| order.id).collect();
-        !self.changed_orders.is_subset(&later)
+        !self.changed_orders.is_subset(&later) || self.cards.has_earlier_cards()
     }
 
-    /// Looks for the numbers of these orders in a second pass over all entries. A later entry may have only their ids.
-    pub(super) fn find_numbers(&mut self, part: Part, run: &Run) -> serde_json::Result<()> {
+    /// Looks for the numbers of orders and the ends of codes in a second pass over all entries. A later entry may have only ids.
+    pub(super) fn find_names(&mut self, part: Part, run: &Run) -> serde_json::Result<()> {
+        for body in run.bodies.iter().filter(|_| matches!(part, Part::Catalog)) {
+            if let stock::Op::Balance(entry) = body.read()? {
+                self.cards.find_ending(&entry);
+            }
+        }
         for body in run.bodies.iter().filter(|_| matches!(part, Part::Order)) {
             if let Op::Place { recorded, .. } | Op::Event { recorded, .. } = body.read()?
                 && self.is_in_backup(&recorded.at)
@@ -95,7 +107,7 @@ impl Loss {
             self.ledger.orders.values().flat_map(|stored| stored.order.also.iter().chain([&stored.order.number]));
         let highest_number = self.is_complete.then(|| numbers.map(|number| number.0).max().unwrap_or(0));
         let mut sales = LaterSales { highest_number, copies: BTreeMap::new() };
-        for order in self.orders() {
+        for order in self.orders().into_iter().filter(|order| !order.buys_gift_card()) {
             for line in order.open_lines().filter(|_| order.fulfilment() != Fulfilment::Cancelled) {
                 *sales.copies.entry(line.item).or_default() += order.held_units(line.item);
             }
@@ -134,6 +146,7 @@ impl fmt::Display for Loss {
             "- Earlier orders that will lose an update, such as a payment or handover: {}",
             list(self.earlier_orders.values().collect::<BTreeSet<_>>().into_iter().map(|number| number.short()))
         )?;
+        write!(f, "{}", self.cards)?;
         write!(f, "- Any deliveries, erasures, and changes to books, settings, accounts and staff.")
     }
 }
@@ -158,7 +171,7 @@ fn is_routine(op: &Op) -> bool {
     }
 }
 
-fn list(numbers: impl Iterator<Item = String>) -> String {
+pub(super) fn list(numbers: impl Iterator<Item = String>) -> String {
     let numbers: Vec<String> = numbers.collect();
     match numbers.len() {
         0 => "0".into(),

@@ -70,6 +70,7 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
         | Op::Release { .. }
         | Op::Shortage { .. }
         | Op::Skip { .. }
+        | Op::Balance(_)
         | Op::Inherit { .. } => Changed::Note("An entry of another kind.".into()),
     };
     let title = item.and_then(|item| titles.get(&item).cloned()).unwrap_or_default();

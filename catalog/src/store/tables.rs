@@ -1,5 +1,6 @@
 //! The catalog's tables, and their SQL as named constants. The crate `stock` decides what rows mean.
 
+pub(super) mod balances;
 pub(super) mod books;
 pub(super) mod changes;
 pub(super) mod check;
@@ -19,12 +20,13 @@ mod whole;
 pub(super) mod writers;
 
 use cluster::Tier;
+use domain::balance::{BalanceChange, BalanceId};
 use domain::{FulfilmentStep, ItemId, OrderId};
 use replica::{Journalled, Kind, Pushes};
 use sql::{Data, SharedTables};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use stock::{Book, KnownSale, Reference};
+use stock::{Balances, Book, KnownSale, Reference};
 
 pub(crate) use machine::CatalogTables;
 
@@ -49,6 +51,10 @@ impl stock::Rows for Tables<'_> {
     fn references(&self, names: &BTreeSet<String>) -> sql::Result<Vec<(String, Reference)>> {
         ledger::references(self.0, names)
     }
+
+    fn balances(&self, changes: &[(BalanceId, BalanceChange)]) -> sql::Result<Balances> {
+        balances::touched(self.0, changes)
+    }
 }
 
 /// The data of a catalog.
@@ -71,6 +77,7 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/10_handle.sql"),
         replica::ROW_CHANGE_TABLE,
         include_str!("../../tables/11_cover_changes.sql"),
+        include_str!("../../tables/12_balance.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_catalog",
@@ -82,6 +89,7 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/10_handle.sql"),
             replica::SHARED_ROW_CHANGE_TABLE,
             include_str!("../../tables/postgres/2_cover_changes.sql"),
+            include_str!("../../tables/postgres/3_balance.sql"),
         ],
         // Earlier programs can't read journal entries with a book's series or handle.
         works_since: 5,
@@ -105,13 +113,16 @@ pub(crate) const JOURNALLED: Journalled = Journalled {
 
 #[cfg(test)]
 mod tests {
-    use super::{KIND, books, changes, covers, found_by, ids, ledger, listing, stranded, topics, unpacked, whole};
+    use super::{
+        KIND, balances, books, changes, covers, found_by, ids, ledger, listing, stranded, topics, unpacked, whole,
+    };
 
     #[test]
     fn every_statement_fits_the_tables() {
         let directory = tempfile::tempdir().expect("a directory");
         let database = replica::Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
         let every = [
+            balances::STATEMENTS,
             books::STATEMENTS,
             changes::STATEMENTS,
             covers::STATEMENTS,

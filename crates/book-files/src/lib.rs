@@ -14,6 +14,7 @@ mod entities;
 mod form;
 mod gaps;
 mod generated;
+pub mod gift_cards;
 mod identifiers;
 mod markup;
 mod onix;

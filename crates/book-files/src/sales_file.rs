@@ -11,8 +11,10 @@ mod times;
 pub use crate::values::dates::DateOrder;
 pub use columns::SalesColumns;
 pub(crate) use columns::lists_sales;
+pub(crate) use row::amount;
 pub use row::{RowFault, RowOptions};
 pub use times::parse_moment;
+pub(crate) use times::{evidence as date_evidence, read_day_cell};
 
 use crate::TableError;
 use crate::plain_table::{plain, whole_text};

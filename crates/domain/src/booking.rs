@@ -1,6 +1,7 @@
 //! Money that the shop has received for an order or paid back, and what remains open.
 
 use crate::billing::signed;
+use crate::draw::{BalanceEvent, CardMovement, CardTally, DrawKey};
 use crate::event::EventKind;
 use crate::online_payment::{Dispute, DisputeState, Obstacle, PaymentEvent, ProviderId};
 use crate::order::Order;
@@ -35,7 +36,7 @@ pub enum Direction {
 
 /// How money was paid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
+#[serde(rename_all = "kebab-case")]
 pub enum Method {
     /// In cash.
     Cash,
@@ -46,10 +47,14 @@ pub enum Method {
     Cheque,
     /// Through the payment provider. Staff can neither record nor reverse such a booking.
     Online,
+    /// With a gift card, or back to it. Such a booking follows from the events of a [draw](crate::draw).
+    GiftCard,
+    /// A refund in the form of a new gift card.
+    StoreCredit,
 }
 
 impl Method {
-    /// The methods that staff can record.
+    /// The methods that staff can record in both directions.
     pub const BY_HAND: [Self; 4] = [Self::Cash, Self::Card, Self::Transfer, Self::Cheque];
 
     /// The name as in JSON, forms and reports.
@@ -60,11 +65,27 @@ impl Method {
             Self::Transfer => "transfer",
             Self::Cheque => "cheque",
             Self::Online => "online",
+            Self::GiftCard => "gift-card",
+            Self::StoreCredit => "store-credit",
+        }
+    }
+
+    /// Whether staff can record and reverse money that has moved in this way.
+    pub const fn is_by_hand(self, direction: Direction) -> bool {
+        match self {
+            Self::Cash | Self::Card | Self::Transfer | Self::Cheque => true,
+            Self::StoreCredit => matches!(direction, Direction::Refund),
+            Self::Online | Self::GiftCard => false,
         }
     }
 }
 
 impl Booking {
+    /// Whether staff have recorded it, and can reverse it.
+    pub fn is_by_hand(self) -> bool {
+        self.method.is_none_or(|method| method.is_by_hand(self.direction))
+    }
+
     /// What it adds to the shop's money, in cents.
     pub fn takings(self) -> i64 {
         match self.direction {
@@ -82,6 +103,8 @@ pub struct RecordedBooking {
     pub at_ms: u64,
     /// When staff took it back as a slip, or the provider reported its failure.
     pub reversed_ms: Option<u64>,
+    /// The draw, if the money came from a gift card or went back to it.
+    pub draw: Option<DrawKey>,
 }
 
 impl Order {
@@ -91,6 +114,7 @@ impl Order {
         let mut is_marked_paid = false;
         let mut marked_refunded = 0;
         let mut references = Vec::new();
+        let mut cards = CardTally::default();
         for event in &self.events {
             let marked =
                 |direction, cents| Booking { before: bookings.len(), direction, cents, method: None, form: None };
@@ -112,7 +136,22 @@ impl Order {
                             booking: Booking { method: Some(Method::Online), ..marked(direction, cents) },
                             at_ms: event.at_ms,
                             reversed_ms: self.return_ms(reference),
+                            draw: None,
                         });
+                    }
+                    continue;
+                }
+                EventKind::Balance(ref balance) => {
+                    for CardMovement { key, direction, cents } in cards.add(**balance) {
+                        let undoing = self.events.iter().find(|event| event.kind == BalanceEvent::Undone(key).into());
+                        let reversed_ms = undoing.map(|event| event.at_ms);
+                        // A slip is a reversal of the payment, not a refund.
+                        if direction == Direction::Refund && reversed_ms.is_some_and(|at_ms| at_ms <= event.at_ms) {
+                            continue;
+                        }
+                        let method = Some(Method::GiftCard);
+                        let booking = Booking { before: bookings.len(), direction, cents, method, form: None };
+                        bookings.push(RecordedBooking { booking, at_ms: event.at_ms, reversed_ms, draw: Some(key) });
                     }
                     continue;
                 }
@@ -124,6 +163,7 @@ impl Order {
                     booking,
                     at_ms: event.at_ms,
                     reversed_ms: reversal.map(|event| event.at_ms),
+                    draw: None,
                 });
             }
         }
@@ -168,7 +208,19 @@ impl Order {
 
     /// Whether staff have recorded a payment.
     pub fn has_payment_by_hand(&self) -> bool {
-        self.valid_bookings(Direction::Payment).any(|one| one.booking.method != Some(Method::Online))
+        self.valid_bookings(Direction::Payment).any(|one| one.booking.is_by_hand())
+    }
+
+    /// The cents that gift cards have paid and not got back.
+    pub fn card_held_cents(&self) -> u64 {
+        let of_cards = self.bookings().into_iter().filter(|one| one.draw.is_some() && one.reversed_ms.is_none());
+        of_cards.map(|one| one.booking.takings()).sum::<i64>().unsigned_abs()
+    }
+
+    /// Whether the shop holds money for the order that has not come from a gift card. A card gets its money back by itself, so it
+    /// does not keep an unpaid order from lapsing.
+    pub fn holds_other_money(&self) -> bool {
+        self.paid_cents() > self.refunded_cents() + self.card_held_cents()
     }
 
     /// The total of all payments, in cents.

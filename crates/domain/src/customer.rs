@@ -7,6 +7,7 @@ use crate::billing::{SoldRate, Tariff};
 use crate::characters::{is_invisible, is_stray};
 use crate::delay::{LaterOrder, SplitOrigin};
 use crate::discount::SoldDiscount;
+use crate::draw::Draw;
 use crate::follow_up::FollowUp;
 use crate::order::Order;
 use crate::tax::TaxRate;
@@ -147,6 +148,12 @@ pub struct Terms {
     pub return_days: Option<u16>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub discount: Option<Box<SoldDiscount>>,
+    /// What gift cards pay, and the use of a limited code. The second part of an order has none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub draws: Vec<Draw>,
+    /// Whether its one line is a gift card, which takes no units.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub buys_gift_card: bool,
 }
 
 /// The buyer of everything that staff sell at the counter. Sessions and accounts are UUIDs, so none has this name.

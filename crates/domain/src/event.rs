@@ -9,7 +9,9 @@ use crate::correction::{Credit, Reissue, RemovalReason};
 use crate::customer::CustomerId;
 use crate::customer_edit::CustomerEdit;
 use crate::delay::Reduction;
+use crate::draw::BalanceEvent;
 use crate::follow_up::ShopMail;
+use crate::gift_card::CardKey;
 use crate::mail_detail::MailDetail;
 use crate::online_payment::PaymentEvent;
 use crate::order::Order;
@@ -127,6 +129,8 @@ pub enum EventKind {
     ConflictsChecked(usize),
     /// Staff are about to cancel the order as a fake, without any mail.
     MarkedFake,
+    /// Something happened to a gift card or a limited code.
+    Balance(Box<BalanceEvent>),
 }
 
 /// A return of copies of one line.
@@ -207,6 +211,8 @@ pub enum Mail {
     Reissue(usize),
     /// Staff have cancelled copies so many times.
     Removed(usize),
+    /// A gift card, with its code.
+    GiftCard(CardKey),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -5,6 +5,7 @@
 
 pub mod account;
 pub mod address;
+pub mod balance;
 pub mod billing;
 pub mod book_field;
 pub mod booking;
@@ -21,11 +22,13 @@ pub mod customer;
 pub mod customer_edit;
 pub mod delay;
 pub mod discount;
+pub mod draw;
 mod edition;
 pub mod event;
 pub mod fold;
 pub mod follow_up;
 pub mod fulfilment;
+pub mod gift_card;
 pub mod ids;
 mod isbn;
 pub mod item;

@@ -158,7 +158,7 @@ pub struct RefundKey {
 }
 
 impl Order {
-    /// Whether the customer chose to pay online, and the order costs anything.
+    /// Whether the customer chose to pay online, and anything is left to pay after their gift cards.
     pub fn is_paid_online(&self) -> bool {
         self.terms.as_ref().is_some_and(|terms| terms.payment.is_online()) && self.sold_cents() > 0
     }
@@ -168,9 +168,11 @@ impl Order {
         self.payment_events().any(|event| *event == PaymentEvent::Waived) && self.charges().is_empty()
     }
 
-    /// The total at the sale or the release, in cents. A payment page asks for this amount, also after copies were cancelled.
+    /// The total at the sale or the release less gift cards, in cents. A payment page asks for this amount, also after copies were
+    /// cancelled.
     pub fn sold_cents(&self) -> u64 {
-        self.payment_release().map_or_else(|| self.first_total_cents(), |(_, release)| release.cents)
+        let total_cents = self.payment_release().map_or_else(|| self.first_total_cents(), |(_, release)| release.cents);
+        total_cents.saturating_sub(self.checkout_card_cents())
     }
 
     /// The total at the sale, in cents.
@@ -214,8 +216,9 @@ impl Order {
     }
 
     /// Whether sales figures include the order. One that is to be paid online needs real money that has not all gone back.
+    /// A gift card counts when it is spent, not when it is bought.
     pub fn counts_as_sale(&self) -> bool {
-        if self.is_payment_deferred() {
+        if self.is_payment_deferred() || self.buys_gift_card() {
             return false;
         }
         !self.is_paid_online()

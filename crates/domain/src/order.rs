@@ -1,6 +1,7 @@
 //! Orders: requests of frontends to order replicas, and their answers.
 
 use crate::customer::{Handover, SoldBook, Terms};
+use crate::draw::Draw;
 use crate::event::{Event, EventKind};
 use crate::fulfilment::{Fulfilment, FulfilmentStep, reached};
 use crate::sale::{Refused, SaleRef, SoldLine};
@@ -47,6 +48,9 @@ pub struct Order {
     /// How it was taxed at its sale. [`taxes`](Self::taxes) has later changes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sold_taxes: Option<Box<Taxes>>,
+    /// The draws of all its sales, sorted. A frontend may have begun with those of a sale that the order no longer shows.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub draws: Vec<Draw>,
     /// Payments, returns, documents and mails, by time.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub events: Vec<Event>,

@@ -173,9 +173,13 @@ impl Sale {
         self.terms.as_ref().is_some_and(|terms| terms.awaits(item))
     }
 
+    pub fn buys_gift_card(&self) -> bool {
+        self.terms.as_ref().is_some_and(|terms| terms.buys_gift_card)
+    }
+
     /// The lines whose units the sale itself takes.
     pub fn stocked_lines(&self) -> impl Iterator<Item = &SoldLine> {
-        self.lines.iter().filter(|line| !self.awaits(line.item))
+        self.lines.iter().filter(|line| !self.awaits(line.item) && !self.buys_gift_card())
     }
 }
 

@@ -12,9 +12,10 @@
 //!
 //! An order that is not collected lapses in the same way (`uncollected.rs`).
 
-use crate::online_payment;
 use crate::tasks::DAY_MS;
+use crate::{balances, online_payment};
 use domain::Fulfilment;
+use domain::billing::signed;
 use domain::event::{Mail, MailOutcome};
 use domain::order::Order;
 
@@ -52,7 +53,15 @@ pub fn lapse_ms(order: &Order) -> Option<u64> {
     let deadline_ms = deadline_ms(order)?;
     let is_untold =
         order.payment_release().is_some() && order.mail_outcome(Mail::Arrived) != Some(MailOutcome::Accepted);
-    if is_untold || is_deadline_lifted(order) || !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
+    // What such an order owes comes from a later correction.
+    let was_paid_by_cards = order.checkout_card_cents() > 0 && order.sold_cents() == 0;
+    if is_untold
+        || was_paid_by_cards
+        || balances::awaits_draws(order)
+        || is_deadline_lifted(order)
+        || !is_awaited(order)
+        || order.holds_other_money()
+    {
         return None;
     }
     Some(reversal_grace_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
@@ -77,9 +86,12 @@ pub fn has_lapsed(order: &Order) -> bool {
         && was_unpaid_at(order, cancelled_ms)
 }
 
-/// Whether the order costs money, and the shop had none of it at this time, in Unix milliseconds.
+/// Whether the order cost more than its gift cards paid, and the shop had none of that at this time, in Unix milliseconds.
 pub(crate) fn was_unpaid_at(order: &Order, at_ms: u64) -> bool {
     let earlier = order.bookings().into_iter().filter(|one| one.at_ms <= at_ms);
     let valid = earlier.filter(|one| one.reversed_ms.is_none_or(|reversed_ms| reversed_ms > at_ms));
-    order.total_cents() > 0 && valid.map(|one| one.booking.takings()).sum::<i64>() <= 0
+    let (of_cards, others): (Vec<_>, Vec<_>) = valid.partition(|one| one.draw.is_some());
+    // The cancellation itself refunds the cards, and the clock of that refund may be behind.
+    let card_cents: i64 = of_cards.iter().map(|one| one.booking.takings().max(0)).sum();
+    signed(order.total_cents()) > card_cents && others.iter().map(|one| one.booking.takings()).sum::<i64>() <= 0
 }

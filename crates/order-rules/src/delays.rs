@@ -94,6 +94,7 @@ fn leaves_copies(order: &Order, lines: &[Reduction]) -> bool {
 
 pub(crate) fn accepts_split(order: &Order, lines: &[Reduction]) -> bool {
     !lines.is_empty()
+        && order.has_checkout_draws()
         && order.split_lines().is_empty()
         // The second order would have the uncorrected prices, rates and recipient.
         && order.credits().is_empty()
@@ -140,6 +141,7 @@ pub fn second_purchase(order: &Order, customer: SealedCustomer) -> Option<Purcha
         }),
         pay_by_ms: None,
         later: None,
+        draws: Vec::new(),
         // The delivery that a code has made free is that of the first order.
         discount: first.discount.map(|discount| Box::new(SoldDiscount { usual_tariff: None, ..*discount })),
         ..first

@@ -1,16 +1,19 @@
 //! Decides which events an order accepts. `domain::event` defines them.
 
+use crate::balances::{card_refund_cents, is_revoked, takes_store_credit};
 use crate::tasks::enclosures::unenclosed;
 use crate::tasks::{ToDo, last_activity_ms};
 use crate::withdrawals::{WithdrawalRequest, undoable};
 use crate::{
-    conflicts, corrections, customer_edits, delays, online_payment, put_aside, split_delivery, uncollected, unpaid,
+    balances, conflicts, corrections, customer_edits, delays, online_payment, put_aside, split_delivery, uncollected,
+    unpaid,
 };
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction, Method};
 use domain::delay::Reduction;
 use domain::event::{Event, EventKind, Return};
 use domain::fulfilment::Remainder;
+use domain::gift_card::CardKey;
 use domain::order::Order;
 use domain::tax::Taxes;
 use domain::waiting::Expectation;
@@ -77,14 +80,27 @@ impl EventRequest {
 fn accepts(order: &Order, kind: &EventKind) -> bool {
     match kind {
         EventKind::Booked(_) | EventKind::ShopMailRequested(_) if order.is_counter_sale() => false,
-        EventKind::Booked(booking) | EventKind::Reversed(booking) if booking.method == Some(Method::Online) => false,
+        EventKind::Booked(booking) | EventKind::Reversed(booking) if !booking.is_by_hand() => false,
+        EventKind::Booked(Booking { method: Some(Method::StoreCredit), .. }) if !takes_store_credit(order) => false,
+        // The customer must not keep both the card and its price.
+        EventKind::Reversed(booking)
+            if booking.method == Some(Method::StoreCredit) && !is_revoked(order, CardKey::from_booking(*booking)) =>
+        {
+            false
+        }
+        EventKind::Returned(one) if order.buys_gift_card() => {
+            *one == balances::card_return() && is_revoked(order, CardKey::BOUGHT) && returnable(order, one.item) > 0
+        }
+        EventKind::Assessed(_) | EventKind::Exempted(_) | EventKind::Removed(..) if order.buys_gift_card() => false,
+        EventKind::Balance(event) => balances::accepts(order, **event),
         EventKind::Booked(booking) if !online_payment::takes_booking(order, booking.direction) => false,
         EventKind::Paid(_) | EventKind::Refunded(_) if order.is_paid_online() || order.is_waiting() => false,
         EventKind::Online(event) => online_payment::accepts(order, event),
         EventKind::Booked(Booking { before, direction, cents, .. }) => {
             let is_possible = match direction {
                 Direction::Payment => true,
-                Direction::Refund => order.refunded_cents() + cents <= order.paid_cents(),
+                // What is on its way back to a gift card can't be refunded in another way too.
+                Direction::Refund => order.refunded_cents() + card_refund_cents(order) + cents <= order.paid_cents(),
             };
             is_possible && *cents > 0 && *before == order.bookings().len()
         }

@@ -5,6 +5,7 @@
 //! told, and each of its numbers leads to it.
 
 use domain::customer::CustomerId;
+use domain::draw::Draw;
 use domain::event::Event;
 use domain::order::Order;
 use domain::sale::{RecordedSale, Sale, SaleRef};
@@ -56,6 +57,8 @@ impl journal::Operation for Op {}
 pub fn order(RecordedSale { sale, at, mut advances }: RecordedSale, confirmed: bool) -> Order {
     advances.sort_unstable();
     advances.dedup();
+    let mut draws = sale.terms.as_ref().map(|terms| terms.draws.clone()).unwrap_or_default();
+    draws.sort_unstable();
     Order {
         id: sale.order,
         number: sale.number,
@@ -68,6 +71,7 @@ pub fn order(RecordedSale { sale, at, mut advances }: RecordedSale, confirmed: b
         advances,
         terms: sale.terms,
         sold_taxes: sale.taxes,
+        draws,
         events: Vec::new(),
     }
 }
@@ -85,10 +89,12 @@ pub fn join(other: Order, new: Order) -> Order {
         [other.number, new.number].into_iter().chain(other.also.iter().copied()).collect();
     let advances: BTreeSet<FulfilmentStep> = other.advances.iter().chain(&new.advances).copied().collect();
     let events: BTreeSet<Event> = other.events.iter().chain(&new.events).cloned().collect();
+    let draws: BTreeSet<Draw> = other.draws.iter().chain(&new.draws).copied().collect();
     let rank = |order: &Order| (!order.awaited_lines().is_empty(), !order.confirmed, order.sale);
     let mut stands = if rank(&new) < rank(&other) { new } else { other };
     stands.advances = advances.into_iter().collect();
     stands.events = events.into_iter().collect();
+    stands.draws = draws.into_iter().collect();
     stands.also = numbers.into_iter().filter(|number| *number != stands.number).collect();
     stands
 }

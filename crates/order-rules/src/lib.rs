@@ -5,6 +5,7 @@
 //! tiers wait and send, and a simulation can play any order of answers, timeouts and crashes.
 
 pub mod advance_payment;
+pub mod balances;
 mod batch;
 pub mod buying;
 pub mod comparison;

@@ -17,7 +17,7 @@ pub mod messages;
 use crate::report::Period;
 use crate::tasks::{ToDo, last_activity_ms};
 use crate::waiting::missing_lines;
-use crate::{advance_payment, online_payment};
+use crate::{advance_payment, balances, online_payment};
 use domain::calendar::Date;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -114,8 +114,11 @@ impl Tab {
     /// Whether an order is in this list. One that waits for its cancellation is neither packed nor handed over.
     pub fn contains(self, order: &Order) -> bool {
         let state = order.fulfilment();
-        let is_wanted =
-            || order.lines.iter().any(|line| order.wanted_units(line.item) > 0) && !Self::OnHold.contains(order);
+        let is_wanted = || {
+            order.lines.iter().any(|line| order.wanted_units(line.item) > 0)
+                && !order.buys_gift_card()
+                && !Self::OnHold.contains(order)
+        };
         match self {
             Self::All => true,
             Self::ToPack => state == Fulfilment::Placed && is_wanted() && !Self::Waiting.contains(order),
@@ -123,7 +126,11 @@ impl Tab {
             Self::CustomerEdited => order.customer_edit_number() > 0 && !order.has_event(&EventKind::Erased),
             Self::ToShip => state == Fulfilment::Packed && is_wanted() && order.is_delivery(),
             Self::ToCollect => state == Fulfilment::Packed && is_wanted() && !order.is_delivery(),
-            Self::OnHold => advance_payment::is_awaited(order) || online_payment::is_paid_back(order),
+            Self::OnHold => {
+                advance_payment::is_awaited(order)
+                    || online_payment::is_paid_back(order)
+                    || balances::awaits_draws(order)
+            }
             Self::Withdrawals => ToDo::Withdrawal.applies_to(order),
             Self::Closed => state.next().is_empty(),
             Self::State(listed) => state == listed,

@@ -64,6 +64,7 @@ pub fn is_later_order_due(order: &Order) -> bool {
         && !order.has_event(&EventKind::LaterOrderPlaced)
         && !order.has_event(&EventKind::Erased)
         && !crate::unpaid::is_fake(order)
+        && order.has_checkout_draws()
 }
 
 /// The purchase of an order's later order, at the prices and the place in the queue of their checkout.
@@ -86,6 +87,7 @@ pub fn later_purchase(order: &Order, customer: SealedCustomer) -> Option<Purchas
         awaited: later.awaited.clone(),
         origin: Some(origin),
         later: None,
+        draws: Vec::new(),
         ..first.clone()
     };
     Some(Purchase {

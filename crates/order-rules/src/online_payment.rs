@@ -22,7 +22,7 @@ pub mod review;
 pub mod rounds;
 pub mod steps;
 
-use crate::advance_payment;
+use crate::{advance_payment, balances};
 use domain::Fulfilment;
 use domain::booking::Direction;
 use domain::online_payment::{Charge, DisputeState, Ending, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
@@ -54,7 +54,10 @@ pub fn is_awaited(order: &Order) -> bool {
 
 /// Whether the customer can still pay at this time, in Unix milliseconds. The page may not be open yet.
 pub fn is_payable(order: &Order, now_ms: u64) -> bool {
-    is_awaited(order) && is_undecided(order) && advance_payment::deadline_ms(order).is_some_and(|ms| now_ms < ms)
+    is_awaited(order)
+        && is_undecided(order)
+        && !balances::awaits_draws(order)
+        && advance_payment::deadline_ms(order).is_some_and(|ms| now_ms < ms)
 }
 
 /// The address of the payment page while the customer can pay at this time, in Unix milliseconds.
@@ -133,7 +136,12 @@ pub fn refund_under_way(order: &Order) -> Option<u64> {
 
 /// The cents that staff have to pay back. There are none until the provider has been asked for its part.
 pub fn staff_refund_cents(order: &Order) -> u64 {
-    if automatic_refund(order).is_some() { 0 } else { order.refund_due_cents().saturating_sub(pending_cents(order)) }
+    if automatic_refund(order).is_some() { 0 } else { money_refund_cents(order).saturating_sub(pending_cents(order)) }
+}
+
+/// The cents that the shop has to pay back other than to gift cards.
+fn money_refund_cents(order: &Order) -> u64 {
+    order.refund_due_cents() - balances::card_refund_cents(order)
 }
 
 /// The cents that the order lacks because of a dispute or a refund made at the provider, also a pending one.
@@ -184,7 +192,7 @@ pub fn automatic_refund(order: &Order) -> Option<(&Charge, u64)> {
 fn open_refund(order: &Order) -> Option<(&Charge, u64)> {
     let [charge] = order.charges()[..] else { return None };
     let rest = charge.cents.saturating_sub(order.online_refunded_cents());
-    let cents = order.refund_due_cents().min(rest).saturating_sub(pending_cents(order));
+    let cents = money_refund_cents(order).min(rest).saturating_sub(pending_cents(order));
     (cents > 0).then_some((charge, cents))
 }
 
@@ -208,9 +216,13 @@ pub fn lost_session(order: &Order) -> Option<&ProviderId> {
 /// Whether staff can record money in this direction. While the provider may move the same money, it could move twice.
 pub fn takes_booking(order: &Order, direction: Direction) -> bool {
     match direction {
+        Direction::Payment if balances::awaits_draws(order) => false,
         Direction::Payment if order.is_paid_in_shop() => !is_undecided(order),
         Direction::Payment => !order.is_paid_online() || !order.charges().is_empty(),
-        Direction::Refund => refund_under_way(order).is_none() || staff_refund_cents(order) > 0,
+        Direction::Refund => {
+            refund_under_way(order).is_none() && balances::card_refund_cents(order) == 0
+                || staff_refund_cents(order) > 0
+        }
     }
 }
 

@@ -154,10 +154,13 @@ impl Report {
         }
         let place = PlaceOfSupply::from_taxes(order.taxes());
         self.payments.extend(payments::in_period(order, period));
-        for taking in takings::takings(order) {
+        // The price of a gift card is a debt to its holder. It becomes takings when the card is spent.
+        for taking in takings::takings(order).into_iter().filter(|_| !order.buys_gift_card()) {
             let day = period.zone.day(order.clock_ms(taking.at_ms));
             let method = taking.method;
-            let is_test = order.has_test_payment() && (method == Some(Method::Online) || !order.has_payment_by_hand());
+            let is_test = order.has_test_payment()
+                && method != Some(Method::GiftCard)
+                && (method == Some(Method::Online) || !order.has_payment_by_hand());
             for amounts in taking.amounts.rates.iter().filter(|_| period.contains(day)) {
                 self.add_takings(day, Takings { place: taking.place.clone(), method, is_test, amount: amounts.into() });
             }

@@ -4,7 +4,7 @@
 //! warning stops it.
 
 use crate::listing::Tab;
-use crate::{advance_payment, online_payment};
+use crate::{advance_payment, balances, online_payment};
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
 
@@ -31,6 +31,8 @@ pub enum Prohibition {
     Unpaid,
     #[error("This order is to be paid online, and can't be packed until the payment provider has the money.")]
     UnpaidOnline,
+    #[error("This order can't be packed until its gift card or discount code is confirmed.")]
+    UnconfirmedDraws,
     #[error("The online payment of this order was refunded or disputed. Cancel the order, or record a new payment.")]
     PaidBack,
     #[error("The customer has withdrawn from the whole order. Cancel it.")]
@@ -79,6 +81,7 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         (Placed, Shipped) => forbid(Prohibition::NotPacked),
         (Placed, Packed | Cancelled) if is_being_reduced => forbid(Prohibition::BeingReduced),
         (Placed, Packed) if order.is_undeliverable() => forbid(Prohibition::AddressErased),
+        (Placed, Packed) if balances::awaits_draws(order) => forbid(Prohibition::UnconfirmedDraws),
         (Placed, Packed) if order.is_waiting() => forbid(Prohibition::Waiting),
         (Placed, Packed) if advance_payment::is_awaited(order) && awaits_cancellation(order) => {
             forbid(Prohibition::UnpaidAndWithdrawn)

@@ -7,9 +7,9 @@ pub mod leases;
 pub mod shop_mails;
 
 use crate::unpaid::is_fake;
-use crate::{advance_payment, conflicts, delays, long_waits, online_payment, put_aside, uncollected};
+use crate::{advance_payment, balances, conflicts, delays, long_waits, online_payment, put_aside, uncollected};
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
-use domain::booking::{Direction, RecordedBooking};
+use domain::booking::{Direction, Method, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::follow_up::ShopMail;
 use domain::online_payment::PaymentEvent;
@@ -65,13 +65,16 @@ pub enum Task {
     PlaceLaterOrder,
     /// Move the price of the delivery to the second part of this cancelled order.
     PassDeliveryOn,
+    /// Take from gift cards and limited codes, return to them, or issue a card.
+    Balances,
 }
 
 impl Task {
     /// The queues that need the mail server.
     pub const MAIL_QUEUES: [&str; 2] = ["mail", "shop-mail"];
     /// The other queues. Each kind of task has its own, so that tasks which fail block no other kind.
-    pub const OTHER_QUEUES: [&str; 7] = ["issue", "restock", "reduce", "provider", "review", "lapse", "erase"];
+    pub const OTHER_QUEUES: [&str; 8] =
+        ["balance", "issue", "restock", "reduce", "provider", "review", "lapse", "erase"];
 
     /// The queues whose tasks wait for a date, and can't be undone. Those of the others wait for seconds, or for
     /// [`PAYMENT_WAIT_MS`] at most.
@@ -81,6 +84,7 @@ impl Task {
         match self {
             Self::Mail(_) => "mail",
             Self::ShopMail(_) => "shop-mail",
+            Self::Balances => "balance",
             Self::Issue(_) => "issue",
             Self::Restock(_) => "restock",
             Self::Collect | Self::CollectRound | Self::Refund => "provider",
@@ -178,7 +182,7 @@ impl ToDo {
             }
             Self::AdvancePayment => {
                 let needs_no_staff = online_payment::is_awaited(order) && !advance_payment::is_deadline_lifted(order);
-                advance_payment::is_awaited(order) && !needs_no_staff
+                advance_payment::is_awaited(order) && !needs_no_staff && !balances::awaits_draws(order)
             }
             Self::PutAside => put_aside::is_due(order),
             Self::LongWait => long_waits::holds_copies_for_long(order),
@@ -203,6 +207,7 @@ pub fn is_completed(order: &Order) -> bool {
     order.fulfilment().next().is_empty()
         && order.document_due().is_none()
         && provider_task(order).is_none()
+        && balances::next_step(order).is_none()
         && ![ToDo::Withdrawal, ToDo::Refund, ToDo::Payment, ToDo::UnevenPayment]
             .iter()
             .any(|to_do| to_do.applies_to(order))
@@ -214,6 +219,12 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         return Vec::new();
     }
     let state = order.fulfilment();
+    if matches!(state, Fulfilment::Placed | Fulfilment::Cancelled) && !order.has_checkout_draws() {
+        // The checkout has told most of these customers that there is no order.
+        let is_untold = state == Fulfilment::Cancelled
+            && (balances::checkout_refusal(order).is_none() || balances::is_refused_late(order));
+        return Vec::from_iter(is_untold.then_some(Mail::Cancelled));
+    }
     let cancelled =
         order.cancellation_count() + usize::from(order.has_written_off_copies() && state != Fulfilment::Cancelled);
     let removals = order.completed_removals().count();
@@ -224,7 +235,7 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         (Mail::Changed(cancelled), cancelled > 0),
         (Mail::Removed(removals), removals > 0 && state != Fulfilment::Cancelled),
         (Mail::Arrived, order.release().is_some() && (has_all_books || order.mail_outcome(Mail::Arrived).is_some())),
-        (Mail::Ready, has_been_packed && !order.is_delivery()),
+        (Mail::Ready, has_been_packed && !order.is_delivery() && !order.buys_gift_card()),
         (Mail::Reminder, state == Fulfilment::Packed && order.has_event(&EventKind::Reminded)),
         (Mail::Sent, state == Fulfilment::Shipped && order.is_delivery()),
         (Mail::Tracking(order.tracking_changes().count()), has_late_tracking),
@@ -243,6 +254,7 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     mails.extend(of_steps.into_iter().filter_map(|(mail, is_due)| is_due.then_some(mail)));
     mails.extend(of_events);
     mails.extend(refund_mails(order));
+    mails.extend(card_mails(order));
     mails.extend(enclosures::document_mails(order, &mails));
     mails
 }
@@ -261,11 +273,12 @@ fn cancellation_mail(order: &Order) -> Mail {
 
 /// Only a customer who pays in advance waits for the news that the money has arrived.
 fn payment_mails(order: &Order) -> Vec<Mail> {
-    if advance_payment::deadline_ms(order).is_none() {
+    if advance_payment::deadline_ms(order).is_none() || order.buys_gift_card() {
         return Vec::new();
     }
+    let payments = order.valid_bookings(Direction::Payment).filter(|one| one.draw.is_none());
     // Disconnected replicas may have given two payments the same position.
-    let positions: BTreeSet<usize> = order.valid_bookings(Direction::Payment).map(|one| one.booking.before).collect();
+    let positions: BTreeSet<usize> = payments.map(|one| one.booking.before).collect();
     positions.into_iter().map(Mail::Paid).collect()
 }
 
@@ -293,10 +306,20 @@ fn refund_mails(order: &Order) -> Vec<Mail> {
     let mut total_cents = 0;
     for refund in order.bookings().into_iter().filter(|one| one.booking.direction == Direction::Refund) {
         total_cents += refund.booking.cents;
-        let is_news = refund.reversed_ms.is_none() && !order.is_chargeback(refund.booking);
+        // The mail about a cancellation says what goes back to gift cards, but can't know that one is blocked.
+        let is_announced = refund.draw.is_some()
+            && order.fulfilment() == Fulfilment::Cancelled
+            && !balances::has_refund_to_blocked_card(order);
+        let has_own_mail = is_announced || refund.booking.method == Some(Method::StoreCredit);
+        let is_news = refund.reversed_ms.is_none() && !has_own_mail && !order.is_chargeback(refund.booking);
         mails.extend(is_news.then_some(Mail::Refunded(total_cents)));
     }
     mails
+}
+
+fn card_mails(order: &Order) -> impl Iterator<Item = Mail> {
+    let keys = order.cards().into_iter().map(|card| card.key);
+    keys.filter(|key| balances::is_ready(order, *key) && !balances::is_revoked(order, *key)).map(Mail::GiftCard)
 }
 
 /// The mails that left the outbox without reaching a mail server, or for an address that was corrected, and those that a fake
@@ -348,6 +371,7 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     let provider = provider_task(order).map(|task| (task, 0));
     let review = online_payment::review::due_ms(order).map(|due_ms| (Task::Review, due_ms));
     at_once
+        .chain(balances::next_step(order).map(|_| (Task::Balances, 0)))
         .chain(provider)
         .chain(review)
         .chain(mail)
@@ -368,7 +392,9 @@ fn holds_first_mail(order: &Order) -> bool {
 }
 
 fn provider_task(order: &Order) -> Option<Task> {
-    if online_payment::is_undecided(order) {
+    if balances::awaits_draws(order) && order.pending_page().is_none() {
+        None
+    } else if online_payment::is_undecided(order) {
         Some(if online_payment::rounds::apply_to(order) && online_payment::is_awaited(order) {
             Task::CollectRound
         } else {

@@ -1,5 +1,6 @@
 //! Events, documents and tasks of one order: amounts, erasure, and replicas that were disconnected.
 
+mod balances;
 mod corrections;
 mod follow_up;
 mod online_payment;

@@ -35,9 +35,9 @@ pub fn deadline_ms(order: &Order) -> Option<u64> {
     Some(reminders.map(|event| event.at_ms + DAY_MS).fold(regular_ms, u64::max))
 }
 
-/// The time from which the order is to be cancelled, in Unix milliseconds. An order with any payment has none.
+/// The time from which the order is to be cancelled, in Unix milliseconds. An order with any payment but a gift card has none.
 pub fn lapse_ms(order: &Order) -> Option<u64> {
-    let is_unpaid = order.paid_cents() <= order.refunded_cents() && order.payment_due_cents() > 0;
+    let is_unpaid = !order.holds_other_money() && order.payment_due_cents() > 0;
     let deadline_ms = deadline_ms(order).filter(|_| order.fulfilment() == Fulfilment::Packed && is_unpaid)?;
     Some(reversal_grace_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
 }

@@ -39,5 +39,6 @@ pub fn is_fake(order: &Order) -> bool {
 /// While a shop has the provider's test key, any visitor can pay with a test card.
 fn has_real_payment(order: &Order) -> bool {
     let is_real_charge = |event: &PaymentEvent| matches!(event, PaymentEvent::Charged(charge) if !charge.is_test);
-    order.paid_cents() > 0 && (order.has_payment_by_hand() || order.payment_events().any(is_real_charge))
+    order.paid_cents() > 0
+        && (order.has_payment_by_hand() || order.card_held_cents() > 0 || order.payment_events().any(is_real_charge))
 }

@@ -11,6 +11,7 @@ use crate::Destination;
 use domain::billing::goods_cents;
 use domain::customer::Country;
 use domain::discount::{CodeName, DiscountName, DiscountReason, RegularPrice};
+use domain::draw::Draw;
 use domain::sale::{QuoteLine, SoldLine};
 use domain::sale_price::{Days, DiscountCap};
 use domain::{ItemId, ItemState, Money, topic};
@@ -26,6 +27,9 @@ pub struct DiscountCode {
     pub scope: Scope,
     pub minimum: Money,
     pub days: Days,
+    /// How many orders can have it in all; `None` for any number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_uses: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,6 +78,8 @@ pub struct Discount {
     /// The least price of the articles that get the discount. For free delivery, all articles count.
     pub minimum: Money,
     pub rules: DiscountRules,
+    /// The use that an order takes of a limited code.
+    pub draw: Option<Draw>,
 }
 
 /// Why a discount takes nothing off a basket. The texts are those of the API.
@@ -105,6 +111,7 @@ impl Discount {
             page_books: BTreeSet::new(),
             minimum: Money::default(),
             rules: DiscountRules { cap: if reason.lifts_cap() { DiscountCap(None) } else { rules.cap }, ..rules },
+            draw: None,
         }
     }
 

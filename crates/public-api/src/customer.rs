@@ -108,6 +108,10 @@ pub struct CartOrder {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub discount_code: Option<String>,
+    /// The codes of up to five gift cards, which pay as much as they can. They need a `customer`, whose `payment` is for the rest.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "openapi", schema(max_items = 5))]
+    pub gift_cards: Vec<String>,
 }
 
 /// A postal address.

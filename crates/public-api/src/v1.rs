@@ -198,6 +198,10 @@ pub struct NewOrder {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub discount_code: Option<String>,
+    /// The codes of up to five gift cards, which pay as much as they can. They need a `customer`, whose `payment` is for the rest.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "openapi", schema(max_items = 5))]
+    pub gift_cards: Vec<String>,
 }
 
 /// An order. Repeated requests return the same order; only `copies`, `state`, `fulfilment` and the state of its
@@ -232,6 +236,10 @@ pub struct Order {
     pub discount: Option<OrderDiscount>,
     /// What the customer has paid, in cents. Refunds are not deducted.
     pub paid_cents: u64,
+    /// The part of `paid_cents` that gift cards have paid and not got back. Omitted if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub gift_card_cents: Option<u64>,
     /// What the customer still has to pay after cancellations, credited returns and payments, in cents.
     pub due_cents: u64,
     /// The deadline for an advance or online payment, in Unix milliseconds. Omitted for other payment methods.
@@ -391,6 +399,7 @@ impl Order {
             total_cents: amounts.total_cents(),
             discount: OrderDiscount::from_order(order),
             paid_cents: order.paid_cents(),
+            gift_card_cents: Some(order.card_held_cents()).filter(|cents| *cents > 0),
             due_cents: order.payment_due_cents(),
             pay_by_ms: order.pay_by_ms(),
             awaited: AwaitedBook::all(order),

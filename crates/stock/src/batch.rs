@@ -8,9 +8,10 @@ mod waiting;
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
 use crate::waiting_actions::delivery_reference;
 use crate::{
-    AdjustError, Adjusted, AdvanceError, Book, ConservationError, Fields, Granted, KnownSale, Missing, Numbers, Op,
-    Provenance, Reference, Shelf, Sold,
+    AdjustError, Adjusted, AdvanceError, Balances, Book, ConservationError, Fields, Granted, KnownSale, Missing,
+    Numbers, Op, Provenance, Reference, Shelf, Sold,
 };
+use domain::balance::{BalanceChange, BalanceId, BalanceRefusal, BalanceRequest};
 use domain::range::{LAST_MS, MAX};
 use domain::sale::{CommittedSale, Purchase, RecordedSale, SaleRef};
 use domain::{Cause, ChangeKind, FulfilmentStep, ItemId, OperatorName, OrderId, OrderNumber};
@@ -32,6 +33,9 @@ pub trait Rows {
 
     /// The adjustments with these references.
     fn references(&self, names: &BTreeSet<String>) -> Result<Vec<(String, Reference)>, Self::Error>;
+
+    /// The balances and draws that these changes are about.
+    fn balances(&self, changes: &[(BalanceId, BalanceChange)]) -> Result<Balances, Self::Error>;
 }
 
 /// The state of one batch.
@@ -79,6 +83,9 @@ impl Batch {
         }
         rows.references(&touched.references)?.into_iter().for_each(|(name, done)| shelf.load_reference(name, done));
         rows.books(&touched.items)?.into_iter().for_each(|book| shelf.load_book(book));
+        if !touched.balances.is_empty() {
+            shelf.balances = rows.balances(&touched.balances)?;
+        }
         Ok(Self { shelf, opened: Vec::new(), images: Vec::new(), now_ms, cause: None })
     }
 
@@ -140,6 +147,7 @@ impl Batch {
             | Op::Shortage { .. }
             | Op::Inherit { .. }
             | Op::Skip { .. }
+            | Op::Balance(_)
             | Op::Note { .. } => (),
         }
     }
@@ -239,6 +247,18 @@ impl Batch {
         Ok(adopted)
     }
 
+    fn change_balances(
+        &mut self,
+        request: &BalanceRequest,
+        entry_writer: &mut EntryWriter<Op>,
+    ) -> Vec<Result<bool, BalanceRefusal>> {
+        let decide = |&(id, change): &(BalanceId, BalanceChange)| {
+            let entry = self.shelf.balances.decide(id, change, &request.by, self.now_ms.min(LAST_MS))?;
+            Ok(entry.map(|entry| self.write(entry_writer, Op::Balance(entry))).is_some())
+        };
+        request.changes.iter().map(decide).collect()
+    }
+
     /// The image is stored even if the book has this cover already: this replica may lack the image.
     fn cover(
         &mut self,
@@ -334,6 +354,7 @@ impl Machine for Batch {
                 self.write(entry_writer, Op::Skip { highest });
                 Reply::Skipped(OrderNumber(highest))
             }
+            Command::ChangeBalances(request) => Reply::Balances(self.change_balances(&request, entry_writer)),
             Command::Note { item, text, note } => {
                 let cause = self.cause.clone().unwrap_or(Cause { by: OperatorName::default(), way: ChangeKind::Other });
                 let provenance = Provenance { cause, at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
@@ -356,6 +377,7 @@ struct Touched {
     items: BTreeSet<ItemId>,
     orders: BTreeSet<OrderId>,
     references: BTreeSet<String>,
+    balances: Vec<(BalanceId, BalanceChange)>,
 }
 
 impl Touched {
@@ -380,6 +402,7 @@ impl Touched {
             }
             Command::Retire { .. } | Command::Keep(_) | Command::SkipNumbers { .. } | Command::Note { .. } => (),
             Command::Caused { command, .. } => self.command(command),
+            Command::ChangeBalances(request) => self.balances.extend(&request.changes),
             Command::Inherit { items, .. } => self.items.extend(items),
             Command::Adopt { sales, .. } => {
                 self.orders.extend(sales.iter().map(|placed| placed.sale.order));
@@ -397,6 +420,9 @@ impl Touched {
         self.orders.extend(op.order());
         if let Op::Mint { reference, .. } | Op::Burn { reference, .. } = op {
             self.references.insert(reference.clone());
+        }
+        if let Op::Balance(entry) = op {
+            self.balances.push((entry.balance, entry.change));
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The commands of a catalog's writer, and their replies.
 
+use domain::balance::{BalanceRefusal, BalanceRequest};
 use domain::fulfilment::Remainder;
 use domain::note::Note;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
@@ -115,6 +116,8 @@ pub enum Command {
         /// The highest of them, if all are known.
         lost: Option<OrderNumber>,
     },
+    /// Change gift cards or limited codes.
+    ChangeBalances(BalanceRequest),
     /// Record an action that no other entry shows.
     Note {
         /// The book that it is about, if any.
@@ -218,6 +221,8 @@ pub enum Reply {
     TakenOver(Result<u64, ConservationError>),
     /// To [`Command::SkipNumbers`]: the number above which new orders begin.
     Skipped(OrderNumber),
+    /// To [`Command::ChangeBalances`]: whether each change has written an entry.
+    Balances(Vec<Result<bool, BalanceRefusal>>),
 }
 
 /// Why this replica did not sell.
@@ -351,6 +356,17 @@ impl Reply {
         match self {
             Self::Skipped(reply) => reply,
             other => unreachable!("expected Reply::Skipped, got {other:?}"),
+        }
+    }
+
+    /// The reply to [`Command::ChangeBalances`].
+    ///
+    /// # Panics
+    /// If it is the reply to another command.
+    pub fn balances(self) -> Vec<Result<bool, BalanceRefusal>> {
+        match self {
+            Self::Balances(reply) => reply,
+            other => unreachable!("expected Reply::Balances, got {other:?}"),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The operations in a catalog's journal.
 
 use crate::Fields;
+use domain::balance::BalanceEntry;
 use domain::note::Note;
 use domain::sale::{Sale, SaleRef};
 use domain::shortage::Shortage;
@@ -147,6 +148,8 @@ pub enum Op {
         #[serde(deserialize_with = "range::count")]
         highest: u64,
     },
+    /// Changes the balance of a gift card or a limited code.
+    Balance(BalanceEntry),
     /// Records an action that no other entry shows. It changes no data.
     Note {
         /// The book that it is about, if any.
@@ -239,6 +242,7 @@ impl Op {
             | Self::Advance { .. }
             | Self::Retire { .. }
             | Self::Skip { .. }
+            | Self::Balance(_)
             | Self::Note { .. } => Vec::new(),
             Self::Mint { item, .. }
             | Self::Burn { item, .. }

@@ -9,6 +9,7 @@
 
 mod account;
 mod adjust;
+mod balances;
 mod batch;
 mod book;
 pub mod command;
@@ -29,6 +30,7 @@ mod waiting_actions;
 
 pub use account::{Account, Accounts};
 pub use adjust::{AdjustError, Adjusted, Reference};
+pub use balances::{BalanceRow, Balances, is_cancelled_for_good};
 pub use batch::{Batch, Rows};
 pub use book::Book;
 pub use entry::{Op, Provenance, Text};

@@ -21,9 +21,9 @@
 use crate::{Account, Op, Shelf};
 use domain::calendar::{Date, Zone};
 use domain::customer::{SoldBook, Terms};
-use domain::sale::{Basket, Line, Purchase, Refused, Sale, SaleRef, SoldLine};
+use domain::sale::{Basket, Line, Purchase, QuoteLine, Refused, Sale, SaleRef, SoldLine};
 use domain::tax::Taxes;
-use domain::{ItemId, ItemState, OrderNumber, Shortfall};
+use domain::{ItemId, ItemState, OrderNumber, Quantity, Shortfall};
 
 /// A sale in a journal that this replica holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,6 +75,9 @@ impl Shelf {
                 Sold::Refused(Refused::OtherBasket { order: purchase.order })
             };
         }
+        if purchase.terms.as_ref().is_some_and(|terms| terms.buys_gift_card) {
+            return self.sell_gift_card(purchase, now_ms);
+        }
         // If the whole shop has too few units, there is no point in asking the peers.
         let missing = self.missing(purchase);
         let shortfalls = self.shortfalls(purchase, now_ms);
@@ -93,6 +96,23 @@ impl Shelf {
         });
         let at_ms = purchase.sold_ms.map_or(now_ms, |sold_ms| sold_ms.min(now_ms));
         Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms, terms, taxes: self.taxes(purchase) }))
+    }
+
+    /// A gift card is no book, and takes no units. Its price is the amount that the customer has chosen, and it has no tax.
+    fn sell_gift_card(&mut self, purchase: &Purchase, at_ms: u64) -> Sold {
+        let item = purchase.basket.first();
+        let Some(QuoteLine { line, .. }) = purchase.quoted(item) else {
+            return Sold::Refused(Refused::short(item, Quantity::ONE, None));
+        };
+        Sold::Now(Op::Sell(Sale {
+            order: purchase.order,
+            number: OrderNumber(self.numbers.draw()),
+            buyer: purchase.buyer.clone(),
+            lines: vec![*line],
+            at_ms,
+            terms: purchase.terms.clone(),
+            taxes: None,
+        }))
     }
 
     /// The taxes of a purchase, with the classes of its articles.

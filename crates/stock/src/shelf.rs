@@ -1,7 +1,7 @@
 //! The books and sales of one batch, and how journal entries change them.
 
 use crate::waiting::held_line;
-use crate::{Book, KnownSale, Numbers, Op, Reference};
+use crate::{BalanceRow, Balances, Book, KnownSale, Numbers, Op, Reference};
 use domain::change::ChangePlace;
 use domain::fulfilment::open_line;
 use domain::sale::{Sale, SaleRef, SoldLine};
@@ -28,6 +28,8 @@ pub struct Shelf {
     pub(crate) advances: BTreeMap<OrderId, BTreeSet<FulfilmentStep>>,
     pub(crate) references: BTreeMap<String, Reference>,
     pub(crate) numbers: Numbers,
+    pub(crate) balances: Balances,
+    pub(crate) new_balance_rows: Vec<BalanceRow>,
     pub(crate) new_sales: Vec<(OrderId, SaleRef)>,
     pub(crate) new_voids: Vec<SaleRef>,
     pub(crate) new_advances: Vec<(OrderId, SaleRef)>,
@@ -72,6 +74,8 @@ impl Shelf {
             advances: BTreeMap::new(),
             references: BTreeMap::new(),
             numbers,
+            balances: Balances::default(),
+            new_balance_rows: Vec::new(),
             new_sales: Vec::new(),
             new_voids: Vec::new(),
             new_advances: Vec::new(),
@@ -136,6 +140,14 @@ impl Shelf {
         &self.new_changes
     }
 
+    pub const fn balances(&self) -> &Balances {
+        &self.balances
+    }
+
+    pub fn new_balance_rows(&self) -> &[BalanceRow] {
+        &self.new_balance_rows
+    }
+
     /// The highest order number that was seen.
     pub fn highest_number(&self) -> u64 {
         self.numbers.highest()
@@ -149,6 +161,10 @@ impl Shelf {
         let at = SaleRef { actor, seq };
         match op {
             Op::Open { .. } | Op::Retire { .. } | Op::Note { .. } => (),
+            Op::Balance(entry) => {
+                self.balances.apply(&entry);
+                self.new_balance_rows.push(BalanceRow { balance: entry.balance, draw: entry.change.draw(), at });
+            }
             Op::Skip { highest } => self.numbers.seen(highest),
             Op::Mint { item, n, reference, .. } => {
                 self.touch(item).post(actor, seq, |account| account.minted = account.minted.saturating_add(n));

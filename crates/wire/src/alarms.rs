@@ -37,10 +37,12 @@ pub enum AlarmKind {
     VisitorLimit,
     /// `webhook_url` does not take the changes of orders.
     Webhook,
+    /// A gift card has paid more than its value.
+    OverdrawnCard,
 }
 
 impl AlarmKind {
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 16] = [
         Self::ReplicaDown,
         Self::StrandedUnits,
         Self::Disk,
@@ -56,6 +58,7 @@ impl AlarmKind {
         Self::Offsite,
         Self::VisitorLimit,
         Self::Webhook,
+        Self::OverdrawnCard,
     ];
 
     /// Returns its name in JSON, and in the label `kind` of the metric `frontend_alarms`.
@@ -76,6 +79,7 @@ impl AlarmKind {
             Self::Offsite => "offsite",
             Self::VisitorLimit => "visitor_limit",
             Self::Webhook => "webhook",
+            Self::OverdrawnCard => "overdrawn_card",
         }
     }
 }

@@ -3,6 +3,7 @@
 //! [`paths`] has their addresses. The crate has no input or output. The values in the messages are those of `domain`.
 
 pub mod alarms;
+pub mod balance;
 pub mod book;
 pub mod cart;
 pub mod change;

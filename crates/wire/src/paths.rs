@@ -100,6 +100,12 @@ pub const READ_SALES: &str = "/internal/sales/read";
 pub const ADVANCE_SALE: &str = "/internal/orders/take-on";
 /// Fills or releases a waiting order in the catalog's journal.
 pub const WAITING_SALE: &str = "/internal/orders/serve";
+/// Takes a [`BalanceRequest`](domain::balance::BalanceRequest), and answers each of its changes.
+pub const CHANGE_BALANCES: &str = "/internal/balances/change";
+/// Takes ids, and returns [`BalanceStates`](crate::balance::BalanceStates).
+pub const READ_BALANCES: &str = "/internal/balances/read";
+/// Answers a [`CardQuery`](crate::balance::CardQuery).
+pub const READ_GIFT_CARDS: &str = "/internal/gift-cards/read";
 /// Gives units to another catalog.
 pub const TRANSFERS: &str = "/internal/transfers";
 /// Lists the replicas that hold units of a book.

@@ -51,6 +51,9 @@ pub struct CatalogDetail {
     pub units_held: Option<u64>,
     /// The units that no catalog can sell.
     pub stranded: Option<StrandedAlarm>,
+    /// The number of gift cards that have paid more than their value, if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub overdrawn_cards: Option<u64>,
     /// The shop's currency, if one is recorded.
     pub currency: Option<ShopCurrency>,
     /// The version of each supplier's list in Unix milliseconds, by its key.

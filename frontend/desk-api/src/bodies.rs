@@ -121,7 +121,7 @@ pub(crate) struct DeskPayment {
     pub(crate) direction: Direction,
     /// The amount, in cents.
     pub(crate) amount_cents: u64,
-    /// `cash`, `card`, `transfer`, `cheque` or `online`; `null` if that was not recorded.
+    /// `cash`, `card`, `transfer`, `cheque`, `online`, `gift-card` or `store-credit`; `null` if that was not recorded.
     #[schema(value_type = Option<String>)]
     pub(crate) method: Option<Method>,
     /// The Stripe id of an online payment or refund; otherwise `null`.
@@ -254,8 +254,8 @@ pub(crate) struct NewPayment {
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     #[serde(deserialize_with = "whole")]
     pub(crate) amount_cents: u32,
-    /// `cash`, `card`, `transfer` or `cheque`.
-    #[schema(value_type = String, pattern = "^(cash|card|transfer|cheque)$")]
+    /// `cash`, `card`, `transfer` or `cheque`. A refund can also be `store-credit`, which emails the customer a gift card.
+    #[schema(value_type = String, pattern = "^(cash|card|transfer|cheque|store-credit)$")]
     pub(crate) method: Method,
     /// Whether the amount may be more than is due. After such a payment, the shop owes a refund.
     #[serde(default)]
@@ -416,7 +416,7 @@ impl From<&Obstacle> for DeskObstacle {
     }
 }
 
-fn desk_payment(order: &Order, RecordedBooking { booking, at_ms, reversed_ms }: RecordedBooking) -> DeskPayment {
+fn desk_payment(order: &Order, RecordedBooking { booking, at_ms, reversed_ms, .. }: RecordedBooking) -> DeskPayment {
     DeskPayment {
         direction: booking.direction,
         amount_cents: booking.cents,

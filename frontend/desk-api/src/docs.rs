@@ -5,7 +5,7 @@ use super::bodies::{
     ReceivedBook, ReceivedBooks, Shipment,
 };
 use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, list_names};
-use super::{bodies, books, corrections, prices, returns, stock, till};
+use super::{bodies, books, corrections, gift_cards, prices, returns, stock, till};
 use domain::billing::DocumentKind;
 use domain::booking::{Direction, Method};
 use domain::shortfall::not_enough;
@@ -379,6 +379,12 @@ pub const SCHEMAS: &[fn() -> NamedSchema] = &[
     named_schema::<ReceivedBooks>,
     named_schema::<ReceivedBook>,
     named_schema::<returns::NewReturn>,
+    named_schema::<gift_cards::DeskGiftCard>,
+    named_schema::<gift_cards::NewGiftCard>,
+    named_schema::<gift_cards::GiftCardCheck>,
+    named_schema::<gift_cards::GiftCardPayment>,
+    named_schema::<gift_cards::GiftCardRefund>,
+    named_schema::<gift_cards::GiftCardBlock>,
     named_schema::<books::DeskBook>,
     named_schema::<books::DeskSale>,
     named_schema::<books::DeskBooks>,

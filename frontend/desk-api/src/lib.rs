@@ -5,6 +5,7 @@ mod books;
 mod corrections;
 mod counter;
 mod docs;
+mod gift_cards;
 mod lists;
 mod order;
 mod prices;
@@ -27,7 +28,14 @@ const LINES: &str = r#"{"lines":[{"item":4294967000,"quantity":1}]}"#;
 
 /// The endpoints, with paths relative to `/api/v1`.
 pub fn endpoints() -> Vec<Endpoint> {
-    let areas = [selling(), returns::endpoints(), books::endpoints(), prices::endpoints(), stock::endpoints()];
+    let areas = [
+        selling(),
+        returns::endpoints(),
+        books::endpoints(),
+        prices::endpoints(),
+        stock::endpoints(),
+        gift_cards::endpoints(),
+    ];
     areas.into_iter().flatten().chain([till::endpoint(), reports::endpoint()]).collect()
 }
 

@@ -5,7 +5,7 @@ use super::respond;
 use actix_web::http::header::ContentDisposition;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::booking::{Booking, Direction, Method};
+use domain::booking::{Booking, Direction};
 use domain::money::has_decimals;
 use domain::order::Order;
 use domain::tracking::Tracking;
@@ -179,8 +179,8 @@ pub(super) async fn book(
         let detail = "amount_cents must be from 1 to 1000000000, and a multiple of 100 in a currency without decimals.";
         return Err(Problem::invalid("amount_cents", detail).into());
     }
-    if !Method::BY_HAND.contains(&method) {
-        let detail = "method must be cash, card, transfer or cheque. The shop records online payments itself, when Stripe reports them.";
+    if !method.is_by_hand(direction) {
+        let detail = "method must be cash, card, transfer or cheque, or store-credit for a refund. The shop records online payments and gift cards itself.";
         return Err(Problem::invalid("method", detail).into());
     }
     let order = load(shop, number).await?;

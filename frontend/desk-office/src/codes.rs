@@ -63,7 +63,7 @@ struct Row {
     name: String,
     link: String,
     benefit: String,
-    /// Its scope and its minimum.
+    /// Its scope, its minimum and its uses.
     conditions: String,
     days: String,
     state: &'static str,
@@ -71,7 +71,7 @@ struct Row {
 }
 
 impl Row {
-    fn new(shop: &Shop, request: &HttpRequest, code: &DiscountCode) -> Self {
+    fn new(shop: &Shop, request: &HttpRequest, code: &DiscountCode, uses: Option<u64>) -> Self {
         let texts = visitor::texts(request);
         let (words, today) = (texts.desk_discounts(), shop.settings.current().today());
         let mut conditions = form::scope_name(shop, texts, &code.scope);
@@ -79,6 +79,11 @@ impl Row {
             let minimum = texts.money(code.minimum.cents().into(), &shop.currency);
             conditions = format!("{conditions} · {}: {minimum}", words.minimum());
         }
+        let uses = uses.zip(code.max_uses.map(u64::from));
+        if let Some((used, most)) = uses {
+            conditions = format!("{conditions} · {}", words.uses(texts.number(used), texts.number(most)));
+        }
+        let is_used_up = uses.is_some_and(|(used, most)| used >= most);
         let is_planned = code.days.first.is_some_and(|first| today < first);
         let has_expired = code.days.last.is_some_and(|last| last < today);
         Self {
@@ -90,9 +95,10 @@ impl Row {
             state: match (is_planned, has_expired) {
                 (true, _) => words.planned(),
                 (false, true) => words.expired(),
+                (false, false) if is_used_up => words.used_up(),
                 (false, false) => words.active(),
             },
-            is_active: !is_planned && !has_expired,
+            is_active: !is_planned && !has_expired && !is_used_up,
         }
     }
 }
@@ -124,7 +130,10 @@ pub(crate) async fn list(
 ) -> Result<HttpResponse, PageRefusal> {
     let query: CodesQuery = parse_pairs(request.query_string().as_bytes())?;
     let texts = visitor::texts(&request);
-    let rows: Vec<Row> = shop.buying.codes.all().await?.iter().map(|code| Row::new(&shop, &request, code)).collect();
+    let codes = shop.buying.codes.all().await?;
+    let uses = shop.buying.codes.uses(&codes).await?;
+    let rows: Vec<Row> =
+        codes.iter().map(|code| Row::new(&shop, &request, code, uses.get(&code.name).copied())).collect();
     let deleted = serde_json::from_str::<DiscountCode>(&query.deleted).ok();
     let deleted = deleted.filter(|code| rows.iter().all(|row| row.name != code.name.as_str()));
     let page = CodesPage {

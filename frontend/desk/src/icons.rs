@@ -24,6 +24,7 @@ pub enum Icon {
     Bookmark,
     Parcel,
     Tag,
+    Gift,
 }
 
 impl Icon {
@@ -52,6 +53,7 @@ impl Icon {
             Self::Bookmark => "M7 4h10v16l-5-4-5 4z",
             Self::Parcel => "M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9",
             Self::Tag => "M4 4h7.5l8.5 8.5-7.5 7.5L4 11.5zM8.3 8.3v.1",
+            Self::Gift => "M5 12h14v8H5zM3.5 8h17v4h-17zM12 8v12M12 8C10 3 6 4 8 8M12 8c2-5 6-4 4 0",
             Self::Document => "M6 3h8l4 4v14H6zM14 3v4h4M9 12h6M9 16h6",
         }
     }

@@ -9,6 +9,7 @@ pub(crate) mod blocked_senders;
 pub(super) mod bookings;
 pub(super) mod bulk;
 pub(super) mod cancel;
+pub(super) mod card_payment;
 pub(super) mod correction;
 pub(super) mod customer_edit;
 pub(super) mod detail;

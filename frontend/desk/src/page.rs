@@ -19,6 +19,7 @@ pub enum Section {
     ToOrder,
     Scan,
     Books,
+    GiftCards,
     Discounts,
     Pages,
     Reports,
@@ -27,12 +28,13 @@ pub enum Section {
 }
 
 impl Section {
-    const ALL: [Self; 10] = [
+    const ALL: [Self; 11] = [
         Self::Today,
         Self::Orders,
         Self::ToOrder,
         Self::Scan,
         Self::Books,
+        Self::GiftCards,
         Self::Discounts,
         Self::Pages,
         Self::Reports,
@@ -42,13 +44,16 @@ impl Section {
 
     const fn is_for_sellers(self) -> bool {
         match self {
-            Self::Today | Self::Orders | Self::ToOrder | Self::Scan | Self::Books | Self::Pages => true,
+            Self::Today | Self::Orders | Self::ToOrder | Self::Scan | Self::Books | Self::GiftCards | Self::Pages => {
+                true
+            }
             Self::Discounts | Self::Reports | Self::Settings | Self::System => false,
         }
     }
 
     fn link(self, texts: Texts, current: Self) -> MenuLink {
         let (supply, pages, discounts) = (texts.desk_supply(), texts.desk_pages(), texts.desk_discounts());
+        let gift_cards = texts.gift_cards();
         let texts = texts.desk();
         let badge = |name, meaning| Some(MenuBadge { name, meaning });
         let (href, name, icon, badge) = match self {
@@ -59,6 +64,7 @@ impl Section {
             }
             Self::Scan => ("/desk/scan", texts.scan(), Icon::Scan, None),
             Self::Books => ("/desk/books", texts.books(), Icon::Book, None),
+            Self::GiftCards => (crate::gift_cards::PATH, gift_cards.title(), Icon::Gift, None),
             Self::Discounts => ("/desk/discounts", discounts.title(), Icon::Tag, None),
             Self::Pages => ("/desk/pages", pages.title(), Icon::Document, None),
             Self::Reports => ("/desk/reports", texts.reports(), Icon::Chart, None),

@@ -76,6 +76,8 @@ struct Figures {
     zone: String,
     /// The sales to consumers in other countries of the EU, for each year that has any.
     distance_sales: Vec<(i16, String)>,
+    /// What the shop owes on gift cards; empty if it has none.
+    gift_cards: Vec<Fact>,
 }
 
 struct DayRow {
@@ -130,6 +132,7 @@ impl Figures {
             discounts: titles::Discounts::new(texts, currency, &report.by_title),
             zone: texts.zone_name(&period.zone),
             distance_sales: Vec::new(),
+            gift_cards: Vec::new(),
         }
     }
 }
@@ -193,7 +196,13 @@ async fn load(shop: &Shop, texts: Texts, period: &Period) -> Result<Figures, Pro
     let sold = shop.order_reader.best_sellers(&report.sold, BEST_SELLERS).await?;
     let best_sellers = sold.iter().map(|(book, copies)| SoldTitle::new(texts, book, *copies)).collect();
     let years = shop.order_reader.distance_sales().await?.into_iter().filter(|(_, cents)| *cents > 0);
+    let mut gift_cards = Vec::new();
+    if shop.settings.current().has_gift_cards() {
+        gift_cards =
+            crate::gift_cards::report::sums(texts, &shop.currency, shop.gift_cards.report(period).await?.total);
+    }
     Ok(Figures {
+        gift_cards,
         distance_sales: years.map(|(year, cents)| (year, texts.money(cents, &shop.currency))).collect(),
         ..Figures::new(texts, &shop.currency, &report, period, shop.settings.current().today(), best_sellers)
     })

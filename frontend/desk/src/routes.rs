@@ -2,6 +2,7 @@
 
 mod access;
 mod counter;
+mod gift_cards;
 mod lists;
 mod order;
 mod to_order;
@@ -17,6 +18,7 @@ pub fn endpoints() -> Vec<Endpoint> {
         lists::endpoints(),
         order::endpoints(),
         counter::endpoints(),
+        gift_cards::endpoints(),
         to_order::endpoints(),
         access::endpoints(),
     ];

@@ -269,6 +269,7 @@ impl Wording<'_> {
         if self.is_invoice() && self.order.paid_cents() > 0 && self.open_cents() > 0 {
             notes.push(texts.documents().paid_so_far(self.money(self.due.amounts.gross() - signed(self.open_cents()))));
         }
+        notes.extend(self.card_note());
         if self.order.has_test_payment() {
             notes.push(texts.desk_online().document_test().into());
         }
@@ -326,7 +327,7 @@ impl Wording<'_> {
                 reference_label: Some(words.reference().into()),
             });
         }
-        if let Some(title) = self.online_payment_title() {
+        if let Some(title) = self.online_payment_title().or_else(|| self.card_refund_title()) {
             return Some(PaymentBox { title, bank: None, reference_label: None });
         }
         let refund_cents = self.order.refund_due_cents();
@@ -366,6 +367,28 @@ impl Wording<'_> {
         let last_refund = self.order.valid_bookings(Direction::Refund).last()?;
         let is_refunded = self.due.amounts.gross() < 0 && self.order.refund_due_cents() == 0;
         (is_refunded && last_refund.booking.method == Some(Method::Online)).then(|| words.credit_on_card().into())
+    }
+
+    /// Says what gift cards have paid, or what they get back.
+    fn card_note(&self) -> Option<String> {
+        let (words, held_cents) = (self.texts().gift_cards(), self.order.card_held_cents());
+        if self.is_invoice() {
+            return (held_cents > 0).then(|| words.invoice_note(self.money(signed(held_cents))));
+        }
+        let refunds = self.order.valid_bookings(Direction::Refund).filter(|one| one.draw.is_some());
+        let cents = refunds.map(|one| one.booking.cents).sum::<u64>() + held_cents.min(self.order.refund_due_cents());
+        (cents > 0).then(|| words.credit_note(self.money(signed(cents))))
+    }
+
+    /// Says that a credit note's amount is on a gift card. That refund is usually quicker than the document.
+    fn card_refund_title(&self) -> Option<String> {
+        let words = self.texts().gift_cards();
+        let is_refunded = self.due.amounts.gross() < 0 && self.order.refund_due_cents() + self.open_cents() == 0;
+        match self.order.valid_bookings(Direction::Refund).last().filter(|_| is_refunded)?.booking.method? {
+            Method::GiftCard => Some(words.credit_on_card().into()),
+            Method::StoreCredit => Some(words.credit_as_store_credit().into()),
+            Method::Cash | Method::Card | Method::Transfer | Method::Cheque | Method::Online => None,
+        }
     }
 
     fn footer(&self) -> [String; 3] {

@@ -286,6 +286,7 @@ impl Alarms {
             replicas,
             shares_database: roster.as_ref().is_some_and(|roster| roster.store().is_some()),
             stranded,
+            overdrawn_cards: shop::system::health::overdrawn_cards(catalogs.fleet()),
             mail: state.mail_failure().cloned(),
             backup,
             offsite,

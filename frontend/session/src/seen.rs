@@ -211,6 +211,7 @@ pub(crate) mod tests {
             advances: Vec::new(),
             terms: None,
             sold_taxes: None,
+            draws: Vec::new(),
             events: Vec::new(),
         };
         Receipt { order, copies: 1, state: OrderState::Confirmed, items: Vec::new() }

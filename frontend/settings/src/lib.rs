@@ -14,6 +14,7 @@ pub mod discounts;
 mod documents;
 pub mod duties;
 mod edit;
+mod gift_cards;
 mod history;
 mod kind;
 pub mod legal_text;
@@ -49,6 +50,7 @@ use std::fmt;
 use text::Link;
 
 pub use edit::{Draft, SettingsForm};
+pub use gift_cards::{CardOffer, ChosenCards};
 pub use history::change_note;
 pub use kind::Kind;
 pub use mail_texts::{EditableMail, MailTexts};

@@ -2,11 +2,12 @@
 
 use super::ShopSettings;
 use crate::returns::STATUTORY_DAYS;
-use crate::{accepted_payments, payment_method};
+use crate::{ChosenCards, accepted_payments, payment_method};
 use domain::billing::{SoldRate, Tariff, goods_cents};
 use domain::customer::{CustomerId, Handover, Payment, PersonalText, Terms};
 use domain::delay::LaterOrder;
 use domain::discount::SoldDiscount;
+use domain::draw::Draw;
 use domain::follow_up::FollowUp;
 use domain::sale::{Basket, Line, QuoteLine, SoldLine};
 use domain::tax::Taxes;
@@ -52,6 +53,8 @@ impl ShopSettings {
             return_days: Some(self.own_return_policy().days).filter(|days| *days != STATUTORY_DAYS),
             follow_up: self.follow_up(handover),
             is_gift: false,
+            buys_gift_card: false,
+            cards: ChosenCards::default(),
             awaited: Vec::new(),
             later: Vec::new(),
         })
@@ -166,6 +169,9 @@ pub struct Recipient {
     return_days: Option<u16>,
     follow_up: FollowUp,
     is_gift: bool,
+    buys_gift_card: bool,
+    /// They pay for the first order of the checkout.
+    pub cards: ChosenCards,
     /// The lines for which the customer has agreed to wait.
     pub awaited: Vec<AwaitedLine>,
     /// The awaited copies that get a later order of their own.
@@ -207,6 +213,28 @@ impl Recipient {
         Self { is_gift: true, awaited: Vec::new(), later: Vec::new(), ..self.clone() }
     }
 
+    /// The same customer, who buys a gift card. It has no tax, and nothing to collect.
+    #[must_use]
+    pub fn for_gift_card(self) -> Self {
+        let follow_up = FollowUp { mails_shop: self.follow_up.mails_shop, ..FollowUp::default() };
+        Self { buys_gift_card: true, taxes: Taxes::default(), follow_up, ..self }
+    }
+
+    pub const fn has_cards(&self) -> bool {
+        !self.cards.cards.is_empty()
+    }
+
+    /// The cents that the gift cards leave of this total.
+    pub fn left_to_pay(&self, total_cents: u64) -> u64 {
+        total_cents - self.cards.cents(total_cents)
+    }
+
+    /// What an order with this total takes from the gift cards, and from a limited code.
+    pub fn draws(&self, total_cents: impl FnOnce() -> u64) -> Vec<Draw> {
+        let total_cents = if self.has_cards() { total_cents() } else { 0 };
+        self.cards.draws(total_cents).chain(self.discount.as_ref().and_then(|discount| discount.draw)).collect()
+    }
+
     /// The later order of these lines.
     pub fn later_order(&self, lines: Vec<QuoteLine>) -> LaterOrder {
         let mut awaited = self.awaited.clone();
@@ -245,6 +273,8 @@ impl Recipient {
             is_gift: self.is_gift,
             awaited,
             limited: Vec::new(),
+            draws: Vec::new(),
+            buys_gift_card: self.buys_gift_card,
             origin: None,
             later: later.map(Box::new),
             rate: rate.filter(|rate| *rate != SoldRate::default()).map(Box::new),

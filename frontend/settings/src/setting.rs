@@ -152,6 +152,10 @@ settings! {
     FixedPrices: "fixed_prices", Choice(&FIXED_PRICE_CHOICES), desk_discounts.fixed_prices, desk_discounts.fixed_prices_hint;
     /// Not empty while the shop has discount codes, so that a checkout need not read them to know.
     HasCodes: "has_codes", Internal(LINE), desk_discounts.codes;
+    /// Not empty once the shop has issued a gift card.
+    HasGiftCards: "has_gift_cards", Internal(LINE), gift_cards.title;
+    /// The amounts of the gift cards that are sold online, in cents.
+    GiftCardAmounts: "gift_card_amounts", Internal(LINE), desk_gift_cards.amounts;
     /// Whether the shop gets mails about its orders.
     ShopMails: "shop_mails", Tick(SettingsSection::Orders) => mails_the_shop, desk_settings.shop_mails, desk_settings.shop_mails_hint;
     /// Whether unknown ISBNs are sent to library catalogues.

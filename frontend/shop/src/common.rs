@@ -3,6 +3,8 @@
 pub mod change_record;
 pub(crate) mod claim;
 pub mod currency;
+pub(crate) mod guesses;
+pub(crate) mod internal_setting;
 pub(crate) mod shop_object;
 pub mod watchers;
 

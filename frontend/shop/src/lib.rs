@@ -7,6 +7,7 @@ pub mod admin;
 pub mod books;
 pub mod buying;
 pub mod common;
+pub mod gift_cards;
 pub mod mails;
 pub mod order_reader;
 pub mod orders;
@@ -24,6 +25,7 @@ use std::sync::Arc;
 pub struct Shop {
     pub buying: buying::BuyingServices,
     pub orders: Arc<orders::OrderService>,
+    pub gift_cards: Arc<gift_cards::GiftCards>,
     pub stock: stock::StockServices,
     pub order_reader: Arc<order_reader::OrderReader>,
     pub webhook_cursor: order_reader::webhook_cursor::WebhookCursor,

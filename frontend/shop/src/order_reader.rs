@@ -84,6 +84,9 @@ impl OrderReader {
     /// Returns the book of each line; `None` for one that can't be shown now. An order can be shown without any catalog: it has
     /// the prices, only the titles are missing.
     pub async fn books(&self, order: &Order) -> Vec<Option<Arc<Book>>> {
+        if order.buys_gift_card() {
+            return vec![None];
+        }
         // A slightly outdated title does no harm.
         let seen = Seen::default();
         let book = async |line: &SoldLine| Some(self.browse.book(line.item, &seen).await.ok()?.value);

@@ -5,12 +5,15 @@
 #[cfg(test)]
 mod agreement;
 pub mod balance;
+mod balances;
+mod card_payments;
 pub mod corrections;
 pub mod customer_edits;
 mod delays;
 mod delivery_note;
 mod documents;
 pub mod fakes;
+mod gift_card_mail;
 pub(crate) mod lookups;
 pub mod notes;
 mod online_payment;
@@ -30,6 +33,7 @@ pub mod visitor_limits;
 pub mod withdrawals;
 pub mod without_link;
 
+pub use balances::OrderBalances;
 pub use documents::Documents;
 pub use online_payment::OnlinePayments;
 pub(crate) use outbox::UnfinishedMails;
@@ -37,6 +41,7 @@ pub(crate) use outbox::UnfinishedMails;
 use crate::books::browse::Browse;
 use crate::common::change_record::ChangeRecord;
 use crate::common::currency::Currency;
+use crate::gift_cards::GiftCards;
 use crate::mails::Mailer;
 use crate::order_reader::OrderReader;
 use crate::people::customers::Customers;
@@ -65,6 +70,8 @@ pub struct OrderService {
     pub(crate) mailer: Arc<Mailer>,
     pub(crate) unfinished_mails: UnfinishedMails,
     pub(crate) reader: Arc<OrderReader>,
+    pub(crate) gift_cards: Arc<GiftCards>,
+    pub balances: Arc<OrderBalances>,
     pub documents: Arc<Documents>,
     pub online_payments: Arc<OnlinePayments>,
     pub payments: Arc<payment_provider::Payments>,

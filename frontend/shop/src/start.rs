@@ -16,13 +16,14 @@ use crate::buying::till::Till;
 use crate::common::change_record::ChangeRecord;
 use crate::common::currency::Currency;
 use crate::common::watchers::{Most, Watchers};
+use crate::gift_cards::GiftCards;
 use crate::mails::Mailer;
 use crate::order_reader::OrderReader;
 use crate::order_reader::webhook_cursor::WebhookCursor;
 use crate::orders::lookups::Lookups;
 use crate::orders::payment_provider::Payments;
 use crate::orders::visitor_limits::VisitorLimits;
-use crate::orders::{Documents, OnlinePayments, OrderService, UnfinishedMails};
+use crate::orders::{Documents, OnlinePayments, OrderBalances, OrderService, UnfinishedMails};
 use crate::people::PeopleServices;
 use crate::people::accounts::Accounts;
 use crate::people::customers::Customers;
@@ -120,10 +121,12 @@ impl Shop {
         let on_order = OnOrder::new(objects, Arc::clone(&settings));
         let inventory = Inventory::new(clients, browse.clone(), Arc::clone(&queues), on_order.clone());
         let visitor_limits = Arc::new(VisitorLimits::new(Arc::clone(&reader), secret));
-        let checkout = Arc::new(Checkout::new(&reader, &queues, &currency, &visitor_limits, secrets));
         let changes = ChangeRecord::new(Arc::clone(catalogs));
         let folder = objects.is_none().then(|| config.paths.root());
         let restore = RestoreNotice::new(&secrets.restores, Arc::clone(&settings), changes.clone(), folder);
+        let gift_cards = Arc::new(GiftCards::new(catalogs, &settings, &currency, restore.clone(), secret));
+        let balances = Arc::new(OrderBalances::new(orders, &queues, &gift_cards));
+        let checkout = Arc::new(Checkout::new(&reader, &queues, &balances, &currency, &visitor_limits, secrets));
         let order_service = Arc::new(OrderService {
             restore: restore.clone(),
             orders: Arc::clone(orders),
@@ -138,6 +141,8 @@ impl Shop {
             unfinished_mails: UnfinishedMails::new(),
             documents: Arc::new(Documents::new(&reader, &currency)),
             online_payments: Arc::new(OnlinePayments::new(&reader, &currency, &payments, &queues)),
+            gift_cards: Arc::clone(&gift_cards),
+            balances,
             payments,
             visitor_limits,
             queues,
@@ -161,7 +166,7 @@ impl Shop {
             buying: BuyingServices {
                 carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout), sourcing.clone()),
                 checkout,
-                codes: Codes::new(objects, Arc::clone(&settings), Arc::clone(&currency)),
+                codes: Codes::new(objects, &settings, &currency, &gift_cards),
                 till: Till::new(counter.clone(), objects),
                 counter,
                 lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
@@ -171,14 +176,10 @@ impl Shop {
             order_reader: Arc::clone(&order_service.reader),
             webhook_cursor: WebhookCursor::new(objects),
             orders: order_service,
+            gift_cards,
             stock: StockServices { inventory, on_order, purchasing, unrecognised: UnrecognisedBooks::new(objects) },
             mailer,
-            people: PeopleServices {
-                accounts: Accounts::new(objects.clone(), secret),
-                staff: StaffSessions::new(secrets, readiness.clone(), sign_outs),
-                signer: Signer::new(secrets.signing.expose()),
-                newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
-            },
+            people: people_services(clients, secrets, readiness, sign_outs),
             books: BookServices {
                 browse,
                 imports: Imports::new(Arc::clone(catalogs)),
@@ -213,5 +214,14 @@ impl Shop {
         task::spawn(Arc::clone(&self.orders.queues).keep_serving(self.stock.on_order.clone()));
         task::spawn(self.books.sourcing.clone().keep_lists_current(Arc::clone(&self.buying.counter.catalogs)));
         task::spawn(Arc::clone(&self.orders.customers).keep_indexing());
+    }
+}
+
+fn people_services(clients: &Clients, secrets: &Secrets, readiness: &Readiness, sign_outs: SignOuts) -> PeopleServices {
+    PeopleServices {
+        accounts: Accounts::new(clients.objects.clone(), secrets.names.expose()),
+        staff: StaffSessions::new(secrets, readiness.clone(), sign_outs),
+        signer: Signer::new(secrets.signing.expose()),
+        newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
     }
 }

@@ -21,6 +21,7 @@ mod document;
 mod edition;
 mod find;
 mod form;
+mod gift_cards;
 mod give;
 mod group;
 mod home;
@@ -145,6 +146,17 @@ fn purchases() -> Vec<Endpoint> {
             .post(withdrawal::withdraw)
             .example("item=4294967000"),
         page_at("/orders/{id}/documents/{number}").read(document::show),
+        page_at("/orders/{id}/gift-cards/{key}").read(gift_cards::print),
+        page_at("/gift-cards")
+            .body_up_to(CUSTOMER_BODY_BYTES)
+            .read(gift_cards::show)
+            .post(gift_cards::buy)
+            .example("token=x&key=k&amount=2500&name=Ada&email=ada%40example.org&payment=online"),
+        page_at("/gift-cards/{number}/{key}/{proof}").read(gift_cards::print_from_mail),
+        page_at("/gift-cards/balance")
+            .read(gift_cards::back)
+            .post(gift_cards::check)
+            .example("token=x&gift_card=7K2M-Q9XD-04TB-HR5W"),
         page_at("/withdraw")
             .read(orders::list)
             .post(order_lookup::withdraw)

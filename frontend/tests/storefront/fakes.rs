@@ -208,6 +208,7 @@ impl World {
             advances: Vec::new(),
             terms: purchase.terms.clone(),
             sold_taxes: purchase.taxes.clone(),
+            draws: Vec::new(),
             events: Vec::new(),
         };
         let receipt = Receipt { order, copies: 2, state: OrderState::Settled, items };

@@ -23,6 +23,7 @@ pub(crate) mod desk_discounts;
 pub(crate) mod desk_documents;
 pub(crate) mod desk_failures;
 pub(crate) mod desk_fakes;
+pub(crate) mod desk_gift_cards;
 pub(crate) mod desk_imports;
 pub(crate) mod desk_lists;
 pub(crate) mod desk_offsite;
@@ -49,6 +50,7 @@ pub(crate) mod documents;
 pub(crate) mod duties;
 pub(crate) mod failures;
 pub(crate) mod formats;
+pub(crate) mod gift_cards;
 pub(crate) mod gifts;
 pub(crate) mod invalid;
 pub(crate) mod layout;
@@ -146,7 +148,7 @@ macro_rules! areas {
 areas! {
     accounts, addresses, alarms, book, browse, cart, checkout, corrections, desk, desk_access, desk_appearance,
     desk_backups, desk_badges, desk_books, desk_bulk, desk_changes, desk_checklist, desk_collections, desk_customers,
-    desk_discounts,
+    desk_discounts, desk_gift_cards, gift_cards,
     desk_documents, desk_failures, desk_fakes, desk_imports, desk_lists, desk_offsite, desk_online, desk_order_page,
     desk_orders, desk_outcomes, desk_pages, desk_payments, desk_person, desk_plans, desk_reports, desk_scan,
     desk_settings, desk_stripe, desk_supply, desk_system, desk_till, desk_today, desk_waiting, desk_withdrawals, discounts,

@@ -72,6 +72,9 @@ impl Texts {
 
     /// Returns the title under which a book was sold to a customer.
     pub fn sold_title(self, order: &Order, item: ItemId) -> String {
+        if order.buys_gift_card() {
+            return self.gift_cards().gift_card().into();
+        }
         let book = order.sold_book(item);
         let title = book.map_or_else(|| self.unnamed_book(item), |book| book.title.clone());
         self.book_name(&title, book.and_then(|book| book.format), order.sold_condition(item))
@@ -199,6 +202,7 @@ impl Texts {
     pub fn fulfilment(self, order: &Order) -> &'static str {
         let is_collected = order.terms.is_some() && !order.is_delivery();
         match order.fulfilment() {
+            Fulfilment::Packed | Fulfilment::Shipped if order.buys_gift_card() => self.gift_cards().issued(),
             Fulfilment::Packed if is_collected => self.orders().ready(),
             Fulfilment::Shipped if is_collected => self.orders().collected(),
             Fulfilment::Placed => self.orders().placed(),

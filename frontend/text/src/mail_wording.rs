@@ -34,6 +34,7 @@ impl Texts {
             Mail::Reminder => (words.reminder_subject(), words.reminder_text()),
             Mail::Uncollected => (words.uncollected_subject(), words.uncollected_text()),
             Mail::Reissue(_) => (self.corrections().reissue_subject(), self.corrections().reissue_text()),
+            Mail::GiftCard(_) => (self.gift_cards().mail_subject(), self.gift_cards().mail_text()),
             Mail::Document(0) => (words.invoice_subject(), words.invoice_text()),
             Mail::Document(_) => (words.credit_subject(), words.credit_text()),
         };

@@ -3,6 +3,7 @@
 //! Each request has a timeout, and a retry costs a part of the retry budget, so that callers do not keep an overloaded tier
 //! down. `shop::books::browse` interprets and caches the answers.
 
+mod balances;
 mod book_list;
 mod covers;
 pub mod importing;

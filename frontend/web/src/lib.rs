@@ -15,6 +15,7 @@ pub mod field;
 pub mod form_error;
 pub mod form_fields;
 mod frame_parts;
+pub mod gift_card;
 pub mod headers;
 pub mod language;
 pub mod openapi;

@@ -1,7 +1,7 @@
 //! Which paths are pages, and which of those are only in English.
 
 /// The paths of pages. Errors below them are always pages, whatever the client accepts.
-pub(crate) const PATHS: [&str; 29] = [
+pub(crate) const PATHS: [&str; 30] = [
     "/pages",
     "/products",
     "/product",
@@ -18,6 +18,7 @@ pub(crate) const PATHS: [&str; 29] = [
     "/cart",
     "/checkout",
     "/orders",
+    "/gift-cards",
     "/sign-in",
     "/sign-up",
     "/sign-out",

@@ -68,6 +68,7 @@ const FILES: &[(&str, &str, &[u8])] = &[
         ),
     ),
     ("document.css", STYLE, include_bytes!("../../static/document.css")),
+    ("gift-card.css", STYLE, framed!("../../static/gift-card.css")),
     ("live.js", SCRIPT, include_bytes!("../../static/live.js")),
     ("desk.js", SCRIPT, include_bytes!("../../static/desk.js")),
     ("desk-menu.js", SCRIPT, include_bytes!("../../static/desk-menu.js")),
@@ -133,6 +134,8 @@ pub static TOAST_HREF: LazyLock<String> = LazyLock::new(|| address("toast.js"));
 pub static DESK_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("desk.css"));
 /// The address of the style sheet of invoices and credit notes.
 pub static DOCUMENT_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("document.css"));
+/// The address of the style sheet of a gift card.
+pub static GIFT_CARD_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("gift-card.css"));
 /// The address of the script that updates open pages of the desk.
 pub static DESK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk.js"));
 /// The address of the script of the desk's menu.

@@ -56,6 +56,8 @@ impl Opened {
             return_days: None,
             discount: None,
             limited: Vec::new(),
+            draws: Vec::new(),
+            buys_gift_card: false,
         }));
         let placed = self.replica.execute(Command::Place { recorded, confirmed: true }).await;
         placed.expect("written").expect("the order").order.id

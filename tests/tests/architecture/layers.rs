@@ -32,8 +32,19 @@ const LAYERS: [(&str, &[&str]); 17] = [
 const BESIDE_SHOP: [&str; 6] = ["covers", "document-text", "lists", "own-pages", "session", "settings"];
 
 /// The groups of `shop` from the top down. Each may use only those after it.
-const SHOP_GROUPS: [&str; 10] =
-    ["admin", "buying", "orders", "stock", "order_reader", "mails", "people", "books", "system", "common"];
+const SHOP_GROUPS: [&str; 11] = [
+    "admin",
+    "buying",
+    "orders",
+    "gift_cards",
+    "stock",
+    "order_reader",
+    "mails",
+    "people",
+    "books",
+    "system",
+    "common",
+];
 
 /// Returns the paths and texts of a crate's sources, without tests.
 fn product_sources(directory: &Path) -> Vec<(PathBuf, String)> {

@@ -26,6 +26,7 @@ mod covers;
 mod desk_work;
 mod discounts;
 mod engines;
+mod gift_cards;
 mod gifts;
 mod imports;
 mod journeys;

@@ -191,12 +191,17 @@ fn is_for_sellers(method: &Method, route: &str) -> bool {
         ["/desk/today", "/desk/to-order", "/desk/orders", "/desk/scan", "/desk/till", "/desk/badges", "/desk/sign-out"];
     match route {
         // `/desk` leads them to Today.
-        "/desk" | "/desk/books" | "/desk/books/labels" | "/desk/books/{id}" | "/desk/orders/{id}/credit/undo" => {
-            method.is_safe()
-        }
-        "/desk/pages" | "/desk/pages/{id}/upload" => method.is_safe(),
-        // They may change notes.
-        "/desk/pages/{id}" => true,
+        "/desk"
+        | "/desk/books"
+        | "/desk/books/labels"
+        | "/desk/books/{id}"
+        | "/desk/orders/{id}/credit/undo"
+        | "/desk/pages"
+        | "/desk/pages/{id}/upload"
+        | "/desk/gift-cards/upload"
+        | "/desk/gift-cards/import" => method.is_safe(),
+        // On a page, they may change notes.
+        "/desk/pages/{id}" | "/desk/gift-cards" | "/desk/gift-cards/{id}" | "/desk/gift-cards/{id}/print" => true,
         "/desk/orders/{id}/invoice" | "/desk/orders/{id}/credit" | "/desk/orders/{id}/erase" => false,
         _ => areas.iter().any(|area| route.starts_with(area)),
     }

@@ -91,7 +91,9 @@ async fn no_older_role_gains_rights() {
     let service = Service::start_with(small_shop()).await;
     let api = ApiClient::new(&service, "Accounts", "accountant").await;
     let is_new = |path: &str| {
-        ["/books", "/till-sales", "/reports", "/returns", "/refunds"].iter().any(|part| path.contains(part))
+        ["/books", "/till-sales", "/reports", "/returns", "/refunds", "/gift-card"]
+            .iter()
+            .any(|part| path.contains(part))
     };
     let mut routes = frontend::endpoints();
     routes.retain(|route| route.path.starts_with("/api/v1/desk") && is_new(&route.path));
@@ -102,6 +104,7 @@ async fn no_older_role_gains_rights() {
             .replace("/api/v1/desk", "")
             .replace("{item}", "1")
             .replace("{number}", "A1")
+            .replace("{id}", "1")
             .replace("{file}", "stock.csv");
         for method in route.methods.iter().filter(|method| **method != "HEAD") {
             let body = serde_json::from_str(&route.example).unwrap_or_default();

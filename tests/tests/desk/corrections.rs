@@ -5,7 +5,7 @@ use serde_json::json;
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read};
 use tests::online::{Money, PayingShop};
-use tests::service::Service;
+use tests::service::{Service, until_status};
 use tests::trade::{EMAIL, PlacedOrder, address};
 use tests::{Answer, ApiClient, hidden};
 
@@ -14,8 +14,8 @@ pub(crate) async fn confirms(service: &Service, order: &PlacedOrder, form: &str,
     let path = format!("{}/{form}", order.desk);
     let basis = hidden(&service.desk.opens(&path).await.text, "basis").expect("a form");
     let fields = [fields, &[("basis", &basis)]].concat();
-    let preview = service.posts(&path, &fields).await;
-    let shown = hidden(&preview.has_status(200).text, "shown").expect("a preview");
+    let preview = until_status(200, async || service.posts(&path, &fields).await).await;
+    let shown = hidden(&preview.text, "shown").expect("a preview");
     for _ in 0..2 {
         service.submits(&path, &[&fields[..], &[("shown", &shown)]].concat()).await;
     }

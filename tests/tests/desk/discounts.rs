@@ -11,7 +11,7 @@ use tests::service::Service;
 use tests::trade::PlacedOrder;
 
 /// Two new novels, a used one, a mug and a book of poems.
-const STOCK: &str = "id,isbn,title,topic,price,units,condition,tax_class\n\
+pub(crate) const STOCK: &str = "id,isbn,title,topic,price,units,condition,tax_class\n\
     1,9780306406157,Emma,novels,24.00,50,,\n\
     2,,Kim,novels,19.99,50,,\n\
     3,,Persuasion,novels,7.99,5,good,\n\
@@ -36,7 +36,7 @@ pub(crate) async fn with_cart(service: &Service, lines: &[(u32, u32)]) -> Custom
 }
 
 /// Cancels copies as the customer does, who agrees if that ends free delivery. `keep` is a book and its copies, such as `1:2`.
-async fn cancel_copies(service: &Service, order: &PlacedOrder, keep: &str) {
+pub(crate) async fn cancel_copies(service: &Service, order: &PlacedOrder, keep: &str) {
     let action = format!("{}/cancel", order.link);
     let answer = service.shop.customer().posts(&action, &[("keep", keep)]).await;
     if answer.status != 303 {

@@ -15,6 +15,7 @@ mod counter;
 mod customer_journey;
 mod discounts;
 mod duties;
+mod gift_cards;
 mod import_effect;
 mod imports;
 mod lists;

@@ -8,6 +8,7 @@ use stripe_double::{Fault, Operation, Times};
 use tempfile::TempDir;
 use tests::commands::{back_up, beside, output_text, restore};
 use tests::desk::{at_desk, sends_from, signs_in_as};
+use tests::gift_cards::{GiftCard, order, order_body, send_order};
 use tests::online::{API_URL, PayingShop};
 use tests::service::{STOCK, Service, orders, until_status};
 use tests::trade::{EMAIL, PlacedOrder};
@@ -40,6 +41,28 @@ async fn a_restore_keeps_settings_is_shown_on_today_and_refuses_older_data() {
         &service.follows("/desk/restore/dismiss", &[]).await.text,
         &["The shop has been restored to how it was on"],
     );
+}
+
+#[tokio::test]
+async fn gift_cards_are_frozen_until_the_notice_is_read() {
+    let mut service = Service::start_with(Cluster::builder().in_files()).await;
+    let shop = &service.shop;
+    let card = GiftCard::issue(shop, 5000).await;
+    card.spend(shop, "kept", 1000).await.has_status(200);
+    let file = back_up(shop).await;
+    card.spend(shop, "lost", 4000).await.has_status(200);
+    shop.closes().await;
+    restore(shop, &[&file]).await;
+    shop.opens().await;
+    service.desk = at_desk(shop, "Ann").await;
+
+    service.desk.wait_for_text("/desk/today", &["are frozen until you hide this notice"]).await;
+    card.wait_for_balance(shop, 4000).await;
+    card.spend(shop, "frozen", 1).await.is_problem(503, "balances-unavailable");
+    let with_card = order_body(&[(1, 1)], &[&card]);
+    send_order(&shop.customer(), "frozen", &with_card).await.is_problem(503, "balances-unavailable");
+    service.submits("/desk/restore/dismiss", &[]).await;
+    assert_eq!(order(shop, 201, &with_card).await.integer("/gift_card_cents"), 1070);
 }
 
 #[tokio::test]

@@ -7,6 +7,7 @@ use std::fs::{self, File};
 use std::time::{Duration, SystemTime};
 use tests::counter::wait_for_stock;
 use tests::desk::at_desk;
+use tests::gift_cards::GiftCard;
 use tests::service::Service;
 use tests::special_orders::{LEDGER, ORDERABLE_STOCK, import, number_in, orders_for};
 use tests::{Builder, Cluster, assert_has, seed};
@@ -35,6 +36,7 @@ async fn update_sell_and_roll_back(builder: Builder) {
     let before = sell(&service, "elif").await;
     let mailed = orders_for(&service, "mia", &["9780804429573"], &[]).await;
     service.mail("mia@example.org", "The Quiet Comma").await;
+    let earlier_card = GiftCard::issue(shop, 5000).await;
     shop.closes().await;
     let mut bookend = Installation::new(shop);
     bookend.run("up", 0).await;
@@ -51,7 +53,13 @@ async fn update_sell_and_roll_back(builder: Builder) {
     // An order that has only sent a mail loses no step.
     let sent_ms = tests::hidden(&service.shows(&mailed, "Send again").await.text, "mail").expect("a mail");
     service.submits(&format!("{mailed}/record"), &[("what", "repeat"), ("mail", &sent_ms), ("before", "0")]).await;
+    let lost_card = GiftCard::issue(shop, 2500).await;
+    for card in [&earlier_card, &lost_card] {
+        card.spend(shop, "receipt-1", 450).await.has_status(200);
+    }
     let refusal = bookend.run("rollback", 1).await;
+    assert_has(&refusal, &[&format!("money on them: 1 (…{} with 20.50)", lost_card.ending())]);
+    assert_has(&refusal, &[&format!("or a block: 1 (…{})", earlier_card.ending())]);
     assert_has(&refusal, &[&format!("or handover: 1 ({})", domain::OrderNumber(before.0).short())]);
     let order = format!("New orders and counter sales: 1 ({})", domain::OrderNumber(lost.0).short());
     assert_has(&refusal, &[&order, &format!("Invoices and credit notes: 1 ({})", lost.1), "nothing was changed"]);

@@ -30,6 +30,7 @@ mod footprint;
 mod freshness;
 mod fulfilment;
 mod fuzz;
+mod gift_cards;
 mod gifts;
 mod how_it_works;
 mod import_export;

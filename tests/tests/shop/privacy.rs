@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tests::desk::{at_desk, sends_file, sends_from, with_file};
 use tests::endpoints::{Endpoint, endpoints};
+use tests::gift_cards::GiftCard;
 use tests::{Answer, Cluster, Customer, hidden, seed, wait_until};
 use uuid::Uuid;
 
@@ -103,7 +104,7 @@ async fn checks_a_file(ann: &Customer) -> String {
 }
 
 /// Returns the paths of all pages of the desk, with existing values for their parameters.
-fn desk(shop: &Cluster, order: u64, import: &str) -> BTreeSet<String> {
+fn desk(shop: &Cluster, order: u64, import: &str, card: &GiftCard) -> BTreeSet<String> {
     let is_desk = |one: &&Endpoint| one.path.starts_with("/desk") && one.methods.iter().any(|method| method == "GET");
     let replicas: Vec<&str> =
         [Tier::Catalog, Tier::Order, Tier::Cart].into_iter().flat_map(|tier| shop.names(tier)).collect();
@@ -119,6 +120,7 @@ fn desk(shop: &Cluster, order: u64, import: &str) -> BTreeSet<String> {
         path if path.starts_with("/desk/replicas/{name}") => replicas.iter().map(|name| one.filled(name)).collect(),
         path if path.starts_with("/desk/pages/{id}") => vec![one.filled("picks")],
         "/desk/to-order/titles/{id}" => vec![one.filled("1")],
+        path if path.starts_with("/desk/gift-cards/{id}") => vec![one.filled(&card.id)],
         path if path.starts_with(IMPORT) => vec![path.replace(IMPORT, import)],
         path => panic!("add values for the parameters of {path}, so that it is checked too"),
     };
@@ -166,7 +168,8 @@ async fn desk_shows_only_shipping_data_of_members() {
     .await;
 
     // Opens all pages in the table and all pages that they link to.
-    let mut open: Vec<String> = desk(&shop, number, &checks_a_file(&ann).await).into_iter().collect();
+    let card = GiftCard::issue(&shop, 2500).await;
+    let mut open: Vec<String> = desk(&shop, number, &checks_a_file(&ann).await, &card).into_iter().collect();
     let mut read = BTreeMap::new();
     while let Some(path) = open.pop() {
         if read.contains_key(&path) {
@@ -191,7 +194,7 @@ async fn desk_shows_only_shipping_data_of_members() {
     }
     println!("{} addresses of the desk and of those who are looked after", read.len());
     for (path, text) in &read {
-        for secret in zerlina.secrets() {
+        for secret in zerlina.secrets().into_iter().chain([card.code.clone()]) {
             assert!(!text.contains(&secret), "{path} tells {secret}: {text}");
         }
     }

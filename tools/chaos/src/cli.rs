@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Run a temporary shop under faults while customers buy, pay and write lists, then check every promise of the shop
+/// Run a temporary shop under faults while customers buy, pay, spend gift cards and write lists, then check every promise of the shop
 ///
 /// Exit status: 0 when every promise held; 1 when one did not, or the run failed; 2 for wrong use. Ctrl-C ends a run early,
 /// with its report. Faults: links cut, blackholed, slow, one-way or half open; kill -9; SIGSTOP; old data restored; a

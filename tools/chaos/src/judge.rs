@@ -5,6 +5,7 @@
 
 mod agreement;
 mod availability;
+mod cards;
 mod incarnations;
 mod keys;
 mod lists;
@@ -25,7 +26,7 @@ use crate::inject::InjectedFault;
 use crate::ledger::{Answer, Ask, Entry};
 use crate::lists::ListEntry;
 use crate::operator::Retirement;
-use crate::wares::AWAITED;
+use crate::wares::is_judged_apart;
 use journal::ActorId;
 use load_client::outcome::Check;
 use serde::{Deserialize, Serialize};
@@ -109,6 +110,7 @@ pub fn judge(case: &Case) -> Verdict {
     service::judge(case, &mut verdict);
     payments::judge(case, &mut verdict);
     waiting::judge(case, &mut verdict);
+    cards::judge(case, &mut verdict);
     verdict
 }
 
@@ -201,9 +203,9 @@ impl Case {
         clerk::order_of(self.namespace, key)
     }
 
-    /// Returns the title and units of each order that any order replica lists, except those that [`waiting`] checks.
+    /// Returns the title and units of each order that any order replica lists, except those that [`waiting`] and [`cards`] check.
     fn listed(&self) -> BTreeMap<Uuid, (u32, u64)> {
         let rows = self.closing.orders.iter().flat_map(|view| &view.rows);
-        rows.filter(|row| !AWAITED.contains(&row.item)).map(|row| (row.uuid, (row.item, row.quantity))).collect()
+        rows.filter(|row| !is_judged_apart(row.item)).map(|row| (row.uuid, (row.item, row.quantity))).collect()
     }
 }

@@ -5,6 +5,7 @@
 //! answers against the data of the replicas. The schedule, the paths and the checks are pure functions. The command line is
 //! in `cli`.
 
+mod cards;
 mod clerk;
 mod cli;
 mod closing;

@@ -6,6 +6,8 @@ mod closing;
 pub(crate) mod payer;
 pub(crate) mod provider;
 
+pub(crate) use closing::read_orders;
+
 use domain::Fulfilment;
 use domain::online_payment::{Ending, PaymentEvent};
 use domain::order::Order;

@@ -1,5 +1,6 @@
 //! Runs a plan from the start of the shop to the outcome.
 
+use crate::cards::{CardHolders, HOLDERS};
 use crate::clerk::CLERK;
 use crate::closing::{Agreement, FinalState};
 use crate::customer::{CUSTOMERS, shops};
@@ -120,6 +121,7 @@ struct Recording {
     service: Arc<Service>,
     payers: Arc<Payers>,
     waiters: Arc<Waiters>,
+    holders: Arc<CardHolders>,
     entries: Vec<Entry>,
     lists: Vec<ListEntry>,
     deeds: Vec<InjectedFault>,
@@ -155,6 +157,10 @@ async fn acts(
     let waiters = Waiters::new(run_context.clone(), service.clone());
     people.spawn(waiters.clone().order(plan.seed));
     people.spawn(waiters.clone().receive(plan.seed));
+    let holders = Arc::new(CardHolders::open(shop, run_context.clone(), service.clone()).await?);
+    for holder in 0..HOLDERS {
+        people.spawn(holders.clone().spend(holder, plan.seed));
+    }
     people.spawn(restocks(run_context.clone(), empty, plan.seed));
     for writer in writer::all(&run_context, plan.seed) {
         people.spawn(writer);
@@ -201,6 +207,7 @@ async fn acts(
         service,
         payers,
         waiters,
+        holders,
         entries,
         lists,
         deeds,
@@ -224,6 +231,7 @@ async fn evaluate(
         service,
         payers,
         waiters,
+        holders,
         entries,
         lists,
         deeds,
@@ -235,11 +243,12 @@ async fn evaluate(
     let agreement = shop.agreement(repaired_ms, || run_context.now_ms()).await;
     retirer.retires(&run_context, RETIREMENT_TIMEOUT).await;
     // The orders of a lost actor can lapse only after its retirement.
-    let (before_deadline, waiting) = tokio::join!(payers.settle(shop), waiters.settle(shop));
+    let (before_deadline, waiting, cards) =
+        tokio::join!(payers.settle(shop), waiters.settle(shop), holders.settle(shop));
     // All replicas must know the last retirement and the last lapse before their data is read.
     shop.agreement(repaired_ms, || run_context.now_ms()).await;
     let retirements = retirer.record();
-    let service = async { service.view(shop, waiting?).await }.await;
+    let service = async { service.view(shop, waiting?, cards?).await }.await;
     let payments = payers.view(shop, before_deadline).await;
     let of_payments = report_payments(plan, &payments);
     let closing = match service {

@@ -1,6 +1,7 @@
 //! Orders with a customer: one client places them, and staff mark them paid, which issues invoices, and erase some customers.
 //! At the end, the orders, the mails and the files are read for `judge/service.rs`.
 
+use crate::cards::CardView;
 use crate::clerk::Clerk;
 use crate::customer::CUSTOMERS;
 use crate::error::{ChaosError, While as _};
@@ -8,6 +9,7 @@ use crate::fault::Replica;
 use crate::ledger::{Answer, Who};
 use crate::run_context::{Asker, REQUEST_TIMEOUT, RunContext};
 use crate::shop::{Shop, client};
+use crate::waiting::WaitingView;
 use crate::wares;
 use domain::order::{Order, Receipt};
 use serde_json::{Value, json};
@@ -58,7 +60,8 @@ pub struct ServiceView {
     pub orders: Vec<HandledOrder>,
     /// The files in which a customer's name or address can be read.
     pub revealing_files: Vec<String>,
-    pub waiting: crate::waiting::WaitingView,
+    pub waiting: WaitingView,
+    pub cards: CardView,
 }
 
 /// A session at the desk, the shop's mail server, and the orders so far.
@@ -163,7 +166,8 @@ impl Service {
     pub(crate) async fn view(
         &self,
         shop: &Shop,
-        waiting: crate::waiting::WaitingView,
+        waiting: WaitingView,
+        cards: CardView,
     ) -> Result<ServiceView, ChaosError> {
         let (mut orders, deadline) = (self.orders.lock().await.clone(), Instant::now() + TIMEOUT);
         for handled in &mut orders {
@@ -176,7 +180,7 @@ impl Service {
         for handled in &mut orders {
             handled.mails = mails.remove(&handled.email).unwrap_or_default();
         }
-        Ok(ServiceView { orders, waiting, revealing_files: revealing_files(shop.directory()) })
+        Ok(ServiceView { orders, waiting, cards, revealing_files: revealing_files(shop.directory()) })
     }
 }
 

@@ -27,6 +27,8 @@ pub(crate) const PAID_ONLINE: RangeInclusive<u32> = 11..=18;
 pub(crate) const AWAITED: RangeInclusive<u32> = 21..=25;
 /// The one of them whose first day of sale comes in no run.
 pub(crate) const PREORDERED: u32 = 25;
+/// The title that only the holders of gift cards buy. It never sells out.
+pub(crate) const WITH_CARDS: u32 = 26;
 pub(crate) const SUPPLIER: &str = "Wholesale";
 /// The price of every title that customers buy.
 pub(crate) const PRICE_CENTS: u64 = 1_250;
@@ -38,8 +40,13 @@ const TAIL_UNITS: u64 = 3;
 pub(crate) fn stock(customers: u32) -> BTreeMap<u32, u64> {
     let hot = SCARCE.map(|item| (item, SCARCE_UNITS));
     let tail = TAIL.map(|item| (item, TAIL_UNITS));
-    let own = (0..customers).flat_map(own).chain(PAID_ONLINE).map(|item| (item, OWN_UNITS));
+    let own = (0..customers).flat_map(own).chain(PAID_ONLINE).chain([WITH_CARDS]).map(|item| (item, OWN_UNITS));
     hot.chain(tail).chain(AWAITED.map(|item| (item, 0))).chain(own).chain([(OF_COPIES, OWN_UNITS)]).collect()
+}
+
+/// Whether the orders of a title are not in the ledger, and have checks of their own.
+pub(crate) fn is_judged_apart(item: u32) -> bool {
+    AWAITED.contains(&item) || item == WITH_CARDS
 }
 
 /// Returns the titles that only this customer buys.

@@ -1,6 +1,7 @@
 //! A catalog replica in memory: runs the product's batches on maps instead of database tables.
 
 use crate::disk::Tables;
+use domain::balance::{BalanceChange, BalanceId};
 use domain::customer::{CustomerId, Handover, Payment, Terms};
 use domain::follow_up::FollowUp;
 use domain::order::Purchase;
@@ -10,7 +11,7 @@ use journal::{ActorId, Arrived};
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 use stock::command::Command;
-use stock::{Batch, Book, KnownSale, Numbers, Op, Reference, Rows};
+use stock::{Balances, Batch, Book, KnownSale, Numbers, Op, Reference, Rows};
 
 /// The tables of a catalog replica, with an optional fault.
 #[derive(Clone, Debug)]
@@ -195,6 +196,10 @@ impl Rows for Seen<'_> {
         let stored = names.iter().filter_map(|name| Some((name.clone(), *self.shop.references.get(name)?)));
         Ok(stored.collect())
     }
+
+    fn balances(&self, _: &[(BalanceId, BalanceChange)]) -> Result<Balances, Infallible> {
+        Ok(Balances::default())
+    }
 }
 
 /// Returns the purchase of a customer who waits for its first line.
@@ -220,6 +225,8 @@ pub(crate) fn awaiting(purchase: Purchase) -> Purchase {
         return_days: None,
         discount: None,
         limited: Vec::new(),
+        draws: Vec::new(),
+        buys_gift_card: false,
     };
     Purchase { terms: Some(Box::new(terms)), ..purchase }
 }

@@ -1,7 +1,7 @@
 //! Connects the writer to the catalog's tables: loads and saves the data of a batch. The crate `stock` decides.
 
 use super::books::write_books;
-use super::{Tables, covers, ledger};
+use super::{Tables, balances, covers, ledger};
 use crate::followers::ChangedBooks;
 use cluster::ReplicaName;
 use journal::{ActorId, Arrived};
@@ -65,6 +65,7 @@ impl Stored for CatalogTables {
         // An error here prevents the commit. Only a bug can cause it.
         books.check().map_err(|overdrawn| sql::Error::Refused(Box::new(overdrawn)))?;
         write_books(database, &books.changed_books().collect::<Vec<_>>())?;
+        balances::write(database, books)?;
         covers::keep(database, batch.images())?;
         let highest_before = self.cached.as_ref().map_or(0, |cached| cached.highest);
         ledger::write_ledger(database, &ledger::LedgerChanges { shelf: books, opened: batch.opened(), highest_before })

@@ -123,6 +123,7 @@ impl BookChanges {
             | Op::Retire { .. }
             | Op::Inherit { .. }
             | Op::Skip { .. }
+            | Op::Balance(_)
             | Op::Note { .. } => (),
         }
     }

@@ -150,7 +150,7 @@ fn copies(digits: &str) -> Option<u32> {
 }
 
 /// Returns whether an amount is negative, and its cents.
-fn amount(cell: &str, currency: &str) -> Result<(bool, u64), RowFault> {
+pub(crate) fn amount(cell: &str, currency: &str) -> Result<(bool, u64), RowFault> {
     let (is_negative, text) = without_sign(cell);
     // Some tills write fractions of a cent. Exactly three decimals could also be thousands.
     let exact = || {

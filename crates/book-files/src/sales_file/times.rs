@@ -37,7 +37,16 @@ pub(super) fn read(date: &str, time: &str, order: Option<DateOrder>, zone: &Zone
     Some(SaleTime { day, at_ms, until_ms: at_ms - at_ms % 60_000 + 59_999 })
 }
 
-pub(super) fn evidence(cells: &[String]) -> DateEvidence {
+/// Reads the day in a cell, and ignores its time. `evidence` is that of the cell's column.
+pub(crate) fn read_day_cell(cell: &str, evidence: &DateEvidence) -> Option<Date> {
+    let order = match evidence {
+        DateEvidence::Shows(order) => Some(*order),
+        DateEvidence::Clear | DateEvidence::Ambiguous(_) => None,
+    };
+    read_day(&split(cell).0, order)
+}
+
+pub(crate) fn evidence(cells: &[String]) -> DateEvidence {
     let dates = || cells.iter().map(|cell| split(cell).0);
     if let Some(order) = common_order(dates()) {
         return DateEvidence::Shows(order);

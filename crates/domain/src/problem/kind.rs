@@ -181,6 +181,12 @@ problem_kinds! {
     PaymentNotOffered = "payment-not-offered",
     /// The discount code is unknown, or does not apply.
     CodeRefused = "code-refused",
+    /// The gift card is unknown, blocked or expired, or has too little on it.
+    GiftCardRefused = "gift-card-refused",
+    /// There is no gift card with this id or code.
+    NoSuchGiftCard = "no-such-gift-card",
+    /// Gift cards and limited codes can't be used now, because a catalog is down or the shop was restored.
+    BalancesUnavailable = "balances-unavailable",
 
     // Orders.
     NoSuchOrder = "no-such-order",
@@ -325,7 +331,8 @@ mod tests {
         busy not-now expired unreachable no-answer member-missing disk-full no-database unreadable not-taken
         no-such-item no-longer-sold no-such-title no-such-topic no-such-cover other-book no-catalog search-building home-away
         not-home moving half done-unseen price-jump several-offers count-outdated not-noted sold-out not-enough other-basket
-        held-elsewhere stranded ask-alone no-order-replica no-catalog-replica no-delivery payment-not-offered code-refused
+        held-elsewhere stranded ask-alone no-order-replica no-catalog-replica no-delivery payment-not-offered code-refused gift-card-refused no-such-gift-card
+        balances-unavailable
         no-such-order
         no-such-customer no-such-document no-such-step order-changed not-paid order-out-of-reach decided-elsewhere not-kept
         mail-refused mail-not-sent no-carts no-cart-replica carts-out-of-reach cart-unsure not-in-the-cart too-much

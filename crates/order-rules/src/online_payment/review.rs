@@ -5,7 +5,7 @@
 
 use super::{is_disputed, pending_cents};
 use crate::tasks::{DAY_MS, is_completed};
-use domain::booking::{Direction, Method};
+use domain::booking::{Booking, Direction, Method};
 use domain::event::EventKind;
 use domain::online_payment::provider::{Refund, RefundState};
 use domain::online_payment::{Dispute, DisputeState, Obstacle, OnlineRefund, PaymentEvent, ProviderId};
@@ -13,6 +13,8 @@ use domain::order::Order;
 
 /// How long a refund can fail after its success. Stripe names 30 days: <https://docs.stripe.com/refunds#failed-refunds>.
 const FAILURE_WINDOW_MS: u64 = 35 * DAY_MS;
+/// How long customers can usually dispute a payment: <https://docs.stripe.com/disputes/how-disputes-work#timing>.
+const DISPUTE_WINDOW_MS: u64 = 120 * DAY_MS;
 /// How long a lost dispute is reviewed, because the shop may still win an appeal.
 const APPEAL_WINDOW_MS: u64 = 365 * DAY_MS;
 /// The shortest and the longest interval while a result is awaited.
@@ -29,7 +31,9 @@ pub fn awaits_result(order: &Order) -> bool {
 pub fn payment(order: &Order) -> Option<&ProviderId> {
     let [charge] = order.charges()[..] else { return None };
     // A refund that staff have recorded for a completed order may be one from the provider's dashboard.
-    let is_closed = order.has_event(&EventKind::Erased) || order.refunded_cents() > order.online_refunded_cents();
+    let is_money = |booking: Booking| booking.is_by_hand() && booking.method != Some(Method::StoreCredit);
+    let has_refund_by_hand = order.valid_bookings(Direction::Refund).any(|one| is_money(one.booking));
+    let is_closed = order.has_event(&EventKind::Erased) || has_refund_by_hand;
     (!is_closed || !is_completed(order) || due_ms(order).is_some()).then_some(&charge.payment)
 }
 
@@ -42,13 +46,21 @@ pub fn due_ms(order: &Order) -> Option<u64> {
     };
     let news_ms = last_ms(|event| {
         matches!(event, PaymentEvent::RefundPending(_) | PaymentEvent::Refunded(_) | PaymentEvent::Disputed(_))
-    })?;
+    });
+    // A gift card can still be blocked when its payment goes back, so that is watched from the start.
+    let is_card_watched = order.buys_gift_card() && !order.has_test_payment() && news_ms.is_none();
+    let charge_ms = || last_ms(|event| matches!(event, PaymentEvent::Charged(_))).filter(|_| is_card_watched);
+    let news_ms = news_ms.or_else(charge_ms)?;
     let age_ms = last_ms(|event| matches!(event, PaymentEvent::Reviewed(_))).unwrap_or(0).saturating_sub(news_ms);
     let (shortest_ms, longest_ms) = if awaits_result(order) {
         AWAITED_INTERVALS_MS
     } else {
         let has_lost = order.disputes().iter().any(|dispute| dispute.state == DisputeState::Lost);
-        let window_ms = if has_lost { APPEAL_WINDOW_MS } else { FAILURE_WINDOW_MS };
+        let window_ms = match (has_lost, is_card_watched) {
+            (true, _) => APPEAL_WINDOW_MS,
+            (false, true) => DISPUTE_WINDOW_MS,
+            (false, false) => FAILURE_WINDOW_MS,
+        };
         (age_ms < window_ms).then_some(SETTLED_INTERVALS_MS)?
     };
     Some(news_ms + age_ms + age_ms.clamp(shortest_ms, longest_ms))

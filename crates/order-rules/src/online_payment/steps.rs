@@ -16,6 +16,7 @@
 use super::review::{news, refund_event};
 use super::{automatic_refund, is_awaited, is_cleared, is_undecided, obstacles, open_refund, pending_cents, rounds};
 use crate::advance_payment::deadline_ms;
+use crate::balances::awaits_draws;
 use domain::online_payment::provider::{Failure, Refund, RefundRequest, Search, Session, SessionState};
 use domain::online_payment::{
     Charge, Ending, Obstacle, PAYMENT_WINDOW_MS, PaymentEvent, PaymentPage, ProviderId, RefundKey,
@@ -85,6 +86,9 @@ pub enum Answer {
 pub fn first(order: &Order) -> PaymentStep {
     if let Some(page) = order.pending_page() {
         PaymentStep::Call(Call::Read(page.session.clone()))
+    } else if awaits_draws(order) {
+        // The amount of the session relies on the gift cards.
+        PaymentStep::Done
     } else if is_undecided(order) && !is_awaited(order) && rounds::apply_to(order) {
         // Opening and closing would go through all rounds. A session that is opened later is recorded before its page is shown.
         PaymentStep::Call(Call::Probe { since_ms: search_start_ms(order, SEARCH_MARGIN_MS) })

@@ -21,6 +21,9 @@ pub struct ListedPayment {
     /// The provider's id of money that moved online.
     pub reference: Option<ProviderId>,
     pub is_test: bool,
+    /// Whether the order is for a gift card, so that its money is in no takings.
+    #[serde(default)]
+    pub is_for_gift_card: bool,
 }
 
 pub(super) fn in_period(order: &Order, period: &Period) -> Vec<ListedPayment> {
@@ -43,6 +46,7 @@ pub(super) fn in_period(order: &Order, period: &Period) -> Vec<ListedPayment> {
                 invoice: invoice.clone(),
                 reference: order.booking_reference(one.booking).cloned(),
                 is_test: order.has_test_payment() && one.booking.method == Some(Method::Online),
+                is_for_gift_card: order.buys_gift_card(),
             });
         }
     }

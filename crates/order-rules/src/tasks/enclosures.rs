@@ -29,6 +29,7 @@ pub const fn is_carrier(mail: Mail) -> bool {
         | Mail::Reversed(_)
         | Mail::Tracking(_)
         | Mail::Reminder
+        | Mail::GiftCard(_)
         | Mail::Arrived
         | Mail::Postponed(_)
         | Mail::Unobtainable(_) => false,

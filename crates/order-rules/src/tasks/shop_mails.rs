@@ -41,7 +41,7 @@ pub(super) fn next(order: &Order) -> Option<ShopMail> {
 fn has_happened(order: &Order, mail: ShopMail) -> bool {
     // Staff have nothing to do for an unpaid order, unless it is paid only when they have got its books.
     let is_unpaid = order.is_paid_online() && order.charges().is_empty() && !order.is_paid_in_shop();
-    if is_unpaid && !order.is_paid_on_arrival() {
+    if is_unpaid && !order.is_paid_on_arrival() || !order.has_checkout_draws() {
         return false;
     }
     match mail {

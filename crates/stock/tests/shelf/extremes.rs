@@ -173,6 +173,7 @@ proptest! {
             Op::Give { cum, .. } | Op::Inherit { cum, .. } => vec![*cum],
             Op::Set { hlc, .. } => vec![*hlc],
             Op::Skip { highest } => vec![*highest],
+            Op::Balance(entry) => vec![entry.at_ms],
             Op::Sell(sale) => {
                 prop_assert!(!sale.lines.is_empty() && sale.at_ms <= range::LAST_MS);
                 vec![sale.number.0]

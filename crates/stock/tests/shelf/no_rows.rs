@@ -1,9 +1,10 @@
 //! Stored data without any rows, for tests of batches.
 
+use domain::balance::{BalanceChange, BalanceId};
 use domain::{FulfilmentStep, ItemId, OrderId};
 use std::collections::BTreeSet;
 use std::convert::Infallible;
-use stock::{Book, KnownSale, Reference, Rows};
+use stock::{Balances, Book, KnownSale, Reference, Rows};
 
 pub(crate) struct NoRows;
 
@@ -24,5 +25,9 @@ impl Rows for NoRows {
 
     fn references(&self, _: &BTreeSet<String>) -> Result<Vec<(String, Reference)>, Infallible> {
         Ok(Vec::new())
+    }
+
+    fn balances(&self, _: &[(BalanceId, BalanceChange)]) -> Result<Balances, Infallible> {
+        Ok(Balances::default())
     }
 }

@@ -8,6 +8,7 @@ use domain::{Money, topic};
 use pricing::{Benefit, DiscountCode, Scope};
 use serde::Deserialize;
 use shop::Shop;
+use std::num::NonZeroU32;
 use text::Texts;
 use web::field::{Choice, ChoiceGroup, Control, Field};
 use web::form_error::Error;
@@ -32,6 +33,7 @@ pub(crate) struct CodeForm {
     minimum: String,
     first_day: String,
     last_day: String,
+    max_uses: String,
 }
 
 impl CodeForm {
@@ -50,10 +52,11 @@ impl CodeForm {
             minimum: if code.minimum.is_zero() { String::new() } else { format_price(texts, currency, code.minimum) },
             first_day: day_text(code.days.first),
             last_day: day_text(code.days.last),
+            max_uses: code.max_uses.map(|uses| uses.to_string()).unwrap_or_default(),
         }
     }
 
-    pub(super) fn pairs(&self) -> [(&'static str, &str); 8] {
+    pub(super) fn pairs(&self) -> [(&'static str, &str); 9] {
         [
             ("former", &self.former),
             ("name", &self.name),
@@ -63,6 +66,7 @@ impl CodeForm {
             ("minimum", &self.minimum),
             ("first_day", &self.first_day),
             ("last_day", &self.last_day),
+            ("max_uses", &self.max_uses),
         ]
     }
 
@@ -75,12 +79,17 @@ impl CodeForm {
             "" => Ok(Money::default()),
             text => parse_price(texts, currency, text).map_err(|message| Error::in_field("minimum", message)),
         };
-        match (name, benefit, scope, minimum, read_days(texts, [&self.first_day, &self.last_day], earliest)) {
-            (Ok(name), Ok(benefit), Ok(scope), Ok(minimum), Ok(days)) => {
-                Ok(DiscountCode { name, benefit, scope, minimum, days })
+        let days = read_days(texts, [&self.first_day, &self.last_day], earliest);
+        let max_uses = Some(self.max_uses.trim()).filter(|text| !text.is_empty()).map(str::parse::<NonZeroU32>);
+        let max_uses =
+            max_uses.transpose().map_err(|_| Error::in_field("max_uses", texts.desk_discounts().invalid_uses()));
+        match (name, benefit, scope, minimum, days, max_uses) {
+            (Ok(name), Ok(benefit), Ok(scope), Ok(minimum), Ok(days), Ok(max_uses)) => {
+                Ok(DiscountCode { name, benefit, scope, minimum, days, max_uses: max_uses.map(u32::from) })
             }
-            (name, benefit, scope, minimum, days) => {
-                Err([name.err(), benefit.err(), scope.err(), minimum.err(), days.err()].into_iter().flatten().collect())
+            (name, benefit, scope, minimum, days, max_uses) => {
+                let errors = [name.err(), benefit.err(), scope.err(), minimum.err(), days.err(), max_uses.err()];
+                Err(errors.into_iter().flatten().collect())
             }
         }
     }
@@ -129,6 +138,8 @@ impl CodeForm {
             Field { is_optional: true, ..field("minimum", words.minimum(), "", &self.minimum).with_control(decimal()) },
         ];
         fields.extend(day_fields(texts, [&self.first_day, &self.last_day]));
+        let uses = field("max_uses", words.max_uses(), words.max_uses_hint(), &self.max_uses);
+        fields.push(Field { is_optional: true, ..uses.with_control(Control::Keyboard("numeric")) });
         fields
     }
 

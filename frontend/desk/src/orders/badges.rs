@@ -143,6 +143,8 @@ fn due_day(order: &Order) -> Option<Date> {
 pub(crate) fn handover(texts: Texts, order: &Order) -> (Icon, &'static str) {
     if order.is_counter_sale() {
         (Icon::Scan, texts.desk_badges().counter())
+    } else if order.buys_gift_card() {
+        (Icon::Gift, texts.gift_cards().gift_card())
     } else if order.is_delivery() {
         (Icon::Truck, texts.desk_badges().delivery())
     } else {

@@ -81,7 +81,7 @@ pub(crate) async fn submit(
 
 impl BookingForm {
     fn booking(&self, texts: Texts, direction: Direction, cents: u64) -> Result<Booking, Problem> {
-        let method = self.method.filter(|method| Method::BY_HAND.contains(method));
+        let method = self.method.filter(|method| method.is_by_hand(direction));
         let method = method.ok_or_else(|| Problem::missing("method", texts.desk_outcomes().method_missing()))?;
         Ok(Booking { before: self.before, direction, cents, method: Some(method), form: self.form })
     }
@@ -98,7 +98,7 @@ async fn reverse(
     let candidates = bookings.filter(|booking| (booking.before, booking.cents) == (form.before, form.cents));
     let booking = candidates.min_by_key(|booking| booking.form != form.form);
     let booking = booking.ok_or_else(|| Problem::definite(409, ProblemKind::OrderChanged, ""))?;
-    if !booking.method.is_none_or(|method| Method::BY_HAND.contains(&method)) {
+    if !booking.is_by_hand() {
         return Err(Rejection::conflict(texts.desk_online().no_reversal()));
     }
     let is_valid = order.valid_bookings(Direction::Payment).any(|one| one.booking == booking);

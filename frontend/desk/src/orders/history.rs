@@ -4,6 +4,7 @@ use super::correction::preview::describe_credit;
 use super::steps::step_name;
 use super::times::Times;
 use super::{online, payments, recipient, withdrawal};
+use domain::draw::{BalanceEvent, Draw};
 use domain::event::{Disposal, Event, EventKind, Mail, MailOutcome};
 use domain::order::Order;
 use domain::shortage::Shortage;
@@ -95,6 +96,9 @@ impl History<'_> {
             let entry = self.entry(step.at_ms, self.describe_waiting(waiting)?, []);
             return Some(Entry { is_step: step.release().is_some(), ..entry });
         }
+        if order.buys_gift_card() && step.to != Fulfilment::Cancelled {
+            return None;
+        }
         let name = |by: &OperatorName| if by.is_anonymous() { customer() } else { by.to_string() };
         let what = step_name(texts, order, step.to).into();
         Some(Entry { is_step: true, ..self.entry(step.at_ms, what, order.step_author(step.to).map(name)) })
@@ -122,7 +126,10 @@ impl History<'_> {
                 online::describe(self.texts, &self.shop.currency, payment_event)?;
             return Some(self.entry(event.at_ms, what, [reference, event.by.to_string()]));
         }
-        let what = self.describe(&event.kind)?;
+        let what = match &event.kind {
+            EventKind::Balance(balance) => self.describe_balance(**balance, event.at_ms)?,
+            kind => self.describe(kind)?,
+        };
         let EventKind::Mailed(mail, MailOutcome::Accepted, detail) = &event.kind else {
             return Some(self.entry(event.at_ms, what, [event.by.to_string()]));
         };
@@ -140,6 +147,30 @@ impl History<'_> {
         Some(Entry {
             repeatable_ms: can_repeat.then_some(event.at_ms),
             ..self.entry(event.at_ms, what, to.into_iter().chain(with))
+        })
+    }
+
+    fn describe_balance(&self, event: BalanceEvent, at_ms: u64) -> Option<String> {
+        let Self { texts, order, .. } = *self;
+        let words = texts.desk_gift_cards();
+        let booking = order.bookings().into_iter().find(|one| one.at_ms == at_ms && one.draw.is_some());
+        let name = |draw: Draw| {
+            draw.ending().map_or_else(|| words.limited_code().into(), |ending| texts.gift_cards().card_ending(ending))
+        };
+        Some(match event {
+            BalanceEvent::Drawn(_) | BalanceEvent::Returned(..) => {
+                payments::describe(texts, &self.shop.currency, booking?.booking)
+            }
+            BalanceEvent::Refused(draw, _) => order.refusal_of(draw).map(|_| words.was_refused(name(draw)))?,
+            BalanceEvent::Undone(key) => {
+                texts.desk_payments().reversal(texts.gift_cards().card_ending(order.card_ending(key)?))
+            }
+            BalanceEvent::Issued(_) => texts.gift_cards().issued().into(),
+            BalanceEvent::Simulated => texts.gift_cards().specimen().into(),
+            BalanceEvent::Revoked(_) => words.card_revoked().into(),
+            BalanceEvent::Blocked(_) => words.card_blocked().into(),
+            BalanceEvent::Unblocked(_) => words.card_paid_again().into(),
+            BalanceEvent::Requested(_) | BalanceEvent::ReturnedToBlocked(_) => return None,
         })
     }
 
@@ -232,6 +263,7 @@ impl History<'_> {
             EventKind::Reshelved => texts.desk_collections().reshelved().into(),
             EventKind::Enclosed(..)
             | EventKind::Online(_)
+            | EventKind::Balance(_)
             | EventKind::Stepped(_)
             | EventKind::Reminded
             | EventKind::LaterOrderPlaced

@@ -9,6 +9,7 @@ use domain::booking::Direction;
 use domain::event::{Disposal, EventKind, Mail, Return};
 use domain::order::Order;
 use domain::{Fulfilment, FulfilmentStep, Problem, ProblemKind};
+use order_rules::balances::card_refund_cents;
 use order_rules::listing::Tab;
 use order_rules::online_payment::{refund_under_way, takes_booking};
 use order_rules::put_aside;
@@ -122,7 +123,7 @@ impl Done {
         let with_balance = |sentence: &str| format!("{sentence} {}", balance(texts, &shop.currency, order));
         let text = match self {
             Self::Step(to) if to != order.fulfilment() => return None,
-            Self::Step(Fulfilment::Cancelled) if !order.charges().is_empty() => {
+            Self::Step(Fulfilment::Cancelled) if !order.charges().is_empty() || !order.all_draws().is_empty() => {
                 with_balance(&step(shop, texts, order)?)
             }
             Self::Step(_) => step(shop, texts, order)?,
@@ -208,6 +209,18 @@ fn step(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
 }
 
 pub(super) fn balance(texts: Texts, currency: &str, order: &Order) -> String {
+    let words = texts.desk_gift_cards();
+    let refunds = order.valid_bookings(Direction::Refund).filter(|one| one.draw.is_some());
+    match (card_refund_cents(order), refunds.map(|one| one.booking.cents).sum()) {
+        (0, 0) => money_balance(texts, currency, order),
+        (0, cents) => {
+            format!("{} {}", words.gone_back(texts.money(cents, currency)), money_balance(texts, currency, order))
+        }
+        (cents, _) => words.goes_back(texts.money(cents, currency)),
+    }
+}
+
+fn money_balance(texts: Texts, currency: &str, order: &Order) -> String {
     if let Some(cents) = refund_under_way(order) {
         return texts.desk_online().goes_back(texts.money(cents, currency));
     }
@@ -263,6 +276,7 @@ impl Rejection {
                 let text = match prohibition(order, to).filter(|_| problem.status == 409) {
                     Some(Prohibition::Unpaid) => texts.desk_payments().not_packed().into(),
                     Some(Prohibition::UnpaidOnline) => texts.desk_online().not_packed().into(),
+                    Some(Prohibition::UnconfirmedDraws) => texts.desk_gift_cards().awaits_confirmation().into(),
                     Some(Prohibition::PaidBack) => texts.desk_online().stopped_by_refund().into(),
                     Some(Prohibition::AddressErased) => texts.desk_outcomes().address_erased().into(),
                     None if problem.status == 409
@@ -289,7 +303,8 @@ pub(crate) fn refusal(texts: Texts, problem: &Problem) -> String {
         // The service has written these in the operator's language.
         (ProblemKind::MailRefused | ProblemKind::MailNotSent, _) => problem.detail.as_str(),
         (ProblemKind::OrderChanged, _) => texts.desk_orders().order_changed(),
-
+        (ProblemKind::GiftCardRefused, _) => texts.desk_gift_cards().not_revocable(),
+        (ProblemKind::BalancesUnavailable, _) if problem.definite => texts.desk_gift_cards().unavailable(),
         _ if !problem.definite => words.uncertain(),
         (_, 404 | 409) => words.step_refused(),
         (_, 400 | 422) => words.incomplete(),

@@ -4,11 +4,14 @@ use super::next_action::NextAction;
 use super::times::Times;
 use super::{online, online_refund};
 use domain::Fulfilment;
+use domain::balance::BalanceId;
 use domain::booking::{Booking, Direction, Method, RecordedBooking};
+use domain::draw::{BalanceEvent, DrawKey};
 use domain::event::EventKind;
+use domain::gift_card::CardKey;
 use domain::order::Order;
 use order_rules::step_obstacle::awaits_cancellation;
-use order_rules::{advance_payment, online_payment};
+use order_rules::{advance_payment, balances, online_payment};
 use settings::payment_method;
 use shop::Shop;
 use shop::orders::balance::last_day_to_pay;
@@ -32,6 +35,10 @@ pub(super) struct Payments {
     pub(super) sums: Vec<Fact>,
     /// The other bookings that are possible.
     pub(super) forms: Vec<AmountForm>,
+    /// Whether staff can take a gift card as a payment.
+    pub(super) takes_card: bool,
+    /// The card that the order has bought.
+    pub(super) bought_card: Option<BalanceId>,
 }
 
 /// The form that marks an order as collected and records its payment.
@@ -57,6 +64,11 @@ pub(super) struct BookingRow {
     pub(super) dashboard: Option<String>,
     /// How much its reversal sends back to the customer's card.
     pub(super) refund: Option<String>,
+    /// The gift card that has paid or got the money.
+    pub(super) card: Option<BalanceId>,
+    pub(super) is_by_hand: bool,
+    /// The draw, if staff have taken the card and can undo that.
+    pub(super) undoable_draw: Option<DrawKey>,
 }
 
 /// The form for a payment or a refund.
@@ -83,7 +95,12 @@ pub(super) struct MethodChoice {
 impl Payments {
     pub(super) fn new(shop: &Shop, texts: Texts, times: &Times, order: &Order, next: NextAction) -> Self {
         let money = |cents| texts.money(cents, &shop.currency);
-        let row = |RecordedBooking { booking, at_ms, reversed_ms }: RecordedBooking| {
+        let issued_card = |key| {
+            order
+                .has_balance_event(BalanceEvent::Issued(key))
+                .then(|| shop.gift_cards.keys.order_card_id(order.id, key))
+        };
+        let row = |RecordedBooking { booking, at_ms, reversed_ms, draw }: RecordedBooking| {
             let reference = order.booking_reference(booking);
             let refund_cents = online_refund::after_event(order, EventKind::Reversed(booking));
             BookingRow {
@@ -91,8 +108,13 @@ impl Payments {
                 name: if order.is_chargeback(booking) {
                     texts.desk_online().chargeback().into()
                 } else {
-                    booking_name(texts, booking.direction, booking.method)
+                    let ending = draw.and_then(|key| order.card_ending(key)).map(|ending| format!(" …{ending}"));
+                    booking_name(texts, booking.direction, booking.method) + &ending.unwrap_or_default()
                 },
+                card: draw.map(|key| key.balance).or_else(|| issued_card(CardKey::from_booking(booking))),
+                is_by_hand: booking.is_by_hand(),
+                undoable_draw: draw
+                    .filter(|key| booking.direction == Direction::Payment && balances::is_undoable(order, *key)),
                 amount: money(booking.cents),
                 before: booking.before,
                 form_number: booking.form,
@@ -119,7 +141,11 @@ impl Payments {
         let next_form =
             forms.iter().position(|form| next == NextAction::Book(form.direction)).map(|nth| forms.remove(nth));
         Self {
-            remark: online::remark(texts, &shop.currency, order).or_else(|| remark(shop, texts, order)),
+            remark: card_remark(texts, &shop.currency, order)
+                .or_else(|| online::remark(texts, &shop.currency, order))
+                .or_else(|| remark(shop, texts, order)),
+            takes_card: shop.settings.current().has_gift_cards() && balances::takes_card(order),
+            bought_card: issued_card(CardKey::BOUGHT),
             way: order.terms.as_ref().map_or("", |terms| payment_method::label(terms.payment, terms.handover, texts)),
             next_form,
             handover: takes_payment_at_handover(order).then(|| HandoverForm {
@@ -157,6 +183,8 @@ pub(crate) const fn method_name(texts: Texts, method: Method) -> &'static str {
         Method::Transfer => texts.desk_payments().transfer(),
         Method::Cheque => texts.desk_payments().cheque(),
         Method::Online => texts.desk_online().method(),
+        Method::GiftCard => texts.gift_cards().gift_card(),
+        Method::StoreCredit => texts.gift_cards().store_credit(),
     }
 }
 
@@ -179,6 +207,20 @@ pub(super) fn takes_payment_at_handover(order: &Order) -> bool {
             .terms
             .as_ref()
             .is_none_or(|terms| payment_method::is_taken_at_handover(terms.payment) || terms.payment.is_online())
+}
+
+/// Says what an order waits for from its gift cards.
+fn card_remark(texts: Texts, currency: &str, order: &Order) -> Option<String> {
+    let words = texts.desk_gift_cards();
+    if balances::awaits_draws(order) || balances::has_open_request(order) {
+        return Some(words.awaits_confirmation().into());
+    }
+    if balances::has_refund_to_blocked_card(order) {
+        return Some(words.refunded_to_blocked().into());
+    }
+    Some(balances::card_refund_cents(order))
+        .filter(|cents| *cents > 0)
+        .map(|cents| words.goes_back(texts.money(cents, currency)))
 }
 
 fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
@@ -204,11 +246,16 @@ fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
             texts.desk_payments().lapses(texts.deadline(deadline_ms.unwrap_or(ms), settings.zone()).shown)
         }
         None if advance_payment::is_deadline_lifted(order) => texts.desk_waiting().deadline_lifted().into(),
-        None if order.paid_cents() <= order.refunded_cents() => texts.desk_waiting().not_told().into(),
+        None if !order.holds_other_money() && order.sold_cents() > 0 => texts.desk_waiting().not_told().into(),
         None => texts.desk_payments().partly_paid(texts.day(last_day_to_pay(&settings, order)?)),
     };
     let open = texts.money(order.payment_due_cents(), &shop.currency);
-    Some(format!("{} {outlook}", texts.desk_payments().not_paid(open)))
+    let reason = if order.buys_gift_card() {
+        texts.desk_gift_cards().not_paid(open)
+    } else {
+        texts.desk_payments().not_paid(open)
+    };
+    Some(format!("{reason} {outlook}"))
 }
 
 fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
@@ -233,7 +280,10 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
         amount: typed(online_payment::bookable_cents(order, Direction::Payment)),
         methods: method_choices(texts, &Method::BY_HAND, method),
     };
-    let refund = (order.paid_cents() > order.refunded_cents()).then(|| AmountForm {
+    let store_credit = Some(Method::StoreCredit).filter(|_| balances::takes_store_credit(order));
+    let refund_methods: Vec<Method> = Method::BY_HAND.into_iter().chain(store_credit).collect();
+    // A gift card gets its money back by itself.
+    let refund = order.holds_other_money().then(|| AmountForm {
         direction: Direction::Refund,
         what: "refunded",
         due: Fact {
@@ -249,13 +299,16 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
         button: texts.desk_payments().mark_refunded(),
         hint: if is_stopped { texts.desk_online().other_refund_hint() } else { texts.desk_payments().refund_hint() },
         amount: typed(online_payment::staff_refund_cents(order)),
-        methods: method_choices(texts, &Method::BY_HAND, method),
+        methods: method_choices(texts, &refund_methods, method),
     });
     std::iter::once(payment).chain(refund).filter(|form| offers_form(order, form.direction)).collect()
 }
 
 /// An order that is paid online has a form only for money that is due, and that the provider does not move.
 fn offers_form(order: &Order, direction: Direction) -> bool {
+    if balances::awaits_draws(order) {
+        return false;
+    }
     let due_cents = online_payment::bookable_cents(order, direction);
     !order.is_paid_online()
         || (due_cents > 0 || order.is_paid_in_shop()) && online_payment::takes_booking(order, direction)

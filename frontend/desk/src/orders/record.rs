@@ -29,6 +29,8 @@ pub(crate) struct EventForm {
     disposal: Option<Disposal>,
     credit: bool,
     keep_delivery: bool,
+    /// The random number of the page, if the refund is to be store credit.
+    store_credit: Option<u32>,
     /// The time of the event of a mail that is to be sent once more, in Unix milliseconds.
     mail: u64,
 }
@@ -80,7 +82,12 @@ pub(crate) async fn submit(
     let (result, done) = match (form.what.as_str(), returned_copies, form.mail_to_repeat(&order)) {
         ("paid", ..) => (orders.mark_paid(&order, form.cents, by).await, Done::Booked),
         ("refunded", ..) => (orders.mark_refunded(&order, form.cents, by).await, Done::Booked),
-        ("returned", Some(copies), _) => (orders.record_return(&order, copies, by).await, Done::Returned),
+        ("returned", Some(copies), _) => match form.store_credit {
+            Some(number) => {
+                (Box::pin(orders.record_return_for_credit(&order, copies, number, by)).await, Done::Returned)
+            }
+            None => (orders.record_return(&order, copies, by).await, Done::Returned),
+        },
         ("resend", ..) => (Box::pin(orders.resend_mails(order, texts)).await, Done::Resent),
         ("repeat", _, Some(mail)) => {
             (Box::pin(orders.repeat_mail(&order, (mail, form.before as usize), by, texts)).await, Done::Resent)

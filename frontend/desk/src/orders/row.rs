@@ -188,6 +188,7 @@ async fn titles(shop: &Shop, texts: Texts, order: &Order) -> Titles {
     for line in lines.iter().copied().take(NAMED_LINES) {
         let title = match order.sold_book(line.item) {
             Some(_) => texts.sold_title(order, line.item),
+            None if order.buys_gift_card() => texts.sold_title(order, line.item),
             None => title_of(shop, texts, line.item).await,
         };
         names.push(if copies(line) == 1 { title } else { format!("{} × {title}", copies(line)) });

@@ -46,6 +46,7 @@ pub(super) fn step_name(texts: Texts, order: &Order, to: Fulfilment) -> &'static
         Fulfilment::Placed if order.is_counter_sale() => texts.desk_order_page().sold_at_counter(),
         Fulfilment::Placed => texts.desk_orders().placed(),
         Fulfilment::Packed => texts.desk_orders().packed(),
+        Fulfilment::Shipped if order.buys_gift_card() => texts.gift_cards().issued(),
         Fulfilment::Shipped if order.is_delivery() => texts.desk_order_page().shipped(),
         Fulfilment::Shipped => texts.desk_order_page().handed_over(),
         Fulfilment::Cancelled if advance_payment::has_lapsed(order) => texts.desk_payments().lapsed(),
@@ -72,7 +73,7 @@ pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<ProgressS
         status: StepStatus::Taken,
     });
     let state = order.fulfilment();
-    let packed = taken(Fulfilment::Packed).filter(|_| !order.is_counter_sale());
+    let packed = taken(Fulfilment::Packed).filter(|_| !order.is_counter_sale() && !order.buys_gift_card());
     let last = taken(state).filter(|_| state.next().is_empty());
     let released = order.release().map(|(ms, _)| ProgressStep {
         name: texts.waiting().books_here(),
@@ -91,6 +92,9 @@ pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<ProgressS
         texts.desk_payments().awaited()
     };
     match state {
+        Fulfilment::Placed if order.buys_gift_card() => {
+            steps.extend([current(awaited, String::new()), to_come(leaving)]);
+        }
         Fulfilment::Placed if order_rules::listing::Tab::Waiting.contains(order) => {
             steps.extend([
                 current(texts.waiting().state(), String::new()),
@@ -122,7 +126,7 @@ fn payment_step(texts: Texts, order: &Order) -> Option<(&'static str, u64)> {
     if order.is_paid_online() {
         let name =
             if order.has_test_payment() { texts.desk_online().test_payment() } else { texts.desk_online().paid() };
-        return Some((name, order.valid_bookings(Direction::Payment).next()?.at_ms));
+        return Some((name, order.valid_bookings(Direction::Payment).find(|one| one.draw.is_none())?.at_ms));
     }
     advance_payment::deadline_ms(order)?;
     Some((texts.desk_order_page().paid_in_advance(), order.paid_in_full_ms()?))

@@ -75,6 +75,10 @@ pub(super) async fn download(
     if shop.settings.current().is_american() {
         tables.push(("zip-codes.csv", files::zip_codes(&shop, dialect, &report).await?));
     }
+    if shop.settings.current().has_gift_cards() {
+        let cards = shop.gift_cards.report(period).await?;
+        tables.push(("gift-cards.csv", crate::gift_cards::report::table(dialect, &cards, period, &shop.currency)));
+    }
     let tables = stream::iter(tables)
         .map(|(name, table)| Ok((name.to_owned(), Some(format!("{BYTE_ORDER_MARK}{table}").into_bytes()))));
     let documents =

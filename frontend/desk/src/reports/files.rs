@@ -2,7 +2,7 @@
 
 use super::period::ReportQuery;
 use crate::access::Administrator;
-use crate::csv;
+use crate::{csv, gift_cards};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::billing::DocumentKind;
@@ -36,7 +36,7 @@ pub(crate) async fn download(
 }
 
 /// The names that [`respond`] knows.
-pub const NAMES: [&str; 9] = [
+pub const NAMES: [&str; 10] = [
     "takings.csv",
     "invoices.csv",
     "payments.csv",
@@ -46,6 +46,7 @@ pub const NAMES: [&str; 9] = [
     "reorder.csv",
     "till-books.csv",
     "accounts.zip",
+    "gift-cards.csv",
 ];
 
 /// Returns a report, for the period and with the separator in the request's query.
@@ -67,6 +68,9 @@ pub async fn respond(
         "payments.csv" => payments(dialect, &report.await?, &period, &shop.currency),
         "zip-codes.csv" => zip_codes(&shop, dialect, &report.await?).await?,
         "titles.csv" => super::titles::table(&shop, dialect, &report.await?.by_title).await?,
+        "gift-cards.csv" => {
+            gift_cards::report::table(dialect, &shop.gift_cards.report(&period).await?, &period, &shop.currency)
+        }
         "stock.csv" => return super::stock::download(shop.clone(), dialect).await,
         "till-books.csv" => return crate::till::export::file(shop.clone(), texts, dialect).await,
         "accounts.zip" => return super::archive::download(shop.clone(), texts, dialect, &period).await,
@@ -244,6 +248,7 @@ pub(super) fn payments(dialect: Dialect, report: &Report, period: &Period, curre
         "reference",
         "at_counter",
         "test",
+        "buys_gift_card",
     ]);
     let mut payments = Vec::from_iter(&report.payments);
     payments.sort_by_key(|payment| (payment.at_ms, payment.order));
@@ -268,6 +273,7 @@ pub(super) fn payments(dialect: Dialect, report: &Report, period: &Period, curre
             payment.reference.as_ref().map_or("", |reference| reference.0.as_str()),
             csv::flag(matches!(payment.booking.method, Some(Method::Cash | Method::Card))),
             csv::flag(payment.is_test),
+            csv::flag(payment.is_for_gift_card),
         ]);
     }
     table

@@ -19,6 +19,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(orders::detail::show)
             .post(orders::bookings::submit)
             .example("token=x&what=paid&before=0&amount=12.50&method=cash"),
+        page_at("/desk/orders/{id}/gift-card")
+            .read(orders::detail::show)
+            .post(orders::card_payment::submit)
+            .example("token=x&form=7&code=7K2M-Q9XD-04TB-HR5W"),
         page_at("/desk/orders/{id}/notes")
             .body_up_to(32 * 1024)
             .read(orders::detail::show)

@@ -57,6 +57,8 @@ pub(super) enum Fault {
     Connections { frontends: Vec<String> },
     /// `webhook_url` does not take the changes of orders.
     Webhook(CallFailure),
+    /// So many gift cards have paid more than their value.
+    OverdrawnCards(u64),
 }
 
 /// The address of a machine; `None` if the shop has only one.
@@ -103,6 +105,7 @@ impl Fault {
             Self::VisitorLimit => AlarmKind::VisitorLimit,
             Self::Connections { .. } => AlarmKind::Connections,
             Self::Webhook(_) => AlarmKind::Webhook,
+            Self::OverdrawnCards(_) => AlarmKind::OverdrawnCard,
         }
     }
 

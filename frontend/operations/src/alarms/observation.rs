@@ -25,6 +25,7 @@ pub(super) struct Observation {
     pub(super) replicas: Vec<Replica>,
     pub(super) shares_database: bool,
     pub(super) stranded: StrandedAlarm,
+    pub(super) overdrawn_cards: u64,
     pub(super) mail: Option<Translations>,
     pub(super) backup: Option<BackupFault>,
     pub(super) offsite: Option<OffsiteFault>,
@@ -103,6 +104,7 @@ impl Observation {
         faults.extend(self.certificate_fault());
         faults.extend(self.payment.map(Fault::Payment));
         faults.extend(self.webhook.map(Fault::Webhook));
+        faults.extend((self.overdrawn_cards > 0).then_some(Fault::OverdrawnCards(self.overdrawn_cards)));
         faults.extend(self.unpaid_stock.and_then(UnpaidStock::fault));
         faults.extend(self.shared_address.map(Fault::SharedAddress));
         faults.extend(self.has_refused_visitor.then_some(Fault::VisitorLimit));
@@ -122,7 +124,7 @@ impl Observation {
             Fault::Disk { machine, is_full: false, .. } if self.disk_fault(machine.as_deref()).is_some() => true,
             Fault::Clock { machine, .. } => self.answering_at(machine.as_deref()).next().is_none(),
             Fault::Disk { replicas: names, .. } | Fault::Certificate { frontends: names, .. } => is_silent(names),
-            Fault::Stranded { .. } => !self.in_tier(Tier::Catalog).any(Replica::answers),
+            Fault::Stranded { .. } | Fault::OverdrawnCards(_) => !self.in_tier(Tier::Catalog).any(Replica::answers),
             // Their settings are in the cart tier.
             Fault::Mail(_) | Fault::Payment(_) | Fault::Webhook(_) => self.stops_carts(),
             Fault::UnpaidOrders { .. } => self.unpaid_stock.is_none(),

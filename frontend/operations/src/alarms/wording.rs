@@ -96,6 +96,7 @@ fn title(texts: Texts, fault: &Fault) -> String {
         Fault::VisitorLimit => words.visitor_limit().into(),
         Fault::Connections { .. } => words.connections().into(),
         Fault::Webhook(_) => words.webhook().into(),
+        Fault::OverdrawnCards(_) => texts.desk_gift_cards().alarm().into(),
     }
 }
 
@@ -242,6 +243,7 @@ impl Writer<'_> {
             Fault::VisitorLimit => words.visitor_limit_text().into(),
             Fault::Connections { .. } => words.connections_text(fault.subject()),
             Fault::Webhook(failure) => words.webhook_text(failure.describe(self.texts)),
+            Fault::OverdrawnCards(count) => self.texts.desk_gift_cards().alarm_text(count),
         }
     }
 
@@ -268,6 +270,7 @@ impl Writer<'_> {
             Fault::VisitorLimit => words.visitor_limit_action(),
             Fault::Connections { .. } => words.connections_action(),
             Fault::Webhook(_) => words.webhook_action(),
+            Fault::OverdrawnCards(_) => self.texts.desk_gift_cards().alarm_action(),
         }
     }
 
@@ -288,6 +291,7 @@ impl Writer<'_> {
             | Fault::SharedAddress(_)
             | Fault::Connections { .. }
             | Fault::Webhook(_)
+            | Fault::OverdrawnCards(_)
             | Fault::Disk { .. }
             | Fault::Certificate { .. }
             | Fault::Clock { .. }

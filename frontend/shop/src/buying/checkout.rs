@@ -10,20 +10,24 @@
 //! The receipt contains the new state of each sold book. We merge those states into the cache before responding, so the
 //! customer's next lookup is a cache hit that shows the new stock.
 
+mod gift_card;
 mod later;
 mod limits;
 mod total;
 
+pub use gift_card::CardPurchase;
 pub use tier_clients::orders::PurchaseError;
 pub use total::order_totals;
 
 use crate::books::browse::Browse;
 use crate::common::currency::Currency;
 use crate::order_reader::OrderReader;
+use crate::orders::OrderBalances;
 use crate::orders::visitor_limits::VisitorLimits;
 use crate::people::customers::Customers;
 use crate::stock::queues::Queues;
 use cluster::Secrets;
+use domain::customer::Terms;
 use domain::event::EventKind;
 use domain::follow_up::ShopMail;
 use domain::order::{Purchase, Receipt};
@@ -84,6 +88,7 @@ pub struct Checkout {
     customers: Arc<Customers>,
     settings: Arc<SettingsStore>,
     queues: Arc<Queues>,
+    balances: Arc<OrderBalances>,
     currency: Arc<Currency>,
     limits: Arc<VisitorLimits>,
     /// The namespace of the shop's order ids.
@@ -99,6 +104,7 @@ impl Checkout {
     pub(crate) fn new(
         reader: &OrderReader,
         queues: &Arc<Queues>,
+        balances: &Arc<OrderBalances>,
         currency: &Arc<Currency>,
         limits: &Arc<VisitorLimits>,
         secrets: &Secrets,
@@ -109,6 +115,7 @@ impl Checkout {
             customers: Arc::clone(&reader.customers),
             settings: Arc::clone(&reader.settings),
             queues: Arc::clone(queues),
+            balances: Arc::clone(balances),
             currency: Arc::clone(currency),
             limits: Arc::clone(limits),
             shop: domain::ids::shop_namespace(secrets.names.expose()),
@@ -204,7 +211,7 @@ impl Checkout {
         from: Option<Address>,
         seen: &mut Seen,
     ) -> Result<Bought, PurchaseError> {
-        let purchase = self.with_discount(purchase, recipient, seen).await?;
+        let purchase = self.with_quote(purchase, recipient, seen).await?;
         let (purchase, later) = self.set_later_order_apart(purchase, recipient, seen).await?;
         // Only a delivery has a price that depends on the books.
         let books_cents = match recipient.shipment {
@@ -215,9 +222,10 @@ impl Checkout {
         let sender = from.and_then(|from| self.limits.network_code(from)).map(|code| code.to_string());
         let sealed = self.customers.seal_with_sender(&recipient.customer, sender.as_deref());
         let id = sealed.id;
+        let draws = recipient.draws(|| total::amounts(recipient, &purchase.quote).total_cents());
         let purchase = Purchase {
             customer: Some(Box::new(sealed)),
-            terms: Some(Box::new(recipient.terms(id, books_cents, &purchase.basket, later))),
+            terms: Some(Box::new(Terms { draws, ..recipient.terms(id, books_cents, &purchase.basket, later) })),
             taxes: Some(Box::new(recipient.taxes.clone())),
             ..purchase
         };
@@ -226,15 +234,18 @@ impl Checkout {
         Ok(Bought { receipt, customer })
     }
 
-    /// Only a quote brings a discount to the catalog. A program's purchase has none, and a resumed attempt that of another basket.
-    async fn with_discount(
+    /// Only a quote brings a discount to the catalog, or fixes the total that gift cards share. A program's purchase has none, and
+    /// a resumed attempt that of another basket.
+    async fn with_quote(
         &self,
         purchase: Purchase,
         recipient: &Recipient,
         seen: &Seen,
     ) -> Result<Purchase, PurchaseError> {
         let quoted = purchase.quote.iter().map(|one| Line { item: one.line.item, quantity: one.line.quantity });
-        if recipient.discount().is_none() || quoted.eq(purchase.basket.lines().iter().copied()) {
+        if recipient.discount().is_none() && !recipient.has_cards()
+            || quoted.eq(purchase.basket.lines().iter().copied())
+        {
             return Ok(purchase);
         }
         let quote = self.quote_for(purchase.basket.lines(), Some(recipient), seen).await;
@@ -254,7 +265,8 @@ impl Checkout {
         }
     }
 
-    /// Sends the purchase to the order tier, and updates the cache from the outcome.
+    /// Sends the purchase to the order tier, and updates the cache from the outcome. If the order then loses the race for a gift
+    /// card or a limited code, it is returned as cancelled: see [`order_rules::balances::checkout_refusal`].
     async fn execute(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
         let asked_at = Instant::now();
         let request_id = request_id::current().unwrap_or_else(RequestId::fresh).to_string();
@@ -271,6 +283,7 @@ impl Checkout {
         self.purchases.fetch_add(1, Ordering::Relaxed);
         self.browse.absorb_sale(&receipt.items, asked_at);
         seen.remember_order(&receipt, clock::now_ms() / 1000);
+        let receipt = Receipt { order: self.balances.follow(receipt.order).await, ..receipt };
         self.queues.after_sale(&receipt.order).await;
         Ok(receipt)
     }

@@ -1,30 +1,25 @@
 //! [`Codes`]: stores the shop's discount codes, and looks up those that customers enter. `pricing::Discount` applies them.
 
 use crate::common::currency::Currency;
+use crate::common::guesses::Guesses;
+use crate::common::internal_setting::save_internal_setting;
 use crate::common::shop_object::ShopObject;
+use crate::gift_cards::GiftCards;
 use crdt::{Line, Lines};
 use domain::calendar::Date;
 use domain::discount::{CodeName, DiscountName};
+use domain::draw::{Draw, DrawKey, DrawKind};
 use domain::{Problem, ProblemKind};
 use own_pages::PageStore;
 use pricing::{Discount, DiscountCode, Inapplicable, Scope};
-use serve::clock;
-use session::rate_limiter::{Address, RateLimited, RateLimiter};
-use settings::{SaveError, Setting, SettingsForm, SettingsStore};
-use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
-use text::ENGLISH;
+use session::rate_limiter::{Address, RateLimited};
+use settings::{Setting, SettingsStore};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use tier_clients::objects::Objects;
 
 pub const MAX_CODES: usize = 1_000;
 const FIELD: &str = "code";
-/// The different codes that one visitor may try at once, and the time after which they may try another one.
-const OWN_GUESSES: (u32, Duration) = (10, Duration::from_secs(30));
-/// The same for an address that many visitors share.
-const SHARED_GUESSES: (u32, Duration) = (200, Duration::from_secs(1));
-/// How long a repeated code counts as the same guess. Each change in the checkout sends the code again.
-const REPEAT_TIME: Duration = Duration::from_hours(1);
 
 /// Why a customer does not get a code's discount. The texts are those of the API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -35,6 +30,8 @@ pub enum CodeError {
     NotYet(Date),
     #[error("This code was valid until {0}")]
     Expired(Date),
+    #[error("This code has been used as often as it may be")]
+    UsedUp,
     #[error(transparent)]
     Inapplicable(#[from] Inapplicable),
     #[error(transparent)]
@@ -49,9 +46,11 @@ impl From<CodeError> for Problem {
         match error {
             CodeError::TooManyGuesses(limited) => limited.into(),
             CodeError::Unavailable => Self::definite(503, ProblemKind::NotNow, detail),
-            CodeError::Unknown | CodeError::NotYet(_) | CodeError::Expired(_) | CodeError::Inapplicable(_) => {
-                Self::definite(409, ProblemKind::CodeRefused, detail).at("discount_code")
-            }
+            CodeError::Unknown
+            | CodeError::NotYet(_)
+            | CodeError::Expired(_)
+            | CodeError::UsedUp
+            | CodeError::Inapplicable(_) => Self::definite(409, ProblemKind::CodeRefused, detail).at("discount_code"),
         }
     }
 }
@@ -70,31 +69,33 @@ pub struct Codes {
     object: ShopObject,
     settings: Arc<SettingsStore>,
     currency: Arc<Currency>,
-    own_guesses: RateLimiter,
-    shared_guesses: RateLimiter,
-    /// Locked while a guess is counted, so that a refused one does not pass as its own repeat.
-    repeats: Mutex<RateLimiter>,
+    cards: Arc<GiftCards>,
+    guesses: Guesses,
 }
 
 impl Codes {
-    pub(crate) fn new(objects: &Objects, settings: Arc<SettingsStore>, currency: Arc<Currency>) -> Self {
+    pub(crate) fn new(
+        objects: &Objects,
+        settings: &Arc<SettingsStore>,
+        currency: &Arc<Currency>,
+        cards: &Arc<GiftCards>,
+    ) -> Self {
         Self {
             object: ShopObject::new(objects.clone(), "discount-codes"),
-            settings,
-            currency,
-            own_guesses: RateLimiter::new(OWN_GUESSES.0, OWN_GUESSES.1),
-            shared_guesses: RateLimiter::new(SHARED_GUESSES.0, SHARED_GUESSES.1),
-            repeats: Mutex::new(RateLimiter::new(1, REPEAT_TIME)),
+            settings: Arc::clone(settings),
+            currency: Arc::clone(currency),
+            cards: Arc::clone(cards),
+            guesses: Guesses::new(),
         }
     }
 
     /// Returns the discount of a code that a customer has typed, if it is valid today.
     pub async fn discount(&self, typed: &str, from: Address, pages: &PageStore) -> Result<Discount, CodeError> {
         let name: CodeName = typed.parse().map_err(|_| CodeError::Unknown)?;
-        self.count_guess(&name, from)?;
+        self.guesses.count(name.as_str(), from)?;
         let settings = self.settings.loaded().await.map_err(|_| CodeError::Unavailable)?;
         let lines = self.object.lines().await.map_err(|_| CodeError::Unavailable)?;
-        let DiscountCode { name, benefit, scope, minimum, days } =
+        let DiscountCode { name, benefit, scope, minimum, days, max_uses } =
             lines.get(name.as_str()).and_then(read).ok_or(CodeError::Unknown)?;
         if let Some(first) = days.first.filter(|first| settings.today() < *first) {
             return Err(CodeError::NotYet(first));
@@ -112,21 +113,30 @@ impl Codes {
             Scope::Everything | Scope::Topic(_) => BTreeSet::new(),
         };
         let rules = settings.discount_rules(&self.currency);
-        Ok(Discount { name: DiscountName::Code(name), benefit, scope, page_books, minimum, rules })
+        let draw = match max_uses {
+            Some(max_uses) => Some(self.limited_use(&name, max_uses).await?),
+            None => None,
+        };
+        Ok(Discount { name: DiscountName::Code(name), benefit, scope, page_books, minimum, rules, draw })
     }
 
-    /// A valid code counts too. Otherwise the refusal of a visitor who has guessed too often would say that a code is wrong.
-    fn count_guess(&self, name: &CodeName, from: Address) -> Result<(), RateLimited> {
-        let (guess, now_ms) = ((from, name.as_str()), clock::steady_ms());
-        let repeats = self.repeats.lock().unwrap_or_else(PoisonError::into_inner);
-        if repeats.take(&guess, now_ms).is_err() {
-            return Ok(());
+    /// Returns the draw that takes one use of a limited code, if one is left.
+    async fn limited_use(&self, name: &CodeName, max_uses: u32) -> Result<Draw, CodeError> {
+        let balance = self.cards.keys.discount_id(name);
+        let states = self.cards.states(&[balance]).await.map_err(|_| CodeError::Unavailable)?;
+        if states.balances.get(&balance).is_some_and(|state| state.used >= max_uses.into()) {
+            return Err(CodeError::UsedUp);
         }
-        let guesses = match from {
-            Address::Own(_) => &self.own_guesses,
-            Address::Shared(_) => &self.shared_guesses,
-        };
-        guesses.take(&from, now_ms).inspect_err(|_| repeats.give_back(&guess))
+        let draw = Draw { kind: DrawKind::Use { max_uses }, key: DrawKey { balance, form: 0 } };
+        states.is_available.then_some(draw).ok_or(CodeError::Unavailable)
+    }
+
+    /// Returns how often each of these codes has been used while it had a limit.
+    pub async fn uses(&self, codes: &[DiscountCode]) -> Result<BTreeMap<CodeName, u64>, Problem> {
+        let limited = || codes.iter().filter(|code| code.max_uses.is_some()).map(|code| &code.name);
+        let ids: Vec<_> = limited().map(|name| self.cards.keys.discount_id(name)).collect();
+        let balances = self.cards.balances(&ids).await?;
+        Ok(limited().cloned().zip(ids.iter().map(|id| balances.get(id).map_or(0, |balance| balance.used))).collect())
     }
 
     /// Returns all codes, by name.
@@ -174,14 +184,8 @@ impl Codes {
 
     /// Tells all frontends whether to ask customers for a code.
     async fn announce(&self, has_codes: bool) -> Result<(), Problem> {
-        let texts = [(Setting::HasCodes, if has_codes { "yes" } else { "" }.to_owned())].into();
-        match self.settings.save(&SettingsForm { texts, ..SettingsForm::default() }, &self.currency, ENGLISH).await {
-            Ok(_) => Ok(()),
-            Err(SaveError::Store(error)) => Err(error.into()),
-            Err(SaveError::Refused(..)) => {
-                Err(Problem::definite(409, ProblemKind::Refused, "The settings have an error. Correct that first."))
-            }
-        }
+        let text = if has_codes { "yes" } else { "" };
+        save_internal_setting(&self.settings, &self.currency, Setting::HasCodes, text.into()).await
     }
 }
 

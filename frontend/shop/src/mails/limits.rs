@@ -93,6 +93,7 @@ const fn is_counted(mail: Mail) -> bool {
         | Mail::Reissue(_)
         | Mail::Removed(_)
         | Mail::Tracking(_)
+        | Mail::GiftCard(_)
         | Mail::Reminder
         | Mail::Uncollected => false,
     }

@@ -6,6 +6,7 @@ use domain::billing::Document;
 use domain::calendar::Date;
 use domain::order::Order;
 use order_rules::advance_payment;
+use order_rules::balances::awaits_draws;
 use settings::{Setting, ShopSettings, payment_method};
 use text::{Fact, Texts};
 
@@ -52,7 +53,7 @@ pub struct PaymentRequest {
 impl PaymentRequest {
     /// The request for an order with a customer; `None` if nothing is open, or it can't be paid any more.
     pub fn new(settings: &ShopSettings, texts: Texts, currency: &str, order: &Order) -> Option<Self> {
-        if order.has_lost_copies() {
+        if order.has_lost_copies() || awaits_draws(order) {
             return None;
         }
         let (payment, handover) = order.terms.as_ref().map(|terms| (terms.payment, terms.handover))?;
@@ -92,7 +93,7 @@ impl PaymentRequest {
         // The instructions for a payment in advance announce the lapse.
         let sentence = if !payment_method::is_in_advance(payment) || advance_payment::lapse_ms(order).is_some() {
             payment_method::instructions(payment, handover, texts)
-        } else if order.paid_cents() > 0 {
+        } else if order.holds_other_money() {
             texts.payments().pay_rest()
         } else {
             texts.payments().pay_amount()

@@ -3,7 +3,7 @@
 use super::balance::{Balance, PaymentRequest};
 use super::packing::{lapses_uncollected, last_day_to_collect};
 use super::progress;
-use super::progress::online;
+use super::progress::{cards, online};
 use super::totals::Totals;
 use crate::mails::Draft;
 use crate::mails::typed_text::{has_link, without_links};
@@ -43,6 +43,7 @@ const fn name_in_settings(mail: Mail) -> &'static str {
         Mail::Reminder => "reminder",
         Mail::Uncollected => "uncollected",
         Mail::Reissue(_) => "reissue",
+        Mail::GiftCard(_) => "gift-card",
         Mail::Document(0) => "invoice",
         Mail::Document(_) => "credit",
     }
@@ -100,6 +101,10 @@ impl<'a> Opening<'a> {
             Mail::Received if is_unpaid && !order.is_paid_on_arrival() => {
                 Self { subject, text: words.never_paid_text(), button }
             }
+            Mail::Received if order.buys_gift_card() => {
+                Self { subject, text: texts.gift_cards().received_text(), button }
+            }
+            Mail::Lapsed if order.buys_gift_card() => Self { subject, text: texts.gift_cards().lapsed_text(), button },
             Mail::Lapsed if is_unpaid && order.is_gift() => Self { subject, text: words.lapsed_gift_text(), button },
             Mail::Lapsed if is_unpaid => Self { subject, text: words.lapsed_text(), button: words.order_again() },
             Mail::Withdrawn(_) if !settings.return_policy(order).is_statutory => {
@@ -177,7 +182,7 @@ pub(crate) fn order_mail(
 }
 
 /// A name with a link is an advertisement, so it is left out whole.
-fn greeting(texts: Texts, name: &str) -> String {
+pub(super) fn greeting(texts: Texts, name: &str) -> String {
     if has_link(name) {
         texts.mails().greeting_without_name().into()
     } else {
@@ -223,7 +228,7 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
     match mail {
         Mail::Document(1..) => enclosed(order, mail).into_iter().flat_map(document_rows).collect(),
         // The new invoice may have less than was ordered.
-        Mail::Reissue(_) => Vec::new(),
+        Mail::Reissue(_) | Mail::GiftCard(_) => Vec::new(),
         // The paragraph about the payment has the amount.
         Mail::Refunded(_) if order.online_refunded_cents() == order.refunded_cents() => Vec::new(),
         Mail::Refunded(_) => vec![texts.orders().refunded(texts.money(order.refunded_cents(), currency))],
@@ -361,6 +366,6 @@ fn payment_paragraphs(settings: &ShopSettings, texts: Texts, currency: &str, ord
     settled.extend(refund_due);
     let request = PaymentRequest::new(settings, texts, currency, order);
     let request = request.map(|request| format!("{}\n{}", request.sentence, lines(&request.facts)));
-    let notes = online::money_notes(texts, currency, order).join(" ");
+    let notes = [online::money_notes(texts, currency, order), cards::notes(texts, currency, order)].concat().join(" ");
     std::iter::once(lines(&settled)).chain(request).chain([notes]).collect()
 }

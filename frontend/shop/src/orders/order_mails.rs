@@ -1,6 +1,7 @@
 //! Mails a customer about an order, with its invoice or its credit notes as PDF files. `order_mail_text.rs` has the texts.
 
 use super::OrderService;
+use super::gift_card_mail::gift_card_mail;
 use super::order_mail_text::order_mail;
 use domain::account::Email;
 use domain::customer::SealedCustomer;
@@ -100,8 +101,12 @@ impl OrderService {
         let ends_order =
             is_about_cancellation || matches!((mail, canceller), (Mail::Withdrawn(_), Canceller::Customer));
         let note = if ends_order { self.delivery_note(Texts::for_order(order), order, canceller).await? } else { None };
-        let mut letter =
-            Letter { pdfs, ..order_mail(&settings, &self.currency, order, &customer, mail, &without_file, note) };
+        let mut letter = match order.cards().into_iter().find(|card| Mail::GiftCard(card.key) == mail) {
+            Some(card) => gift_card_mail(&settings, &self.currency, order, &customer, card, &self.gift_cards.keys),
+            None => {
+                Letter { pdfs, ..order_mail(&settings, &self.currency, order, &customer, mail, &without_file, note) }
+            }
+        };
         if order.email_edit_number() > 0 {
             // A mail program drops a Message-ID that it has seen, and both addresses may lead to it.
             letter.id = format!("{}-{}", letter.id, order.email_edit_number());

@@ -11,6 +11,7 @@ pub(crate) use mail_queue::UnfinishedMails;
 use super::OrderService;
 use crate::stock::split_delivery;
 use domain::event::{EventKind, Return};
+use domain::online_payment::provider::Failure;
 use domain::order::Order;
 use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
 use futures::future::join_all;
@@ -63,14 +64,24 @@ impl OrderService {
                 || self.restore.as_ref().is_some_and(|notice| notice.holds(order)))
     }
 
-    /// Issues documents, restocks returns and pays back online at once, so that the next page shows them. The outbox repeats what fails.
+    /// Issues documents, restocks returns and makes refunds at once, so that the next page shows them. The outbox repeats what fails.
     pub(super) async fn do_visible_tasks(&self, order: &Order) {
+        let order = &self.balances.follow(order.clone()).await;
         for (task, _) in tasks(order) {
             if matches!(task, Task::Issue(_) | Task::Restock(_) | Task::Reduce(_) | Task::PassDeliveryOn) {
                 self.try_task(order, task).await;
             }
         }
         self.online_payments.follow_payment(order.clone()).await;
+    }
+
+    /// Does what is open of an order's gift cards and online payment now, within a few seconds. Returns the order as far as it
+    /// has come, and what has stopped its online payment.
+    pub async fn follow_money(&self, order: Order) -> (Order, Option<Failure>) {
+        // The provider is asked only after the cards have paid, and a bought card is issued only after the provider has.
+        let order = self.balances.follow(order).await;
+        let (order, failure) = self.online_payments.follow_payment(order).await;
+        (if order.buys_gift_card() { self.balances.follow(order).await } else { order }, failure)
     }
 
     async fn try_task(&self, order: &Order, task: Task) -> bool {
@@ -86,6 +97,10 @@ impl OrderService {
         let done = match task {
             Task::Issue(_) => return self.documents.issue_documents(order).await,
             Task::Remind | Task::Lapse if self.is_switched_off(order, task).await? => EventKind::Kept,
+            Task::Balances => {
+                let mut order = order.clone();
+                return Box::pin(self.balances.settle(&mut order)).await.map(|()| order);
+            }
             Task::Remind => EventKind::Reminded,
             Task::AnnounceDelay(count) => EventKind::DelayAnnounced(count),
             Task::Reduce(_) => return Box::pin(self.reduce(order)).await,

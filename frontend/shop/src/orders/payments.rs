@@ -1,10 +1,12 @@
 //! Staff record payments, refunds and returned books. `domain::booking` computes what remains open.
 
 use super::OrderService;
-use domain::booking::{Booking, Direction};
+use domain::booking::{Booking, Direction, Method};
 use domain::event::{EventKind, Return};
+use domain::gift_card::CardKey;
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind};
+use order_rules::balances::card_return;
 use order_rules::events::payment_amounts;
 use order_rules::online_payment;
 
@@ -23,7 +25,11 @@ impl OrderService {
 
     /// Takes a booking back as a slip. Its mail is not sent, if it is still in the outbox.
     pub async fn reverse_booking(&self, order: &Order, booking: Booking, by: &OperatorName) -> Result<Order, Problem> {
-        self.record_for_staff(order, EventKind::Reversed(booking), by).await
+        let mut order = order.clone();
+        if booking.method == Some(Method::StoreCredit) {
+            order = Box::pin(self.revoke_card(&order, CardKey::from_booking(booking), by)).await?;
+        }
+        self.record_for_staff(&order, EventKind::Reversed(booking), by).await
     }
 
     /// Records the payment of the whole amount, without a method. A form that is sent twice counts once.
@@ -39,7 +45,12 @@ impl OrderService {
     }
 
     /// Records that books came back. Copies for the shelf go on sale again, and credited ones get a credit note.
+    /// A gift card is taken back first, and always refunded.
     pub async fn record_return(&self, order: &Order, copies: Return, by: &OperatorName) -> Result<Order, Problem> {
+        if order.buys_gift_card() {
+            let order = Box::pin(self.revoke_card(order, CardKey::BOUGHT, by)).await?;
+            return self.record_for_staff(&order, EventKind::Returned(card_return()), by).await;
+        }
         self.record_for_staff(order, EventKind::Returned(copies), by).await
     }
 

@@ -1,5 +1,6 @@
 //! What pages and mails tell a customer about the next steps of an order. This module does no I/O.
 
+pub mod cards;
 pub mod online;
 
 use super::packing::{lapses_uncollected, last_day_to_collect};
@@ -7,6 +8,7 @@ use domain::Fulfilment;
 use domain::customer::Payment;
 use domain::event::MailOutcome;
 use domain::order::Order;
+use order_rules::balances::awaits_draws;
 use order_rules::listing::Tab;
 use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::tasks::{ToDo, mails};
@@ -25,12 +27,14 @@ pub struct Milestone {
 
 /// Whether nothing happens until the customer pays.
 pub fn awaits_payment(order: &Order) -> bool {
-    advance_payment::is_awaited(order) && !order.has_lost_copies()
+    advance_payment::is_awaited(order) && !order.has_lost_copies() && !awaits_draws(order)
 }
 
 /// Returns the state of an order in a few words.
 pub fn state(texts: Texts, order: &Order) -> &'static str {
-    if Tab::Waiting.contains(order) && !awaits_payment(order) {
+    if awaits_draws(order) {
+        texts.gift_cards().being_checked()
+    } else if Tab::Waiting.contains(order) && !awaits_payment(order) {
         texts.waiting().state()
     } else if advance_payment::is_awaited(order) {
         texts.order_page().awaits_payment()
@@ -43,10 +47,10 @@ pub fn state(texts: Texts, order: &Order) -> &'static str {
     }
 }
 
-/// Returns the steps of an order; none if it is cancelled.
+/// Returns the steps of an order; none if it is cancelled, or for a gift card.
 pub fn milestones(texts: Texts, order: &Order) -> Vec<Milestone> {
     let state = order.fulfilment();
-    if state == Fulfilment::Cancelled {
+    if state == Fulfilment::Cancelled || order.buys_gift_card() {
         return Vec::new();
     }
     let (packed, shipped) = if order.is_delivery() {
@@ -79,6 +83,9 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
         Fulfilment::Cancelled if advance_payment::has_lapsed(order) => page.lapsed().into(),
         Fulfilment::Cancelled if uncollected::has_lapsed(order) => page.uncollected().into(),
         Fulfilment::Cancelled => page.cancelled().into(),
+        _ if awaits_draws(order) => texts.gift_cards().check_is_delayed().into(),
+        _ if order.buys_gift_card() && ToDo::Withdrawal.applies_to(order) => texts.returns().will_answer().into(),
+        _ if order.buys_gift_card() => cards::outlook(texts, order).into(),
         Fulfilment::Shipped if ToDo::Withdrawal.applies_to(order) && !settings.return_policy(order).is_statutory => {
             texts.returns().will_answer().into()
         }
@@ -129,7 +136,10 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
 pub fn other_part(texts: Texts, order: &Order) -> Option<String> {
     let words = texts.waiting();
     let is_cancelled = order.fulfilment() == Fulfilment::Cancelled;
-    let later = order.later_order().map(|_| if is_cancelled { words.later_stays() } else { words.later_follows() });
+    let later = order
+        .later_order()
+        .filter(|_| order.has_checkout_draws())
+        .map(|_| if is_cancelled { words.later_stays() } else { words.later_follows() });
     later.map(String::from)
 }
 

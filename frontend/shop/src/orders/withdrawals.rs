@@ -25,7 +25,7 @@ impl OrderService {
         if changed.fulfilment() == Fulfilment::Cancelled && order.fulfilment() != Fulfilment::Cancelled {
             self.record_author(changed.clone(), OperatorName::default()).await;
         }
-        self.online_payments.follow_payment(changed).await;
+        self.follow_money(changed).await;
         Ok(())
     }
 

@@ -207,6 +207,12 @@ pub fn stranded(catalogs: &Fleet) -> StrandedAlarm {
     worst(alarms.map(|seen| seen.detail))
 }
 
+/// Returns the number of gift cards that have paid more than their value.
+pub fn overdrawn_cards(catalogs: &Fleet) -> u64 {
+    let ready = catalogs.view().into_iter().filter(|seen| matches!(seen.state, State::Ready));
+    ready.filter_map(|seen| CatalogDetail::from_json(&seen.detail).overdrawn_cards).max().unwrap_or(0)
+}
+
 /// Catalogs of an earlier version report no alarm, and are left out.
 fn worst(details: impl Iterator<Item = Value>) -> StrandedAlarm {
     let alarms = details.filter_map(|detail| CatalogDetail::from_json(&detail).stranded);

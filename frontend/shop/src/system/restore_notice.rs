@@ -63,6 +63,11 @@ impl RestoreNotice {
         is_shown.then_some(self.restore.backup_ms)
     }
 
+    /// Whether an administrator has yet to dismiss it. A rehearsal shows no notice.
+    pub(crate) fn is_open(&self) -> bool {
+        self.is_dismissed(self.restore) != Some(true) && !self.settings.current().is_rehearsal()
+    }
+
     /// Whether staff have yet to check this order: the restore may have lost its payment or its collection.
     pub(crate) fn holds(&self, order: &Order) -> bool {
         // The clock of a new machine may have been behind.

@@ -3,6 +3,7 @@
 //! Its form has a key that was created with the page. A double click, a reload or the Back button sends the same key, and the
 //! same key never creates a second order. The form also sends the total that it shows, and buys at no other.
 
+mod cards;
 mod choices;
 mod customer;
 mod form;
@@ -34,7 +35,7 @@ use web::failure::{PageRefusal, Retry, RetrySafety};
 use web::page::{no_store, see_other};
 use web::visitor;
 
-pub(super) use page::test_mode_note;
+pub(super) use page::{LegalNote, legal_notes, test_mode_note};
 pub(super) use source::{GiftSource, Source, parse_quantity};
 pub(super) use summary::price_or_free;
 

@@ -141,6 +141,7 @@ fn refusal(shop: &Shop, texts: Texts, error: CodeError, discount: Option<&Discou
         CodeError::NotYet(day) => words.not_yet(texts.day(day)),
         CodeError::Expired(day) => words.expired(texts.day(day)),
         CodeError::TooManyGuesses(limited) => words.too_many_guesses(texts.duration(limited.after_s.get().into())),
+        CodeError::UsedUp => words.used_up().into(),
         CodeError::Unavailable => words.unavailable().into(),
         CodeError::Inapplicable(Inapplicable::OutOfScope) => out_of_scope(shop, texts, discount),
         CodeError::Inapplicable(Inapplicable::OnSale) => words.not_on_sale_books().into(),

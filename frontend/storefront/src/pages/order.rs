@@ -13,6 +13,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::customer::Handover;
 use domain::event::EventKind;
+use domain::gift_card::{CardKey, OrderCard};
 use domain::online_payment::provider::Failure;
 use domain::order::Order;
 use domain::tracking::Tracking;
@@ -20,13 +21,13 @@ use domain::{Fulfilment, Problem};
 use futures::future::join3;
 use online::{Arrival, PaymentStage};
 use order_rules::split_delivery::Canceller;
-use order_rules::{advance_payment, online_payment};
+use order_rules::{advance_payment, balances, online_payment};
 use public_api::customer::Customer;
 use settings::{Setting, ShopSettings};
 use shop::Shop;
 use shop::orders::balance::{Balance, PaymentRequest};
 use shop::orders::progress::online::{is_abandoned, is_test, money_notes};
-use shop::orders::progress::{self, Milestone};
+use shop::orders::progress::{self, Milestone, cards};
 use shop::orders::totals::Totals;
 use text::formats::Moment;
 use text::{Fact, Link, Texts};
@@ -35,6 +36,9 @@ use web::order_lines::OrderLine;
 use web::page::{Frame, cover_href, private_page};
 use web::static_files::ORDER_STYLE_HREF;
 use web::{document, visitor};
+
+/// Seconds after which a page that waits for a gift card loads itself again.
+const DRAWS_REFRESH_S: u64 = 10;
 
 #[derive(Template)]
 #[template(path = "pages/order.html")]
@@ -89,9 +93,14 @@ struct OrderPage {
     /// Whether the page offers to put the books back into the cart.
     offers_refill: bool,
     is_gift: bool,
+    has_books: bool,
     has_later_order: bool,
     /// The link to the later order of the same checkout, while that has to be paid.
     unpaid_later_order: Option<Link>,
+    /// The links to the gift cards that the customer has got.
+    cards: Vec<Link>,
+    /// Whether the order waits for the confirmation of a gift card or a code.
+    awaits_draws: bool,
     /// Where the books and the mails go.
     details: Vec<Fact>,
     /// The links to the documents, and to what the customer can do.
@@ -104,7 +113,7 @@ pub(super) async fn order(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
-    let (order, failure) = &shop.orders.online_payments.follow_payment(order).await;
+    let (order, failure) = &shop.orders.follow_money(order).await;
     let now_ms = serve::clock::trusted_ms();
     let arrival = Arrival::from_query(request.query_string());
     let stage = PaymentStage::new(order, arrival, shop.orders.payments.page_url(order), now_ms);
@@ -157,10 +166,14 @@ pub(super) async fn order(
         }),
         // Ordering again would give awaited copies to the next customer, and lose the terms that staff have agreed.
         has_other_method: order.awaited_lines().is_empty()
+            && !order.buys_gift_card()
             && !online_payment::rounds::apply_to(order)
             && super::refill::may_cancel(order)
             && settings.payment_methods(handover).iter().any(|method| !method.is_online()),
-        offers_refill: is_abandoned(order) && !order.is_gift(),
+        offers_refill: is_abandoned(order) && !order.is_gift() && !order.buys_gift_card(),
+        cards: card_links(texts, &shop.currency, order),
+        awaits_draws: balances::awaits_draws(order),
+        has_books: !order.buys_gift_card(),
         is_gift: order.is_gift(),
         has_later_order: order.later_order().is_some(),
         unpaid_later_order: unpaid_later_order(&shop, texts, order).await.filter(|_| stage.is_none()),
@@ -170,10 +183,14 @@ pub(super) async fn order(
     };
     let mut answer = private_page(StatusCode::OK, &page);
     // With `no-referrer`, a browser hides the origin of the page's forms too, and the shop refuses them over plain HTTP.
-    let policy = if page.stage.is_some() || page.offers_refill { "same-origin" } else { "no-referrer" };
+    let policy =
+        if page.stage.is_some() || page.offers_refill || page.awaits_draws { "same-origin" } else { "no-referrer" };
     answer.headers_mut().insert(REFERRER_POLICY, HeaderValue::from_static(policy));
     if let Some(stage) = &page.stage {
         answer.headers_mut().insert(REFRESH, stage.refresh_s(order, now_ms).into());
+    }
+    if page.awaits_draws {
+        answer.headers_mut().insert(REFRESH, DRAWS_REFRESH_S.into());
     }
     if forwarding::is_requested(&request) {
         // If the provider does not answer, its page won't either.
@@ -240,19 +257,39 @@ fn payment_notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
     } else if let cents @ 1.. = online_payment::staff_refund_cents(order) {
         notes.push(texts.orders().refund_due(texts.money(cents, currency)));
     }
+    notes.extend(cards::notes(texts, currency, order));
     notes
+}
+
+fn card_links(texts: Texts, currency: &str, order: &Order) -> Vec<Link> {
+    let words = texts.gift_cards();
+    let is_valid = |card: &OrderCard| balances::is_ready(order, card.key) && !balances::is_revoked(order, card.key);
+    let link = |OrderCard { key, cents, .. }| {
+        let label = if key == CardKey::BOUGHT {
+            words.open_card().into()
+        } else {
+            words.open_credit(texts.money(cents, currency))
+        };
+        Link::new(format!("/orders/{}/gift-cards/{}", order.id, key.0), label)
+    };
+    order.cards().into_iter().filter(is_valid).map(link).collect()
 }
 
 fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Option<&Customer>) -> Vec<Fact> {
     let mut facts = Vec::new();
-    if !order.is_delivery() && !order.fulfilment().next().is_empty() {
+    if !order.is_delivery() && !order.fulfilment().next().is_empty() && !order.buys_gift_card() {
         let hours = settings.text(Setting::Hours).lines();
         let place: Vec<&str> = std::iter::once(settings.name()).chain(settings.address()).chain(hours).collect();
         facts.push(Fact { label: texts.order_page().collect_at(), value: place.join("\n") });
     }
     if let Some(customer) = customer {
         let label = if order.is_delivery() { texts.order_page().deliver_to() } else { texts.order_page().ordered_by() };
-        facts.push(Fact { label, value: texts.address_label(customer).join("\n") });
+        let value = if order.buys_gift_card() {
+            customer.name.as_str().into()
+        } else {
+            texts.address_label(customer).join("\n")
+        };
+        facts.push(Fact { label, value });
         if let Some(message) = &customer.gift_message {
             facts.push(Fact { label: texts.checkout().gift_message(), value: message.as_str().to_owned() });
         }

@@ -8,7 +8,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
 use domain::fulfilment::Remainder;
 use domain::order::Order;
-use order_rules::online_payment;
+use order_rules::{balances, online_payment};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
@@ -44,12 +44,15 @@ pub(super) async fn submit(
     let mut session = visitor::owner_or_new(&request, &shop).await;
     visitor::newcomer_with_cart(&request, &shop, &session).map_err(|error| refusal(error.into()))?;
     // The customer may have paid in another tab.
-    let (mut order, _) = shop.orders.online_payments.follow_payment(order).await;
-    if form.cancel.is_some() && online_payment::is_awaited(&order) && may_cancel(&order) {
+    let (mut order, _) = shop.orders.follow_money(order).await;
+    if form.cancel.is_some()
+        && (online_payment::is_awaited(&order) || balances::awaits_draws(&order))
+        && may_cancel(&order)
+    {
         order = cancel(&shop, &order).await.map_err(refusal)?;
     }
     // The list would not learn of a gift that is ordered from the cart.
-    if !is_abandoned(&order) || order.is_gift() {
+    if !is_abandoned(&order) || order.is_gift() || order.buys_gift_card() {
         return Ok(no_store(see_other(&page)));
     }
     let refill = match shop.buying.carts.refill(&session.buyer(), &order, &session.seen).await {

@@ -116,7 +116,13 @@ texts! {
         link_hint: en "This link enters it for the customer, for example from a newsletter:", de "Dieser Link trägt ihn automatisch ein, etwa aus einem Newsletter:";
         code_deleted(code): en "The code {code} is deleted. Orders that used it keep their discount.", de "Der Code {code} ist gelöscht. Bestellungen behalten ihren Rabatt.";
         no_codes: en "You don’t have any discount codes yet.", de "Sie haben noch keine Rabattcodes.";
-        any_number_of_uses: en "Anyone who knows a code can use it any number of times.", de "Wer einen Code kennt, kann ihn beliebig oft einlösen.";
+        max_uses: en "Number of uses", de "Anzahl der Einlösungen";
+        max_uses_hint:
+            en "For all customers together. Uses count from when you first set a limit, and a cancelled order gives its use back.",
+            de "Für alle Kunden zusammen. Gezählt wird, seit Sie erstmals eine Grenze gesetzt haben. Eine stornierte Bestellung zählt nicht.";
+        invalid_uses: en "Enter a whole number from 1, or leave this empty for no limit.", de "Geben Sie eine ganze Zahl ab 1 ein, oder lassen Sie das Feld leer.";
+        uses(used, most): en "{used} of {most} used", de "{used} von {most} eingelöst";
+        used_up: en "Used up", de "Aufgebraucht";
         days: en "Dates", de "Zeitraum";
         active: en "Active", de "Aktiv";
         planned: en "Scheduled", de "Geplant";

@@ -18,6 +18,7 @@ texts! {
 
         code: en "Discount code", de "Rabattcode";
         apply: en "Apply", de "Einlösen";
+        used_up: en "This code has already been used up.", de "Dieser Code ist schon aufgebraucht.";
         remove: en "Remove code", de "Code entfernen";
         percent_off(percent): en "{percent}% off", de "{percent} % Rabatt";
         amount_off(amount): en "{amount} off", de "{amount} Rabatt";

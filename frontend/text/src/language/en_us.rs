@@ -191,6 +191,8 @@ translation! {
         address: "shipping address";
     }
     desk_discounts {
+        max_uses_hint:
+            "For all customers together. Uses count from when you first set a limit, and a canceled order gives its use back.";
         sales_hint:
             "To run a sale, select the books in your list of books and choose “Put on sale”. Customers find them under “Sale” in the menu.";
         no_sale_prices: "No sale is running or planned. Select some books under “Listed” and choose “Put on sale”.";
@@ -238,6 +240,22 @@ translation! {
             One: "1 order wasn’t canceled: either it changed in the meantime or part of the shop didn’t respond. Go back to the orders to check it.",
             Other: "{orders} orders weren’t canceled: either they changed in the meantime or part of the shop didn’t respond. Go back to the orders to check them.",
         };
+    }
+    desk_gift_cards {
+        issue_hint: "Take the money at your register. Bookend only keeps the balance.";
+        revoked: "Canceled";
+        spend_hint:
+            "For a sale at your register. Ring it up there too. For an online order, use “Pay with a gift card” on the order’s page.";
+        was_revoked: "The card is canceled, and has no value any more.";
+        paid_in_shop: "Spent in the store";
+        has_expired: "This card has expired. Nothing was taken. To honor it anyway, issue a new card for its balance.";
+        amounts_hint:
+            "For example: 10 25 50 100. Customers can also type any amount in between. Leave this empty to sell cards only in the store.";
+        needs_prepayment:
+            "Customers can’t buy cards online yet. Cards are paid for first, so offer online payment or payment in advance for pickups in Settings.";
+        bad_expiry: "The expiration date isn’t clear. Write it like 2028-01-31.";
+        written_off: "Blocked, expired or canceled";
+        card_revoked: "Gift card canceled";
     }
     desk_imports {
         first_example_topic: "fiction / mystery";
@@ -634,6 +652,18 @@ translation! {
         date(day, month, year): "{month} {day}, {year}";
         time_pattern: "%-I:%M %p";
         day_of_month(day, month): "{month} {day}";
+    }
+    gift_cards {
+        intro:
+            "A gift card lets them pick their own books. As soon as you’ve paid, we’ll email you a card to print or pass on. It can be spent online or in the store, and never expires.";
+        intro_without_mail:
+            "A gift card lets them pick their own books. As soon as you’ve paid, you can print your card from the page of your order. It can be spent online or in the store, and never expires.";
+        sold_in_shop: "You can buy gift cards in our store.";
+        charged_now: "We’ll take the amount from your gift card now, and put it back if the order is canceled.";
+        was_revoked: "This gift card has been canceled, and is no longer valid.";
+        lapsed_text: "Your payment didn’t arrive in time, so we’ve canceled your order for a gift card.";
+        how_to_use:
+            "Enter the code at checkout, or show it in the store. Anything you don’t spend stays on the card. Keep the code safe: anyone who has it can spend it.";
     }
     gifts {
         not_a_book: "You can only buy books from our catalog here. For anything else, choose “I bought it elsewhere”.";

@@ -216,7 +216,7 @@ fn may_try_another_catalog(error: &CallError) -> bool {
 }
 
 /// Returns the catalog's own refusal, or an error that it did not answer.
-fn to_problem(to: &Member, error: CallError) -> Problem {
+pub(super) fn to_problem(to: &Member, error: CallError) -> Problem {
     match error {
         CallError::Refused { problem, .. } => *problem,
         error => {

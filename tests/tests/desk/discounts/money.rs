@@ -1,4 +1,4 @@
-//! Seeded purchases with sales and codes, which are then split, cancelled, returned and corrected. What the checkout shows, and
+//! Seeded purchases with sales, codes and gift cards, which are then split, cancelled, returned and corrected. What the checkout shows, and
 //! what is charged, invoiced, refunded and reported, must agree to the cent.
 
 use super::{cancel_copies, with_cart};
@@ -9,10 +9,12 @@ use futures::{StreamExt as _, stream};
 use rand::rngs::SmallRng;
 use rand::seq::IteratorRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
+use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use tests::discounts::{FREE_PRICES, put_on_sale, save_code};
+use tests::gift_cards::GiftCard;
 use tests::online::{Money, PayingShop};
 use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::special_orders::SUPPLIERS;
@@ -34,11 +36,18 @@ struct Part {
     kept: BTreeMap<u32, u32>,
     /// What staff have credited without a return.
     credited_cents: u64,
+    /// The card that has paid for a part of it or all, and its value.
+    card: Option<(GiftCard, u64)>,
 }
 
 impl Part {
     fn api(&self) -> String {
         format!("/orders/{}", self.order.short_number())
+    }
+
+    /// What its card has paid.
+    fn card_cents(&self) -> u64 {
+        self.order.json["gift_card_cents"].as_u64().unwrap_or(0)
     }
 
     /// The price of one copy, and its regular price, as the order had them when it was placed.
@@ -119,6 +128,11 @@ impl Story<'_> {
         }
         let customer = with_cart(service, &Vec::from_iter(kept.clone())).await;
         let (is_online, email) = (self.rng.random_bool(0.4), format!("ada{}@example.org", self.nth));
+        let value = self.rng.random_range(500..9000);
+        // One address may try only ten cards.
+        let has_card = !is_online && self.nth.is_multiple_of(2);
+        let card = if has_card { Some((GiftCard::issue(&service.shop, value).await, value)) } else { None };
+        let code = card.as_ref().map_or("", |(card, _)| &card.code);
         let typed = [
             ("name", "Ada Lovelace"),
             ("email", &email),
@@ -130,18 +144,24 @@ impl Story<'_> {
             ("payment", if is_online { "online" } else { "in-advance" }),
             ("code", CODES[self.nth as usize % CODES.len()]),
         ];
-        let page = submit(&customer, &customer.opens("/checkout").await, &[&typed, &[("update", "1")]]).await;
+        let page =
+            submit(&customer, &customer.opens("/checkout").await, &[&typed, &[("gift_card", code), ("update", "1")]])
+                .await;
         let bought = submit(&customer, &page, &[&typed]).await;
         let order = PlacedOrder::from_link(service, bought.has_status(303).header("location")).await;
         assert_eq!(hidden(&page.text, "amount"), Some(order.json["total_cents"].to_string()));
-        Part { order, is_online, kept, credited_cents: 0 }
+        assert_eq!(has_card, order.json["gift_card_cents"].is_u64());
+        Part { order, is_online, kept, credited_cents: 0, card }
     }
 
     async fn pay(&self, part: &Part) {
         if part.is_online {
             self.shop.pay(&part.order).await;
-        } else {
-            part.order.mark_paid(&self.shop.service).await;
+        } else if let due_cents @ 1.. = cents(&part.order.json, "total_cents") - part.card_cents() {
+            let payment =
+                json!({"before": u8::from(part.card_cents() > 0), "amount_cents": due_cents, "method": "transfer"});
+            let (path, key) = (format!("{}/payments", part.api()), part.api());
+            until_status(200, async || self.till.send(Method::POST, &path, &key, &payment).await).await;
         }
     }
 
@@ -159,7 +179,8 @@ impl Story<'_> {
         let link = format!("/orders/{}", Uuid::new_v5(&id, b"split"));
         service.shop.customer().wait_for_text(&link, &["Ada Lovelace"]).await;
         let order = PlacedOrder::from_link(service, &link).await;
-        let second = Part { order, is_online: first.is_online, kept: [(item, copies)].into(), credited_cents: 0 };
+        let second =
+            Part { order, is_online: first.is_online, kept: [(item, copies)].into(), credited_cents: 0, card: None };
         assert_eq!(second.prices(item), first.prices(item));
         self.wait_for(&second, |json| json["is_waiting"] == false).await;
         self.pay(&second).await;
@@ -214,7 +235,9 @@ impl Story<'_> {
     async fn refund(&self, part: &Part) -> Value {
         let is_known =
             |json: &Value| json["fulfilment"] == "cancelled" || json["copies"] == part.kept.values().sum::<u32>();
-        let json = self.wait_for(part, is_known).await;
+        let has_card_refund =
+            |json: &Value| json["refund_due_cents"] == 0 || cents(json, "refunded_cents") >= part.card_cents();
+        let json = self.wait_for(part, |json| is_known(json) && has_card_refund(json)).await;
         let due_cents = cents(&json, "refund_due_cents");
         if due_cents > 0 && !part.is_online {
             let form = [("what", "refunded"), ("cents", &(cents(&json, "refunded_cents") + due_cents).to_string())];
@@ -229,6 +252,9 @@ impl Story<'_> {
         assert!(paid == cents(&part.order.json, "total_cents") && refunded <= paid, "{json}");
         if part.is_online {
             assert_eq!(self.shop.money(&part.order), Money { charged: paid, refunded });
+        }
+        if let Some((card, value)) = &part.card {
+            card.wait_for_balance(&self.shop.service.shop, value - part.card_cents().saturating_sub(refunded)).await;
         }
         let held = (paid - refunded).cast_signed();
         let json = self.wait_for(part, |json| sum(&json["documents"], "gross_cents") == held).await;
@@ -274,6 +300,8 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64) {
     }
     let received = total(service, "payments.csv", "amount").await;
     assert!(received > 0 && discount_cents > 0 && parts.iter().any(|part| part.is_online));
+    assert!(total(service, "gift-cards.csv", "refunded").await > 0);
+    assert_eq!(total(service, "takings.csv", "gross").await, received);
     assert_eq!(total(service, "invoices.csv", "gross").await, received);
     assert_eq!(total(service, "titles.csv", "gross").await, received);
     assert_eq!(total(service, "titles.csv", "tax").await, total(service, "invoices.csv", "vat").await);

@@ -25,7 +25,8 @@ async fn open_checkout(service: &Service) -> (Customer, Answer) {
 pub(crate) async fn submit(customer: &Customer, page: &Answer, fields: &[&[(&str, &str)]]) -> Answer {
     let names = ["token", "key", "lines", "total", "amount", "prices"];
     let hidden = names.map(|name| (name, hidden(&page.text, name).unwrap_or_else(|| panic!("no {name}: {page}"))));
-    let shown = ["awaited", "dates", "later", "checked_code", "is_code_applied"];
+    let shown =
+        ["awaited", "dates", "later", "checked_code", "is_code_applied", "gift_cards", "refused_card", "card_cents"];
     let shown = shown.into_iter().filter_map(|name| Some((name, tests::hidden(&page.text, name)?)));
     let hidden: Vec<_> = hidden.into_iter().chain(shown).collect();
     let form: Vec<(&str, &str)> =

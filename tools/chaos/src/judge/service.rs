@@ -64,8 +64,8 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     verdict.count("customers, payments and erasures that were lost with their only disk", lost);
 }
 
-/// Describes each series whose numbers are not 1, 2, 3 and so on. The documents of online and special orders have numbers of the
-/// same series.
+/// Describes each series whose numbers are not 1, 2, 3 and so on. The documents of all kinds of orders have numbers of the same
+/// series.
 fn numbering(case: &Case) -> Vec<String> {
     let mut all = BTreeMap::<&str, Vec<u64>>::new();
     for (series, serial) in case.closing.service.orders.iter().flat_map(|order| &order.invoices) {
@@ -78,6 +78,7 @@ fn numbering(case: &Case) -> Vec<String> {
         .orders
         .values()
         .chain(&case.closing.service.waiting.orders)
+        .chain(&case.closing.service.cards.orders)
         .flat_map(Order::documents)
     {
         all.entry(&document.series).or_default().push(document.serial);

@@ -10,7 +10,7 @@ use super::{Case, Verdict};
 use crate::closing::CatalogView;
 use crate::fault::Replica;
 use crate::ledger::{Answer, Ask};
-use crate::wares::AWAITED;
+use crate::wares::is_judged_apart;
 use domain::Fulfilment;
 use domain::sale::SoldLine;
 use journal::ActorId;
@@ -90,6 +90,7 @@ impl<'a> Folded<'a> {
             | Op::Set { .. }
             | Op::Retire { .. }
             | Op::Skip { .. }
+            | Op::Balance(_)
             | Op::Note { .. } => {}
         }
     }
@@ -215,7 +216,7 @@ impl StockAudit {
         lost: &BTreeSet<ActorId>,
     ) {
         let (at, mut orders, mut sold) = (view.replica, case.listed(), folded.sold());
-        for order in &case.closing.service.waiting.orders {
+        for order in case.closing.service.waiting.orders.iter().chain(&case.closing.service.cards.orders) {
             sold.remove(&order.id.0);
         }
         for online in case.closing.payments.at_rest.orders.keys() {
@@ -245,7 +246,7 @@ impl StockAudit {
         }
         self.sold_unseen = self.sold_unseen.max(unseen);
         self.check_deliveries(view, folded, deliveries, !lost.is_empty(), &mut expected);
-        for book in view.books.iter().filter(|book| !AWAITED.contains(&book.id.0)) {
+        for book in view.books.iter().filter(|book| !is_judged_apart(book.id.0)) {
             let shown: i64 = book.parts.values().map(|part| part.net).sum();
             let expected = expected.get(&book.id.0).copied().unwrap_or(0);
             if shown != expected {
@@ -282,7 +283,7 @@ impl StockAudit {
         for (item, added) in folded.added_for_lost_deliveries() {
             *expected.entry(item).or_default() += signed(added);
             let lost = possibly_lost.get(&item).copied().unwrap_or(0);
-            if added > lost && !AWAITED.contains(&item) {
+            if added > lost && !is_judged_apart(item) {
                 self.breaches
                     .push(format!("{at}: title {item}: a retirement added {added} units, but {lost} were lost"));
             }

@@ -69,7 +69,7 @@ impl Payers {
 }
 
 /// Returns those of these orders that an order replica has.
-async fn read_orders(shop: &Shop, ids: Vec<Uuid>) -> BTreeMap<Uuid, Order> {
+pub(crate) async fn read_orders(shop: &Shop, ids: Vec<Uuid>) -> BTreeMap<Uuid, Order> {
     let reads = stream::iter(ids).map(|id| read_order(shop, id)).buffer_unordered(MAX_READS);
     let orders: Vec<Option<Order>> = reads.collect().await;
     orders.into_iter().flatten().map(|order| (order.id.0, order)).collect()

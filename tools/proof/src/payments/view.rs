@@ -118,6 +118,7 @@ impl Knowledge {
             advances: release.into_iter().chain(reduction).chain(advance).collect(),
             terms: Some(Box::new(terms(self.sale))),
             sold_taxes: None,
+            draws: Vec::new(),
             events: kinds.map(|kind| Event { at_ms, clock_ms: None, kind, by: OperatorName::default() }).collect(),
         }
     }
@@ -142,6 +143,8 @@ fn terms(sale: Sale) -> Terms {
                 .then_some(AwaitedLine { item: BOOK, expectation: Expectation::NoDate }),
         ),
         limited: Vec::new(),
+        draws: Vec::new(),
+        buys_gift_card: false,
         origin: None,
         later: None,
         rate: None,

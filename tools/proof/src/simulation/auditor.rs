@@ -110,6 +110,7 @@ impl Auditor {
             | Op::Inherit { .. }
             | Op::Set { .. }
             | Op::Skip { .. }
+            | Op::Balance(_)
             | Op::Note { .. } => (),
         }
     }

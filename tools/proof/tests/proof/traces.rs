@@ -97,6 +97,7 @@ impl Stage {
             Op::Advance { order, to, .. } => format!("{} is {to}", number(order)),
             Op::Set { .. } => "set".into(),
             Op::Skip { .. } => "skip".into(),
+            Op::Balance(_) => "balance".into(),
             Op::Note { .. } => "note".into(),
             Op::Retire { actor, end, .. } => format!("retire {} at entry {}", self.name(*actor), end.seq),
             Op::Inherit { from, cum, .. } => format!("inherit from {}, {cum} in all", self.name(*from)),

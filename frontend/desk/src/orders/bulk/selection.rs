@@ -97,7 +97,7 @@ impl OmissionCause {
                 Prohibition::BeingReduced => Self::Changed,
                 Prohibition::UnpaidAndWithdrawn => Self::Withdrawn,
                 Prohibition::Waiting => Self::Waiting,
-                Prohibition::Unpaid => Self::Unpaid,
+                Prohibition::Unpaid | Prohibition::UnconfirmedDraws => Self::Unpaid,
                 Prohibition::UnpaidOnline => Self::UnpaidOnline,
                 Prohibition::PaidBack => Self::PaidBack,
                 Prohibition::AddressErased => Self::Undeliverable,

@@ -26,10 +26,15 @@ struct Offer {
     units: u32,
 }
 
+/// The books to put back. An order that lost its gift card or code has placed no later order, so those are among them.
+fn lines(order: &Order) -> Vec<SoldLine> {
+    if order.has_checkout_draws() { order.open_lines().collect() } else { order.chosen_lines() }
+}
+
 impl Carts {
     /// Raises the cart's lines to those of the order, as far as the stock allows. A repetition adds nothing.
     pub async fn refill(&self, buyer: &Buyer, order: &Order, seen: &Seen) -> Result<Refill, CartError> {
-        let offers = try_join_all(order.open_lines().map(|line| self.offer(line, seen))).await?;
+        let offers = try_join_all(lines(order).into_iter().map(|line| self.offer(line, seen))).await?;
         let edit = |object: &mut Object, author: Author| {
             let cart = counters(object)?;
             for Offer { line, book, units } in &offers {

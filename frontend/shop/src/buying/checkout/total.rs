@@ -11,7 +11,7 @@ use order_rules::long_waits::divide;
 use pricing::{Contents, Discount, Inapplicable, QuoteLine};
 use serve::clock;
 use session::Seen;
-use settings::Recipient;
+use settings::{CardOffer, ChosenCards, Recipient};
 
 impl Checkout {
     /// Returns the lines with their prices and tax classes, as far as this frontend knows them; `None` if a book can't be
@@ -91,6 +91,12 @@ impl Checkout {
         quote
     }
 
+    /// Returns these cards as a way to pay. What they leave is never too little for an online payment.
+    pub fn card_payment(&self, cards: Vec<CardOffer>) -> ChosenCards {
+        let takes_online = self.settings.current().stripe_key().is_some();
+        ChosenCards { cards, smallest_rest: unmet_minimum(1, &self.currency).filter(|_| takes_online).unwrap_or(0) }
+    }
+
     /// Fails with 409 if the order is to be paid online, and the provider would refuse the account or so small an amount.
     pub async fn check_online_payment(
         &self,
@@ -106,13 +112,12 @@ impl Checkout {
             let detail = format!("{reason}: nothing was bought. Choose another way to pay.");
             Err(Problem::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment"))
         };
-        if payments.is_refusing() {
+        let lines = self.quote_for(lines, Some(recipient), seen).await;
+        let due_cents = lines.map(|lines| recipient.left_to_pay(amounts(recipient, &lines).total_cents()));
+        if payments.is_refusing() && !(recipient.has_cards() && due_cents == Some(0)) {
             return refusal("The shop can't take online payments at the moment");
         }
-        let Some(lines) = self.quote_for(lines, Some(recipient), seen).await else { return Ok(()) };
-        let Some(cents) = unmet_minimum(amounts(recipient, &lines).total_cents(), &self.currency) else {
-            return Ok(());
-        };
+        let Some(cents) = due_cents.and_then(|cents| unmet_minimum(cents, &self.currency)) else { return Ok(()) };
         refusal(&format!("An online payment needs a total of at least {cents} cents"))
     }
 }
@@ -124,6 +129,6 @@ pub fn order_totals(recipient: &Recipient, lines: &[QuoteLine]) -> impl Iterator
 }
 
 /// Uses the terms that the order gets, not the settings, which may have changed since.
-fn amounts(recipient: &Recipient, lines: &[QuoteLine]) -> Amounts {
+pub(super) fn amounts(recipient: &Recipient, lines: &[QuoteLine]) -> Amounts {
     pricing::amounts(recipient.taxes.clone(), recipient.shipment.as_ref(), lines)
 }

@@ -38,7 +38,7 @@ pub(super) fn session_request(
 
 /// The books, the delivery, and tax that is added to them. Their sum is [`Order::sold_cents`].
 fn items(order: &Order, texts: Texts) -> Vec<Item> {
-    // A release records its amount, but not the lines that were left by then.
+    // A release records its amount, but not the lines that were left by then. Nor can a page subtract a gift card.
     if order.sold_cents() != order.first_total_cents() {
         return vec![Item { name: texts.orders().title(order.number.short()), cents: order.sold_cents(), quantity: 1 }];
     }

@@ -27,7 +27,7 @@ pub fn is_uncharged(order: &Order) -> bool {
 
 /// Whether the order has ended without a payment, so that its customer may still want the books.
 pub fn is_abandoned(order: &Order) -> bool {
-    is_uncharged(order) && order.fulfilment() == Fulfilment::Cancelled
+    (is_uncharged(order) || !order.has_checkout_draws()) && order.fulfilment() == Fulfilment::Cancelled
 }
 
 /// Whether no real money moves. Until the order has a payment page, the shop's key tells.
@@ -55,7 +55,7 @@ pub fn money_notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
     let money = |cents| texts.money(cents, currency);
     if is_abandoned(order) {
         let is_unknown = |event: &PaymentEvent| matches!(event, PaymentEvent::Ended(_, Ending::OtherAccount));
-        let note = if is_undecided(order) {
+        let note = if is_undecided(order) && order.has_checkout_draws() {
             words.late_payment_returns()
         } else if order.payment_events().any(is_unknown) {
             words.payment_unknown()
@@ -72,9 +72,10 @@ pub fn money_notes(texts: Texts, currency: &str, order: &Order) -> Vec<String> {
     if is_kept_unpaid(order) && !order.has_lost_copies() {
         notes.push(words.kept_unpaid().into());
     }
-    let excess_cents = order.sold_cents().saturating_sub(order.total_cents());
+    let excess_cents = order.sold_cents().saturating_sub(order.payment_due_cents());
     if excess_cents > 0 && invites_payment(order) {
         notes.push(words.difference_returns(money(excess_cents)));
+        notes.extend((order.card_held_cents() > 0).then(|| texts.gift_cards().refunds_come_first().into()));
     }
     if order.fulfilment() == Fulfilment::Cancelled && !order.charges().is_empty() {
         notes.push(words.cancelled_but_paid().into());

@@ -108,7 +108,7 @@ pub(in crate::api) fn check_out() -> Described {
     )
     .takes([key()])
     .takes_body(optional_json_body(
-        &CartOrder { customer: Some(customer()), discount_code: None },
+        &CartOrder { customer: Some(customer()), discount_code: None, gift_cards: Vec::new() },
         "The customer's details (optional).",
     ))
     .answers(201, "Bought. Keep `uuid` secret: it gives access to the order.", &delivered())

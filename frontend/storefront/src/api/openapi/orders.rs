@@ -22,7 +22,12 @@ fn quantity(units: u64) -> Quantity {
 fn example_new_order() -> NewOrder {
     let line = |item, units| Line { item: ItemId(item), quantity: quantity(units) };
     let basket = Basket::try_from(vec![line(1, 2), line(44, 1)]).expect("a basket");
-    NewOrder { lines: NewLines { basket, may_wait: BTreeSet::new() }, customer: Some(customer()), discount_code: None }
+    NewOrder {
+        lines: NewLines { basket, may_wait: BTreeSet::new() },
+        customer: Some(customer()),
+        discount_code: None,
+        gift_cards: Vec::new(),
+    }
 }
 
 pub(super) fn order() -> Order {
@@ -49,6 +54,7 @@ pub(super) fn order() -> Order {
         ],
         total_cents: 3250,
         paid_cents: 0,
+        gift_card_cents: None,
         due_cents: 3250,
         pay_by_ms: None,
         payment_url: None,
@@ -97,7 +103,8 @@ pub(in crate::api) fn create() -> Described {
          provider does not respond, the order is placed without `payment_url`; fetch the order again to get it. A \
          shop can require an API token for orders without a customer (401, `no-token`). A public shop limits how many \
          unpaid copies a visitor without a token can order (403, `order-limit`). A `discount_code` that does not \
-         apply is rejected with the reason (409, `code-refused`).",
+         apply is rejected with the reason (409, `code-refused`), and so is one of the `gift_cards` (409, \
+         `gift-card-refused`). While a catalog is down, an order with a gift card gets 503, `balances-unavailable`.",
     )
     .takes([key()])
     .takes_body(json_body(&example_new_order(), "The books and their quantities."))

@@ -1,10 +1,11 @@
 //! `/api/v1/cart`: the cart of the visitor who holds the session's cookie.
 
-use super::orders::{created_response, grant_code};
+use super::orders::{add_cards, created_response, grant_code};
 use crate::api::keyed::keyed;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{ItemId, NotValid, Problem};
+use order_rules::balances::checkout_refusal;
 use pricing::Contents;
 use public_api::customer::CartOrder;
 use public_api::v1::Cart;
@@ -80,9 +81,10 @@ pub(super) async fn remove(
 pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
     let buy = async |key| {
         intent::reject_cross_site(&request)?;
-        Params::read(&request, &body)?.only(&["customer", "discount_code"])?;
+        Params::read(&request, &body)?.only(&["customer", "discount_code", "gift_cards"])?;
         let has_body = !body.iter().all(u8::is_ascii_whitespace);
-        let CartOrder { customer, discount_code } = if has_body { parse_json(&body)? } else { CartOrder::default() };
+        let CartOrder { customer, discount_code, gift_cards } =
+            if has_body { parse_json(&body)? } else { CartOrder::default() };
         let session = visitor::owner(&request, &shop).await;
         let contents = async || {
             let Some(session) = &session else { return Ok(Contents::OnlyBooks) };
@@ -101,7 +103,8 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
                 refusal = grant_code(&shop, &request, recipient.as_mut(), code, &lines, &session.seen).await.err();
             }
         }
-        if recipient.as_ref().is_some_and(Recipient::pays_online) {
+        refusal = refusal.or(add_cards(&shop, &request, recipient.as_mut(), &gift_cards).await.err());
+        if refusal.is_none() && recipient.as_ref().is_some_and(Recipient::pays_online) {
             let lines =
                 shop.buying.carts.show(&session.buyer(), &session.seen).await?.offered_lines().unwrap_or_default();
             shop.buying
@@ -110,14 +113,18 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
                 .await?;
         }
         let from = visitor::limited_buyer(&request).await;
-        // No cart has this total. So with a refused code nothing is bought, but a repeated request still finds its order.
+        // No cart has this total. So with a refused code or card nothing is bought, but a repeated request still finds its order.
         let total_cents = refusal.is_some().then_some(u64::MAX);
         let purchase = CartPurchase { key, snapshot, total_cents, recipient, from };
         let bought = match (shop.buying.carts.checkout(&mut session, &purchase).await, refusal) {
             (Err(CheckoutError::NotAsSeen), Some(refusal)) => return Err(refusal),
             (result, _) => result?,
         };
-        Ok(created_response(&shop, &request, bought, Some(&session)).await)
+        let order = &bought.receipt.order;
+        if checkout_refusal(order).is_some() {
+            shop.buying.carts.refill(&session.buyer(), order, &session.seen).await?;
+        }
+        created_response(&shop, &request, bought, Some(&session)).await
     };
     keyed(&request, ErrorStyle::Problem, buy).await
 }

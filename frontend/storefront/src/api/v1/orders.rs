@@ -9,11 +9,13 @@ use crate::api::keyed::keyed;
 use actix_web::http::header::LOCATION;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
+use domain::draw::MAX_CARDS;
 use domain::order::Receipt;
 use domain::sale::Line;
 use domain::waiting::AwaitedLine;
 use domain::{IdempotencyKey, Problem, ProblemKind};
 use futures::future::{join, join_all};
+use order_rules::balances::checkout_refusal;
 use pricing::Contents;
 use public_api::customer::Customer;
 use public_api::v1::{NewOrder, Order, Orders};
@@ -22,7 +24,7 @@ use serve::input::Json;
 use serve::params::Params;
 use serve::{ErrorStyle, Refusal};
 use session::{Seen, Session};
-use settings::Recipient;
+use settings::{CardOffer, Recipient};
 use shop::Shop;
 use shop::buying::cart::basket_problem;
 use shop::buying::checkout::{Bought, KeyedPurchase};
@@ -70,17 +72,19 @@ async fn create_order(
         if let Some(code) = &order.discount_code {
             grant_code(shop, request, recipient.as_mut(), code, order.lines.basket.lines(), seen).await?;
         }
+        add_cards(shop, request, recipient.as_mut(), &order.gift_cards).await?;
         Ok::<_, Problem>(recipient)
     };
     let recipient = match Box::pin(terms).await {
-        // The owner may have changed the rate, the ways to pay or the code since the first request.
+        // The owner may have changed the rate, the ways to pay or the code since the first request, which may have emptied a card.
         Err(problem)
             if order.discount_code.is_some()
+                || !order.gift_cards.is_empty()
                 || matches!(problem.kind, ProblemKind::NoDelivery | ProblemKind::PaymentNotOffered) =>
         {
             let earlier = shop.buying.checkout.earlier_purchase(&buyer, &key, &order.lines.basket).await;
             let bought = earlier.map_err(|error| basket_problem(&error))?.ok_or(problem)?;
-            return Ok(created_response(shop, request, bought, session.as_ref()).await);
+            return created_response(shop, request, bought, session.as_ref()).await;
         }
         result => result?,
     };
@@ -97,7 +101,34 @@ async fn create_order(
         check?;
     }
     let bought = shop.buying.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
-    Ok(created_response(shop, request, bought, session.as_ref()).await)
+    created_response(shop, request, bought, session.as_ref()).await
+}
+
+/// Lets the customer pay with these gift cards.
+pub(super) async fn add_cards(
+    shop: &Shop,
+    request: &HttpRequest,
+    recipient: Option<&mut Recipient>,
+    codes: &[String],
+) -> Result<(), Problem> {
+    if codes.is_empty() {
+        return Ok(());
+    }
+    if codes.len() > MAX_CARDS {
+        return Err(Problem::invalid("gift_cards", format!("An order takes at most {MAX_CARDS} gift cards.")));
+    }
+    let needs_customer =
+        || Problem::definite(409, ProblemKind::GiftCardRefused, "A gift card needs a customer: nothing was bought.");
+    let recipient = recipient.ok_or_else(|| needs_customer().at("gift_cards"))?;
+    let mut cards = Vec::new();
+    for code in codes {
+        let card = shop.gift_cards.find(code, visitor::address(request)).await?.offer()?;
+        if cards.iter().all(|other: &CardOffer| other.balance != card.balance) {
+            cards.push(card);
+        }
+    }
+    recipient.cards = shop.buying.checkout.card_payment(cards);
+    Ok(())
 }
 
 /// Gives the customer the discount of a code, if it applies to these lines.
@@ -150,18 +181,23 @@ pub(super) async fn recipient(
     Ok(Some(settings.recipient(customer, contents, visitor::language(request), &shop.currency)?))
 }
 
-/// Returns the response to the buyer of a new order, with the updated session cookie.
+/// Returns the response to the buyer of a new order, with the updated session cookie. Fails if the order has lost the race for
+/// a gift card or a code.
 pub(super) async fn created_response(
     shop: &Shop,
     request: &HttpRequest,
     Bought { receipt, customer }: Bought,
     session: Option<&Session>,
-) -> HttpResponse {
+) -> Result<HttpResponse, Problem> {
+    if let Some((_, refusal)) = checkout_refusal(&receipt.order) {
+        let detail = format!("{refusal}, so the order was cancelled. Use a new key to order again.");
+        return Err(Problem { detail, ..refusal.into() });
+    }
     let answer = HttpResponse::Created()
         .insert_header((LOCATION, format!("/api/v1/orders/{}", receipt.order.id)))
         .insert_header((SERVED_BY, shop.system.served_by.header_value(false)))
         .json(with_customer(shop, receipt, customer).await);
-    session.into_iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer))
+    Ok(session.into_iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer)))
 }
 
 /// Orders per page when the request has no limit.
@@ -202,7 +238,7 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
 /// is read unless the caller has them.
 async fn with_customer(shop: &Shop, receipt: Receipt, customer: Option<Customer>) -> Order {
     // A failure of the provider only leaves out `payment_url`: the books are sold.
-    let (order, _) = shop.orders.online_payments.follow_payment(receipt.order).await;
+    let (order, _) = shop.orders.follow_money(receipt.order).await;
     let receipt = &Receipt { order, ..receipt };
     let customer =
         async { if customer.is_some() { customer } else { shop.order_reader.customer(&receipt.order).await } };

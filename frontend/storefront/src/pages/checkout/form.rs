@@ -2,6 +2,7 @@
 
 use crate::pages::discount::normal_name;
 use domain::customer::{Handover, Payment};
+use domain::gift_card::CardCode;
 use domain::sale::Basket;
 use domain::{IdempotencyKey, ItemId, Problem, Quantity};
 use pricing::{Contents, Destination};
@@ -26,7 +27,9 @@ pub(super) const OPEN: &str = "open";
 ///
 /// Forms of the first release have no `handover`: they place an order without a customer. Their `email` only helps to find it.
 /// Forms of the second release have no `amount`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Default, PartialEq, Eq, Deserialize)]
+// It has the codes of gift cards, which must not get into a log.
+#[cfg_attr(test, derive(Debug))]
 #[serde(default, deny_unknown_fields)]
 pub(super) struct CheckoutForm {
     pub(super) token: String,
@@ -51,6 +54,14 @@ pub(super) struct CheckoutForm {
     pub(super) checked_code: String,
     /// Not empty if the total on the page includes that code's discount.
     pub(super) is_code_applied: String,
+    /// The code in the field for a gift card, and the one that the page has refused.
+    pub(super) gift_card: String,
+    pub(super) refused_card: String,
+    /// The codes of the gift cards that the page has shown as applied, and the cents that they pay.
+    pub(super) gift_cards: String,
+    pub(super) card_cents: u64,
+    /// The id of a card, from the button beside it.
+    pub(super) remove_card: String,
     #[serde(skip)]
     pub(super) customer: CustomerForm,
     pub(super) handover: String,
@@ -149,6 +160,10 @@ impl CheckoutForm {
             ("code", self.code),
             ("checked_code", self.checked_code),
             ("is_code_applied", self.is_code_applied),
+            ("gift_card", self.gift_card),
+            ("refused_card", self.refused_card),
+            ("card_cents", if self.card_cents == 0 { String::new() } else { self.card_cents.to_string() }),
+            ("gift_cards", self.gift_cards),
             ("handover", self.handover),
             ("delivery_rate", self.delivery_rate),
             ("payment", self.payment),
@@ -189,8 +204,16 @@ impl CheckoutForm {
         normal_name(&self.code) != self.checked_code
     }
 
+    /// The same for a gift card.
+    pub(super) fn has_unchecked_card(&self) -> bool {
+        let code = |text: &str| text.parse::<CardCode>().ok().map(|code| code.canonical());
+        let typed = self.gift_card.trim();
+        let is_applied = self.gift_cards.split_whitespace().any(|applied| code(applied) == code(typed));
+        !typed.is_empty() && typed != self.refused_card && !is_applied
+    }
+
     pub(super) const fn is_update(&self) -> bool {
-        !self.update.is_empty()
+        !self.update.is_empty() || !self.remove_card.is_empty()
     }
 
     /// What the customer saw of the lines.

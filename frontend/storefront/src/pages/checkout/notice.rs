@@ -30,6 +30,8 @@ pub(super) enum Occasion {
     Shortage(Vec<Shortfall>),
     /// This limit has refused the order.
     OverLimit(VisitorLimit),
+    /// The order was cancelled for this reason, because another one got its gift card or code first.
+    LostRace(String),
 }
 
 impl Occasion {
@@ -37,7 +39,7 @@ impl Occasion {
         match self {
             Self::Arrival | Self::Update | Self::QuantityChange => StatusCode::OK,
             Self::Errors(_) => StatusCode::UNPROCESSABLE_ENTITY,
-            Self::Review | Self::Shortage(_) => StatusCode::CONFLICT,
+            Self::Review | Self::Shortage(_) | Self::LostRace(_) => StatusCode::CONFLICT,
             Self::OverLimit(_) => StatusCode::FORBIDDEN,
         }
     }
@@ -88,6 +90,7 @@ pub(super) struct Comparison<'a> {
     pub(super) summary: &'a Summary,
     pub(super) waits: &'a Waits,
     pub(super) code: Option<&'a CodeField>,
+    pub(super) card_refusals: &'a [String],
 }
 
 impl Comparison<'_> {
@@ -114,7 +117,11 @@ impl Comparison<'_> {
         ];
         let heading = problems.iter().find(|(_, points)| !points.is_empty()).map(|(heading, _)| heading.clone());
         let mut points: Vec<Point> = problems.into_iter().flat_map(|(_, points)| points).collect();
+        if let Occasion::LostRace(reason) = occasion {
+            points.insert(0, Point::new("summary", reason));
+        }
         points.extend(self.new_payment());
+        points.extend(self.new_cards());
         points.extend(self.new_code());
         points.extend(
             self.waits
@@ -182,6 +189,15 @@ impl Comparison<'_> {
         let was_applied = !self.form.is_code_applied.is_empty();
         let code = self.code.filter(|code| self.form.has_unchecked_code() || code.is_applied != was_applied)?;
         Some(Point::new("code", &code.answer))
+    }
+
+    /// Returns what has become of the gift cards, unless the customer has seen it.
+    fn new_cards(&self) -> Vec<Point> {
+        if self.form.card_cents == self.summary.card_cents && !self.form.has_unchecked_card() {
+            return Vec::new();
+        }
+        let rest = self.summary.rest.as_ref().map(|row| self.texts.gift_cards().new_rest(&row.amount));
+        self.card_refusals.iter().cloned().chain(rest).map(|text| Point::new("gift_card", text)).collect()
     }
 
     fn has_other_total(&self) -> bool {

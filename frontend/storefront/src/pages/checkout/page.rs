@@ -1,5 +1,6 @@
 //! Renders the checkout.
 
+use super::cards::{CardField, EnteredCards};
 use super::choices::{DeliveryChoice, PaymentChoice, ProviderState, collection_hint, payment_choices};
 use super::form::{CheckoutForm, OPEN};
 use super::notice::{Comparison, Notice, Occasion};
@@ -15,7 +16,7 @@ use domain::customer::Handover;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pricing::Contents;
 use public_api::v1::Cart;
-use settings::{Setting, ShopSettings};
+use settings::{Setting, ShopSettings, payment_method};
 use shop::Shop;
 use shop::buying::cart::CartSnapshot;
 use shop::orders::payment_provider::Status;
@@ -61,6 +62,10 @@ struct CheckoutPage<'a> {
     is_prepaid: bool,
     /// `None` in a shop without discount codes.
     code: Option<CodeField>,
+    /// `None` in a shop without gift cards.
+    card_field: Option<CardField>,
+    /// The chosen way to pay, as the form sends it.
+    payment: &'static str,
     /// What each order has and costs, if the checkout makes two.
     two_orders: Option<[String; 2]>,
     /// What follows from a first or only order that has to wait for books.
@@ -78,9 +83,9 @@ struct CheckoutPage<'a> {
 }
 
 /// A sentence with a link to one of the shop's legal pages.
-struct LegalNote {
-    href: String,
-    sentence: MarkedText,
+pub(in crate::pages) struct LegalNote {
+    pub(in crate::pages) href: String,
+    pub(in crate::pages) sentence: MarkedText,
 }
 
 /// The fields about the customer.
@@ -186,8 +191,10 @@ impl CheckoutVisit<'_> {
         let free_from = code.as_ref().and_then(|code| code.free_delivery_from);
         let parcel = self.form.rate_choice(settings, contents).map(|choice| RateChoice { free_from, ..choice });
         let chosen_parcel = parcel.as_ref().filter(|_| self.form.is_delivery());
+        let cards = EnteredCards::check(self.shop, texts, &self.form, visitor::address(self.request), true).await;
         let summary = Summary::new(settings, texts, currency, lines, &waits.later, chosen_parcel)
-            .with_discount(code.as_ref().and_then(|code| code.row(texts, currency)));
+            .with_discount(code.as_ref().and_then(|code| code.row(texts, currency)))
+            .with_cards(texts, currency, &cards.payment);
         let parcels_cents = summary.parcels_cents();
         let delivery = parcel.map(|choice| DeliveryChoice::new(&choice, texts, currency, &parcels_cents));
         let obstacle = online_obstacle(self.shop, texts, summary.smallest_payment());
@@ -214,6 +221,7 @@ impl CheckoutVisit<'_> {
             summary: &summary,
             waits: &waits,
             code: code_field.as_ref(),
+            card_refusals: &cards.refusals,
         };
         let notice = comparison.notice(&occasion);
         let handover = form.handover(settings);
@@ -236,6 +244,9 @@ impl CheckoutVisit<'_> {
             delivery,
             is_delivery: matches!(handover, Handover::Delivery),
             payments: payment_choices(settings, texts, handover, payment, provider, &waits),
+            payment: payment_method::form_value(payment),
+            card_field: (settings.has_gift_cards() || !form.gift_card.is_empty() || !form.gift_cards.is_empty())
+                .then(|| cards.into_field(texts, currency, summary.first_order_cents(), summary.two_orders.is_some())),
             is_prepaid,
             two_orders: summary.describe_orders(texts, currency, &words, is_prepaid),
             waiting_terms: waits.is_first_order_waiting().then(|| {
@@ -310,7 +321,7 @@ impl CheckoutVisit<'_> {
             Occasion::Update | Occasion::Errors(_) | Occasion::Review | Occasion::OverLimit(_) => {
                 self.source.single_line().is_some()
             }
-            Occasion::Arrival | Occasion::QuantityChange | Occasion::Shortage(_) => false,
+            Occasion::Arrival | Occasion::QuantityChange | Occasion::Shortage(_) | Occasion::LostRace(_) => false,
         };
         if is_same_purchase { self.form.key.clone() } else { Uuid::new_v4().to_string() }
     }
@@ -322,7 +333,7 @@ pub(in crate::pages) fn test_mode_note(shop: &Shop, texts: Texts) -> &'static st
 }
 
 /// Returns the legal pages that the owner has written, each with the sentence around its link.
-fn legal_notes(settings: &ShopSettings, texts: Texts) -> Vec<LegalNote> {
+pub(in crate::pages) fn legal_notes(settings: &ShopSettings, texts: Texts) -> Vec<LegalNote> {
     let sentences = [
         (Setting::Terms, texts.checkout().terms_apply()),
         (Setting::Withdrawal, settings.withdrawal_wording(texts).checkout_note),

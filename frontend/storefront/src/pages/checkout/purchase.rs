@@ -1,5 +1,6 @@
 //! Places the order of the checkout's form, and decides what the customer sees if nothing was bought.
 
+use super::cards::EnteredCards;
 use super::customer::{Details, DetailsError};
 use super::form::ShownTotal;
 use super::notice::Occasion;
@@ -13,9 +14,10 @@ use crate::pages::obstacles::recent_orders;
 use crate::pages::order::forwarding;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use domain::order::Receipt;
+use domain::account::Email;
+use domain::order::{Order, Receipt};
 use domain::sale::{Basket, Line, Refused};
-use domain::{IdempotencyKey, OrderId, Problem, Quantity, Shortfall, VisitorLimit};
+use domain::{Fulfilment, IdempotencyKey, OrderId, Problem, Quantity, Shortfall, VisitorLimit};
 use futures::future::join_all;
 use pricing::Contents;
 use settings::{Recipient, ShopSettings};
@@ -23,6 +25,7 @@ use shop::ObjectsError;
 use shop::buying::cart::{CartError, CartPurchase, CheckoutError};
 use shop::buying::checkout::{KeyedPurchase, PurchaseError, order_totals};
 use shop::buying::gifts::{GiftError, Giver};
+use shop::orders::progress::cards::refusal_note;
 use web::failure::{PageRefusal, RetrySafety, of_purchase};
 use web::form_error::Error;
 use web::payment_choice::online_obstacle;
@@ -92,7 +95,7 @@ impl CheckoutVisit<'_> {
             Err(DetailsError::Fields(errors)) => return self.show(Occasion::Errors(errors)).await,
             Err(DetailsError::PaymentNotOffered) => return self.show(Occasion::Review).await,
         };
-        if self.form.has_unchecked_code() {
+        if self.form.has_unchecked_code() || self.form.has_unchecked_card() {
             return self.show(Occasion::Review).await;
         }
         if let Some(recipient) = recipient.as_mut().filter(|_| !self.form.is_code_applied.is_empty()) {
@@ -112,12 +115,19 @@ impl CheckoutVisit<'_> {
                 .show(Occasion::Errors(vec![Error::in_field("billing_street", texts.duties().needs_address())]))
                 .await;
         }
+        let mut has_cards_as_shown = self.form.card_cents == 0;
         if let Some(recipient) = &mut recipient {
             if !self.agree_on_waits(recipient, &key).await? {
                 return self.show(Occasion::Review).await;
             }
+            recipient.cards =
+                EnteredCards::check(self.shop, texts, &self.form, visitor::address(self.request), false).await.payment;
+            let totals = self.order_totals(recipient, total).await?;
+            has_cards_as_shown = recipient.cards.cents(totals.first().copied().unwrap_or(0)) == self.form.card_cents;
+            let is_covered = self.form.card_cents > 0 && total == Some(self.form.card_cents);
             if recipient.pays_online()
-                && let Some(text) = online_obstacle(self.shop, texts, self.smallest_payment(recipient, total).await?)
+                && !is_covered
+                && let Some(text) = online_obstacle(self.shop, texts, totals.into_iter().min())
             {
                 return self.show(Occasion::Errors(vec![Error { field: "payment", text }])).await;
             }
@@ -125,6 +135,8 @@ impl CheckoutVisit<'_> {
         } else {
             check_anonymous_form(self.shop, self.request, &self.source.href()).await?;
         }
+        // No basket has this total. So nothing is bought, but a repeated form still finds the order that has emptied its cards.
+        let total = if has_cards_as_shown { total } else { Some(u64::MAX) };
         let outcome = match self.source.clone() {
             Source::Cart => self.buy_cart(key, recipient, total).await,
             Source::Book(line) => self.buy_book(line, key, recipient, total).await,
@@ -134,13 +146,33 @@ impl CheckoutVisit<'_> {
             Ok(receipt) => receipt.order,
             Err(failure) => return self.explain(failure).await,
         };
-        let order = self.shop.orders.place_later_order(&order).await;
+        match refusal_note(texts, &order) {
+            Some(reason) => self.start_again(&order, reason).await,
+            None => Ok(self.show_order(&order, email).await),
+        }
+    }
+
+    /// Shows the checkout again after its order has lost the race for a gift card or a code.
+    async fn start_again(self, order: &Order, reason: String) -> Result<HttpResponse, PageRefusal> {
+        let refill = async || self.shop.buying.carts.refill(&self.session.buyer(), order, &self.session.seen).await;
+        // The order's page says the same, and offers to fill the cart.
+        let is_shown = order.fulfilment() == Fulfilment::Cancelled
+            && (self.source != Source::Cart || refill().await.is_ok_and(|refill| !refill.cart.lines.is_empty()));
+        if !is_shown {
+            return Ok(self.redirect(&format!("/orders/{}", order.id)));
+        }
+        join_all(order.lines.iter().map(|line| self.shop.books.browse.refill(line.item))).await;
+        self.show(Occasion::LostRace(reason)).await
+    }
+
+    async fn show_order(&self, order: &Order, email: Option<Email>) -> HttpResponse {
+        let order = self.shop.orders.place_later_order(order).await;
         let is_findable = match &email {
             Some(email) => self.shop.orders.make_findable(&order, email).await,
             None => false,
         };
         let response = self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" }));
-        Ok(forwarding::request(self.request, &order, discount::remember(self.request, None, response)))
+        forwarding::request(self.request, &order, discount::remember(self.request, None, response))
     }
 
     /// Gives the order the discount that the page has shown. If the code no longer applies, the total differs from the one on the
@@ -185,15 +217,15 @@ impl CheckoutVisit<'_> {
         Ok(order.map_err(|error| self.retry_page(of_purchase(&error)))?.is_some())
     }
 
-    /// Returns the cents of the order, or of the cheaper one of two.
-    async fn smallest_payment(&self, recipient: &Recipient, total: Option<u64>) -> Result<Option<u64>, PageRefusal> {
+    /// Returns the cents of each order that the checkout makes; none if they are not known.
+    async fn order_totals(&self, recipient: &Recipient, total: Option<u64>) -> Result<Vec<u64>, PageRefusal> {
         if recipient.later.is_empty() {
-            return Ok(total.or(self.form.snapshot().total));
+            return Ok(Vec::from_iter(total.or(self.form.snapshot().total)));
         }
         let cart = self.source.load(self.shop, &self.session).await?;
         let lines = cart.offered_lines().unwrap_or_default();
         let lines = self.shop.buying.checkout.quote_for(&lines, Some(recipient), &self.session.seen).await;
-        Ok(lines.and_then(|lines| order_totals(recipient, &lines).min()))
+        Ok(lines.map(|lines| order_totals(recipient, &lines).collect()).unwrap_or_default())
     }
 
     async fn buy_cart(

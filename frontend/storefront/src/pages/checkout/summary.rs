@@ -1,13 +1,13 @@
 //! The sums above the checkout's button, and the button's text. This module does no I/O.
 
 use crate::pages::line::CartWords;
-use domain::billing::Amounts;
+use domain::billing::{Amounts, signed};
 use domain::discount::discount_cents;
 use domain::sale::Line;
 use order_rules::long_waits::divide;
 use pricing::{Destination, QuoteLine};
-use settings::ShopSettings;
 use settings::duties::Duty;
+use settings::{CardOffer, ChosenCards, ShopSettings};
 use shop::orders::totals::{Totals, TotalsRow};
 use text::{Texts, countries};
 use web::rate_choice::RateChoice;
@@ -28,6 +28,10 @@ pub(super) struct Summary {
     pub(super) has_plain_button: bool,
     /// The first and the later order, if the checkout makes two.
     pub(super) two_orders: Option<[OrderSummary; 2]>,
+    /// What each gift card pays, and what is left to pay after them.
+    pub(super) cards: Vec<TotalsRow>,
+    pub(super) rest: Option<TotalsRow>,
+    pub(super) card_cents: u64,
     /// The price of the goods after the discount, in cents.
     goods_cents: Option<u64>,
 }
@@ -102,16 +106,7 @@ impl Summary {
         if let Some(caveat) = destination.and_then(|destination| open_tax_question(settings, texts, destination)) {
             let label = texts.checkout().total_before_tax().into();
             let total = TotalsRow { label, amount: texts.signed_money(amounts.net(), currency) };
-            return Self {
-                parts,
-                total,
-                tax_notes: Vec::new(),
-                total_cents: None,
-                caveat,
-                has_plain_button: false,
-                two_orders,
-                goods_cents: Some(goods_cents),
-            };
+            return Self { parts, total, two_orders, goods_cents: Some(goods_cents), ..Self::unknown(texts, caveat) };
         }
         let totals = Totals::new(texts, currency, &amounts, None);
         // Only a warning, because a few codes cross a border.
@@ -127,6 +122,7 @@ impl Summary {
             has_plain_button: settings.has_duty(Duty::OrderButton),
             two_orders,
             goods_cents: Some(goods_cents),
+            ..Self::unknown(texts, "")
         }
     }
 
@@ -138,6 +134,36 @@ impl Summary {
         self
     }
 
+    /// Adds the rows of the gift cards below the total.
+    pub(super) fn with_cards(mut self, texts: Texts, currency: &str, payment: &ChosenCards) -> Self {
+        let Some((total_cents, first_cents)) = self.total_cents.zip(self.first_order_cents()) else { return self };
+        let row = |(card, cents): (CardOffer, u64)| TotalsRow {
+            label: texts.gift_cards().card_ending(card.ending),
+            amount: texts.signed_money(-signed(cents), currency),
+        };
+        self.cards = payment.shares(first_cents).filter(|(_, cents)| *cents > 0).map(row).collect();
+        self.card_cents = payment.cents(first_cents);
+        if self.card_cents > 0 {
+            let amount = texts.money(total_cents - self.card_cents, currency);
+            self.rest = Some(TotalsRow { label: texts.gift_cards().left_to_pay().into(), amount });
+        }
+        self
+    }
+
+    /// The total of the first or only order, which gift cards pay for.
+    pub(super) fn first_order_cents(&self) -> Option<u64> {
+        self.total_cents.map(|cents| self.two_orders.as_ref().map_or(cents, |[first, _]| first.total_cents))
+    }
+
+    /// Whether gift cards pay for everything.
+    pub(super) fn is_covered(&self) -> bool {
+        self.card_cents > 0 && self.total_cents == Some(self.card_cents)
+    }
+
+    pub(super) fn amount_to_pay(&self) -> &str {
+        &self.rest.as_ref().unwrap_or(&self.total).amount
+    }
+
     fn unknown(texts: Texts, caveat: &'static str) -> Self {
         Self {
             parts: Vec::new(),
@@ -147,6 +173,9 @@ impl Summary {
             caveat,
             has_plain_button: false,
             two_orders: None,
+            cards: Vec::new(),
+            rest: None,
+            card_cents: 0,
             goods_cents: None,
         }
     }
@@ -201,7 +230,11 @@ impl Summary {
 
     /// Returns the text of the button. Without a total, the button orders nothing and does not claim to.
     pub(super) fn button(&self, texts: Texts, is_short: bool, waits: bool, is_prepaid: bool) -> String {
+        if self.is_covered() && !self.has_plain_button && !is_short {
+            return texts.gift_cards().order_with_card().into();
+        }
         if let Some([first, later]) = &self.two_orders
+            && self.card_cents == 0
             && self.total_cents.is_some()
             && !self.has_plain_button
             && !is_short
@@ -215,15 +248,16 @@ impl Summary {
         match self.total_cents {
             None => texts.checkout().show_total().into(),
             Some(_) if self.has_plain_button => texts.duties().order_button().into(),
-            Some(_) if is_short => texts.checkout().order_anyway(&self.total.amount),
-            Some(_) if waits && !is_prepaid => texts.waiting().order_and_pay_later(&self.total.amount),
-            Some(_) => texts.checkout().place_order(&self.total.amount),
+            Some(_) if is_short => texts.checkout().order_anyway(self.amount_to_pay()),
+            Some(_) if waits && !is_prepaid => texts.waiting().order_and_pay_later(self.amount_to_pay()),
+            Some(_) => texts.checkout().place_order(self.amount_to_pay()),
         }
     }
 
     /// Returns what a screen reader says when the total changes.
     pub(super) fn announcement(&self) -> String {
-        format!("{}: {}. {}", self.total.label, self.total.amount, self.caveat).trim_end().into()
+        let TotalsRow { label, amount } = self.rest.as_ref().unwrap_or(&self.total);
+        format!("{label}: {amount}. {}", self.caveat).trim_end().into()
     }
 }
 

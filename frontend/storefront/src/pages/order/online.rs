@@ -1,6 +1,7 @@
 //! The part of an order's page about an online payment that has not arrived. This module does no I/O.
 
 use domain::order::Order;
+use order_rules::balances::awaits_draws;
 use order_rules::online_payment;
 use order_rules::online_payment::rounds::session_end_ms;
 use order_rules::step_obstacle::awaits_cancellation;
@@ -48,7 +49,7 @@ impl PaymentStage {
         if arrival == Arrival::AfterPaying && online_payment::is_undecided(order) && order.charges().is_empty() {
             return Some(Self::Checking);
         }
-        if !online_payment::is_awaited(order) || awaits_cancellation(order) {
+        if !online_payment::is_awaited(order) || awaits_cancellation(order) || awaits_draws(order) {
             return None;
         }
         if order.has_lost_copies() || shop::orders::progress::online::is_kept_unpaid(order) {

@@ -43,6 +43,7 @@ fn receipt(id: OrderId, basket: &Basket) -> Receipt {
         advances: Vec::new(),
         terms: None,
         sold_taxes: None,
+        draws: Vec::new(),
         events: Vec::new(),
     };
     Receipt { order, copies: 2, state: OrderState::Settled, items: Vec::new() }

@@ -1,0 +1,176 @@
+//! Reads a list of gift cards from another system: their codes, what is left on them, and when they expire.
+
+use crate::sales_file::{DateEvidence, amount, date_evidence, read_day_cell};
+use crate::values::currency;
+use crate::{ColumnNames, TableRow};
+use domain::calendar::Date;
+use domain::gift_card::CardCode;
+use domain::money::smallest_coin;
+use std::collections::BTreeMap;
+
+/// The code, the balance, the last day, whether the card is active, when it was disabled, and the currency.
+///
+/// A column for the value at issue, such as `Amount`, is not taken for the balance. Umlauts are missing from these names.
+pub const COLUMNS: ColumnNames<6> = [
+    &[
+        "code",
+        "giftcardcode",
+        "giftcardnumber",
+        "cardcode",
+        "cardnumber",
+        "vouchercode",
+        "gan",
+        "number",
+        "gutscheincode",
+        "gutscheinnummer",
+        "lastcharacters",
+    ],
+    &["currentbalance", "remainingbalance", "balance", "remaining", "restwert", "restguthaben", "guthaben"],
+    &[
+        "expires",
+        "expireson",
+        "expiresat",
+        "expiry",
+        "expirydate",
+        "expiration",
+        "expirationdate",
+        "expiredate",
+        "validuntil",
+        "gltigbis",
+        "gueltigbis",
+        "ablaufdatum",
+    ],
+    &["enabled", "active", "isactive", "status", "state", "aktiv"],
+    &["disabledat", "deactivatedat"],
+    &["currency", "whrung", "waehrung"],
+];
+const ACTIVE: [&str; 14] =
+    ["", "1", "true", "yes", "on", "active", "enabled", "valid", "publish", "ja", "wahr", "aktiv", "gültig", "offen"];
+const NO_EXPIRY: [&str; 8] = ["", "-", "0", "never", "none", "null", "nie", "unbefristet"];
+/// A spreadsheet keeps so many digits of a number, and writes zeros for the others.
+const EXACT_DIGITS: usize = 15;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListedCard {
+    /// The number that a spreadsheet shows for its row.
+    pub line: u64,
+    pub code: CardCode,
+    pub cents: u64,
+    pub last_day: Option<Date>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum CardFault {
+    /// The code is masked, or could be guessed.
+    ShortCode,
+    OddCode,
+    RoundedCode,
+    Balance,
+    Expiry,
+    Inactive,
+    /// Another row has the same code, and says something else about it.
+    Repeated,
+}
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct CardList {
+    /// By row, each once.
+    pub cards: Vec<ListedCard>,
+    /// The number of cards without a balance.
+    pub spent: usize,
+    pub faults: Vec<(u64, CardFault)>,
+}
+
+pub fn read(rows: &[TableRow<6>], shop_currency: &str) -> CardList {
+    let dates: Vec<String> = rows.iter().map(|row| row.cells[2].clone()).collect();
+    let evidence = date_evidence(&dates);
+    let mut list = CardList::default();
+    let mut by_code: BTreeMap<String, Vec<ListedCard>> = BTreeMap::new();
+    for row in rows {
+        match read_row(row, &evidence, shop_currency) {
+            Ok(card) => by_code.entry(card.code.canonical()).or_default().push(card),
+            Err(fault) => list.faults.push((row.line, fault)),
+        }
+    }
+    for mut same in by_code.into_values() {
+        if same.iter().any(|card| (card.cents, card.last_day) != (same[0].cents, same[0].last_day)) {
+            list.faults.extend(same.iter().map(|card| (card.line, CardFault::Repeated)));
+        } else if same[0].cents == 0 {
+            list.spent += 1;
+        } else {
+            list.cards.push(same.swap_remove(0));
+        }
+    }
+    list.cards.sort_by_key(|card| card.line);
+    list.faults.sort_unstable();
+    list
+}
+
+fn read_row(row: &TableRow<6>, evidence: &DateEvidence, shop_currency: &str) -> Result<ListedCard, CardFault> {
+    let [code, balance, expiry, state, disabled, currency] = &row.cells;
+    let code = read_code(code, row.are_numbers[0])?;
+    let has_currency = currency.is_empty() || currency::may_be(currency, shop_currency);
+    let cents = match amount(balance, shop_currency) {
+        Ok((false, cents)) if has_currency && cents.is_multiple_of(smallest_coin(shop_currency)) => cents,
+        Ok(_) | Err(_) => return Err(CardFault::Balance),
+    };
+    if cents > 0 && (!disabled.is_empty() || !ACTIVE.contains(&state.to_lowercase().as_str())) {
+        return Err(CardFault::Inactive);
+    }
+    let has_expiry = !NO_EXPIRY.contains(&expiry.to_lowercase().as_str());
+    let last_day = has_expiry.then(|| read_day_cell(expiry, evidence).ok_or(CardFault::Expiry)).transpose()?;
+    Ok(ListedCard { line: row.line, code, cents, last_day })
+}
+
+fn read_code(cell: &str, is_number: bool) -> Result<CardCode, CardFault> {
+    let has_exponent = cell.to_uppercase().contains("E+") && cell.replace(',', ".").parse::<f64>().is_ok();
+    if has_exponent || is_number && cell.len() > EXACT_DIGITS {
+        return Err(CardFault::RoundedCode);
+    }
+    let characters = cell.chars().filter(|character| character.is_alphanumeric()).count();
+    if characters < *CardCode::LENGTHS.start() || cell.contains(['*', '•']) || cell.to_uppercase().starts_with("XXXX")
+    {
+        return Err(CardFault::ShortCode);
+    }
+    cell.parse().map_err(|_| CardFault::OddCode)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{COLUMNS, CardFault, read};
+    use crate::read_table;
+
+    #[test]
+    fn only_clear_rows_become_cards() {
+        let file = "Gutscheincode;Wert;Guthaben;Gültig bis;Status\n\
+            abcd-efgh-jkmn-0001;50;12,50 €;31.12.2028;aktiv\n\
+            ABCD EFGH JKMN 0001;50;12,5;2028-12-31;\n\
+            ABCD-EFGH-JKMN-0002;50;0;;eingelöst\n\
+            •••• •••• •••• 0003;50;5;;\n\
+            7,78332E+15;50;5;;\n\
+            ABCD-EFGH-JKMN-0005;50;$5;;\n\
+            ABCD-EFGH-JKMN-0006;50;;;\n\
+            ABCD-EFGH-JKMN-0007;50;5;bald;\n\
+            ABCD-EFGH-JKMN-0008;50;5;;gesperrt\n\
+            ABCD-EFGH-JKMN-0009;50;5;;\n\
+            ABCD-EFGH-JKMN-OOO9;50;6;;\n\
+            7783320000000010;50;-5;nie;\n";
+        let list = read(&read_table(file.as_bytes(), COLUMNS, 100).expect("a table"), "€");
+        let cards =
+            list.cards.iter().map(|card| (card.code.reveal(), card.cents, card.last_day.map(|day| day.to_string())));
+        assert_eq!(cards.collect::<Vec<_>>(), [("ABCD-EFGH-JKMN-0001".into(), 1250, Some("2028-12-31".into()))]);
+        assert_eq!(list.spent, 1);
+        let faults = [
+            (5, CardFault::ShortCode),
+            (6, CardFault::RoundedCode),
+            (7, CardFault::Balance),
+            (8, CardFault::Balance),
+            (9, CardFault::Expiry),
+            (10, CardFault::Inactive),
+            (11, CardFault::Repeated),
+            (12, CardFault::Repeated),
+            (13, CardFault::Balance),
+        ];
+        assert_eq!(list.faults, faults);
+    }
+}

@@ -1,0 +1,115 @@
+//! What has happened to a gift card, and its figures for a period.
+
+use super::{Balance, BalanceChange, BalanceEntry, BalanceId, CardOrigin, DrawId, DrawTotals, Purpose};
+use crate::billing::signed;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::ops::{AddAssign, Range};
+
+/// A card with all its entries.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CardHistory {
+    pub id: BalanceId,
+    pub balance: Balance,
+    /// By time.
+    pub entries: Vec<BalanceEntry>,
+}
+
+/// An entry that has changed a card.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Movement<'a> {
+    pub entry: &'a BalanceEntry,
+    /// What it has added to the card; negative for a payment.
+    pub cents: i64,
+    /// The card afterwards.
+    pub balance: Balance,
+}
+
+/// The figures of one or more cards for a period, in cents.
+///
+/// opening + issued + imported + refunded − spent − written off = outstanding
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct CardFigures {
+    pub opening: i64,
+    pub issued: i64,
+    pub imported: i64,
+    pub refunded: i64,
+    pub spent: i64,
+    /// What was on cards when they were blocked, expired or revoked. Unblocking makes it smaller.
+    pub written_off: i64,
+    pub outstanding: i64,
+}
+
+impl CardHistory {
+    /// The entries that had an effect, by time.
+    pub fn movements(&self) -> Vec<Movement<'_>> {
+        let mut movements = Vec::new();
+        let mut balance = Balance::default();
+        let mut draws: BTreeMap<Option<DrawId>, DrawTotals> = BTreeMap::new();
+        for entry in &self.entries {
+            let before = balance;
+            let totals = draws.entry(entry.change.draw()).or_default();
+            balance.apply(entry, *totals);
+            *totals = totals.after(entry.change);
+            if balance != before {
+                movements.push(Movement { entry, cents: value(&balance) - value(&before), balance });
+            }
+        }
+        movements
+    }
+
+    /// The totals of a draw; zero unless it is a payment at the counter.
+    pub fn counter_payment(&self, draw: DrawId) -> DrawTotals {
+        let changes = self.entries.iter().map(|entry| entry.change);
+        let own = changes.filter(|change| change.draw() == Some(draw) && change.purpose() == Some(Purpose::Counter));
+        own.fold(DrawTotals::default(), DrawTotals::after)
+    }
+
+    pub fn is_revoked(&self) -> bool {
+        self.entries.iter().any(|entry| entry.change.purpose() == Some(Purpose::Revocation))
+    }
+
+    /// Returns its figures for these times, in Unix milliseconds.
+    pub fn figures(&self, times: &Range<u64>) -> CardFigures {
+        let movements = self.movements();
+        // What can be spent just before a time, and what can't.
+        let division = |end_ms: u64| {
+            let last = movements.iter().rfind(|movement| movement.entry.at_ms < end_ms);
+            let balance = last.map(|movement| movement.balance).unwrap_or_default();
+            let is_usable = balance.spendable_cents(end_ms.saturating_sub(1)).is_ok();
+            if is_usable { (value(&balance), 0) } else { (0, value(&balance)) }
+        };
+        let (opening, unusable_before) = division(times.start);
+        let (outstanding, unusable) = division(times.end);
+        let mut figures =
+            CardFigures { opening, outstanding, written_off: unusable - unusable_before, ..CardFigures::default() };
+        for Movement { entry, cents, .. } in movements.iter().filter(|movement| times.contains(&movement.entry.at_ms)) {
+            match entry.change {
+                BalanceChange::Open(card) if card.origin == CardOrigin::Imported => figures.imported += cents,
+                BalanceChange::Open(_) => figures.issued += cents,
+                BalanceChange::Take { purpose: Purpose::Revocation, .. } => figures.written_off -= cents,
+                BalanceChange::Take { .. } => figures.spent -= cents,
+                BalanceChange::Return { .. } => figures.refunded += cents,
+                BalanceChange::Refuse { .. } | BalanceChange::Block | BalanceChange::Unblock => (),
+            }
+        }
+        figures
+    }
+}
+
+/// The cents on a card; negative if it is overdrawn.
+fn value(balance: &Balance) -> i64 {
+    balance.card().map_or(0, |card| signed(card.cents)) - signed(balance.used)
+}
+
+impl AddAssign for CardFigures {
+    fn add_assign(&mut self, other: Self) {
+        self.opening += other.opening;
+        self.issued += other.issued;
+        self.imported += other.imported;
+        self.refunded += other.refunded;
+        self.spent += other.spent;
+        self.written_off += other.written_off;
+        self.outstanding += other.outstanding;
+    }
+}

@@ -1,0 +1,298 @@
+//! Issues, checks, spends, refunds and blocks gift cards, with the bodies and the descriptions. A code travels only in bodies.
+
+use super::bodies::whole;
+use super::counter::key;
+use super::docs::{WRONG_MEDIA_TYPE, managing, text};
+use super::respond;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::balance::history::CardHistory;
+use domain::balance::{BalanceId, BalanceRefusal, CardOrigin, DrawId};
+use domain::gift_card::CardCode;
+use domain::money::check_price;
+use domain::{Money, Problem, ProblemKind};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use serve::endpoint::{Endpoint, at};
+use serve::input::Json;
+use serve::{Refusal, clock};
+use shop::Shop;
+use utoipa::ToSchema;
+use uuid::Uuid;
+use web::bearer::ManagerToken;
+use web::openapi::{Described, json_body_of, part, required_key};
+
+const EXAMPLE_ID: Uuid = Uuid::from_u128(0x5f0c_1d2e_8a47_4b39_9c61_7e2a_d0b4_3c58);
+const EXAMPLE_CODE: &str = "7K2M-Q9XD-04TB-HR5W";
+const NO_CARD: &str = "There is no such gift card.";
+
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        at("/desk/gift-cards")
+            .post(issue)
+            .operator()
+            .described(describe_issue)
+            .example(r#"{"amount_cents":2500,"origin":"sold"}"#),
+        at("/desk/gift-card-checks")
+            .post(check)
+            .operator()
+            .described(describe_check)
+            .example(r#"{"code":"7K2M-Q9XD-04TB-HR5W"}"#),
+        at("/desk/gift-cards/{id}/payments")
+            .post(spend)
+            .operator()
+            .described(describe_spend)
+            .example(r#"{"amount_cents":875}"#),
+        at("/desk/gift-cards/{id}/refunds")
+            .post(refund)
+            .operator()
+            .described(describe_refund)
+            .example(r#"{"payment":"00000000-0000-4000-8000-000000000001","total_cents":875}"#),
+        at("/desk/gift-cards/{id}/blocked")
+            .put(block)
+            .operator()
+            .described(describe_block)
+            .example(r#"{"blocked":true}"#),
+    ]
+}
+
+/// A gift card as it is now.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct DeskGiftCard {
+    /// The card's id, which does not reveal its code.
+    id: String,
+    /// The last four characters of its code.
+    ending: String,
+    /// Its value when it was issued or imported, in cents.
+    value_cents: u64,
+    /// What is left on it, in cents.
+    balance_cents: u64,
+    /// `active`, `blocked` or `expired`. Only an active card can be spent.
+    state: &'static str,
+    /// From when it is no longer valid, in Unix milliseconds; `null` if it does not expire.
+    expires_ms: Option<u64>,
+    /// Its code. Only the response that issues the card has it, because the shop does not store it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    code: Option<String>,
+    /// The id of the payment that this request has taken. A refund needs it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    payment: Option<String>,
+}
+
+/// A card to issue.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewGiftCard {
+    /// Its value, in cents.
+    #[serde(deserialize_with = "whole")]
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    amount_cents: u32,
+    /// Why it is issued: `sold`, `store-credit` or `replacement`.
+    #[schema(value_type = String, pattern = "^(sold|store-credit|replacement)$")]
+    origin: CardOrigin,
+}
+
+/// The code that a customer shows.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct GiftCardCheck {
+    /// Case, spaces and dashes don't matter.
+    code: String,
+}
+
+/// A payment with a gift card.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct GiftCardPayment {
+    /// What to take from the card, in cents.
+    #[serde(deserialize_with = "whole")]
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    amount_cents: u32,
+}
+
+/// Money that goes back to a gift card.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct GiftCardRefund {
+    /// The `payment` from the response that took the money.
+    #[schema(value_type = String, format = "uuid")]
+    payment: Uuid,
+    /// All refunds of that payment together, in cents. This stops a retry from counting twice.
+    #[serde(deserialize_with = "whole")]
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    total_cents: u32,
+}
+
+/// Whether a card is to be blocked.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct GiftCardBlock {
+    /// `false` makes a blocked card valid again.
+    blocked: bool,
+}
+
+fn no_card() -> Problem {
+    Problem::definite(404, ProblemKind::NoSuchGiftCard, NO_CARD)
+}
+
+async fn load(shop: &Shop, id: &str) -> Result<CardHistory, Problem> {
+    shop.gift_cards.history(id.parse().map_err(|_| no_card())?).await?.ok_or_else(no_card)
+}
+
+async fn body(shop: &Shop, id: BalanceId) -> Result<DeskGiftCard, Problem> {
+    let balance = shop.gift_cards.history(id).await?.ok_or_else(no_card)?.balance;
+    let card = balance.card().ok_or_else(no_card)?;
+    Ok(DeskGiftCard {
+        id: id.to_string(),
+        ending: card.ending.to_string(),
+        value_cents: card.cents,
+        balance_cents: balance.remaining_cents(),
+        state: match balance.spendable_cents(clock::now_ms()) {
+            Ok(_) => "active",
+            Err(BalanceRefusal::Blocked) => "blocked",
+            Err(_) => "expired",
+        },
+        expires_ms: balance.expires_ms(),
+        code: None,
+        payment: None,
+    })
+}
+
+/// Like [`body`], after a change that has been made.
+async fn changed(shop: &Shop, id: BalanceId) -> Result<DeskGiftCard, Problem> {
+    body(shop, id).await.map_err(|problem| Problem::uncertain(503, ProblemKind::NoAnswer, problem.detail))
+}
+
+fn cents(shop: &Shop, field: &'static str, cents: u32) -> Result<u64, Problem> {
+    let is_valid =
+        Money::from_cents(cents.into()).is_ok_and(|amount| cents > 0 && check_price(amount, &shop.currency).is_ok());
+    let detail = format!("{field} must be from 1 to 1000000000, and a multiple of 100 in a currency without decimals.");
+    is_valid.then_some(cents.into()).ok_or_else(|| Problem::invalid(field, detail))
+}
+
+async fn issue(
+    ManagerToken(by): ManagerToken,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    Json(NewGiftCard { amount_cents, origin }): Json<NewGiftCard>,
+) -> Result<HttpResponse, Refusal> {
+    let cents = cents(&shop, "amount_cents", amount_cents)?;
+    if !CardOrigin::BY_HAND.contains(&origin) {
+        return Err(Problem::invalid("origin", "origin must be sold, store-credit or replacement.").into());
+    }
+    let card = shop.gift_cards.issue(cents, origin, &key(&request, &by)?, &by).await.map_err(Problem::from)?;
+    Ok(respond(&DeskGiftCard { code: Some(card.code.reveal()), ..changed(&shop, card.id).await? }, false))
+}
+
+async fn check(_: ManagerToken, shop: Data<Shop>, Json(check): Json<GiftCardCheck>) -> Result<HttpResponse, Refusal> {
+    let code: CardCode = check.code.parse().map_err(|_| no_card())?;
+    Ok(respond(&body(&shop, shop.gift_cards.keys.card_id(&code)).await?, false))
+}
+
+async fn spend(
+    ManagerToken(by): ManagerToken,
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+    Json(payment): Json<GiftCardPayment>,
+) -> Result<HttpResponse, Refusal> {
+    let (cents, key) = (cents(&shop, "amount_cents", payment.amount_cents)?, key(&request, &by)?);
+    let id = load(&shop, &id).await?.id;
+    let draw = shop.gift_cards.spend(id, cents, &key, &by).await.map_err(Problem::from)?;
+    Ok(respond(&DeskGiftCard { payment: Some(draw.0.to_string()), ..changed(&shop, id).await? }, false))
+}
+
+async fn refund(
+    ManagerToken(by): ManagerToken,
+    shop: Data<Shop>,
+    id: Path<String>,
+    Json(refund): Json<GiftCardRefund>,
+) -> Result<HttpResponse, Refusal> {
+    let total_cents = cents(&shop, "total_cents", refund.total_cents)?;
+    let card = load(&shop, &id).await?;
+    shop.gift_cards.refund(&card, DrawId(refund.payment), total_cents, &by).await.map_err(Problem::from)?;
+    Ok(respond(&changed(&shop, card.id).await?, false))
+}
+
+async fn block(
+    ManagerToken(by): ManagerToken,
+    shop: Data<Shop>,
+    id: Path<String>,
+    Json(block): Json<GiftCardBlock>,
+) -> Result<HttpResponse, Refusal> {
+    let id = load(&shop, &id).await?.id;
+    shop.gift_cards.set_blocked(id, block.blocked, &by).await.map_err(Problem::from)?;
+    Ok(respond(&changed(&shop, id).await?, false))
+}
+
+fn example() -> DeskGiftCard {
+    DeskGiftCard {
+        id: EXAMPLE_ID.to_string(),
+        ending: "HR5W".into(),
+        value_cents: 2500,
+        balance_cents: 2500,
+        state: "active",
+        expires_ms: None,
+        code: None,
+        payment: None,
+    }
+}
+
+/// Adds the response, and the refusals that all these operations share.
+fn with_answer(described: Described, card: &DeskGiftCard) -> Described {
+    described.answers(200, "The card.", card).refuses(&[
+        (404, ProblemKind::NoSuchGiftCard, NO_CARD),
+        WRONG_MEDIA_TYPE,
+        (422, ProblemKind::Invalid, "An amount is out of range."),
+        (503, ProblemKind::BalancesUnavailable, "gift cards need all catalogs, but catalogB is not responding"),
+    ])
+}
+
+fn describe_change(id: &str, summary: &str, description: &str, card: &DeskGiftCard) -> Described {
+    let card_id = part("id", text(), "The card's `id`.", EXAMPLE_ID.to_string());
+    with_answer(managing(id, summary, description).takes([card_id]), card)
+}
+
+fn describe_issue() -> Described {
+    let description = "Take the money at your till, and print the `code`. A repeated request returns the same card.";
+    let described = managing("deskIssueGiftCard", "Issue a gift card", description)
+        .takes([required_key("The number of the receipt, and of the card on it.", "receipt-815-1")])
+        .takes_body(json_body_of::<NewGiftCard>(&json!({"amount_cents": 2500, "origin": "sold"}), "The card."));
+    with_answer(described, &DeskGiftCard { code: Some(EXAMPLE_CODE.into()), ..example() })
+}
+
+fn describe_check() -> Described {
+    let described = managing("deskCheckGiftCard", "Look up a gift card by its code", "This changes nothing.")
+        .takes_body(json_body_of::<GiftCardCheck>(&json!({"code": EXAMPLE_CODE}), "The code."));
+    with_answer(described, &example())
+}
+
+fn describe_spend() -> Described {
+    let description = "Takes the whole amount or nothing, once for each key. After a 503 that is not `definite`, repeat the request \
+        before you accept the payment.";
+    let card = DeskGiftCard { balance_cents: 1625, payment: Some(EXAMPLE_ID.to_string()), ..example() };
+    describe_change("deskSpendGiftCard", "Take a payment from a gift card", description, &card)
+        .takes([required_key("The number of the receipt.", "receipt-816")])
+        .takes_body(json_body_of::<GiftCardPayment>(&json!({"amount_cents": 875}), "The payment."))
+        .refuses(&[(409, ProblemKind::GiftCardRefused, "This gift card has only 500 cents left.")])
+}
+
+fn describe_refund() -> Described {
+    let description = "For payments that were taken at the counter. An order refunds its gift cards by itself.";
+    let body = json!({"payment": EXAMPLE_ID, "total_cents": 875});
+    describe_change("deskRefundGiftCard", "Put a payment back on a gift card", description, &example())
+        .takes_body(json_body_of::<GiftCardRefund>(&body, "The refund."))
+        .refuses(&[(
+            409,
+            ProblemKind::GiftCardRefused,
+            "This card has no such payment at the counter, or it was smaller.",
+        )])
+}
+
+fn describe_block() -> Described {
+    let card = DeskGiftCard { state: "blocked", ..example() };
+    describe_change("deskBlockGiftCard", "Block or unblock a gift card", "A blocked card keeps its balance.", &card)
+        .takes_body(json_body_of::<GiftCardBlock>(&json!({"blocked": true}), "The new state."))
+}

@@ -1,0 +1,323 @@
+//! `/desk/gift-cards/{id}`: one card with its history. Staff spend, refund, block and print it.
+
+use super::PATH;
+use super::wording::{self, CardState, FormRefusal, read_amount};
+use crate::access::{Seller, SellerForm};
+use crate::page::{DeskFrame, Notice, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::balance::history::{CardHistory, Movement};
+use domain::balance::{BalanceChange, Card, DrawId, Purpose};
+use domain::gift_card::CardCode;
+use domain::{IdempotencyKey, OrderNumber, Problem, ProblemKind};
+use serde::Deserialize;
+use serve::clock;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::people::staff_sessions::OperatorSession;
+use text::formats::Moment;
+use text::{Link, Texts};
+use uuid::Uuid;
+use web::failure::PageRefusal;
+use web::gift_card::PrintedCard;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/desk/gift_card.html")]
+#[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
+struct CardPage {
+    frame: Frame,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    is_frozen: bool,
+    href: String,
+    title: String,
+    state: CardState,
+    balance: String,
+    /// Its value at issue, and its last day.
+    facts: Vec<String>,
+    /// The code of a card that was just issued.
+    code: Option<String>,
+    print_href: Option<String>,
+    /// The key of the form that takes a payment, and its amount.
+    key: Uuid,
+    amount: String,
+    is_spendable: bool,
+    is_blocked: bool,
+    is_revoked: bool,
+    /// A card that belongs to an order is taken back there, together with its payment.
+    is_revocable: bool,
+    rows: Vec<HistoryRow>,
+}
+
+struct HistoryRow {
+    when: Moment,
+    what: &'static str,
+    order: Option<OrderNumber>,
+    by: String,
+    amount: String,
+    balance: String,
+    refund: Option<RefundForm>,
+}
+
+/// The form that refunds a payment at the counter.
+struct RefundForm {
+    draw: Uuid,
+    /// The cents of its earlier refunds, so that the form counts once.
+    before: u64,
+    amount: String,
+}
+
+impl HistoryRow {
+    fn new(shop: &Shop, texts: Texts, card: &CardHistory, Movement { entry, cents, balance }: Movement<'_>) -> Self {
+        let words = texts.desk_gift_cards();
+        let what = match entry.change {
+            BalanceChange::Open(card) => wording::origin(texts, card.origin),
+            BalanceChange::Take { purpose: Purpose::Order(_), .. } => words.paid_for_order(),
+            BalanceChange::Take { purpose: Purpose::Counter, .. } => words.paid_in_shop(),
+            BalanceChange::Take { purpose: Purpose::Revocation, .. } => words.revoked(),
+            BalanceChange::Return { .. } => words.refunded(),
+            BalanceChange::Refuse { .. } => unreachable!("a refusal is no movement"),
+            BalanceChange::Block => words.blocked(),
+            BalanceChange::Unblock => words.unblocked(),
+        };
+        let order = match (entry.change, entry.change.purpose()) {
+            (BalanceChange::Open(card), _) => card.order,
+            (_, Some(Purpose::Order(number))) => Some(number),
+            _ => None,
+        };
+        let refund = entry.change.draw().filter(|_| cents < 0).and_then(|draw| {
+            let totals = Some(card.counter_payment(draw)).filter(|totals| totals.kept() > 0)?;
+            Some(RefundForm {
+                draw: draw.0,
+                before: totals.returned,
+                amount: texts.typed_amount(totals.kept(), &shop.currency),
+            })
+        });
+        Self {
+            when: texts.moment(entry.at_ms, shop.settings.current().zone()),
+            what,
+            order,
+            by: entry.by.to_string(),
+            amount: if cents == 0 { String::new() } else { texts.signed_money(cents, &shop.currency) },
+            balance: texts.money(balance.remaining_cents(), &shop.currency),
+            refund,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum CardAction {
+    Spend,
+    Refund,
+    Block,
+    Unblock,
+    Revoke,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CardForm {
+    what: CardAction,
+    /// The form's own key for a payment, and the draw for a refund.
+    key: Option<Uuid>,
+    #[serde(default)]
+    amount: String,
+    #[serde(default)]
+    before: u64,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct CardQuery {
+    /// The key of the form that has just issued the card.
+    key: Option<Uuid>,
+    done: Option<CardAction>,
+    /// The draw of the payment that was just taken or refunded.
+    draw: Option<Uuid>,
+}
+
+/// A card that exists, as a member of staff sees it.
+struct CardVisit<'a> {
+    shop: &'a Shop,
+    request: &'a HttpRequest,
+    session: &'a OperatorSession,
+    history: CardHistory,
+    card: Card,
+    query: CardQuery,
+}
+
+impl<'a> CardVisit<'a> {
+    async fn load(
+        shop: &'a Shop,
+        request: &'a HttpRequest,
+        session: &'a OperatorSession,
+        id: &str,
+    ) -> Result<Self, Problem> {
+        let unknown = || Problem::definite(404, ProblemKind::NoSuchGiftCard, "There is no such gift card.");
+        let history = shop.gift_cards.history(id.parse().map_err(|_| unknown())?).await?.ok_or_else(unknown)?;
+        let card = history.balance.card().ok_or_else(unknown)?;
+        Ok(Self { shop, request, session, history, card, query: parse_pairs(request.query_string().as_bytes())? })
+    }
+
+    fn href(&self) -> String {
+        format!("{PATH}/{}", self.history.id)
+    }
+
+    /// The code, if this member of staff has issued the card with the key in the address.
+    fn issued_code(&self) -> Option<CardCode> {
+        let keys = &self.shop.gift_cards.keys;
+        let code = keys.counter_code(self.session.who(), &IdempotencyKey::fresh(self.query.key?));
+        Some(code).filter(|code| keys.card_id(code) == self.history.id && !self.history.is_revoked())
+    }
+
+    fn notice(&self, texts: Texts) -> Option<String> {
+        let words = texts.desk_gift_cards();
+        let money = |cents| texts.money(cents, &self.shop.currency);
+        let is_blocked = self.history.balance.is_blocked;
+        let Some(done) = self.query.done else {
+            return self.issued_code().map(|_| words.was_issued(money(self.card.cents)));
+        };
+        let payment = self.query.draw.map(|draw| self.history.counter_payment(DrawId(draw)));
+        match done {
+            CardAction::Spend => {
+                Some(payment?.kept()).filter(|cents| *cents > 0).map(|cents| words.was_spent(money(cents)))
+            }
+            CardAction::Refund => Some(words.was_refunded(money(payment?.returned))),
+            CardAction::Block => is_blocked.then(|| words.was_blocked().into()),
+            CardAction::Unblock => (!is_blocked).then(|| words.was_unblocked().into()),
+            CardAction::Revoke => Some(words.was_revoked().into()),
+        }
+    }
+
+    fn page(&self) -> CardPage {
+        let Self { shop, history, card, .. } = self;
+        let texts = visitor::texts(self.request);
+        let (balance, code) = (history.balance, self.issued_code());
+        let title = texts.gift_cards().card_ending(card.ending);
+        let last_day = balance.expires_ms().map(|end_ms| shop.settings.current().zone().day(end_ms.saturating_sub(1)));
+        let facts = [
+            Some(texts.desk_gift_cards().of_value(texts.money(card.cents, &shop.currency))),
+            last_day.map(|day| format!("{} {}", texts.desk_gift_cards().expires(), texts.day(day))),
+        ];
+        let is_spendable = balance.spendable_cents(clock::now_ms()).is_ok_and(|cents| cents > 0);
+        let print_href = match self.query.key.filter(|_| code.is_some()) {
+            Some(key) => Some(format!("{}/print?key={key}", self.href())),
+            None => card.order.filter(|_| is_spendable).map(|_| format!("{}/print", self.href())),
+        };
+        CardPage {
+            frame: frame(self.request, &title),
+            desk: DeskFrame::new(shop, self.session, Section::GiftCards),
+            notice: self.notice(texts).map(Notice::done),
+            is_frozen: shop.gift_cards.is_frozen(),
+            href: self.href(),
+            title,
+            state: wording::state(texts, history),
+            balance: texts.money(balance.remaining_cents(), &shop.currency),
+            facts: facts.into_iter().flatten().collect(),
+            code: code.as_ref().map(CardCode::reveal),
+            print_href,
+            key: Uuid::new_v4(),
+            amount: String::new(),
+            is_spendable,
+            is_blocked: balance.is_blocked,
+            is_revoked: history.is_revoked(),
+            is_revocable: is_spendable && balance.used == 0 && card.order.is_none(),
+            rows: history.movements().into_iter().rev().map(|one| HistoryRow::new(shop, texts, history, one)).collect(),
+        }
+    }
+
+    /// Does what a form asks for, and returns the query of the page that says so.
+    async fn change(&self, form: &CardForm) -> Result<String, FormRefusal> {
+        let Self { shop, history, .. } = self;
+        let (cards, by, texts) = (&shop.gift_cards, self.session.who(), visitor::texts(self.request));
+        let key = || form.key.ok_or_else(|| FormRefusal::incomplete(texts));
+        let cents = || read_amount(texts, &shop.currency, &form.amount);
+        let result = match form.what {
+            CardAction::Spend => {
+                let draw = cards.spend(history.id, cents()?, &IdempotencyKey::fresh(key()?), by).await;
+                draw.map(|draw| format!("spend&draw={}", draw.0))
+            }
+            CardAction::Refund => {
+                let (draw, total_cents) = (DrawId(key()?), form.before.saturating_add(cents()?));
+                let totals = history.counter_payment(draw);
+                if totals.taken < total_cents {
+                    let rest = texts.money(totals.kept(), &shop.currency);
+                    return Err(FormRefusal::invalid(texts.desk_gift_cards().refund_too_large(rest)));
+                }
+                if ![form.before, total_cents].contains(&totals.returned) {
+                    return Err(FormRefusal::invalid(texts.desk_gift_cards().old_form()));
+                }
+                cards.refund(history, draw, total_cents, by).await.map(|()| format!("refund&draw={}", draw.0))
+            }
+            CardAction::Block => cards.set_blocked(history.id, true, by).await.map(|()| "block".into()),
+            CardAction::Unblock => cards.set_blocked(history.id, false, by).await.map(|()| "unblock".into()),
+            CardAction::Revoke if self.card.order.is_some() => return Err(FormRefusal::incomplete(texts)),
+            CardAction::Revoke => cards.revoke(history.id, self.card.cents, by).await.map(|()| "revoke".into()),
+        };
+        result.map_err(|error| FormRefusal::new(shop, texts, error))
+    }
+}
+
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    Ok(private_page(StatusCode::OK, &CardVisit::load(&shop, &request, &session, &id).await?.page()))
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+    SellerForm(session, form): SellerForm<CardForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let visit = CardVisit::load(&shop, &request, &session, &id).await?;
+    let FormRefusal { status, text, keeps_key } = match visit.change(&form).await {
+        Ok(done) => return Ok(see_other(&format!("{}?done={done}", visit.href()))),
+        Err(refusal) => refusal,
+    };
+    let mut page = CardVisit::load(&shop, &request, &session, &id).await.unwrap_or(visit).page();
+    page.notice = Some(Notice::refusal(text));
+    if matches!(form.what, CardAction::Spend) {
+        page.key = form.key.filter(|_| keeps_key).unwrap_or(page.key);
+        page.amount = form.amount;
+        // An unconfirmed payment may have emptied the card, and its form has to be sent again.
+        page.is_spendable |= keeps_key;
+    }
+    Ok(private_page(status, &page))
+}
+
+/// Shows a card to print: one that was just issued, or one whose code follows from its order.
+pub(crate) async fn print(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let visit = CardVisit::load(&shop, &request, &session, &id).await?;
+    let Card { cents, origin, ending, order, .. } = visit.card;
+    let mut back = Link::new(visit.href(), visitor::texts(&request).gift_cards().card_ending(ending));
+    let card = if let Some((code, key)) = visit.issued_code().zip(visit.query.key) {
+        back.href = format!("{}?key={key}", back.href);
+        let issued_ms = visit.history.balance.issue.map_or(0, |(at_ms, _)| at_ms);
+        PrintedCard { cents, origin, code: Some(code), issued_ms, buyer: None }
+    } else if let Some(number) = order {
+        let order = shop.order_reader.by_number(number).await.map_err(Problem::from)?;
+        let keys = &shop.gift_cards.keys;
+        let mut cards = order.cards().into_iter();
+        let Some(card) = cards.find(|card| keys.order_card_id(order.id, card.key) == visit.history.id) else {
+            return Ok(see_other(&back.href));
+        };
+        PrintedCard::from_order(&shop, &order, card).await
+    } else {
+        return Ok(see_other(&back.href));
+    };
+    Ok(card.show(&shop, &request, back))
+}

@@ -1,0 +1,157 @@
+//! The import of gift cards from a spreadsheet: a preview, and the form that imports its cards.
+//!
+//! Nothing is stored between the two. The form carries each card's id and balance, but no code.
+
+use super::wording::FormRefusal;
+use super::{CardsForm, PATH, show_refusal};
+use crate::access::{AdministratorForm, AdministratorUpload, Seller, check_token};
+use crate::page::{DeskFrame, Section, frame};
+use crate::upload::{TableUpload, read_token};
+use actix_multipart::Multipart;
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use book_files::gift_cards::{self, COLUMNS, CardFault, ListedCard};
+use domain::balance::{BalanceId, Card, CardOrigin};
+use domain::gift_card::CardCode;
+use domain::{Money, range};
+use serde::Deserialize;
+use shop::Shop;
+use text::{Fact, Texts};
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+const MAX_ROWS: usize = 20_000;
+/// Maximum size of the preview's form, in bytes.
+pub(crate) const FORM_BYTES: usize = MAX_ROWS * 80;
+/// The cards and the faults that the preview lists.
+const MAX_CARDS_SHOWN: usize = 10;
+const MAX_FAULTS_SHOWN: usize = 200;
+
+#[derive(Template)]
+#[template(path = "pages/desk/gift_card_import.html")]
+struct PreviewPage {
+    frame: Frame,
+    desk: DeskFrame,
+    sums: Vec<Fact>,
+    /// The row, ending, balance and last day of the first new cards.
+    samples: Vec<[String; 4]>,
+    more_cards: usize,
+    faults: Vec<String>,
+    more_faults: usize,
+    /// The new cards, as the form sends them.
+    cards: String,
+}
+
+fn write_card((id, card): &(BalanceId, Card)) -> String {
+    format!("{id}_{}_{}_{}", card.ending, card.cents, card.expires_ms.unwrap_or(0))
+}
+
+fn read_card(text: &str) -> Option<(BalanceId, Card)> {
+    let [id, ending, cents, expires_ms] = text.split('_').collect::<Vec<_>>()[..] else { return None };
+    let card = Card {
+        cents: Money::from_cents(cents.parse().ok()?).ok()?.cents().into(),
+        ending: ending.parse().ok()?,
+        origin: CardOrigin::Imported,
+        order: None,
+        expires_ms: Some(expires_ms.parse::<u64>().ok()?.min(range::LAST_MS)).filter(|ms| *ms > 0),
+    };
+    Some((id.parse().ok()?, card))
+}
+
+fn explain(texts: Texts, fault: CardFault) -> String {
+    let words = texts.desk_gift_cards();
+    match fault {
+        CardFault::ShortCode => words.short_code(CardCode::LENGTHS.start()),
+        CardFault::OddCode => words.odd_code().into(),
+        CardFault::RoundedCode => words.rounded_code().into(),
+        CardFault::Balance => words.bad_balance().into(),
+        CardFault::Expiry => words.bad_expiry().into(),
+        CardFault::Inactive => words.inactive().into(),
+        CardFault::Repeated => words.repeated().into(),
+    }
+}
+
+/// Redirects a reload of a form's address.
+pub(crate) async fn back(_: Seller) -> HttpResponse {
+    see_other(PATH)
+}
+
+pub(crate) async fn preview(
+    AdministratorUpload(session): AdministratorUpload,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    mut form: Multipart,
+) -> Result<HttpResponse, PageRefusal> {
+    check_token(&shop, &session, &read_token(&mut form).await)?;
+    let (texts, settings) = (visitor::texts(&request), shop.settings.current());
+    let words = texts.desk_gift_cards();
+    let upload =
+        TableUpload { columns: COLUMNS, max_rows: MAX_ROWS, no_header: words.no_header(), no_rows: words.no_rows() };
+    let list = match upload.read(&mut form, &request, texts).await {
+        Ok(rows) => gift_cards::read(&rows, &shop.currency),
+        Err((status, text)) => {
+            let refusal = FormRefusal { status, text, keeps_key: false };
+            return show_refusal(&shop, &request, &session, CardsForm::default(), refusal).await;
+        }
+    };
+    let ids: Vec<BalanceId> = list.cards.iter().map(|card| shop.gift_cards.keys.card_id(&card.code)).collect();
+    let stored = shop.gift_cards.balances(&ids).await?;
+    let is_new = |id: &BalanceId| stored.get(id).is_none_or(|balance| balance.card().is_none());
+    let new: Vec<(BalanceId, &ListedCard)> = ids.into_iter().zip(&list.cards).filter(|(id, _)| is_new(id)).collect();
+    let card = |&(id, ListedCard { code, cents, last_day, .. }): &(BalanceId, &ListedCard)| {
+        let expires_ms = last_day.map(|day| settings.zone().end_ms(day).max(1));
+        write_card(&(
+            id,
+            Card { cents: *cents, ending: code.ending(), origin: CardOrigin::Imported, order: None, expires_ms },
+        ))
+    };
+    let sample = |(_, card): &(BalanceId, &ListedCard)| {
+        let last_day = card.last_day.map(|day| texts.day(day)).unwrap_or_default();
+        [card.line.to_string(), card.code.ending().to_string(), texts.money(card.cents, &shop.currency), last_day]
+    };
+    let count = |label, count: usize| Fact { label, value: texts.number(count as u64) };
+    let total_cents = new.iter().map(|(_, card)| card.cents).sum();
+    let fault = |(line, fault): &(u64, CardFault)| texts.parcels().in_row(line, explain(texts, *fault));
+    let page = PreviewPage {
+        frame: frame(&request, words.import_title()),
+        desk: DeskFrame::new(&shop, &session, Section::GiftCards),
+        sums: vec![
+            count(words.new_cards(), new.len()),
+            Fact { label: words.new_total(), value: texts.money(total_cents, &shop.currency) },
+            count(words.known_cards(), list.cards.len() - new.len()),
+            count(words.empty_cards(), list.spent),
+            count(words.bad_rows(), list.faults.len()),
+        ],
+        samples: new.iter().take(MAX_CARDS_SHOWN).map(sample).collect(),
+        more_cards: new.len().saturating_sub(MAX_CARDS_SHOWN),
+        faults: list.faults.iter().take(MAX_FAULTS_SHOWN).map(fault).collect(),
+        more_faults: list.faults.len().saturating_sub(MAX_FAULTS_SHOWN),
+        cards: new.iter().map(card).collect::<Vec<_>>().join(" "),
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ImportForm {
+    cards: String,
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<ImportForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let refusal = match form.cards.split_whitespace().map(read_card).collect::<Option<Vec<_>>>() {
+        None => FormRefusal::incomplete(texts),
+        Some(cards) => match shop.gift_cards.import(&cards, session.who()).await {
+            Ok(added) => return Ok(see_other(&format!("{PATH}?imported={added}"))),
+            Err(problem) => FormRefusal::new(&shop, texts, problem.into()),
+        },
+    };
+    show_refusal(&shop, &request, &session, CardsForm::default(), refusal).await
+}

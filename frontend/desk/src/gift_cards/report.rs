@@ -1,0 +1,55 @@
+//! What the shop owes on gift cards: the sums on the page of reports, and `gift-cards.csv`.
+
+use crate::reports::files::decimal;
+use domain::balance::history::CardFigures;
+use domain::csv::Dialect;
+use order_rules::report::Period;
+use shop::gift_cards::report::{CardReport, CardRow};
+use text::{Fact, Texts};
+
+/// Returns the way from what was outstanding at the start to what is at the end, which comes last.
+pub(crate) fn sums(texts: Texts, currency: &str, total: CardFigures) -> Vec<Fact> {
+    let words = texts.desk_gift_cards();
+    let sums = [
+        (words.opening(), total.opening),
+        (words.issued(), total.issued),
+        (words.imported(), total.imported),
+        (words.refunded(), total.refunded),
+        (words.used_up(), -total.spent),
+        (words.written_off(), -total.written_off),
+        (words.outstanding(), total.outstanding),
+    ];
+    sums.map(|(label, cents)| Fact { label, value: texts.signed_money(cents, currency) }).into()
+}
+
+pub(crate) fn table(dialect: Dialect, report: &CardReport, period: &Period, currency: &str) -> String {
+    let mut table = dialect.row([
+        "card",
+        "issue_day",
+        "kind",
+        "order",
+        "opening",
+        "issued",
+        "imported",
+        "refunded",
+        "spent",
+        "written_off",
+        "outstanding",
+        "currency",
+        "id",
+    ]);
+    for CardRow { id, issued_ms, card, figures } in &report.rows {
+        let CardFigures { opening, issued, imported, refunded, spent, written_off, outstanding } = *figures;
+        // With the dots, a spreadsheet does not read an ending such as 12E5 as a number.
+        let names = [
+            format!("...{}", card.ending),
+            period.zone.day(*issued_ms).to_string(),
+            card.origin.as_str().into(),
+            card.order.map(domain::OrderNumber::short).unwrap_or_default(),
+        ];
+        let amounts = [opening, issued, imported, refunded, spent, written_off, outstanding];
+        let amounts = amounts.map(|cents| dialect.number(&decimal(cents, currency)));
+        table += &dialect.row(names.into_iter().chain(amounts).chain([currency.into(), id.to_string()]));
+    }
+    table
+}

@@ -1,0 +1,60 @@
+//! `/desk/orders/{number}/gift-card`: staff take a gift card as an order's payment, or undo that.
+
+use super::detail::show_result;
+use super::load;
+use super::outcome::{Done, Rejection};
+use crate::access::SellerForm;
+use crate::gift_cards::wording::FormRefusal;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::balance::{BalanceId, BalanceRefusal};
+use domain::draw::DrawKey;
+use domain::gift_card::CardCode;
+use serde::Deserialize;
+use shop::Shop;
+use shop::gift_cards::CounterError;
+use web::failure::PageRefusal;
+use web::visitor;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CardPaymentForm {
+    /// The random number of the page, or that of the payment to undo.
+    form: u32,
+    #[serde(default)]
+    code: String,
+    /// The card whose payment is undone.
+    undo: Option<BalanceId>,
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    SellerForm(session, CardPaymentForm { form, code, undo }): SellerForm<CardPaymentForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let order = load(&shop, &number).await?;
+    if let Some(balance) = undo {
+        let result = Box::pin(shop.orders.undo_card_payment(&order, DrawKey { balance, form }, session.who())).await;
+        return show_result(&shop, &request, &session, &number, result, Done::Reversed).await;
+    }
+    let result = match code.parse::<CardCode>() {
+        Ok(code) => {
+            let balance = shop.gift_cards.keys.card_id(&code);
+            Box::pin(shop.orders.pay_with_card(&order, balance, form.max(1), session.who())).await
+        }
+        Err(_) => Err(BalanceRefusal::Unknown.into()),
+    };
+    let texts = visitor::texts(&request);
+    let explain = |error: CounterError| match error {
+        // The order has the request, so the outbox goes on with it.
+        CounterError::Failed(problem) if !problem.definite => {
+            Rejection::Text(web::page::status_of(&problem), texts.desk_gift_cards().awaits_confirmation().into())
+        }
+        error => {
+            let FormRefusal { status, text, .. } = FormRefusal::new(&shop, texts, error);
+            Rejection::Text(status, text)
+        }
+    };
+    show_result(&shop, &request, &session, &number, result.map_err(explain), Done::Booked).await
+}

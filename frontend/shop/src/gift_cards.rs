@@ -1,0 +1,167 @@
+//! [`GiftCards`]: checks the cards that customers enter, and passes changes of balances to the catalogs.
+//!
+//! `domain::balance` explains why a card is never spent twice. `orders/balances.rs` does what an order needs.
+
+mod counter;
+mod keys;
+pub mod report;
+
+pub use counter::{CounterError, IssuedCard};
+pub use keys::CodeKeys;
+
+use crate::common::currency::Currency;
+use crate::common::guesses::Guesses;
+use crate::common::internal_setting::save_internal_setting;
+use crate::system::restore_notice::RestoreNotice;
+use domain::balance::{Balance, BalanceChange, BalanceId, BalanceRefusal, BalanceRequest, ConfirmedChange};
+use domain::gift_card::{CardCode, CodeEnding};
+use domain::{Problem, ProblemKind};
+use serve::clock;
+use session::rate_limiter::{Address, RateLimited};
+use settings::{Setting, SettingsStore};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use tier_clients::catalogs::Catalogs;
+use wire::balance::BalanceStates;
+
+/// Why a customer can't use a card. The texts are those of the API.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum CardError {
+    #[error(transparent)]
+    Refused(#[from] BalanceRefusal),
+    #[error(transparent)]
+    TooManyGuesses(#[from] RateLimited),
+    #[error("Gift cards can't be used at the moment")]
+    Unavailable,
+}
+
+impl From<CardError> for Problem {
+    fn from(error: CardError) -> Self {
+        let detail = format!("{error}: nothing was bought.");
+        match error {
+            CardError::TooManyGuesses(limited) => limited.into(),
+            CardError::Unavailable => Self::definite(503, ProblemKind::BalancesUnavailable, detail),
+            CardError::Refused(_) => Self::definite(409, ProblemKind::GiftCardRefused, detail).at("gift_cards"),
+        }
+    }
+}
+
+/// The card of a code that a customer has typed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FoundCard {
+    pub id: BalanceId,
+    pub ending: CodeEnding,
+    pub balance: Balance,
+    /// Whether cards can be spent now.
+    pub is_available: bool,
+}
+
+impl FoundCard {
+    /// Returns what the card can pay at a checkout.
+    pub fn offer(self) -> Result<settings::CardOffer, CardError> {
+        match self.balance.spendable_cents(clock::now_ms())? {
+            0 => Err(BalanceRefusal::Short(0).into()),
+            _ if !self.is_available => Err(CardError::Unavailable),
+            cents => Ok(settings::CardOffer { balance: self.id, ending: self.ending, cents }),
+        }
+    }
+}
+
+pub struct GiftCards {
+    pub keys: CodeKeys,
+    catalogs: Arc<Catalogs>,
+    settings: Arc<SettingsStore>,
+    currency: Arc<Currency>,
+    restore: Option<RestoreNotice>,
+    guesses: Guesses,
+}
+
+impl GiftCards {
+    /// `secret` is the shop's `names.token`.
+    pub(crate) fn new(
+        catalogs: &Arc<Catalogs>,
+        settings: &Arc<SettingsStore>,
+        currency: &Arc<Currency>,
+        restore: Option<RestoreNotice>,
+        secret: &str,
+    ) -> Self {
+        Self {
+            keys: CodeKeys::new(secret),
+            catalogs: Arc::clone(catalogs),
+            settings: Arc::clone(settings),
+            currency: Arc::clone(currency),
+            restore,
+            guesses: Guesses::new(),
+        }
+    }
+
+    /// Whether nothing can be spent, because a restore may have put spent money back, and no administrator has looked at that.
+    pub fn is_frozen(&self) -> bool {
+        self.restore.as_ref().is_some_and(RestoreNotice::is_open)
+    }
+
+    /// Looks up the code that a customer has typed.
+    pub async fn find(&self, typed: &str, from: Address) -> Result<FoundCard, CardError> {
+        let code: CardCode = typed.parse().map_err(|_| BalanceRefusal::Unknown)?;
+        let id = self.keys.card_id(&code);
+        self.guesses.count(id, from)?;
+        let BalanceStates { balances, is_available } = self.states(&[id]).await.map_err(|_| CardError::Unavailable)?;
+        let balance = balances.get(&id).copied().unwrap_or_default();
+        let card = balance.card().ok_or(BalanceRefusal::Unknown)?;
+        Ok(FoundCard { id, ending: card.ending, balance, is_available })
+    }
+
+    pub(crate) async fn states(&self, ids: &[BalanceId]) -> Result<BalanceStates, Problem> {
+        let states = self.catalogs.balances(ids).await?;
+        Ok(BalanceStates { is_available: states.is_available && !self.is_frozen(), ..states })
+    }
+
+    /// Returns these balances, however many. Unknown ones are omitted.
+    pub async fn balances(&self, ids: &[BalanceId]) -> Result<BTreeMap<BalanceId, Balance>, Problem> {
+        let mut balances = BTreeMap::new();
+        for ids in ids.chunks(wire::balance::MAX_BALANCES) {
+            balances.extend(self.catalogs.balances(ids).await?.balances);
+        }
+        Ok(balances)
+    }
+
+    /// Makes the one change of a request.
+    pub(crate) async fn change(
+        &self,
+        request: &BalanceRequest,
+    ) -> Result<Result<ConfirmedChange, BalanceRefusal>, Problem> {
+        let empty = || Problem::uncertain(503, ProblemKind::BalancesUnavailable, "a catalog's response is empty");
+        self.change_all(request).await?.pop().ok_or_else(empty)
+    }
+
+    async fn change_all(
+        &self,
+        request: &BalanceRequest,
+    ) -> Result<Vec<Result<ConfirmedChange, BalanceRefusal>>, Problem> {
+        let has = |is_match: fn(&BalanceChange) -> bool| request.changes.iter().any(|(_, change)| is_match(change));
+        if self.is_frozen() && has(|change| matches!(change, BalanceChange::Take { .. })) {
+            let detail =
+                "Gift cards are frozen since the shop was restored. An administrator has to read the notice on Today.";
+            return Err(Problem::definite(503, ProblemKind::BalancesUnavailable, detail));
+        }
+        let answers = self.catalogs.change_balances(request).await?;
+        // Also after a later change, in case the settings could not be saved when the first card was issued.
+        if answers.iter().flatten().any(|answer| answer.balance.card().is_some())
+            && !self.settings.current().has_gift_cards()
+            && let Err(problem) = self.save_setting(Setting::HasGiftCards, "yes".into()).await
+        {
+            tracing::warn!(error = problem.detail, "the checkout does not ask for gift cards yet");
+        }
+        Ok(answers)
+    }
+
+    /// Sets the amounts that customers can choose, in cents. With none, the shop sells no cards online.
+    pub async fn sell_online(&self, amounts: &[u64]) -> Result<(), Problem> {
+        let text = amounts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+        self.save_setting(Setting::GiftCardAmounts, text).await
+    }
+
+    async fn save_setting(&self, setting: Setting, text: String) -> Result<(), Problem> {
+        save_internal_setting(&self.settings, &self.currency, setting, text).await
+    }
+}

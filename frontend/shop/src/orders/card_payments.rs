@@ -1,0 +1,99 @@
+//! Staff take a gift card as the payment of an order, give store credit for a return, or take an order's card back.
+
+use super::OrderService;
+use crate::gift_cards::CounterError;
+use domain::balance::{BalanceId, BalanceRefusal};
+use domain::booking::{Booking, Direction, Method};
+use domain::draw::{BalanceEvent, Draw, DrawKey, DrawKind};
+use domain::event::{EventKind, Return};
+use domain::gift_card::CardKey;
+use domain::order::Order;
+use domain::{OperatorName, Problem, ProblemKind, Quantity};
+use order_rules::balances::{is_revoked, is_specimen, store_credit_cents};
+use order_rules::events::EventRequest;
+use serve::clock;
+
+impl OrderService {
+    /// Pays as much of what is due as the card has. `form` is not 0, and tells a repetition from a second payment.
+    pub async fn pay_with_card(
+        &self,
+        order: &Order,
+        balance: BalanceId,
+        form: u32,
+        by: &OperatorName,
+    ) -> Result<Order, CounterError> {
+        let key = DrawKey { balance, form };
+        let draw = match order.all_draws().into_iter().find(|draw| draw.key == key) {
+            Some(draw) => draw,
+            None => self.plan_draw(order, key).await?,
+        };
+        let order = self.orders.add_event(order, BalanceEvent::Requested(draw).into(), by.clone()).await?;
+        let order = self.balances.follow(order).await;
+        order.refusal_of(draw).map_or(Ok(()), Err)?;
+        if !order.is_drawn(draw) {
+            return Err(
+                Problem::uncertain(503, ProblemKind::BalancesUnavailable, "The card is not confirmed yet.").into()
+            );
+        }
+        self.do_visible_tasks(&order).await;
+        Ok(order)
+    }
+
+    async fn plan_draw(&self, order: &Order, key: DrawKey) -> Result<Draw, CounterError> {
+        let states = self.gift_cards.states(&[key.balance]).await?;
+        let balance = states.balances.get(&key.balance).copied().unwrap_or_default();
+        let ending = balance.card().ok_or(BalanceRefusal::Unknown)?.ending;
+        let cents = match balance.spendable_cents(clock::now_ms())? {
+            0 => return Err(BalanceRefusal::Short(0).into()),
+            cents => cents.min(order.payment_due_cents()),
+        };
+        if !states.is_available {
+            return Err(
+                Problem::definite(503, ProblemKind::BalancesUnavailable, "Gift cards can't be used now.").into()
+            );
+        }
+        Ok(Draw { kind: DrawKind::Card { ending, cents }, key })
+    }
+
+    /// Gives a card back what staff have taken from it by mistake.
+    pub async fn undo_card_payment(&self, order: &Order, key: DrawKey, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_for_staff(order, BalanceEvent::Undone(key).into(), by).await
+    }
+
+    /// Like [`Self::record_return`], and gives the refund as store credit. `form` tells a repetition from a second return.
+    pub async fn record_return_for_credit(
+        &self,
+        order: &Order,
+        copies: Return,
+        form: u32,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
+        // The forms of one page share their number.
+        let form = form.wrapping_add(copies.item.0.wrapping_mul(Quantity::MAX + 1)).wrapping_add(copies.before);
+        let is_booked = order.valid_bookings(Direction::Refund).any(|one| one.booking.form == Some(form));
+        let is_new = EventRequest::Record(EventKind::Returned(copies), by.clone()).decide(order, ("", 0)).is_some();
+        let cents = store_credit_cents(order, copies);
+        if is_booked || !is_new || cents == 0 {
+            return self.record_return(order, copies, by).await;
+        }
+        // The credit comes first, or an online payment would be refunded at once.
+        let (before, method) = (order.bookings().len(), Some(Method::StoreCredit));
+        let booking = Booking { before, direction: Direction::Refund, cents, method, form: Some(form) };
+        let order = self.orders.add_event(order, EventKind::Booked(booking), by.clone()).await?;
+        self.record_return(&order, copies, by).await.map_err(|problem| Problem { definite: false, ..problem })
+    }
+
+    /// Takes back a card that the order has issued. Fails with 409 if any of it is spent.
+    pub(super) async fn revoke_card(&self, order: &Order, key: CardKey, by: &OperatorName) -> Result<Order, Problem> {
+        let mut order = order.clone();
+        // Otherwise the card could be issued after its revocation.
+        self.balances.settle(&mut order).await?;
+        let Some(card) = order.cards().into_iter().find(|card| card.key == key && !is_revoked(&order, key)) else {
+            return Ok(order);
+        };
+        if !is_specimen(&order, key) {
+            self.gift_cards.revoke(self.gift_cards.keys.order_card_id(order.id, key), card.cents, by).await?;
+        }
+        self.orders.add_event(&order, BalanceEvent::Revoked(key).into(), by.clone()).await
+    }
+}

@@ -1,0 +1,161 @@
+//! The desk's pages about gift cards.
+
+use crate::macros::texts;
+
+texts! {
+    desk_gift_cards: DeskGiftCardTexts {
+        find_title: en "Check or spend a card", de "Gutschein prüfen oder einlösen";
+        find_hint: en "Type or scan the whole code. The last four characters find a card whose code is lost.", de "Tippen oder scannen Sie den ganzen Code. Ist er verloren, suchen Sie mit den letzten vier Zeichen.";
+        find: en "Find card", de "Gutschein suchen";
+        unknown: en "There’s no gift card with this code. Check it for typing mistakes.", de "Zu diesem Code gibt es keinen Gutschein. Prüfen Sie ihn auf Tippfehler.";
+        issue_title: en "Issue a card", de "Gutschein ausstellen";
+        origin: en "Reason", de "Anlass";
+        sold: en "Sold", de "Verkauft";
+        replacement: en "Replaces another card", de "Ersatz für einen anderen Gutschein";
+        imported: en "Imported", de "Importiert";
+        issue: en "Issue card", de "Ausstellen";
+        issue_hint: en "Take the money at your till. Bookend only keeps the balance.", de "Kassieren Sie an Ihrer Kasse. Bookend führt nur das Guthaben.";
+        large_amount(amount):
+            en "{amount} is a large amount. If it’s right, press “Issue card” again.",
+            de "{amount} ist ein hoher Betrag. Wenn er stimmt, klicken Sie noch einmal auf „Ausstellen“.";
+        was_issued(amount):
+            en "You’ve issued a card for {amount}. Print it or write the code down now, because it isn’t stored.",
+            de "Sie haben einen Gutschein über {amount} ausgestellt. Drucken Sie ihn jetzt oder notieren Sie den Code, denn er wird nicht gespeichert.";
+        print: en "Print card", de "Gutschein drucken";
+        latest: en "Latest cards", de "Neueste Gutscheine";
+        ending_in(ending): en "Cards ending in {ending}", de "Gutscheine mit der Endung {ending}";
+        no_cards: en "There are no gift cards here.", de "Hier gibt es keine Gutscheine.";
+        older: en "Older cards", de "Ältere Gutscheine";
+        card: en "Card", de "Gutschein";
+        issued: en "Issued", de "Ausgestellt";
+        balance: en "Balance", de "Guthaben";
+        state: en "Status", de "Status";
+        active: en "Active", de "Gültig";
+        used_up: en "Spent", de "Eingelöst";
+        blocked: en "Blocked", de "Gesperrt";
+        expired: en "Expired", de "Abgelaufen";
+        revoked: en "Cancelled", de "Storniert";
+        overdrawn: en "Overdrawn", de "Überzogen";
+        of_value(amount): en "of {amount}", de "von {amount}";
+
+        spend_title: en "Amount to take from the card", de "Einzulösender Betrag";
+        spend: en "Take from card", de "Vom Gutschein abbuchen";
+        spend_hint:
+            en "For a sale at your till. Ring it up there too. For an online order, use “Pay with a gift card” on the order’s page.",
+            de "Für einen Verkauf an Ihrer Kasse. Buchen Sie ihn auch dort. Für eine Online-Bestellung nutzen Sie „Mit Gutschein bezahlen“ auf der Seite der Bestellung.";
+        was_spent(amount): en "Taken from the card: {amount}.", de "Vom Gutschein abgebucht: {amount}.";
+        was_refunded(amount): en "Of this payment, {amount} in total is back on the card.", de "Von dieser Zahlung sind insgesamt {amount} wieder auf dem Gutschein.";
+        was_blocked: en "The card is blocked. To replace it, issue a new card for its balance.", de "Der Gutschein ist gesperrt. Als Ersatz können Sie einen neuen über sein Guthaben ausstellen.";
+        was_unblocked: en "The card is valid again.", de "Der Gutschein gilt wieder.";
+        was_revoked: en "The card is cancelled, and has no value any more.", de "Der Gutschein ist storniert und hat keinen Wert mehr.";
+        block: en "Block card", de "Gutschein sperren";
+        block_hint: en "For a lost or stolen card. You can unblock it again.", de "Für verlorene oder gestohlene Gutscheine. Sie können die Sperre wieder aufheben.";
+        unblock: en "Unblock card", de "Sperre aufheben";
+        unblock_hint: en "Leave it blocked if you’ve replaced it with a new card.", de "Lassen Sie ihn gesperrt, wenn Sie ihn durch einen neuen ersetzt haben.";
+        revoke_title: en "Issued by mistake?", de "Irrtümlich ausgestellt?";
+        revoke: en "Cancel this card", de "Gutschein stornieren";
+        revoke_hint: en "This takes the whole value off the card for good.", de "Damit verliert der Gutschein endgültig seinen ganzen Wert.";
+        history: en "History", de "Verlauf";
+        what: en "What", de "Vorgang";
+        paid_in_shop: en "Spent in the shop", de "Im Laden eingelöst";
+        paid_for_order: en "Spent on an order", de "Für eine Bestellung eingelöst";
+        refunded: en "Refunded to the card", de "Wieder gutgeschrieben";
+        unblocked: en "Unblocked", de "Entsperrt";
+        refund_title: en "Refund or undo", de "Erstatten oder zurücknehmen";
+        refund: en "Put back on card", de "Wieder gutschreiben";
+        refund_too_large(amount): en "At most {amount} of this payment can go back on the card.", de "Von dieser Zahlung können Sie höchstens {amount} wieder gutschreiben.";
+
+        short(amount): en "Only {amount} is left on this card. Nothing was taken.", de "Auf diesem Gutschein sind nur noch {amount}. Es wurde nichts abgebucht.";
+        is_blocked: en "This card is blocked. Nothing was taken.", de "Dieser Gutschein ist gesperrt. Es wurde nichts abgebucht.";
+        has_expired:
+            en "This card has expired. Nothing was taken. To honour it anyway, issue a new card for its balance.",
+            de "Dieser Gutschein ist abgelaufen. Es wurde nichts abgebucht. Wollen Sie ihn trotzdem annehmen, stellen Sie einen neuen über sein Guthaben aus.";
+        old_form: en "This form was used before, and nothing has changed this time. Please enter the amount again.", de "Dieses Formular wurde schon benutzt, und diesmal wurde nichts geändert. Bitte geben Sie den Betrag noch einmal ein.";
+        is_overdrawn: en "This card was spent twice at the same moment. Don’t accept this payment, and check the card’s history.", de "Dieser Gutschein wurde im selben Moment zweimal eingelöst. Nehmen Sie die Zahlung nicht an und prüfen Sie den Verlauf.";
+        unavailable: en "Gift cards can’t be used while part of the shop is down. Nothing was changed. Please try again later.", de "Solange ein Teil des Shops ausgefallen ist, lassen sich Gutscheine nicht verwenden. Es wurde nichts geändert. Bitte versuchen Sie es später noch einmal.";
+        unconfirmed: en "This couldn’t be confirmed, because part of the shop has stopped responding. Send the same form again: it will only count once.", de "Das ließ sich nicht bestätigen, weil ein Teil des Shops nicht mehr antwortet. Senden Sie dasselbe Formular noch einmal: Es zählt nur einmal.";
+        frozen:
+            en "Gift cards can’t be spent, because the shop was restored from a backup. An administrator needs to read and hide the notice on Today.",
+            de "Gutscheine lassen sich nicht einlösen, weil der Shop aus einer Sicherung wiederhergestellt wurde. Ein Administrator muss den Hinweis unter „Heute“ lesen und ausblenden.";
+        restored:
+            en "Gift cards and codes with limited uses are frozen until you hide this notice. Money that customers have spent since the backup is back on their cards. Cards that you sold since then are missing, and cards that you blocked are valid again. Block any card that you know was spent, and issue new cards to customers whose cards are missing.",
+            de "Gutscheine und begrenzte Rabattcodes sind gesperrt, bis Sie diesen Hinweis ausblenden. Was seit der Sicherung eingelöst wurde, ist wieder auf den Gutscheinen. Seitdem verkaufte Gutscheine und Sperren fehlen. Sperren Sie Gutscheine, von denen Sie wissen, dass sie eingelöst wurden, und ersetzen Sie fehlende durch neue.";
+
+        online_title: en "Sell cards online", de "Gutscheine online verkaufen";
+        amounts: en "Amounts", de "Beträge";
+        amounts_hint:
+            en "For example: 10 25 50 100. Customers can also type any amount in between. Leave this empty to sell cards only in the shop.",
+            de "Zum Beispiel: 10 25 50 100. Kunden können auch jeden Betrag dazwischen eingeben. Bleibt das Feld leer, gibt es Gutscheine nur im Laden.";
+        invalid_amounts(most): en "Enter up to {most} amounts with spaces between them, such as 10 25 50.", de "Geben Sie bis zu {most} Beträge mit Leerzeichen dazwischen ein, etwa 10 25 50.";
+        save_amounts: en "Save amounts", de "Beträge speichern";
+        amounts_saved: en "The amounts are saved.", de "Die Beträge sind gespeichert.";
+        needs_prepayment:
+            en "Customers can’t buy cards online yet. Cards are paid for first, so offer online payment or payment in advance for collections in Settings.",
+            de "Kunden können noch keine Gutscheine online kaufen. Gutscheine werden vorab bezahlt: Bieten Sie in den Einstellungen für Abholungen Online-Zahlung oder Vorkasse an.";
+        see_page: en "See the page in your shop", de "Seite im Shop ansehen";
+
+        import_title: en "Import existing cards", de "Vorhandene Gutscheine importieren";
+        file: en "Spreadsheet (CSV or Excel)", de "Tabelle (CSV oder Excel)";
+        file_hint: en "It needs the columns Code and Balance, and can have one called Expires.", de "Sie braucht die Spalten „Code“ und „Guthaben“ und kann eine Spalte „Gültig bis“ haben.";
+        check_file: en "Check file", de "Datei prüfen";
+        no_header: en "This file has no columns called Code and Balance. Put those names in its first row.", de "Diese Datei hat keine Spalten „Code“ und „Guthaben“. Schreiben Sie diese Namen in die erste Zeile.";
+        no_rows: en "This file lists no gift cards.", de "Diese Datei enthält keine Gutscheine.";
+        new_cards: en "New cards", de "Neue Gutscheine";
+        new_total: en "Their balances in total", de "Ihr Guthaben insgesamt";
+        known_cards: en "Already in the shop, and left as they are", de "Schon im Shop und bleiben unverändert";
+        empty_cards: en "Spent, and left out", de "Schon eingelöst und ausgelassen";
+        bad_rows: en "Rows that can’t be imported", de "Zeilen, die sich nicht importieren lassen";
+        more_rows(count): en "And {count} more.", de "Und {count} weitere.";
+        import_warning:
+            en "Nothing is imported yet. Check the balances: a second import won’t change them. Stop taking these cards in your old system before you import them.",
+            de "Noch ist nichts importiert. Prüfen Sie die Guthaben: Ein zweiter Import ändert sie nicht. Nehmen Sie diese Gutscheine im alten System nicht mehr an, bevor Sie sie importieren.";
+        import: en "Import these cards", de "Diese Gutscheine importieren";
+        was_imported(count): en "Cards imported: {count}.", de "Importierte Gutscheine: {count}.";
+        row: en "Row", de "Zeile";
+        expires: en "Valid until", de "Gültig bis";
+        short_code(least):
+            en "The code is hidden, or has fewer than {least} letters and digits, so it could be guessed. Issue a new card when the customer brings this one.",
+            de "Der Code ist verdeckt oder hat weniger als {least} Zeichen und ließe sich erraten. Stellen Sie einen neuen Gutschein aus, wenn dieser vorgelegt wird.";
+        odd_code: en "The code is too long, or has letters other than A to Z.", de "Der Code ist zu lang oder enthält andere Buchstaben als A bis Z.";
+        rounded_code:
+            en "The spreadsheet has rounded this code like a number. Export the list again, and import it without saving it in a spreadsheet.",
+            de "Die Tabellenkalkulation hat diesen Code wie eine Zahl gerundet. Exportieren Sie die Liste neu und importieren Sie sie, ohne sie dort zu speichern.";
+        bad_balance: en "The balance isn’t an amount in your shop’s currency.", de "Das Guthaben ist kein Betrag in der Währung Ihres Shops.";
+        bad_expiry: en "The expiry date isn’t clear. Write it like 2028-01-31.", de "Das Ablaufdatum ist nicht eindeutig. Schreiben Sie es wie 2028-01-31.";
+        inactive: en "The file doesn’t list this card as active.", de "Die Datei führt diesen Gutschein nicht als aktiv.";
+        repeated: en "This code is in the file twice, with different balances or dates.", de "Dieser Code steht mit verschiedenen Guthaben oder Daten zweimal in der Datei.";
+
+        report_hint: en "A card counts towards your sales when it’s spent, not when it’s sold.", de "Der Verkauf eines Gutscheins ist kein Umsatz. Er zählt beim Einlösen.";
+        opening: en "Outstanding at the start", de "Offen zu Beginn";
+        written_off: en "Blocked, expired or cancelled", de "Gesperrt, abgelaufen oder storniert";
+        outstanding: en "Outstanding at the end", de "Offen am Ende";
+        see_report: en "What you owe on cards", de "Offene Guthaben";
+
+        pay_with_card: en "Pay with a gift card", de "Mit Gutschein bezahlen";
+        pay_hint: en "The card pays as much of the amount due as it can.", de "Der Gutschein zahlt so viel vom offenen Betrag, wie er kann.";
+        open_card: en "Open card", de "Gutschein öffnen";
+        as_store_credit: en "Refund as store credit", de "Als Warengutschein erstatten";
+        not_paid(amount): en "The gift card is issued once you’ve recorded the {amount} that is due.", de "Der Gutschein wird ausgestellt, sobald Sie die offenen {amount} gebucht haben.";
+        take_back_hint: en "This cancels the gift card and refunds its price. It only works if none of the card has been spent.", de "Damit wird der Gutschein storniert und sein Preis erstattet. Das geht nur, solange nichts davon eingelöst ist.";
+        not_revocable: en "The gift card has been spent in part, so it can’t be taken back. Nothing was changed.", de "Der Gutschein ist schon teilweise eingelöst und lässt sich nicht zurücknehmen. Es wurde nichts geändert.";
+        awaits_confirmation: en "The gift card or discount code for this order isn’t confirmed yet. The shop keeps trying.", de "Der Gutschein oder Rabattcode dieser Bestellung ist noch nicht bestätigt. Der Shop versucht es weiter.";
+        gone_back(amount): en "Refunded to gift cards so far: {amount}.", de "Bisher auf Gutscheine erstattet: {amount}.";
+        goes_back(amount): en "{amount} goes back to the gift card automatically.", de "{amount} werden dem Gutschein automatisch wieder gutgeschrieben.";
+        was_refused(card): en "Refused: {card}", de "Abgelehnt: {card}";
+        limited_code: en "Code with limited uses", de "Begrenzter Rabattcode";
+        card_revoked: en "Gift card cancelled", de "Gutschein storniert";
+        refunded_to_blocked:
+            en "A refund has gone to a gift card that is blocked. Unless you’ve done so already, issue the customer a new card for that amount.",
+            de "Eine Erstattung ging auf einen gesperrten Gutschein. Stellen Sie dem Kunden einen neuen Gutschein über diesen Betrag aus, falls das noch nicht geschehen ist.";
+        card_paid_again: en "Gift card paid for again", de "Gutschein wieder bezahlt";
+        card_blocked: en "Gift card blocked, because its payment has gone back", de "Gutschein gesperrt, weil seine Zahlung zurückging";
+
+        alarm: en "A gift card is overdrawn", de "Ein Gutschein ist überzogen";
+        alarm_text(count):
+            en "Cards that have paid more than their value: {count}. This can happen if the catalogs have different lists of replicas.",
+            de "Gutscheine, von denen mehr als ihr Wert abgebucht wurde: {count}. Das kann geschehen, wenn die Kataloge verschiedene Listen von Replikaten haben.";
+        alarm_action:
+            en "Find the negative balance in gift-cards.csv under Reports. Refund the payment that wasn’t accepted, or block the card.",
+            de "Suchen Sie das negative Guthaben in gift-cards.csv unter „Berichte“. Schreiben Sie die nicht angenommene Zahlung wieder gut oder sperren Sie den Gutschein.";
+    }
+}

@@ -1,0 +1,120 @@
+//! Staff and their till look after gift cards, and import those of another system.
+
+use super::{code_in, reported_amounts, start};
+use crate::page_text::assert_page;
+use reqwest::Method;
+use serde_json::json;
+use tests::desk::{sends_file, sends_form, with_file};
+use tests::gift_cards::{GiftCard, order, order_body};
+use tests::service::Service;
+use tests::{Answer, ApiClient, assert_lacks, hidden};
+
+#[tokio::test]
+async fn staff_issue_spend_refund_and_block_a_card() {
+    let paying = start().await;
+    let (service, shop, desk) = (&paying.service, &paying.service.shop, &paying.service.desk);
+    let page = desk.opens("/desk/gift-cards").await;
+    assert_page("desk-gift-cards", &page.text);
+    let typo = [("what", "issue"), ("amount", "50,000"), ("origin", "sold")];
+    sends_form(desk, &page, "/desk/gift-cards", &typo).await.has_text(&["€50,000.00 is a large amount"]);
+    let issue = [("what", "issue"), ("amount", "50,00 €"), ("origin", "sold")];
+    let issued = sends_form(desk, &page, "/desk/gift-cards", &issue).await;
+    assert_eq!(sends_form(desk, &page, "/desk/gift-cards", &issue).await.header("location"), issued.header("location"));
+    let card = GiftCard::from_code(shop, &code_in(&desk.opens(issued.header("location")).await.text)).await;
+
+    let page = service.follows("/desk/gift-cards", &[("what", "find"), ("code", &card.code)]).await;
+    assert_lacks(&page.text, &[&card.code]);
+    let spend = async |page: &Answer, amount| {
+        sends_form(desk, page, &card.desk(), &[("what", "spend"), ("amount", amount)]).await
+    };
+    spend(&page, "50.01").await.has_text(&["Only €50.00 is left on this card"]);
+    let payment = spend(&page, "12.50").await;
+    spend(&page, "12.50").await.has_status(303);
+    spend(&page, "3").await.has_text(&["This form was used before"]);
+    card.wait_for_balance(shop, 3750).await;
+
+    let draw = payment.header("location").rsplit('=').next().expect("a draw");
+    let refund = |amount| [("what", "refund"), ("key", draw), ("before", "0"), ("amount", amount)];
+    service.posts(&card.desk(), &refund("13")).await.has_text(&["At most €12.50"]);
+    for _ in 0..2 {
+        service.submits(&card.desk(), &refund("2.50")).await;
+    }
+    let page = service.follows(&card.desk(), &[("what", "block")]).await;
+    assert_page("desk-gift-card", &page.text.replace(&format!("in {}", card.ending()), "in HR5W"));
+    order(shop, 409, &order_body(&[(1, 1)], &[&card])).await.is_problem(409, "gift-card-refused");
+    assert_eq!(reported_amounts(service).await, ["0.00 50.00 0.00 2.50 12.50 40.00 0.00"]);
+    service.submits(&card.desk(), &[("what", "unblock")]).await;
+    assert_eq!(reported_amounts(service).await, ["0.00 50.00 0.00 2.50 12.50 0.00 40.00"]);
+}
+
+#[tokio::test]
+async fn a_till_can_repeat_each_request() {
+    let paying = start().await;
+    let (service, shop) = (&paying.service, &paying.service.shop);
+    let till = ApiClient::new(service, "Till", "manager").await;
+    let new = json!({"amount_cents": 2500, "origin": "sold"});
+    let code = till.send(Method::POST, "/gift-cards", "card-1", &new).await.string("/code");
+    assert_eq!(till.send(Method::POST, "/gift-cards", "card-1", &new).await.string("/code"), code);
+    let card = GiftCard::from_code(shop, &code).await;
+    let path = |action| format!("/gift-cards/{}/{action}", card.id);
+    let pay =
+        async |key, cents: u64| till.send(Method::POST, &path("payments"), key, &json!({"amount_cents": cents})).await;
+    let payment = pay("receipt-1", 875).await.string("/payment");
+    assert_eq!(pay("receipt-1", 875).await.integer("/balance_cents"), 1625);
+    pay("receipt-1", 900).await.is_problem(422, "other-use");
+    pay("receipt-2", 1626).await.is_problem(409, "gift-card-refused");
+    let refund = |cents: u64| json!({"payment": payment, "total_cents": cents});
+    assert_eq!(till.repeats(&path("refunds"), &refund(75)).await["balance_cents"], 1700);
+    till.post(&path("refunds"), &refund(876)).await.has_status(409);
+    let blocked = till.send(Method::PUT, &path("blocked"), "-", &json!({"blocked": true})).await;
+    assert_eq!(blocked.string("/state"), "blocked");
+    pay("receipt-3", 1).await.is_problem(409, "gift-card-refused");
+}
+
+async fn import(service: &Service, file: &str) -> (Answer, Answer) {
+    let token = hidden(&service.desk.opens("/desk/gift-cards").await.text, "token").expect("a form");
+    let form = with_file(&[("token", token.as_bytes()), ("file", file.as_bytes())], "file", "cards.csv");
+    let preview = sends_file(&service.desk, "/desk/gift-cards/upload", form).await;
+    let cards = hidden(&preview.has_status(200).text, "cards").expect("a form");
+    (preview, service.follows("/desk/gift-cards/import", &[("cards", &cards)]).await)
+}
+
+#[tokio::test]
+async fn a_second_import_refills_no_card() {
+    let paying = start().await;
+    let (service, shop) = (&paying.service, &paying.service.shop);
+    let file = "Code,Initial Value,Balance,Expires\n\
+        abcd efgh jkmn 0001,50.00,20.00,\n\
+        abcd efgh jkmn 0002,50.00,7.50,2020-12-31\n\
+        •••• •••• •••• 0003,50.00,5.00,\n";
+    let (preview, done) = import(service, file).await;
+    assert_page("gift-card-import", &preview.text);
+    done.has_text(&["Cards imported: 2."]);
+    let card = GiftCard::from_code(shop, "ABCD-EFGH-JKMN-OOO1").await;
+    assert_eq!(order(shop, 201, &order_body(&[(5, 1)], &[&card])).await.integer("/due_cents"), 0);
+    let expired = GiftCard::from_code(shop, "ABCD-EFGH-JKMN-0002").await;
+    expired.spend(shop, "till-1", 1).await.has_status(409);
+
+    import(service, file).await.1.has_text(&["Cards imported: 0."]);
+    card.wait_for_balance(shop, 1801).await;
+    let mut rows = reported_amounts(service).await;
+    rows.sort();
+    assert_eq!(rows, ["0.00 0.00 20.00 0.00 1.99 0.00 18.01", "0.00 0.00 7.50 0.00 0.00 7.50 0.00"]);
+}
+
+#[tokio::test]
+async fn a_visitor_can_try_only_ten_cards_at_once() {
+    let builder = crate::small_shop().env_cfg("url=http://shop.example\n");
+    let service = Service::start_with_settings(builder, tests::service::STOCK, &[("url", "")]).await;
+    let real = GiftCard::issue(&service.shop, 100).await;
+    let visitor = service.shop.customer();
+    let token = hidden(&visitor.opens("/gift-cards").await.text, "token").expect("a form");
+    let guess = async |from: &str, code: &str| {
+        let request = visitor.request(Method::POST, "/gift-cards/balance").header("X-Forwarded-For", from);
+        visitor.send(request.form(&[("token", &*token), ("gift_card", code)])).await.status
+    };
+    for nth in 0..10 {
+        assert_eq!(guess("203.0.113.7", &format!("AAAA-BBBB-CCCC-000{nth}")).await, 422);
+    }
+    assert_eq!([guess("203.0.113.7", &real.code).await, guess("203.0.113.8", &real.code).await], [429, 200]);
+}
