@@ -204,8 +204,15 @@ impl Rows for Seen<'_> {
 
 /// Returns the purchase of a customer who waits for its first line.
 pub(crate) fn awaiting(purchase: Purchase) -> Purchase {
-    let terms = Terms {
-        customer: CustomerId(purchase.order.0),
+    let awaited = vec![AwaitedLine { item: purchase.basket.first(), expectation: Expectation::NoDate }];
+    let terms = Terms { awaited, ..collection_terms(purchase.order) };
+    Purchase { terms: Some(Box::new(terms)), ..purchase }
+}
+
+/// Returns the terms of an order that its customer collects, and pays for then.
+pub(crate) fn collection_terms(order: OrderId) -> Terms {
+    Terms {
+        customer: CustomerId(order.0),
         handover: Handover::Collection,
         payment: Payment::OnReceipt,
         pay_by_ms: None,
@@ -217,7 +224,7 @@ pub(crate) fn awaiting(purchase: Purchase) -> Purchase {
         books: Vec::new(),
         no_mail: true,
         is_gift: false,
-        awaited: vec![AwaitedLine { item: purchase.basket.first(), expectation: Expectation::NoDate }],
+        awaited: Vec::new(),
         origin: None,
         later: None,
         rate: None,
@@ -227,6 +234,5 @@ pub(crate) fn awaiting(purchase: Purchase) -> Purchase {
         limited: Vec::new(),
         draws: Vec::new(),
         buys_gift_card: false,
-    };
-    Purchase { terms: Some(Box::new(terms)), ..purchase }
+    }
 }

@@ -1,6 +1,6 @@
 //! Runs the model checker stateright on a model, within limits.
 
-use crate::{explore, payments};
+use crate::{balances, explore, payments};
 use stateright::{Checker, HasDiscoveries, Model};
 use std::hash::Hash;
 use std::time::{Duration, Instant};
@@ -44,6 +44,15 @@ pub fn explore_payment(
     limits: Limits,
     until: Option<&'static str>,
 ) -> Explored<payments::Action> {
+    run(model, limits, until)
+}
+
+/// Like [`explore_shop`], for a gift card or a code.
+pub fn explore_balance(
+    model: balances::Model,
+    limits: Limits,
+    until: Option<&'static str>,
+) -> Explored<balances::Action> {
     run(model, limits, until)
 }
 

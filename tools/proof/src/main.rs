@@ -1,8 +1,9 @@
 //! `proof`: the command line of the model checker and the simulator.
 
 use clap::{Args, Parser, Subcommand};
+use proof::balances;
 use proof::catalog::Fault;
-use proof::checker::{Explored, Limits, explore_payment, explore_shop};
+use proof::checker::{Explored, Limits, explore_balance, explore_payment, explore_shop};
 use proof::explore::{Budget, Model};
 use proof::payments::{self, Rule, Scenario, Story};
 use proof::simulation::{Lives, live, live_many};
@@ -58,6 +59,44 @@ enum Command {
 enum Subject {
     /// Check every state of an order that is paid online. Exit status 1 if a check fails.
     Payments(PaymentArguments),
+    /// Check every state of orders that use a gift card or a single-use code. Exit status 1 if a check fails.
+    Balances(BalanceArguments),
+}
+
+#[derive(Args)]
+struct BalanceArguments {
+    /// The stories to check. Default: those of the tests in which all properties hold.
+    stories: Vec<balances::Story>,
+    /// Number of attempts at one time, instead of the story's.
+    #[arg(long, value_parser = clap::value_parser!(u8).range(1..=4))]
+    attempts: Option<u8>,
+    /// Number of order replicas, instead of the story's.
+    #[arg(long, value_parser = clap::value_parser!(u8).range(1..=3))]
+    replicas: Option<u8>,
+    /// Number of catalogs that decide, instead of the story's.
+    #[arg(long, value_parser = clap::value_parser!(u8).range(1..=2))]
+    deciders: Option<u8>,
+    /// The tier that may lose a disk, instead of the story's.
+    #[arg(long)]
+    lost_disk: Option<balances::Tier>,
+    /// Leave out this rule, and show what breaks.
+    #[arg(long)]
+    without: Option<balances::Rule>,
+    /// Time limit for each story, in seconds.
+    #[arg(long, default_value_t = 90)]
+    seconds: u64,
+}
+
+impl BalanceArguments {
+    fn scenario(&self, story: balances::Story) -> balances::Scenario {
+        let mut scenario = story.scenario();
+        scenario.attempts = self.attempts.map_or(scenario.attempts, usize::from);
+        scenario.replicas = self.replicas.map_or(scenario.replicas, usize::from);
+        scenario.deciders = self.deciders.map_or(scenario.deciders, usize::from);
+        scenario.lost_disk = self.lost_disk.or(scenario.lost_disk);
+        scenario.without = self.without;
+        scenario
+    }
 }
 
 #[derive(Args)]
@@ -105,6 +144,7 @@ fn main() -> ExitCode {
         Command::Simulate { seed: Some(seed), .. } => print_life(seed),
         Command::Simulate { lives, from, seed: None } => simulate(from, lives),
         Command::Explore { subject: Some(Subject::Payments(arguments)), .. } => check_payments(&arguments),
+        Command::Explore { subject: Some(Subject::Balances(arguments)), .. } => check_balances(&arguments),
         Command::Explore { subject: None, replicas, units, orders, waiting, seconds } => {
             let budget =
                 Budget { gives: 2, kills: 1, put_backs: 1, losses: 1, retirements: 1, deliveries: 2, cancellations: 1 };
@@ -205,6 +245,27 @@ fn check_payments(arguments: &PaymentArguments) -> ExitCode {
             let shorter = repetition.breaches.iter().find(|(name, _)| name == property);
             let steps = shorter.map_or(steps, |(_, steps)| steps);
             println!("BROKEN: {property}, by\n{}", payments::Model::new(scenario).trace(steps));
+        }
+    }
+    status
+}
+
+fn check_balances(arguments: &BalanceArguments) -> ExitCode {
+    let stories = if arguments.stories.is_empty() { &balances::Story::TESTED[..] } else { &arguments.stories[..] };
+    let limits = Limits { within: Duration::from_secs(arguments.seconds), states: balances::MAX_STATES };
+    let mut status = ExitCode::SUCCESS;
+    for story in stories {
+        let scenario = arguments.scenario(*story);
+        println!("{story:?}: {scenario:?}");
+        let model = || balances::Model::new(scenario);
+        let explored = explore_balance(model(), limits, None);
+        print_coverage(&explored);
+        for (property, steps) in &explored.breaches {
+            status = ExitCode::FAILURE;
+            // As above, a run that stops at the first path has a shorter one.
+            let repetition = explore_balance(model(), limits, Some(*property));
+            let shorter = repetition.breaches.iter().find(|(name, _)| name == property);
+            println!("BROKEN: {property}, by\n{}", model().trace(shorter.map_or(steps, |(_, steps)| steps)));
         }
     }
     status

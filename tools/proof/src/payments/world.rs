@@ -4,10 +4,9 @@ use super::frontend::Frontend;
 use super::provider::{Provider, Request};
 use super::scenario::{COPIES, Faults, Sale};
 use super::view::{Progress, View};
+use crate::peers::Peers;
 use domain::Fulfilment;
 use domain::online_payment::provider::RefundState;
-use std::hash::{DefaultHasher, Hash, Hasher};
-use std::ops::{Deref, DerefMut};
 
 /// A state of the model.
 #[derive(Clone, Debug, PartialEq, Hash)]
@@ -61,34 +60,5 @@ impl World {
             }
         };
         sale.price_cents(copies)
-    }
-}
-
-/// Things that can swap places. Their hash ignores the order, so the checker visits only one of the symmetric states.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Peers<T>(pub(super) Vec<T>);
-
-impl<T: Hash> Hash for Peers<T> {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let fingerprint = |peer: &T| {
-            let mut hasher = DefaultHasher::new();
-            peer.hash(&mut hasher);
-            hasher.finish()
-        };
-        self.0.iter().map(fingerprint).fold(0, u64::wrapping_add).hash(hasher);
-    }
-}
-
-impl<T> Deref for Peers<T> {
-    type Target = Vec<T>;
-
-    fn deref(&self) -> &Vec<T> {
-        &self.0
-    }
-}
-
-impl<T> DerefMut for Peers<T> {
-    fn deref_mut(&mut self) -> &mut Vec<T> {
-        &mut self.0
     }
 }

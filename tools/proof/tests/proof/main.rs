@@ -1,5 +1,6 @@
 //! The model checks and simulations. `./runme.sh test --slow` runs them, because they need an optimised build.
 
+mod balances;
 mod explore;
 mod merges;
 mod payments;
