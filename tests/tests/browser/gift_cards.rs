@@ -20,6 +20,8 @@ async fn a_new_card_pays_at_the_checkout_with_chromium() {
     browser.clicks("main .primary").await;
     browser.wait_for_text("It doesn’t expire").await;
     browser.assert_accessible("printed-gift-card").await;
+    let logo_width = browser.runs_sync("return document.querySelector('.brand svg').clientWidth;", &[]).await;
+    assert_eq!(logo_width, 30, "the style of the barcode must not widen the logo");
     let code = browser.runs_sync("return document.getElementById('card-code').textContent;", &[]).await;
     let code = code.as_str().expect("a code");
 
