@@ -142,11 +142,16 @@ impl Service {
 
 /// Repeats a request while the shop answers 503, and expects this status then.
 pub async fn until_status(status: u16, request: impl AsyncFn() -> Answer) -> Answer {
+    until_available(request).await.has_status(status).clone()
+}
+
+/// Repeats a request while the shop answers 503.
+pub async fn until_available(request: impl AsyncFn() -> Answer) -> Answer {
     let attempt = async || {
         let answer = request().await;
         if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
     };
-    wait_until(TASK_TIMEOUT, "the shop answers", attempt).await.has_status(status).clone()
+    wait_until(TASK_TIMEOUT, "the shop answers", attempt).await
 }
 
 /// Returns the API's JSON for a customer with a delivery address.

@@ -12,7 +12,8 @@ use tests::{Answer, ApiClient, hidden};
 /// Previews a correction, and confirms it twice. Returns the preview.
 pub(crate) async fn confirms(service: &Service, order: &PlacedOrder, form: &str, fields: &[(&str, &str)]) -> Answer {
     let path = format!("{}/{form}", order.desk);
-    let basis = hidden(&service.desk.opens(&path).await.text, "basis").expect("a form");
+    let page = until_status(200, async || service.desk.opens(&path).await).await;
+    let basis = hidden(&page.text, "basis").expect("a form");
     let fields = [fields, &[("basis", &basis)]].concat();
     let preview = until_status(200, async || service.posts(&path, &fields).await).await;
     let shown = hidden(&preview.text, "shown").expect("a preview");

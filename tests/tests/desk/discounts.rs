@@ -7,7 +7,7 @@ mod sales;
 use crate::small_shop;
 use tests::Customer;
 use tests::desk::sends_from;
-use tests::service::Service;
+use tests::service::{Service, until_available};
 use tests::trade::PlacedOrder;
 
 /// Two new novels, a used one, a mug and a book of poems.
@@ -38,7 +38,7 @@ pub(crate) async fn with_cart(service: &Service, lines: &[(u32, u32)]) -> Custom
 /// Cancels copies as the customer does, who agrees if that ends free delivery. `keep` is a book and its copies, such as `1:2`.
 pub(crate) async fn cancel_copies(service: &Service, order: &PlacedOrder, keep: &str) {
     let action = format!("{}/cancel", order.link);
-    let answer = service.shop.customer().posts(&action, &[("keep", keep)]).await;
+    let answer = until_available(async || service.shop.customer().posts(&action, &[("keep", keep)]).await).await;
     if answer.status != 303 {
         let total = tests::hidden(&answer.text, "total").unwrap_or_else(|| panic!("no question: {answer}"));
         service.posts_as_guest(303, &action, &[("keep", keep), ("total", &total)]).await;

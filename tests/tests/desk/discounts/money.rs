@@ -144,11 +144,10 @@ impl Story<'_> {
             ("payment", if is_online { "online" } else { "in-advance" }),
             ("code", CODES[self.nth as usize % CODES.len()]),
         ];
-        let page =
-            submit(&customer, &customer.opens("/checkout").await, &[&typed, &[("gift_card", code), ("update", "1")]])
-                .await;
-        let bought = submit(&customer, &page, &[&typed]).await;
-        let order = PlacedOrder::from_link(service, bought.has_status(303).header("location")).await;
+        let empty = until_status(200, async || customer.opens("/checkout").await).await;
+        let page = submit(&customer, &empty, &[&typed, &[("gift_card", code), ("update", "1")]]).await;
+        let bought = until_status(303, async || submit(&customer, &page, &[&typed]).await).await;
+        let order = PlacedOrder::from_link(service, bought.header("location")).await;
         assert_eq!(hidden(&page.text, "amount"), Some(order.json["total_cents"].to_string()));
         assert_eq!(has_card, order.json["gift_card_cents"].is_u64());
         Part { order, is_online, kept, credited_cents: 0, card }
