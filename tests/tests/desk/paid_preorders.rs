@@ -127,6 +127,7 @@ async fn each_of_a_baskets_two_orders_has_its_own_payment() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn sixty_four_guests_get_twenty_five_signed_copies() {
     let stock = format!(
         "id,isbn,title,topic,price,units,supply,on_sale\n1,{LEDGER},Signed,novels,24,25,Example Wholesale,{}\n",

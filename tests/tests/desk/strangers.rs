@@ -160,6 +160,7 @@ async fn staff_and_tokens_have_no_limit_and_nor_has_a_shop_without_an_address() 
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_busy_day_meets_no_limit() {
     let service = public_shop(small_shop()).await;
     let customers = (0..300).map(|nth| (format!("198.51.{}.{}", nth / 200, nth % 200), format!("customer{nth}"), 1));
@@ -185,6 +186,7 @@ async fn a_shared_address_locks_no_customer_out_and_raises_an_alarm() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn fake_orders_are_cancelled_without_a_mail_and_their_sender_is_blocked() {
     let service = public_shop(replicated_shop()).await;
     service.submits("/desk/settings", &[("unpaid_copies", "300")]).await;

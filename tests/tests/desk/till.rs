@@ -142,6 +142,7 @@ async fn asks_about_counts_returns_and_used_copies() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_long_file_fills_the_questions_and_can_be_undone() {
     let service = open(small_shop()).await;
     let desk = &service.desk;

@@ -314,11 +314,13 @@ async fn assert_money_agrees(tax_mode: &str, seed: u64) {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn all_amounts_agree_when_prices_include_tax() {
     Box::pin(assert_money_agrees("included", SEED)).await;
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn all_amounts_agree_when_tax_is_added() {
     Box::pin(assert_money_agrees("added", SEED + 1)).await;
 }

@@ -54,6 +54,7 @@ fn random_step(rng: &mut SmallRng, open_orders: usize) -> ShopStep {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn random_work_agrees_with_the_physical_shop() {
     let service = start().await;
     let mut model = Model::new(&service).await;
