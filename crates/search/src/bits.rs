@@ -48,6 +48,13 @@ impl Bits {
         }
     }
 
+    /// Removes the documents that another set of the same segment lacks.
+    pub(crate) fn keep_all(&mut self, other: &Self) {
+        for (bits, kept) in self.0.iter_mut().zip(&other.0) {
+            *bits &= kept;
+        }
+    }
+
     /// Returns the documents in ascending order.
     pub(crate) fn each(&self) -> impl Iterator<Item = u32> + '_ {
         self.0.iter().zip((0_u32..).step_by(64)).flat_map(|(bits, first)| {

@@ -110,6 +110,8 @@ pub(crate) struct Columns {
     pub(crate) titles: Option<StrColumn>,
     pub(crate) frequent_words: Frequent<Standings>,
     pub(crate) frequent_beginnings: Frequent<Bits>,
+    /// Special terms, such as the words of descriptions.
+    pub(crate) frequent_terms: Frequent<Bits>,
 }
 
 /// Numbered names, which are the same in all segments. Names are never removed.
@@ -182,7 +184,14 @@ impl Columns {
         };
         let documents = 0..segment.max_doc();
         let (counted, sorted) = (documents.clone().map(counted).collect(), documents.map(sorted).collect());
-        Ok(Self { counted, sorted, titles, frequent_words: Frequent::new(), frequent_beginnings: Frequent::new() })
+        Ok(Self {
+            counted,
+            sorted,
+            titles,
+            frequent_words: Frequent::new(),
+            frequent_beginnings: Frequent::new(),
+            frequent_terms: Frequent::new(),
+        })
     }
 
     /// Returns the text of a title.

@@ -32,7 +32,7 @@ use tally::Tally;
 use tantivy::directory::MmapDirectory;
 use tantivy::index::SegmentId;
 use tantivy::schema::{FAST, Field, INDEXED, IndexRecordOption, Schema, TextFieldIndexing, TextOptions};
-use tantivy::{IndexReader, ReloadPolicy, Searcher, SegmentReader, Term};
+use tantivy::{DocSet as _, IndexReader, ReloadPolicy, Searcher, SegmentReader, Term};
 pub(crate) use terms::Standings;
 
 /// Version of the index format. Increase it when the fields, the tokenizer or the sort keys change: then the index is rebuilt.
@@ -333,7 +333,7 @@ impl Index {
         if let Some(after) = after {
             return answer(after.strictness());
         }
-        stages::search(&ask.query, answer, |term| snapshot.has_term(term, self.0.fields))
+        stages::search(&ask.query, answer, |term, limit| snapshot.books_with(term, limit, self.0.fields))
     }
 }
 
@@ -392,15 +392,21 @@ impl Snapshot {
         Ok(found)
     }
 
-    fn has_term(&self, term: &str, fields: Fields) -> Result<bool, IndexError> {
-        let term = Term::from_field_text(fields.words, term);
+    /// Counts the documents that have a term, up to `limit`.
+    fn books_with(&self, term: &str, limit: u64, fields: Fields) -> Result<u64, IndexError> {
+        let (term, mut books) = (Term::from_field_text(fields.words, term), 0);
         for segment in self.searcher.segment_readers() {
             let postings = segment.inverted_index(fields.words)?.read_postings(&term, IndexRecordOption::Basic)?;
-            if postings.is_some_and(|mut postings| matching::first_alive(&mut postings, segment).is_some()) {
-                return Ok(true);
+            let Some(mut postings) = postings else { continue };
+            while matching::first_alive(&mut postings, segment).is_some() {
+                books += 1;
+                if books == limit {
+                    return Ok(books);
+                }
+                postings.advance();
             }
         }
-        Ok(false)
+        Ok(books)
     }
 
     /// Returns the words that no book has.

@@ -26,8 +26,10 @@ pub fn search(books: &[Document], ask: &IndexRequest) -> IndexHits {
     if let Some(after) = &ask.after {
         return answer(books, ask, after.strictness());
     }
-    let has_term = |term: &str| Ok(books.iter().any(|(_, words)| words.contains_key(term)));
-    let Ok(found) = stages::search::<Infallible>(&ask.query, |how| Ok(answer(books, ask, how)), has_term);
+    let books_with = |term: &str, limit: u64| {
+        Ok(limit.min(books.iter().filter(|(_, words)| words.contains_key(term)).count() as u64))
+    };
+    let Ok(found) = stages::search::<Infallible>(&ask.query, |how| Ok(answer(books, ask, how)), books_with);
     found
 }
 

@@ -9,24 +9,28 @@ const MAX_STRAY: u64 = 5;
 /// A name that the shop has counts as misspelt only if a similar one has this many times its books.
 const MUCH_BETTER_KNOWN: u64 = 10;
 
-/// Searches for the words as typed, then for similar words, and then for some of the words, until books are found. `has_term`
-/// says whether any book has a term.
+/// Searches for the words as typed, then for similar words, and then for some of the words, until books are found.
+/// `books_with` counts the books that have a term, up to a limit.
 pub(crate) fn search<E>(
     query: &Query,
     answer: impl Fn(Strictness) -> Result<IndexHits, E>,
-    has_term: impl Fn(&str) -> Result<bool, E>,
+    books_with: impl Fn(&str, u64) -> Result<u64, E>,
 ) -> Result<IndexHits, E> {
-    let has_name = |is_similar: bool| {
+    let has_name = |is_similar: bool, books: u64| {
         let mut terms = query.names.iter().filter(|(_, naming)| naming.is_similar() == is_similar);
-        terms.try_fold(false, |is_found, (term, _)| Ok(is_found || has_term(term)?))
+        terms.try_fold(false, |is_found, (term, _)| Ok(is_found || books_with(term, books)? == books))
     };
     let mut found = answer(Strictness::AsTyped)?;
-    if found.direct <= MAX_STRAY && has_similar_words(query) && (found.unfiltered == 0 || has_name(true)?) {
-        let similar = answer(Strictness::Misspelt)?;
-        let to_beat =
-            if found.direct > 0 && has_name(false)? { found.direct * MUCH_BETTER_KNOWN } else { found.direct };
-        if found.unfiltered == 0 || similar.direct > to_beat {
-            found = similar;
+    if found.direct <= MAX_STRAY && has_similar_words(query) {
+        let is_known = found.direct > 0 && has_name(false, 1)?;
+        let to_beat = if is_known { found.direct * MUCH_BETTER_KNOWN } else { found.direct };
+        // Every name is similar to itself. Without this count, each search for a rare author would be made twice.
+        let needed_books = if is_known { to_beat + 1 } else { 1 };
+        if found.unfiltered == 0 || has_name(true, needed_books)? {
+            let similar = answer(Strictness::Misspelt)?;
+            if found.unfiltered == 0 || similar.direct > to_beat {
+                found = similar;
+            }
         }
     }
     let Some(how) = query.with_fewer_words(&found.unknown).filter(|_| found.direct == 0) else { return Ok(found) };

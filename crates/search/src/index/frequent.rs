@@ -12,7 +12,7 @@ use tantivy::postings::TermInfo;
 const FREQUENCY_RATIO: u64 = 64;
 /// Minimum number of documents of a term. Shorter lists are read as fast as a set is found here.
 const MIN_DOCUMENTS: u32 = 4_096;
-/// Maximum number of cached sets for each segment and kind. With a million books they take at most 48 MB.
+/// Maximum number of cached sets for each segment and kind. With a million books they take at most 64 MB.
 const MAX_SETS: u64 = 128;
 /// Minimum number of documents to check for which a new set is read.
 const MIN_CHECKS: u64 = 256;

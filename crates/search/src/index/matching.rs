@@ -233,7 +233,15 @@ pub(super) fn each(
     let terms = || selective_words.iter().flat_map(|word| word.terms(place));
     let all = match expansion.may_lack {
         _ if candidate_count < MANY => None,
-        0 => checkers[0].1.all(segment.max_doc()),
+        0 => {
+            let needed = checkers.iter().filter(|(weight, _)| *weight != Weight::Common);
+            let mut sets = needed.map(|(_, word)| word.all(segment.max_doc()));
+            let mut all = sets.next().flatten();
+            if let Some(all) = &mut all {
+                sets.flatten().for_each(|set| all.keep_all(&set));
+            }
+            all
+        }
         _ => {
             let mut all = Bits::empty(segment.max_doc());
             terms().try_for_each(|(term, index)| all.add(term, index))?;

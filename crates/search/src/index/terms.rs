@@ -44,13 +44,10 @@ impl<'a> Terms<'a> {
 
     /// Prepares to check `asking` documents for these terms.
     pub(super) fn members(&self, place: &SegmentTerms<'_>, asking: u64) -> Result<Members, IndexError> {
+        let is_beginning = std::ptr::eq(self.index, place.beginnings);
+        let frequent = if is_beginning { &place.columns.frequent_beginnings } else { &place.columns.frequent_terms };
         if let [term] = self.list.as_slice()
-            && std::ptr::eq(self.index, place.beginnings)
-            && let Some(set) =
-                place
-                    .columns
-                    .frequent_beginnings
-                    .get_or_read(term, place.segment.max_doc(), asking, || self.read(place))?
+            && let Some(set) = frequent.get_or_read(term, place.segment.max_doc(), asking, || self.read(place))?
         {
             return Ok(Members::Set(set));
         }
