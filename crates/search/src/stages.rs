@@ -24,7 +24,7 @@ pub(crate) fn search<E>(
     if found.direct <= MAX_STRAY && has_similar_words(query) {
         let is_known = found.direct > 0 && has_name(false, 1)?;
         let to_beat = if is_known { found.direct * MUCH_BETTER_KNOWN } else { found.direct };
-        // Every name is similar to itself. Without this count, each search for a rare author would be made twice.
+        // Every name is similar to itself, so a known name is searched again only if the similar ones have enough books to win.
         let needed_books = if is_known { to_beat + 1 } else { 1 };
         if found.unfiltered == 0 || has_name(true, needed_books)? {
             let similar = answer(Strictness::Misspelt)?;

@@ -234,6 +234,7 @@ pub(super) fn each(
     let all = match expansion.may_lack {
         _ if candidate_count < MANY => None,
         0 => {
+            // Intersecting the sets is much faster than checking each document of the rarest word.
             let needed = checkers.iter().filter(|(weight, _)| *weight != Weight::Common);
             let mut sets = needed.map(|(_, word)| word.all(segment.max_doc()));
             let mut all = sets.next().flatten();
