@@ -62,6 +62,8 @@ pub struct Pushed {
     pub validation_code: u16,
     /// How far the receiver holds each journal, this push included.
     pub heads: Heads,
+    /// The receiver's actor, which it may not have had yet when heads were last compared. Earlier versions omit it.
+    pub me: Option<ActorId>,
 }
 
 /// The endpoints of a replica with a journal. Peers push to each of `push_paths`; the first is the one used here.
@@ -111,7 +113,8 @@ async fn push<M: Stored>(
     push: input::Json<Push>,
 ) -> Result<HttpResponse, Refusal> {
     replica.absorb(push.into_inner().runs).await?;
-    let heads = replica.published().held.heads.clone();
+    let published = replica.published();
+    let (heads, me) = (published.held.heads.clone(), published.me);
     let (item, message, status) = (Nothing {}, Nothing {}, "Success".to_owned());
-    Ok(HttpResponse::Created().json(Pushed { item, message, status, validation_code: 201, heads }))
+    Ok(HttpResponse::Created().json(Pushed { item, message, status, validation_code: 201, heads, me }))
 }

@@ -265,7 +265,7 @@ impl<M: Stored> Links<M> {
         };
         let pushed: Pushed =
             self.caller.put(peer, self.pushes.path, &Push { runs: vec![run] }, REQUEST_TIMEOUT).await?;
-        self.replica.report(name, None, &pushed.heads);
+        self.replica.report(name, pushed.me, &pushed.heads);
         Ok(if self.replica.held_by(name, me) > held { PushResult::Accepted } else { PushResult::NoProgress })
     }
 

@@ -160,6 +160,7 @@ async fn propagate_takes_entries_of_a_journal_and_nothing_that_could_mean_two_th
     let shop = Cluster::pairs().start().await;
     let before = shop.shelf("catalogA").await.expect("listed");
     let operator = shop.operator();
+    let actor = shop.get("catalogA", "/readyz").await.json()["detail"]["actor"].as_str().expect("an actor").to_owned();
     for path in ["/item/propagate", "/item/propagate/1"] {
         let put = async |body: &str| {
             let request = operator.as_replica(Method::PUT, "catalogA", path).header("Content-Type", "application/json");
@@ -171,6 +172,8 @@ async fn propagate_takes_entries_of_a_journal_and_nothing_that_could_mean_two_th
             taken.text.starts_with(r#"{"item":{},"message":{},"status":"Success","validation_code":201"#),
             "{taken}"
         );
+        // The sender learns who the receiver is, and so counts it among the copies of the receiver's own entries.
+        assert_eq!(taken.json()["me"].as_str(), Some(actor.as_str()), "{taken}");
         for (body, status) in [
             (r#"{"count":3,"cost":10}"#, 422),
             (r#"{"runs":[],"count":3}"#, 422),
