@@ -1,4 +1,4 @@
-//! A bit set of the documents of one segment.
+//! Bit sets of the documents of one segment.
 
 use crate::IndexError;
 use tantivy::index::InvertedIndexReader;
@@ -26,44 +26,92 @@ impl Bits {
     pub(crate) fn add(&mut self, term: &TermInfo, index: &InvertedIndexReader) -> Result<(), IndexError> {
         let mut block = index.read_block_postings_from_terminfo(term, IndexRecordOption::Basic)?;
         while !block.docs().is_empty() {
-            self.put_all(block.docs());
+            block.docs().iter().for_each(|doc| self.put(*doc));
             block.advance();
         }
         Ok(())
     }
 
-    /// Adds documents, which must be in ascending order.
-    fn put_all(&mut self, docs: &[u32]) {
-        // Neighbours are written together: separate writes to the same word would wait for each other.
-        for neighbours in docs.chunk_by(|one, other| one / 64 == other / 64) {
-            let bits = neighbours.iter().fold(0, |bits, doc| bits | 1 << (doc % 64));
-            self.0[neighbours[0] as usize / 64] |= bits;
-        }
+    /// Returns the documents in ascending order.
+    pub(crate) fn documents(&self) -> Vec<u32> {
+        let mut documents = Vec::new();
+        append(&self.0, 0, &mut documents);
+        documents
+    }
+}
+
+/// Documents in a [`Block`].
+const BLOCK_DOCUMENTS: u32 = 16_384;
+
+/// A bit set of some neighbouring documents. Sets are combined block by block, which stays in the processor's fastest cache.
+#[derive(Clone)]
+pub(crate) struct Block {
+    first: u32,
+    bits: [u64; BLOCK_DOCUMENTS as usize / 64],
+}
+
+impl Block {
+    /// Returns the empty blocks of a segment with this many documents.
+    pub(crate) fn covering(documents: u32) -> impl Iterator<Item = Self> {
+        (0..documents).step_by(BLOCK_DOCUMENTS as usize).map(|first| Self { first, bits: [0; _] })
     }
 
-    /// Adds the documents of another set of the same segment.
-    pub(crate) fn add_all(&mut self, other: &Self) {
-        for (bits, more) in self.0.iter_mut().zip(&other.0) {
+    pub(crate) fn inverted(&self) -> Self {
+        Self { first: self.first, bits: std::array::from_fn(|word| !self.bits[word]) }
+    }
+
+    /// Adds those documents of a set that belong to this block.
+    pub(crate) fn add_all(&mut self, set: &Bits) {
+        for (bits, more) in self.bits.iter_mut().zip(&set.0[self.first as usize / 64..]) {
             *bits |= more;
         }
     }
 
-    /// Removes the documents that another set of the same segment lacks.
+    /// Like [`Self::add_all`], for documents in ascending order.
+    pub(crate) fn add_sorted(&mut self, documents: &[u32]) {
+        for doc in between(documents, self.first, self.first + (BLOCK_DOCUMENTS - 1)) {
+            self.bits[(doc - self.first) as usize / 64] |= 1 << (doc % 64);
+        }
+    }
+
     pub(crate) fn keep_all(&mut self, other: &Self) {
-        for (bits, kept) in self.0.iter_mut().zip(&other.0) {
+        for (bits, kept) in self.bits.iter_mut().zip(&other.bits) {
             *bits &= kept;
         }
     }
 
-    /// Returns the documents in ascending order.
-    pub(crate) fn each(&self) -> impl Iterator<Item = u32> + '_ {
-        self.0.iter().zip((0_u32..).step_by(64)).flat_map(|(bits, first)| {
-            let mut bits = *bits;
-            std::iter::from_fn(move || {
-                let bit = bits.trailing_zeros();
-                bits &= bits.wrapping_sub(1);
-                (bit < 64).then_some(first + bit)
-            })
-        })
+    pub(crate) fn remove_all(&mut self, other: &Self) {
+        for (bits, removed) in self.bits.iter_mut().zip(&other.bits) {
+            *bits &= !removed;
+        }
     }
+
+    /// Appends the documents in ascending order.
+    pub(crate) fn append_to(&self, documents: &mut Vec<u32>) {
+        append(&self.bits, self.first, documents);
+    }
+}
+
+fn append(set: &[u64], first: u32, documents: &mut Vec<u32>) {
+    for (words, first) in set.chunks(64).zip((first..).step_by(64 * 64)) {
+        // Most words are empty. Finding the others first saves a mispredicted branch for each of them.
+        let filled = words.iter().rev().fold(0, |filled, word| filled << 1 | u64::from(*word != 0));
+        for place in ones(filled) {
+            documents.extend(ones(words[place as usize]).map(|bit| first + place * 64 + bit));
+        }
+    }
+}
+
+/// Returns the places of the set bits.
+fn ones(mut bits: u64) -> impl Iterator<Item = u32> {
+    std::iter::from_fn(move || {
+        let place = (bits != 0).then(|| bits.trailing_zeros());
+        bits &= bits.wrapping_sub(1);
+        place
+    })
+}
+
+/// Returns the documents from `first` to `last` of those in ascending order.
+pub(crate) fn between(documents: &[u32], first: u32, last: u32) -> &[u32] {
+    &documents[documents.partition_point(|doc| *doc < first)..documents.partition_point(|doc| *doc <= last)]
 }

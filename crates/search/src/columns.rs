@@ -1,7 +1,7 @@
 //! In-memory columns of the data that is read for each matching book, in the order of a segment's documents.
 //!
 //! A search counts many thousands of books, and is limited by memory access. So the data that all of them need has 8 bytes per
-//! book, and the data that only few need is in 28 more: 36 MB for a million titles.
+//! book, and the data that only few need is in 32 more: 40 MB for a million titles.
 
 use crate::bits::Bits;
 use crate::facets::band;
@@ -11,12 +11,15 @@ use crate::{IndexError, Scope};
 use domain::work::NO_VOLUME;
 use domain::{Format, ItemId};
 use std::collections::HashMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use tantivy::columnar::StrColumn;
 use tantivy::{SegmentReader, TantivyError};
 
 /// Stands for an unknown year.
 const NO_YEAR: i16 = i16::MIN;
+
+/// Neighbouring documents that share an entry of [`Columns::lowest_ids`].
+const NEIGHBOURS: usize = 1_024;
 
 /// The data of a book for facets and relevance.
 #[derive(Clone, Copy, Debug, Default)]
@@ -107,7 +110,10 @@ impl Sorted {
 pub(crate) struct Columns {
     pub(crate) counted: Vec<Counted>,
     pub(crate) sorted: Vec<Sorted>,
+    lowest_ids: Vec<u32>,
     pub(crate) titles: Option<StrColumn>,
+    /// All documents, by the hashes of their titles. The first search with many matches sorts them.
+    by_title_hash: OnceLock<Vec<u32>>,
     pub(crate) frequent_words: Frequent<Standings>,
     pub(crate) frequent_beginnings: Frequent<Bits>,
     /// Special terms, such as the words of descriptions.
@@ -183,15 +189,35 @@ impl Columns {
             year: years.first(doc).and_then(|year| i16::try_from(year).ok()).unwrap_or(NO_YEAR),
         };
         let documents = 0..segment.max_doc();
-        let (counted, sorted) = (documents.clone().map(counted).collect(), documents.map(sorted).collect());
+        let (counted, sorted): (_, Vec<_>) =
+            (documents.clone().map(counted).collect(), documents.map(sorted).collect());
+        let lowest_id = |books: &[Sorted]| books.iter().map(|book| book.id).min().unwrap_or(0);
         Ok(Self {
             counted,
+            lowest_ids: sorted.chunks(NEIGHBOURS).map(lowest_id).collect(),
             sorted,
             titles,
+            by_title_hash: OnceLock::new(),
             frequent_words: Frequent::new(),
             frequent_beginnings: Frequent::new(),
             frequent_terms: Frequent::new(),
         })
+    }
+
+    /// Returns the lowest id of a document and its neighbours. That is much faster to read than its own, and often enough.
+    pub(crate) fn id_at_least(&self, doc: u32) -> u32 {
+        self.lowest_ids[doc as usize / NEIGHBOURS]
+    }
+
+    /// Returns the documents whose titles have this hash, in ascending order.
+    pub(crate) fn with_title(&self, hash: u32) -> &[u32] {
+        let hash_of = |doc: &u32| self.sorted[*doc as usize].title_hash;
+        let all = self.by_title_hash.get_or_init(|| {
+            let mut all: Vec<u32> = (0..to_u32(self.sorted.len() as u64)).collect();
+            all.sort_by_cached_key(hash_of);
+            all
+        });
+        &all[all.partition_point(|doc| hash_of(doc) < hash)..all.partition_point(|doc| hash_of(doc) <= hash)]
     }
 
     /// Returns the text of a title.

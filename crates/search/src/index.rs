@@ -1,11 +1,14 @@
 //! Opens and searches the index on disk. `writer.rs` writes it.
 //!
-//! A search uses one snapshot, segment by segment: [`matching`] finds the documents with the words, which [`terms`] reads, and
-//! [`tally`] counts them and keeps the best. [`groups`] reads the books of an author or a series.
+//! A search uses one snapshot, [`segment`] by segment: [`matching`] finds the terms of the words, [`terms`] reads their documents,
+//! [`checker`] rates these, and [`tally`] counts them and keeps the best. [`groups`] reads the books of an author or a series.
 
+mod checker;
+mod counts;
 mod frequent;
 mod groups;
 mod matching;
+mod segment;
 mod tally;
 mod terms;
 
@@ -17,11 +20,13 @@ use crate::query::{Query, Strictness};
 use crate::rank::Match;
 use crate::segments::{self, Size};
 use crate::{IndexError, Scope, Writer, stages};
+use counts::{KnownCounts, known_counts};
 use domain::ItemId;
 pub(crate) use frequent::Frequent;
 pub use groups::RelativeIds;
-use matching::{Expansion, SegmentTerms};
+use matching::SegmentTerms;
 use moka::sync::Cache;
+use segment::SegmentSearch;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
@@ -178,6 +183,7 @@ struct Snapshot {
     columns: Vec<Arc<Columns>>,
     dictionary: Dictionary,
     cached: Cache<IndexRequest, IndexHits>,
+    known_counts: KnownCounts,
     further_offers: OnceLock<Arc<BTreeSet<ItemId>>>,
 }
 
@@ -341,7 +347,7 @@ impl Snapshot {
     fn new(searcher: Searcher, columns: Vec<Arc<Columns>>, dictionary: Dictionary) -> Self {
         let cached =
             Cache::builder().max_capacity(MAX_CACHE_BYTES).weigher(|_, found: &IndexHits| found.bytes()).build();
-        Self { searcher, columns, dictionary, cached, further_offers: OnceLock::new() }
+        Self { searcher, columns, dictionary, cached, known_counts: known_counts(), further_offers: OnceLock::new() }
     }
 
     fn ids(&self, scope: Scope) -> impl Iterator<Item = ItemId> {
@@ -372,13 +378,8 @@ impl Snapshot {
                 let (words, beginnings) =
                     (segment.inverted_index(fields.words)?, segment.inverted_index(fields.beginnings)?);
                 let place = SegmentTerms { segment, columns, words: &words, beginnings: &beginnings };
-                let expansion = Expansion::from_query(&ask.query, &place, how)?;
-                let show = |doc, found| {
-                    if group.is_none_or(|group| group.binary_search(&doc).is_ok()) {
-                        part.take(doc, found);
-                    }
-                };
-                matching::each(&expansion, &place, show)?;
+                let (group, known_counts) = (group.map(Vec::as_slice), &self.known_counts);
+                SegmentSearch { ask, place, group, known_counts }.run(how, &mut part)?;
             }
             part.finish()?;
         }

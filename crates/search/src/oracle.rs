@@ -6,7 +6,7 @@ use crate::document::{Document, WordPosition, title_hash};
 use crate::facets::{BOUNDS, Facets, Fails, band, bands, sorted};
 use crate::index::IndexHits;
 use crate::query::{Query, Strictness, Word};
-use crate::rank::{Fit, Match, Numbers, number, points_for_title};
+use crate::rank::{Fit, Match, Numbers, Rating, number, points_for_title};
 use crate::sounds::is_alike;
 use crate::spelling::{begins_close, is_close};
 use crate::stages;
@@ -83,7 +83,9 @@ fn points(query: &Query, book_words: &BookWords, how: Strictness) -> Option<Matc
     }
     let fits = query.weights().into_iter().zip(query.words.iter().map(|word| fit(word, book_words, how)));
     let namings = query.names_for(how).filter(|(term, _)| book_words.contains_key(term));
-    Match::from_fits(fits, query.may_lack(how), || namings.map(|(_, naming)| *naming).max())
+    let rating = fits.map(|(weight, fit)| Rating::of_word(weight, fit)).fold(Rating::default(), Rating::plus);
+    let naming = || namings.map(|(_, naming)| *naming).max();
+    rating.is_enough(query.may_lack(how)).then(|| Match::new(rating, query.words.len(), naming()))
 }
 
 fn is_misspelt(word: &Word, other: &str) -> bool {

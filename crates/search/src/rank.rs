@@ -26,7 +26,7 @@ pub(crate) enum Fit {
 
 impl Fit {
     /// Returns the points of this match.
-    const fn points(self) -> u32 {
+    const fn points(self) -> u8 {
         match self {
             Self::Described => 0,
             Self::Misspelt => 1,
@@ -62,6 +62,46 @@ const fn points_for_naming(naming: Naming) -> u32 {
     }
 }
 
+/// How a book matches one word of a query, or the sum for several words.
+#[derive(Clone, Copy, Debug, Default)]
+#[repr(align(4))]
+pub(crate) struct Rating {
+    points: u8,
+    direct_words: u8,
+    described_words: u8,
+    lacking_words: u8,
+}
+
+impl Rating {
+    /// A book with this rating never matches.
+    pub(crate) const REFUSED: Self = Self { points: 0, direct_words: 0, described_words: 0, lacking_words: u8::MAX };
+
+    pub(crate) fn of_word(weight: Weight, fit: Option<Fit>) -> Self {
+        let points = fit.map_or(0, Fit::points);
+        match (weight, fit) {
+            (Weight::Required, None) => Self::REFUSED,
+            (Weight::Counted, None) => Self { lacking_words: 1, ..Self::default() },
+            (Weight::Common, _) => Self { points, ..Self::default() },
+            (_, Some(Fit::Described)) => Self { described_words: 1, ..Self::default() },
+            (_, Some(_)) => Self { points, direct_words: 1, ..Self::default() },
+        }
+    }
+
+    pub(crate) fn plus(self, other: Self) -> Self {
+        Self {
+            points: self.points.saturating_add(other.points),
+            direct_words: self.direct_words.saturating_add(other.direct_words),
+            described_words: self.described_words.saturating_add(other.described_words),
+            lacking_words: self.lacking_words.saturating_add(other.lacking_words),
+        }
+    }
+
+    /// Whether the book has all words in quotes, and lacks at most `may_lack` counted words.
+    pub(crate) fn is_enough(self, may_lack: u8) -> bool {
+        self.lacking_words <= may_lack
+    }
+}
+
 /// How well a book matches the words of a query.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Match {
@@ -75,34 +115,26 @@ pub(crate) struct Match {
 }
 
 impl Match {
-    /// Rates a book first by the number of its words, then by their matches. `None` if it lacks a word in quotes, or more than
-    /// `may_lack` counted words.
+    /// Rates a book first by the number of its words, then by their matches. `rating` is the sum for all `words` of the query.
     #[inline]
-    pub(crate) fn from_fits(
-        fits: impl Iterator<Item = (Weight, Option<Fit>)>,
-        mut may_lack: u8,
-        naming: impl FnOnce() -> Option<Naming>,
-    ) -> Option<Self> {
-        let (mut words, mut direct_words, mut points, mut is_direct) = (0, 0_u8, 0, true);
-        for (weight, fit) in fits {
-            words += 1;
-            match (weight, fit) {
-                (Weight::Required, None) => return None,
-                (Weight::Counted, None) => may_lack = may_lack.checked_sub(1)?,
-                (Weight::Common, fit) => points += fit.map_or(0, Fit::points),
-                (_, Some(Fit::Described)) => is_direct = false,
-                (_, Some(fit)) => {
-                    direct_words += 1;
-                    points += fit.points();
-                }
-            }
-        }
-        let naming = naming();
+    pub(crate) fn new(rating: Rating, words: usize, naming: Option<Naming>) -> Self {
         let is_in_series = matches!(naming, Some(Naming::PartOfSeries | Naming::SimilarSeries | Naming::Series));
         // It must not matter which volumes repeat the name of the series in their titles.
-        let points = if is_in_series { words * Fit::Whole(WordPosition::Named).points() } else { points };
-        let points = u32::from(direct_words) * POINTS_PER_WORD + points + naming.map_or(0, points_for_naming);
-        Some(Self { points, is_direct, direct_words, is_in_series })
+        let most_points =
+            u8::try_from(words).unwrap_or(u8::MAX).saturating_mul(Fit::Whole(WordPosition::Named).points());
+        let points = u32::from(if is_in_series { most_points } else { rating.points });
+        let points = u32::from(rating.direct_words) * POINTS_PER_WORD + points + naming.map_or(0, points_for_naming);
+        Self { points, is_direct: rating.described_words == 0, direct_words: rating.direct_words, is_in_series }
+    }
+
+    /// Returns the best match of a book that has all of so many needed words, but one of them only in its description.
+    pub(crate) fn best_with_description(needed_words: usize) -> Self {
+        let points = u32::try_from(needed_words).unwrap_or(u32::MAX).saturating_mul(POINTS_PER_WORD);
+        Self { points, ..Self::default() }.just_below()
+    }
+
+    pub(crate) fn just_below(self) -> Self {
+        Self { points: self.points.saturating_sub(1), ..self }
     }
 
     /// Returns the score of a book: first by points, then by its place in a named series, its stock, and the shortest title.
@@ -111,6 +143,11 @@ impl Match {
         let score = u64::from(self.points) * u64::from(MAX_VOLUME + 1) + u64::from(place);
         (score * 2 + u64::from(is_in_stock)) * 16 + u64::from(15 - title_words.min(15))
     }
+}
+
+/// Returns the first sort key by relevance that a book with these points can have.
+pub(crate) fn best_number(points: u32) -> u64 {
+    MAX_SCORE - (Match { points: points + 1, ..Match::default() }.score(|| 0, false, u8::MAX) - 1)
 }
 
 /// Readers begin with volume 1. Stories with a number such as 0.5 were written later, and follow the numbered volumes.

@@ -1,18 +1,15 @@
-//! Counts the matching documents for the facets, and keeps the best, in one pass.
-//!
-//! A document that fails only one filter still counts in the facet of that filter: customers see how many books each other
-//! choice would give.
+//! Counts the matching documents and keeps the best, in one pass.
 
 use super::IndexHits;
+use super::counts::Counts;
 use crate::ask::{Filters, IndexRequest, MAX_HITS, Sort};
 use crate::columns::{Columns, Counted, Dictionary, format_number};
 use crate::cursor::{Cursor, Key};
-use crate::facets::{BOUNDS, Facets, Fails, bands, sorted};
-use crate::rank::{Match, number, number_on_shelf, points_for_title};
+use crate::facets::Fails;
+use crate::rank::{Match, best_number, number, number_on_shelf, points_for_title};
 use crate::{IndexError, Scope};
-use domain::{Format, ItemId, topic};
+use domain::{ItemId, topic};
 use std::collections::{BTreeSet, BinaryHeap};
-use std::sync::Arc;
 use tantivy::columnar::StrColumn;
 
 /// Stands for a name that no book has.
@@ -32,16 +29,7 @@ pub(super) struct Tally<'a> {
     language: Option<u32>,
     /// The number of the chosen format.
     format: Option<u8>,
-    topics: Vec<u64>,
-    languages: Vec<u64>,
-    prices: [u64; BOUNDS.len() + 1],
-    available: [u64; 2],
-    formats: [u64; Format::ALL.len() + 1],
-    used: [u64; 2],
-    total: u64,
-    unfiltered: u64,
-    direct: u64,
-    most_direct_words: u8,
+    counts: Counts,
     /// Whether there is no filter.
     is_unfiltered: bool,
     /// One more than requested, to know whether there is a next page.
@@ -55,6 +43,7 @@ pub(super) struct Tally<'a> {
 pub(super) struct Part<'a, 'b> {
     tally: &'b mut Tally<'a>,
     columns: &'b Columns,
+    counts: Counts,
     batch: Vec<(u32, Match)>,
     /// Documents of the batch that may be among the best: their sort keys and numbers.
     candidates: Vec<(u64, u32)>,
@@ -75,17 +64,8 @@ impl<'a> Tally<'a> {
                 .as_ref()
                 .map(|topic| dictionary.topics.all().iter().map(|other| topic::holds(topic, other)).collect()),
             language: filters.language.as_ref().map(|code| dictionary.languages.find_number(code).unwrap_or(NO_NAME)),
-            topics: vec![0; dictionary.topics.all().len()],
-            languages: vec![0; dictionary.languages.all().len()],
-            prices: [0; BOUNDS.len() + 1],
-            available: [0; 2],
             format: filters.format.map(|format| format_number(Some(format))),
-            formats: [0; Format::ALL.len() + 1],
-            used: [0; 2],
-            total: 0,
-            unfiltered: 0,
-            direct: 0,
-            most_direct_words: 0,
+            counts: Counts::new(dictionary),
             is_unfiltered: *filters == Filters::default(),
             best: Vec::new(),
             leads: BTreeSet::new(),
@@ -102,30 +82,15 @@ impl<'a> Tally<'a> {
         };
         let heap = BinaryHeap::with_capacity(self.limit + 1);
         let (batch, candidates) = (Vec::with_capacity(BATCH), Vec::with_capacity(BATCH));
-        Ok(Part { tally: self, columns, batch, candidates, heap, after })
+        Ok(Part { counts: Counts::new(self.dictionary), tally: self, columns, batch, candidates, heap, after })
     }
 
     /// Counts a book. Returns whether it passes all filters.
-    fn count(&mut self, book: Counted, price: impl Fn() -> u32) -> bool {
-        // Two calls, so that the compiler removes the comparisons from the usual one.
-        if self.is_unfiltered { self.add(book, Fails::default()) } else { self.add(book, self.fails(book, price)) }
-    }
-
-    #[expect(clippy::inline_always, reason = "it runs for each matching book, mostly with constant `fails`")]
+    #[expect(clippy::inline_always, reason = "it runs for each matching book")]
     #[inline(always)]
-    fn add(&mut self, book: Counted, fails: Fails) -> bool {
-        self.unfiltered += 1;
-        let failed = fails.count();
-        // Adding 0 or 1 avoids branches, which the processor would often mispredict.
-        let passes_others = |fails_own: bool| u64::from(failed == u8::from(fails_own));
-        self.topics[book.topic()] += passes_others(fails.topic);
-        self.languages[usize::from(book.language)] += passes_others(fails.language);
-        self.prices[book.band()] += passes_others(fails.price);
-        self.available[usize::from(book.available())] += passes_others(fails.available);
-        self.formats[usize::from(book.format())] += passes_others(fails.format);
-        self.used[usize::from(book.used())] += passes_others(fails.used);
-        self.total += u64::from(failed == 0);
-        failed == 0
+    fn count(&self, counts: &mut Counts, book: Counted, price: impl Fn() -> u32) -> bool {
+        // Two calls, so that the compiler removes the comparisons from the usual one.
+        if self.is_unfiltered { counts.add(book, Fails::default()) } else { counts.add(book, self.fails(book, price)) }
     }
 
     fn fails(&self, book: Counted, price: impl Fn() -> u32) -> Fails {
@@ -145,42 +110,20 @@ impl<'a> Tally<'a> {
         self.best.sort_unstable();
         let more = self.best.len() > limit;
         self.best.truncate(limit);
-        let named = |names: &[Arc<str>], books: &[u64]| {
-            sorted(names.iter().zip(books).map(|(name, books)| (name.to_string(), *books)).collect())
-        };
         IndexHits {
             ids: self.best.iter().map(|(_, id)| *id).collect(),
             has_offers: self.best.iter().any(|(_, id)| self.leads.contains(id)),
-            total: self.total,
-            unfiltered: self.unfiltered,
-            direct: self.direct,
-            most_direct_words: self.most_direct_words,
-            facets: Facets {
-                topics: sorted(with_parent_topics(self.dictionary.topics.all(), &self.topics)),
-                languages: named(self.dictionary.languages.all(), &self.languages),
-                prices: bands(&self.prices),
-                available: self.available[1],
-                sold_out: self.available[0],
-                formats: Format::ALL
-                    .into_iter()
-                    .zip(self.formats.into_iter().skip(1))
-                    .filter(|(_, books)| *books > 0)
-                    .collect(),
-                used: self.used[1],
-                not_used: self.used[0],
-            },
+            total: self.counts.total,
+            unfiltered: self.counts.unfiltered,
+            direct: self.counts.direct,
+            most_direct_words: self.counts.most_direct_words,
+            facets: self.counts.facets(self.dictionary),
             next: self.best.last().filter(|_| more).map(|(key, id)| cursor(key.clone(), *id)),
             lenient: false,
             partial: false,
             unknown: Vec::new(),
         }
     }
-}
-
-/// Returns the topics with their numbers of books, including those of topics below them.
-fn with_parent_topics(names: &[Arc<str>], books: &[u64]) -> Vec<(String, u64)> {
-    let counts = names.iter().zip(books).filter(|(_, books)| **books > 0).map(|(name, books)| (&**name, *books));
-    topic::with_parents(counts).into_iter().map(|(topic, books)| (topic.to_owned(), books)).collect()
 }
 
 impl Part<'_, '_> {
@@ -192,22 +135,55 @@ impl Part<'_, '_> {
         }
     }
 
+    /// Whether the page is full of books that come before any with at most these points.
+    pub(super) fn has_enough_above(&mut self, points: u32) -> bool {
+        self.read_batch();
+        self.tally.ask.sort == Sort::Relevance && self.worst().is_some_and(|(worst, _)| worst < best_number(points))
+    }
+
+    /// Adds matching documents that can't be among the best.
+    pub(super) fn only_count(&mut self, docs: &[u32], are_direct: bool) {
+        let (hidden, before) = (self.hidden_scope(), self.counts.unfiltered);
+        for docs in docs.chunks(BATCH) {
+            let books = self.counted(docs.iter().copied());
+            for (book, doc) in books.into_iter().zip(docs).filter(|(book, _)| !book.has_scope(hidden)) {
+                self.tally.count(&mut self.counts, book, || self.columns.sorted[*doc as usize].price);
+            }
+        }
+        self.counts.direct += if are_direct { self.counts.unfiltered - before } else { 0 };
+    }
+
+    /// Returns the counts of all documents so far.
+    pub(super) fn counts(&mut self) -> &mut Counts {
+        self.read_batch();
+        &mut self.counts
+    }
+
+    fn hidden_scope(&self) -> Scope {
+        if self.tally.ask.by_title { Scope::Offer } else { Scope::Title }
+    }
+
+    /// Reads a batch of documents.
+    fn counted(&self, docs: impl Iterator<Item = u32>) -> [Counted; BATCH] {
+        let mut books = [Counted::default(); BATCH];
+        for (book, doc) in books.iter_mut().zip(docs) {
+            *book = self.columns.counted[doc as usize];
+        }
+        books
+    }
+
     /// Counts the documents of the batch, then reads the ids of those that may be among the best.
     fn read_batch(&mut self) {
-        let mut books = [Counted::default(); BATCH];
-        for (book, (doc, _)) in books.iter_mut().zip(&self.batch) {
-            *book = self.columns.counted[*doc as usize];
-        }
-        let worst = self.worst();
-        let hidden = if self.tally.ask.by_title { Scope::Offer } else { Scope::Title };
+        let books = self.counted(self.batch.iter().map(|(doc, _)| *doc));
+        let (worst, hidden) = (self.worst(), self.hidden_scope());
         for (book, (doc, mut found)) in books.into_iter().zip(self.batch.drain(..)) {
             let sorted = || self.columns.sorted[doc as usize];
             if book.has_scope(hidden) {
                 continue;
             }
-            self.tally.direct += u64::from(found.is_direct);
-            self.tally.most_direct_words = self.tally.most_direct_words.max(found.direct_words);
-            if !self.tally.count(book, || sorted().price) {
+            self.counts.direct += u64::from(found.is_direct);
+            self.counts.most_direct_words = self.counts.most_direct_words.max(found.direct_words);
+            if !self.tally.count(&mut self.counts, book, || sorted().price) {
                 continue;
             }
             let ask = self.tally.ask;
@@ -227,7 +203,7 @@ impl Part<'_, '_> {
                 }
             };
             // Most documents are not among the best, so their ids are not read.
-            if worst.is_none_or(|(worst, _)| key <= worst) {
+            if worst.is_none_or(|worst| (key, self.columns.id_at_least(doc)) < worst) {
                 self.candidates.push((key, doc));
                 if book.has_scope(Scope::Title) {
                     self.tally.leads.insert(ItemId(sorted().id));
@@ -262,6 +238,7 @@ impl Part<'_, '_> {
     /// Completes the segment.
     pub(super) fn finish(mut self) -> Result<(), IndexError> {
         self.read_batch();
+        self.tally.counts.add_all(&self.counts);
         for (key, id) in self.heap {
             let key = match self.tally.ask.sort {
                 Sort::Title => Key::Title(self.columns.title(u32::try_from(key).unwrap_or(u32::MAX))?),

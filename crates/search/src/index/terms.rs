@@ -3,8 +3,9 @@
 
 use super::matching::SegmentTerms;
 use crate::IndexError;
-use crate::bits::Bits;
-use crate::document;
+use crate::bits::{Bits, Block, between};
+use crate::document::WordPosition;
+use std::hint::select_unpredictable;
 use std::sync::Arc;
 use tantivy::DocSet as _;
 use tantivy::index::InvertedIndexReader;
@@ -53,11 +54,11 @@ impl<'a> Terms<'a> {
         }
         Ok(match self.list.as_slice() {
             [] => Members::None,
-            [term] if !is_worth_a_set(asking, term) => {
+            [term] if asking < MANY => {
                 Members::Listed(Box::new(self.index.read_postings_from_terminfo(term, IndexRecordOption::Basic)?))
             }
             list if self.documents() <= FEW => {
-                Members::Few(sorted_documents(list.iter().map(|term| (term, self.index)))?.into_iter())
+                Members::Few(sorted_documents(list.iter().map(|term| (term, self.index)))?)
             }
             _ => Members::Set(Arc::new(self.read(place)?)),
         })
@@ -76,57 +77,56 @@ pub(super) fn sorted_documents<'a>(
             block.advance();
         }
     }
-    documents.sort_unstable();
+    // This sort merges the lists, which are in order already.
+    documents.sort();
     documents.dedup();
     Ok(documents)
 }
 
 /// Maximum number of documents that are kept as a list of their numbers. A set has a bit for every document of the segment.
 const FEW: u64 = 512;
-/// Minimum number of documents to check for which a set can be faster than a search in the posting list.
+/// Minimum number of documents to check for which terms are read as a whole. For fewer, a search in the posting list is faster.
 pub(super) const MANY: u64 = 1_000;
-/// Number of documents that can be read in the time of one search in a posting list.
-const DOCS_PER_SEEK: u64 = 16;
 
-fn is_worth_a_set(asking: u64, term: &TermInfo) -> bool {
-    asking >= MANY && asking * DOCS_PER_SEEK >= u64::from(term.doc_freq)
-}
-
-/// A collection of documents that is checked in ascending order.
+/// A collection of documents.
 pub(super) enum Members {
     None,
+    /// Each check needs higher documents than the one before.
     Listed(Box<SegmentPostings>),
-    /// The documents that have not been passed yet.
-    Few(std::vec::IntoIter<u32>),
+    /// In ascending order.
+    Few(Vec<u32>),
     Set(Arc<Bits>),
 }
 
 impl Members {
-    /// Adds the documents to `all`. Returns `false` if there is a posting list instead.
-    pub(super) fn add_to(&self, all: &mut Bits) -> bool {
+    pub(super) fn add_to(&self, block: &mut Block) {
         match self {
             Self::None => {}
-            Self::Listed(_) => return false,
-            Self::Few(documents) => documents.as_slice().iter().for_each(|doc| all.put(*doc)),
-            Self::Set(bits) => all.add_all(bits),
+            Self::Listed(_) => unreachable!("for many candidates, terms are read as a whole"),
+            Self::Few(documents) => block.add_sorted(documents),
+            Self::Set(bits) => block.add_all(bits),
         }
-        true
     }
 
-    #[expect(clippy::inline_always, reason = "it runs for each candidate, and a call costs more than its usual case")]
-    #[inline(always)]
-    pub(super) fn has(&mut self, doc: u32) -> bool {
+    /// Sets the mark of each of `docs` that is a member. They must be in ascending order.
+    pub(super) fn mark<T: Copy>(&mut self, docs: &[u32], marks: &mut [T], mark: T) {
         match self {
-            Self::None => false,
-            Self::Listed(postings) => contains(postings, doc),
+            Self::None => {}
+            Self::Listed(postings) => mark_where(docs, marks, mark, |doc| contains(postings, doc)),
             Self::Few(documents) => {
-                while documents.as_slice().first().is_some_and(|next| *next < doc) {
-                    documents.next();
+                let Some((first, last)) = docs.first().zip(docs.last()) else { return };
+                for place in between(documents, *first, *last).iter().filter_map(|doc| docs.binary_search(doc).ok()) {
+                    marks[place] = mark;
                 }
-                documents.as_slice().first() == Some(&doc)
             }
-            Self::Set(bits) => bits.has(doc),
+            Self::Set(bits) => mark_where(docs, marks, mark, |doc| bits.has(doc)),
         }
+    }
+}
+
+fn mark_where<T: Copy>(docs: &[u32], marks: &mut [T], mark: T, mut is_member: impl FnMut(u32) -> bool) {
+    for (doc, old) in docs.iter().zip(marks) {
+        *old = select_unpredictable(is_member(*doc), mark, *old);
     }
 }
 
@@ -144,17 +144,14 @@ pub(crate) struct Standings {
 }
 
 impl Standing {
-    /// Adds the sets to `all`. Returns `false` if there is a posting list instead.
-    pub(super) fn add_to(&self, all: &mut Bits) -> bool {
-        match self {
-            Self::None => {}
-            Self::Listed(_) => return false,
-            Self::Sets(sets) => {
-                all.add_all(&sets.named);
-                all.add_all(&sets.beside);
-            }
+    /// Adds the documents that have the word in this place.
+    pub(super) fn add_to(&self, block: &mut Block, place: WordPosition) {
+        match (self, place) {
+            (Self::None, _) => {}
+            (Self::Listed(_), _) => unreachable!("for many candidates, terms are read as a whole"),
+            (Self::Sets(sets), WordPosition::Named) => block.add_all(&sets.named),
+            (Self::Sets(sets), WordPosition::Beside) => block.add_all(&sets.beside),
         }
-        true
     }
 
     pub(super) fn from_term(
@@ -169,21 +166,28 @@ impl Standing {
         {
             return Ok(Self::Sets(sets));
         }
-        if !is_worth_a_set(asking, term) {
+        if asking < MANY {
             let postings = place.words.read_postings_from_terminfo(term, IndexRecordOption::WithFreqs)?;
             return Ok(Self::Listed(Box::new(postings)));
         }
         Ok(Self::Sets(Arc::new(Standings::read(term, place)?)))
     }
 
-    #[expect(clippy::inline_always, reason = "it runs for each candidate, and a call costs more than its usual case")]
-    #[inline(always)]
-    pub(super) fn at(&mut self, doc: u32) -> Option<document::WordPosition> {
+    /// Like [`Members::mark`], with a mark for each place of the word.
+    pub(super) fn mark<T: Copy>(&mut self, docs: &[u32], marks: &mut [T], mark: impl Fn(WordPosition) -> T) {
         match self {
-            Self::None => None,
-            Self::Listed(postings) => contains(postings, doc).then(|| place_of(postings.term_freq())),
-            Self::Sets(sets) if sets.named.has(doc) => Some(document::WordPosition::Named),
-            Self::Sets(sets) => sets.beside.has(doc).then_some(document::WordPosition::Beside),
+            Self::None => {}
+            Self::Listed(postings) => {
+                for (doc, old) in docs.iter().zip(marks) {
+                    if contains(postings, *doc) {
+                        *old = mark(place_of(postings.term_freq()));
+                    }
+                }
+            }
+            Self::Sets(sets) => {
+                mark_where(docs, marks, mark(WordPosition::Beside), |doc| sets.beside.has(doc));
+                mark_where(docs, marks, mark(WordPosition::Named), |doc| sets.named.has(doc));
+            }
         }
     }
 }
@@ -196,8 +200,8 @@ impl Standings {
         while !block.docs().is_empty() {
             for (doc, frequency) in block.docs().iter().zip(block.freqs()) {
                 let set = match place_of(*frequency) {
-                    document::WordPosition::Named => &mut named,
-                    document::WordPosition::Beside => &mut beside,
+                    WordPosition::Named => &mut named,
+                    WordPosition::Beside => &mut beside,
                 };
                 set.put(*doc);
             }
@@ -208,8 +212,8 @@ impl Standings {
 }
 
 /// Returns the place of a word from its term frequency: the index has a word twice if it is in the title or the authors.
-fn place_of(frequency: u32) -> document::WordPosition {
-    if frequency > 1 { document::WordPosition::Named } else { document::WordPosition::Beside }
+fn place_of(frequency: u32) -> WordPosition {
+    if frequency > 1 { WordPosition::Named } else { WordPosition::Beside }
 }
 
 /// Whether a posting list has `doc`, which must not be lower than the last one checked.
