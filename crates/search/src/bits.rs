@@ -115,3 +115,26 @@ fn ones(mut bits: u64) -> impl Iterator<Item = u32> {
 pub(crate) fn between(documents: &[u32], first: u32, last: u32) -> &[u32] {
     &documents[documents.partition_point(|doc| *doc < first)..documents.partition_point(|doc| *doc <= last)]
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn blocks_return_the_documents_of_a_set_and_of_a_list_also_at_their_borders() {
+        let documents = [0, 63, 64, 4_095, 4_096, BLOCK_DOCUMENTS - 1, BLOCK_DOCUMENTS, 2 * BLOCK_DOCUMENTS];
+        let mut set = Bits::empty(2 * BLOCK_DOCUMENTS + 1);
+        for doc in documents {
+            set.put(doc);
+        }
+        let (mut of_set, mut of_list) = (Vec::new(), Vec::new());
+        for mut block in Block::covering(2 * BLOCK_DOCUMENTS + 1) {
+            let mut other = block.clone();
+            block.add_all(&set);
+            block.append_to(&mut of_set);
+            other.add_sorted(&documents);
+            other.append_to(&mut of_list);
+        }
+        assert_eq!([of_set, of_list, set.documents()], [documents; 3]);
+    }
+}

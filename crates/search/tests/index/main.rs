@@ -661,6 +661,40 @@ fn a_removed_book_is_not_found_until_it_is_put_again() {
 mod slow {
     use super::*;
 
+    /// Each word has over a thousand books in both segments, so most are only counted, and some searches share their counts.
+    #[test]
+    #[ignore = "slow"]
+    fn frequent_words_find_the_same_as_a_scan_also_beside_other_stop_words() {
+        let kind = |id: u32| match id % 6 {
+            _ if id % 997 == 0 => book(id, "Poems", "Ann Garden"),
+            _ if id % 991 == 0 => book(id, "Garden", ""),
+            0 => book(id, "The Garden of Spring", ""),
+            1 => Document { language: "fr".into(), ..book(id, "A Garden in Winter", "") },
+            2 => Document { subtitle: "In the Garden".into(), ..book(id, "Spring", "") },
+            3 => book(id, "Spring Gardening", ""),
+            _ => Document { description: "A garden in spring.".into(), ..book(id, "Winter", "") },
+        };
+        // The ids are not in the order of the documents.
+        let mut books: Vec<Document> = (0..3_000).map(|number| kind(number * 7 % 3_000)).collect();
+        let (index, mut writer) = index(&books);
+        for removed in books.extract_if(.., |book| book.id.0 % 50 == 1) {
+            writer.remove(removed.id).expect("removes");
+        }
+        writer.commit("here").expect("commits");
+        let french = Filters { language: Some("fr".into()), ..Filters::default() };
+        let queries = ["garden ", "the garden ", "a garden in ", "the garden", "the gard", "the garden -winter"];
+        for typed in queries.into_iter().chain(["spring garden ", "the spring garden ", "gardn"]) {
+            for filters in [Filters::default(), french.clone()] {
+                let mut ask = IndexRequest { filters, limit: 24, ..ask(typed) };
+                for _ in 0..2 {
+                    let found = index.search(&ask).expect("answers");
+                    assert_eq!(found, oracle::search(&books, &ask), "{typed:?}: {:?}", ask.filters);
+                    ask.after = found.next;
+                }
+            }
+        }
+    }
+
     proptest! {
         #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
 
