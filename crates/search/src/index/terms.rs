@@ -77,7 +77,7 @@ pub(super) fn sorted_documents<'a>(
             block.advance();
         }
     }
-    // This sort merges the lists, which are in order already.
+    #[expect(clippy::stable_sort_primitive, reason = "it merges the lists, which are in order already")]
     documents.sort();
     documents.dedup();
     Ok(documents)

@@ -666,8 +666,8 @@ mod slow {
     #[ignore = "slow"]
     fn frequent_words_find_the_same_as_a_scan_also_beside_other_stop_words() {
         let kind = |id: u32| match id % 6 {
-            _ if id % 997 == 0 => book(id, "Poems", "Ann Garden"),
-            _ if id % 991 == 0 => book(id, "Garden", ""),
+            _ if id.is_multiple_of(997) => book(id, "Poems", "Ann Garden"),
+            _ if id.is_multiple_of(991) => book(id, "Garden", ""),
             0 => book(id, "The Garden of Spring", ""),
             1 => Document { language: "fr".into(), ..book(id, "A Garden in Winter", "") },
             2 => Document { subtitle: "In the Garden".into(), ..book(id, "Spring", "") },
