@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub struct Reach {
     reported: BTreeMap<String, BTreeMap<ActorId, u64>>,
+    report_counts: BTreeMap<String, u64>,
 }
 
 impl Reach {
@@ -16,6 +17,19 @@ impl Reach {
     pub fn report(&mut self, peer: &str, heads: &Heads) {
         let held = heads.iter().map(|(actor, head)| (*actor, head.seq)).collect();
         self.reported.insert(peer.to_owned(), held);
+        *self.report_counts.entry(peer.to_owned()).or_default() += 1;
+    }
+
+    pub fn report_count(&self, peer: &str) -> u64 {
+        self.report_counts.get(peer).copied().unwrap_or(0)
+    }
+
+    /// Like [`Self::report`], for heads that were requested after `report_count` reports. They are ignored if another report
+    /// has overtaken them, because they may lack entries that the peer has confirmed meanwhile.
+    pub fn report_unless_overtaken(&mut self, peer: &str, heads: &Heads, report_count: u64) {
+        if self.report_count(peer) == report_count {
+            self.report(peer, heads);
+        }
     }
 
     /// How far `peer` is known to hold the journal of `actor`.
@@ -45,5 +59,18 @@ mod tests {
         reach.report("orderB", &Heads::from([(actor, one)]));
         assert_eq!(reach.held_by("orderB", actor), 1);
         assert_eq!(reach.copies(["orderB"].into_iter(), actor, 2), 0);
+    }
+
+    #[test]
+    fn a_report_that_was_overtaken_is_ignored() {
+        let actor = ActorId::from_bits(1);
+        let one = Head::genesis(actor).next(&Body::write(&1).expect("a number is JSON"));
+        let mut reach = Reach::default();
+        let report_count = reach.report_count("orderB");
+        reach.report("orderB", &Heads::from([(actor, one)]));
+        reach.report_unless_overtaken("orderB", &Heads::new(), report_count);
+        assert_eq!(reach.held_by("orderB", actor), 1);
+        reach.report_unless_overtaken("orderB", &Heads::new(), reach.report_count("orderB"));
+        assert_eq!(reach.held_by("orderB", actor), 0);
     }
 }

@@ -155,11 +155,13 @@ impl<M: Stored> Links<M> {
     /// then, its pushes are getting through. Missing entries of that journal then trigger no pull, or they would
     /// travel twice.
     async fn catch_up(&self, peer: &Member, earlier: Option<&Published>) -> Result<(), CatchUpError> {
+        let name = peer.name.as_str();
+        let report_count = self.replica.report_count(name);
         let report: HeadsReport = self.caller.get(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;
         // The peer may be back although the fleet has not noticed yet.
         self.fleet.worked(&peer.name);
         let theirs = &report.held.heads;
-        self.replica.report(peer.name.as_str(), report.me, theirs);
+        self.replica.report(name, report.me, |reach| reach.report_unless_overtaken(name, theirs, report_count));
         let Held { frozen, .. } = &report.held;
         // Freeze any retired actor that has kept on writing.
         self.replica.freeze(self.replica.published().held.written_after_retirement(theirs));
@@ -265,7 +267,7 @@ impl<M: Stored> Links<M> {
         };
         let pushed: Pushed =
             self.caller.put(peer, self.pushes.path, &Push { runs: vec![run] }, REQUEST_TIMEOUT).await?;
-        self.replica.report(name, pushed.me, &pushed.heads);
+        self.replica.report(name, pushed.me, |reach| reach.report(name, &pushed.heads));
         Ok(if self.replica.held_by(name, me) > held { PushResult::Accepted } else { PushResult::NoProgress })
     }
 

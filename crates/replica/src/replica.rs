@@ -6,7 +6,7 @@ use crate::room::is_full;
 use crate::stored::{Command, Reply, Stored};
 use crate::writer::Work;
 use domain::{Problem, ProblemKind};
-use journal::{ActorId, Frozen, Heads, Held, Reach, Run, Tail};
+use journal::{ActorId, Frozen, Held, Reach, Run, Tail};
 use rusqlite::Connection;
 use serve::{ClassicRefusal, Refusal};
 use std::collections::BTreeMap;
@@ -277,10 +277,14 @@ impl<M: Stored> Replica<M> {
         drop(tokio::time::timeout(patience, wait).await);
     }
 
-    /// Records the heads of `peer`, and its actor if it is in the report.
-    pub(crate) fn report(&self, peer: &str, me: Option<ActorId>, heads: &Heads) {
+    pub(crate) fn report_count(&self, peer: &str) -> u64 {
+        self.peers().reach.report_count(peer)
+    }
+
+    /// Lets `record` note the heads of `peer`, and records its actor if it is in the report.
+    pub(crate) fn report(&self, peer: &str, me: Option<ActorId>, record: impl FnOnce(&mut Reach)) {
         let mut peers = self.peers();
-        peers.reach.report(peer, heads);
+        record(&mut peers.reach);
         if let Some(me) = me {
             peers.actors.insert(peer.to_owned(), me);
         }
