@@ -111,7 +111,7 @@ fn ones(mut bits: u64) -> impl Iterator<Item = u32> {
     })
 }
 
-/// Returns the documents from `first` to `last` of those in ascending order.
+/// Returns the part of a sorted list from `first` to `last`, including both.
 pub(crate) fn between(documents: &[u32], first: u32, last: u32) -> &[u32] {
     &documents[documents.partition_point(|doc| *doc < first)..documents.partition_point(|doc| *doc <= last)]
 }

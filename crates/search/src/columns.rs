@@ -204,8 +204,9 @@ impl Columns {
         })
     }
 
-    /// Returns the lowest id of a document and its neighbours. That is much faster to read than its own, and often enough.
-    pub(crate) fn id_at_least(&self, doc: u32) -> u32 {
+    /// Returns the lowest id of a document and its neighbours. That is much faster to read than its own id, and decides
+    /// most ties.
+    pub(crate) fn lowest_id_near(&self, doc: u32) -> u32 {
         self.lowest_ids[doc as usize / NEIGHBOURS]
     }
 

@@ -20,7 +20,7 @@ use crate::query::{Query, Strictness};
 use crate::rank::Match;
 use crate::segments::{self, Size};
 use crate::{IndexError, Scope, Writer, stages};
-use counts::{KnownCounts, known_counts};
+use counts::{CachedCounts, cached_counts};
 use domain::ItemId;
 pub(crate) use frequent::Frequent;
 pub use groups::RelativeIds;
@@ -183,7 +183,7 @@ struct Snapshot {
     columns: Vec<Arc<Columns>>,
     dictionary: Dictionary,
     cached: Cache<IndexRequest, IndexHits>,
-    known_counts: KnownCounts,
+    cached_counts: CachedCounts,
     further_offers: OnceLock<Arc<BTreeSet<ItemId>>>,
 }
 
@@ -347,7 +347,7 @@ impl Snapshot {
     fn new(searcher: Searcher, columns: Vec<Arc<Columns>>, dictionary: Dictionary) -> Self {
         let cached =
             Cache::builder().max_capacity(MAX_CACHE_BYTES).weigher(|_, found: &IndexHits| found.bytes()).build();
-        Self { searcher, columns, dictionary, cached, known_counts: known_counts(), further_offers: OnceLock::new() }
+        Self { searcher, columns, dictionary, cached, cached_counts: cached_counts(), further_offers: OnceLock::new() }
     }
 
     fn ids(&self, scope: Scope) -> impl Iterator<Item = ItemId> {
@@ -378,8 +378,8 @@ impl Snapshot {
                 let (words, beginnings) =
                     (segment.inverted_index(fields.words)?, segment.inverted_index(fields.beginnings)?);
                 let place = SegmentTerms { segment, columns, words: &words, beginnings: &beginnings };
-                let (group, known_counts) = (group.map(Vec::as_slice), &self.known_counts);
-                SegmentSearch { ask, place, group, known_counts }.run(how, &mut part)?;
+                let (group, cached_counts) = (group.map(Vec::as_slice), &self.cached_counts);
+                SegmentSearch { ask, place, group, cached_counts }.run(how, &mut part)?;
             }
             part.finish()?;
         }

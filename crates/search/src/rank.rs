@@ -6,7 +6,7 @@
 use crate::ask::Sort;
 use crate::document::WordPosition;
 use crate::names::Naming;
-use crate::query::Weight;
+use crate::query::{MAX_WORDS, Weight};
 use domain::ItemId;
 
 /// How a word of the query matches a book.
@@ -45,6 +45,13 @@ const POINTS_FOR_NAME: u32 = 64;
 /// Higher numbers of volumes count as this one.
 const MAX_VOLUME: u32 = (1 << 20) - 1;
 const MAX_SCORE: u64 = (1 << 48) - 1;
+
+const _: () = {
+    let most_for_words = MAX_WORDS * Fit::Whole(WordPosition::Named).points() as usize;
+    let most_for_names = points_for_naming(Naming::Volume) + points_for_title(false);
+    assert!(most_for_words <= u8::MAX as usize, "the points of a rating fit into a byte");
+    assert!(most_for_words + (most_for_names as usize) < POINTS_PER_WORD as usize, "one more word always wins");
+};
 
 /// Returns the points of a book whose title is the whole query. A title with a subtitle gets fewer points than an author's name.
 /// So the query "Dickens" finds the novels by Dickens first, and then the biography "Dickens: A Life".

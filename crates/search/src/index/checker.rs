@@ -67,7 +67,9 @@ impl WordChecker {
         match fit {
             Fit::Whole(place) => self.whole.add_to(block, place),
             Fit::Described => self.described.add_to(block),
-            _ => self.others.iter().filter(|(its, _)| *its == fit).for_each(|(_, members)| members.add_to(block)),
+            Fit::Variant | Fit::Begun | Fit::Misspelt => {
+                self.others.iter().filter(|(its, _)| *its == fit).for_each(|(_, members)| members.add_to(block));
+            }
         }
     }
 }
@@ -98,8 +100,8 @@ impl QueryChecker {
         Ok(Self { words, may_lack: expansion.may_lack, excluded, names })
     }
 
-    /// Returns the candidates for the first page: documents with the best match of every word, and those that get points for a
-    /// name or for being `titled` like the query. The checker must have been opened for [`super::terms::MANY`] candidates.
+    /// Returns the documents that are likely to rank first: those with the best match of every word, and those that get points
+    /// for a name or for being `titled` like the query. The checker must have been opened for many candidates.
     pub(super) fn favourites(&self, documents: u32, titled: &[u32]) -> Vec<u32> {
         let mut favourites = Vec::new();
         for empty in Block::covering(documents) {
@@ -118,8 +120,8 @@ impl QueryChecker {
         favourites
     }
 
-    /// Returns the documents with all needed words that are no `favourites`: those that match without their descriptions, and
-    /// the rest.
+    /// Returns the matching documents that are not `favourites`: first those that match without their descriptions, then the
+    /// rest. The checker must have been opened for many candidates.
     pub(super) fn others(&self, documents: u32, favourites: &[u32]) -> [Vec<u32>; 2] {
         let (mut direct_docs, mut described_docs) = (Vec::new(), Vec::new());
         for empty in Block::covering(documents) {

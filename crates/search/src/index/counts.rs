@@ -11,7 +11,7 @@ use moka::sync::Cache;
 use std::sync::Arc;
 use tantivy::index::SegmentId;
 
-/// Approximate maximum size of the [`KnownCounts`], in bytes.
+/// Approximate maximum size of the [`CachedCounts`], in bytes.
 const MAX_CACHE_BYTES: u64 = 4 << 20;
 
 /// The numbers of matching books.
@@ -29,7 +29,7 @@ pub(super) struct Counts {
     pub(super) most_direct_words: u8,
 }
 
-/// All that decides which documents of a segment match. Stop words and the order are not part of it.
+/// All that decides which documents of a segment match. Stop words and the sort order are not part of it.
 #[derive(PartialEq, Eq, Hash)]
 pub(super) struct CountsKey {
     pub(super) segment: SegmentId,
@@ -48,9 +48,9 @@ pub(super) enum TermId {
 }
 
 /// The counts of searches with many matches, until the next commit. "The garden" and "a garden in" share them.
-pub(super) type KnownCounts = Cache<CountsKey, Arc<Counts>>;
+pub(super) type CachedCounts = Cache<CountsKey, Arc<Counts>>;
 
-pub(super) fn known_counts() -> KnownCounts {
+pub(super) fn cached_counts() -> CachedCounts {
     let bytes = |key: &CountsKey, counts: &Arc<Counts>| {
         let terms = key.needed.iter().map(Vec::len).sum::<usize>() + key.without.len();
         let bytes = 1_000 + terms * size_of::<TermId>() + (counts.topics.len() + counts.languages.len()) * 8;

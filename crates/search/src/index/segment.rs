@@ -3,11 +3,12 @@
 //! The documents of the rarest word are read, and each is checked for the other words. If some of the words are enough, the
 //! documents of several words are read, so that each matching document has at least one of them.
 //!
-//! A frequent word has tens of thousands of books, of which a page shows a few. Then the favourites are checked first. They
-//! usually fill the page, and the others only have to be counted, unless an earlier search has done so.
+//! A frequent word has tens of thousands of books, of which a page shows a few. Then the favourites are checked first: the
+//! books that are likely to rank highest. They usually fill the page. So the others only have to be counted, and not even that
+//! if the counts of an earlier search are in the cache.
 
 use super::checker::QueryChecker;
-use super::counts::{CountsKey, KnownCounts, TermId};
+use super::counts::{CachedCounts, CountsKey, TermId};
 use super::matching::{ExpandedWord, Expansion, SegmentTerms};
 use super::tally::Part;
 use super::terms::{MANY, sorted_documents};
@@ -27,7 +28,7 @@ pub(super) struct SegmentSearch<'a> {
     pub(super) place: SegmentTerms<'a>,
     /// The documents that are in the request's groups, if it has any.
     pub(super) group: Option<&'a [u32]>,
-    pub(super) known_counts: &'a KnownCounts,
+    pub(super) cached_counts: &'a CachedCounts,
 }
 
 impl SegmentSearch<'_> {
@@ -63,9 +64,10 @@ impl SegmentSearch<'_> {
         checker.check(&favourites, |doc, found| part.take(doc, found));
         let best_of_others = checker.best_of_others();
         if best_of_others.iter().all(|best| part.has_enough_above(best.points))
-            && let Some(known) = key.as_ref().and_then(|key| self.known_counts.get(key))
+            && let Some(cached) = key.as_ref().and_then(|key| self.cached_counts.get(key))
         {
-            part.counts().clone_from(&known);
+            // The cached counts include the favourites.
+            part.counts().clone_from(&cached);
             return;
         }
         for (docs, best) in checker.others(documents, &favourites).into_iter().zip(best_of_others) {
@@ -77,7 +79,7 @@ impl SegmentSearch<'_> {
             }
         }
         if let Some(key) = key {
-            self.known_counts.insert(key, Arc::new(part.counts().clone()));
+            self.cached_counts.insert(key, Arc::new(part.counts().clone()));
         }
     }
 

@@ -1,4 +1,4 @@
-//! Counts the matching documents and keeps the best, in one pass.
+//! Counts the matching documents and keeps the best.
 
 use super::IndexHits;
 use super::counts::Counts;
@@ -141,7 +141,8 @@ impl Part<'_, '_> {
         self.tally.ask.sort == Sort::Relevance && self.worst().is_some_and(|(worst, _)| worst < best_number(points))
     }
 
-    /// Adds matching documents that can't be among the best.
+    /// Adds matching documents after [`Self::has_enough_above`] their points. None of them has more direct words than the
+    /// books on the page.
     pub(super) fn only_count(&mut self, docs: &[u32], are_direct: bool) {
         let (hidden, before) = (self.hidden_scope(), self.counts.unfiltered);
         for docs in docs.chunks(BATCH) {
@@ -163,7 +164,7 @@ impl Part<'_, '_> {
         if self.tally.ask.by_title { Scope::Offer } else { Scope::Title }
     }
 
-    /// Reads a batch of documents.
+    /// Returns the data of at most [`BATCH`] documents.
     fn counted(&self, docs: impl Iterator<Item = u32>) -> [Counted; BATCH] {
         let mut books = [Counted::default(); BATCH];
         for (book, doc) in books.iter_mut().zip(docs) {
@@ -203,7 +204,7 @@ impl Part<'_, '_> {
                 }
             };
             // Most documents are not among the best, so their ids are not read.
-            if worst.is_none_or(|worst| (key, self.columns.id_at_least(doc)) < worst) {
+            if worst.is_none_or(|worst| (key, self.columns.lowest_id_near(doc)) < worst) {
                 self.candidates.push((key, doc));
                 if book.has_scope(Scope::Title) {
                     self.tally.leads.insert(ItemId(sorted().id));

@@ -5,8 +5,8 @@ mod customer_queries;
 use domain::{Format, ItemId, ItemState, Money};
 use proptest::prelude::*;
 use search::{
-    Cursor, Document, Filters, Group, Index, IndexHits, IndexRequest, OpenIndexError, Query, Sort, Writer, meant,
-    oracle,
+    Cursor, Document, Filters, Group, Index, IndexHits, IndexRequest, OpenIndexError, Query, Scope, Sort, Writer,
+    meant, oracle,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -661,7 +661,7 @@ fn a_removed_book_is_not_found_until_it_is_put_again() {
 mod slow {
     use super::*;
 
-    /// Each word has over a thousand books in both segments, so most are only counted, and some searches share their counts.
+    /// "Garden" has over a thousand books in both segments, so most are only counted, and some searches share their counts.
     #[test]
     #[ignore = "slow"]
     fn frequent_words_find_the_same_as_a_scan_also_beside_other_stop_words() {
@@ -682,16 +682,46 @@ mod slow {
         }
         writer.commit("here").expect("commits");
         let french = Filters { language: Some("fr".into()), ..Filters::default() };
-        let queries = ["garden ", "the garden ", "a garden in ", "the garden", "the gard", "the garden -winter"];
-        for typed in queries.into_iter().chain(["spring garden ", "the spring garden ", "gardn"]) {
-            for filters in [Filters::default(), french.clone()] {
-                let mut ask = IndexRequest { filters, limit: 24, ..ask(typed) };
-                for _ in 0..2 {
-                    let found = index.search(&ask).expect("answers");
-                    assert_eq!(found, oracle::search(&books, &ask), "{typed:?}: {:?}", ask.filters);
-                    ask.after = found.next;
-                }
+        let plain = [
+            "garden ",
+            "the garden ",
+            "a garden in ",
+            "the garden",
+            "the gard",
+            "spring garden ",
+            "the spring garden ",
+        ];
+        let special = ["the garden -winter", "\"garden\" spring", "gardn", "garden spring unknown"];
+        let mut asks: Vec<IndexRequest> = plain.into_iter().chain(special).map(ask).collect();
+        asks.extend(["garden ", "the garden "].map(|typed| IndexRequest { filters: french.clone(), ..ask(typed) }));
+        asks.extend([Sort::PriceDown, Sort::Title].map(|sort| IndexRequest { sort, ..ask("garden ") }));
+        asks.push(IndexRequest { groups: vec![Group::Author("Ann Garden".into())], ..ask("garden ") });
+        for mut ask in asks {
+            ask.limit = 24;
+            for _ in 0..2 {
+                let found = index.search(&ask).expect("answers");
+                assert_eq!(found, oracle::search(&books, &ask), "{ask:?}");
+                ask.after = found.next;
             }
+        }
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn among_many_books_the_offers_of_a_title_are_counted_once_in_a_search_for_titles() {
+        let (index, mut writer) = Index::in_memory().expect("makes");
+        for id in 0..1_200 {
+            let offer = Document { scope: Scope::Offer, description: "A garden.".into(), ..book(id, "Winter", "") };
+            let offer = if id < 100 { Document { title: "Garden".into(), ..offer } } else { offer };
+            writer.add(&offer).expect("adds");
+            if id.is_multiple_of(2) {
+                writer.add(&Document { scope: Scope::Title, ..offer }).expect("adds");
+            }
+        }
+        writer.commit("here").expect("commits");
+        for (by_title, expected) in [(false, (1_200, 100)), (true, (600, 50))] {
+            let found = index.search(&IndexRequest { by_title, limit: 24, ..ask("garden ") }).expect("answers");
+            assert_eq!((found.total, found.direct), expected, "by title: {by_title}");
         }
     }
 
