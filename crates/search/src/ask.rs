@@ -153,6 +153,10 @@ impl TryFrom<&SearchRequest> for IndexRequest {
 impl IndexRequest {
     /// Returns a hash of this request without its limit and cursor. A cursor is only valid for requests with the same hash.
     pub(crate) fn fingerprint(&self) -> u32 {
-        short_hash(&format!("{:?} {:?} {:?} {}", self.query, self.filters, self.groups, self.sort.name()))
+        let Query { words, without, title_hash, .. } = &self.query;
+        // The other terms of a query follow from these, and there are many of them.
+        let words: Vec<_> = words.iter().map(|word| (&word.text, word.open, word.exact)).collect();
+        let (filters, groups, sort) = (&self.filters, &self.groups, self.sort.name());
+        short_hash(&format!("{words:?} {without:?} {title_hash} {filters:?} {groups:?} {sort}"))
     }
 }

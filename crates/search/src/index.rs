@@ -171,9 +171,9 @@ struct Inner {
     read: Mutex<(HashMap<SegmentId, Arc<Columns>>, Dictionary)>,
 }
 
-/// Results with at least this many books are cached until the next commit. They are slow to compute, and many customers search
-/// for the same.
-const MIN_CACHED_BOOKS: u64 = 1_000;
+/// Results with at least this many books, and those for misspelt words, are cached until the next commit. They are slow to
+/// compute, and many customers search for the same.
+const MIN_CACHED_BOOKS: u64 = 100;
 /// Approximate maximum size of the cached results, in bytes.
 const MAX_CACHE_BYTES: u64 = 16 << 20;
 
@@ -323,7 +323,7 @@ impl Index {
             return Ok(found);
         }
         let found = self.search_snapshot(&snapshot, ask)?;
-        if found.unfiltered >= MIN_CACHED_BOOKS {
+        if found.unfiltered >= MIN_CACHED_BOOKS || found.lenient {
             snapshot.cached.insert(ask.clone(), found.clone());
         }
         Ok(found)

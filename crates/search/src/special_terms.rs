@@ -7,34 +7,34 @@ use domain::Format;
 
 /// A key of `sounds`.
 pub(crate) fn sound(key: &str) -> String {
-    format!("~~{key}")
+    ["~~", key].concat()
 }
 
 /// Another way to type some of the book's words; see `variants`.
 pub(crate) fn variant(text: &str) -> String {
-    format!("~~={text}")
+    ["~~=", text].concat()
 }
 
 /// The whole name of an author, as a key of [`domain::work`].
 pub(crate) fn author(key: &str) -> String {
-    format!("~~@{key}")
+    ["~~@", key].concat()
 }
 
 pub(crate) fn surname(key: &str) -> String {
-    format!("~~-{key}")
+    ["~~-", key].concat()
 }
 
 pub(crate) fn series(key: &str) -> String {
-    format!("~~+{key}")
+    ["~~+", key].concat()
 }
 
 /// The telling words of a series, as customers type it. The terms below also come from `names.rs`.
 pub(crate) fn series_name(key: &str) -> String {
-    format!("~~*{key}")
+    ["~~*", key].concat()
 }
 
 pub(crate) fn part_of_series(key: &str) -> String {
-    format!("~~/{key}")
+    ["~~/", key].concat()
 }
 
 pub(crate) fn volume(series: &str, number: &str) -> String {
@@ -42,20 +42,20 @@ pub(crate) fn volume(series: &str, number: &str) -> String {
 }
 
 pub(crate) fn similar_series(outline: &str) -> String {
-    format!("~~%{outline}")
+    ["~~%", outline].concat()
 }
 
 pub(crate) fn similar_person(outline: &str) -> String {
-    format!("~~^{outline}")
+    ["~~^", outline].concat()
 }
 
 pub(crate) fn main_title(key: &str) -> String {
-    format!("~~!{key}")
+    ["~~!", key].concat()
 }
 
 /// A word of the description. It is found only as typed.
 pub(crate) fn described(word: &str) -> String {
-    format!("~~:{word}")
+    ["~~:", word].concat()
 }
 
 /// Pages strike out an earlier price.
