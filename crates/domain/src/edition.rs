@@ -170,11 +170,9 @@ impl Format {
             Self::Other => "00",
         }
     }
-}
 
-impl fmt::Display for Format {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(match self {
+    fn as_str(self) -> &'static str {
+        match self {
             Self::Hardback => "hardback",
             Self::Paperback => "paperback",
             Self::BoardBook => "board-book",
@@ -183,14 +181,20 @@ impl fmt::Display for Format {
             Self::Map => "map",
             Self::SheetMusic => "sheet-music",
             Self::Other => "other",
-        })
+        }
+    }
+}
+
+impl fmt::Display for Format {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.write_str(self.as_str())
     }
 }
 
 impl FromStr for Format {
     type Err = ValueError;
     fn from_str(text: &str) -> Result<Self, ValueError> {
-        let named = Self::ALL.into_iter().find(|format| format.to_string().eq_ignore_ascii_case(text));
+        let named = Self::ALL.into_iter().find(|format| format.as_str().eq_ignore_ascii_case(text));
         named.ok_or(ValueError::Format)
     }
 }

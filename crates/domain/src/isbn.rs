@@ -53,7 +53,11 @@ pub(crate) fn without_remarks(pasted: &str) -> String {
 
 /// Computes the 13th digit. It makes the weighted sum of all digits a multiple of ten; every second digit has weight 3.
 fn check_digit(twelve: u64) -> u64 {
-    let sum: u64 = (0..12).map(|place| twelve / 10_u64.pow(place) % 10 * if place % 2 == 0 { 3 } else { 1 }).sum();
+    let (mut rest, mut sum) = (twelve, 0);
+    while rest > 0 {
+        sum += rest % 10 * 3 + rest / 10 % 10;
+        rest /= 100;
+    }
     (10 - sum % 10) % 10
 }
 
@@ -71,18 +75,20 @@ impl FromStr for Isbn {
     type Err = ValueError;
 
     fn from_str(text: &str) -> Result<Self, ValueError> {
-        let mut digits = Vec::with_capacity(13);
+        let (mut digits, mut count) = ([0; 13], 0);
         for letter in text.trim().chars() {
             let digit = match letter {
                 '0'..='9' => letter.to_digit(10).map(u64::from),
-                'x' | 'X' if digits.len() == 9 => Some(10),
+                'x' | 'X' if count == 9 => Some(10),
                 // The hyphens, dashes and blanks that word processors write.
                 '-' | ' ' | '\u{a0}' | '\u{2009}' | '\u{202f}' | '\u{2010}'..='\u{2013}' | '\u{2212}' => continue,
                 _ => None,
             };
-            digits.push(digit.filter(|_| digits.len() < 13).ok_or(ValueError::Isbn)?);
+            let (Some(digit), Some(place)) = (digit, digits.get_mut(count)) else { return Err(ValueError::Isbn) };
+            *place = digit;
+            count += 1;
         }
-        match digits.as_slice() {
+        match &digits[..count] {
             ten @ [nine @ .., _] if ten.len() == 10 => {
                 if !has_isbn10_check_digit(ten) {
                     return Err(ValueError::CheckDigit);
