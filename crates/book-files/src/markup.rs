@@ -63,12 +63,23 @@ pub(super) fn plain(text: &str) -> String {
 
 /// Returns a text that may have markup without it. A text without tags keeps its lines.
 pub(super) fn text(text: &str) -> String {
+    if !may_have_markup(text) {
+        return text.to_owned();
+    }
     from_html(text).unwrap_or_else(|| unescape(text, Semicolon::Required).into_owned())
 }
 
 /// Returns a text that may have markup as one line.
 pub(super) fn line_of(text: &str) -> String {
+    if !may_have_markup(text) {
+        return line(text);
+    }
     from_html(text).map_or_else(|| unescaped_line(text), |plain| line(&plain))
+}
+
+/// A quick test, which most cells of a file fail.
+fn may_have_markup(text: &str) -> bool {
+    memchr::memchr2(b'<', b'&', text.as_bytes()).is_some()
 }
 
 /// Returns the paragraphs of a text as lines; `None` if it is not HTML.

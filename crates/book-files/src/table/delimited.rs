@@ -22,6 +22,10 @@ pub(crate) struct Delimited<R> {
     line: u64,
     /// Whether the last character was a carriage return, which may be the first half of a line end.
     returned: bool,
+    /// The buffer for the current cell. All rows use the same one.
+    cell: Vec<u8>,
+    /// The number of cells in the previous row. The next one probably has as many.
+    width: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,15 +39,15 @@ enum State {
 }
 
 /// A row that is being read.
-struct Open {
+struct Open<'a> {
     row: Row,
-    cell: Vec<u8>,
+    cell: &'a mut Vec<u8>,
     state: State,
     /// The line in which the current quotes were opened.
     quote: u64,
 }
 
-impl Open {
+impl Open<'_> {
     /// Appends the leading bytes that change neither the state nor the line, and returns their number. This is faster than
     /// [`step`] for each of them.
     fn copy_text(&mut self, bytes: &[u8], delimiter: u8) -> usize {
@@ -59,8 +63,10 @@ impl Open {
 
     fn end_cell(&mut self) {
         // The input is UTF-8, and is divided at ASCII characters only.
-        let text =
-            str::from_utf8(&self.cell).map_or_else(|_| String::from_utf8_lossy(&self.cell).into(), str::to_owned);
+        let text = match self.cell.as_slice() {
+            [] => String::new(),
+            cell => str::from_utf8(cell).map_or_else(|_| String::from_utf8_lossy(cell).into(), str::to_owned),
+        };
         self.row.cells.push(text);
         self.cell.clear();
         self.state = State::Start;
@@ -69,7 +75,7 @@ impl Open {
 
 impl<R: BufRead> Delimited<R> {
     pub(crate) fn new(input: R, delimiter: u8) -> Self {
-        Self { input, delimiter, line: 1, returned: false }
+        Self { input, delimiter, line: 1, returned: false, cell: Vec::new(), width: 0 }
     }
 
     pub(super) fn input(&mut self) -> &mut R {
@@ -79,8 +85,9 @@ impl<R: BufRead> Delimited<R> {
     /// Reads the next row; `None` at the end of the file. An empty line is a row with one empty cell.
     pub(crate) fn next(&mut self) -> Result<Option<Row>, Broken> {
         let line = self.line;
-        let row = Row { line, whole: true, ..Row::default() };
-        let mut open = Open { row, cell: Vec::new(), state: State::Start, quote: line };
+        let row = Row { line, whole: true, cells: Vec::with_capacity(self.width), ..Row::default() };
+        self.cell.clear();
+        let mut open = Open { row, cell: &mut self.cell, state: State::Start, quote: line };
         loop {
             let buffer = self.input.fill_buf().map_err(|error| Broken { line, reason: io_message(error) })?;
             if buffer.is_empty() {
@@ -109,6 +116,7 @@ impl<R: BufRead> Delimited<R> {
             }
             self.input.consume(used);
             if is_over {
+                self.width = open.row.cells.len();
                 return Ok(Some(open.row));
             }
         }
@@ -116,7 +124,7 @@ impl<R: BufRead> Delimited<R> {
 }
 
 /// Adds a character to the row. Returns whether the row has ended.
-fn step(open: &mut Open, byte: u8, delimiter: u8, line: u64) -> Result<bool, Broken> {
+fn step(open: &mut Open<'_>, byte: u8, delimiter: u8, line: u64) -> Result<bool, Broken> {
     match (open.state, byte) {
         (State::Quoted, b'"') => open.state = State::Closed,
         (State::Quoted, b'\r') => open.cell.push(b'\n'),
@@ -150,7 +158,7 @@ fn step(open: &mut Open, byte: u8, delimiter: u8, line: u64) -> Result<bool, Bro
 }
 
 /// The last row of a file, whose last line has no end.
-fn end(mut open: Open) -> Result<Option<Row>, Broken> {
+fn end(mut open: Open<'_>) -> Result<Option<Row>, Broken> {
     if open.state == State::Quoted {
         let reason = FileError::OpenQuote.into();
         return Err(Broken { line: open.quote, reason });

@@ -71,12 +71,12 @@ pub(crate) fn is_download(text: &str) -> bool {
     if text.is_empty() {
         return false;
     }
-    let name = letters(text);
     match by_name(text) {
         Some(Format::EBook) => true,
         // A printed book may come with a download.
         Some(Format::Hardback | Format::Paperback) => false,
         _ => {
+            let name = letters(text);
             ["ebook", "electronic", "elektronisch", "pdf", "mobi"].iter().any(|start| name.starts_with(start))
                 || ["download", "kindle", "epub"].iter().any(|part| name.contains(part))
                 || name.ends_with("pdf")

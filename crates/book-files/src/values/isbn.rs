@@ -16,6 +16,13 @@ const SOME_ZEROS: usize = 3;
 /// # Errors
 /// The reason, with a remedy for numbers that a spreadsheet has shortened: `9.78E+12`.
 pub(crate) fn isbn(text: &str) -> Result<Isbn, Message> {
+    // Most files have plain digits.
+    if let Ok(isbn) = text.parse::<Isbn>()
+        && text.len() == 13
+        && !has_zeros(text, ROUNDED_ZEROS)
+    {
+        return Ok(isbn);
+    }
     let shown = || text.chars().take(40).collect::<String>();
     let number = bare(text).trim_matches(['\'', '"', '[', ']', '(', ')', '.', ';', ',']);
     let exact = all_digits(number);

@@ -118,6 +118,9 @@ pub(crate) fn names(text: &str) -> Taken<String> {
 
 /// Removes control characters other than line ends.
 pub(crate) fn lines(text: &str) -> String {
+    if text.split('\n').all(super::is_printable_ascii) {
+        return text.to_owned();
+    }
     let mut lines = text.lines().map(shown).collect::<Vec<_>>().join("\n");
     lines.extend(text.ends_with('\n').then_some('\n'));
     lines
